@@ -10,7 +10,7 @@ use crate::shortcuts::use_keys;
 use crate::theme::ThemeButton;
 use crate::widgets::icon::icon;
 use patternscope::patterns::catalog;
-use patternscope::session::Action;
+use patternscope::session::{Action, Session};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -67,7 +67,7 @@ fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
             show.emit(if let Mode::List(list) = mode { Some(list) } else { None });
             match mode {
                 Mode::Story => panel.send.emit(Action::BackToStory),
-                Mode::FreePlay if !free => open_free_play(&panel.session.link.pattern),
+                Mode::FreePlay if !free => open_free_play(&panel.session),
                 Mode::FreePlay | Mode::List(_) => {}
             }
         };
@@ -98,10 +98,11 @@ enum Mode {
     FreePlay,
 }
 
-/// Opens free play through the address, which loads its code.
-fn open_free_play(pattern: &str) {
-    if let Some(lesson) = catalog().get(pattern) {
-        let _ = window().location().set_hash(&href(&lesson.free_play()));
+/// Opens free play, where the learner left it, through the address, which loads its code.
+fn open_free_play(session: &Session) {
+    let opening = || Some(catalog().get(&session.link.pattern)?.free_play());
+    if let Some(link) = session.left_play().cloned().or_else(opening) {
+        let _ = window().location().set_hash(&href(&link));
     }
 }
 

@@ -10,12 +10,11 @@ use crate::context::AppContext;
 use crate::free_play;
 use crate::logs::save::SaveLogProps;
 use crate::panel::Panel;
-use crate::stage::menu_box::Place;
+use crate::stage::{effects, selection_menu};
 use crate::worksheet::View;
 use patternscope::link::Link;
 use patternscope::run::imported;
 use patternscope::session::Session;
-use patternscope::view::ring::overlay::Side;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -60,9 +59,10 @@ pub enum LazyView {
     Tree(Panel),
     /// Surveys, comparisons and model checks.
     Measure(Panel),
-    /// The menu for the node or message that is selected on the stage. The fields are the arguments
-    /// of `stage::selection_menu::selection_menu`.
-    SelectionMenu(Panel, Side, Option<Place>, Callback<()>),
+    /// The menu for the node or message that is selected on the stage.
+    SelectionMenu(selection_menu::Props),
+    /// Computes the effects of clicks on a recorded run's scene.
+    Twin(effects::Props),
     /// The analysis of the selected event, or of the cut (a line across the diagram that separates
     /// past from future).
     Selection(Panel),
@@ -148,7 +148,7 @@ pub fn Lazy(Props { view }: &Props) -> Html {
     match (*state, view) {
         (LoadState::Loaded, view) => RENDERER.get().expect("`mount` sets the renderer")(view),
         // These views are invisible on screen, so they need no placeholder.
-        (_, LazyView::Print(_) | LazyView::Progress(_)) => html! {},
+        (_, LazyView::Print(_) | LazyView::Progress(_) | LazyView::Twin(_)) => html! {},
         (LoadState::Loading, LazyView::Worksheet(_, View::Bar(_))) => html! {},
         (_, LazyView::Share(..)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>

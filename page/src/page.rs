@@ -120,6 +120,8 @@ pub fn Page(props: &Props) -> Html {
     if *presenting {
         return html! { <Present run={props} {leave} /> };
     }
+    // Both Prepare and Settings list the recorded run's interventions.
+    let props = Props { is_editing: *is_editing || *open == Some(Tool::Settings), ..props };
     let base = DefaultView::of(session);
     let has_chart = !session.trace.charts.is_empty();
     let shows_story = browsing.is_none() && !*is_editing;

@@ -171,11 +171,11 @@ fn is_present(css: &str) -> bool {
 }
 
 fn focus_selected() {
-    // The focus now comes from the keyboard, so Space should press the focused button.
+    // The focus now comes from the keyboard, so Space should press the button that Tab reaches.
     let _ = root().map(|root| root.remove_attribute(POINTER_FOCUS));
-    let button = window().document().and_then(|it| it.query_selector(".picked button").ok()?);
-    if let Some(button) = button.and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok()) {
-        let _ = button.focus();
+    let menu = window().document().and_then(|it| it.query_selector(".picked").ok()?);
+    if let Some(menu) = menu.and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok()) {
+        let _ = menu.focus();
     }
 }
 

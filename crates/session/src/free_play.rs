@@ -42,9 +42,20 @@ impl Session {
         both.is_some_and(|(run, clock)| run.is_full && clock.now >= run.horizon)
     }
 
-    /// Returns the link that starts free play again with the same settings.
+    /// Returns the link that starts free play again with the same settings. A branch has a
+    /// story's settings, which may switch the pattern off, so it starts with the usual ones.
     pub fn start_over(&self) -> Link {
-        Link { acts: Vec::new(), ..self.link.experiment() }
+        match self.trace.live().filter(|_| self.is_branch()) {
+            Some(run) => live::opening_link(&self.link.pattern, run.setup.query),
+            None => Link { acts: Vec::new(), ..self.link.experiment() },
+        }
+    }
+
+    /// Returns the earliest time to which free play can be rewound.
+    #[doc(hidden)]
+    pub fn live_start(&self) -> Time {
+        let run = self.trace.live().filter(|_| !self.is_branch());
+        run.map_or(Time(0), |run| run.setup.opens_at.min(self.act_time()))
     }
 
     /// Returns the session after `action`, or `None` if free play does not treat it specially.
@@ -54,7 +65,7 @@ impl Session {
         Some(match action {
             Action::Advance(time) if self.playing => self.clone().at_time((*time).max(clock.now)),
             Action::Seek(time) => paused().at_time((*time).min(clock.present)),
-            Action::Home => paused().at_time(self.trace.live()?.setup.opens_at.min(clock.now)),
+            Action::Home => paused().at_time(self.live_start()),
             Action::End => self.clone().at_time(clock.present),
             Action::TogglePlay | Action::Onward => {
                 Session { playing: !self.playing && !self.is_full(), ..self.clone() }
@@ -76,7 +87,7 @@ impl Session {
         Some(if by > 0 {
             times.find(|time| *time > clock.now).unwrap_or(clock.present)
         } else {
-            times.rfind(|time| *time < clock.now).unwrap_or(run.setup.opens_at.min(clock.now))
+            times.rfind(|time| *time < clock.now).unwrap_or(self.live_start())
         })
     }
 
@@ -155,6 +166,6 @@ impl Session {
 }
 
 /// Formats a time for `at`. Even zero has a unit, which tells it from an event's number.
-fn time_text(time: Time) -> String {
+pub(super) fn time_text(time: Time) -> String {
     if time.0 == 0 { "0ms".to_string() } else { time.exact().to_string() }
 }

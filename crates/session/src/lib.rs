@@ -19,6 +19,7 @@ use patternscope::patterns;
 mod action;
 pub mod alternatives;
 pub mod blame;
+mod branch;
 mod canonical_link;
 mod card_changes;
 mod causality;
@@ -50,6 +51,7 @@ pub mod predictions;
 pub mod progress;
 mod imported;
 mod rerun;
+mod result_playback;
 mod scene;
 pub mod survey;
 #[cfg(test)]
@@ -81,6 +83,8 @@ pub use crate::sim::time::{LocalTime, NodeId, Span, Time, parse_us};
 pub use crate::sim::world::Status;
 
 pub use action::{Action, Guess, Kind};
+#[doc(hidden)]
+pub use branch::CRAWL;
 pub use canonical_link::canonical_link;
 pub use causality::{Agreement, Clocks, Related};
 pub use columns::{Column, Pair};
@@ -175,6 +179,15 @@ pub struct Session {
     left_chapter: Option<usize>,
     /// The link to the chapter and part that the reader saw last, while another run is open.
     left_part: Option<Rc<Link>>,
+    /// The link and the speed at which the learner left free play.
+    left_play: Option<Rc<(Link, u16)>>,
+    /// In a live run that branched off from a story, the number of the link's interventions that
+    /// came with the story.
+    inherited: Option<usize>,
+    /// Whether a menu has paused the playback, which resumes when the menu closes.
+    is_held: bool,
+    /// Whether the learner has yet to see the result of their intervention in an exercise.
+    awaits_result: bool,
     /// The prepared experiment that this run belongs to.
     experiment: Option<&'static Preset>,
     /// Number of story parts at the current event that have not been shown yet.
@@ -194,6 +207,7 @@ impl PartialEq for Session {
             && self.previous_cursor == other.previous_cursor
             && self.furthest_seen == other.furthest_seen
             && self.playing == other.playing
+            && self.awaits_result == other.awaits_result
             && self.speed == other.speed
             && self.selected == other.selected
             && self.hovered == other.hovered

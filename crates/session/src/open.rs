@@ -100,11 +100,15 @@ impl Session {
             chapter,
             left_chapter: None,
             left_part: None,
+            left_play: None,
+            inherited: None,
+            is_held: false,
+            awaits_result: false,
             experiment,
             pending_parts: 0,
             trace: Rc::new(trace),
             link,
         };
-        Some(session.with_view_state())
+        Some(Session { inherited: session.count_inherited(), ..session }.with_view_state())
     }
 }

@@ -10,8 +10,13 @@ use view::Target;
 impl Session {
     /// Returns the session that results from `action`.
     pub fn update(&self, catalog: &Catalog, action: Action) -> Session {
+        let next = self.reduce(catalog, action.clone());
+        next.with_ways_back(self).with_playback_after(self, &action)
+    }
+
+    fn reduce(&self, catalog: &Catalog, action: Action) -> Session {
         if self.refused.is_some() && !matches!(action, Action::Hover(_)) {
-            return Session { refused: None, ..self.clone() }.update(catalog, action);
+            return Session { refused: None, ..self.clone() }.reduce(catalog, action);
         }
         if let Some(next) = self.update_live(catalog, &action) {
             return next;
@@ -80,6 +85,9 @@ impl Session {
                 next
             }
             Action::AddAct(text) => self.intervened(catalog, self.intervention(&text)),
+            Action::Insert(text) if self.exercise.is_some() => {
+                self.intervened(catalog, (self.link.acts.len(), text))
+            }
             Action::SetClock(node, offset_us, rate_ppm) => {
                 self.intervened(catalog, self.clock_intervention(node, offset_us, rate_ppm))
             }

@@ -102,7 +102,7 @@ impl App {
 }
 
 /// Computes a run in time slices and calls `notify` with the result.
-pub(super) fn derive(mut run: IncrementalRun, notify: impl FnOnce(Trace) + 'static) {
+pub fn derive(mut run: IncrementalRun, notify: impl FnOnce(Trace) + 'static) {
     let until = js_sys::Date::now() + SLICE_MS;
     match run.advance(|| js_sys::Date::now() < until) {
         Some(trace) => notify(trace),

@@ -25,6 +25,7 @@ use crate::panels::guarantees::guarantees;
 use crate::panels::print::Print;
 use crate::saved_progress::SaveProgress;
 use crate::share::Share;
+use crate::stage::effects::Twin;
 use crate::stage::ring;
 use crate::stage::selection_menu::selection_menu;
 use crate::story::closing::Closing;
@@ -62,9 +63,8 @@ fn render_view(view: &LazyView) -> Html {
         LazyView::State(panel) => inspect(panel),
         LazyView::Tree(panel) => html! { <TreePanel ..panel.clone() /> },
         LazyView::Measure(panel) => html! { <MeasurePanel ..panel.clone() /> },
-        LazyView::SelectionMenu(panel, side, place, inspect) => {
-            selection_menu(panel, *side, place.clone(), inspect)
-        }
+        LazyView::SelectionMenu(props) => selection_menu(props),
+        LazyView::Twin(props) => html! { <Twin ..props.clone() /> },
         LazyView::Selection(panel) => selection(panel),
         LazyView::End(panel) => end(panel),
         LazyView::Experiments(panel) => html! {

@@ -23,6 +23,8 @@ use patternscope::session::{Action, Route};
 use std::rc::Rc;
 use yew::prelude::*;
 
+pub use background_run::derive;
+
 /// Mounts the page in the document.
 pub fn mount() {
     panic::install_hook();

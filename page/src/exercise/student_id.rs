@@ -4,7 +4,7 @@
 //! `crates/course/src/exercise/assignment/student_id.rs`.
 
 use super::copy_links::HandIn;
-use super::solve::{attempt_key, play_prompt};
+use super::solve::{attempt_key, failure_label, play_prompt, waiting};
 use crate::browser::{href, window};
 use crate::panel::Panel;
 use crate::text::{capitalize, prose};
@@ -129,14 +129,15 @@ pub fn Embedded(panel: &Panel) -> Html {
                     (Some(why), _) => html! {
                         <>{ capitalize(why) }{ ". Nothing was changed." }</>
                     },
+                    (None, _) if session.awaits_result() => waiting(panel),
                     (None, None) => html! { <><b>{ "Solved." }</b>{ play_prompt(session) }</> },
                     (None, Some(_)) if attempt.spent.count == 0 => html! {},
                     (None, Some(why)) => html! {
-                        <><b>{ "Not solved. " }</b>{ prose(&capitalize(why)) }{ "." }</>
+                        <><b>{ failure_label(session) }</b>{ prose(&capitalize(why)) }{ "." }</>
                     },
                 } }
             </p>
-            <HandIn panel={panel.clone()} solved={attempt.is_solved()} />
+            <HandIn panel={panel.clone()} solved={attempt.is_solved() && !session.awaits_result()} />
         </div>
     }
 }

@@ -7,7 +7,7 @@ use crate::browser::href;
 use crate::panel::Panel;
 use crate::story::notices::notices;
 use crate::text::prose;
-use patternscope::live::{FeedItem, LiveRun, Outcome, duration};
+use patternscope::live::{FeedItem, Outcome, duration};
 use patternscope::session::{Action, Session, Span, Time};
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ const HINT: &str =
 pub fn feed(panel: &Panel, ticks: &[bool], advice: Option<&'static str>) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
-    let (items, now) = (items(session, ENTRIES_MAX), session.act_time());
+    let (items, now) = (session.feed(ENTRIES_MAX), session.act_time());
     let own = items.iter().find(|item| item.title.starts_with("You "));
     let announced = own.and_then(|item| {
         let told = item.outcomes.iter().filter_map(|outcome| match outcome {
@@ -38,6 +38,7 @@ pub fn feed(panel: &Panel, ticks: &[bool], advice: Option<&'static str>) -> Html
     };
     html! {
         <div class="live-room" data-test="story">
+            { super::way_back::way_back(panel) }
             { notices(panel) }
             if session.is_full() {
                 <p class="notice info" role="status" data-test="full">
@@ -60,18 +61,13 @@ pub fn feed(panel: &Panel, ticks: &[bool], advice: Option<&'static str>) -> Html
 
 /// The feed's newest entry as a heading.
 pub fn headline(session: &Session) -> Html {
-    let Some(item) = items(session, 1).pop() else { return html! {} };
+    let Some(item) = session.feed(1).pop() else { return html! {} };
     html! {
         <div class="live-headline">
             <h1>{ &*item.title }</h1>
             { for item.outcomes.last().map(|it| outcome(it, session.act_time())) }
         </div>
     }
-}
-
-fn items(session: &Session, most: usize) -> Vec<FeedItem> {
-    let feed = |run: &LiveRun| run.journal.feed_at(session.cursor, session.act_time(), most);
-    session.trace.live().map_or_else(Vec::new, feed)
 }
 
 #[derive(Properties, PartialEq)]

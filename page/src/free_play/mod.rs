@@ -18,13 +18,13 @@ mod action_bar;
 mod advice;
 mod clock;
 mod feed;
-mod icons;
-mod menu;
+pub mod icons;
 mod motion;
 mod scoreboard;
 mod stage;
 mod tasks;
 mod timeline;
+mod way_back;
 
 use crate::algorithm::Listing;
 use crate::browser::{adopt_styles, href};

@@ -5,7 +5,7 @@ use super::icons::{glyph, tone};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::live::{LiveRun, Style, duration};
-use patternscope::session::{Action, LiveClock, SPEEDS, Span, Time};
+use patternscope::session::{Action, CRAWL, LiveClock, SPEEDS, Span, Time};
 use patternscope::view::number;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -82,13 +82,13 @@ fn Speed(SpeedProps { slowdown_tenths, percent, send }: &SpeedProps) -> Html {
     };
     html! {
         <select class="live-speed" aria-label="Speed" data-test="speed" {onchange}>
-            { for SPEEDS.into_iter().map(option) }
+            { for [CRAWL].into_iter().chain(SPEEDS).map(option) }
         </select>
     }
 }
 
 fn scrubber(panel: &Panel, run: &LiveRun, clock: LiveClock) -> Html {
-    let start = run.setup.opens_at.min(clock.now);
+    let start = panel.session.live_start();
     let length = clock.present.since(start).0;
     let step_of = |time: Time| (time.since(start).0 * STEPS).checked_div(length).unwrap_or(STEPS);
     let oninput = panel.send.reform(move |event: InputEvent| {

@@ -1,12 +1,12 @@
 //! The "Act" section of the Settings panel, where the user injects a fault or sends a command at
 //! the current moment. Buttons such as "Crash" act on the selected node, or else on the first node.
-//! They come from `stage/selection_menu.rs`.
+//! They come from `stage/choices.rs`.
 
 use crate::panel::Panel;
 use crate::panels::interventions::Interventions;
 use crate::panels::partition::Partition;
+use crate::stage::choices::status_choices;
 use crate::stage::command_form::Command;
-use crate::stage::selection_menu::node_buttons;
 use crate::text;
 use crate::widgets::node_picker::node_select;
 use patternscope::session::Action;
@@ -34,7 +34,7 @@ pub fn faults(panel: &Panel) -> Html {
             </div>
             <div class="row">
                 { node_select(trace, "", Some(node), "Node", pick) }
-                { node_buttons(panel, node) }
+                { for status_choices(session, node).into_iter().map(|it| it.button(panel)) }
             </div>
             <Partition ..panel.clone() />
             { for commands.map(|spec| html! {

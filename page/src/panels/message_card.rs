@@ -1,9 +1,9 @@
 //! Shows the selected message in the Inspect panel, with its sender and receiver. Also says when
 //! the message arrives, or why it was lost. The buttons that drop or hold the message are in
-//! `stage/selection_menu.rs`.
+//! `stage/choices.rs`.
 
 use crate::panel::{Highlight, Panel, event_button};
-use crate::stage::selection_menu::message_buttons;
+use crate::stage::choices::{is_in_flight, message_choices};
 use crate::text;
 use patternscope::run::trace::{Ending, Message};
 use patternscope::session::Loss;
@@ -17,13 +17,19 @@ pub fn message_card(panel: &Panel, at: u32) -> Html {
         return html! {};
     };
     let (from, to) = (trace.name(message.name.from), trace.name(message.name.to));
+    let choices = message_choices(&panel.session, at, message);
     let Highlight { enter, leave, .. } = panel.highlight(Some(Target::Letter(at)));
     html! {
         <div class="letter" data-test="letter" onpointerenter={enter} onpointerleave={leave}>
             <h3>{ text::prose(trace.message_title(message)) }</h3>
             <p>{ format!("From {from} to {to}. Sent at {} in ", text::time(message.sent)) }
                 { event_button(panel, message.sent_by) }{ ". " }{ ending(panel, message) }</p>
-            <div class="row">{ message_buttons(panel, at, message) }</div>
+            <div class="row">
+                if !choices.is_empty() && !is_in_flight(&panel.session, at) {
+                    <span class="soft">{ "When it is sent:" }</span>
+                }
+                { for choices.into_iter().map(|choice| choice.button(panel)) }
+            </div>
         </div>
     }
 }

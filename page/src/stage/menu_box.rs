@@ -1,20 +1,17 @@
-//! The box around the menu of the selected node or message. The menu wraps at one of a few widths.
-//! Once placed, it moves only if it grows, or if the selection or the stage changes. The buttons
-//! are in `selection_menu.rs`, and `crates/view/src/stage/placement.rs` chooses the position in a
-//! scene.
+//! The box around the menu of the selected node or message. Once placed, it moves only if it grows,
+//! or if the selection or the stage changes. Its lines are in `selection_menu.rs`, and
+//! `crates/view/src/stage/placement.rs` chooses the position in a scene.
 //!
-//! The size of a menu depends on its buttons and on the font, so the box measures itself before it
-//! chooses a position. The menu wraps into more rows if it would otherwise cover other nodes.
+//! A menu that is opened from the stage takes the focus, and gives it back when it closes.
 
 use super::scene::Fitted;
+use crate::browser::window;
 use patternscope::draw::Rect;
 use patternscope::view::ring::overlay::Side;
 use patternscope::view::stage::menu_position;
+use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
-
-/// The maximum widths to try, in CSS pixels. `None` is the style sheet's default.
-const WIDTHS: [Option<u32>; 4] = [None, Some(380), Some(270), Some(190)];
 
 /// The position of a menu on the stage.
 #[derive(Clone, PartialEq)]
@@ -35,7 +32,6 @@ pub struct Props {
 
 /// The inputs from which a menu's current position was chosen.
 struct Placed {
-    subject: Rect,
     frame: Rect,
     scale: f64,
     size: (f64, f64),
@@ -53,10 +49,25 @@ pub fn MenuBox(Props { place, side, children }: &Props) -> Html {
             }
         });
     }
+    use_effect_with(root.clone(), |root| {
+        let focused = || window().document()?.active_element();
+        let opener = focused().filter(|it| it.closest(".stage").is_ok_and(|it| it.is_some()));
+        if let Some(menu) = root.cast::<HtmlElement>().filter(|_| opener.is_some()) {
+            let _ = menu.focus();
+        }
+        move || {
+            let is_lost = focused()
+                .is_none_or(|it| it.matches("body, .picked, .picked *").unwrap_or_default());
+            if let Some(opener) = opener.filter(|_| is_lost) {
+                // The opener may be an SVG element, which has the same `focus` method.
+                let _ = opener.unchecked_into::<HtmlElement>().focus();
+            }
+        }
+    });
     let side = if place.is_some() { "near" } else { side.word() };
     html! {
-        <div ref={root} class="picked" data-test="selected" data-side={side} role="group"
-            aria-label="Selected">
+        <div ref={root} class="picked action-menu" data-test="selected" data-side={side} role="group"
+            aria-label="Selected" tabindex="-1">
             { children.clone() }
         </div>
     }
@@ -64,36 +75,26 @@ pub fn MenuBox(Props { place, side, children }: &Props) -> Html {
 
 fn position(menu: &HtmlElement, place: Option<&Place>, before: Option<Placed>) -> Option<Placed> {
     let Some(Place::Beside(fitted, subject)) = place else {
-        let corner = if let Some(Place::At(x, y)) = place { Some((*x, *y)) } else { None };
-        set_style(menu, None, corner);
+        set_corner(menu, if let Some(Place::At(x, y)) = place { Some((*x, *y)) } else { None });
         return None;
     };
-    let (subject, frame, scale) = (*subject, fitted.frame, fitted.scale);
-    let measure = || (f64::from(menu.offset_width()), f64::from(menu.offset_height()));
+    let (frame, scale) = (fitted.frame, fitted.scale);
+    let size = (f64::from(menu.offset_width()), f64::from(menu.offset_height()));
     // Keep the position unless the menu has grown or the layout has changed, so that the menu does
     // not jump away from the pointer.
     let still_fits = |it: &Placed| {
-        let (width, height) = measure();
-        (it.subject, it.frame, it.scale) == (subject, frame, scale)
-            && width <= it.size.0
-            && height <= it.size.1
+        (it.frame, it.scale) == (frame, scale) && size.0 <= it.size.0 && size.1 <= it.size.1
     };
     if before.as_ref().is_some_and(still_fits) {
         return before;
     }
-    let sizes = WIDTHS.map(|max_width| {
-        set_style(menu, max_width, None);
-        let (width, height) = measure();
-        (width / scale, height / scale)
-    });
-    let (best, at) = menu_position(&fitted.scene, subject, &sizes, frame);
-    set_style(menu, WIDTHS[best], Some(((at.x - frame.x) * scale, (at.y - frame.y) * scale)));
-    Some(Placed { subject, frame, scale, size: measure() })
+    let (_, at) =
+        menu_position(&fitted.scene, *subject, &[(size.0 / scale, size.1 / scale)], frame);
+    set_corner(menu, Some(((at.x - frame.x) * scale, (at.y - frame.y) * scale)));
+    Some(Placed { frame, scale, size })
 }
 
-fn set_style(menu: &HtmlElement, max_width: Option<u32>, corner: Option<(f64, f64)>) {
-    let width = max_width.map(|width| format!("--menu-width:{width}px;"));
-    let corner = corner.map(|(x, y)| format!("left:{}px;top:{}px", x as i32, y as i32));
-    let _ = menu.set_attribute("style", &width.into_iter().chain(corner).collect::<String>());
-    let _ = menu.toggle_attribute_with_force("data-wrapped", max_width.is_some());
+fn set_corner(menu: &HtmlElement, corner: Option<(f64, f64)>) {
+    let style = corner.map(|(x, y)| format!("left:{}px;top:{}px", x as i32, y as i32));
+    let _ = menu.set_attribute("style", &style.unwrap_or_default());
 }

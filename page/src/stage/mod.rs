@@ -7,10 +7,14 @@
 mod animation;
 mod broken_guarantee;
 pub mod caption;
+pub mod choices;
+pub mod clicks;
 mod clock_dial;
 pub mod clock_form;
 pub mod command_form;
 pub mod disk_form;
+pub mod effects;
+mod first_touch;
 pub mod key_settings;
 pub mod menu_box;
 pub mod partition_gesture;
@@ -27,6 +31,8 @@ use crate::widgets::player::{Layer, Player};
 use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
 use broken_guarantee::VerdictBanner;
+use choices::Effect;
+use first_touch::{FirstTouch, use_first_touch};
 use key_settings::key_settings;
 use menu_box::Place;
 use partition_gesture::{CutLine, cut_menu, draw_line, on_drag};
@@ -39,8 +45,7 @@ use scene::{Fitted, SceneView};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Approximate width and height of the menu for a selected message or a partition line, in CSS
-/// pixels.
+/// Approximate width and height of the menu for a partition line, in CSS pixels.
 const MENU_SIZE: (f64, f64) = (470.0, 44.0);
 /// The default minimum size of a scene's text on the screen, in CSS pixels.
 pub const TEXT_PX: f64 = 13.0;
@@ -62,6 +67,9 @@ pub struct Props {
     /// The desired minimum size of a scene's text on the screen, in CSS pixels.
     #[prop_or(TEXT_PX)]
     pub text_px: f64,
+    /// Whether the user is editing the recorded run, so that acting does not lead to free play.
+    #[prop_or_default]
+    pub is_editing: bool,
 }
 
 impl Props {
@@ -129,7 +137,10 @@ pub fn Stage(props: &Props) -> Html {
     let drag = on_drag(session.trace.clone(), options.clone(), fitted.clone(), ring, line.setter());
     let gestures = Gestures { pick, hover: props.on_hover(), drag, pinch: Callback::from(|_| ()) };
     let panel = props.panel();
-    let menu = selection_menu::size(session).unwrap_or(MENU_SIZE);
+    let branches = session.can_branch() && !props.is_editing;
+    let effect = if branches { Effect::Branch } else { Effect::InPlace };
+    let FirstTouch { touch, loader, acting } = use_first_touch(&panel, effect, (*scene).as_ref());
+    let menu = if line.is_some() { MENU_SIZE } else { selection_menu::SIZE };
     let size = (menu.0 / zoom, menu.1 / zoom);
     // Place the menu near the selection, where it hides as little of the drawing as possible.
     let menu_position = match (session.selected, &fitted) {
@@ -148,9 +159,12 @@ pub fn Stage(props: &Props) -> Html {
         <>
         { key_settings(&panel, verdict) }
         <VerdictBanner ..panel.clone() />
-        <section class="stage" aria-label="Stage" data-test="stage" tabindex="-1" ref={container}>
-            if let Some(fitted) = fitted {
-                <SceneView session={session.clone()} {fitted} {gestures} />
+        <section class="stage" aria-label="Stage" data-test="stage" tabindex="-1" ref={container}
+            onpointermove={touch.reform(drop)} onpointerdown={touch.reform(drop)}
+            onfocusin={touch.reform(drop)}>
+            { loader }
+            if let Some((fitted, acting)) = fitted.zip(acting) {
+                <SceneView session={session.clone()} {fitted} {gestures} {acting} />
             } else if let Some(ring) = ring.filter(|_| measured) {
                 <Drawing scene={Rc::new((ring.topology)(&session.trace, session.cursor, &options))}
                     {zoom} layer={Layer::Stage} player={props.player.clone()} {gestures}
@@ -164,11 +178,11 @@ pub fn Stage(props: &Props) -> Html {
         </section>
         if let Some(cut_line) = &*line {
             if cut_line.done {
-                { cut_menu(&panel, cut_line, side, line.setter()) }
+                { cut_menu(&panel, effect, cut_line, side, line.setter()) }
             }
-        } else if session.selected.is_some() {
-            <Lazy view={LazyView::SelectionMenu(panel, side, menu_position,
-                props.inspect.clone())} />
+        } else if let Some(target) = session.selected {
+            <Lazy view={LazyView::SelectionMenu(selection_menu::Props { panel, target, effect,
+                place: menu_position, side, inspect: props.inspect.clone() })} />
         }
         </>
     }

@@ -3,6 +3,7 @@
 //! Otherwise the line is discarded. If the stage shows the nodes as a ring of cards, the drag must
 //! start on the background.
 
+use super::choices::{Effect, perform};
 use super::ring::Ring;
 use super::scene::Fitted;
 use crate::panel::Panel;
@@ -66,6 +67,7 @@ pub fn draw_line(line: &CutLine, (width, height): (f64, f64)) -> Html {
 /// The menu that chooses which directions to cut.
 pub fn cut_menu(
     panel: &Panel,
+    effect: Effect,
     line: &CutLine,
     at: Side,
     set: UseStateSetter<Option<CutLine>>,
@@ -81,10 +83,10 @@ pub fn cut_menu(
         Callback::from(move |_: MouseEvent| set.set(None))
     };
     let button = |label: &'static str, title: String, test: &'static str, intervention: String| {
-        let (send, set) = (panel.send.clone(), set.clone());
+        let (panel, set) = (panel.clone(), set.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             set.set(None);
-            send.emit(Action::AddAct(intervention.clone()));
+            perform(&panel, effect, Action::AddAct(intervention.clone()));
         });
         html! {
             <button class="button small" data-test={test} aria-label={format!("{label}: {title}")}

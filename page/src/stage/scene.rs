@@ -2,9 +2,10 @@
 //! tooltips, and are marked when selected or hovered. The duration of the animation, for a single
 //! step and for playback, is set here.
 //!
-//! Clicks go to `mod.rs`, and drags to `partition_gesture.rs`.
+//! Clicks go to `clicks.rs`, and drags to `partition_gesture.rs`.
 
 use super::animation::Animation;
+use super::clicks::{Acting, use_listeners};
 use super::scene_patch::{Handle, Handled};
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
 use patternscope::draw::text::MIN_SIZE;
@@ -64,22 +65,25 @@ pub struct Props {
     pub session: Rc<Session>,
     pub fitted: Fitted,
     pub gestures: Gestures,
+    pub acting: Acting,
 }
 
 #[component]
-pub fn SceneView(Props { session, fitted, gestures }: &Props) -> Html {
+pub fn SceneView(Props { session, fitted, gestures, acting }: &Props) -> Html {
     let root = use_node_ref();
     let Fitted { scene, frame, .. } = fitted;
     let handlers = use_handlers(&root, frame.width, gestures.clone());
+    let listeners = use_listeners(&handlers, &gestures.pick, &acting.act);
     let view_box = [frame.x, frame.y, frame.width, frame.height].map(number).join(" ");
     let duration_ms = if session.playing { session.gap_ms().min(PLAYING_MS) } else { STEP_MS };
     html! {
         <svg ref={root} class="scene" role="group" aria-label={scene.summary.clone()}
-            viewBox={view_box} onclick={handlers.click()} onkeydown={handlers.key()}
-            onpointerdown={handlers.down()} onpointermove={handlers.moved()}
+            viewBox={view_box} onclick={listeners.click} onkeydown={listeners.key}
+            oncontextmenu={listeners.context_menu}
+            onpointerdown={listeners.down} onpointermove={handlers.moved()}
             onpointerup={handlers.up(Phase::Dropped)} onpointercancel={handlers.up(Phase::Canceled)}
             onpointerover={handlers.over()} onpointerleave={handlers.leave()}>
-            <Animation scene={scene.clone()} handles={handles(session, scene)} {duration_ms}
+            <Animation scene={scene.clone()} handles={acting.handles.clone()} {duration_ms}
                 position={(session.cursor, session.page().number)} />
         </svg>
     }

@@ -1,253 +1,225 @@
-//! The menu of a clicked node ("Crash", "Pause", "Cut off") or message ("Hold", "Drop",
-//! "Duplicate"). A node's first two commands are shown directly. "More" has all of its commands,
-//! and the forms for its clock and disk. In an exercise, a hint says if nothing is allowed or no
-//! interventions are left.
+//! The menu of a node or a message, in free play, in a story and in an exercise. It lists the
+//! faults first, then a node's first commands, and closes when something is chosen. Its last line
+//! unfolds all commands and the forms for the clock and the disk. `menu.css` has its styles.
 
+use super::choices::{Choice, Effect, is_in_flight, message_choices, node_choices, perform};
 use super::clock_form::Clock;
 use super::command_form::{Command, Fields};
 use super::disk_form::Disk;
 use super::menu_box::{MenuBox, Place};
+use crate::browser::adopt_styles;
+use crate::chunks::{missing_chunk, when_loaded};
+use crate::free_play::icons::{glyph, tone};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::lesson::CommandSpec;
+use patternscope::link::Link;
+use patternscope::live::Style;
 use patternscope::run::trace::{Actor, Message};
 use patternscope::session::target_text::message_name;
-use patternscope::session::{Action, NodeId, Session, Status, Time};
+use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::Target;
 use patternscope::view::ring::overlay::Side;
+use std::sync::Once;
 use yew::prelude::*;
 
-/// Number of commands that the menu shows without opening "More". Each is shown as a compact form.
+/// Number of commands that the menu shows before it is unfolded.
 const QUICK_COMMANDS: usize = 2;
+/// The menu's approximate width and height, in CSS pixels.
+pub const SIZE: (f64, f64) = (250.0, 270.0);
 
-/// The menu for the selected node or message. Without a `place`, it is put at the edge `side`.
-pub fn selection_menu(
-    panel: &Panel,
-    side: Side,
-    place: Option<Place>,
-    inspect: &Callback<()>,
-) -> Html {
-    let session = &panel.session;
-    let trace = &session.trace;
-    let Some(target) = session.selected else {
-        return html! {};
-    };
-    let (name, body) = match target {
-        Target::Node(node) => (trace.name(node).to_string(), node_body(panel, node)),
-        // The diagram handles selected events.
-        Target::Event(_) => return html! {},
-        Target::Letter(at) => match trace.letters.get(at as usize) {
-            Some(message) => {
-                (trace.message_title(message).to_string(), message_buttons(panel, at, message))
+#[derive(Properties, Clone, PartialEq)]
+pub struct Props {
+    pub panel: Panel,
+    pub target: Target,
+    pub effect: Effect,
+    pub place: Option<Place>,
+    /// The edge of the stage to use if there is no `place`.
+    pub side: Side,
+    /// Opens the inspector.
+    pub inspect: Callback<()>,
+}
+
+/// The menu of `props.target`.
+pub fn selection_menu(props: &Props) -> Html {
+    static STYLES: Once = Once::new();
+    STYLES.call_once(|| adopt_styles(include_str!("menu.css")));
+    html! { <Menu key={format!("{:?}", props.target)} ..props.clone() /> }
+}
+
+#[component]
+fn Menu(Props { panel, target, effect, place, side, inspect }: &Props) -> Html {
+    let (session, trace) = (&panel.session, &panel.session.trace);
+    // The inspector needs the selection, so the menu closes without ending it.
+    let is_inspected = use_state(|| false);
+    use_effect_with(*effect, {
+        let session = session.clone();
+        move |effect| {
+            if *effect == Effect::Branch {
+                prefetch(session.live_until(0));
             }
+        }
+    });
+    let effect = match target {
+        Target::Letter(id) if !is_in_flight(session, *id) => Effect::InPlace,
+        _ => *effect,
+    };
+    let choose = {
+        let panel = panel.clone();
+        Callback::from(move |action| perform(&panel, effect, action))
+    };
+    let (title, lines, more) = match *target {
+        _ if *is_inspected => return html! {},
+        Target::Node(node) => {
+            (trace.name(node), node_lines(panel, node, &choose), forms(panel, node, &choose))
+        }
+        Target::Letter(id) => match trace.letters.get(id as usize) {
+            Some(it) => (trace.message_title(it), message_lines(session, id, it, &choose), None),
             None => return html! {},
         },
+        // The diagram handles selected events.
+        Target::Event(_) => return html! {},
     };
-    let inspect = inspect.reform(|_: MouseEvent| ());
+    let inspect = inspect.reform(move |_: MouseEvent| is_inspected.set(true));
+    let note = match effect {
+        Effect::Branch => Some("Your action continues in Free play."),
+        Effect::InPlace => (session.live.is_some() && session.playing)
+            .then_some("The clock waits while this is open."),
+    };
     html! {
-        <MenuBox {place} {side}>
-            <button class="name" data-test="show-state" title="Show its state"
-                onclick={inspect}>{ name }</button>
-            { body }
-            <button class="button square small bare close" aria-label="Select nothing" title="Esc"
+        <MenuBox place={place.clone()} side={*side}>
+            <strong>{ title }</strong>
+            { lines.unwrap_or_else(|| nothing_allowed(session)) }
+            <button class="choice" data-test="show-state" onclick={inspect}>
+                { glyph(Style::Read) }{ "Inspect" }</button>
+            { for more }
+            <button class="button square small bare close" aria-label="Close the menu" title="Esc"
                 onclick={panel.on(Action::Select(None))}>{ icon("cross") }</button>
+            { for note.map(|note| html! { <p class="held">{ note }</p> }) }
         </MenuBox>
     }
 }
 
-/// Returns the approximate size of the selected node's menu on the ring, in CSS pixels.
-pub fn size(session: &Session) -> Option<(f64, f64)> {
-    let Some(Target::Node(node)) = session.selected else { return None };
-    let kind = session.trace.cast[node.index()].kind;
-    let mut commands = session.declared.commands.iter();
-    let has_commands = commands.any(|spec| spec.to == kind && session.offers(spec.verb));
-    Some(match (has_commands, &session.exercise) {
-        (true, _) => (560.0, 72.0),
-        (false, Some(_)) => (440.0, 44.0),
-        (false, None) => (340.0, 44.0),
+/// Loads the code that the run of `link` needs.
+fn prefetch(link: Link) {
+    if let Some(chunk) = missing_chunk(&link) {
+        when_loaded(&chunk, move |is_loaded| {
+            if is_loaded {
+                prefetch(link);
+            }
+        });
+    }
+}
+
+fn line(choice: Choice, choose: &Callback<Action>) -> Html {
+    let action = choice.action();
+    html! {
+        <button class={classes!("choice", tone(choice.style))} data-test={choice.test_id}
+            onclick={choose.reform(move |_: MouseEvent| action.clone())}>
+            { glyph(choice.style) }{ choice.label }</button>
+    }
+}
+
+/// Returns the commands that `actor` takes, and that the session allows.
+fn commands<'s>(session: &'s Session, actor: &'s Actor) -> impl Iterator<Item = &'s CommandSpec> {
+    let is_accepted =
+        |spec: &CommandSpec| session.accepts(&format!("{}.{}", spec.verb, actor.code));
+    session.declared.commands.iter().filter(move |spec| spec.to == actor.kind && is_accepted(spec))
+}
+
+/// Returns whether the session allows the forms for the clock and for the disk of `actor`.
+fn has_clock_and_disk(session: &Session, actor: &Actor) -> (bool, bool) {
+    let accepts = |verb: &str| session.accepts(&format!("{verb}.{}", actor.code));
+    // Disk speed is irrelevant in a run without an fsync.
+    let uses_disk = session.trace.costs.forced_writes > 0 || session.live.is_some();
+    (accepts("clock"), uses_disk && accepts("disk"))
+}
+
+/// The faults and the first commands of a node, or `None` if nothing can be done with it.
+fn node_lines(panel: &Panel, node: NodeId, choose: &Callback<Action>) -> Option<Html> {
+    let session = &panel.session;
+    let actor = &session.trace.cast[node.index()];
+    // An exercise allows few commands, so they all fit into the menu with all of their arguments.
+    let (most, fields) = match session.exercise {
+        Some(_) => (usize::MAX, Fields::Inline),
+        None => (QUICK_COMMANDS, Fields::Values),
+    };
+    let faults = node_choices(session, node).into_iter().map(|choice| line(choice, choose));
+    let form = |spec: &CommandSpec| {
+        html! {
+            <Command key={spec.verb} spec={*spec} {fields} session={session.clone()}
+                send={choose.clone()} to={node} />
+        }
+    };
+    let (faults, forms): (Vec<Html>, Vec<Html>) =
+        (faults.collect(), commands(session, actor).take(most).map(form).collect());
+    let has_more = has_clock_and_disk(session, actor) != (false, false);
+    (has_more || faults.len() + forms.len() > 0).then(|| html! { <>{ for faults }{ for forms }</> })
+}
+
+/// The line that unfolds the node's commands, its clock and its disk. Outside free play, the clock
+/// and the disk are set in the recorded run, and the menu stays open for further adjustments.
+fn forms(panel: &Panel, node: NodeId, choose: &Callback<Action>) -> Option<Html> {
+    let session = &panel.session;
+    let actor = &session.trace.cast[node.index()];
+    let (has_clock, has_disk) = has_clock_and_disk(session, actor);
+    let folded: Vec<_> = commands(session, actor).filter(|_| session.exercise.is_none()).collect();
+    let parts = [(!folded.is_empty(), "commands"), (has_clock, "clock"), (has_disk, "disk")];
+    let parts: Vec<&str> = parts.into_iter().filter(|(has, _)| *has).map(|(_, it)| it).collect();
+    parts.first()?;
+    Some(html! {
+        <details class="more" data-test="more">
+            <summary class="choice">
+                { icon("plus") }{ crate::text::capitalize(&parts.join(", ")) }</summary>
+            <div class="forms">
+                { for folded.into_iter().map(|spec| html! {
+                    <Command key={spec.verb} spec={*spec} fields={Fields::All}
+                        session={session.clone()} send={choose.clone()} to={node} />
+                }) }
+                if has_clock {
+                    <Clock session={session.clone()} send={panel.send.clone()} {node} />
+                }
+                if has_disk {
+                    <Disk session={session.clone()} send={panel.send.clone()} {node} />
+                }
+            </div>
+        </details>
     })
 }
 
-/// The actions for a node.
-fn node_body(panel: &Panel, node: NodeId) -> Html {
-    let session = &panel.session;
-    let actor = &session.trace.cast[node.index()];
-    let accepts = |verb: &str| session.accepts(&format!("{verb}.{}", actor.code));
-    let commands = session.declared.commands.iter();
-    let commands: Vec<_> = commands.filter(|it| it.to == actor.kind && accepts(it.verb)).collect();
-    // An exercise allows few commands, so they all fit into the menu with all of their arguments.
-    let (quick, fields, folded) = match session.exercise {
-        Some(_) => (commands.len(), Fields::Inline, &[][..]),
-        None => (QUICK_COMMANDS, Fields::Values, &commands[..]),
-    };
-    // Disk speed is irrelevant in a run without an fsync.
-    let has_disk = session.trace.costs.forced_writes > 0 && accepts("disk");
-    let clock = accepts("clock");
-    let more = clock || has_disk || !folded.is_empty();
-    let faults: Vec<Fault> = status_faults(session, node).chain(cut_off(session, node)).collect();
-    if commands.is_empty() && faults.is_empty() && !more {
-        return nothing_allowed(session);
-    }
-    let form = |spec: &CommandSpec, fields: Fields| {
+/// The faults of a message, or `None` if an exercise allows none.
+fn message_lines(
+    session: &Session,
+    id: u32,
+    message: &Message,
+    choose: &Callback<Action>,
+) -> Option<Html> {
+    let choices = message_choices(session, id, message);
+    let is_exercise = session.exercise.is_some();
+    let can_drag =
+        is_exercise && session.accepts(&format!("delay.{}", message_name(&session.trace, message)));
+    (!is_exercise || can_drag || !choices.is_empty()).then(|| {
         html! {
-            <Command key={format!("{} {}", spec.verb, node.0)} spec={*spec} {fields}
-                session={session.clone()} send={panel.send.clone()} to={node} />
+            <>
+                if !choices.is_empty() && !is_in_flight(session, id) {
+                    <p class="hint">{ "When it is sent:" }</p>
+                }
+                { for choices.into_iter().map(|choice| line(choice, choose)) }
+                if can_drag {
+                    <p class="hint">{ "Drag its arrow in the diagram to delay it." }</p>
+                }
+            </>
         }
-    };
-    html! {
-        <>
-            { for commands.iter().take(quick).map(|spec| form(spec, fields)) }
-            { for faults.into_iter().map(|fault| fault.button(panel)) }
-            <details class="more" data-test="more" hidden={!more}>
-                <summary class="button small">{ "More" }</summary>
-                <div class="forms">
-                    { for folded.iter().map(|spec| form(spec, Fields::All)) }
-                    if clock {
-                        <Clock key="clock" session={session.clone()} send={panel.send.clone()}
-                            {node} />
-                    }
-                    if has_disk {
-                        <Disk key="disk" session={session.clone()} send={panel.send.clone()}
-                            {node} />
-                    }
-                </div>
-            </details>
-        </>
-    }
+    })
 }
 
 /// Explains why an exercise offers no action for the selected node or message.
 fn nothing_allowed(session: &Session) -> Html {
-    let takes_command = |actor: &&Actor| {
-        let mut commands = session.declared.commands.iter().filter(|it| it.to == actor.kind);
-        commands.any(|it| session.accepts(&format!("{}.{}", it.verb, actor.code)))
-    };
+    let takes_command = |actor: &&Actor| commands(session, actor).next().is_some();
     let text = match session.trace.cast.iter().filter(takes_command).collect::<Vec<_>>()[..] {
         _ if session.is_budget_spent() => "No interventions left. Remove one first.".to_string(),
         [only] => format!("This exercise allows nothing here. Click {}.", only.name),
         _ => "This exercise allows nothing here.".to_string(),
     };
-    html! { <span class="hint" data-test="nothing-allowed">{ text }</span> }
-}
-
-/// A fault or repair that one click applies to a node.
-struct Fault {
-    label: &'static str,
-    test_id: &'static str,
-    intervention: String,
-}
-
-impl Fault {
-    fn button(self, panel: &Panel) -> Html {
-        html! {
-            <button class="button small" data-test={self.test_id}
-                onclick={panel.on(Action::AddAct(self.intervention))}>{ self.label }</button>
-        }
-    }
-}
-
-/// The crash, restart, pause and resume buttons that apply to the node's status.
-pub fn node_buttons(panel: &Panel, node: NodeId) -> Html {
-    status_faults(&panel.session, node).map(|fault| fault.button(panel)).collect()
-}
-
-fn status_faults(session: &Session, node: NodeId) -> impl Iterator<Item = Fault> {
-    let all: &[_] = match session.trace.stage().statuses(session.cursor)[node.index()] {
-        Status::Up => &[("Crash", "crash"), ("Pause", "pause")],
-        Status::Paused => &[("Crash", "crash"), ("Resume", "resume")],
-        Status::Down => &[("Restart", "restart")],
-    };
-    let code = &session.trace.cast[node.index()].code;
-    let fault = move |&(label, verb)| Fault {
-        label,
-        test_id: verb,
-        intervention: format!("{verb}.{code}"),
-    };
-    all.iter().map(fault).filter(|fault| session.accepts(&fault.intervention))
-}
-
-/// Returns the fault that cuts all connections of `node`. If any of them is cut already, returns
-/// the repair of the whole network instead. Returns `None` if there is no other node, or if the
-/// session does not accept the intervention.
-fn cut_off(session: &Session, node: NodeId) -> Option<Fault> {
-    let trace = &session.trace;
-    let cuts = trace.stage().cuts(session.cursor);
-    let (label, test, intervention) = if cuts.iter().any(|(from, to)| *from == node || *to == node)
-    {
-        ("Reconnect", "reconnect", "heal".to_string())
-    } else {
-        ("Cut off", "cut-off", format!("split.{}", trace.cast[node.index()].code))
-    };
-    (trace.cast.len() > 1 && session.accepts(&intervention)).then_some(Fault {
-        label,
-        test_id: test,
-        intervention,
-    })
-}
-
-/// The fault buttons for the message with index `at`. If the message is in flight, a fault is added
-/// at the current event. Otherwise it is added at the moment when the message is sent.
-pub fn message_buttons(panel: &Panel, at: u32, message: &Message) -> Html {
-    let session = &panel.session;
-    let trace = &session.trace;
-    let is_in_flight = trace.in_flight(session.cursor).any(|(other, _)| other == at);
-    let name = message_name(trace, message);
-    let accepts = |verb: &str| session.accepts(&format!("{verb}.{name}"));
-    let can_delay = session.exercise.is_some() && accepts("delay");
-    let has_buttons = ["hold", "drop", "dup"].into_iter().any(accepts);
-    if !(has_buttons || can_delay || is_in_flight && accepts("deliver")) {
-        return nothing_allowed(session);
-    }
-    let button = |label: &'static str, verb: &'static str| {
-        let text = format!("{verb}.{name}");
-        let action = match fault_time(session, message).filter(|_| verb != "deliver") {
-            Some(time) => Action::Insert(format!("{}.{text}", time.exact())),
-            None => Action::AddAct(text),
-        };
-        // Dropping or delivering a message closes its menu.
-        let (send, closes_menu) = (panel.send.clone(), matches!(verb, "drop" | "deliver"));
-        let onclick = move |_: MouseEvent| {
-            send.emit(action.clone());
-            if closes_menu {
-                send.emit(Action::Select(None));
-            }
-        };
-        html! {
-            if accepts(verb) {
-                <button class="button small" data-test={format!("letter-{verb}")} {onclick}>
-                    { label }</button>
-            }
-        }
-    };
-    html! {
-        <>
-            if is_in_flight {
-                { button("Deliver now", "deliver") }
-            } else if has_buttons {
-                <span class="soft">{ "When it is sent:" }</span>
-            }
-            { button("Hold", "hold") }
-            { button("Drop", "drop") }
-            { button("Duplicate", "dup") }
-            if can_delay {
-                <span class="hint">{ "Drag its arrow to delay it" }</span>
-            }
-        </>
-    }
-}
-
-/// Returns the time at which a fault reaches `message`, or `None` if the current time does.
-///
-/// Interventions come after all events of their time. So a fault for a message that arrives at this
-/// very time must come a microsecond earlier.
-fn fault_time(session: &Session, message: &Message) -> Option<Time> {
-    let (trace, now) = (&session.trace, session.act_time());
-    let mut in_flight = trace.in_flight(session.cursor);
-    let time = if in_flight.any(|(_, other)| std::ptr::eq(other, message)) {
-        Some(now).filter(|now| trace.end_time(message) == Some(*now) && message.held.is_none())?
-    } else {
-        message.sent
-    };
-    let is_too_late = trace.end_time(message) == Some(time);
-    Some(Time(time.0.saturating_sub(u64::from(is_too_late))))
+    html! { <p class="hint" data-test="nothing-allowed">{ text }</p> }
 }

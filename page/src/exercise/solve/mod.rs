@@ -30,14 +30,15 @@ use std::rc::Rc;
 use verdict::verdict;
 use yew::prelude::*;
 
-pub(super) use verdict::play_prompt;
+pub(super) use verdict::{failure_label, play_prompt, waiting};
 
 /// The column of an exercise.
 #[component]
 pub fn Solve(panel: &Panel) -> Html {
     let session = &panel.session;
     let attempt = use_memo(attempt_key(session), |_| session.attempt());
-    let solved = attempt.as_ref().as_ref().is_some_and(Attempt::is_solved);
+    let solved =
+        attempt.as_ref().as_ref().is_some_and(Attempt::is_solved) && !session.awaits_result();
     use_solved(session);
     let (Some(exercise), Some(attempt)) = (&session.exercise, attempt.as_ref()) else {
         return html! {};
@@ -65,7 +66,7 @@ pub fn Solve(panel: &Panel) -> Html {
                             altered the exercise's {parts}. It is shown and judged with the \
                             original exercise.") }</span></p>
                     }
-                    { verdict(session, attempt, &own) }
+                    { verdict(panel, attempt, &own) }
                     if let Some(why) = &session.refused {
                         <p class="notice warn" role="alert" data-test="refused">
                             <span>{ capitalize(why) }{ ". Nothing was changed." }</span></p>

@@ -1,22 +1,28 @@
 //! An exercise's verdict after the first attempt, such as "Solved with 2 interventions" or "Not
 //! solved", and the prompt "Play on to see it happen." An attempt with interventions left is only
 //! "Not finished". The reason for a failure comes from `crates/course/src/exercise/attempt.rs`.
+//!
+//! After an intervention, there is no verdict until the run has shown its result.
 
 use super::interventions;
+use crate::panel::Panel;
 use crate::text::{capitalize, prose};
 use patternscope::exercise::Attempt;
 use patternscope::run::trace::PlannedIntervention;
-use patternscope::session::Session;
+use patternscope::session::{Action, Session};
 use yew::prelude::*;
 
 /// Whether the exercise is solved, and if not, what happened instead. Empty until the first try.
 pub(super) fn verdict(
-    session: &Session,
+    panel: &Panel,
     attempt: &Attempt,
     own: &[(u32, &PlannedIntervention)],
 ) -> Html {
-    let used = attempt.spent.count;
+    let (session, used) = (&panel.session, attempt.spent.count);
     match &attempt.missing {
+        _ if session.awaits_result() => html! {
+            <p class="pinned open" data-test="awaiting">{ waiting(panel) }</p>
+        },
         None => html! {
             <p class="pinned good" data-test="solved">
                 <b>{ format!("Solved with {}", interventions(used)) }</b>
@@ -25,9 +31,27 @@ pub(super) fn verdict(
         Some(_) if own.is_empty() && used == 0 => html! {},
         Some(why) => html! {
             <p class="pinned open" data-test="unsolved">
-                <b>{ if session.is_budget_spent() { "Not solved. " } else { "Not finished. " } }</b>
+                <b>{ failure_label(session) }</b>
                 { prose(&capitalize(why)) }{ "." }</p>
         },
+    }
+}
+
+/// Returns the start of the verdict on an attempt that does not solve the exercise.
+pub(in crate::exercise) fn failure_label(session: &Session) -> &'static str {
+    if session.is_budget_spent() { "Not solved. " } else { "Not finished. " }
+}
+
+/// The text that stands in for the verdict until the run has shown the result.
+pub(in crate::exercise) fn waiting(panel: &Panel) -> Html {
+    let text =
+        if panel.session.playing { "Watch what happens. " } else { "Play on to see the result. " };
+    html! {
+        <>
+            <b>{ text }</b>
+            <button class="inline" data-test="skip-to-result" onclick={panel.on(Action::End)}>
+                { "Skip to the end" }</button>
+        </>
     }
 }
 

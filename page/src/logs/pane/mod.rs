@@ -72,6 +72,7 @@ impl Pane {
             inspect: Callback::noop(),
             lanes: self.lanes.clone(),
             text_px: TEXT_PX,
+            is_editing: false,
         };
         let lanes = self.lanes.as_ref().map_or(trace.cast.len(), |lanes| lanes.len());
         let height = lanes.min(BUTTONS_MAX) * 44 + 180;

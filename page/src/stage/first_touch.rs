@@ -1,0 +1,60 @@
+//! Loads the effects of a recorded run's scene (`effects.rs`) when the user first points at the
+//! stage or moves the focus there, so that they are no part of the first visit.
+
+use super::choices::Effect;
+use super::clicks::Acting;
+use super::effects::{self, Effects};
+use super::scene::handles;
+use crate::lazy::{Lazy, LazyView};
+use crate::panel::Panel;
+use patternscope::draw::{Scene, Subject};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The state of the effects.
+pub struct FirstTouch {
+    /// Starts loading the effects.
+    pub touch: Callback<()>,
+    /// The component that loads them, once the stage has been touched.
+    pub loader: Html,
+    /// The acting items of the scene, if there is one.
+    pub acting: Option<Acting>,
+}
+
+/// Returns the effects in `scene`. A tap that comes before they are loaded is applied afterwards.
+#[hook]
+pub fn use_first_touch(panel: &Panel, effect: Effect, scene: Option<&Rc<Scene>>) -> FirstTouch {
+    let is_touched = use_state_eq(|| false);
+    let effects = use_state(|| None::<Effects>);
+    let early_tap = use_mut_ref(|| None::<(String, u32)>);
+    let touch = use_callback(is_touched.setter(), |(), is_touched| is_touched.set(true));
+    let notify = use_callback(effects.setter(), |loaded, effects| effects.set(Some(loaded)));
+    let (session, cursor) = (&panel.session, panel.session.cursor);
+    let acting = scene.map(|scene| match &*effects {
+        Some(effects) => effects.emit((panel.clone(), effect, scene.clone())),
+        None => {
+            let (early_tap, items) = (early_tap.clone(), scene.clone());
+            let remember = move |key: String| {
+                // A node opens its menu instead.
+                let subject = items.item(&key).and_then(|item| item.subject);
+                let has_menu = matches!(subject, Some(Subject::Node(_) | Subject::PartOf(_)));
+                early_tap.replace((!has_menu).then_some((key, cursor)));
+                false
+            };
+            Acting { handles: handles(session, scene), act: remember.into() }
+        }
+    });
+    let loaded = acting.clone().filter(|_| effects.is_some());
+    use_effect_with(loaded.is_some(), move |_| {
+        let tap = early_tap.take().filter(|(_, event)| *event == cursor);
+        if let Some((acting, (key, _))) = loaded.zip(tap) {
+            acting.act.emit(key);
+        }
+    });
+    let loader = html! {
+        if *is_touched && scene.is_some() && session.live.is_none() {
+            <Lazy view={LazyView::Twin(effects::Props { session: session.clone(), notify })} />
+        }
+    };
+    FirstTouch { touch, loader, acting }
+}

@@ -63,10 +63,7 @@ impl Session {
     ) -> (usize, String) {
         let time = self.act_time();
         let prefix = format!("clock.{}.", self.trace.cast[node.index()].code);
-        let sign = if offset_us < 0 { "-" } else { "" };
-        let offset = Span(offset_us.unsigned_abs()).exact();
-        let rate = f64::from(rate_ppm) / 10_000.0;
-        let intervention = format!("{}.{prefix}{sign}{offset},{rate}%", time.exact());
+        let intervention = format!("{}.{prefix}{}", time.exact(), clock_text(offset_us, rate_ppm));
         let earlier = |text: &String| {
             intervention::split_time(text)
                 .is_some_and(|(at, rest)| at == time && rest.starts_with(&prefix))
@@ -136,4 +133,11 @@ impl Session {
         }
         link
     }
+}
+
+/// Formats a clock's offset and rate as in an intervention: `-5ms,120%`.
+pub(super) fn clock_text(offset_us: i64, rate_ppm: u32) -> String {
+    let sign = if offset_us < 0 { "-" } else { "" };
+    let offset = Span(offset_us.unsigned_abs()).exact();
+    format!("{sign}{offset},{}%", f64::from(rate_ppm) / 10_000.0)
 }

@@ -1,5 +1,6 @@
 //! Tests of sessions, written as sequences of actions on the quorum pattern.
 
+mod branches;
 mod exercises;
 mod free_play;
 mod interaction;

@@ -11,7 +11,12 @@ pub fn action_bar(panel: &Panel) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
     let [traffic, chaos] = run.journal.switches_at(session.act_time());
-    let buttons = session.trace.live_buttons(session.cursor);
+    let mut buttons = session.trace.live_buttons(session.cursor);
+    if let Some(repair) = buttons.last_mut().filter(|repair| repair.action.is_none())
+        && !session.hardware_resets().is_empty()
+    {
+        *repair = repair.clone().does("repair", "reset clocks and disks");
+    }
     let class = classes!("live-bar", (buttons.len() > 4).then_some("five"));
     html! {
         <div {class} role="group" aria-label="Actions" data-test="actions">

@@ -15,7 +15,7 @@ use yew::prelude::*;
 pub struct Acting {
     /// The handles of these items, and those of all nodes and messages.
     pub handles: Rc<[Handle]>,
-    /// Applies the effect of the top-level item with this key. Returns false if it has none.
+    /// Applies the effect of the item with this key or part name. Returns false if it has none.
     pub act: Callback<String, bool>,
 }
 
@@ -90,8 +90,22 @@ pub fn use_listeners(
     Listeners { click: click.into(), key: key.into(), context_menu, down: down.into() }
 }
 
-/// Returns the key of the top-level item on which `event` occurred.
+/// Returns the name of the child `key` of the top-level item `parent`. It starts and ends with a
+/// slash, so that a pattern cannot mistake it for a top-level key.
+pub fn part_name(parent: &str, key: &str) -> String {
+    format!("/{parent}/{key}/")
+}
+
+/// Returns the key of the top-level item on which `event` occurred, or the name of its acting part.
 fn item_key(event: &Event) -> Option<String> {
     let element = event.target()?.dyn_into::<Element>().ok()?;
-    element.closest(".scene > g > [data-key]").ok()??.get_attribute("data-key")
+    let parent = |item: &Element| item.parent_element().filter(|it| it.has_attribute("data-key"));
+    let mut nested: Vec<Element> =
+        std::iter::successors(element.closest("[data-key]").ok()?, parent).collect();
+    let item = nested.pop()?.get_attribute("data-key")?;
+    let part = nested.pop().filter(|part| part.matches(".acts").unwrap_or_default());
+    Some(match part.and_then(|part| part.get_attribute("data-key")) {
+        Some(part) => part_name(&item, &part),
+        None => item,
+    })
 }

@@ -4,13 +4,13 @@
 //! run, which is loaded and computed when the user first points at the scene.
 
 use super::choices::{Effect, perform, verb};
-use super::clicks::Acting;
+use super::clicks::{Acting, part_name};
 use super::scene::handles;
 use super::scene_patch::{Handle, Handled};
 use crate::app::derive;
 use crate::chunks::when_loaded;
 use crate::panel::Panel;
-use patternscope::draw::{Scene, Subject};
+use patternscope::draw::{Item, Scene, Subject};
 use patternscope::live::Click;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
@@ -30,8 +30,8 @@ pub type Effects = Callback<(Panel, Effect, Rc<Scene>), Acting>;
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub session: Rc<Session>,
-    /// Receives the effects once the twin is computed.
-    pub notify: Callback<Effects>,
+    /// Receives a run and its effects, once its twin is computed.
+    pub notify: Callback<(Rc<Trace>, Effects)>,
 }
 
 /// An invisible component that computes the twin of each run.
@@ -46,7 +46,7 @@ pub fn Twin(Props { session, notify }: &Props) -> Html {
             let Some(lesson) = lesson else { return };
             derive(lesson.derive(&link), move |twin| {
                 if wanted.get() {
-                    notify.emit(effects(session.trace.clone(), twin));
+                    notify.emit((session.trace.clone(), effects(twin)));
                 }
             });
         });
@@ -55,12 +55,11 @@ pub fn Twin(Props { session, notify }: &Props) -> Html {
     html! {}
 }
 
-fn effects(recorded: Rc<Trace>, twin: Trace) -> Effects {
+fn effects(twin: Trace) -> Effects {
     Callback::from(move |(panel, effect, scene): (Panel, Effect, Rc<Scene>)| {
         let (session, event) = (&panel.session, panel.session.cursor);
-        let is_twin = Rc::ptr_eq(&recorded, &session.trace)
-            && twin.record(event).chain == recorded.record(event).chain;
-        let mut clicks = if is_twin { twin.live_clicks(event, &scene) } else { Vec::new() };
+        let is_twin = twin.record(event).chain == session.trace.record(event).chain;
+        let mut clicks = if is_twin { clicks_in(&twin, event, &scene) } else { Vec::new() };
         clicks.retain(|(_, click)| match click {
             Click::Act(_, text) => session.offers(verb(text)),
             Click::Set(..) => session.exercise.is_none(),
@@ -68,6 +67,22 @@ fn effects(recorded: Rc<Trace>, twin: Trace) -> Effects {
         });
         acting(&panel, effect, &scene, clicks)
     })
+}
+
+/// Returns the effects in `scene` after `event` of the live run `trace`: those of the top-level
+/// items, and those of the parts of nodes and of acting items.
+pub fn clicks_in(trace: &Trace, event: u32, scene: &Scene) -> Vec<(String, Click)> {
+    let mut clicks = trace.live_clicks(event, scene);
+    let responds = |item: &&Item| {
+        matches!(item.subject, Some(Subject::Node(_))) || clicks.iter().any(|it| it.0 == item.key)
+    };
+    let mut parts = Scene::new(scene.room);
+    for item in scene.items.iter().filter(responds) {
+        let part = |child: &Item| Item::new(part_name(&item.key, &child.key), child.bounds);
+        parts.items.extend(item.children.iter().map(part));
+    }
+    clicks.extend(trace.live_clicks(event, &parts));
+    clicks
 }
 
 /// Returns the items of `scene` that have the effects `clicks`.
@@ -143,7 +158,11 @@ fn all_handles(session: &Session, scene: &Scene, clicks: &[(String, Click)]) -> 
             _ => None,
         };
         let class = own.map_or_else(|| "acts".to_string(), |own| format!("{} acts", own.class));
-        Handle { of: Handled::Key(key.clone()), class, label }
+        let of = match key.strip_prefix('/').and_then(|it| it.strip_suffix('/')?.split_once('/')) {
+            Some((parent, part)) => Handled::PartOf(parent.to_string(), part.to_string()),
+            None => Handled::Key(key.clone()),
+        };
+        Handle { of, class, label }
     });
     acting.chain(selectable.iter().cloned()).collect()
 }

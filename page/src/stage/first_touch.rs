@@ -8,6 +8,7 @@ use super::scene::handles;
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
 use patternscope::draw::{Scene, Subject};
+use patternscope::run::Trace;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,13 +26,14 @@ pub struct FirstTouch {
 #[hook]
 pub fn use_first_touch(panel: &Panel, effect: Effect, scene: Option<&Rc<Scene>>) -> FirstTouch {
     let is_touched = use_state_eq(|| false);
-    let effects = use_state(|| None::<Effects>);
+    let effects = use_state(|| None::<(Rc<Trace>, Effects)>);
     let early_tap = use_mut_ref(|| None::<(String, u32)>);
     let touch = use_callback(is_touched.setter(), |(), is_touched| is_touched.set(true));
     let notify = use_callback(effects.setter(), |loaded, effects| effects.set(Some(loaded)));
     let (session, cursor) = (&panel.session, panel.session.cursor);
-    let acting = scene.map(|scene| match &*effects {
-        Some(effects) => effects.emit((panel.clone(), effect, scene.clone())),
+    let effects = effects.as_ref().filter(|(run, _)| Rc::ptr_eq(run, &session.trace));
+    let acting = scene.map(|scene| match effects {
+        Some((_, effects)) => effects.emit((panel.clone(), effect, scene.clone())),
         None => {
             let (early_tap, items) = (early_tap.clone(), scene.clone());
             let remember = move |key: String| {

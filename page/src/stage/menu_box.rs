@@ -13,6 +13,9 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+/// Maximum horizontal distance between a menu and its subject, in the scene's units.
+const REACH: f64 = 120.0;
+
 /// The position of a menu on the stage.
 #[derive(Clone, PartialEq)]
 pub enum Place {
@@ -88,8 +91,11 @@ fn position(menu: &HtmlElement, place: Option<&Place>, before: Option<Placed>) -
     if before.as_ref().is_some_and(still_fits) {
         return before;
     }
-    let (_, at) =
-        menu_position(&fitted.scene, *subject, &[(size.0 / scale, size.1 / scale)], frame);
+    let (width, height) = (size.0 / scale, size.1 / scale);
+    let left = frame.x.max(subject.x - REACH - width);
+    let right = frame.right().min(subject.right() + REACH + width);
+    let nearby = Rect::new(left, frame.y, right - left, frame.height);
+    let (_, at) = menu_position(&fitted.scene, *subject, &[(width, height)], nearby);
     set_corner(menu, Some(((at.x - frame.x) * scale, (at.y - frame.y) * scale)));
     Some(Placed { frame, scale, size })
 }

@@ -1,5 +1,5 @@
 //! Updates the SVG elements in the DOM to match a scene. Nodes and messages get a selection
-//! outline, the halo. Nodes can be reached with Tab.
+//! outline, the halo. Both can be reached with Tab.
 //!
 //! The update bypasses Yew's virtual DOM. Each frame of an animation changes only a few attributes
 //! of a few shapes. Writing just those attributes is several times cheaper than building and
@@ -22,6 +22,10 @@ pub enum Handled {
     Target(Target),
     /// The item with this key, on which a click acts. It takes precedence.
     Key(String),
+    /// A child of the top-level item with the first key, on which a click acts.
+    PartOf(String, String),
+    /// That child, as seen from its parent. It is no tab stop, because its parent is one.
+    Part(String),
 }
 
 /// The CSS classes and the tooltip of an item that the user can click.
@@ -32,6 +36,14 @@ pub struct Handle {
     pub class: String,
     /// Its tooltip, which is also its name for a screen reader.
     pub label: String,
+}
+
+impl Handle {
+    /// Returns this handle for the children of `parent`, if it belongs to one of them.
+    fn within(&self, parent: &str) -> Option<Handle> {
+        let Handled::PartOf(owner, key) = &self.of else { return None };
+        (owner == parent).then(|| Handle { of: Handled::Part(key.clone()), ..self.clone() })
+    }
 }
 
 /// An element, with the attributes and the text that it was last given.
@@ -143,7 +155,9 @@ impl Group {
             Some(Subject::Message(id)) => Some(Target::Letter(id)),
             Some(Subject::PartOf(_)) | None => None,
         };
-        let by_key = |it: &&Handle| matches!(&it.of, Handled::Key(key) if *key == item.key);
+        let by_key = |it: &&Handle| {
+            matches!(&it.of, Handled::Key(key) | Handled::Part(key) if *key == item.key)
+        };
         let by_target =
             || handles.iter().find(|it| Some(&it.of) == target.map(Handled::Target).as_ref());
         let handle = handles.iter().find(by_key).or_else(by_target);
@@ -157,7 +171,8 @@ impl Group {
         self.show_shapes(&item.shapes);
         if !(item.children.is_empty() && self.children.is_empty()) {
             let children: Vec<&Item> = item.children.iter().collect();
-            sync(&self.tag.element, &mut self.children, &children, &[]);
+            let parts: Vec<Handle> = handles.iter().filter_map(|it| it.within(&item.key)).collect();
+            sync(&self.tag.element, &mut self.children, &children, &parts);
         }
     }
 
@@ -214,7 +229,8 @@ fn group_attributes(item: &Item, handle: Option<&Handle>) -> Attributes {
         Subject::Message(id) => encode_target(Target::Letter(id)),
     });
     let acts = handle.is_some_and(|handle| matches!(handle.of, Handled::Key(_)));
-    let is_button = acts || matches!(item.subject, Some(Subject::Node(_)));
+    let is_message = handle.is_some() && matches!(item.subject, Some(Subject::Message(_)));
+    let is_button = acts || is_message || matches!(item.subject, Some(Subject::Node(_)));
     let all = [
         ("class", handle.map(|handle| handle.class.clone())),
         ("data-key", Some(item.key.clone())),

@@ -92,10 +92,12 @@ fn Menu(Props { panel, target, effect, place, side, inspect }: &Props) -> Html {
             { lines.unwrap_or_else(|| nothing_allowed(session)) }
             <button class="choice" data-test="show-state" onclick={inspect}>
                 { glyph(Style::Read) }{ "Inspect" }</button>
-            { for more }
+            { more.unwrap_or_default() }
             <button class="button square small bare close" aria-label="Close the menu" title="Esc"
                 onclick={panel.on(Action::Select(None))}>{ icon("cross") }</button>
-            { for note.map(|note| html! { <p class="held">{ note }</p> }) }
+            if let Some(note) = note {
+                <p class="held">{ note }</p>
+            }
         </MenuBox>
     }
 }

@@ -69,6 +69,8 @@ impl Play<Raft> for FreePlay {
         }
         match key {
             "crack" => act("Heal the network", "heal".to_string()),
+            // The operator reads the machine's state, resets it and subscribes to its events.
+            "/machine/state/" => Some(Click::Menu(raft.operators())),
             "machine" if is_shut_down(raft, world) => act(text::RESET, "reset.OP".to_string()),
             "machine" => {
                 act("Overheat the machine", format!("alert.S{}", running_sensor(raft, world)?))

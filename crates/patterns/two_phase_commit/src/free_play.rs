@@ -78,7 +78,15 @@ impl Play<TwoPhaseCommit> for FreePlay {
                 Some(Click::Act(tooltip, transfer(from, to, AMOUNT)))
             }
             "total" => Some(Click::Act(super::text::AUDIT.to_string(), "audit.C".to_string())),
-            _ => None,
+            _ => {
+                let (number, _) = key.strip_prefix("/bank-")?.split_once("/note-")?;
+                let from = NodeId(number.parse().ok()?);
+                let others = lesson.banks().filter(|id| *id != from);
+                let to = others.min_by_key(|id| bank_state(lesson, shot.world, *id).balance)?;
+                let tooltip = format!("Send {}", route(from, to, AMOUNT));
+                let click = Click::Act(tooltip, transfer(from, to, AMOUNT));
+                shot.world.is_up(from).then_some(click)
+            }
         }
     }
 

@@ -6,7 +6,7 @@ mod observer;
 
 use super::guarantees::all_warehouses;
 use super::message::{Note, ShownStock};
-use super::version::{letter, warehouse};
+use super::version::{dotted, letter, warehouse};
 use super::{VersionVectors, text};
 use crate::lesson::{Moment, Shot};
 use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
@@ -75,12 +75,11 @@ impl Play<VersionVectors> for FreePlay {
                 use_wire(lesson, shot, NodeId(a.parse().ok()?), NodeId(b.parse().ok()?))
             }
             ["inset"] => {
-                // The inset is about the warehouse that last wrote, sent or received a record.
-                let id = latest_at(lesson, shot, |note| {
-                    matches!(note, Note::Booked(_) | Note::Compared(_) | Note::Pushed { .. })
-                })?;
-                shot.world.node(id).as_warehouse().filter(|it| it.record.dots().len() > 1)?;
+                let id = with_siblings(lesson, shot)?;
                 (format!("Merge the siblings at {}", letter(id)), format!("merge.{}", letter(id)))
+            }
+            ["/inset/version", event] => {
+                pick(with_siblings(lesson, shot)?, shot, event.strip_suffix('/')?.parse().ok()?)?
             }
             _ => return None,
         };
@@ -162,4 +161,24 @@ fn use_wire(
     let has_news = other.record.dots().iter().any(|dot| !world.history().has_seen(a, *dot));
     let from = if has_news && world.is_up(b) || !world.is_up(a) { b } else { a };
     (format!("Let {} sync now", warehouse(from)), format!("sync.{}", letter(from)))
+}
+
+/// Returns the warehouse that the inset is about, if its record has siblings. That is the one that
+/// last wrote, sent or received a record.
+fn with_siblings(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Option<NodeId> {
+    let id = latest_at(lesson, shot, |note| {
+        matches!(note, Note::Booked(_) | Note::Compared(_) | Note::Pushed { .. })
+    })?;
+    (shot.world.node(id).as_warehouse()?.record.dots().len() > 1).then_some(id)
+}
+
+/// Returns the tooltip and the command that keep the sibling at `id` that `event` wrote.
+fn pick(id: NodeId, shot: &Shot<'_, VersionVectors>, event: u32) -> Option<(String, String)> {
+    let siblings = shot.world.node(id).as_warehouse()?.record.dots();
+    let dot = shot.notes().iter().find_map(|(at, _, note)| match note {
+        Note::Booked(write) if *at == event && siblings.contains(&write.dot) => Some(write.dot),
+        _ => None,
+    })?;
+    let (at, name) = (letter(id), dotted(dot));
+    Some((format!("Keep only version {name} at {at}"), format!("pick.{at}.{name}")))
 }

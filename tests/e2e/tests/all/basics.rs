@@ -88,8 +88,8 @@ fn the_keyboard_steps_plays_and_jumps() {
 #[test]
 fn the_space_bar_plays_after_a_click_and_presses_what_the_tab_key_reached() {
     let page = Page::open("#/lease?at=20");
-    page.click("[data-test=stage] .node[data-target=n0]");
-    page.click("[data-test=selected] [data-test=crash]");
+    panels::open(&page, "settings");
+    page.click("[data-test=faults] [data-test=crash]");
     page.wait_until("the crash", "location.hash.includes('crash.A')");
     page.wait_during("playing", PLAYING, || page.press(' '));
     assert!(!page.link().contains("restart"), "{}", page.link());
@@ -169,7 +169,7 @@ fn a_manual_crash_is_listed_linked_and_undone() {
     page.click("[data-test=show-state]");
     page.wait_text("#inspector-title", "Clinic C");
     panels::open(&page, "settings");
-    page.click("[data-test=selected] [data-test=crash]");
+    page.click("[data-test=faults] [data-test=crash]");
     page.wait_text("[data-test=acts]", "Clinic C crashes");
     page.wait_text("[data-test=caption]", "Clinic C crashes");
     page.wait_until("the address", "location.hash.includes('crash.C')");

@@ -85,7 +85,7 @@ fn a_command_shows_its_node_argument_beside_its_button() {
     let (_, button) = page.center("[data-test=selected] .quick button");
     let (_, argument) = page.center("[data-test=selected] .quick select");
     assert!((button - argument).abs() < 4.0, "{button}, {argument}");
-    assert_eq!(page.count("[data-test=more][hidden]"), 1);
+    assert_eq!(page.count("[data-test=more]"), 0);
 }
 
 #[test]
@@ -136,6 +136,21 @@ fn a_solution_asks_to_play_on_until_its_result_is_shown() {
     page.wait_for("[data-test=solved] [data-test=play-on]");
     page.click("[data-test=where]");
     page.wait_gone("[data-test=play-on]");
+}
+
+#[test]
+fn a_click_on_a_doctor_plays_its_result_before_the_verdict() {
+    let page = open("#/quorum?exercise=stale-read");
+    page.wait_for("[data-test=task]");
+    page.exec(
+        "new MutationObserver(() => {
+           window.first ??= document.querySelector('.exercise-verdict .pinned')?.dataset.test;
+         }).observe(document.body, { childList: true, subtree: true, attributes: true })",
+    );
+    page.click("[data-test=stage] [data-key=reader]");
+    page.wait_text("[data-test=solved]", "Solved with 1 intervention");
+    assert_eq!(page.exec("return window.first"), "awaiting");
+    assert_eq!(page.count("[data-test=play-on]"), 0);
 }
 
 #[test]
@@ -275,8 +290,8 @@ fn an_intervention_without_a_limit_turns_the_link_into_a_hand_in() {
 fn a_message_that_is_about_to_arrive_can_be_dropped() {
     let page = open("#/sharding?exercise=lost-item&at=11&select=D-C.1");
     page.click("[data-test=letter-drop]");
-    page.wait_text("[data-test=unsolved]", "Not finished");
     page.click("[data-test=last]");
+    page.wait_text("[data-test=unsolved]", "Not finished");
     let after = page.text("[data-test=position]");
     assert!(!after.contains("/ 17"), "the handoff is not repeated: {after}");
 }

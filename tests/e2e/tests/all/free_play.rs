@@ -107,7 +107,7 @@ fn a_menu_holds_the_clock_and_closes_on_choosing() {
         return document.querySelector('[data-test=time]').dataset.us == before;
       })()";
     assert_eq!(page.exec(frames), true, "the clock moves");
-    assert_eq!(page.text("[data-test=selected] .live-choice"), "Crash");
+    assert_eq!(page.text("[data-test=selected] .choice"), "Crash");
     page.click("[data-test=selected] [data-test=crash]");
     page.wait_gone("[data-test=selected]");
     page.wait_text("[data-test=state]", "Live");
@@ -121,7 +121,7 @@ fn a_message_in_flight_can_be_dropped() {
     page.click("[data-test=press-reading]");
     wait(&page, 0.3);
     page.click("[data-test=stage] .letter");
-    page.click("[data-test=selected] [data-test=drop]");
+    page.click("[data-test=selected] [data-test=letter-drop]");
     page.wait_text(FEED, "You dropped a message");
 }
 
@@ -174,4 +174,41 @@ fn every_action_is_in_view_in_every_window() {
                  return one.contains(document.elementFromPoint(x + width / 2, y + height / 2)) })",
         );
     }
+}
+
+#[test]
+fn acting_on_a_story_leads_to_free_play_and_back_to_the_same_part() {
+    let page = Page::open("#/quorum?at=12");
+    let part = page.text("[data-test=beat-text]");
+    page.click("[data-test=stage] .node[data-target=n1]");
+    assert_eq!(page.text("[data-test=selected] .choice"), "Crash");
+    page.click("[data-test=selected] [data-test=crash]");
+    page.wait_text(FEED, "You crashed Clinic");
+    wait(&page, 0.5);
+    let time = page.text(TIME);
+    page.click("[data-test=way-back]");
+    page.wait_text("[data-test=beat-text]", &part);
+    assert_eq!(page.count("[data-test=selected]"), 0);
+    enter(&page);
+    page.wait_text(FEED, "You crashed Clinic");
+    assert_eq!(page.text(TIME), time, "the tab continues the run");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_click_on_a_person_while_presenting_leads_to_free_play() {
+    let page = Page::open("#/quorum?at=12");
+    page.click("[data-test=present]");
+    page.click("[data-test=lecture] [data-key=reader]");
+    page.wait_text(".presenting h1", "You read the chart");
+    page.click("[data-test=presenter-back]");
+    page.wait_for("[data-test=lecture]");
+    assert_eq!(page.link(), "#/quorum?at=12");
+}
+
+#[test]
+fn a_part_of_a_node_has_its_own_click() {
+    let page = open("two-phase-commit");
+    page.click("[data-key=bank-1] > .acts");
+    page.wait_text(FEED, "You sent $1,000 from A");
 }

@@ -43,6 +43,7 @@ fn an_arrow_is_dragged_along_its_lane() {
 #[test]
 fn a_message_is_held_from_the_diagram_too() {
     let page = open(&format!("{WRITE}&at=2"));
+    panels::open(&page, "settings");
     page.exec(
         "document.querySelector('[data-test=diagram] .letter[data-target=l2] .hit')\
          .dispatchEvent(new MouseEvent('click', {bubbles: true}))",
@@ -67,6 +68,7 @@ fn a_message_that_has_arrived_is_dropped_when_it_is_sent() {
 #[test]
 fn a_line_across_the_stage_splits_the_network() {
     let page = open(&format!("{WRITE}&at=2"));
+    panels::open(&page, "settings");
     let (x, y, width, height) = page.rect("[data-test=stage]");
     // A vertical line left of the center, where A and B are.
     let line = ((x + width * 0.425, y + 12.0), (x + width * 0.425, y + height - 14.0));
@@ -89,7 +91,8 @@ fn a_line_across_the_stage_splits_the_network() {
 #[test]
 fn a_line_across_a_ring_of_cards_cuts_its_connections() {
     // With seven warehouses, a narrow stage shows the ring of cards instead of the scene.
-    let page = Page::open_sized("#/version-vector?warehouses=7&at=2", 560, 900);
+    // Without a story, the split edits the recorded run.
+    let page = Page::open_sized("#/version-vector?warehouses=7&at=2&note=no-story", 560, 900);
     page.wait_for("[data-test=stage] .drawing .node");
     let (x, y, width, height) = page.rect("[data-test=stage]");
     let line = ((x + width * 0.42, y + 12.0), (x + width * 0.42, y + height - 14.0));
@@ -110,7 +113,9 @@ fn a_node_gets_a_command_and_a_clock_offset_from_its_menu() {
     page.click("[data-test=selected] [data-test=more] summary");
     page.click("[data-test=selected] [data-test=command-write] button");
     page.wait_until("the address", "location.hash.includes('.write.C.')");
-    page.wait_for("[data-test=stage] .letter");
+    page.wait_for("[data-test=free] [data-test=stage] .letter");
+    page.click("[data-test=stage] .node[data-target=n2]");
+    page.click("[data-test=selected] [data-test=more] summary");
     page.exec("document.querySelector('[data-test=clock-typed] input').value = '+5ms'");
     page.click("[data-test=selected] [data-test=clock-typed] button");
     page.wait_until("the address", "location.hash.includes('.clock.C.5ms,100%')");

@@ -211,7 +211,7 @@ fn the_menu_of_a_node_covers_no_node_if_there_is_room_elsewhere() {
     let page = Page::open_sized("#/leader-follower", 1440, 790);
     for (node, name) in [("Ana", "Ana"), ("A", "Node A"), ("Ben", "Ben"), ("B", "Node B")] {
         page.visit(&format!("#/leader-follower?at=12&select={node}"));
-        page.wait_text("[data-test=show-state]", name);
+        page.wait_text("[data-test=selected] strong", name);
         page.wait_still("[data-test=selected]");
         let covered = page.exec(
             "const menu = document.querySelector('[data-test=selected]').getBoundingClientRect();

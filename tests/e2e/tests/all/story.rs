@@ -67,9 +67,8 @@ fn the_story_tab_opens_at_the_current_part() {
     page.assert_no_console_errors();
 }
 
-/// Clicking the name of the selected node shows its state.
 #[test]
-fn the_name_of_the_selection_opens_its_state() {
+fn the_menu_of_a_node_opens_its_state() {
     let page = Page::open("#/quorum?at=12");
     page.click("[data-test=stage] .node[data-target=n1]");
     page.click("[data-test=show-state]");

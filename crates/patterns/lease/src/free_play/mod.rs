@@ -81,7 +81,12 @@ impl Play<Lease> for FreePlay {
             "trader-2" | "bubble-2" => Some(buy(2)),
             "gate" | "barrier" => Some(fencing("Turn fencing off", "off")),
             "no-gate" => Some(fencing("Turn fencing on", "on")),
-            _ => None,
+            _ => {
+                let (code, _) = key.strip_prefix("/node-")?.split_once("/key-")?;
+                let id = shot.trace.node(code).filter(|id| shot.world.is_up(*id))?;
+                let tooltip = format!("Let {} release the lease", node(id));
+                Some(Click::Act(tooltip, format!("release.{code}")))
+            }
         }
     }
 

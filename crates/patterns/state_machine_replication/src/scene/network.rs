@@ -63,11 +63,17 @@ impl PartitionLine {
             let right = (ring.right() + 36.0).min(ctx.layout.room.area().right() - 4.0);
             Point::new(far.x.clamp(ring.x - 36.0, right), far.y.clamp(4.0, floor))
         };
-        let tail = |end: Point| match beside_sensor(ctx, end) {
+        let tail = |end: Point, other: Point| match beside_sensor(ctx, end) {
+            // The other end does not pass the second sensor, so this one runs in front of both.
+            Some(y) if are_sensors_beyond(ctx) && beside_sensor(ctx, other).is_none() => {
+                let x = ring.x - ctx.layout.radius - 16.0;
+                vec![Point::new(x, y), Point::new(x, outward(other).y)]
+            }
             Some(y) => vec![Point::new(ring.x - 20.0, y), Point::new(2.0, y)],
             None => vec![outward(end)],
         };
-        let corners: Vec<Point> = tail(a).into_iter().rev().chain([a, b]).chain(tail(b)).collect();
+        let corners: Vec<Point> =
+            tail(a, b).into_iter().rev().chain([a, b]).chain(tail(b, a)).collect();
         let mut points = vec![corners[0]];
         for (from, to) in corners.windows(2).map(|pair| (pair[0], pair[1])) {
             let length = from.distance(to).max(1.0);
@@ -142,8 +148,7 @@ impl PartitionLine {
 fn beside_sensor(ctx: &SceneContext<'_>, end: Point) -> Option<f64> {
     let layout = &ctx.layout;
     let [upper, lower] = layout.sensors[..] else { return None };
-    let x = |id: NodeId| layout.nodes[id.index()].x;
-    let leftmost = ctx.raft.servers().reduce(|left, id| if x(id) < x(left) { id } else { left })?;
+    let leftmost = leftmost(ctx)?;
     let (number, y) = if end.y < layout.nodes[leftmost.index()].y {
         (1, upper.bottom() + 6.0)
     } else {
@@ -151,6 +156,17 @@ fn beside_sensor(ctx: &SceneContext<'_>, end: Point) -> Option<f64> {
     };
     let is_beyond = ctx.shot.is_cut(leftmost, ctx.raft.sensor(number));
     (is_beyond && end.x < layout.ring.center().x).then_some(y)
+}
+
+/// Whether every sensor is cut off from the leftmost node.
+fn are_sensors_beyond(ctx: &SceneContext<'_>) -> bool {
+    let mut sensors = (1..=ctx.raft.sensors).map(|number| ctx.raft.sensor(number));
+    leftmost(ctx).is_some_and(|node| sensors.all(|sensor| ctx.shot.is_cut(node, sensor)))
+}
+
+fn leftmost(ctx: &SceneContext<'_>) -> Option<NodeId> {
+    let x = |id: NodeId| ctx.layout.nodes[id.index()].x;
+    ctx.raft.servers().reduce(|left, id| if x(id) < x(left) { id } else { left })
 }
 
 pub(super) fn add_tracks(

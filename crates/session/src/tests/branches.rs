@@ -1,0 +1,81 @@
+//! Tests of acting on a story, which branches off into free play, and of the playback around an
+//! intervention.
+
+use super::{after, open};
+use crate::link::Link;
+use crate::patterns::catalog;
+use crate::{Action, NodeId, Session, Time};
+use view::Target;
+
+fn branched(story: &Session, intervention: &str) -> Session {
+    let link = story.branch(story.act_time(), intervention);
+    story.update(&catalog(), Action::Open(Box::new(link)))
+}
+
+#[test]
+fn a_branch_at_any_part_has_the_past_of_the_story_and_none_of_its_future() {
+    let catalog = catalog();
+    for lesson in catalog.iter() {
+        let pattern = lesson.about().name;
+        for chapter in lesson.storyboard().iter().flat_map(|storyboard| storyboard.chapters) {
+            let story = Session::open(&catalog, chapter.link(pattern)).expect("a session");
+            for part in chapter.parts {
+                let link = story.live_until(part.event);
+                let (trace, now) = (lesson.run(&link), story.trace.record(part.event).time);
+                assert_eq!(trace.complaints, [], "{link}");
+                let [own, told] = [&trace, &story.trace].map(|it| it.record(part.event).chain);
+                assert_eq!(own, told, "{link}");
+                assert!(trace.acts.iter().all(|it| it.skipped || it.time <= Some(now)), "{link}");
+            }
+        }
+    }
+}
+
+#[test]
+fn each_side_of_a_branch_remembers_the_other() {
+    let catalog = catalog();
+    let story = open("quorum?at=12");
+    let branch = branched(&story, "crash.B");
+    assert_eq!(branch.act_time(), story.act_time());
+    assert_eq!(branch.start_over(), catalog.get("quorum").expect("a pattern").free_play());
+    let back = branch.update(&catalog, Action::BackToStory);
+    assert_eq!((&back.link, back.follows()), (&story.link, true));
+    assert_eq!(back.left_play(), Some(&branch.link));
+}
+
+#[test]
+fn the_feed_of_a_reopened_branch_credits_the_learner_with_one_action() {
+    let story = open("two-phase-commit?latency=constant&do=30ms.crash.C~400ms.restart.C");
+    let story = story.update(&catalog(), Action::Go(story.trace.event_at(Time(30_000))));
+    let link: Link = branched(&story, "pause.N1").share();
+    assert_eq!(link.acts, ["30ms.crash.C", "30ms.pause.N1"]);
+    let feed = Session::open(&catalog(), link).expect("a session").feed(10);
+    assert_eq!(feed.iter().filter(|item| item.title.starts_with("You ")).count(), 1);
+}
+
+#[test]
+fn repairing_everything_resets_clocks_and_disks() {
+    let link = "two-phase-commit?live=on&skip=all&do=1ms.clock.N1.5ms,120%~2ms.disk.N2.1s&at=3ms";
+    assert_eq!(open(link).hardware_resets(), ["clock.N1.0,100%", "disk.N2.normal"]);
+    let repaired = after(link, &[Action::AddAct("repair".to_string())]);
+    assert_eq!((repaired.hardware_resets().len(), repaired.complaints().count()), (0, 0));
+}
+
+#[test]
+fn a_menu_holds_the_playback_of_a_story() {
+    let select = Action::Select(Some(Target::Node(NodeId(1))));
+    let held = after("quorum", &[Action::TogglePlay, select.clone()]);
+    assert!(!held.playing && held.update(&catalog(), Action::Escape).playing);
+    assert!(!after("quorum", &[select, Action::Escape]).playing);
+}
+
+#[test]
+fn an_exercise_plays_an_intervention_until_its_result() {
+    let mut session = after("quorum?exercise=stale-read", &[Action::AddAct("read.B".into())]);
+    assert!(session.playing && session.awaits_result());
+    while session.playing {
+        session = session.update(&catalog(), Action::Tick);
+    }
+    assert!(!session.awaits_result() && !session.is_before_result());
+    assert!(!open("quorum?exercise=stale-read&do=40ms.read.B").awaits_result(), "a hand-in");
+}

@@ -69,8 +69,8 @@ pub fn MenuBox(Props { place, side, children }: &Props) -> Html {
     });
     let side = if place.is_some() { "near" } else { side.word() };
     html! {
-        <div ref={root} class="picked action-menu" data-test="selected" data-side={side} role="group"
-            aria-label="Selected" tabindex="-1">
+        <div ref={root} class="picked action-menu" data-test="selected" data-side={side}
+            role="group" aria-label="Selected" tabindex="-1">
             { children.clone() }
         </div>
     }

@@ -274,10 +274,10 @@ fn a_message_in_flight_is_held_and_released() {
     let page = Page::open("#/quorum?skip=all&do=6ms.write.A.penicillin&at=1&select=A-B.1");
     panels::open(&page, "inspect");
     page.wait_for("[data-test=letter]");
-    page.click("[data-test=letter-hold]");
+    page.click("[data-test=letter] [data-test=letter-hold]");
     page.wait_until("the address", "location.hash.includes('.hold.A-B.1')");
     page.wait_for("[data-test=stage] .letter.held");
-    page.click("[data-test=letter-deliver]");
+    page.click("[data-test=letter] [data-test=letter-deliver]");
     page.wait_until("the address", "location.hash.includes('.deliver.A-B.1')");
     page.wait_text("[data-test=caption]", "receives");
     panels::open(&page, "settings");

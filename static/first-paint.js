@@ -4,10 +4,13 @@
 (() => {
   'use strict';
 
-  // These match `Room::fitting` (crates/lesson/src/draw/scene.rs) and `Fitted::new` (page/src/stage/scene.rs).
+  // These match `Room::fitting` (crates/lesson/src/draw/scene.rs), and `rooms` and `Fitted::new`
+  // (page/src/stage/scene.rs).
   const TEXT_PX = 13;
   const LEGIBLE_PX = 9;
   const NARROW_WORTH = 0.85;
+  const WIDE_RATIO = 1.6;
+  const WIDE_PX = 480;
   const ENLARGEMENT_MAX = 1.7;
   // Maximum number of frames to wait for the engine's scene, or for a press to end.
   const FRAMES_MAX = 120;
@@ -87,7 +90,10 @@
     const scaleOf = (scene) => Math.min(width / scene.width, height / scene.height);
     const textPx = (scene) => scaleOf(scene) * smallestText;
     const worth = (scene) => Math.trunc(textPx(scene) * (scene.isNarrow ? NARROW_WORTH : 1) * 100);
-    const legible = scenes.filter((scene) => scene.isNarrow || textPx(scene) >= LEGIBLE_PX);
+    const isWide = width > WIDE_RATIO * height && width > WIDE_PX;
+    const legible = scenes.filter((it) => (it.isNarrow ? !isWide : textPx(it) >= LEGIBLE_PX));
+    // The scenes are listed from the largest room to the smallest.
+    if (legible.length === 0) legible.push(...scenes.filter((it) => !it.isNarrow).slice(-1));
     const scene =
       legible.find((it) => textPx(it) >= TEXT_PX) ?? legible.sort((a, b) => worth(b) - worth(a))[0];
     if (!scene || width * height === 0) return {};

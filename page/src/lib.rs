@@ -28,6 +28,7 @@ mod diagram;
 mod embedded;
 mod exercise;
 mod film;
+mod focus;
 mod free_play;
 mod guide_pages;
 mod header;

@@ -131,6 +131,9 @@ pub fn Page(props: &Props) -> Html {
         };
     }
     let has_listing = base == DefaultView::Listing;
+    // These panels take the algorithm's place, so that the scene keeps its size. The exercise
+    // editor needs the whole column.
+    let is_docked = matches!(*open, Some(Tool::Settings | Tool::Guarantees | Tool::Inspect));
     let lab = classes!(
         "lab",
         has_chart.then_some("charted"),
@@ -138,6 +141,7 @@ pub fn Page(props: &Props) -> Html {
         (has_listing && session.storyboard().is_some()).then_some("scenic"),
         (session.part().is_some() && shows_story).then_some("chaptered"),
         is_editing.then_some("preparing"),
+        (has_listing && is_docked && !*is_editing).then_some("docked"),
         mechanism_class(session),
     );
     let has_question = session.question().is_some() && !*is_editing;

@@ -49,7 +49,8 @@ pub fn playback_controls(panel: &Panel) -> Html {
             { speed(panel) }
             { scrubber(panel) }
             <p class="where mono" data-test="position">
-                <span><span class="word">{ "event " }</span>{ format!("{cursor} / {last}") }</span>
+                <span class="count">
+                    <span class="word">{ "event " }</span>{ format!("{cursor} / {last}") }</span>
                 <span class="clock">{ text::time(now) }</span>
             </p>
             if session.embedded() {

@@ -30,6 +30,7 @@ pub fn mount() {
     panic::install_hook();
     lazy::set_renderer(lazy_views::render);
     shortcuts::watch_focus();
+    crate::focus::watch();
     home::keep_static_parts();
     navigation::when_ready(|catalog| {
         let catalog = Rc::new(catalog);

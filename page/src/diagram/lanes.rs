@@ -39,6 +39,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
     let dragged = use_state(|| None::<(u32, Time)>);
     let viewport = stored_viewport.borrow().following(session);
     *stored_viewport.borrow_mut() = viewport;
+    viewport.mark_shown();
     let ghost = session.previous.as_ref().filter(|_| session.ghost);
     let show_all = use_state(|| false);
     let (lanes, lane_count) = match trace.cast.len() {

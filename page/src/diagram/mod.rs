@@ -19,8 +19,9 @@ use patternscope::run::Trace;
 use patternscope::session::Time;
 use patternscope::view::SpacetimeOptions;
 use std::rc::Rc;
-use viewport::Viewport;
 use yew::prelude::*;
+
+pub use viewport::Viewport;
 
 /// The state shared by the event handlers of one render.
 #[derive(Clone)]

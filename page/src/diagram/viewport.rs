@@ -9,6 +9,7 @@ use patternscope::exercise::assignment::{is_assignment, student_of};
 use patternscope::run::Trace;
 use patternscope::session::Session;
 use patternscope::view::{Axis, Target, least_width, panned, share_of, zoomed};
+use std::cell::Cell;
 use std::rc::Rc;
 
 /// Approximate number of events that are visible at the default zoom.
@@ -30,7 +31,23 @@ pub struct Viewport {
     is_pinned: bool,
 }
 
+thread_local! {
+    /// The viewport that the diagram last drew.
+    static SHOWN: Cell<Option<Viewport>> = const { Cell::new(None) };
+}
+
 impl Viewport {
+    /// Returns the viewport on the screen, or the initial one if no diagram shows this run.
+    pub fn shown(session: &Session) -> Viewport {
+        let shown = SHOWN.get().filter(|shown| shown.trace == Rc::as_ptr(&session.trace));
+        shown.map_or_else(|| Viewport::initial(session), |shown| shown.following(session))
+    }
+
+    /// Records this viewport as the one on the screen.
+    pub(super) fn mark_shown(self) {
+        SHOWN.set(Some(self));
+    }
+
     /// Returns the initial viewport.
     pub fn initial(session: &Session) -> Viewport {
         // Space the events evenly, instead of by time, in imported logs and in a student's variant

@@ -5,11 +5,11 @@ use super::clock::Clock;
 use super::motion::Motion;
 use crate::stage::choices::Effect;
 use crate::stage::clicks::{Acting, use_listeners};
-use crate::stage::effects::acting;
+use crate::stage::effects::{acting, clicks_in};
 use crate::stage::key_settings::key_settings;
 use crate::stage::menu_box::Place;
 use crate::stage::partition_gesture::{CutLine, cut_menu, draw_line, on_drag};
-use crate::stage::scene::Fitted;
+use crate::stage::scene::{Fitted, rooms};
 use crate::stage::selection_menu::{self, selection_menu};
 use crate::stage::{Props as Run, Stage};
 use crate::widgets::gesture::{Gestures, Phase, Pick, use_handlers};
@@ -59,7 +59,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered }: &Props) -> Html {
     let handlers = use_handlers(&root, frame.width, gestures);
     let effect = Effect::InPlace;
     let Acting { handles, act } = match &scene {
-        Some(it) => acting(&panel, effect, it, session.trace.live_clicks(session.cursor, it)),
+        Some(it) => acting(&panel, effect, it, clicks_in(&session.trace, session.cursor, it)),
         None => Acting { handles: Rc::default(), act: Callback::from(|_| false) },
     };
     let listeners = use_listeners(&handlers, &pick, &act);
@@ -104,15 +104,4 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered }: &Props) -> Html {
             }
         </>
     }
-}
-
-/// Returns the rooms to try, best first. A wide stage gets a wide scene even if its text is then
-/// small, so that the picture stays the same when the diagram takes some of the height.
-fn rooms((width, height): (f64, f64), text_px: f64) -> Vec<Room> {
-    let mut rooms = Room::fitting(width, height, text_px);
-    if width > 1.6 * height && width > 480.0 {
-        rooms.retain(|room| *room != Room::Narrow);
-        rooms.extend([Room::Presenting, Room::Narrow]);
-    }
-    rooms
 }

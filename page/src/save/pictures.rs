@@ -1,9 +1,10 @@
 //! Saves the stage or the diagram as an SVG or PNG picture, in the light theme that films also use.
-//! A saved diagram shows the whole run with the selection and the clocks, up to a maximum width.
+//! A saved diagram shows the range on the screen, with the selection and the clocks.
 //! The user is told if a PNG was scaled down. `crates/view/src/svg/raster.rs` sets its resolution.
 
 use super::{blob, download, save_text, status_message};
 use crate::browser::window;
+use crate::diagram::Viewport;
 use js_sys::Function;
 use patternscope::run::Trace;
 use patternscope::session::Session;
@@ -23,6 +24,8 @@ use yew::Callback;
 const EVENT_WIDTH: f64 = 26.0;
 /// Minimum and maximum width of a saved diagram, in pixels.
 const WIDTHS: (f64, f64) = (800.0, 3_200.0);
+/// Width of a saved diagram that shows only a part of the run, in pixels.
+const RANGE_WIDTH: f64 = 1_200.0;
 
 /// Saves a drawing as SVG or PNG, depending on `name`, and calls `notify` with a status message.
 pub fn save_drawing(name: String, scene: &Scene, sheet: Sheet, notify: Callback<String>) {
@@ -49,8 +52,8 @@ pub fn whole_run_options(trace: &Trace) -> SpacetimeOptions {
     SpacetimeOptions { width: width.clamp(WIDTHS.0, WIDTHS.1), ..SpacetimeOptions::default() }
 }
 
-/// Returns the drawing to save: the stage at the current event, or the diagram of the whole run
-/// with its charts.
+/// Returns the drawing to save: the stage at the current event, or the visible range of the
+/// diagram with its charts.
 pub(super) fn scene(session: &Session, sheet: Sheet) -> Scene {
     let (trace, selected) = (&session.trace, session.selected);
     match sheet {
@@ -60,7 +63,10 @@ pub(super) fn scene(session: &Session, sheet: Sheet) -> Scene {
         }
         Sheet::Diagram => {
             let clocks = session.clocks();
-            let options = SpacetimeOptions { selected, clocks, ..whole_run_options(trace) };
+            let Viewport { axis, from, to, .. } = Viewport::shown(session);
+            let whole = whole_run_options(trace);
+            let width = if to - from < 1.0 { RANGE_WIDTH } else { whole.width };
+            let options = SpacetimeOptions { selected, clocks, axis, from, to, width, ..whole };
             diagram_with_charts(trace, trace.last(), &options)
         }
     }

@@ -1,10 +1,11 @@
 //! The caption below the stage, which gives the current event's time, kind and description. It also
 //! reports cut connections and a broken guarantee. At the start of a run, it shows a tip. A long
-//! caption gets a smaller font. Screen readers also hear the story and the running line of code.
+//! caption gets a smaller font. `announcer.rs` decides when screen readers hear it.
 
+use super::announcer::Announcer;
 use crate::panel::Panel;
 use crate::text;
-use patternscope::run::trace::RecordKind;
+use patternscope::run::trace::{Announcement, RecordKind};
 use patternscope::session::Session;
 use patternscope::view::stage::describe_cuts;
 use yew::prelude::*;
@@ -38,10 +39,7 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
     // In a chapter the caption omits the violation, because the chapter's own text reveals it,
     // possibly after a question.
     let broken = broken.filter(|_| panel.session.part().is_none());
-    // `record.notes` holds what the nodes reported during this event. These notes give away the
-    // event's outcome. If several story parts share the event, hide the notes until the last part,
-    // as the scene does.
-    let notes = if panel.session.has_another_part_here() { &[][..] } else { &record.notes[..] };
+    let notes = notes(&panel.session);
     let notes_length = notes.iter().map(|note| note.text.len()).sum::<usize>();
     let tip = tip(&panel.session);
     let is_long = notes_length + record.text.len() + tip.len() > LONG_CAPTION;
@@ -53,8 +51,7 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
             <p class="mono soft" aria-hidden="true">
                 { text::time(record.time) }<span class="kind">{ kind }</span>
             </p>
-            <p class={classes!("sentence", is_long.then_some("long"))} aria-live="polite"
-                data-test="caption">
+            <p class={classes!("sentence", is_long.then_some("long"))} data-test="caption">
                 if !cuts.is_empty() {
                     <strong class="cuts" data-test="cuts">{ format!("Cut: {cuts}") }</strong>
                 }
@@ -69,8 +66,8 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
                 if !tip.is_empty() {
                     <span class="note tip" data-test="tip">{ " " }{ tip }</span>
                 }
-                <span class="hidden">{ screen_reader_text(&panel.session) }</span>
             </p>
+            <Announcer ..panel.clone() />
             { controls }
         </section>
     }
@@ -83,28 +80,19 @@ fn tip(session: &Session) -> String {
     if is_start { session.gestures().join(" ") } else { String::new() }
 }
 
-/// Returns the text that only screen readers get at this event: the link's notes, the story, the
-/// graded answers, the open question and the pseudocode line that runs.
-fn screen_reader_text(session: &Session) -> String {
-    let mut all = String::new();
-    for note in session.notes().iter().filter(|note| note.at == session.cursor) {
-        all.push_str(&format!(" Note from the link: {}", note.text));
-    }
-    let parts = session.trace.beats.iter().filter(|part| part.at == Some(session.cursor));
-    let parts = parts.filter(|_| !session.hides_story());
-    for part in parts.filter(|part| session.part().is_none_or(|now| now.id == part.name)) {
-        all.push_str(&format!(" {}: {}", part.title, part.text));
-    }
-    for judged in session.page().judged {
-        let question = judged.question;
-        if let (Some(is_correct), Some((right, _))) = (question.verdict(), question.answer) {
-            let verdict = if is_correct { "You were right" } else { "Your answer was another" };
-            let answer = question.puzzle.options[right];
-            all.push_str(&format!(" {} {answer}. {verdict}.", question.puzzle.question));
-        }
-    }
-    if let Some((_, puzzle)) = session.question() {
-        all.push_str(&format!(" Question: {} {}.", puzzle.question, puzzle.options.join(", or ")));
+/// Returns the nodes' reports during this event. They give away the event's outcome, so if several
+/// story parts share the event, they are hidden until the last part, as in the scene.
+fn notes(session: &Session) -> &[Announcement] {
+    if session.has_another_part_here() { &[] } else { &session.trace.record(session.cursor).notes }
+}
+
+/// Returns the current event for a screen reader: its time, its description and the pseudocode line
+/// that runs.
+pub(super) fn spoken_event(session: &Session) -> String {
+    let record = session.trace.record(session.cursor);
+    let mut all = format!("{}: {}", text::time(record.time), record.text);
+    for note in notes(session) {
+        all.push_str(&format!(" {}", sentence(&note.text)));
     }
     if let Some(line) = session.line_now() {
         let code = line.text(&session.declared.params, &session.declared.values);

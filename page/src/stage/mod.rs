@@ -5,6 +5,7 @@
 //! `partition_gesture.rs` handles drags.
 
 mod animation;
+mod announcer;
 mod broken_guarantee;
 pub mod caption;
 pub mod choices;
@@ -36,7 +37,6 @@ use first_touch::{FirstTouch, use_first_touch};
 use key_settings::key_settings;
 use menu_box::Place;
 use partition_gesture::{CutLine, cut_menu, draw_line, on_drag};
-use patternscope::draw::Room;
 use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::ring::overlay::Side;
 use patternscope::view::{Target, TopologyOptions};
@@ -99,7 +99,7 @@ pub fn Stage(props: &Props) -> Html {
     let line = use_state(|| None::<CutLine>);
     let measured = width > 0.0 && height > 0.0;
     let moment = (session.trace.digest(), use_experiment(&session.link), session.cursor);
-    let rooms = Room::fitting(width, height, props.text_px);
+    let rooms = scene::rooms((width, height), props.text_px);
     let scene = use_memo((moment, session.direction(), rooms), |(.., rooms)| {
         rooms.iter().find_map(|room| session.scene(*room)).map(Rc::new)
     });

@@ -9,7 +9,7 @@ use super::clicks::{Acting, use_listeners};
 use super::scene_patch::{Handle, Handled};
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
 use patternscope::draw::text::MIN_SIZE;
-use patternscope::draw::{Capsule, Point, Progress, Rect, Scene};
+use patternscope::draw::{Capsule, Point, Progress, Rect, Room, Scene};
 use patternscope::session::{Emphasis, NodeId, Session, Status};
 use patternscope::view::stage::sides_of_line;
 use patternscope::view::{Target, labels, number};
@@ -19,11 +19,25 @@ use yew::prelude::*;
 /// Maximum enlargement of a scene: its smallest text may grow to this multiple of the minimum text
 /// size.
 const ENLARGEMENT_MAX: f64 = 1.7;
+/// A stage is wide if it exceeds both this ratio of width to height, and this width in CSS pixels.
+const WIDE_RATIO: f64 = 1.6;
+const WIDE_PX: f64 = 480.0;
 /// The length of a transition after a single step, in ms.
 const STEP_MS: f64 = 800.0;
 /// Maximum length of a transition during playback, in ms. If the next event comes sooner, the
 /// transition lasts only until then.
 const PLAYING_MS: f64 = 1_100.0;
+
+/// Returns the rooms to try, best first. A wide stage gets a wide scene even if its text is then
+/// small, because the narrow room omits detail and would leave most of the stage empty.
+pub fn rooms((width, height): (f64, f64), text_px: f64) -> Vec<Room> {
+    let mut rooms = Room::fitting(width, height, text_px);
+    if width > WIDE_RATIO * height && width > WIDE_PX {
+        rooms.retain(|room| *room != Room::Narrow);
+        rooms.extend([Room::Presenting, Room::Narrow]);
+    }
+    rooms
+}
 
 /// A scene, scaled to fit the stage and centered in it.
 #[derive(Clone, PartialEq)]

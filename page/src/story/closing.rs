@@ -98,7 +98,8 @@ pub fn Closing(panel: &Panel) -> Html {
     let root = use_node_ref();
     let onclick = use_open_answers(&root);
     html! {
-        <main class="closing" data-test="closing" ref={root} {onclick}>
+        <main class="closing" aria-label="What you have seen" data-test="closing" ref={root}
+            {onclick}>
             <div class="closing-top">
                 <h2>{ "What you have seen" }</h2>
                 <span class="soft">

@@ -55,6 +55,9 @@ fn Story(panel: &Panel) -> Html {
             scroll_into_view(".column > .telling", (PROGRESS_HEIGHT, 0.0));
         }
         scroll_into_view(".progress", (0.0, 0.0));
+        if has_question {
+            scroll_into_view(".column .predict", (0.0, 4.0));
+        }
         if graded_count > 0 {
             scroll_into_view(".verdict", (0.0, 12.0));
         }

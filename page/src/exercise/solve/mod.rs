@@ -40,6 +40,7 @@ pub fn Solve(panel: &Panel) -> Html {
     let solved =
         attempt.as_ref().as_ref().is_some_and(Attempt::is_solved) && !session.awaits_result();
     use_solved(session);
+    crate::focus::use_advance(solved);
     let (Some(exercise), Some(attempt)) = (&session.exercise, attempt.as_ref()) else {
         return html! {};
     };

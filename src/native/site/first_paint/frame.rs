@@ -174,7 +174,7 @@ fn playback_controls(session: &Session) -> Markup {
                 div.marks {}
             }
             p.where.mono {
-                span { span.word { "event " } (cursor) " / " (last) }
+                span.count { span.word { "event " } (cursor) " / " (last) }
                 span.clock { (stage::time(session)) }
             }
             (story::next_button(session, "next-part"))

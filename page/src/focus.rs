@@ -1,0 +1,123 @@
+//! Keeps the keyboard focus on the page. A browser drops the focus when the focused element is
+//! removed or disabled, as an answer is once it has been chosen. The focus then moves to the next
+//! thing to press.
+
+use crate::browser::window;
+use js_sys::JSON;
+use std::cell::RefCell;
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, Event};
+use yew::prelude::*;
+
+/// Selectors of the next thing to press, best first.
+const NEXT: [&str; 6] = [
+    "[data-test=next-exercise]",
+    ".predict .option",
+    "button.next",
+    ".closing [data-test=again]",
+    ".live-action",
+    "[data-test=play]",
+];
+
+#[wasm_bindgen]
+extern "C" {
+    type MutationObserver;
+    #[wasm_bindgen(constructor)]
+    fn new(callback: &JsValue) -> MutationObserver;
+    #[wasm_bindgen(method)]
+    fn observe(observer: &MutationObserver, target: &Element, options: &JsValue);
+
+    /// An HTML or SVG element.
+    type Focusable;
+    #[wasm_bindgen(method)]
+    fn focus(element: &Focusable, options: &JsValue);
+}
+
+/// The element that last received the focus.
+struct Focused {
+    element: Element,
+    /// Whether it was on the stage or in the stage's menu. A removed element no longer tells.
+    is_on_stage: bool,
+}
+
+thread_local! {
+    static FOCUSED: RefCell<Option<Focused>> = const { RefCell::new(None) };
+}
+
+/// Restores a dropped focus, for the lifetime of the page.
+pub fn watch() {
+    let Some(body) = window().document().and_then(|document| document.body()) else { return };
+    let on_focus = Closure::<dyn FnMut(Event)>::new(|event: Event| {
+        let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        FOCUSED.set(element.map(|element| {
+            let is_on_stage = element.closest(".stage, .picked").is_ok_and(|it| it.is_some());
+            Focused { element, is_on_stage }
+        }));
+    });
+    let _ = body.add_event_listener_with_callback("focusin", on_focus.as_ref().unchecked_ref());
+    on_focus.forget();
+    let options = json(r#"{"childList":true,"subtree":true,"attributeFilter":["disabled"]}"#);
+    let on_change = Closure::<dyn FnMut()>::new(restore).into_js_value();
+    MutationObserver::new(&on_change).observe(&body, &options);
+}
+
+/// Moves the focus to the next thing to press when `is_done` becomes true, unless the user is
+/// working in a field or a dialog.
+#[hook]
+pub fn use_advance(is_done: bool) {
+    let was_done = use_mut_ref(|| is_done);
+    use_effect_with(is_done, move |&is_done| {
+        let is_busy = active().is_some_and(|element| {
+            element.closest("input, select, textarea, dialog").is_ok_and(|it| it.is_some())
+        });
+        if !was_done.replace(is_done) && is_done && !is_busy {
+            advance();
+        }
+    });
+}
+
+fn restore() {
+    let Some(last) = FOCUSED.take() else { return };
+    let has_focus = active().as_ref() == Some(&last.element);
+    if last.element.is_connected() && !last.element.has_attribute("disabled") {
+        return FOCUSED.set(has_focus.then_some(last));
+    }
+    let neighbor = || {
+        let group = last.element.parent_element().filter(|group| group.is_connected())?;
+        group.query_selector(":scope > button:enabled").ok()?
+    };
+    let is_restored = neighbor().is_some_and(|button| focus(&button))
+        || last.is_on_stage && focus_first(".stage")
+        || advance();
+    if !is_restored {
+        // The next view may still be loading, so try again after the next change.
+        FOCUSED.set(Some(last));
+    }
+}
+
+/// Focuses the next thing to press, and returns whether there is one.
+fn advance() -> bool {
+    NEXT.into_iter().any(focus_first)
+}
+
+/// Focuses the first visible element that matches `selector`, and returns whether there is one.
+fn focus_first(selector: &str) -> bool {
+    let all = window().document().and_then(|document| document.query_selector_all(selector).ok());
+    all.is_some_and(|all| {
+        (0..all.length()).filter_map(|at| all.item(at)).any(|node| focus(node.unchecked_ref()))
+    })
+}
+
+/// Focuses `element` without scrolling. Returns `false` if it is hidden or disabled.
+fn focus(element: &Element) -> bool {
+    element.unchecked_ref::<Focusable>().focus(&json(r#"{"preventScroll":true}"#));
+    active().as_ref() == Some(element)
+}
+
+fn active() -> Option<Element> {
+    window().document()?.active_element()
+}
+
+fn json(text: &str) -> JsValue {
+    JSON::parse(text).unwrap_or_default()
+}

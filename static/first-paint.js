@@ -128,8 +128,8 @@
 
   function keepClick({ target, shiftKey }) {
     const control = target.closest('[data-live]');
-    // Links, folds and the theme button work without the engine.
-    if (!control || control.matches('a, summary, .theme, :disabled')) return;
+    // Links, folds the theme button and the search work without the engine.
+    if (!control || control.matches('a, summary, .theme, .search-button, :disabled')) return;
     cover.querySelector('.kept')?.classList.remove('kept');
     control.classList.add('kept');
     const live = counterpart(control);
@@ -145,6 +145,7 @@
   function keepKey(event) {
     const { key, shiftKey, target } = event;
     if (!cover || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (target.closest('dialog')) return;
     if (key.length > 1 && !/^(Arrow.*|Home|End|Escape)$/.test(key)) return;
     // The engine may be listening already, and must get the key only once.
     event.stopImmediatePropagation();

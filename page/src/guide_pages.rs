@@ -1,11 +1,11 @@
 //! Routes an address that names no pattern to the home page or a guide page. These pages get their
 //! browser tab title here, and a top bar with links such as "Which pattern when?" and "Glossary".
 
-use crate::browser::set_title;
+use crate::browser::{set_title, window};
 use crate::context::AppContext;
 use crate::exercise::grading::Grading;
 use crate::exercise::list::AllExercises;
-use crate::header::brand;
+use crate::header::{brand, search_button};
 use crate::home::Home;
 use crate::lazy::{Lazy, LazyView};
 use crate::practice::Practice;
@@ -15,6 +15,8 @@ use crate::worksheet::View;
 use patternscope::guide::write::UrlContext;
 use patternscope::guide::{Page, pages};
 use patternscope::link::{Complaint, Link};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// Wraps a page that is not a pattern in the site header.
@@ -34,6 +36,7 @@ pub fn with_header(inner: Html) -> Html {
                     { link(Page::Glossary, "Glossary") }
                     { link(Page::Log, "Your own log") }
                 </nav>
+                { search_button() }
                 <ThemeButton />
             </header>
             { inner }
@@ -70,6 +73,14 @@ pub fn view(context: &AppContext, link: &Link, complaint: Option<&Complaint>) ->
     })
 }
 
+/// Moves the focus to the term or problem with this id, which scrolls to it and highlights it.
+fn focus_entry(id: &str) -> Option<HtmlElement> {
+    let entry: HtmlElement = window().document()?.get_element_by_id(id)?.dyn_into().ok()?;
+    entry.set_attribute("tabindex", "-1").ok()?;
+    entry.focus().ok()?;
+    Some(entry)
+}
+
 /// The guide page that `link` names, or else the home page.
 #[component]
 pub fn GuidePage(GuidePageProps { context, link }: &GuidePageProps) -> Html {
@@ -78,11 +89,18 @@ pub fn GuidePage(GuidePageProps { context, link }: &GuidePageProps) -> Html {
         let title = page.map(|page| format!("{} · patternscope", page.title()));
         set_title(title.as_deref().unwrap_or("patternscope"));
     });
+    use_effect_with(link.param("entry").map(str::to_string), |id| {
+        let entry = id.as_deref().and_then(focus_entry);
+        move || drop(entry.map(|entry| entry.remove_attribute("tabindex")))
+    });
     let Some(page) = page else { return html! { <Home ..context.clone() /> } };
     match page {
         Page::Interview => {
             let topic = link.param("topic").unwrap_or_default().to_string();
-            html! { <Practice context={context.clone()} {topic} /> }
+            let question = link.param("question").unwrap_or_default().to_string();
+            let key = question.clone();
+            // A key takes effect only in a list.
+            html! { <><Practice {key} context={context.clone()} {topic} {question} /></> }
         }
         Page::Exercises => html! { <AllExercises /> },
         Page::Mark => {

@@ -1,6 +1,6 @@
 //! The top bar of a pattern's page: "Skip to the stage", the logo, the title, the tabs "Story",
-//! "Experiments", "Exercises" and "Free play", and the buttons for "Present" (the F key), sharing,
-//! help and the theme.
+//! "Experiments", "Exercises" and "Free play", and the buttons for the search, "Present" (the F
+//! key), sharing, help and the theme.
 
 use crate::browser::{href, window};
 use crate::help::Help;
@@ -9,6 +9,7 @@ use crate::panel::Panel;
 use crate::shortcuts::use_keys;
 use crate::theme::ThemeButton;
 use crate::widgets::icon::icon;
+use patternscope::guide::search;
 use patternscope::patterns::catalog;
 use patternscope::session::{Action, Session};
 use wasm_bindgen::JsCast;
@@ -46,6 +47,7 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
             <p class="on-paper mono">{ format!("#{}", panel.session.address()) }</p>
             { mode_tabs(panel, modes) }
             <span class="space"></span>
+            { search_button() }
             <PresentButton present={modes.present.clone()} />
             <Lazy view={LazyView::Share(panel.clone(), modes.open_editor.clone())} />
             <Help />
@@ -136,6 +138,17 @@ fn focus_stage() {
     let stage = document.and_then(|it| it.query_selector("[data-test=stage]").ok().flatten());
     if let Some(stage) = stage.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
         let _ = stage.focus();
+    }
+}
+
+/// The button that opens the search. `static/search-button.js` handles its clicks.
+pub fn search_button() -> Html {
+    html! {
+        <button class="button search-button" aria-haspopup="dialog" aria-label="Search"
+            aria-keyshortcuts="Control+K Meta+K">
+            <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d={search::ICON} /></svg>
+            <span>{ "Search" }</span><kbd aria-hidden="true"></kbd>
+        </button>
     }
 }
 

@@ -72,6 +72,8 @@ pub enum LazyView {
     Experiments(Panel),
     /// The effect of switched-off rules.
     RuleOff(Panel),
+    /// The reason for which the guide opened the run.
+    Reason(Panel),
     /// The keyboard shortcuts.
     Shortcuts,
     /// Saves the reader's progress. While the reader works on a worksheet, also shows the

@@ -42,8 +42,11 @@ mod panels;
 mod playback_controls;
 mod practice;
 mod present;
+mod reason;
 mod save;
 mod saved_progress;
+#[cfg(not(feature = "chunks"))]
+mod search_index;
 mod share;
 mod shortcuts;
 mod stage;
@@ -57,7 +60,11 @@ mod worksheet;
 /// Mounts the page, or serves background jobs when running in a worker.
 pub fn start() {
     match web_sys::window() {
-        Some(_) => app::mount(),
+        Some(_) => {
+            #[cfg(not(feature = "chunks"))]
+            search_index::offer();
+            app::mount();
+        }
         None => workers::serve_jobs(),
     }
 }

@@ -11,6 +11,7 @@
 //! - `present.rs`: the presenter's keys
 //! - `story/question.rs`: the keys that answer a question
 //! - `help.rs`: `?`
+//! - `static/search-button.js`: Ctrl+K
 
 use crate::browser::window;
 use gloo_timers::callback::Timeout;
@@ -59,6 +60,7 @@ pub const SHORTCUTS: [(&str, &[Line]); 3] = [
             (&["esc"], "select nothing, close what is open"),
             (&["ctrl Z"], "undo the last change"),
             (&["ctrl shift Z"], "redo it"),
+            (&["ctrl K"], "search the whole lab"),
             (&["?"], "this map"),
         ],
     ),

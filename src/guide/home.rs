@@ -10,7 +10,7 @@ mod footer_links;
 pub use cards::{Entry, entries, hook};
 pub use live::{LIVE, LIVE_PATTERN, live_scene};
 
-use super::pictures;
+use super::{pictures, search};
 use crate::lesson::{Catalog, Direction};
 use crate::link::Link;
 use crate::run::Trace;
@@ -24,6 +24,7 @@ pub use crate::compat::renamed::guide_home::*;
 pub const HEADLINE: &str = "Run distributed systems, and see what breaks them";
 /// The sentence below the headline.
 pub const TAGLINE: &str = super::assemble::TAGLINE;
+const SEARCH_LABEL: &str = "Search for a term, such as quorum or split brain";
 /// The number of chapters in every story.
 pub(super) const CHAPTERS: usize = 3;
 
@@ -80,7 +81,7 @@ pub fn home_with_bookmarks(
     html! {
         div.hero {
             h1 { (HEADLINE) }
-            div.way-in { p { (TAGLINE) } (start_button(&cards)) }
+            div.way-in { p { (TAGLINE) } (search::button(SEARCH_LABEL)) (start_button(&cards)) }
             div.live data-picture=(LIVE) data-test="live" { (PreEscaped(picture(LIVE))) }
         }
         div.catalog data-test="catalog" {

@@ -7,8 +7,8 @@
 
 use super::home::entries;
 use super::read::{Item, sections};
-use super::write::{UrlContext, question, run_links, sources, strip_citations};
-use super::{COMPARISONS, GLOSSARY, Page, WHICH, closing, designs};
+use super::write::{UrlContext, question, run_links, see_links, sources, strip_citations};
+use super::{COMPARISONS, Page, WHICH, closing, designs, reasons};
 use crate::exercise::declared;
 use crate::lesson::Catalog;
 use maud::{Markup, html};
@@ -38,11 +38,12 @@ fn pattern_chooser(context: UrlContext) -> Markup {
     html! {
         p.lead { "Start from your problem. ▷ opens a run in which the pattern solves it." }
         ul.problems {
-            @for item in all.iter().flat_map(|section| &section.items) {
-                li.card {
+            @for problem in reasons::problems() {
+                @let item = &problem.item;
+                li.card id=(problem.id) {
                     h2 { (item.part(0)) }
                     p { a.pattern href=(context.pattern(item.part(1))) { (item.part(2)) }
-                        (run_links(context, item)) }
+                        (see_links(context, problem.runs())) }
                     p { (strip_citations(item.part(3))) "." }
                     p.soft { "The price: " (strip_citations(item.part(4))) "." }
                     p { small { (strip_citations(item.part(5))) } }
@@ -57,6 +58,10 @@ fn pattern_chooser(context: UrlContext) -> Markup {
 fn interview(catalog: &Catalog, context: UrlContext) -> Markup {
     html! {
         p.lead { "Say your answer aloud, then compare. ▷ shows a run in which a sentence happens." }
+        section.card.questions {
+            h2 { (designs::TITLE) }
+            @for section in designs::questions() { (question(context, &section)) }
+        }
         @for entry in entries().iter().filter(|entry| !closing(entry.pattern).is_empty()) {
             @let found = catalog.listed().iter().find(|it| it.about.name == entry.pattern);
             section.card.questions {
@@ -66,10 +71,6 @@ fn interview(catalog: &Catalog, context: UrlContext) -> Markup {
                     @if matches!(section.kind, "ask" | "senior") { (question(context, &section)) }
                 }
             }
-        }
-        section.card.questions {
-            h2 { (designs::TITLE) }
-            @for section in designs::questions() { (question(context, &section)) }
         }
     }
 }
@@ -102,13 +103,12 @@ pub fn anchor(term: &str) -> String {
 }
 
 fn glossary(context: UrlContext) -> Markup {
-    let all = sections(GLOSSARY);
     html! {
         dl.terms {
-            @for item in all.iter().flat_map(|section| &section.items) {
-                div id=(anchor(item.part(0))) {
-                    dt { (item.part(0)) }
-                    dd { (strip_citations(item.part(1))) (run_links(context, item)) }
+            @for term in reasons::terms() {
+                div id=(term.id) {
+                    dt { (term.title) }
+                    dd { (term.text) (see_links(context, term.runs())) }
                 }
             }
         }

@@ -52,6 +52,12 @@ fn recap(pattern: &str, chapter: &Chapter, line: Option<&Item<'static>>) -> Opti
         Some(line) => (line.part(1), line.part(2).to_string()),
         None => (part.title, part.pieces().map(|(piece, _)| piece).collect()),
     };
+    Some(Recap { link: part_link(pattern, chapter, index), chapter: chapter.title, title, text })
+}
+
+/// Returns the link to the part of `chapter` with this index.
+pub(super) fn part_link(pattern: &str, chapter: &Chapter, index: usize) -> Link {
+    let (parts, part) = (chapter.parts, &chapter.parts[index]);
     // Several story parts can share an event, and `at=12` selects the last of them. To select an
     // earlier part, append its 1-based position among those parts, as in `at=12.1`.
     let at = if parts.get(index + 1).is_some_and(|next| next.event == part.event) {
@@ -60,8 +66,7 @@ fn recap(pattern: &str, chapter: &Chapter, line: Option<&Item<'static>>) -> Opti
     } else {
         part.event.to_string()
     };
-    let link = Link { at: Some(at), ..chapter.link(pattern) };
-    Some(Recap { link, chapter: chapter.title, title, text })
+    Link { at: Some(at), ..chapter.link(pattern) }
 }
 
 /// Renders a card for each chapter of `pattern`. A card shows the scene of one story part, and

@@ -14,12 +14,16 @@ pub use crate::compat::renamed::guide_write::*;
 
 /// Renders a ▷ link for each run that demonstrates `item`.
 pub fn run_links(context: UrlContext, item: &Item<'_>) -> Markup {
+    see_links(context, item.shown.iter().map(|run| run.link))
+}
+
+/// Renders a ▷ link for each of `runs`.
+pub(super) fn see_links(context: UrlContext, runs: impl Iterator<Item: AsRef<str>>) -> Markup {
     html! {
-        @for run in &item.shown {
+        @for run in runs {
             " "
-            a.see href=(context.run(run.link)) title="See it happen" aria-label="See it happen" {
-                "▷"
-            }
+            a.see href=(context.run(run.as_ref())) title="See it happen"
+                aria-label="See it happen" { "▷" }
         }
     }
 }

@@ -9,6 +9,7 @@
 //!   Each document has its own title and description, for search engines, previews and browsers
 //!   without Wasm.
 //! - `first-….json` files hold the opening of each chapter, which is shown while the engine loads.
+//! - `search-index.json` is loaded when a reader first opens the search.
 //! - `sitemap.xml` lists the documents. It is written only if the URL of the site is given. If that
 //!   URL is the root of its host, `robots.txt` is written too.
 
@@ -19,7 +20,7 @@ mod metadata;
 mod tests;
 
 use crate::guide::home::{LIVE, StoryProgress, home, live_scene};
-use crate::guide::pictures;
+use crate::guide::{pictures, search};
 use crate::patterns::catalog;
 use documents::{documents, links, render};
 use maud::{Markup, html};
@@ -31,6 +32,8 @@ use std::{fs, io};
 const LOADING_SCREEN: &str = "<main class=\"arrival\"";
 /// Opening tag of the home page in `index.html`.
 const HOME: &str = "<main class=\"home\" id=\"home\">";
+/// The file that `static/search-dialog.js` fetches.
+const SEARCH_INDEX: &str = "search-index.json";
 
 /// Writes the home page and the documents into the folder of a built page, replacing earlier ones.
 /// `url` is the public address of that folder, if known.
@@ -59,6 +62,7 @@ pub fn write(folder: &Path, url: Option<&str>) -> Result<(), String> {
         &path,
         &format!("{before}{HOME}{}</main>\n    {LOADING_SCREEN}{rest}", home.into_string()),
     )?;
+    save(&folder.join(SEARCH_INDEX), &search::index(&catalog))?;
     let styles = styles(&index);
     for document in &documents {
         save(&folder.join(&document.file), &render(document, &styles, site.as_ref()))?;

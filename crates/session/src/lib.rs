@@ -50,6 +50,7 @@ pub mod target_text;
 pub mod predictions;
 pub mod progress;
 mod imported;
+mod reason;
 mod rerun;
 mod result_playback;
 mod scene;
@@ -98,6 +99,8 @@ pub use selection::Emphasis;
 
 #[doc(hidden)]
 pub use crate::compat::{renamed::session::*, rounds};
+#[doc(hidden)]
+pub use reason::Reason;
 
 /// The value of `at` that stands for the end of the story: `at=end`.
 const END: &str = "end";

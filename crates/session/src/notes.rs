@@ -6,9 +6,9 @@
 //!
 //! Playback stops at a note's event, unless a `-` follows the event number: `note=17-.…`. The value
 //! `note=no-story` is reserved and is not a note. It hides the pattern's built-in story, so that
-//! the notes are the only narration.
+//! the notes are the only narration. `reason.rs` describes the other reserved value.
 
-use super::Session;
+use super::{Reason, Session};
 use crate::link::Complaint;
 
 #[doc(hidden)]
@@ -22,6 +22,11 @@ pub const CHARS_MAX: usize = 280;
 /// The value of `note=` that hides the story. A real note starts with an event number, so this
 /// value cannot clash with a note in an existing link.
 pub(super) const NO_STORY: &str = "no-story";
+
+/// Whether this value of `note=` is reserved. Each reserved value hides the story.
+pub(super) fn is_reserved(typed: &str) -> bool {
+    typed == NO_STORY || Reason::parse(typed).is_some()
+}
 
 /// An annotation on an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,7 +62,7 @@ impl Note {
 /// notes in event order, and complaints about those that were dropped or truncated.
 pub(super) fn parse(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) {
     let (mut notes, mut complaints) = (Vec::new(), Vec::new());
-    for (index, text) in typed.iter().filter(|text| *text != NO_STORY).enumerate() {
+    for (index, text) in typed.iter().filter(|text| !is_reserved(text)).enumerate() {
         let why = match Note::parse(text) {
             None => "a note needs an event number and a text, as in note=17.Why?".to_string(),
             Some(note) if note.at > last => format!("the last event is {last}"),
@@ -85,7 +90,7 @@ impl Session {
 
     /// Whether the link hides the pattern's story, so that its notes are the only narration.
     pub fn hides_story(&self) -> bool {
-        self.link.notes.iter().any(|text| text == NO_STORY)
+        self.link.notes.iter().any(|text| is_reserved(text))
     }
 
     /// Returns the first note after the current event.
@@ -93,9 +98,10 @@ impl Session {
         self.notes.iter().find(|note| note.at > self.cursor)
     }
 
-    /// Whether a note stops playback at this event.
+    /// Whether a note or the reason stops playback at this event.
     pub(super) fn has_stopping_note(&self, at: u32) -> bool {
         self.notes.iter().any(|note| note.at == at && note.stops)
+            || self.guide_reason().is_some_and(|reason| reason.event == at)
     }
 
     /// Returns the notes to show now: those of the latest annotated event up to the cursor. Returns
@@ -111,7 +117,7 @@ impl Session {
         &self.notes[first..reached]
     }
 
-    /// Replaces the session's notes.
+    /// Replaces the session's notes, and drops its reason.
     pub(super) fn with_notes(mut self, notes: &[Note]) -> Session {
         self.link.notes.retain(|text| text == NO_STORY);
         self.link.notes.extend(notes.iter().take(NOTES_MAX).map(Note::typed));

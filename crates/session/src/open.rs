@@ -60,7 +60,7 @@ impl Session {
         if experiment.is_some() && storyboard.is_some() {
             experiments::drop_repeats(&mut trace, &lesson.run(&Link::of(&link.pattern)));
         }
-        let hides_story = link.notes.iter().any(|text| text == notes::NO_STORY);
+        let hides_story = link.notes.iter().any(|text| notes::is_reserved(text));
         let is_prepared = chapter.is_some() || experiment.is_some() || hides_story;
         let session = Session {
             declared: Rc::new(Declarations {

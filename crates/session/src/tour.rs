@@ -78,6 +78,7 @@ impl Session {
             [part.at, answer.map(|(_, event)| event)]
         });
         let candidates = parts.flatten().chain(self.notes.iter().map(|note| note.at));
+        let candidates = candidates.chain(self.guide_reason().map(|reason| reason.event));
         candidates.filter(|at| *at > self.cursor && self.stops_at(*at)).fold(last, u32::min)
     }
 

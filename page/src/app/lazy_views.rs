@@ -23,6 +23,7 @@ use crate::panel::{Memo, Panel};
 use crate::panels::contents::{MeasurePanel, inspect, settings};
 use crate::panels::guarantees::guarantees;
 use crate::panels::print::Print;
+use crate::reason::Reason;
 use crate::saved_progress::SaveProgress;
 use crate::share::Share;
 use crate::stage::effects::Twin;
@@ -71,6 +72,7 @@ fn render_view(view: &LazyView) -> Html {
             <Memo panel={panel.clone()} view={experiments as fn(&Panel) -> Html} />
         },
         LazyView::RuleOff(panel) => html! { <RuleOff ..panel.clone() /> },
+        LazyView::Reason(panel) => html! { <Reason ..panel.clone() /> },
         LazyView::Shortcuts => help::shortcut_table(),
         LazyView::Progress(session) => html! {
             <><SaveProgress session={session.clone()} /><BarIfActive session={session.clone()} /></>

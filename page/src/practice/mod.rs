@@ -1,12 +1,16 @@
 //! The page "Practice for an interview", and the "Back to your question" link that returns to it.
 //! The reader answers a question from one topic or from all, compares with the guide's answer, and
-//! rates the attempt. `crates/session/src/progress.rs` decides when a question comes up again.
+//! rates the attempt. `crates/session/src/progress.rs` decides when a question comes up again. The
+//! reader can also skip a question, or pick one from the list.
 
+mod list;
 pub mod open_answers;
 
+use crate::browser::adopt_styles;
 use crate::context::AppContext;
 use crate::saved_progress::{change, progress};
 use crate::text::raw;
+use list::question_list;
 use open_answers::use_open_answers;
 use patternscope::guide::home::entries;
 use patternscope::guide::read::Section;
@@ -14,14 +18,15 @@ use patternscope::guide::write::{UrlContext, question, sentences};
 use patternscope::guide::{closing, designs};
 use patternscope::lesson::{Catalog, CatalogEntry};
 use std::cell::RefCell;
-use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
+use std::sync::Once;
+use web_sys::{HtmlElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// The state of the page, which is restored when the reader comes back from a run.
 #[derive(Clone)]
 struct Visit {
-    /// The topic in the address that the page was opened with.
-    address: String,
+    /// The topic and the question in the address that the page was opened with.
+    address: [String; 2],
     /// The topic that the filter is set to.
     topic: String,
     /// The id of the current question.
@@ -36,6 +41,8 @@ thread_local! {
     static VISIT: RefCell<Option<Visit>> = const { RefCell::new(None) };
     /// The reader's answers by question id, kept until the page is reloaded.
     static ANSWERS: RefCell<Vec<(String, String)>> = const { RefCell::new(Vec::new()) };
+    /// The ids of the questions that the reader has skipped, kept until the page is reloaded.
+    static SKIPPED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Ends the practice visit.
@@ -71,6 +78,19 @@ fn save_answer(id: &str, text: String) {
     });
 }
 
+/// Returns the index of the question to ask next. Skipped questions wait until all others have been
+/// answered.
+fn next_question(ids: &[String]) -> usize {
+    let progress = progress();
+    let mut open = ids.to_vec();
+    SKIPPED.with_borrow(|skipped| open.retain(|id| !skipped.contains(id)));
+    if open.iter().all(|id| progress.answers.iter().any(|answer| answer.question == *id)) {
+        open = ids.to_vec();
+    }
+    let next = progress.next(&open).map(|index| &open[index]);
+    ids.iter().position(|id| Some(id) == next).unwrap_or(0)
+}
+
 /// A question and its topic.
 struct Question {
     /// The name of a pattern, or [`designs::TOPIC`].
@@ -86,14 +106,14 @@ impl Question {
 }
 
 /// Returns the questions of the topic `chosen`. If there is no such topic, as for the empty string,
-/// returns the questions of all topics, interleaved.
+/// returns the questions of all topics, interleaved, starting with one about a whole system.
 fn questions(chosen: &str) -> Vec<Question> {
     let questions_of = |topic: &'static str| {
         let all = if topic == designs::TOPIC { designs::questions() } else { closing(topic) };
         let all = all.into_iter().filter(|section| section.kind == "ask");
         all.map(move |section| Question { topic, section }).collect::<Vec<_>>()
     };
-    let topics = entries().into_iter().map(|it| it.pattern).chain([designs::TOPIC]);
+    let topics = [designs::TOPIC].into_iter().chain(entries().into_iter().map(|it| it.pattern));
     let mut topics: Vec<_> = topics.map(questions_of).collect();
     let own = |all: &Vec<Question>| all.first().is_some_and(|first| first.topic == chosen);
     if let Some(at) = topics.iter().position(own) {
@@ -135,38 +155,67 @@ pub struct Props {
     pub context: AppContext,
     /// The topic to practice, or empty for all.
     pub topic: String,
+    /// The id of the question to start with, or empty.
+    pub question: String,
 }
 
 /// The practice page, which shows one question at a time.
 #[component]
-pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Props) -> Html {
-    // Resume the earlier visit, unless the address asks for a different topic.
+pub fn Practice(props: &Props) -> Html {
+    static STYLES: Once = Once::new();
+    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    let catalog = &props.context.catalog;
+    let address = [props.topic.clone(), props.question.clone()];
+    // Resume the earlier visit, unless the address asks for a different topic or question.
     let earlier = VISIT.with_borrow(Clone::clone);
-    let earlier = earlier.filter(|visit| address.is_empty() || visit.address == *address);
+    let earlier = earlier.filter(|visit| address.concat().is_empty() || visit.address == address);
     let earlier = earlier.as_ref();
-    let topic = use_state(|| earlier.map_or(address, |visit| &visit.topic).clone());
+    let topic = use_state(|| earlier.map_or(&props.topic, |visit| &visit.topic).clone());
     let all = use_memo((*topic).clone(), |topic| questions(topic));
     let ids: Vec<String> = all.iter().map(Question::id).collect();
     let index = use_state(|| {
-        let current = earlier.and_then(|visit| ids.iter().position(|id| *id == visit.question));
-        current.or_else(|| progress().next(&ids)).unwrap_or(0)
+        let wanted = earlier.map_or(&props.question, |visit| &visit.question);
+        ids.iter().position(|id| id == wanted).unwrap_or_else(|| next_question(&ids))
     });
     let is_open = use_state(|| earlier.is_some_and(|visit| visit.is_open));
     let root = use_node_ref();
     let onclick = use_open_answers(&root);
+    // A button that leads to another question is removed or far away, so the focus follows.
+    let heading = use_node_ref();
+    let moves = use_state(|| 0_u32);
+    use_effect_with((*moves, heading.clone()), |(moves, heading)| {
+        if let Some(heading) = heading.cast::<HtmlElement>().filter(|_| *moves > 0) {
+            let _ = heading.focus();
+        }
+    });
+    let pick = {
+        let (index, is_open) = (index.setter(), is_open.setter());
+        Callback::from(move |next: usize| {
+            index.set(next);
+            is_open.set(false);
+            moves.set(*moves + 1);
+        })
+    };
     let Some(current) = all.get(*index).or(all.first()) else { return html! {} };
     VISIT.replace(Some(Visit {
-        address: earlier.map_or(address, |visit| &visit.address).clone(),
+        address: earlier.map_or(&address, |visit| &visit.address).clone(),
         topic: (*topic).clone(),
         question: current.id(),
         is_open: *is_open,
     }));
     let rate = |well: bool| {
-        let (id, ids, index, is_open) = (current.id(), ids.clone(), index.clone(), is_open.clone());
-        Callback::from(move |_: MouseEvent| {
+        let (id, ids) = (current.id(), ids.clone());
+        pick.reform(move |_: MouseEvent| {
             change(|progress| progress.answered(&id, well));
-            index.set(progress().next(&ids).unwrap_or(0));
-            is_open.set(false);
+            SKIPPED.with_borrow_mut(|skipped| skipped.retain(|other| *other != id));
+            next_question(&ids)
+        })
+    };
+    let skip = {
+        let (id, following) = (current.id(), (*index + 1) % ids.len());
+        pick.reform(move |_: MouseEvent| {
+            SKIPPED.with_borrow_mut(|skipped| skipped.push(id.clone()));
+            following
         })
     };
     let open = {
@@ -178,7 +227,7 @@ pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Prop
         move |event: Event| {
             let chosen = event.target_unchecked_into::<HtmlSelectElement>().value();
             let ids: Vec<String> = questions(&chosen).iter().map(Question::id).collect();
-            index.set(progress().next(&ids).unwrap_or(0));
+            index.set(next_question(&ids));
             is_open.set(false);
             topic.set(chosen);
         }
@@ -213,7 +262,8 @@ pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Prop
                     </select></label>
                 <section class="card asked" key={current.id()}>
                     <p class="eyebrow">{ title(catalog, current.topic) }</p>
-                    <h2 data-test="asked">{ format!("“{}”", current.section.title) }</h2>
+                    <h2 ref={heading} tabindex="-1" data-test="asked">
+                        { format!("“{}”", current.section.title) }</h2>
                     <label class="own">
                         { "Say your answer aloud, or write it down. It stays on this page." }
                         <textarea rows="4" data-test="own-answer" value={saved_answer(&id)}
@@ -240,10 +290,15 @@ pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Prop
                             </div>
                         </div>
                     } else {
-                        <button class="button primary" data-test="compare" onclick={open}>
-                            { "Compare with an answer" }</button>
+                        <div class="verdicts">
+                            <button class="button primary" data-test="compare" onclick={open}>
+                                { "Compare with an answer" }</button>
+                            <button class="button" data-test="skip-question" onclick={skip}>
+                                { "Skip this question" }</button>
+                        </div>
                     }
                 </section>
+                { question_list(catalog, &all, *index, &answers, &pick) }
             </article>
         </main>
     }

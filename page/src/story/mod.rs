@@ -81,6 +81,8 @@ fn Story(panel: &Panel) -> Html {
                     { announcement(panel) }
                     { notes(panel) }
                     { lazy(LazyView::Solve, panel) }
+                } else if session.guide_reason().is_some() {
+                    { lazy(LazyView::Reason, panel) }
                 } else if session.hides_story() {
                     { current_part(panel, &page) }
                 } else {

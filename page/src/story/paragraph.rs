@@ -4,6 +4,8 @@
 
 use crate::panel::{Highlight, Panel};
 use patternscope::draw::Color;
+use patternscope::guide::pages::anchor;
+use patternscope::guide::reasons::explained_run;
 use patternscope::guide::terms::{Piece, Punctuated, Term, punctuated};
 use patternscope::guide::write::UrlContext;
 use patternscope::lesson::storyboard::Word;
@@ -58,12 +60,17 @@ pub fn Paragraph(Props { text, panel }: &Props) -> Html {
                 <p class="meaning" role="status" data-test="meaning">
                     <b>{ term.name }</b>{ ": " }{ term.meaning }
                     if !term.link.is_empty() {
-                        { " " }<a href={UrlContext::Lab.run(term.link)}>{ "See it happen" }</a>
+                        { " " }<a href={example(term)}>{ "See it happen" }</a>
                     }
                 </p>
             }
         </>
     }
+}
+
+/// Returns the URL of the run that demonstrates `term`.
+fn example(term: &Term) -> String {
+    UrlContext::Lab.run(&explained_run(&anchor(term.name), term.link))
 }
 
 /// A word in the color of the object it names. Hovering over a node's name highlights the node, and

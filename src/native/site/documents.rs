@@ -7,13 +7,14 @@ use crate::guide::closing::{
 };
 use crate::guide::home::entries;
 use crate::guide::urls::{LAB, UrlContext};
-use crate::guide::{self, Page, recap};
+use crate::guide::{self, Page, recap, search};
 use crate::lesson::{About, Catalog};
 use maud::{DOCTYPE, Markup, html};
 
-/// The Content Security Policy of pages without scripts.
-const POLICY: &str = "default-src 'none'; style-src 'self'; style-src-attr 'unsafe-inline'; \
-    img-src 'self' data:; frame-src 'self'; base-uri 'none'; form-action 'none'";
+/// The Content Security Policy of the static pages. Their only script is the search.
+const POLICY: &str = "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; \
+    style-src-attr 'unsafe-inline'; img-src 'self' data:; frame-src 'self'; base-uri 'none'; \
+    form-action 'none'";
 
 /// A static page about one pattern or one topic of the guide.
 pub(super) struct Document {
@@ -95,9 +96,14 @@ pub(super) fn render(document: &Document, styles: &[&str], site: Option<&SiteUrl
                 (open_graph(site, file, title, description, preview))
                 link rel="icon" type="image/svg+xml" href="./icon.svg";
                 @for style in styles { link rel="stylesheet" href={ "./" (style) }; }
+                script src="./search-button.js" defer {}
             }
             body.document {
-                header.top { a.brand href=(LAB) { "patternscope" } }
+                header.top {
+                    a.brand href=(LAB) { "patternscope" }
+                    span.space {}
+                    (search::button("Search"))
+                }
                 main { (body) }
             }
         }

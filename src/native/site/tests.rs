@@ -80,6 +80,21 @@ fn the_home_page_links_to_every_document_and_no_link_needs_a_folder_index() {
 }
 
 #[test]
+fn every_document_can_load_the_search_and_its_index() {
+    let folder = Folder::with_pages("search", None);
+    assert!(folder.read(SEARCH_INDEX) == search::index(&catalog()), "the index of the engine");
+    assert!(include_str!("../../../static/search-dialog.js").contains(SEARCH_INDEX));
+    let copied = "rel=\"copy-file\" href=\"static/search-button.js\"";
+    assert!(include_str!("../../../index.html").contains(copied));
+    for file in folder.documents() {
+        let page = folder.read(&file);
+        assert!(page.contains("script-src 'self'; connect-src 'self';"), "{file}");
+        assert!(page.contains("<script src=\"./search-button.js\" defer>"), "{file}");
+        assert!(page.contains("button search-button"), "{file}");
+    }
+}
+
+#[test]
 fn the_home_page_links_to_every_page_of_the_guide() {
     let home = home(&catalog(), |_| StoryProgress::New, |_| String::new()).into_string();
     for page in Page::all() {

@@ -1,5 +1,5 @@
-//! Minifies the scripts and the style sheet that a browser downloads on its first visit, using
-//! esbuild. Its options, including the target JavaScript version, are here.
+//! Minifies the scripts and the style sheet that a browser downloads on its first visit, and those
+//! of the search, using esbuild. Its options, including the target JavaScript version, are here.
 
 use std::path::Path;
 
@@ -27,11 +27,11 @@ pub(super) fn minify(folder: &Path) -> Result {
 fn options(name: &str) -> Option<&'static [&'static str]> {
     let (stem, _) = name.split_once('-')?;
     match (stem, name.rsplit_once('.')?.1) {
-        ("boot" | "page", "js") => Some(&["--minify", "--target=es2022"]),
+        ("boot" | "page" | "search", "js") => Some(&["--minify", "--target=es2022"]),
         // Minify only whitespace, because rewriting the rules would save nothing more after
         // compression. drawing.css is left alone, because its values are copied verbatim into
         // exported drawings.
-        ("style", "css") => Some(&["--minify-whitespace"]),
+        ("style" | "search", "css") => Some(&["--minify-whitespace"]),
         _ => None,
     }
 }
@@ -41,12 +41,13 @@ mod tests {
     use super::options;
 
     #[test]
-    fn only_the_bundles_and_the_script_of_the_engine_are_minified() {
-        for name in ["boot-3d.js", "page-1f.js", "style-2e.css"] {
+    fn only_the_bundles_the_script_of_the_engine_and_the_search_are_minified() {
+        for name in ["boot-3d.js", "page-1f.js", "style-2e.css", "search-match.js"] {
             assert!(options(name).is_some(), "{name}");
         }
         for name in ["drawing-1.css", "page-1f_bg.wasm", "service-worker.js", "index.html"] {
             assert!(options(name).is_none(), "{name}");
         }
+        assert!(options("search-index.json").is_none());
     }
 }

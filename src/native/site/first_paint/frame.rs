@@ -73,6 +73,7 @@ fn header(session: &Session) -> Markup {
                 button data-live=(live_selector("free-play")) { "Free play" }
             }
             span.space {}
+            (crate::guide::search::button("Search"))
             button.button.present data-live=(live_selector("present")) {
                 (icon("screen")) span { "Present" }
             }

@@ -195,6 +195,22 @@ fn a_design_question_names_its_patterns_only_in_the_answer() {
 }
 
 #[test]
+fn questions_are_listed_and_can_be_skipped_or_picked() {
+    let page = Page::open("#/interview");
+    page.wait_text("[data-test=questions] h3", "Whole systems");
+    page.wait_for("[data-question='designs.checkout'][aria-current]");
+    page.click("[data-test=skip-question]");
+    page.wait_for("[data-test=asked]:focus");
+    page.click("[data-test=compare]");
+    page.click("[data-test=went-well]");
+    page.wait_count("[data-mark=check]", 1);
+    page.wait_for("[data-question='designs.viral-post'][aria-current]");
+    page.click("[data-question='quorum.choose']");
+    page.wait_text("[data-test=asked]", "How do you choose R and W?");
+    assert_eq!(page.axe(), Vec::<String>::new());
+}
+
+#[test]
 fn an_unknown_topic_asks_about_all_patterns() {
     let page = Page::open("#/interview?topic=nothing");
     page.wait_for("[data-test=asked]");
@@ -219,7 +235,7 @@ fn pages_are_read_in_the_lab_and_as_documents() {
     page.visit("quorum.html");
     page.wait_text("h1", "Quorum");
     page.wait_at_least(".see", 20);
-    assert_eq!(page.exec("return document.scripts.length"), 0, "it is a document");
+    assert_eq!(page.count("script:not([src$='search-button.js'])"), 0, "it is a document");
     page.click("[data-test=answer] summary");
     page.click("[data-test=answer] .see");
     page.wait_for("[data-test=stage] .node");

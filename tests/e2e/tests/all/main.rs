@@ -33,6 +33,7 @@ mod panels;
 mod mangled_links;
 mod prepare;
 mod scenes;
+mod search;
 mod share;
 mod story;
 mod sweeps;

@@ -72,7 +72,8 @@ impl Visit {
             };
         }
         let is_script = name.starts_with("boot-") && name.ends_with(".js");
-        let is_home = name == "index.html" || name == "icon.svg" || name.ends_with(".css");
+        let is_style = name.ends_with(".css") && !name.starts_with("search-");
+        let is_home = name == "index.html" || name == "icon.svg" || is_style;
         (is_home || is_script).then_some(Visit::Home)
     }
 }
@@ -117,6 +118,7 @@ mod tests {
             ("page-1f-later.wasm", None),
             ("page-1f-lease-checks.wasm", None),
             ("glossary.html", None),
+            ("search-dialog.css", None),
             ("service-worker.js", None),
         ] {
             assert_eq!(Visit::that_loads(name), first, "{name}");

@@ -1,0 +1,105 @@
+//! The left column of a run that was opened from the glossary or "Which pattern when?". A banner
+//! keeps the term or the problem on the screen, above a list of what has happened so far. The run
+//! plays by itself, up to the event that shows the reason.
+
+use crate::browser::adopt_styles;
+use crate::panel::Panel;
+use crate::story::{announcement, notes};
+use crate::text::{capitalize, prose, time};
+use crate::widgets::icon::icon;
+use crate::widgets::player::reduced_motion;
+use patternscope::guide::Page;
+use patternscope::guide::reasons::{Explanation, explanation};
+use patternscope::guide::write::UrlContext;
+use patternscope::session::{Action, Session};
+use std::sync::Once;
+use yew::prelude::*;
+
+/// The banner and the list. Closing the banner brings the story back.
+#[component]
+pub fn Reason(panel: &Panel) -> Html {
+    static STYLES: Once = Once::new();
+    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    let session = &panel.session;
+    let (id, event) = session.guide_reason().map_or(("", 0), |reason| (reason.id, reason.event));
+    let entry = use_memo(id.to_string(), |id| explanation(id));
+    use_effect_with((id.to_string(), event), {
+        let (send, is_waiting) = (panel.send.clone(), session.cursor == 0 && !session.playing);
+        move |_| {
+            if is_waiting && event > 0 && !reduced_motion() {
+                send.emit(Action::TogglePlay);
+            }
+        }
+    });
+    let close = panel.on(Action::Notes(session.notes().to_vec()));
+    html! {
+        <>
+            <section class="why" aria-label="Why this run" data-test="reason">
+                <button class="button square small bare" aria-label="Close, and show the story"
+                    data-test="close-reason" onclick={close}>{ icon("cross") }</button>
+                { entry.as_ref().as_ref().map_or_else(unknown, banner) }
+                <p class="why-moment" role="status" data-test="moment">
+                    { moment(panel, event) }</p>
+            </section>
+            { announcement(panel) }
+            { notes(panel) }
+            { happened(session) }
+        </>
+    }
+}
+
+fn banner(entry: &Explanation) -> Html {
+    let is_term = entry.page == Page::Glossary;
+    // A capital φ is another symbol.
+    let is_latin = entry.title.starts_with(|first: char| first.is_ascii());
+    html! {
+        <>
+            <a href={UrlContext::Lab.run(&entry.entry_link())} data-test="reason-back">
+                <span aria-hidden="true">{ "← " }</span>
+                { if is_term { "Back to the glossary" } else { "Back to Which pattern when?" } }</a>
+            <h2>{ if is_latin { capitalize(entry.title) } else { entry.title.to_string() } }</h2>
+            <p>{ &entry.text }</p>
+        </>
+    }
+}
+
+fn unknown() -> Html {
+    html! { <h2>{ "The guide has no entry for this link" }</h2> }
+}
+
+/// Says whether the event that shows the reason is on the screen, or else links to it.
+fn moment(panel: &Panel, event: u32) -> Html {
+    let session = &panel.session;
+    if session.cursor == event {
+        return html! { <b>{ "The picture shows it now." }</b> };
+    }
+    html! {
+        <>
+            { if session.cursor < event { "The run stops at " } else { "The run showed it at " } }
+            <button class="inline" onclick={panel.on(Action::Go(event))}>
+                { time(session.trace.record(event).time) }</button>
+            { if session.cursor < event { ", where it shows this." } else { "." } }
+        </>
+    }
+}
+
+/// Lists the story parts up to the current event, newest first.
+fn happened(session: &Session) -> Html {
+    let stops = session.stops();
+    let past = stops.iter().rev().filter(|stop| stop.at <= session.cursor);
+    let parts = past.flat_map(|stop| stop.parts.iter().rev().map(|part| (stop.at, part)));
+    let items: Vec<Html> = parts
+        .map(|(at, part)| {
+            html! {
+                <li><b>{ part.title }</b><small>{ time(session.trace.record(at).time) }</small>
+                    <p>{ prose(&part.text) }</p></li>
+            }
+        })
+        .collect();
+    html! {
+        if !items.is_empty() {
+            <h3>{ "What happened" }</h3>
+            <ol class="why-parts" data-test="happened">{ for items.into_iter() }</ol>
+        }
+    }
+}

@@ -1,0 +1,128 @@
+//! The reasons for which the glossary and "Which pattern when?" open a run. A link names its reason
+//! by id (see `crates/session/src/reason.rs`), and the page shows the text beside the run.
+
+use super::pages::anchor;
+use super::read::{Item, sections};
+use super::write::strip_citations;
+use super::{GLOSSARY, Page, WHICH};
+use crate::link::Link;
+use crate::session::Reason;
+
+/// A glossary term or a problem, with the runs that demonstrate it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Explanation {
+    /// The id in links, and of the entry's element on its page.
+    pub id: String,
+    /// The page that lists the entry.
+    pub page: Page,
+    /// The term or the problem.
+    pub title: &'static str,
+    /// The definition or the solution.
+    pub text: String,
+    pub(super) item: Item<'static>,
+}
+
+impl Explanation {
+    /// Returns the link to the entry on its page.
+    pub fn entry_link(&self) -> String {
+        format!("{}?entry={}", self.page.name(), self.id)
+    }
+
+    /// Returns the link to each of the entry's runs.
+    pub(super) fn runs(&self) -> impl Iterator<Item = String> {
+        self.item.shown.iter().map(|run| explained_run(&self.id, run.link))
+    }
+}
+
+/// Returns a link that plays `run` from its start to its event `at=`, with the reason `id`.
+pub fn explained_run(id: &str, run: &str) -> String {
+    let mut link = Link::parse(run);
+    let event = link.at.take().and_then(|at| at.parse().ok()).unwrap_or(0);
+    link.notes.push(Reason { id, event }.typed());
+    link.to_string()
+}
+
+fn items(text: &'static str) -> impl Iterator<Item = Item<'static>> {
+    sections(text).into_iter().flat_map(|section| section.items)
+}
+
+/// Returns the glossary's terms.
+pub(super) fn terms() -> Vec<Explanation> {
+    let term = |item: Item<'static>| Explanation {
+        id: anchor(item.part(0)),
+        page: Page::Glossary,
+        title: item.part(0),
+        text: strip_citations(item.part(1)),
+        item,
+    };
+    items(GLOSSARY).map(term).collect()
+}
+
+/// Returns the problems of "Which pattern when?". Their ids count the problems of each pattern, as
+/// in `which-lease-2`.
+pub(super) fn problems() -> Vec<Explanation> {
+    let mut all: Vec<Explanation> = Vec::new();
+    for item in items(WHICH) {
+        let pattern = item.part(1);
+        let number = all.iter().filter(|earlier| earlier.item.part(1) == pattern).count() + 1;
+        all.push(Explanation {
+            id: format!("which-{pattern}-{number}"),
+            page: Page::Which,
+            title: item.part(0),
+            text: format!("{}. {}.", item.part(2), strip_citations(item.part(3))),
+            item,
+        });
+    }
+    all
+}
+
+/// Returns the term or problem with this id.
+pub fn explanation(id: &str) -> Option<Explanation> {
+    terms().into_iter().chain(problems()).find(|entry| entry.id == id)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::patterns::catalog;
+    use crate::session::{Action, Session};
+
+    fn open(link: &str) -> Session {
+        Session::open(&catalog(), Link::parse(link)).expect("a pattern")
+    }
+
+    #[test]
+    fn every_entry_has_its_own_id_which_survives_in_a_link() {
+        let all: Vec<_> = terms().into_iter().chain(problems()).collect();
+        for entry in &all {
+            assert_eq!(all.iter().filter(|it| it.id == entry.id).count(), 1, "{}", entry.id);
+            let address = Link::parse(&explained_run(&entry.id, "quorum?at=3")).address();
+            assert_eq!(Link::parse(&address).notes, [format!("why.{}.3", entry.id)]);
+        }
+    }
+
+    #[test]
+    fn a_run_plays_from_its_start_to_the_event_that_shows_the_term() {
+        let link = explanation("cap-theorem").and_then(|it| it.runs().next()).expect("a run");
+        let (catalog, opened) = (catalog(), open(&link));
+        assert_eq!((opened.cursor, opened.complaints().count()), (0, 0));
+        let mut session = opened.update(&catalog, Action::TogglePlay);
+        assert_eq!(session.update(&catalog, Action::Onward).cursor, 22);
+        while session.playing {
+            session = session.update(&catalog, Action::Tick);
+        }
+        assert_eq!(session.cursor, 22);
+        assert_eq!(open(&session.share().address()).guide_reason(), opened.guide_reason());
+
+        let closed = session.update(&catalog, Action::Notes(Vec::new()));
+        assert_eq!((closed.guide_reason(), closed.cursor), (None, 22));
+        assert!(closed.follows());
+    }
+
+    #[test]
+    fn a_damaged_reason_is_reported_or_limited_to_the_run() {
+        assert_eq!(open("quorum?note=why.stale").complaints().count(), 1);
+        let late = open("quorum?note=why.stale.9999");
+        assert_eq!(late.guide_reason().map(|it| it.event), Some(late.trace.last()));
+    }
+}

@@ -1,0 +1,245 @@
+//! The search index, and the button that opens the search. `static/search-match.js` searches the
+//! index in the browser.
+//!
+//! `--pages` writes the index to a file. A development build has no such step, so there the page
+//! calls [`index`] itself.
+//!
+//! `texts/not_covered.txt` lists common topics that the lab does not teach. Each line has a name,
+//! the words that find it, the nearest pattern, and what that pattern has in common with it.
+
+use super::home::entries;
+use super::read::{Section, sections};
+use super::reasons::{self, Explanation};
+use super::recap::part_link;
+use super::terms::{Piece, pieces};
+use super::write::strip_citations;
+use super::{Page, closing, designs};
+use crate::exercise::declared;
+use crate::lesson::storyboard::{Chapter, Part};
+use crate::lesson::{Catalog, CatalogEntry};
+use crate::link::Link;
+use maud::{Markup, html};
+use serde_json::{Value, json};
+
+const NOT_COVERED: &str = include_str!("texts/not_covered.txt");
+
+/// The button's icon, as SVG path data on a 16 × 16 grid.
+pub const ICON: &str = "M7 2.5a4.5 4.5 0 1 0 .01 0zM10.3 10.3L14 14";
+
+/// Renders a button that opens the search. `static/search-button.js` handles its clicks.
+pub(crate) fn button(label: &str) -> Markup {
+    html! {
+        button.button.search-button data-live=".top .search-button" aria-haspopup="dialog"
+            aria-keyshortcuts="Control+K Meta+K" aria-label=(label) {
+            svg.icon viewBox="0 0 16 16" aria-hidden="true" { path d=(ICON) {} }
+            span { (label) }
+            kbd aria-hidden="true" {}
+        }
+    }
+}
+
+/// A search result. The fields are described in `static/search-match.js`.
+#[derive(Default)]
+struct Entry {
+    kind: &'static str,
+    title: String,
+    place: String,
+    keywords: Vec<String>,
+    passages: Vec<String>,
+    link: String,
+}
+
+impl Entry {
+    fn new(kind: &'static str, title: &str, link: &str) -> Entry {
+        let link = Link::parse(link).address();
+        Entry { kind, title: title.to_string(), link, ..Entry::default() }
+    }
+
+    fn json(self) -> Value {
+        let Entry { kind, title, place, keywords, mut passages, link } = self;
+        passages.retain(|passage| !passage.is_empty());
+        json!({
+            "kind": kind, "title": title, "place": place, "keywords": keywords,
+            "passages": passages, "link": link,
+        })
+    }
+}
+
+/// Returns the index as JSON. The code of every pattern must be loaded.
+pub fn index(catalog: &Catalog) -> String {
+    Value::from_iter(all(catalog).into_iter().map(Entry::json)).to_string()
+}
+
+fn all(catalog: &Catalog) -> Vec<Entry> {
+    let mut all = not_covered(catalog);
+    all.extend(reasons::terms().iter().map(term));
+    all.extend(designs::questions().iter().map(|it| question(designs::TOPIC, designs::TITLE, it)));
+    for card in entries() {
+        let Some(listed) = find(catalog, card.pattern) else { continue };
+        let storyboard = catalog.get(card.pattern).and_then(|lesson| lesson.storyboard());
+        let chapters = storyboard.map_or(&[][..], |storyboard| storyboard.chapters);
+        all.push(pattern(listed, &card, chapters));
+        all.extend(parts(listed, chapters));
+        all.extend(experiments(listed));
+        all.extend(exercises(listed));
+        let questions = closing(card.pattern);
+        let questions = questions.iter().filter(|it| matches!(it.kind, "ask" | "senior"));
+        all.extend(questions.map(|it| question(card.pattern, listed.about.title, it)));
+    }
+    all.extend(Page::all().into_iter().map(page));
+    all.extend(reasons::problems().iter().map(problem));
+    all
+}
+
+fn find<'c>(catalog: &'c Catalog, pattern: &str) -> Option<&'c CatalogEntry> {
+    catalog.listed().iter().find(|listed| listed.about.name == pattern)
+}
+
+fn comma_separated(text: &str) -> Vec<String> {
+    text.split(", ").filter(|word| !word.is_empty()).map(str::to_string).collect()
+}
+
+fn not_covered(catalog: &Catalog) -> Vec<Entry> {
+    let topics = sections(NOT_COVERED).into_iter().flat_map(|section| section.items);
+    let entries = topics.filter_map(|topic| {
+        let card = entries().into_iter().find(|card| card.pattern == topic.part(2))?;
+        let nearest = find(catalog, card.pattern)?.about.title;
+        let title = format!("{}: not taught in this lab", topic.part(0));
+        Some(Entry {
+            keywords: comma_separated(topic.part(1)),
+            passages: vec![format!("The nearest lesson is {nearest}. {}", topic.part(3))],
+            ..Entry::new("missing", &title, &card.start().to_string())
+        })
+    });
+    entries.collect()
+}
+
+/// Returns an entry that opens the first run of `explanation`, or else its place on its page.
+fn explained(kind: &'static str, explanation: &Explanation) -> Entry {
+    let link = explanation.runs().next().unwrap_or_else(|| explanation.entry_link());
+    Entry { passages: vec![explanation.text.clone()], ..Entry::new(kind, explanation.title, &link) }
+}
+
+fn term(term: &Explanation) -> Entry {
+    Entry { keywords: comma_separated(term.item.part(2)), ..explained("term", term) }
+}
+
+fn problem(problem: &Explanation) -> Entry {
+    let mut entry = explained("guide", problem);
+    entry.passages.push(format!("Used by {}.", strip_citations(problem.item.part(5))));
+    Entry { place: Page::Which.title().to_string(), ..entry }
+}
+
+fn page(page: Page) -> Entry {
+    let passages = vec![strip_citations(page.description())];
+    Entry { passages, ..Entry::new("guide", page.title(), page.name()) }
+}
+
+fn text_of(part: &Part) -> String {
+    part.pieces().map(|(piece, _)| piece).collect()
+}
+
+/// Returns a pattern's entry, which is also found by the glossary terms in its story.
+fn pattern(listed: &CatalogEntry, card: &super::home::Entry, chapters: &[Chapter]) -> Entry {
+    let mut passages = vec![card.hook.to_string(), listed.about.idea.to_string()];
+    let mut seen = Vec::new();
+    for (number, chapter) in (1..).zip(chapters) {
+        let text = chapter.parts.iter().map(text_of).collect::<Vec<_>>().join(" ");
+        for piece in pieces(&text) {
+            if let Piece::Term(_, term) = piece
+                && !seen.contains(&term.name)
+            {
+                seen.push(term.name);
+                passages.push(format!("Chapter {number} uses the term {}.", term.name));
+            }
+        }
+    }
+    let names = listed.also.iter().map(|(alias, _)| *alias).chain([card.pattern]);
+    let entry = Entry::new("pattern", listed.about.title, &card.start().to_string());
+    Entry { keywords: names.map(str::to_string).collect(), passages, ..entry }
+}
+
+fn parts(listed: &CatalogEntry, chapters: &[Chapter]) -> Vec<Entry> {
+    let mut all = Vec::new();
+    for (number, chapter) in (1..).zip(chapters) {
+        all.extend(chapter.parts.iter().enumerate().map(|(index, part)| Entry {
+            place: format!("{}, chapter {number}", listed.about.title),
+            passages: vec![text_of(part), part.detail.to_string()],
+            ..Entry::new(
+                "part",
+                part.title,
+                &part_link(listed.about.name, chapter, index).address(),
+            )
+        }));
+    }
+    all
+}
+
+fn experiments(listed: &CatalogEntry) -> impl Iterator<Item = Entry> {
+    listed.presets.iter().filter(|preset| !preset.link.is_empty()).map(|preset| Entry {
+        place: listed.about.title.to_string(),
+        passages: vec![preset.watch.to_string()],
+        ..Entry::new("experiment", preset.title, &preset.opening(listed.about.name).address())
+    })
+}
+
+fn exercises(listed: &CatalogEntry) -> impl Iterator<Item = Entry> {
+    let name = listed.about.name;
+    declared(name, listed.exercises).into_iter().map(move |exercise| {
+        let known = (!exercise.known.is_empty()).then(|| format!("Known as: {}.", exercise.known));
+        Entry {
+            place: listed.about.title.to_string(),
+            passages: vec![exercise.task, known.unwrap_or_default()],
+            ..Entry::new("exercise", &exercise.title, &format!("{name}?exercise={}", exercise.id))
+        }
+    })
+}
+
+/// Returns an interview question's entry. Questions for seniors are on their story's closing page.
+fn question(topic: &str, place: &str, section: &Section<'_>) -> Entry {
+    let link = match section.kind {
+        "ask" => format!("{}?question={topic}.{}", Page::Interview.name(), section.id),
+        _ => format!("{topic}?at=end"),
+    };
+    Entry {
+        place: place.to_string(),
+        passages: section.items.iter().map(|item| strip_citations(item.part(0))).collect(),
+        ..Entry::new("question", section.title, &link)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::patterns::catalog;
+    use crate::session::Session;
+
+    #[test]
+    fn every_kind_is_indexed_and_every_link_names_a_pattern_or_a_page() {
+        let catalog = catalog();
+        let all = all(&catalog);
+        let count = |kind: &str| all.iter().filter(|entry| entry.kind == kind).count();
+        assert_eq!(count("pattern"), catalog.listed().len());
+        assert_eq!(count("missing"), sections(NOT_COVERED)[0].items.len());
+        for kind in ["term", "part", "experiment", "exercise", "question", "guide"] {
+            assert!(count(kind) >= 20, "{} of {kind}", count(kind));
+        }
+        for Entry { link, passages, .. } in &all {
+            let name = Link::parse(link).pattern;
+            assert!(catalog.get(&name).is_some() || Page::named(&name).is_some(), "{link}");
+            assert!(!passages.concat().is_empty() && !passages.concat().contains("[["), "{link}");
+        }
+    }
+
+    #[test]
+    fn a_story_part_opens_at_itself() {
+        let catalog = catalog();
+        let is_sampled = |it: &&Entry| it.kind == "part" && it.link.starts_with("/vector-clock");
+        let all = all(&catalog);
+        assert!(all.iter().filter(is_sampled).count() > 10);
+        for entry in all.iter().filter(is_sampled) {
+            let session = Session::open(&catalog, Link::parse(&entry.link)).expect("a pattern");
+            assert_eq!(session.part().map(|part| part.title), Some(entry.title.as_str()));
+        }
+    }
+}

@@ -57,7 +57,7 @@ pub use ::lesson::{live, split_point};
 #[doc(inline)]
 pub use course::{exercise, worksheet};
 #[doc(hidden)]
-pub use session;
+pub use {fault_search, session};
 #[doc(inline)]
 pub use {export, logs, sim, view};
 

@@ -50,6 +50,7 @@ pub(super) struct Cli {
     #[arg(long, value_name = "FILE", num_args = 1.., help_heading = "Your own log")]
     #[arg(conflicts_with_all = ["links", "scene", "room", "algorithm", "seeds", "variants"])]
     #[arg(conflicts_with_all = ["sweep", "check", "grade", "serve", "pages", "completions"])]
+    #[arg(conflicts_with = "break_it")]
     pub(super) log: Vec<PathBuf>,
     /// A regular expression for one event of the log, with the groups host and event
     #[arg(long, value_name = "REGEX", requires = "log", help_heading = "Your own log")]
@@ -79,6 +80,9 @@ pub(super) struct Cli {
     #[arg(long, group = "mode", value_name = "NAME")]
     #[arg(num_args = 0..=1, default_missing_value = "", help_heading = "Measure and check")]
     pub(super) check: Option<String>,
+    /// Search for a run that breaks a guarantee under the link's settings, and print its link
+    #[arg(long = "break", group = "mode", help_heading = "Measure and check")]
+    pub(super) break_it: bool,
     /// With --check, the number of threads; the default is one per core
     #[arg(long, value_name = "NUMBER", value_parser = parse_threads)]
     #[arg(help_heading = "Measure and check")]

@@ -1,6 +1,7 @@
 //! Runs the `patternscope` command. Calls the module that implements the selected mode, prints
 //! errors, and sets the exit status. The flags and their allowed values are in `cli.rs`.
 
+mod break_it;
 mod cli;
 mod grade;
 mod link_argument;

@@ -5,6 +5,7 @@
 //! `crates/session/src/scene.rs` chooses what `--scene` shows, and
 //! `crates/lesson/src/lesson/algorithm.rs` formats the output of `--algorithm`.
 
+use super::break_it::break_it;
 use super::cli::{Cli, rejected};
 use super::{model_check, threads};
 use crate::draw::Room;
@@ -43,6 +44,7 @@ pub(super) enum OutputFormat {
     Seeds(Range<u64>),
     Variants(String),
     Sweep(String),
+    Break,
     /// The name of the check, and the number of threads.
     Check(String, NonZeroUsize),
 }
@@ -62,6 +64,7 @@ pub(super) fn output_format(cli: &Cli) -> Result<OutputFormat, String> {
         cli.seeds.clone().map(OutputFormat::Seeds),
         cli.variants.clone().map(OutputFormat::Variants),
         cli.sweep.clone().map(OutputFormat::Sweep),
+        cli.break_it.then_some(OutputFormat::Break),
         cli.check.clone().map(|name| OutputFormat::Check(name, cli.threads())),
     ];
     Ok(formats.into_iter().flatten().next().unwrap_or(OutputFormat::Text))
@@ -129,6 +132,11 @@ pub(super) fn print(
             let mut survey = Survey::declared(lesson, sweep);
             threads::measure(lesson, &mut survey);
             write!(out, "{}", survey.table(sweep))
+        }
+        OutputFormat::Break => {
+            warn(lesson.params().resolve(&link.params).1);
+            let params = lesson.params().canonicalize(&link.params);
+            break_it(lesson, &Link { params, ..link.clone() }, out)
         }
         OutputFormat::Check(name, threads) => {
             if !link.same_experiment(&Link::of(&link.pattern)) {

@@ -10,6 +10,7 @@ mod cuts;
 mod event_clock;
 mod exports;
 mod logs;
+mod fault_search;
 mod nemesis;
 mod declared_symmetry;
 mod replay;

@@ -1,4 +1,4 @@
-//! What a pattern gives the catalog and the guide (the home page and the other explanatory pages):
+//! A pattern's entries in the catalog and the guide (the home page and the explanatory pages):
 //! its `Profile`, and an entry point to its code. `src/patterns.rs` collects both.
 
 /// A pattern's entries in the catalog and the guide. Each pattern's `guide` module declares one as
@@ -97,8 +97,9 @@ macro_rules! entry_point {
             const {
                 &$crate::lesson::Entry::<Pattern>::with_parts(
                     <Pattern as $crate::lesson::Lesson>::begin_check,
-                    $crate::run::recorder::derive_live::<Pattern, $play>,
+                    $crate::live::engine::<Pattern, $play>,
                     <$play as $crate::live::Play<Pattern>>::SETUP,
+                    <$play as $crate::live::Play<Pattern>>::FAULTS,
                 )
             }
         }
@@ -123,6 +124,7 @@ macro_rules! entry_point {
                 prove,
                 play,
                 <$play as $crate::live::Play<Pattern>>::SETUP,
+                <$play as $crate::live::Play<Pattern>>::FAULTS,
             );
             LESSON
         }
@@ -137,8 +139,7 @@ macro_rules! entry_point {
         );
         $crate::split_point!(
             concat!(env!("CARGO_CRATE_NAME"), "_live"),
-            fn play(link: &$crate::link::Link, events: u32) -> $crate::run::IncrementalRun
-                = $crate::run::recorder::derive_live::<Pattern, $play>
+            fn play() -> $crate::live::Engine = $crate::live::engine::<Pattern, $play>
         );
     };
 }

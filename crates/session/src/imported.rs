@@ -36,6 +36,7 @@ impl Session {
         Session {
             storyboard: None,
             chapter: None,
+            before: None,
             left_chapter: None,
             left_part: None,
             experiment: None,

@@ -11,6 +11,7 @@
 
 use super::alternatives;
 use super::survey::Tally;
+use super::trade_offs::{TradeOff, TradeOffs};
 use super::variants::Outcome;
 use crate::lesson::{AnyLesson, Checked, Checking};
 use crate::link::Link;
@@ -18,6 +19,7 @@ use crate::run::{IncrementalRun, Trace};
 use course::catalog::Catalog;
 use course::exercise::proof;
 use course::exercise::solver::Solver;
+use fault_search::{Search, Searched};
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
@@ -46,6 +48,11 @@ pub enum Request {
     Compare(Link),
     /// Compute a run's cost, to compare alternative query plans.
     Cost(Link),
+    /// Search for a run that breaks a guarantee under the link's settings. The further fields are
+    /// the guarantees and the number of runs, as in `Search::new`.
+    Break(Link, Vec<String>, u32),
+    /// Measure the link's settings beside the default settings.
+    TradeOffs(Link),
 }
 
 /// A job's progress report or result.
@@ -65,6 +72,10 @@ pub enum Report {
     Costs(Vec<String>),
     /// The request names something that does not exist.
     Unknown,
+    /// The progress or result of a search for a failing run.
+    Searched(Searched),
+    /// The metrics that differ from those with the default settings.
+    TradeOffs(Vec<TradeOff>),
 }
 
 /// The result of searching for a solution to an exercise.
@@ -88,6 +99,8 @@ impl Request {
             | Request::Solve(link)
             | Request::Measure(link, _)
             | Request::Compare(link)
+            | Request::Break(link, ..)
+            | Request::TradeOffs(link)
             | Request::Cost(link) => &link.pattern,
         }
     }
@@ -129,6 +142,10 @@ impl Request {
             Request::Cost(link) => {
                 run_job(link, |_, trace| Report::Costs(alternatives::measured(trace)))
             }
+            Request::Break(link, guarantees, runs) => {
+                Box::new(Search::new(lesson, &link, &guarantees, runs))
+            }
+            Request::TradeOffs(link) => Box::new(TradeOffs::new(lesson, &link)),
         })
     }
 }
@@ -149,6 +166,25 @@ impl Job for Box<dyn Checking> {
                 return (Report::Checked(checked), is_done);
             }
         }
+    }
+}
+
+impl Job for Search<'static> {
+    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
+        let searched = self.advance(has_time);
+        let is_over = searched.is_over;
+        (Report::Searched(searched), is_over)
+    }
+}
+
+impl Job for TradeOffs {
+    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
+        while self.advance() {
+            if !has_time() {
+                return (Report::Underway(self.progress()), false);
+            }
+        }
+        (Report::TradeOffs(self.result()), true)
     }
 }
 

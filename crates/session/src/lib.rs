@@ -23,6 +23,7 @@ mod canonical_link;
 mod card_changes;
 mod causality;
 mod cell_origin;
+pub mod change;
 mod chapters;
 pub mod columns;
 mod crash_points;
@@ -33,6 +34,7 @@ mod exercise_budget;
 mod exercise_progress;
 mod exercise_setup;
 mod experiments;
+pub mod found_run;
 mod free_play;
 mod hint;
 mod interventions;
@@ -56,6 +58,7 @@ pub mod survey;
 mod tests;
 pub mod time_left;
 pub mod tour;
+pub mod trade_offs;
 mod update;
 pub mod variants;
 pub mod verdict;
@@ -162,6 +165,8 @@ pub struct Session {
     /// The reason why the exercise rejected the last action, if it did.
     pub refused: Option<String>,
     authorship: Authorship,
+    /// The run before the latest change of settings.
+    before: Option<Rc<change::Before>>,
     notes: Vec<Note>,
     /// The answers given in earlier runs, keyed by run digest.
     answered: Vec<(u64, SortedMap<&'static str, Guess>)>,
@@ -200,6 +205,7 @@ impl PartialEq for Session {
             && self.guesses == other.guesses
             && self.shared == other.shared
             && self.previous.is_some() == other.previous.is_some()
+            && self.before.is_some() == other.before.is_some()
             && self.ghost == other.ghost
             && self.compared == other.compared
             && self.beside == other.beside

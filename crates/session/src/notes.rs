@@ -6,7 +6,7 @@
 //!
 //! Playback stops at a note's event, unless a `-` follows the event number: `note=17-.…`. The value
 //! `note=no-story` is reserved and is not a note. It hides the pattern's built-in story, so that
-//! the notes are the only narration.
+//! the notes are the only narration. `found_run.rs` reads the other reserved value.
 
 use super::Session;
 use crate::link::Complaint;
@@ -57,7 +57,8 @@ impl Note {
 /// notes in event order, and complaints about those that were dropped or truncated.
 pub(super) fn parse(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) {
     let (mut notes, mut complaints) = (Vec::new(), Vec::new());
-    for (index, text) in typed.iter().filter(|text| *text != NO_STORY).enumerate() {
+    let is_note = |text: &&String| *text != NO_STORY && !text.starts_with(fault_search::FOUND);
+    for (index, text) in typed.iter().filter(is_note).enumerate() {
         let why = match Note::parse(text) {
             None => "a note needs an event number and a text, as in note=17.Why?".to_string(),
             Some(note) if note.at > last => format!("the last event is {last}"),

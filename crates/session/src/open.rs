@@ -98,6 +98,7 @@ impl Session {
             pace,
             storyboard,
             chapter,
+            before: None,
             left_chapter: None,
             left_part: None,
             experiment,

@@ -84,8 +84,11 @@ impl Session {
                 self.intervened(catalog, self.clock_intervention(node, offset_us, rate_ppm))
             }
             Action::Reset if self.exercise.is_some() => self.restarted(catalog),
-            Action::SetParam(..)
-            | Action::Switch(..)
+            Action::SetParam(name, text) => {
+                let link = self.with_setting(&name, text.as_deref());
+                self.rerun(catalog, link).with_change_from(self)
+            }
+            Action::Switch(..)
             | Action::Insert(_)
             | Action::Arrive(..)
             | Action::EditAct(..)
@@ -98,7 +101,7 @@ impl Session {
                 None => self.clone(),
             },
             Action::Advance(_) | Action::Seek(_) => self.clone(),
-            Action::Settle => Session { previous: None, shared: None, ..self.clone() },
+            Action::Settle => Session { previous: None, before: None, shared: None, ..self.clone() },
             Action::Open(link) => self.opened(catalog, catalog.normalize(*link)),
         }
     }

@@ -17,11 +17,12 @@ use crate::check::{Check, Checking};
 use crate::link::Link;
 use crate::link::intervention::{CommandSpec, split_time};
 use crate::link::params::{Params, Values};
-use crate::live::{self, Plain, Play, Setup};
+use crate::live::{self, Engine, FaultName, Plain, Setup};
 use crate::run::IncrementalRun;
 use crate::run::limits::EVENTS_MAX;
-use crate::run::recorder::{MEASURED_S, derive_live};
-use crate::run::trace::Trace;
+use crate::run::recorder::{MEASURED_S, initial_verdicts};
+use crate::run::trace::{Trace, Verdict};
+use crate::run::trial::Trial;
 use crate::sim::time::NodeId;
 use std::marker::PhantomData;
 
@@ -124,17 +125,36 @@ pub trait AnyLesson: Sync {
     /// Returns the link with which free play opens.
     #[doc(hidden)]
     fn free_play(&self) -> Link {
-        live::opening_link(self.about().name, "skip=all")
+        live::opening_link(self.about().name, self.play_setup().query)
     }
+    /// Returns the constants of free play.
+    #[doc(hidden)]
+    fn play_setup(&self) -> Setup {
+        Plain::CONSTANTS
+    }
+    /// Returns the verbs of the commands that are faults, each with its name.
+    #[doc(hidden)]
+    fn fault_commands(&self) -> FaultCommands {
+        &[]
+    }
+    /// Returns the verdict of each guarantee before the first event of a run with these settings.
+    #[doc(hidden)]
+    fn guarantees(&self, _values: &Values) -> Vec<Verdict> {
+        Vec::new()
+    }
+    /// Calls `visit` with a simulator for the settings of `link`, whose runs have at most `events`
+    /// events. Does nothing if the pattern has no protocol to simulate.
+    #[doc(hidden)]
+    fn with_trial(&self, _link: &Link, _events: u32, _visit: &mut dyn FnMut(&mut dyn Trial)) {}
 }
 
-/// A function that starts a live run of at most the given number of events.
-type DeriveLive = fn(&Link, u32) -> IncrementalRun;
+type FaultCommands = &'static [(&'static str, FaultName)];
 
 /// The adapter that implements [`AnyLesson`] for the lesson `L`.
 pub struct Entry<L> {
     begin_check: fn(&Check) -> Box<dyn Checking>,
-    derive_live: DeriveLive,
+    engine: fn() -> Engine,
+    faults: FaultCommands,
     /// The constants of free play.
     setup: Setup,
     lesson: PhantomData<fn() -> L>,
@@ -149,17 +169,18 @@ impl<L: Lesson> Entry<L> {
     /// Creates an adapter that starts checks with `begin_check`. This lets the page load the model
     /// checker on demand.
     pub const fn with_checker(begin_check: fn(&Check) -> Box<dyn Checking>) -> Entry<L> {
-        Entry::with_parts(begin_check, derive_live::<L, Plain>, <Plain as Play<L>>::SETUP)
+        Entry::with_parts(begin_check, live::engine::<L, Plain>, Plain::CONSTANTS, &[])
     }
 
     /// Creates an adapter with the pattern's own free play, whose code can also load on demand.
     #[doc(hidden)]
     pub const fn with_parts(
         begin_check: fn(&Check) -> Box<dyn Checking>,
-        derive_live: DeriveLive,
+        engine: fn() -> Engine,
         setup: Setup,
+        faults: FaultCommands,
     ) -> Entry<L> {
-        Entry { begin_check, derive_live, setup, lesson: PhantomData }
+        Entry { begin_check, engine, faults, setup, lesson: PhantomData }
     }
 
     /// Measures a live run. Without a time in `link`, the run goes on well beyond its last action.
@@ -257,7 +278,7 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn derive(&self, link: &Link) -> IncrementalRun {
         if live::is_live(link) {
-            return (self.derive_live)(link, EVENTS_MAX);
+            return ((self.engine)().derive)(link, EVENTS_MAX);
         }
         crate::run::recorder::derive::<L>(link, EVENTS_MAX)
     }
@@ -285,13 +306,25 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn run_within(&self, link: &Link, events: u32) -> Trace {
         if live::is_live(link) {
-            return (self.derive_live)(link, events).finish();
+            return ((self.engine)().derive)(link, events).finish();
         }
         crate::run::recorder::record_within::<L>(link, events)
     }
 
-    fn free_play(&self) -> Link {
-        live::opening_link(L::about().name, self.setup.query)
+    fn play_setup(&self) -> Setup {
+        self.setup
+    }
+
+    fn fault_commands(&self) -> FaultCommands {
+        self.faults
+    }
+
+    fn guarantees(&self, values: &Values) -> Vec<Verdict> {
+        initial_verdicts(&L::new(values))
+    }
+
+    fn with_trial(&self, link: &Link, events: u32, visit: &mut dyn FnMut(&mut dyn Trial)) {
+        ((self.engine)().with_trial)(link, events, visit);
     }
 }
 

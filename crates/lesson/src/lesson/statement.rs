@@ -21,6 +21,7 @@ pub struct Statements {
     #[doc(hidden)]
     pub guarantees: &'static [Statement],
     metrics: &'static [Quantity],
+    effects: &'static [Quantity],
 }
 
 /// The statements for the two outcomes of a guarantee: it was broken, or it was not.
@@ -49,8 +50,10 @@ pub const fn statement(
 /// The sentence template that states a metric's value, for feedback on the goals of exercises.
 #[derive(Copy, Clone, Debug)]
 pub struct Quantity {
-    metric: &'static str,
-    unit: Unit,
+    #[doc(hidden)]
+    pub metric: &'static str,
+    #[doc(hidden)]
+    pub unit: Unit,
     #[doc(hidden)]
     pub template: &'static str,
     zero: Option<&'static str>,
@@ -144,7 +147,20 @@ impl Statements {
     /// Creates a pattern's statements. List the guarantees by importance: if several are broken,
     /// the first one is reported.
     pub const fn new(guarantees: &'static [Statement], metrics: &'static [Quantity]) -> Statements {
-        Statements { guarantees, metrics }
+        Statements { guarantees, metrics, effects: &[] }
+    }
+
+    /// Adds the metrics that best show the effect of a setting, in order of importance.
+    #[doc(hidden)]
+    pub const fn with_effects(self, effects: &'static [Quantity]) -> Statements {
+        Statements { effects, ..self }
+    }
+
+    /// Returns the metrics that best show the effect of a setting, and then the other metrics that
+    /// have a statement.
+    #[doc(hidden)]
+    pub fn effects(&self) -> [&'static [Quantity]; 2] {
+        [self.effects, self.metrics]
     }
 
     /// Returns the index of a guarantee in `guarantees`. A lower index means more important.

@@ -9,6 +9,7 @@
 
 mod action;
 mod buttons;
+mod engine;
 mod journal;
 mod picture;
 mod play;
@@ -18,9 +19,10 @@ mod wording;
 
 pub(crate) use action::{Action, Due, Schedule, Switch, repair_all};
 pub use buttons::{Button, Click, Style, nodes_of_kind, split_off};
+pub use engine::{Engine, engine};
 pub use journal::{EntryId, FeedItem, Journal, Outcome, Source};
 pub(crate) use picture::Typed;
-pub use play::{Dice, Plain, Play, Setup, fault_and_repair};
+pub use play::{Dice, FaultName, Plain, Play, Setup, fault_and_repair};
 pub(crate) use run::Continue;
 pub use run::{LOOKAHEAD_S, LiveRun};
 pub use scoreboard::{Figure, Request, Score};

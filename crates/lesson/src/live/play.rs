@@ -42,6 +42,9 @@ impl Setup {
     }
 }
 
+/// The name of a kind of fault, in the singular and the plural.
+pub type FaultName = (&'static str, &'static str);
+
 /// A pattern's part of free play. The value is the state of its observer, which sees every step.
 ///
 /// Interventions are written as in a link, without the time: `crash.C`. `@name` stands for the node
@@ -49,6 +52,9 @@ impl Setup {
 pub trait Play<L: Lesson>: Clone + Default + 'static {
     /// The pattern's constants.
     const SETUP: Setup;
+
+    /// The verbs of the pattern's commands that are faults, each with its name.
+    const FAULTS: &'static [(&'static str, FaultName)] = &[];
 
     /// Returns the action bar, without **Repair everything**.
     fn buttons(lesson: &L, shot: &Shot<'_, L>) -> Vec<Button>;
@@ -111,7 +117,7 @@ pub struct Dice(Pcg32);
 impl Dice {
     /// Returns the dice for turn `turn` of generator `generator`. They depend on nothing else, so
     /// the learner's actions do not shift them.
-    pub(crate) fn new(seed: u64, generator: u64, turn: u64) -> Dice {
+    pub fn new(seed: u64, generator: u64, turn: u64) -> Dice {
         Dice(Random::stream(seed, Tag::Test, [u64::MAX, generator, turn]))
     }
 
@@ -135,8 +141,8 @@ impl Dice {
 #[derive(Clone, Default)]
 pub struct Plain;
 
-impl<L: Lesson> Play<L> for Plain {
-    const SETUP: Setup = Setup {
+impl Plain {
+    pub(crate) const CONSTANTS: Setup = Setup {
         query: "skip=all",
         opens_at: Time(0),
         slowdown_tenths: 500,
@@ -146,6 +152,10 @@ impl<L: Lesson> Play<L> for Plain {
         scores: &[],
         requests: "",
     };
+}
+
+impl<L: Lesson> Play<L> for Plain {
+    const SETUP: Setup = Plain::CONSTANTS;
 
     fn buttons(lesson: &L, shot: &Shot<'_, L>) -> Vec<Button> {
         let running = shot.world.nodes().filter(|(id, _)| shot.world.is_up(*id));

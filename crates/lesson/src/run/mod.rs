@@ -20,6 +20,8 @@ pub mod recorder;
 mod stage;
 pub mod statistics;
 pub mod trace;
+#[doc(hidden)]
+pub mod trial;
 mod vector_clocks;
 pub(crate) mod verdict;
 

@@ -47,6 +47,9 @@ impl Play<Federation> for FreePlay {
         requests: "Wait for each result",
     };
 
+    const FAULTS: &'static [(&'static str, crate::live::FaultName)] =
+        &[("slow", ("slow source", "slow sources")), ("speed", ("slow source", "slow sources"))];
+
     fn buttons(lesson: &Federation, shot: &Shot<'_, Federation>) -> Vec<Button> {
         let (world, feed) = (shot.world, target_feed(lesson));
         let ask = Button::new("ask", "Send the query", Style::Read);

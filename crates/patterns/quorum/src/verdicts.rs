@@ -2,10 +2,10 @@
 //! appear in a run's verdict and in exercises. Their order decides which broken guarantee is
 //! reported first.
 
-use crate::lesson::statement::Unit::Count;
+use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
+pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
 
 /// The sentences for each guarantee, starting with the violation that a user would notice most
 /// directly.
@@ -44,4 +44,11 @@ const METRICS: &[Quantity] = &[
         .if_zero("no doctor has seen an outdated chart yet"),
     quantity("refused", Count("request", "requests"), "{} failed")
         .if_zero("no request has failed yet"),
+];
+
+/// The metrics that best show the effect of a setting.
+const EFFECTS: &[Quantity] = &[
+    quantity("write_latency_ms", Millis, "Doctor 1 waited {} for the first write"),
+    quantity("read_latency_ms", Millis, "Doctor 2 waited {} for the first read"),
+    quantity("stale_reads", Count("read", "reads"), "{} returned an outdated chart"),
 ];

@@ -3,7 +3,7 @@
 
 use super::guarantees::{FRESH, KEPT, MINIMAL, ONE_OWNER, SETTLED};
 use crate::lesson::statement::Unit::{Count, Millis};
-use crate::lesson::statement::{Statements, quantity, statement};
+use crate::lesson::statement::{Quantity, Statements, quantity, statement};
 use crate::lesson::{Phrase, phrase};
 
 pub(super) const GUARANTEES: &[Phrase] = &[
@@ -68,4 +68,10 @@ pub(super) const STATEMENTS: Statements = Statements::new(
         quantity("slowest_ms", Millis, "the slowest answer took {}")
             .if_unmeasured("no request has been answered yet"),
     ],
-);
+).with_effects(EFFECTS);
+
+/// The metrics that best show the effect of a setting.
+const EFFECTS: &[Quantity] = &[
+    quantity("moved", Count("cart", "carts"), "the nodes handed off {}"),
+    quantity("fullest", Count("cart", "carts"), "the fullest node ended with {}"),
+];

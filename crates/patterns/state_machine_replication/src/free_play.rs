@@ -52,6 +52,9 @@ impl Play<Raft> for FreePlay {
         requests: "Wait for each request",
     };
 
+    const FAULTS: &'static [(&'static str, crate::live::FaultName)] =
+        &[("damage", ("damaged disk", "damaged disks"))];
+
     fn buttons(raft: &Raft, shot: &Shot<'_, Raft>) -> Vec<Button> {
         let send = Button::new("reading", "Send a reading", Style::Request);
         let send = match running_sensor(raft, shot.world) {

@@ -26,6 +26,7 @@ mod probe;
 mod replay;
 mod step_summary;
 mod story;
+mod trial;
 
 use super::countdowns::Countdown;
 use super::incremental::{IncrementalRun, SharedProgress, retry_until_complete, yield_now};
@@ -49,13 +50,14 @@ use step_summary::StepSummary;
 use story::{apply_update, initial_part};
 
 pub(crate) use live::MEASURED_S;
-#[doc(hidden)]
-pub use live::derive_live;
+pub(crate) use live::derive_live;
 #[doc(hidden)]
 pub use measure::watch;
 pub use measure::{measure, measure_each};
 pub use probe::{OtherMessages, ProbeEvent, ProbeMessage, run_probe};
+pub(crate) use properties::initial_verdicts;
 pub(crate) use replay::Replay;
+pub(crate) use trial::with_trial;
 
 /// The name of the setting that holds the random seed.
 const SEED: &str = "seed";

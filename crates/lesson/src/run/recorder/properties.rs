@@ -137,6 +137,11 @@ impl<'l, L: Lesson> PropertyMonitor<'l, L> {
     }
 }
 
+/// Returns the verdict of each property before the first event.
+pub(crate) fn initial_verdicts<L: Lesson>(lesson: &L) -> Vec<Verdict> {
+    PropertyMonitor::new(lesson).verdicts
+}
+
 /// Whether a message in flight may still restore `property`.
 fn may_be_restored<L: Lesson>(moment: &Moment<'_, L>, property: &'static str) -> bool {
     let mut in_flight = moment.flights.iter().filter(|envelope| envelope.journey.is_in_flight());

@@ -57,6 +57,14 @@ impl Play<FailureDetector> for FreePlay {
         requests: "Time to detect each crash",
     };
 
+    const FAULTS: &'static [(&'static str, crate::live::FaultName)] = &[
+        ("stop", ("crash", "crashes")),
+        ("slow", ("slow connection", "slow connections")),
+        ("jitter", ("jittery connection", "jittery connections")),
+        ("gc", ("pause", "pauses")),
+        ("freeze", ("pause", "pauses")),
+    ];
+
     fn buttons(detector: &FailureDetector, shot: &Shot<'_, FailureDetector>) -> Vec<Button> {
         let target = healthy(detector, shot.world).first().map(|id| &shot.trace.cast[id.index()]);
         let button = |id, label, style, verb: &str, argument: &str| {

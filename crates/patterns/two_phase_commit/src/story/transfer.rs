@@ -97,6 +97,11 @@ pub(super) fn prepare(now: &Now) -> Option<String> {
 }
 
 pub(super) fn yes(now: &Now) -> Option<String> {
+    // After a no, the story is about the abort, which no yes can prevent.
+    let is_no = |message: &Message| matches!(message, Message::No { .. });
+    if now.flights.iter().any(|envelope| is_no(&envelope.message)) {
+        return None;
+    }
     let behavior = match now.protocol.variant {
         Variant::ThreePhase if now.protocol.is_enabled(Line::NonePrecommitted) => {
             AfterVote::DecidesWithPeers

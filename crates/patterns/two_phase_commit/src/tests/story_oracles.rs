@@ -19,7 +19,11 @@ const ORACLES: &[Oracle] = &[
     ("order", |trace| announced(trace, "begins").next()),
     ("debit", |trace| announced(trace, "debits").next()),
     ("prepare", |trace| announced(trace, "prepares").next()),
-    ("yes", |trace| first_sent(trace, |message| name_of(message) == "YES")),
+    ("yes", |trace| {
+        let no = first_sent(trace, |message| name_of(message) == "NO");
+        first_sent(trace, |message| name_of(message) == "YES")
+            .filter(|yes| no.is_none_or(|no| *yes < no))
+    }),
     ("no", |trace| {
         let rejected = announced(trace, "debit-rejected").next();
         rejected.or(first_sent(trace, |message| name_of(message) == "NO"))

@@ -1,0 +1,168 @@
+//! Shortens a failing run by delta debugging. It removes ever smaller groups of interventions,
+//! simplifies the remaining ones, and closes the gaps between them. It ends when removing any one
+//! intervention makes the failure go away.
+
+use super::finding::Finding;
+use super::targets::Targets;
+use crate::run::trial::{Breach, Trial};
+use crate::lesson::AnyLesson;
+use crate::link::Link;
+use crate::link::intervention::split_time;
+use crate::sim::time::Time;
+
+/// Pairs are removed only from runs with at most this many interventions.
+const PAIRS_UP_TO: usize = 16;
+/// Gaps of less than this many microseconds are left as they are.
+const GAP_MIN: u64 = 2_000;
+/// Maximum number of times that the gaps are halved.
+const GAP_ROUNDS: u32 = 5;
+
+/// A way to make a run simpler.
+#[derive(Copy, Clone)]
+enum Pass {
+    /// Remove this many adjacent interventions.
+    Remove(usize),
+    /// Remove two interventions, such as a fault and its repair.
+    RemovePair,
+    /// Remove one intervention, and aim the later faults at earlier messages.
+    RemoveAndAim,
+    /// Replace a fault with a plainer one.
+    Simplify,
+    /// Halve the wait before an intervention.
+    CloseGap,
+}
+
+/// A failing run that is being shortened.
+pub(super) struct Shrinker {
+    link: Link,
+    breach: Breach,
+    pass: Pass,
+    /// The next position that the pass tries.
+    position: usize,
+    /// Whether the run has changed since single interventions were last removed.
+    has_changed: bool,
+    gap_rounds: u32,
+    /// The time by which the cluster has started up.
+    ready: Time,
+}
+
+impl Shrinker {
+    pub(super) fn new(link: Link, breach: Breach, ready: Time) -> Shrinker {
+        let pass = Pass::Remove(link.acts.len().div_ceil(2).max(1));
+        Shrinker { link, breach, pass, position: 0, has_changed: false, gap_rounds: 0, ready }
+    }
+
+    pub(super) fn finding(&self, lesson: &dyn AnyLesson) -> Finding {
+        Finding::new(lesson, &self.link, &self.breach)
+    }
+
+    /// Tries at most one simpler run. Returns false once there is nothing left to try.
+    pub(super) fn step(&mut self, trial: &mut dyn Trial, targets: &Targets<'_>) -> bool {
+        if self.position >= self.positions() {
+            return self.next_pass();
+        }
+        let simpler = self.candidate().map(|acts| Link { acts, ..self.link.clone() });
+        let failure = simpler.and_then(|link| {
+            let breach = trial.breach_of(&link, self.breach.guarantee)?;
+            targets.counts(&link, breach.guarantee).then_some((link, breach))
+        });
+        if failure.is_none() || matches!(self.pass, Pass::CloseGap) {
+            self.position += if let Pass::Remove(count) = self.pass { count } else { 1 };
+        }
+        if let Some((link, breach)) = failure {
+            (self.link, self.breach, self.has_changed) = (link, breach, true);
+        }
+        true
+    }
+
+    fn positions(&self) -> usize {
+        let count = self.link.acts.len();
+        match self.pass {
+            Pass::RemovePair if count > PAIRS_UP_TO => 0,
+            Pass::RemovePair => count * count,
+            Pass::RemoveAndAim => count * 2,
+            Pass::CloseGap if self.gap_rounds > GAP_ROUNDS => 0,
+            Pass::Remove(_) | Pass::Simplify | Pass::CloseGap => count,
+        }
+    }
+
+    fn next_pass(&mut self) -> bool {
+        self.position = 0;
+        self.pass = match self.pass {
+            Pass::Remove(1) => Pass::RemovePair,
+            Pass::Remove(count) => Pass::Remove(count.div_ceil(2)),
+            Pass::RemovePair => Pass::RemoveAndAim,
+            Pass::RemoveAndAim => Pass::Simplify,
+            Pass::Simplify => {
+                self.gap_rounds += 1;
+                Pass::CloseGap
+            }
+            Pass::CloseGap if std::mem::take(&mut self.has_changed) => Pass::Remove(1),
+            Pass::CloseGap => return false,
+        };
+        true
+    }
+
+    /// Returns the interventions of the next run to try, or `None` if this position has none.
+    fn candidate(&self) -> Option<Vec<String>> {
+        let (mut acts, at) = (self.link.acts.clone(), self.position);
+        let count = acts.len();
+        match self.pass {
+            Pass::Remove(group) => drop(acts.drain(at..count.min(at + group))),
+            Pass::RemovePair if at / count >= at % count => return None,
+            Pass::RemovePair => {
+                acts.remove(at % count);
+                acts.remove(at / count);
+            }
+            Pass::RemoveAndAim => {
+                acts.remove(at / 2);
+                let later = &mut acts[at / 2..];
+                let aimed: Vec<_> = later.iter().map(|it| aimed_earlier(it, 1 + at % 2)).collect();
+                aimed.iter().find(|it| it.is_some())?;
+                for (text, aimed) in later.iter_mut().zip(aimed) {
+                    *text = aimed.unwrap_or_else(|| text.clone());
+                }
+            }
+            Pass::Simplify => acts[at] = plainer(&acts[at])?,
+            Pass::CloseGap => close_gap(&mut acts, at, self.ready)?,
+        }
+        Some(acts)
+    }
+}
+
+/// Returns a message fault that targets the message `by` places earlier on the same link.
+fn aimed_earlier(text: &str, by: usize) -> Option<String> {
+    let (time, rest) = split_time(text)?;
+    let mut parts: Vec<String> = rest.split('.').map(String::from).collect();
+    if !matches!(&*parts[0], "drop" | "dup" | "hold" | "deliver" | "delay") {
+        return None;
+    }
+    let ordinal = parts.get(2)?.parse::<usize>().ok()?.checked_sub(by).filter(|it| *it > 0)?;
+    parts[2] = ordinal.to_string();
+    Some(format!("{}.{}", time.exact(), parts.join(".")))
+}
+
+/// Returns a fault that is easier to follow than `text`, and may have the same effect.
+fn plainer(text: &str) -> Option<String> {
+    let (time, rest) = split_time(text)?;
+    let plainer = match rest.split('.').collect::<Vec<_>>()[..] {
+        ["hold" | "delay", link, ordinal, ..] => format!("drop.{link}.{ordinal}"),
+        ["crash", node, _] | ["pause", node] => format!("crash.{node}"),
+        ["cut", sides] => format!("split.{}", sides.split_once('-')?.0),
+        _ => return None,
+    };
+    Some(format!("{}.{plainer}", time.exact()))
+}
+
+/// Moves the interventions from `first` on earlier, by half of the wait before them.
+fn close_gap(acts: &mut [String], first: usize, ready: Time) -> Option<()> {
+    let time_of = |text: &str| split_time(text).map(|(time, _)| time.0);
+    let before = acts[..first].last().map_or(Some(ready.0), |text| time_of(text))?;
+    let gap = time_of(&acts[first])?.checked_sub(before)?;
+    let by = (gap >= GAP_MIN * 2).then_some(gap / 2 / 1_000 * 1_000)?;
+    for text in &mut acts[first..] {
+        let (time, rest) = split_time(text)?;
+        *text = format!("{}.{rest}", Time(time.0 - by).exact());
+    }
+    Some(())
+}

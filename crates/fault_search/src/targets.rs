@@ -1,0 +1,94 @@
+//! Decides which violations a search is looking for.
+//!
+//! Some guarantees are never promised, or need a setting that is off by default. Any run may break
+//! those, so they count only on request, or where a switched-off rule is to blame.
+
+use super::EVENTS;
+use crate::run::trial::Breach;
+use crate::lesson::AnyLesson;
+use crate::lesson::algorithm::Rule;
+use crate::link::Link;
+use crate::run::trace::Verdict;
+
+/// Returns the guarantees of a run with the settings of `link`, before its first event.
+fn guarantees(lesson: &dyn AnyLesson, link: &Link) -> Vec<Verdict> {
+    let mut all = lesson.guarantees(&lesson.params().resolve(&link.params).0);
+    all.retain(|verdict| verdict.when != "sometimes");
+    all
+}
+
+/// Returns the names of the guarantees that the settings of `link` promise.
+pub fn promised_by(lesson: &dyn AnyLesson, link: &Link) -> Vec<&'static str> {
+    let all = guarantees(lesson, link).into_iter();
+    all.filter(|verdict| verdict.promised.is_ok()).map(|verdict| verdict.name).collect()
+}
+
+/// Returns the guarantees that the settings of `before` promise, and those of `now` do not.
+pub fn given_up(lesson: &dyn AnyLesson, before: &Link, now: &Link) -> Vec<Verdict> {
+    let (promised, mut all) = (promised_by(lesson, before), guarantees(lesson, now));
+    all.retain(|verdict| verdict.promised.is_err() && promised.contains(&verdict.name));
+    all
+}
+
+/// The violations that count, in order of importance.
+pub(super) struct Targets<'l> {
+    lesson: &'l dyn AnyLesson,
+    /// Each guarantee, and whether it counts only if it holds with all rules on.
+    all: Vec<(&'static str, bool)>,
+    /// The rules that are switched off.
+    off: Vec<&'static Rule>,
+}
+
+impl<'l> Targets<'l> {
+    pub(super) fn new(lesson: &'l dyn AnyLesson, base: &Link, wanted: &[String]) -> Self {
+        let algorithm = lesson.algorithm(&lesson.params().resolve(&base.params).0);
+        let off = algorithm.lines().filter(|line| algorithm.is_off(line)).filter_map(|it| it.rule);
+        let is_default = |rule: &&Rule| rule.on.is_some_and(|(name, _)| base.param(name).is_none());
+        let off: Vec<&'static Rule> = off.filter(|rule| !is_default(rule)).collect();
+        let by_default = promised_by(lesson, &Link::of(&base.pattern));
+        let mut verdicts = guarantees(lesson, base);
+        // Only free play shows a violation as it happens, and it has no end.
+        let statements = lesson.statements();
+        crate::sim::sorted::sort_by_key(&mut verdicts, |verdict| {
+            (verdict.when == "finally", statements.rank(verdict.name))
+        });
+        let target = |verdict: &Verdict| {
+            let name = verdict.name;
+            if !wanted.is_empty() {
+                return wanted.iter().any(|it| it == name).then_some((name, false));
+            }
+            let is_expected = verdict.promised.is_ok() || by_default.contains(&name);
+            let is_exposed = off.iter().any(|rule| rule.breaks == name);
+            (is_expected || is_exposed).then_some((name, !is_expected))
+        };
+        Targets { lesson, all: verdicts.iter().filter_map(target).collect(), off }
+    }
+
+    /// Returns the names of the guarantees.
+    pub(super) fn names(&self) -> Vec<String> {
+        self.all.iter().map(|(name, _)| name.to_string()).collect()
+    }
+
+    /// Returns the most important of the `breaches` in the run of `link` that counts.
+    pub(super) fn most_important(&self, link: &Link, breaches: &[Breach]) -> Option<Breach> {
+        let breach = |(name, _): &(&str, bool)| breaches.iter().find(|it| it.guarantee == *name);
+        self.all.iter().filter_map(breach).find(|it| self.counts(link, it.guarantee)).cloned()
+    }
+
+    /// Whether it counts that the run of `link` breaks `guarantee`, which is one of the targets.
+    pub(super) fn counts(&self, link: &Link, guarantee: &str) -> bool {
+        if !self.all.contains(&(guarantee, true)) {
+            return true;
+        }
+        let switch_on = |link: Link, rule: &&Rule| match rule.off {
+            Some((name, _)) => link.with_param(name, None),
+            None => link,
+        };
+        let link = self.off.iter().fold(link.clone().with_param("off", None), switch_on);
+        let mut holds = false;
+        self.lesson.with_trial(&link, EVENTS, &mut |trial| {
+            holds = trial.breach_of(&link, guarantee).is_none();
+        });
+        holds
+    }
+}

@@ -1,0 +1,22 @@
+//! The code of a pattern that only free play and **Break it** need. A release page loads it on
+//! demand.
+
+use super::play::Play;
+use crate::run::trial::Trial;
+use crate::lesson::Lesson;
+use crate::link::Link;
+use crate::run::IncrementalRun;
+use crate::run::recorder::{derive_live, with_trial};
+
+type WithTrial = fn(&Link, u32, &mut dyn FnMut(&mut dyn Trial));
+
+/// The entry points into that code.
+pub struct Engine {
+    pub(crate) derive: fn(&Link, u32) -> IncrementalRun,
+    pub(crate) with_trial: WithTrial,
+}
+
+/// Returns the entry points for the pattern `L`, whose free play is `P`.
+pub fn engine<L: Lesson, P: Play<L>>() -> Engine {
+    Engine { derive: derive_live::<L, P>, with_trial: with_trial::<L> }
+}

@@ -1,0 +1,169 @@
+//! Implements [`Trial`] for a pattern: runs that are judged but not recorded, for the search for
+//! failing runs.
+
+use super::interventions::{PendingCue, take_triggered};
+use super::measure::Plan;
+use super::properties::PropertyMonitor;
+use super::{SEED, cast, new_simulation};
+use crate::run::trial::{Breach, Observation, Sent, Trial};
+use crate::lesson::story::Moment;
+use crate::lesson::{Lesson, intervention};
+use crate::link::Link;
+use crate::run::trace::{Actor, PropertyStatus, Verdict};
+use crate::sim::protocol::Effect;
+use crate::sim::simulation::{End, Priority, Simulation, Step};
+use crate::sim::time::NodeId;
+use crate::sim::world::{Event, Outcome, World};
+use std::mem::{Discriminant, discriminant};
+
+/// Calls `visit` with a simulator for the settings of `link`, whose runs have at most `events`
+/// events.
+pub fn with_trial<L: Lesson>(link: &Link, events: u32, visit: &mut dyn FnMut(&mut dyn Trial)) {
+    let (values, _) = L::params().resolve(&link.params);
+    let lesson = L::new(&values);
+    let simulation = new_simulation(&lesson, &values, events);
+    let monitor = PropertyMonitor::new(&lesson);
+    visit(&mut TypedTrial {
+        lesson: &lesson,
+        cast: cast(&lesson),
+        seed: values.number(SEED).unsigned_abs(),
+        initial_world: simulation.world().clone(),
+        initial_verdicts: monitor.verdicts.clone(),
+        simulation,
+        monitor,
+        waiting: Vec::new(),
+        kinds: Vec::new(),
+        breaches: Vec::new(),
+    });
+}
+
+struct TypedTrial<'l, L: Lesson> {
+    lesson: &'l L,
+    cast: Vec<Actor>,
+    seed: u64,
+    initial_world: World<L>,
+    initial_verdicts: Vec<Verdict>,
+    simulation: Simulation<'l, L>,
+    monitor: PropertyMonitor<'l, L>,
+    /// The script lines that wait for a trigger.
+    waiting: Vec<PendingCue<L>>,
+    /// The kinds of message that this run has used, in order.
+    kinds: Vec<Discriminant<L::Message>>,
+    breaches: Vec<Breach>,
+}
+
+impl<L: Lesson> Trial for TypedTrial<'_, L> {
+    fn cast(&self) -> &[Actor] {
+        &self.cast
+    }
+
+    fn keeps_time(&self, node: NodeId) -> bool {
+        self.lesson.keeps_time(node)
+    }
+
+    fn restart(&mut self, link: &Link) {
+        self.simulation.restart(&self.initial_world, self.seed);
+        self.waiting = Plan::new(self.lesson, link).schedule(&mut self.simulation);
+        self.monitor.restart(&self.initial_verdicts);
+        self.kinds.clear();
+        self.breaches.clear();
+    }
+
+    fn post(&mut self, text: &str) -> bool {
+        let Ok((time, intervention)) = intervention::parse(self.lesson, &self.cast, text) else {
+            return false;
+        };
+        self.simulation.post((time, Priority::Person), intervention, 0, None);
+        true
+    }
+
+    fn step(&mut self, seen: &mut Observation) -> bool {
+        match self.simulation.step() {
+            Ok(step) => {
+                self.judge(&step);
+                self.observe(&step, seen);
+                true
+            }
+            Err(end) => {
+                self.close(end);
+                false
+            }
+        }
+    }
+
+    fn breaches(&self) -> &[Breach] {
+        &self.breaches
+    }
+}
+
+impl<L: Lesson> TypedTrial<'_, L> {
+    fn judge(&mut self, step: &Step<L>) {
+        let (world, flights) = (self.simulation.world(), self.simulation.flights());
+        let moment = Moment { protocol: self.lesson, world, step, flights };
+        let changes = self.monitor.evaluate(&moment);
+        let due = take_triggered(&mut self.waiting, &moment);
+        for (property, status) in changes {
+            self.monitor.set(property, status, self.simulation.world());
+            self.record_breach(property);
+        }
+        for (intervention, delay, number) in due {
+            let at = (step.time.after(delay), Priority::Script);
+            self.simulation.post(at, intervention, number, Some(step.index));
+        }
+    }
+
+    fn close(&mut self, end: End) {
+        self.monitor.close(self.simulation.world(), end, 0);
+        for property in 0..self.monitor.verdicts.len() {
+            if self.monitor.verdicts[property].when == "finally" {
+                self.record_breach(property);
+            }
+        }
+    }
+
+    fn record_breach(&mut self, property: usize) {
+        let Verdict { name, when, standing, .. } = &self.monitor.verdicts[property];
+        if let PropertyStatus::Broken(_, why) = standing
+            && self.lesson.excuse(self.simulation.world(), name).is_none()
+        {
+            let (time, is_final) = (self.simulation.now(), *when == "finally");
+            self.breaches.push(Breach { guarantee: name, time, is_final, why: why.clone() });
+        }
+    }
+
+    fn observe(&mut self, step: &Step<L>, seen: &mut Observation) {
+        let (flights, kinds) = (self.simulation.flights(), &mut self.kinds);
+        let mut kind_of = |message: &L::Message| {
+            let kind = discriminant(message);
+            kinds.iter().position(|it| *it == kind).unwrap_or_else(|| {
+                kinds.push(kind);
+                kinds.len() - 1
+            })
+        };
+        let event = step.event.as_ref().filter(|_| step.applied.outcome == Outcome::Done);
+        seen.time = step.time;
+        seen.node = match event {
+            Some(Event::Deliver { to, .. }) => Some(*to),
+            Some(
+                Event::Timer { node, .. } | Event::Forced { node, .. } | Event::Command { node, .. },
+            ) => Some(*node),
+            _ => None,
+        };
+        let arrived = step.flight.filter(|_| seen.node.is_some()).map(|id| &flights[id as usize]);
+        seen.arrived = arrived.map(|it| (kind_of(&it.message), step.time.since(it.sent)));
+        let sent = step.sent.iter().map(|id| &flights[*id as usize]);
+        let originals = sent.filter(|it| it.copy_of.is_none());
+        seen.sent.clear();
+        seen.sent.extend(originals.map(|it| Sent { name: it.name, kind: kind_of(&it.message) }));
+        seen.timers.clear();
+        (seen.has_note, seen.has_fsync) = (false, false);
+        for (_, effect) in &step.applied.effects {
+            match effect {
+                Effect::Arm { most, .. } => seen.timers.push(*most),
+                Effect::Note(_) => seen.has_note = true,
+                Effect::Force(_) => seen.has_fsync = true,
+                Effect::Send { .. } | Effect::Disarm(_) => {}
+            }
+        }
+    }
+}

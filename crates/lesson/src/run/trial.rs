@@ -1,0 +1,85 @@
+//! [`Trial`], a simulation without the pattern's types. It records no trace, and accepts further
+//! interventions while it runs. `recorder/trial.rs` implements it.
+
+use crate::link::Link;
+use crate::run::trace::Actor;
+use crate::sim::fault::MessageName;
+use crate::sim::time::{NodeId, Span, Time};
+
+/// A simulator for many runs with the same settings.
+pub trait Trial {
+    /// Returns the nodes.
+    fn cast(&self) -> &[Actor];
+
+    /// Whether the protocol reads the time of day on the clock of `node`.
+    fn keeps_time(&self, node: NodeId) -> bool;
+
+    /// Starts a new run with the interventions and the script of `link`.
+    fn restart(&mut self, link: &Link);
+
+    /// Schedules an intervention, which is written as in a link. Returns false if it is invalid.
+    fn post(&mut self, intervention: &str) -> bool;
+
+    /// Executes the next step, and describes it in `seen`. Returns false if the run has ended.
+    fn step(&mut self, seen: &mut Observation) -> bool;
+
+    /// Returns the guarantees that the run has broken so far, without those that the pattern
+    /// excuses because a fault went beyond its assumptions.
+    fn breaches(&self) -> &[Breach];
+}
+
+/// The outside view of one step.
+#[derive(Clone, Debug, Default)]
+pub struct Observation {
+    /// The time of the step.
+    pub time: Time,
+    /// The node that handled a message, a timer, an fsync or a request.
+    pub node: Option<NodeId>,
+    /// The kind of the message that arrived, and its time in flight.
+    pub arrived: Option<(usize, Span)>,
+    /// The messages that were sent, without duplicates.
+    pub sent: Vec<Sent>,
+    /// The durations of the timers that were armed.
+    pub timers: Vec<Span>,
+    /// Whether the node reported something, such as a vote or a commit.
+    pub has_note: bool,
+    /// Whether the node started an fsync.
+    pub has_fsync: bool,
+}
+
+/// A message that was sent.
+#[derive(Copy, Clone, Debug)]
+pub struct Sent {
+    /// The message's name.
+    pub name: MessageName,
+    /// The message's enum variant, numbered in the order of first use in the run.
+    pub kind: usize,
+}
+
+/// A violation of a guarantee.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Breach {
+    /// The guarantee's name.
+    pub guarantee: &'static str,
+    /// The time of the violation.
+    pub time: Time,
+    /// Whether the guarantee is judged only at the end of a run.
+    pub is_final: bool,
+    /// The description of the violation.
+    pub why: String,
+}
+
+impl dyn Trial + '_ {
+    /// Runs `link` until it breaks `guarantee`, and returns that violation.
+    pub fn breach_of(&mut self, link: &Link, guarantee: &str) -> Option<Breach> {
+        self.restart(link);
+        let mut seen = Observation::default();
+        loop {
+            let goes_on = self.step(&mut seen);
+            let breach = self.breaches().iter().find(|it| it.guarantee == guarantee);
+            if breach.is_some() || !goes_on {
+                return breach.cloned();
+            }
+        }
+    }
+}

@@ -1,0 +1,229 @@
+//! "Before and now": names the settings that the learner changed, and compares the run with the one
+//! before that change. A story is compared by its verdicts and metrics, and free play by its
+//! scoreboard.
+
+use super::Session;
+use crate::kit::words::listed;
+use crate::lesson::statement::{Quantity, Unit};
+use crate::lesson::text::capitalize;
+use crate::lesson::{Metric, Param, Value, Values, format_rounded};
+use crate::link::Link;
+use crate::live::{Score, duration};
+use crate::run::trace::{PropertyStatus, Trace, Verdict};
+use crate::sim::time::{Span, Time};
+use std::rc::Rc;
+
+/// Maximum number of facts in a comparison.
+const FACTS_MAX: usize = 2;
+/// In free play, changes within this many milliseconds on the screen count as one.
+const SAME_CHANGE_MS: u64 = 4_000;
+
+/// The run before a setting was changed.
+pub(super) struct Before {
+    link: Link,
+    values: Values,
+    trace: Rc<Trace>,
+    /// The time on the screen right after the latest change.
+    changed_at: Time,
+}
+
+/// The effect of changed settings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Change {
+    /// A sentence that names the change, and one about the settings that moved with it.
+    pub title: String,
+    /// One or two sentences about the run before and about the run now, or else a sentence that
+    /// says that nothing changed.
+    pub facts: Result<(String, String), &'static str>,
+    /// The link to the run before.
+    pub undo: Link,
+}
+
+/// A statement about the run before, and the matching one about the run now.
+type Fact = (String, String);
+
+impl Session {
+    /// Returns this session, which resulted from changing a setting in `earlier`. Changes in quick
+    /// succession, as when a slider is dragged, are all compared with the run before the first.
+    pub(super) fn with_change_from(mut self, earlier: &Session) -> Session {
+        if self.declared.values == earlier.declared.values || self.exercise.is_some() {
+            return self;
+        }
+        let slack = self.trace.live().map_or(Span(0), |run| run.setup.screen_ms(SAME_CHANGE_MS));
+        let first = earlier.before().filter(|before| {
+            let is_recent = (before.changed_at..=before.changed_at.after(slack))
+                .contains(&earlier.act_time());
+            is_recent && before.values != self.declared.values
+        });
+        let (link, values, trace) = match first {
+            Some(first) => (first.link.clone(), first.values.clone(), first.trace.clone()),
+            None => (earlier.link.clone(), earlier.declared.values.clone(), earlier.trace.clone()),
+        };
+        self.before = Some(Rc::new(Before { link, values, trace, changed_at: self.act_time() }));
+        self
+    }
+
+    fn before(&self) -> Option<&Before> {
+        self.before.as_deref().filter(|before| before.link.acts == self.link.acts)
+    }
+
+    /// Whether the latest edit of the run was a change of settings.
+    pub fn has_changed_setting(&self) -> bool {
+        self.before().is_some()
+    }
+
+    /// Returns the effect of the latest change of settings.
+    pub fn change(&self) -> Option<Change> {
+        let before = self.before()?;
+        let mut facts = self.changed_verdicts(before);
+        if self.live.is_some() {
+            facts.extend(self.changed_scores(before));
+        } else {
+            facts.extend(changed_metrics(&before.trace, &self.trace));
+        }
+        facts.truncate(FACTS_MAX);
+        let sentence = |fact: &String| format!("{}.", capitalize(fact));
+        let (then, now): (Vec<_>, Vec<_>) =
+            facts.iter().map(|(then, now)| (sentence(then), sentence(now))).unzip();
+        let facts = if !facts.is_empty() {
+            Ok((then.join(" "), now.join(" ")))
+        } else if self.live.is_some() {
+            Err("The lab replayed your actions with the new setting. The scoreboard is the same.")
+        } else if before.trace.digest() == self.trace.digest() {
+            Err("Nothing changed in this run.")
+        } else {
+            Err("The details differ, but the outcome of this run is the same.")
+        };
+        let undo = Link { run: None, ..before.link.clone() };
+        Some(Change { title: self.change_title(before), facts, undo })
+    }
+
+    /// Returns the scoreboard of the run before, at the time of the change.
+    pub fn scores_before(&self) -> Vec<Score> {
+        self.before().map_or_else(Vec::new, |before| scores(&before.trace, before.changed_at))
+    }
+
+    fn change_title(&self, before: &Before) -> String {
+        let values = &self.declared.values;
+        let differs = |it: &&Param| before.values.get(it.name) != values.get(it.name);
+        let changed = self.declared.params.iter().filter(differs);
+        let changed = changed.filter(|it| it.applies(values) && it.applies(&before.values));
+        let (typed, moved): (Vec<&Param>, Vec<&Param>) = changed.partition(|it| {
+            let (then, now) = (before.link.param(it.name), self.link.param(it.name));
+            // The link also drops a value that has become the default, or is out of range.
+            then != now && now.is_none_or(|text| text == it.text(values.get(it.name)))
+        });
+        let moves = |params: &[&Param]| self.moves(params, &before.values);
+        match (typed.is_empty(), moved.is_empty()) {
+            (true, true) => "You changed a setting.".to_string(),
+            (true, false) => format!("You changed {}.", moves(&moved)),
+            (false, true) => format!("You changed {}.", moves(&typed)),
+            (false, false) => {
+                format!("You changed {}. That moved {}.", moves(&typed), moves(&moved))
+            }
+        }
+    }
+
+    /// Lists changes, as in "W and R from 3 to 1".
+    fn moves(&self, params: &[&Param], before: &Values) -> String {
+        let mut groups: Vec<(Vec<&str>, String)> = Vec::new();
+        for param in params {
+            let [from, to] = [before, &self.declared.values].map(|it| it.get(param.name));
+            let how = format!("from {} to {}", self.value_name(param, from), self.value_name(param, to));
+            match groups.iter_mut().find(|(_, other)| *other == how) {
+                Some((labels, _)) => labels.push(self.setting_label(param)),
+                None => groups.push((vec![self.setting_label(param)], how)),
+            }
+        }
+        let group = |(labels, how): &(Vec<&str>, String)| format!("{} {how}", listed(labels));
+        listed(&groups.iter().map(group).collect::<Vec<_>>())
+    }
+
+    /// Returns the label of a setting: the short one, if it is shown above the scene.
+    pub(super) fn setting_label(&self, param: &Param) -> &'static str {
+        let all = self.storyboard.map_or(&[][..], |storyboard| storyboard.settings);
+        all.iter().find(|(name, _)| *name == param.name).map_or(param.label, |(_, label)| label)
+    }
+
+    /// Returns the name under which a value is shown above the scene.
+    pub(super) fn value_name(&self, param: &Param, value: Value) -> String {
+        let (text, all) = (param.text(value), self.storyboard.map(|it| it.value_names));
+        let name = all.unwrap_or_default().iter().find(|(typed, _)| *typed == text);
+        name.map_or(text, |(_, name)| name.to_string())
+    }
+
+    /// Compares the most important guarantee that only one of the two runs breaks.
+    fn changed_verdicts(&self, before: &Before) -> Vec<Fact> {
+        let is_broken = |trace: &Trace, name: &str| {
+            let until = if self.live.is_some() { trace.event_at(before.changed_at) } else { u32::MAX };
+            let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name);
+            verdict.is_some_and(|it| matches!(it.standing, PropertyStatus::Broken(at, _) if at <= until))
+        };
+        let differs = |it: &&Verdict| is_broken(&before.trace, it.name) != is_broken(&self.trace, it.name);
+        let statements = self.trace.statements();
+        let all = self.trace.verdicts.iter().chain(&before.trace.verdicts);
+        let Some(verdict) = statements.most_important(all.filter(differs)) else {
+            return Vec::new();
+        };
+        let broken = statements.violation(verdict.name, verdict.title);
+        let kept = statements.absent(verdict.name).unwrap_or("that guarantee held").to_string();
+        vec![if is_broken(&self.trace, verdict.name) { (kept, broken) } else { (broken, kept) }]
+    }
+
+    /// Compares the figures of the scoreboard, first those whose tone changed.
+    fn changed_scores(&self, before: &Before) -> Vec<Fact> {
+        let (time, labels) = (before.changed_at, self.trace.live().map(|run| run.setup.scores));
+        let pairs = scores(&before.trace, time).into_iter().zip(scores(&self.trace, time));
+        let mut all: Vec<_> = labels.unwrap_or_default().iter().zip(pairs).collect();
+        all.retain(|(_, (then, now))| then.text(time).0 != now.text(time).0);
+        crate::sim::sorted::sort_by_key(&mut all, |(_, (then, now))| then.tone == now.tone);
+        let state = |label: &str, score: &Score| match score.text(time) {
+            (value, remark) if !remark.is_empty() => format!("{label}: {value} ({remark})"),
+            (value, _) if value == "–" => format!("{label}: none"),
+            (value, _) => format!("{label}: {value}"),
+        };
+        all.iter().map(|(label, (then, now))| (state(label, then), state(label, now))).collect()
+    }
+}
+
+fn scores(trace: &Trace, time: Time) -> Vec<Score> {
+    trace.live().map_or_else(Vec::new, |run| run.journal.scores_at(trace.event_at(time)))
+}
+
+/// Compares the metrics that have a statement. If those are all the same, compares the others.
+fn changed_metrics(before: &Trace, now: &Trace) -> Vec<Fact> {
+    let value = |trace: &Trace, name: &str| trace.metrics.iter().find(|it| it.name == name)?.value;
+    let state = |quantity: &Quantity, trace: &Trace| match value(trace, quantity.metric) {
+        Some(value) => Some(describe(quantity, value)),
+        None => quantity.unmeasured().map(String::from),
+    };
+    let (mut facts, mut seen): (Vec<Fact>, Vec<&str>) = (Vec::new(), Vec::new());
+    for quantity in now.statements().effects().into_iter().flatten() {
+        let fact = state(quantity, before).zip(state(quantity, now));
+        if !seen.contains(&quantity.metric) && fact.as_ref().is_some_and(|(a, b)| a != b) {
+            facts.extend(fact);
+            seen.push(quantity.metric);
+        }
+    }
+    let labeled = |metric: &Metric| {
+        let state = |value| format!("{}: {}", metric.label, format_rounded(value));
+        Some((state(value(before, metric.name)?), state(metric.value?))).filter(|(a, b)| a != b)
+    };
+    if facts.is_empty() {
+        facts.extend(now.metrics.iter().find_map(labeled));
+    }
+    facts
+}
+
+/// Returns the statement that a metric has `value`, rounded for prose.
+fn describe(quantity: &Quantity, value: f64) -> String {
+    match quantity.unit {
+        Unit::Millis if value >= 0.0 => {
+            quantity.template.replace("{}", &duration(Span((value * 1_000.0) as u64)))
+        }
+        _ => {
+            let scale = if value.abs() < 10.0 { 10.0 } else { 1.0 };
+            quantity.describe((value * scale).round() / scale)
+        }
+    }
+}

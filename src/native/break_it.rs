@@ -1,0 +1,23 @@
+//! Implements `--break`, which searches for a run that breaks a guarantee under a link's settings.
+//! The shortened link goes to standard output, and its explanation to standard error.
+
+use crate::lesson::{AnyLesson, format_number};
+use crate::link::Link;
+use crate::patterns::kit::words::pluralize;
+use fault_search::{FAULTS_TRIED, RUNS, Search};
+use std::io::{self, Write};
+
+/// Searches, and prints the link that was found or says that there is none.
+pub(super) fn break_it(lesson: &dyn AnyLesson, link: &Link, out: &mut impl Write) -> io::Result<()> {
+    let searched = Search::new(lesson, link, &[], RUNS).finish();
+    let runs = format_number(Some(searched.runs.into()));
+    let Some(found) = searched.found else {
+        writeln!(out, "Found none: {runs} runs with faults broke no guarantee.")?;
+        writeln!(out, "The faults were {FAULTS_TRIED}.")?;
+        return writeln!(out, "This is a test, not a proof.");
+    };
+    let faults = pluralize(found.faults as u64, "fault");
+    let why = found.why.trim_end_matches('.');
+    eprintln!("patternscope: run {runs} broke a guarantee, and needs only {faults}: {why}.");
+    writeln!(out, "{}", found.link)
+}

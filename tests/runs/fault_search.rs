@@ -1,0 +1,143 @@
+//! Tests **Break it**, the search for a short run that breaks a guarantee.
+
+use patternscope::fault_search::{Finding, RUNS, Search, faults_of};
+use patternscope::lesson::algorithm::Rule;
+use patternscope::lesson::{AnyLesson, Group};
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::run::trace::{PropertyStatus, Verdict};
+
+fn search(link: &Link, runs: u32) -> Option<Finding> {
+    Search::new(catalog().get(&link.pattern).unwrap(), link, &[], runs).finish().found
+}
+
+fn is_broken(verdicts: &[Verdict], name: &str) -> bool {
+    verdicts.iter().any(|it| it.name == name && matches!(it.standing, PropertyStatus::Broken(..)))
+}
+
+/// Checks that the link shows the violation under the settings of `asked`, and that it needs each
+/// of its faults.
+fn check_finding(lesson: &dyn AnyLesson, asked: &Link, found: &Finding) {
+    let link = Link::parse(&found.link.to_string());
+    let trace = lesson.run(&link);
+    assert_eq!(trace.complaints, [], "{link}");
+    assert!(is_broken(&trace.verdicts, &found.guarantee), "{link}");
+    let recorded = link.experiment().with_param("live", None);
+    assert_eq!(recorded.params, asked.params, "{link}");
+    let is_promised = |verdicts: &[Verdict]| {
+        verdicts.iter().any(|it| it.name == found.guarantee && it.promised.is_ok())
+    };
+    let with_all_rules = recorded.clone().with_param("off", None);
+    for (index, text) in link.acts.iter().enumerate() {
+        if faults_of(lesson, std::slice::from_ref(text)).is_empty() {
+            continue;
+        }
+        let breaks_without = |base: &Link| {
+            let mut shorter = base.clone();
+            shorter.acts.remove(index);
+            let verdicts = lesson.measure(&shorter).verdicts;
+            (is_broken(&verdicts, &found.guarantee), is_promised(&verdicts))
+        };
+        // A violation does not count if it is excused, or if no switched-off rule is to blame.
+        let (breaks, is_still_promised) = breaks_without(&recorded);
+        let is_excused = is_promised(&trace.verdicts) && !is_still_promised;
+        let is_blameless = asked.param("off").is_some() && breaks_without(&with_all_rules).0;
+        assert!(!breaks || is_excused || is_blameless, "{text} is not needed in {link}");
+    }
+}
+
+#[test]
+fn a_read_is_outdated_exactly_when_the_quorums_need_not_overlap() {
+    let quorum = catalog().get("quorum").unwrap();
+    for n in 2..=7 {
+        for (r, w) in (1..=n).flat_map(|r| (1..=n).map(move |w| (r, w))) {
+            let link = Link::parse(&format!("quorum?n={n}&r={r}&w={w}"));
+            let runs = if r + w <= n { RUNS } else { effort::by_level(20, 200, RUNS) };
+            let found = search(&link, runs);
+            let broken = found.as_ref().map(|it| it.guarantee.as_str());
+            assert_eq!(broken, (r + w <= n).then_some("fresh"), "{link}: {found:?}");
+            found.inspect(|found| check_finding(quorum, &link, found));
+        }
+    }
+}
+
+#[test]
+fn default_settings_break_no_promise() {
+    for lesson in catalog().iter() {
+        let link = Link::of(lesson.about().name);
+        assert_eq!(search(&link, effort::by_level(40, 400, 20_000)), None);
+    }
+}
+
+#[test]
+fn the_result_does_not_depend_on_the_time_slices() {
+    let link = Link::parse("two-phase-commit?off=log-then-vote");
+    let lesson = catalog().get(&link.pattern).unwrap();
+    let whole = Search::new(lesson, &link, &[], RUNS).finish();
+    let mut sliced = Search::new(lesson, &link, &[], RUNS);
+    let last = std::iter::repeat_with(|| sliced.advance(&|| false)).find(|it| it.is_over);
+    assert!(whole.found.is_some());
+    assert_eq!(last, Some(whole));
+}
+
+#[test]
+fn a_guarantee_that_is_not_promised_counts_only_on_request() {
+    let link = Link::of("leader-follower");
+    let lesson = catalog().get(&link.pattern).unwrap();
+    assert_eq!(search(&link, 100), None);
+    let found = Search::new(lesson, &link, &["durable".into()], RUNS).finish().found.unwrap();
+    assert_eq!(found.guarantee, "durable");
+    check_finding(lesson, &link, &found);
+}
+
+/// Returns each rule of a pattern with a link that switches it off. The link has the settings under
+/// which the rule exists and matters, but not the rule's prepared run or its seed.
+fn without_each_rule(lesson: &dyn AnyLesson) -> Vec<(&'static str, Link)> {
+    let (name, params) = (lesson.about().name, lesson.params());
+    let mut rules: Vec<&'static Rule> = Vec::new();
+    for story in testing::support::stories(lesson) {
+        let algorithm = lesson.algorithm(&params.resolve(&story.params).0);
+        for rule in algorithm.lines().filter_map(|line| line.rule) {
+            if !rules.contains(&rule) {
+                rules.push(rule);
+            }
+        }
+    }
+    let link = |rule: &'static Rule| {
+        let mut settings = Link::parse(&format!("{name}?{}", rule.run)).params;
+        settings.retain(|(name, _)| {
+            let is_network = params.get(name).is_some_and(|it| it.group == Group::Network);
+            !is_network && !["seed", "workload"].contains(&name.as_str())
+        });
+        let link = Link { params: settings, ..Link::of(name) };
+        (rule.line, link.with_param("off", Some(rule.line)))
+    };
+    rules.into_iter().map(link).collect()
+}
+
+/// The rules whose absence the search does not expose in its usual number of runs.
+const MISSED: &[&str] = &[];
+
+#[test]
+fn a_short_failing_run_is_found_for_nearly_every_rule() {
+    let (mut faults, mut missed, mut rules) = (Vec::new(), Vec::new(), 0);
+    for lesson in catalog().iter() {
+        for (rule, link) in without_each_rule(lesson) {
+            rules += 1;
+            let name = format!("{}/{rule}", link.pattern);
+            if MISSED.contains(&name.as_str()) || rules % effort::by_level(6, 1, 1) != 0 {
+                continue;
+            }
+            let Some(found) = search(&link, RUNS) else {
+                missed.push(name);
+                continue;
+            };
+            check_finding(lesson, &link, &found);
+            faults.push(found.faults);
+        }
+    }
+    assert_eq!(missed, [""; 0]);
+    assert!(MISSED.len() * 20 <= rules, "{} of {rules} are missed", MISSED.len());
+    faults.sort_unstable();
+    assert!(faults[faults.len() / 2] <= 3, "{faults:?}");
+}

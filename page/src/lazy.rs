@@ -72,6 +72,10 @@ pub enum LazyView {
     Experiments(Panel),
     /// The effect of switched-off rules.
     RuleOff(Panel),
+    /// The effect of a changed setting.
+    Change(Panel),
+    /// The explanation of a run that **Break it** found.
+    Found(Panel),
     /// The keyboard shortcuts.
     Shortcuts,
     /// Saves the reader's progress. While the reader works on a worksheet, also shows the
@@ -149,6 +153,7 @@ pub fn Lazy(Props { view }: &Props) -> Html {
         (LoadState::Loaded, view) => RENDERER.get().expect("`mount` sets the renderer")(view),
         // These views are invisible on screen, so they need no placeholder.
         (_, LazyView::Print(_) | LazyView::Progress(_) | LazyView::Twin(_)) => html! {},
+        (LoadState::Loading, LazyView::Change(_)) => html! {},
         (LoadState::Loading, LazyView::Worksheet(_, View::Bar(_))) => html! {},
         (_, LazyView::Share(..)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>

@@ -19,6 +19,7 @@
 
 mod algorithm;
 mod app;
+mod break_it;
 mod browser;
 mod chunks;
 mod clipboard;

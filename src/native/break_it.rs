@@ -8,7 +8,11 @@ use fault_search::{FAULTS_TRIED, RUNS, Search};
 use std::io::{self, Write};
 
 /// Searches, and prints the link that was found or says that there is none.
-pub(super) fn break_it(lesson: &dyn AnyLesson, link: &Link, out: &mut impl Write) -> io::Result<()> {
+pub(super) fn break_it(
+    lesson: &dyn AnyLesson,
+    link: &Link,
+    out: &mut impl Write,
+) -> io::Result<()> {
     let searched = Search::new(lesson, link, &[], RUNS).finish();
     let runs = format_number(Some(searched.runs.into()));
     let Some(found) = searched.found else {

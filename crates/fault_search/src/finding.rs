@@ -1,10 +1,10 @@
 //! A failing run that the search found, and the faults in it.
 
-use crate::run::trial::Breach;
 use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::link::intervention::split_time;
 use crate::live::{FaultName, MODE};
+use crate::run::trial::Breach;
 use crate::sim::time::Time;
 use serde::{Deserialize, Serialize};
 

@@ -6,12 +6,12 @@
 
 use super::requests::Requests;
 use super::scales::Scales;
-use crate::run::trial::{Observation, Sent, Trial};
 use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::link::intervention::CommandSpec;
 use crate::live::Dice;
 use crate::run::trace::Actor;
+use crate::run::trial::{Observation, Sent, Trial};
 use crate::sim::fault::MessageName;
 use crate::sim::time::{NodeId, Span, Time};
 
@@ -190,7 +190,10 @@ impl<'r> Run<'r> {
         let scales = &self.nemesis.scales;
         for _ in 0..self.dice.between(1, 4) {
             let start = self.moment();
-            let width = one_of(&[0, scales.latency * 3, self.period.1 - start.min(self.period.1)], &mut self.dice);
+            let width = one_of(
+                &[0, scales.latency * 3, self.period.1 - start.min(self.period.1)],
+                &mut self.dice,
+            );
             for _ in 0..one_of(&[1, 2, 3, 6], &mut self.dice) {
                 let time = start + self.dice.between(0, width);
                 self.request(time);
@@ -334,11 +337,13 @@ impl<'r> Run<'r> {
     /// Returns a partition that separates `node` and some others from the rest, in one direction
     /// or in both.
     fn partition(&mut self, node: NodeId) -> String {
-        let (victim, share) = (&self.nemesis.cast[node.index()], one_of(&[0, 25, 50], &mut self.dice));
+        let (victim, share) =
+            (&self.nemesis.cast[node.index()], one_of(&[0, 25, 50], &mut self.dice));
         let (mut near, mut far) = (Vec::new(), Vec::new());
         for actor in &self.nemesis.cast {
             let stays = self.happens(if actor.kind == victim.kind { share } else { 40 });
-            if stays || actor.code == victim.code { &mut near } else { &mut far }.push(&*actor.code);
+            if stays || actor.code == victim.code { &mut near } else { &mut far }
+                .push(&*actor.code);
         }
         let (near, far) = (near.join(","), far.join(","));
         match self.dice.between(0, 5) {

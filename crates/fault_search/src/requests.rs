@@ -18,7 +18,8 @@ pub(super) struct Requests<'n> {
 impl<'n> Requests<'n> {
     pub(super) fn new(all: &'n [CommandSpec], cast: &'n [Actor], dice: &mut Dice) -> Self {
         // Patterns list their everyday commands first.
-        let is_used = |(index, _): &(usize, _)| dice.between(1, 8) <= if *index < 2 { 7 } else { 3 };
+        let is_used =
+            |(index, _): &(usize, _)| dice.between(1, 8) <= if *index < 2 { 7 } else { 3 };
         let commands = all.iter().enumerate().filter(is_used).map(|(_, spec)| spec).collect();
         Requests { cast, commands, has_small_numbers: dice.one_in(2), count: 0 }
     }

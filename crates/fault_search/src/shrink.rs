@@ -4,10 +4,10 @@
 
 use super::finding::Finding;
 use super::targets::Targets;
-use crate::run::trial::{Breach, Trial};
 use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::link::intervention::split_time;
+use crate::run::trial::{Breach, Trial};
 use crate::sim::time::Time;
 
 /// Pairs are removed only from runs with at most this many interventions.

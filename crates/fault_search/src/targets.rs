@@ -4,11 +4,11 @@
 //! those, so they count only on request, or where a switched-off rule is to blame.
 
 use super::EVENTS;
-use crate::run::trial::Breach;
 use crate::lesson::AnyLesson;
 use crate::lesson::algorithm::Rule;
 use crate::link::Link;
 use crate::run::trace::Verdict;
+use crate::run::trial::Breach;
 
 /// Returns the guarantees of a run with the settings of `link`, before its first event.
 fn guarantees(lesson: &dyn AnyLesson, link: &Link) -> Vec<Verdict> {

@@ -6,9 +6,9 @@ use super::Session;
 use crate::kit::words::listed;
 use crate::lesson::statement::{Quantity, Unit};
 use crate::lesson::text::capitalize;
-use crate::lesson::{Metric, Param, Value, Values, format_rounded};
+use crate::lesson::{Group, Metric, Param, Value, Values, format_rounded};
 use crate::link::Link;
-use crate::live::{Score, duration};
+use crate::live::{Figure, Score, duration};
 use crate::run::trace::{PropertyStatus, Trace, Verdict};
 use crate::sim::time::{Span, Time};
 use std::rc::Rc;
@@ -51,8 +51,8 @@ impl Session {
         }
         let slack = self.trace.live().map_or(Span(0), |run| run.setup.screen_ms(SAME_CHANGE_MS));
         let first = earlier.before().filter(|before| {
-            let is_recent = (before.changed_at..=before.changed_at.after(slack))
-                .contains(&earlier.act_time());
+            let is_recent =
+                (before.changed_at..=before.changed_at.after(slack)).contains(&earlier.act_time());
             is_recent && before.values != self.declared.values
         });
         let (link, values, trace) = match first {
@@ -98,9 +98,38 @@ impl Session {
         Some(Change { title: self.change_title(before), facts, undo })
     }
 
-    /// Returns the scoreboard of the run before, at the time of the change.
-    pub fn scores_before(&self) -> Vec<Score> {
-        self.before().map_or_else(Vec::new, |before| scores(&before.trace, before.changed_at))
+    /// Returns the figures on the scoreboard of the run before, if they differed at the time of
+    /// the change. The others are `None`.
+    pub fn scores_before(&self) -> Vec<Option<String>> {
+        let Some(Before { trace, changed_at, .. }) = self.before() else { return Vec::new() };
+        let pairs = scores(trace, *changed_at).into_iter().zip(scores(&self.trace, *changed_at));
+        let was = |(then, now): (Score, Score)| {
+            let text = then.text(*changed_at).0;
+            (then.figure != Figure::None && text != now.text(*changed_at).0).then_some(text)
+        };
+        pairs.map(was).collect()
+    }
+
+    /// Whether this run lacks a promise that the default settings make.
+    pub fn lacks_promise(&self) -> bool {
+        self.lacks_promise
+    }
+
+    /// Names the settings in which the link query `query` differs from this run, as in "N = 3".
+    /// Returns `None` if it differs only in its timing and workload.
+    pub fn other_settings(&self, query: &str) -> Option<String> {
+        let link = Link::parse(&format!("{}?{query}", self.link.pattern));
+        let (own, params) = (&self.declared.values, &self.declared.params);
+        let theirs = params.resolve(&link.params).0;
+        let matters =
+            |it: &&Param| it.group != Group::Network && !["seed", "workload"].contains(&it.name);
+        let differing = params.applying(&theirs).filter(matters);
+        let differing = differing.filter(|it| theirs.get(it.name) != own.get(it.name));
+        let text = |it: &Param| {
+            format!("{} = {}", self.setting_label(it), self.value_name(it, theirs.get(it.name)))
+        };
+        let all: Vec<String> = differing.map(text).collect();
+        (!all.is_empty()).then(|| listed(&all))
     }
 
     fn change_title(&self, before: &Before) -> String {
@@ -129,7 +158,8 @@ impl Session {
         let mut groups: Vec<(Vec<&str>, String)> = Vec::new();
         for param in params {
             let [from, to] = [before, &self.declared.values].map(|it| it.get(param.name));
-            let how = format!("from {} to {}", self.value_name(param, from), self.value_name(param, to));
+            let how =
+                format!("from {} to {}", self.value_name(param, from), self.value_name(param, to));
             match groups.iter_mut().find(|(_, other)| *other == how) {
                 Some((labels, _)) => labels.push(self.setting_label(param)),
                 None => groups.push((vec![self.setting_label(param)], how)),
@@ -155,11 +185,15 @@ impl Session {
     /// Compares the most important guarantee that only one of the two runs breaks.
     fn changed_verdicts(&self, before: &Before) -> Vec<Fact> {
         let is_broken = |trace: &Trace, name: &str| {
-            let until = if self.live.is_some() { trace.event_at(before.changed_at) } else { u32::MAX };
+            let until =
+                if self.live.is_some() { trace.event_at(before.changed_at) } else { u32::MAX };
             let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name);
-            verdict.is_some_and(|it| matches!(it.standing, PropertyStatus::Broken(at, _) if at <= until))
+            verdict.is_some_and(
+                |it| matches!(it.standing, PropertyStatus::Broken(at, _) if at <= until),
+            )
         };
-        let differs = |it: &&Verdict| is_broken(&before.trace, it.name) != is_broken(&self.trace, it.name);
+        let differs =
+            |it: &&Verdict| is_broken(&before.trace, it.name) != is_broken(&self.trace, it.name);
         let statements = self.trace.statements();
         let all = self.trace.verdicts.iter().chain(&before.trace.verdicts);
         let Some(verdict) = statements.most_important(all.filter(differs)) else {

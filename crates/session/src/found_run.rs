@@ -7,7 +7,7 @@ use crate::lesson::text::capitalize;
 use crate::lesson::{AnyLesson, Group, Param};
 use crate::link::Link;
 use crate::link::intervention::split_time;
-use crate::live::FaultName;
+use crate::live::{FaultName, FeedItem};
 use crate::run::trace::{PropertyStatus, Verdict};
 use crate::sim::time::Time;
 use fault_search::{FOUND, faults_of, promised_by};
@@ -22,8 +22,6 @@ pub struct FoundRun {
     pub title: String,
     /// The faults and their consequence.
     pub text: String,
-    /// The time of the violation, or `None` if the run now keeps the guarantee.
-    pub time: Option<Time>,
 }
 
 impl Session {
@@ -41,17 +39,33 @@ impl Session {
         }
     }
 
+    /// Whether free play shows the moment of that violation, at which a found link opens.
+    pub fn is_at_finding(&self) -> bool {
+        let both = self.live.zip(self.found_time());
+        both.is_some_and(|(clock, time)| clock.now == time.max(Time(1)))
+    }
+
+    /// Names the search, and not the learner, as the author of the actions before the violation.
+    pub(super) fn credit_search(&self, mut items: Vec<FeedItem>) -> Vec<FeedItem> {
+        let Some(end) = self.found_time() else { return items };
+        for item in items.iter_mut().filter(|it| it.time <= end && it.title.starts_with("You ")) {
+            item.title = item.title.replacen("You", "The search", 1).into();
+        }
+        items
+    }
+
     /// Explains the run, if it is one that the search found.
     pub fn found_run(&self, lesson: &dyn AnyLesson) -> Option<FoundRun> {
         let (verdict, statements) = (self.found_verdict()?, self.trace.statements());
         let Some(time) = self.found_time() else {
             let kept = statements.absent(verdict.name).unwrap_or("the guarantee holds");
             let text = format!("In this run, {kept}.");
-            return Some(FoundRun { title: "Now it holds".to_string(), text, time: None });
+            return Some(FoundRun { title: "Now it holds".to_string(), text });
         };
         let mut acts = self.link.acts.clone();
         acts.retain(|text| split_time(text).is_some_and(|(at, _)| at <= time));
-        let (faults, broken) = (faults_of(lesson, &acts), statements.violation(verdict.name, verdict.title));
+        let (faults, broken) =
+            (faults_of(lesson, &acts), statements.violation(verdict.name, verdict.title));
         let (title, cause) = match faults.len() {
             0 => ("It breaks without a fault".to_string(), "bad timing is".to_string()),
             1 => ("One fault breaks it".to_string(), format!("{} is", counted(&faults))),
@@ -62,7 +76,7 @@ impl Session {
         };
         let cause = if acts.is_empty() { "waiting is" } else { &cause };
         let text = format!("With your settings, {cause} enough: {broken}.");
-        Some(FoundRun { title, text, time: Some(time) })
+        Some(FoundRun { title, text })
     }
 
     /// Returns the start of the replay of a found run in free play, and a speed at which it is
@@ -82,7 +96,9 @@ impl Session {
     pub fn remedy(&self, lesson: &dyn AnyLesson) -> Option<(String, Link)> {
         let (name, time) = (self.found_verdict()?.name, self.found_time()?);
         let usual = Link::parse(&format!("{}?{}", self.link.pattern, lesson.play_setup().query));
-        let is_own = |it: &&Param| self.link.param(it.name).is_some_and(|text| Some(text) != usual.param(it.name));
+        let is_own = |it: &&Param| {
+            self.link.param(it.name).is_some_and(|text| Some(text) != usual.param(it.name))
+        };
         let own: Vec<&Param> = self.declared.params.iter().filter(is_own).collect();
         let pairs = (0..own.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
         let singles = own.iter().map(|param| vec![*param]);
@@ -96,7 +112,8 @@ impl Session {
             let trace = (is_rule || gains_promise).then(|| lesson.run(&link))?;
             let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name)?;
             let holds = !matches!(verdict.standing, PropertyStatus::Broken(..));
-            (holds && trace.complaints.is_empty()).then(|| (self.settings_text(&reset, &link), link))
+            (holds && trace.complaints.is_empty())
+                .then(|| (self.settings_text(&reset, &link), link))
         };
         singles.chain(pairs.map(|(first, second)| vec![own[first], own[second]])).find_map(attempt)
     }

@@ -37,6 +37,7 @@ impl Session {
             storyboard: None,
             chapter: None,
             before: None,
+            lacks_promise: false,
             left_chapter: None,
             left_part: None,
             left_play: None,

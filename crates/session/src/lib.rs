@@ -169,6 +169,7 @@ pub struct Session {
     /// The reason why the exercise rejected the last action, if it did.
     pub refused: Option<String>,
     authorship: Authorship,
+    lacks_promise: bool,
     /// The run before the latest change of settings.
     before: Option<Rc<change::Before>>,
     notes: Vec<Note>,

@@ -60,6 +60,9 @@ impl Session {
         if experiment.is_some() && storyboard.is_some() {
             experiments::drop_repeats(&mut trace, &lesson.run(&Link::of(&link.pattern)));
         }
+        let promised = fault_search::promised_by(lesson, &Link::of(&link.pattern));
+        let mut unpromised = trace.verdicts.iter().filter(|verdict| verdict.promised.is_err());
+        let lacks_promise = unpromised.any(|verdict| promised.contains(&verdict.name));
         let hides_story = link.notes.iter().any(|text| text == notes::NO_STORY);
         let is_prepared = chapter.is_some() || experiment.is_some() || hides_story;
         let session = Session {
@@ -99,6 +102,7 @@ impl Session {
             storyboard,
             chapter,
             before: None,
+            lacks_promise,
             left_chapter: None,
             left_part: None,
             left_play: None,

@@ -36,12 +36,14 @@ pub(super) struct TradeOffs {
 
 impl TradeOffs {
     pub(super) fn new(lesson: &'static dyn AnyLesson, link: &Link) -> TradeOffs {
-        let default = if live::is_live(link) { lesson.free_play() } else { Link::of(&link.pattern) };
+        let default =
+            if live::is_live(link) { lesson.free_play() } else { Link::of(&link.pattern) };
         let links = [link, &default].map(|link| {
             let own = Link { params: link.params.clone(), ..Link::of(&link.pattern) };
             let own = own.with_param(live::MODE.0, None).with_param("workload", None);
             let bare = Survey::bare(&own, lesson.study().measure).unwrap_or_else(|| own.clone());
-            let set = |bare: Link, (name, value): &(String, String)| bare.with_param(name, Some(value));
+            let set =
+                |bare: Link, (name, value): &(String, String)| bare.with_param(name, Some(value));
             own.params.iter().fold(bare, set)
         });
         let effects = lesson.statements().effects()[0].iter();
@@ -77,7 +79,8 @@ impl TradeOffs {
     /// Returns the most important metrics whose means differ.
     pub(super) fn result(&self) -> Vec<TradeOff> {
         let row = |(_, label, sums): &(&str, &str, [(f64, u32); 2])| {
-            let [own, default] = sums.map(|(sum, count)| (count > 0).then(|| sum / f64::from(count)));
+            let [own, default] =
+                sums.map(|(sum, count)| (count > 0).then(|| sum / f64::from(count)));
             let (own, default) = own.zip(default)?;
             let differs = (own - default).abs() > NOISE * own.abs().max(default.abs());
             let [own, default] = [own, default].map(format_rounded);

@@ -109,7 +109,9 @@ impl Session {
                 None => self.clone(),
             },
             Action::Advance(_) | Action::Seek(_) => self.clone(),
-            Action::Settle => Session { previous: None, before: None, shared: None, ..self.clone() },
+            Action::Settle => {
+                Session { previous: None, before: None, shared: None, ..self.clone() }
+            }
             Action::Open(link) => self.opened(catalog, catalog.normalize(*link)),
         }
     }

@@ -7,6 +7,8 @@
 
 use crate::algorithm::operator_tree::TreePanel;
 use crate::algorithm::rule_off::RuleOff;
+use crate::break_it::card::Card;
+use crate::break_it::found::Found;
 use crate::diagram::selection::selection;
 use crate::exercise::editor::Editor;
 use crate::exercise::goals::goals;
@@ -71,6 +73,8 @@ fn render_view(view: &LazyView) -> Html {
             <Memo panel={panel.clone()} view={experiments as fn(&Panel) -> Html} />
         },
         LazyView::RuleOff(panel) => html! { <RuleOff ..panel.clone() /> },
+        LazyView::Change(panel) => html! { <Card ..panel.clone() /> },
+        LazyView::Found(panel) => html! { <Found ..panel.clone() /> },
         LazyView::Shortcuts => help::shortcut_table(),
         LazyView::Progress(session) => html! {
             <><SaveProgress session={session.clone()} /><BarIfActive session={session.clone()} /></>

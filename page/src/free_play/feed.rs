@@ -3,6 +3,7 @@
 
 use super::icons::{glyph, tone};
 use super::tasks::tasks;
+use crate::break_it::{found_banner, settings_card};
 use crate::browser::href;
 use crate::panel::Panel;
 use crate::story::notices::notices;
@@ -13,11 +14,13 @@ use yew::prelude::*;
 
 /// Maximum number of entries in the feed.
 const ENTRIES_MAX: usize = 30;
+const REWOUND: &str =
+    "This is the past. Acting now discards the later actions, and Undo restores them.";
 const HINT: &str =
     "Press a button under the scene, or click anything in it. What you do appears here.";
 
 /// The tasks and the feed.
-pub fn feed(panel: &Panel, ticks: &[bool], advice: Option<&'static str>) -> Html {
+pub fn feed(panel: &Panel, ticks: &[bool]) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
     let (items, now) = (session.feed(ENTRIES_MAX), session.act_time());
@@ -39,6 +42,7 @@ pub fn feed(panel: &Panel, ticks: &[bool], advice: Option<&'static str>) -> Html
     html! {
         <div class="live-room" data-test="story">
             { super::way_back::way_back(panel) }
+            { found_banner(panel) }
             { notices(panel) }
             if session.is_full() {
                 <p class="notice info" role="status" data-test="full">
@@ -46,10 +50,13 @@ pub fn feed(panel: &Panel, ticks: &[bool], advice: Option<&'static str>) -> Html
                         <a href={href(&session.start_over())}>{ "Start over" }</a></span>
                 </p>
             }
-            if let Some(advice) = advice {
-                <p class="notice info" data-test="advice"><span>{ advice }</span></p>
+            if session.live.is_some_and(|it| it.is_rewound()) && session.found_verdict().is_none() {
+                <p class="notice info" data-test="advice"><span>{ REWOUND }</span></p>
             }
-            { tasks(run.setup.tasks, ticks) }
+            if session.found_verdict().is_none() {
+                { tasks(run.setup.tasks, ticks) }
+            }
+            { settings_card(panel) }
             <ol class="live-feed" data-test="feed">{ for items.into_iter().map(entry) }</ol>
             if is_fresh {
                 <p class="live-hint">{ HINT }</p>

@@ -15,7 +15,6 @@
 //! A panel opens over the left column, so the scene keeps its layout.
 
 mod action_bar;
-mod advice;
 mod clock;
 mod feed;
 pub mod icons;
@@ -80,7 +79,6 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
     let is_held = use_state_eq(|| false);
     let set_held = use_callback(is_held.setter(), |is_held, state| state.set(is_held));
     let ticks = tasks::use_ticks(&run.session);
-    let advice = advice::use_advice(&run.session);
     let tab = use_state(|| "story");
     let shows_diagram = use_state(|| false);
     let show = use_callback(open.setter(), |which, open| open.set(which));
@@ -88,7 +86,8 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
         html! { <Panels {panel} open={*open} show={show.clone()} /> }
     });
     use_effect_with(run.send.clone(), {
-        let is_playing = run.session.playing;
+        // The banner of a found run starts its replay.
+        let is_playing = run.session.playing || run.session.is_at_finding();
         move |send| {
             if !is_playing && !reduced_motion() {
                 send.emit(Action::TogglePlay);
@@ -130,7 +129,7 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
                             <Listing panel={panel.clone()} shown=true />
                         </div>
                     },
-                    (None, _) => feed::feed(&panel, &ticks, advice),
+                    (None, _) => feed::feed(&panel, &ticks),
                 } }
                 <Foot ..panel.clone() />
             </aside>

@@ -14,8 +14,11 @@ pub fn scoreboard(session: &Session) -> Html {
     let Some(run) = session.trace.live().filter(|run| !run.setup.scores.is_empty()) else {
         return html! {};
     };
-    let figure = |(label, score): (&&'static str, Score)| {
+    let before = session.scores_before();
+    let figure = |(index, (label, score)): (usize, (&&'static str, Score))| {
         let (value, remark) = score.text(session.act_time());
+        let was = before.get(index).and_then(Option::as_ref);
+        let remark = was.map_or(remark, |was| format!("was {was}"));
         let tone = match score.tone {
             Tone::Good => Some("tone-good"),
             Tone::Warn => Some("tone-warn"),
@@ -32,7 +35,7 @@ pub fn scoreboard(session: &Session) -> Html {
     let requests: Vec<Request> = run.journal.requests_at(session.cursor).collect();
     html! {
         <section class="live-score" aria-label="Scoreboard" data-test="scoreboard">
-            { for scores.map(figure) }
+            { for scores.enumerate().map(figure) }
             if !run.setup.requests.is_empty() {
                 <Bars label={run.setup.requests} {requests} />
             }

@@ -8,6 +8,7 @@ use super::inspector::inspector;
 use super::model_checks::Checks;
 use super::settings::parameters;
 use super::survey::Surveys;
+use crate::break_it::search::offer;
 use crate::panel::{Memo, Panel};
 use yew::prelude::*;
 
@@ -35,7 +36,7 @@ pub fn inspect(panel: &Panel) -> Html {
     }
 }
 
-/// The Measure panel: "Many runs" (surveys), "Compare settings" and model checks.
+/// The Measure panel: "Many runs" (surveys), "Break it", "Compare settings" and model checks.
 #[component]
 pub fn MeasurePanel(panel: &Panel) -> Html {
     let session = &panel.session;
@@ -43,6 +44,12 @@ pub fn MeasurePanel(panel: &Panel) -> Html {
         <div class="measure">
             <Surveys session={session.clone()} />
             <div>
+                if session.exercise.is_none() {
+                    <section class="block" aria-labelledby="own-title" data-test="own-settings">
+                        <h2 id="own-title">{ "Are your settings safe?" }</h2>
+                        { offer(session, None) }
+                    </section>
+                }
                 <Compare ..panel.clone() />
                 <Checks session={session.clone()} />
             </div>

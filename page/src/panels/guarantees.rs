@@ -2,6 +2,7 @@
 //! event. A broken one is expanded and shows where it broke. One that the settings do not promise
 //! is tagged "not guaranteed here". `crates/session/src/verdict.rs` computes the status.
 
+use crate::break_it::search::offer;
 use crate::panel::{Highlight, Panel, event_button};
 use crate::text;
 use crate::widgets::icon::icon;
@@ -21,6 +22,7 @@ pub fn guarantees(panel: &Panel) -> Html {
             <p class="hint">
                 { "This is one run. All orderings, under Measure, tries every order of events." }
             </p>
+            { offer(&panel.session, None) }
         </section>
     }
 }
@@ -68,6 +70,9 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
                 }
                 if status.sign != Sign::Broken {
                     <p class="hint">{ verdict.about }</p>
+                    if !promised && verdict.when != "sometimes" {
+                        { offer(&panel.session, Some(verdict.name)) }
+                    }
                 }
             </details>
         </li>

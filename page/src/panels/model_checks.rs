@@ -22,10 +22,11 @@ pub struct Props {
     pub session: Rc<Session>,
 }
 
-/// Compares only the pattern, because the checks do not depend on the current run.
+/// Compares only the pattern and its settings, because the checks do not depend on the run.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         self.session.trace.pattern == other.session.trace.pattern
+            && self.session.declared.values == other.session.declared.values
     }
 }
 
@@ -48,8 +49,8 @@ impl Headlines {
     fn new(lesson: &dyn AnyLesson, check: &Check) -> Headlines {
         let (statements, guarantee) = (lesson.statements(), check.property);
         Headlines {
-            broken: capitalize(&statements.violation(guarantee, lesson.title_of(guarantee))),
-            held: capitalize(statements.absent(guarantee).unwrap_or("nothing was broken")),
+            broken: statements.violation(guarantee, lesson.title_of(guarantee)),
+            held: statements.absent(guarantee).unwrap_or("nothing was broken").to_string(),
             settings: settings(lesson, check),
         }
     }
@@ -91,8 +92,10 @@ impl Component for Checks {
         Checks { all: all.collect(), running: SortedMap::new(), checked: SortedMap::new() }
     }
 
-    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
-        *self = <Checks as Component>::create(ctx);
+    fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
+        if before.session.trace.pattern != ctx.props().session.trace.pattern {
+            *self = <Checks as Component>::create(ctx);
+        }
         true
     }
 
@@ -159,7 +162,7 @@ impl Checks {
                 }
                 <div role="status">
                     if let Some(checked) = self.checked.get(&at) {
-                        { result(headlines, check, checked) }
+                        { result(headlines, check, checked, &ctx.props().session) }
                     }
                 </div>
                 <details data-test="check-bounds">
@@ -226,13 +229,18 @@ fn time_bounds(pace: &Pace) -> Vec<String> {
     parts
 }
 
-fn result(headlines: &Headlines, check: &Check, checked: &Checked) -> Html {
+fn result(headlines: &Headlines, check: &Check, checked: &Checked, session: &Session) -> Html {
+    let others = session.other_settings(check.params);
+    let headline = |text: &str| match &others {
+        Some(others) => format!("Not your settings. With {others}, {text}"),
+        None => capitalize(text),
+    };
     let states = format_number(Some(f64::from(checked.states)));
     match &checked.found {
         None => html! { <p class="soft">{ format!("{states} states so far …") }</p> },
         Some(CheckResult::Holds) => html! {
-            <p class="pinned good" data-test="proved">
-                <b>{ &headlines.held }{ ". " }</b>
+            <p class={classes!("pinned", others.is_none().then_some("good"))} data-test="proved">
+                <b>{ headline(&headlines.held) }{ ". " }</b>
                 { format!("The search covered all {states} states, up to {} moves deep.",
                     checked.depth) }
                 { " " }{ &headlines.settings }
@@ -240,13 +248,13 @@ fn result(headlines: &Headlines, check: &Check, checked: &Checked) -> Html {
         },
         Some(CheckResult::TooMany) => html! {
             <p class="pinned">
-                <b>{ &headlines.held }{ ". " }</b>
+                <b>{ headline(&headlines.held) }{ ". " }</b>
                 { format!("The search stopped after {states} states, and there are more.") }
                 { " " }{ &headlines.settings }
             </p>
         },
         Some(CheckResult::Broken(counterexample)) => {
-            broken(&headlines.broken, check, counterexample)
+            broken(&headline(&headlines.broken), check, counterexample)
         }
     }
 }

@@ -31,12 +31,14 @@ pub(super) fn tool_menu(Props { panel, open, show, .. }: &Props, base: DefaultVi
     html! { <nav class="menu" aria-label="Tools">{ for all.map(button) }</nav> }
 }
 
-/// An icon that shows whether any guarantee is broken so far.
+/// An icon that shows whether any guarantee is broken so far, or is no longer promised.
 fn status_icon(session: &Session) -> Html {
     let broken = |verdict: &Verdict| session.guarantee_status(verdict).sign == Sign::Broken;
     let is_broken = session.trace.verdicts.iter().any(broken);
     let (class, icon_name, word) = if is_broken {
         ("tone-bad", "cross", "one is broken")
+    } else if session.lacks_promise() {
+        ("tone-warn", "bar", "some are not promised here")
     } else {
         ("tone-good", "check", "none is broken")
     };

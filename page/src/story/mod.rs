@@ -14,6 +14,7 @@ pub mod question;
 mod step_buttons;
 mod try_it_yourself;
 
+use crate::break_it::{found_banner, settings_card};
 use crate::deferred_redraw::{Region, use_deferred};
 use crate::lazy::{LazyView, lazy};
 use crate::panel::{Memo, Panel};
@@ -69,6 +70,7 @@ fn Story(panel: &Panel) -> Html {
         <>
             <div class="column" data-test="story">
                 { back_link() }
+                { found_banner(panel) }
                 { notices::notices(panel) }
                 if session.exercise.is_none() && !session.hides_story() {
                     <Memo panel={panel.clone()}
@@ -83,6 +85,7 @@ fn Story(panel: &Panel) -> Html {
                 } else {
                     { progress(panel, &page) }
                     { current_part(panel, &page) }
+                    { settings_card(panel) }
                     { question::earlier_answers(panel, &page.earlier) }
                     if session.cursor == session.trace.last() && session.chapter().is_none() {
                         { lazy(LazyView::End, panel) }

@@ -87,6 +87,9 @@ fn shared(panel: &Panel) -> Option<Html> {
 /// Says where the run diverges from the one before the last change.
 fn divergence(panel: &Panel) -> Option<Html> {
     let (_, differs) = panel.session.previous.as_ref()?;
+    if panel.session.has_changed_setting() || panel.session.found_verdict().is_some() {
+        return None;
+    }
     let link = &panel.session.link;
     if link.same_experiment(&Link::of(&link.pattern)) {
         // The user has undone every change, and is back at the pattern's default run.

@@ -30,15 +30,16 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
                 onpointerleave={leave} onclick={panel.on(go_to_stop(panel, stop))}></i>
         }
     };
+    let has_chapter = session.chapter().or(session.left_chapter()).is_some();
     // Hidden from screen readers, because the list of parts has the same links.
     let bars =
         html! { <div class="bars" aria-hidden="true">{ for (1..).zip(&stops).map(bar) }</div> };
     html! {
         <div class="progress">
-            if session.storyboard().is_some() && session.experiment().is_none() {
+            if session.storyboard().is_some() && (session.experiment().is_none() || has_chapter) {
                 { chapters::chapters(session, &bars) }
             }
-            if session.chapter().is_none() {
+            if !has_chapter {
                 { bars }
             }
             if !stops.is_empty() {

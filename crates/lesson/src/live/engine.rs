@@ -2,11 +2,11 @@
 //! demand.
 
 use super::play::Play;
-use crate::run::trial::Trial;
 use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::run::IncrementalRun;
 use crate::run::recorder::{derive_live, with_trial};
+use crate::run::trial::Trial;
 
 type WithTrial = fn(&Link, u32, &mut dyn FnMut(&mut dyn Trial));
 

@@ -4,7 +4,8 @@
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements =
+    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
 
 /// The wording for each guarantee. The guarantees are ordered by how directly a user would notice a
 /// violation.
@@ -128,7 +129,11 @@ const METRICS: &[Quantity] = &[
 /// The metrics that best show the effect of a setting.
 const EFFECTS: &[Quantity] = &[
     quantity("detection_ms", Millis, "the monitor took {} on average to detect a crash"),
-    quantity("false_alarms_per_hour", Count("false alarm", "false alarms"), "each service had {} per hour"),
+    quantity(
+        "false_alarms_per_hour",
+        Count("false alarm", "false alarms"),
+        "each service had {} per hour",
+    ),
     quantity("alerts", Count("alert", "alerts"), "the monitor sent {}"),
     quantity("downtime_ms", Millis, "clients got no answers for {} in all"),
 ];

@@ -3,7 +3,8 @@
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements =
+    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
 
 /// The sentences with which summaries and exercises report a guarantee.
 const GUARANTEES: &[Statement] = &[

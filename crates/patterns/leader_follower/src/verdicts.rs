@@ -4,7 +4,8 @@ use super::guarantees::{CONVERGED, DURABLE, FRESH, MONOTONIC, OWN_WRITES};
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements =
+    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
 
 /// The wording of each guarantee when it is broken and when it holds. The list is ordered by how
 /// serious a violation is, the most serious first.

@@ -68,7 +68,8 @@ pub(super) const STATEMENTS: Statements = Statements::new(
         quantity("slowest_ms", Millis, "the slowest answer took {}")
             .if_unmeasured("no request has been answered yet"),
     ],
-).with_effects(EFFECTS);
+)
+.with_effects(EFFECTS);
 
 /// The metrics that best show the effect of a setting.
 const EFFECTS: &[Quantity] = &[

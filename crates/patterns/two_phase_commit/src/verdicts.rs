@@ -4,7 +4,8 @@
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements =
+    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
 
 /// The statements about guarantees, ordered by how directly a user would notice a violation.
 const GUARANTEES: &[Statement] = &[

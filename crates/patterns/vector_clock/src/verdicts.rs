@@ -4,7 +4,8 @@
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements =
+    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
 
 /// Each row has a guarantee's id, the sentence if it is violated, and the sentence if it holds. The
 /// most noticeable violations come first.
@@ -89,5 +90,9 @@ const METRICS: &[Quantity] = &[
 const EFFECTS: &[Quantity] = &[
     quantity("likes_most", Count("like", "likes"), "the post ends with at most {}"),
     quantity("converge_ms", Millis, "the servers agreed {} after the last like"),
-    quantity("clock_bytes", Count("byte", "bytes"), "each message carried {} of vectors on average"),
+    quantity(
+        "clock_bytes",
+        Count("byte", "bytes"),
+        "each message carried {} of vectors on average",
+    ),
 ];

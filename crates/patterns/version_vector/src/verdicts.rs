@@ -5,7 +5,8 @@
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements =
+    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
 
 /// For each guarantee: its id, the sentence if it is violated, and the sentence if it is not. The
 /// most noticeable violations come first.

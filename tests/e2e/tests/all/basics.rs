@@ -140,7 +140,7 @@ fn a_parameter_is_changed_undone_and_redone() {
     page.exec("document.querySelector('#param-w').value = ''");
     page.type_keys("#param-w", &format!("2{}", char::from(Key::Tab)));
     page.wait_until("the address", "location.hash.startsWith('#/quorum?w=2')");
-    page.wait_for("[data-test=differs]");
+    page.wait_text("[data-test=change]", "You changed W from 3 to 2.");
     page.back();
     page.wait_until("the default", "document.querySelector('#param-w').value == '3'");
     page.exec("history.forward()");

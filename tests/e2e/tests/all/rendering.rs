@@ -64,6 +64,8 @@ fn every_region_follows_while_the_run_plays() {
 #[test]
 fn an_event_touches_only_its_own_shapes_in_a_large_diagram() {
     let page = Page::open_animated(BUSY);
+    // The diagram reveals only the events that the reader has reached.
+    page.click("[data-test=last]");
     page.press('0');
     jump(&page, 40);
     let elements = page.count("[data-test=diagram] .drawing *");

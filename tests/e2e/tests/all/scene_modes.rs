@@ -52,8 +52,10 @@ fn a_clicker_leads_through_a_talk_and_space_does_what_the_button_says() {
 fn a_changed_chapter_offers_the_way_back() {
     let page = Page::open("#/quorum?at=10");
     page.click("[data-test=key-r-1]");
-    page.click("[data-test=back-to-chapter]");
+    page.wait_for("[data-test=change]");
     page.wait_text(".chapters [aria-current]", "2 The pattern");
+    page.click("[data-test=chapter-2]");
+    page.wait_until("the part that was left", "location.hash == '#/quorum?at=10'");
 }
 
 #[test]

@@ -5,11 +5,11 @@ use super::interventions::{PendingCue, take_triggered};
 use super::measure::Plan;
 use super::properties::PropertyMonitor;
 use super::{SEED, cast, new_simulation};
-use crate::run::trial::{Breach, Observation, Sent, Trial};
 use crate::lesson::story::Moment;
 use crate::lesson::{Lesson, intervention};
 use crate::link::Link;
 use crate::run::trace::{Actor, PropertyStatus, Verdict};
+use crate::run::trial::{Breach, Observation, Sent, Trial};
 use crate::sim::protocol::Effect;
 use crate::sim::simulation::{End, Priority, Simulation, Step};
 use crate::sim::time::NodeId;
@@ -145,7 +145,9 @@ impl<L: Lesson> TypedTrial<'_, L> {
         seen.node = match event {
             Some(Event::Deliver { to, .. }) => Some(*to),
             Some(
-                Event::Timer { node, .. } | Event::Forced { node, .. } | Event::Command { node, .. },
+                Event::Timer { node, .. }
+                | Event::Forced { node, .. }
+                | Event::Command { node, .. },
             ) => Some(*node),
             _ => None,
         };

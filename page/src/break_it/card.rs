@@ -1,0 +1,111 @@
+//! The card that compares the run with the one before a changed setting, and says whether the
+//! settings are safe.
+
+use super::search::{BreakIt, Start};
+use super::trade_offs::TradeOffs;
+use crate::browser::href;
+use crate::panel::Panel;
+use crate::text::prose;
+use crate::widgets::experiment::use_experiment;
+use crate::widgets::icon::icon;
+use crate::widgets::scroll::scroll_into_view;
+use patternscope::fault_search::given_up;
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::run::trace::PropertyStatus;
+use patternscope::session::change::Change;
+use patternscope::session::{Action, Session};
+use yew::prelude::*;
+
+/// The guarantees that the settings give up.
+#[derive(PartialEq)]
+struct Risk {
+    names: Vec<String>,
+    /// The most important of them, as a sentence.
+    text: String,
+}
+
+/// The card.
+#[component]
+pub fn Card(panel: &Panel) -> Html {
+    super::add_styles();
+    let session = &panel.session;
+    let experiment = use_experiment(&session.link);
+    let facts = use_memo((experiment, session.has_changed_setting()), |_| {
+        let change = session.change();
+        (risk(session, change.as_ref()), change)
+    });
+    let (risk, change) = &*facts;
+    use_effect_with(change.as_ref().map(|it| it.title.clone()), |title| {
+        if title.is_some() {
+            scroll_into_view(".effect", (0.0, 12.0));
+        }
+    });
+    if risk.is_none() && change.is_none() {
+        return html! {};
+    }
+    let settings = Link { params: session.link.params.clone(), ..Link::of(&session.link.pattern) };
+    let key = settings.to_string();
+    html! {
+        <section class="effect" aria-label="Your settings" data-test="change">
+            <div role="status">{ for change.as_ref().map(|it| comparison(panel, it)) }</div>
+            if let Some(risk) = risk {
+                <div class="effect-risk" data-test="risk">
+                    <p><b>{ warning(session, risk) }</b>{ " " }{ &risk.text }</p>
+                    <BreakIt key={key.clone()} link={settings.clone()}
+                        guarantees={risk.names.clone()} start={Start::Urged} />
+                </div>
+            } else {
+                <BreakIt key={key.clone()} link={settings.clone()} start={Start::ByItself} />
+            }
+            if change.is_some() && risk.is_none() {
+                <TradeOffs {key} link={settings} />
+            }
+        </section>
+    }
+}
+
+fn comparison(panel: &Panel, change: &Change) -> Html {
+    html! {
+        <div class="effect-facts">
+            <h3>{ prose(&change.title) }</h3>
+            <a href={href(&change.undo)} data-test="undo-change">{ "Undo" }</a>
+            <button class="button square small bare" aria-label="Dismiss"
+                onclick={panel.on(Action::Settle)}>{ icon("cross") }</button>
+            { match &change.facts {
+                Ok((before, now)) => html! {
+                    <dl>
+                        <dt>{ "Before" }</dt><dd data-test="before">{ prose(before) }</dd>
+                        <dt>{ "Now" }</dt><dd data-test="now">{ prose(now) }</dd>
+                    </dl>
+                },
+                Err(same) => html! { <p data-test="now">{ *same }</p> },
+            } }
+        </div>
+    }
+}
+
+/// Finds the guarantees that the default settings, or those before the change, promise, and that
+/// the current ones do not.
+fn risk(session: &Session, change: Option<&Change>) -> Option<Risk> {
+    let lesson = catalog().get(&session.link.pattern)?;
+    let default = Link::of(&session.link.pattern);
+    let earlier = [&default].into_iter().chain(change.map(|it| &it.undo));
+    let lost: Vec<_> = earlier.flat_map(|link| given_up(lesson, link, &session.link)).collect();
+    let first = lesson.statements().most_important(lost.iter())?;
+    let text = format!("They do not promise this: “{}”.", first.title.trim_end_matches('.'));
+    Some(Risk { names: lost.iter().map(|verdict| verdict.name.to_string()).collect(), text })
+}
+
+fn warning(session: &Session, risk: &Risk) -> &'static str {
+    let mut verdicts = session.trace.verdicts.iter();
+    let is_broken = verdicts.any(|verdict| {
+        matches!(verdict.standing, PropertyStatus::Broken(..))
+            && risk.names.iter().any(|name| name == verdict.name)
+    });
+    if is_broken || session.live.is_some() {
+        "These settings are not safe."
+    } else {
+        "This run is fine, but the settings are not safe."
+    }
+}

@@ -1,0 +1,211 @@
+//! The **Break it** button, with the progress and the result of its search. A worker runs the
+//! search, and the run that it finds opens as a link.
+
+use crate::browser::{href, window};
+use crate::widgets::icon::icon;
+use crate::workers::{self, Job};
+use gloo_timers::callback::Timeout;
+use patternscope::fault_search::{FAULTS_TRIED, Finding, RUNS, Searched};
+use patternscope::lesson::format_number;
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::session::Session;
+use patternscope::session::jobs::{Report, Request};
+use yew::prelude::*;
+
+/// A search that starts by itself waits this long, in ms, in case the setting changes again.
+const PAUSE_MS: u32 = 700;
+/// Number of runs of such a search.
+const RUNS_UNASKED: u32 = 2_000;
+
+/// The way in which the search starts.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub enum Start {
+    /// With a small button.
+    Offered,
+    /// With a large button, because a failing run is expected.
+    Urged,
+    /// Without a click. A run that is found then opens only on request.
+    ByItself,
+}
+
+/// The search's settings. Give the component a key, so that other settings start afresh.
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub link: Link,
+    /// The guarantees to break. If empty, the search chooses them.
+    #[prop_or_default]
+    pub guarantees: Vec<String>,
+    pub start: Start,
+}
+
+pub enum Msg {
+    Start,
+    Stop,
+    Progress(Report),
+}
+
+/// The button and its search.
+#[derive(Default)]
+pub struct BreakIt {
+    delay: Option<Timeout>,
+    job: Option<Job>,
+    searched: Option<Searched>,
+    has_failed: bool,
+}
+
+impl Component for BreakIt {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> BreakIt {
+        super::add_styles();
+        let start = ctx.link().callback(|()| Msg::Start);
+        let is_unasked = ctx.props().start == Start::ByItself;
+        let delay = is_unasked.then(|| Timeout::new(PAUSE_MS, move || start.emit(())));
+        BreakIt { delay, ..BreakIt::default() }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let Props { link, guarantees, start } = ctx.props();
+        match msg {
+            Msg::Start => {
+                let request = Request::Break(link.clone(), guarantees.clone(), runs(*start));
+                let notify = ctx.link().callback(|(report, _)| Msg::Progress(report));
+                *self =
+                    BreakIt { job: Some(workers::start(request, notify)), ..BreakIt::default() };
+            }
+            Msg::Stop => *self = BreakIt::default(),
+            Msg::Progress(Report::Searched(searched)) => {
+                self.job.take_if(|_| searched.is_over);
+                let opens = searched.is_over && *start != Start::ByItself;
+                if let Some(found) = searched.found.as_ref().filter(|_| opens) {
+                    let _ = window().location().set_hash(&href(&found.link));
+                }
+                self.searched = Some(searched);
+            }
+            Msg::Progress(_) => *self = BreakIt { has_failed: true, ..BreakIt::default() },
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let props = ctx.props();
+        let result = self.searched.as_ref().filter(|searched| searched.is_over);
+        let is_clean = result.is_some_and(|searched| searched.found.is_none());
+        let tone = match (props.start, result) {
+            (Start::Urged, _) | (_, None) => None,
+            _ if is_clean => Some("is-clean"),
+            _ => Some("is-broken"),
+        };
+        html! {
+            <div class={classes!("break-it", tone)} data-test="search">
+                if result.is_none() { { self.controls(ctx) } }
+                <div role="status">
+                    { for result.map(|searched| match &searched.found {
+                        Some(finding) => found(props, finding),
+                        None => none_found(&props.link, searched),
+                    }) }
+                    if self.has_failed {
+                        <p>{ "The search could not be loaded. Check your connection." }</p>
+                    }
+                </div>
+            </div>
+        }
+    }
+}
+
+impl BreakIt {
+    /// The button that starts the search, and stops it while it runs.
+    fn controls(&self, ctx: &Context<Self>) -> Html {
+        let (start, is_running) = (ctx.props().start, self.job.is_some() || self.delay.is_some());
+        let onclick = ctx.link().callback(move |_| if is_running { Msg::Stop } else { Msg::Start });
+        let size = if start == Start::Urged && !is_running { "danger" } else { "small" };
+        let about = match &self.searched {
+            _ if !is_running => "Finds a run that fails with these settings.".to_string(),
+            Some(Searched { found: Some(_), .. }) => "Found one. Shortening it…".to_string(),
+            Some(searched) => format!("Trying runs with faults: {}", count(searched.runs)),
+            None => "Trying runs with faults…".to_string(),
+        };
+        html! {
+            <div class="break-controls">
+                <button class={classes!("button", size)} data-test="break-it" {onclick}>
+                    if is_running { { "Stop" } } else { { bolt() }{ "Break it" } }
+                </button>
+                <span>{ about }</span>
+            </div>
+        }
+    }
+}
+
+/// A small button that searches with the settings of `session`, for one guarantee or for any. An
+/// exercise has none, because the search could solve it.
+pub fn offer(session: &Session, guarantee: Option<&str>) -> Html {
+    let link = Link { params: session.link.params.clone(), ..Link::of(&session.link.pattern) };
+    let (key, guarantees) = (link.to_string(), Vec::from_iter(guarantee.map(String::from)));
+    html! {
+        if session.exercise.is_none() && !session.trace.is_imported() {
+            <BreakIt {key} {link} {guarantees} start={Start::Offered} />
+        }
+    }
+}
+
+fn runs(start: Start) -> u32 {
+    if start == Start::ByItself { RUNS_UNASKED } else { RUNS }
+}
+
+fn count(runs: u32) -> String {
+    format_number(Some(runs.into()))
+}
+
+fn bolt() -> Html {
+    html! {
+        <svg class="icon filled" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
+            <path d="M9.2 1.8L3.8 9h3.6l-.8 5.2L12.2 7H8.5z" />
+        </svg>
+    }
+}
+
+fn found(props: &Props, finding: &Finding) -> Html {
+    let statements = catalog().get(&props.link.pattern).map(|lesson| lesson.statements());
+    let broken = statements.and_then(|it| it.happened(&finding.guarantee)).unwrap_or(&finding.why);
+    html! {
+        <>
+            if props.start != Start::Urged {
+                <p><b>{ "These settings are not safe." }</b>
+                    { format!(" In one run with faults, {broken}.") }</p>
+            }
+            <a class="button danger" data-test="show-found" href={href(&finding.link)}>
+                { bolt() }{ "Show the failing run" }</a>
+        </>
+    }
+}
+
+/// Says that no run failed, with the faults and the guarantees that were tried.
+fn none_found(link: &Link, searched: &Searched) -> Html {
+    let lesson = catalog().get(&link.pattern);
+    let mut all =
+        lesson.map_or_else(Vec::new, |it| it.guarantees(&it.params().resolve(&link.params).0));
+    all.retain(|verdict| verdict.when != "sometimes");
+    let (checked, others): (Vec<_>, Vec<_>) =
+        all.iter().partition(|verdict| searched.checked.iter().any(|name| name == verdict.name));
+    let others = others.into_iter().filter(|verdict| verdict.promised.is_err());
+    let others: Vec<&str> = others.map(|verdict| verdict.title).collect();
+    let what = if checked.len() == 1 { "this guarantee" } else { "a promised guarantee" };
+    html! {
+        <>
+            <p class="break-verdict" data-test="none-found">{ icon("check") }
+                <b>{ format!("{} runs with faults, and none broke {what}.", count(searched.runs)) }
+                </b></p>
+            <details>
+                <summary>{ "This is a test, not a proof. " }<u>{ "What was tried?" }</u></summary>
+                <p>{ format!("Each run had random requests, and {FAULTS_TRIED}. Checked:") }</p>
+                <ul>{ for checked.iter().map(|verdict| html! { <li>{ verdict.title }</li> }) }</ul>
+                if !others.is_empty() {
+                    <p>{ "Not checked, because these settings do not promise it:" }</p>
+                    <ul>{ for others.iter().map(|title| html! { <li>{ *title }</li> }) }</ul>
+                }
+            </details>
+        </>
+    }
+}

@@ -1,6 +1,6 @@
 //! Tests **Break it**, the search for a short run that breaks a guarantee.
 
-use patternscope::fault_search::{Finding, RUNS, Search, faults_of};
+use patternscope::fault_search::{Finding, RUNS, Search, faults_of, promised_by};
 use patternscope::lesson::algorithm::Rule;
 use patternscope::lesson::{AnyLesson, Group};
 use patternscope::link::Link;
@@ -92,7 +92,7 @@ fn a_guarantee_that_is_not_promised_counts_only_on_request() {
 
 /// Returns each rule of a pattern with a link that switches it off. The link has the settings under
 /// which the rule exists and matters, but not the rule's prepared run or its seed.
-fn without_each_rule(lesson: &dyn AnyLesson) -> Vec<(&'static str, Link)> {
+fn without_each_rule(lesson: &dyn AnyLesson) -> Vec<(&'static Rule, Link)> {
     let (name, params) = (lesson.about().name, lesson.params());
     let mut rules: Vec<&'static Rule> = Vec::new();
     for story in testing::support::stories(lesson) {
@@ -110,9 +110,19 @@ fn without_each_rule(lesson: &dyn AnyLesson) -> Vec<(&'static str, Link)> {
             !is_network && !["seed", "workload"].contains(&name.as_str())
         });
         let link = Link { params: settings, ..Link::of(name) };
-        (rule.line, link.with_param("off", Some(rule.line)))
+        (rule, link.with_param("off", Some(rule.line)))
     };
     rules.into_iter().map(link).collect()
+}
+
+/// Searches for a run that fails only because `rule` is off.
+fn search_without(lesson: &dyn AnyLesson, rule: &Rule, link: &Link, runs: u32) -> Option<Finding> {
+    let with_rule = link.clone().with_param("off", None);
+    let guarantees = promised_by(lesson, &with_rule).into_iter().chain([rule.breaks]);
+    let guarantees: Vec<String> = guarantees.map(String::from).collect();
+    let found = Search::new(lesson, link, &guarantees, runs).finish().found?;
+    let verdicts = lesson.run(&found.link.clone().with_param("off", None)).verdicts;
+    (!is_broken(&verdicts, &found.guarantee)).then_some(found)
 }
 
 /// The rules whose absence the search does not expose in its usual number of runs.
@@ -124,11 +134,11 @@ fn a_short_failing_run_is_found_for_nearly_every_rule() {
     for lesson in catalog().iter() {
         for (rule, link) in without_each_rule(lesson) {
             rules += 1;
-            let name = format!("{}/{rule}", link.pattern);
+            let name = format!("{}/{}", link.pattern, rule.line);
             if MISSED.contains(&name.as_str()) || rules % effort::by_level(6, 1, 1) != 0 {
                 continue;
             }
-            let Some(found) = search(&link, RUNS) else {
+            let Some(found) = search_without(lesson, rule, &link, RUNS) else {
                 missed.push(name);
                 continue;
             };

@@ -31,6 +31,8 @@ impl Finding {
         if breach.is_final {
             link.at = Some(lesson.run(run).last().to_string());
         } else {
+            // A later intervention only kept the run going, which free play does anyway.
+            link.acts.retain(|text| split_time(text).is_some_and(|(time, _)| time <= breach.time));
             link = link.with_param(MODE.0, Some(MODE.1));
             link.at = Some(breach.time.max(Time(1)).exact().to_string());
         }

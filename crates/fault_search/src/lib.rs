@@ -41,7 +41,7 @@ pub const EVENTS: u32 = 4_000;
 const RUNS_AFTER_FINDING: u32 = 300;
 
 /// Maximum number of failures that are shortened.
-const SHRINKS_MAX: u32 = 6;
+const SHRINKS_MAX: u32 = 3;
 
 /// The progress or the result of a search.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
@@ -143,7 +143,7 @@ impl<'l> Search<'l> {
             self.progress.runs = self.next;
         }
         if let Some(breach) = self.targets.most_important(&link, trial.breaches()) {
-            self.shrinker = Some(Shrinker::new(link, breach, self.lesson.play_setup().opens_at));
+            self.shrinker = Some(Shrinker::new(self.lesson, link, breach));
             if is_first {
                 self.end = self.next + RUNS_AFTER_FINDING;
             }

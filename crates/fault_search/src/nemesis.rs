@@ -234,7 +234,7 @@ impl<'r> Run<'r> {
             let sign = if self.dice.one_in(2) { "-" } else { "" };
             format!("{sign}{},100%", Span(self.duration()).exact())
         } else {
-            format!("0,{}%", one_of(&[80, 90, 95, 99, 101, 105, 110], &mut self.dice))
+            format!("0,{}%", one_of(&[50, 70, 90, 95, 99, 101, 105, 110], &mut self.dice))
         };
         self.add(time, &format!("clock.{}.{change}", self.code(node)));
     }
@@ -304,7 +304,7 @@ impl<'r> Run<'r> {
         }
     }
 
-    /// Crashes, pauses or cuts off `node`, and repairs that later.
+    /// Crashes, pauses or cuts off `node`, and usually repairs that later.
     fn outage(&mut self, time: u64, node: NodeId) {
         let Some(kind) = self.dice.pick(&self.mix.outages).copied() else { return };
         let victim = (kind != Outage::Partition).then_some(node);
@@ -327,11 +327,13 @@ impl<'r> Run<'r> {
             1 => self.period.1.saturating_sub(time) + scales.longest() * self.dice.between(1, 8),
             _ => self.duration(),
         };
-        let end = scales.rounded(time + length);
+        let end = if self.dice.one_in(10) { u64::MAX } else { scales.rounded(time + length) };
         self.outages.retain(|(other, _)| *other != victim);
         self.outages.push((victim, end));
         self.add(time, &start);
-        self.add(end, &repair);
+        if end < u64::MAX {
+            self.add(end, &repair);
+        }
     }
 
     /// Returns a partition that separates `node` and some others from the rest, in one direction

@@ -58,3 +58,24 @@ impl<'n> Requests<'n> {
         }
     }
 }
+
+/// Returns the request `text` with the first command that is listed before its own and takes the
+/// same arguments, such as a like instead of its removal.
+pub(super) fn with_earlier_verb(text: &str, commands: &[CommandSpec]) -> Option<String> {
+    let (verb, rest) = text.split_once('.')?;
+    let own = commands.iter().find(|spec| spec.verb == verb)?;
+    let first = commands.iter().find(|spec| (spec.to, spec.args) == (own.to, own.args))?;
+    (first.verb != verb).then(|| format!("{}.{rest}", first.verb))
+}
+
+/// Returns the request `text` with the default of its first number.
+pub(super) fn with_usual_number(text: &str, commands: &[CommandSpec]) -> Option<String> {
+    let mut parts: Vec<String> = text.split('.').map(String::from).collect();
+    let spec = commands.iter().find(|spec| spec.verb == parts[0])?;
+    let (index, usual) = (2..).zip(spec.args).find_map(|(index, arg)| match arg.kind {
+        ArgKind::Number(_, _, usual) => Some((index, usual)),
+        _ => None,
+    })?;
+    *parts.get_mut(index)? = usual.to_string();
+    Some(parts.join(".")).filter(|plainer| plainer != text)
+}

@@ -3,11 +3,12 @@
 //! intervention makes the failure go away.
 
 use super::finding::Finding;
+use super::requests::{with_earlier_verb, with_usual_number};
 use super::targets::Targets;
 use crate::lesson::AnyLesson;
 use crate::link::Link;
-use crate::link::intervention::split_time;
-use crate::run::trial::{Breach, Trial};
+use crate::link::intervention::{CommandSpec, split_time};
+use crate::run::trial::{Breach, Observation, Trial};
 use crate::sim::time::Time;
 
 /// Pairs are removed only from runs with at most this many interventions.
@@ -26,7 +27,7 @@ enum Pass {
     RemovePair,
     /// Remove one intervention, and aim the later faults at earlier messages.
     RemoveAndAim,
-    /// Replace a fault with a plainer one.
+    /// Replace a fault or a request with a plainer one.
     Simplify,
     /// Halve the wait before an intervention.
     CloseGap,
@@ -44,12 +45,21 @@ pub(super) struct Shrinker {
     gap_rounds: u32,
     /// The time by which the cluster has started up.
     ready: Time,
+    commands: Vec<CommandSpec>,
 }
 
 impl Shrinker {
-    pub(super) fn new(link: Link, breach: Breach, ready: Time) -> Shrinker {
-        let pass = Pass::Remove(link.acts.len().div_ceil(2).max(1));
-        Shrinker { link, breach, pass, position: 0, has_changed: false, gap_rounds: 0, ready }
+    pub(super) fn new(lesson: &dyn AnyLesson, link: Link, breach: Breach) -> Shrinker {
+        Shrinker {
+            pass: Pass::Remove(link.acts.len().div_ceil(2).max(1)),
+            position: 0,
+            has_changed: false,
+            gap_rounds: 0,
+            ready: lesson.play_setup().opens_at,
+            commands: lesson.commands(&lesson.params().resolve(&link.params).0),
+            link,
+            breach,
+        }
     }
 
     pub(super) fn finding(&self, lesson: &dyn AnyLesson) -> Finding {
@@ -63,7 +73,7 @@ impl Shrinker {
         }
         let simpler = self.candidate().map(|acts| Link { acts, ..self.link.clone() });
         let failure = simpler.and_then(|link| {
-            let breach = trial.breach_of(&link, self.breach.guarantee)?;
+            let breach = breach_by(trial, &link, self.breach.guarantee, self.deadline())?;
             targets.counts(&link, breach.guarantee).then_some((link, breach))
         });
         if failure.is_none() || matches!(self.pass, Pass::CloseGap) {
@@ -75,14 +85,22 @@ impl Shrinker {
         true
     }
 
+    /// Returns the time by which a simpler run must fail. Most attempts do not fail at all, and
+    /// would go on for long. The last removals wait for the end, so that the result is minimal.
+    fn deadline(&self) -> Time {
+        let is_last = matches!(self.pass, Pass::Remove(1)) && self.link.acts.len() <= PAIRS_UP_TO;
+        let time = self.breach.time.0;
+        Time(if is_last || self.breach.is_final { u64::MAX } else { time + time / 4 })
+    }
+
     fn positions(&self) -> usize {
         let count = self.link.acts.len();
         match self.pass {
             Pass::RemovePair if count > PAIRS_UP_TO => 0,
             Pass::RemovePair => count * count,
-            Pass::RemoveAndAim => count * 2,
+            Pass::RemoveAndAim | Pass::Simplify => count * 2,
             Pass::CloseGap if self.gap_rounds > GAP_ROUNDS => 0,
-            Pass::Remove(_) | Pass::Simplify | Pass::CloseGap => count,
+            Pass::Remove(_) | Pass::CloseGap => count,
         }
     }
 
@@ -123,10 +141,35 @@ impl Shrinker {
                     *text = aimed.unwrap_or_else(|| text.clone());
                 }
             }
-            Pass::Simplify => acts[at] = plainer(&acts[at])?,
+            Pass::Simplify => {
+                let (time, text) = split_time(&acts[at / 2])?;
+                let plainer = match at % 2 {
+                    0 => plainer_fault(text).or_else(|| with_earlier_verb(text, &self.commands)),
+                    _ => with_usual_number(text, &self.commands),
+                };
+                acts[at / 2] = format!("{}.{}", time.exact(), plainer?);
+            }
             Pass::CloseGap => close_gap(&mut acts, at, self.ready)?,
         }
         Some(acts)
+    }
+}
+
+/// Runs `link` until it breaks `guarantee`, but not beyond `deadline`, and returns the violation.
+pub(super) fn breach_by(
+    trial: &mut dyn Trial,
+    link: &Link,
+    guarantee: &str,
+    deadline: Time,
+) -> Option<Breach> {
+    trial.restart(link);
+    let mut seen = Observation::default();
+    loop {
+        let goes_on = trial.step(&mut seen) && seen.time <= deadline;
+        let breach = trial.breaches().iter().find(|it| it.guarantee == guarantee);
+        if breach.is_some() || !goes_on {
+            return breach.cloned();
+        }
     }
 }
 
@@ -143,15 +186,13 @@ fn aimed_earlier(text: &str, by: usize) -> Option<String> {
 }
 
 /// Returns a fault that is easier to follow than `text`, and may have the same effect.
-fn plainer(text: &str) -> Option<String> {
-    let (time, rest) = split_time(text)?;
-    let plainer = match rest.split('.').collect::<Vec<_>>()[..] {
+fn plainer_fault(text: &str) -> Option<String> {
+    Some(match text.split('.').collect::<Vec<_>>()[..] {
         ["hold" | "delay", link, ordinal, ..] => format!("drop.{link}.{ordinal}"),
         ["crash", node, _] | ["pause", node] => format!("crash.{node}"),
         ["cut", sides] => format!("split.{}", sides.split_once('-')?.0),
         _ => return None,
-    };
-    Some(format!("{}.{plainer}", time.exact()))
+    })
 }
 
 /// Moves the interventions from `first` on earlier, by half of the wait before them.

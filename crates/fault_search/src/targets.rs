@@ -4,11 +4,13 @@
 //! those, so they count only on request, or where a switched-off rule is to blame.
 
 use super::EVENTS;
+use super::shrink::breach_by;
 use crate::lesson::AnyLesson;
 use crate::lesson::algorithm::Rule;
 use crate::link::Link;
 use crate::run::trace::Verdict;
 use crate::run::trial::Breach;
+use crate::sim::time::Time;
 
 /// Returns the guarantees of a run with the settings of `link`, before its first event.
 fn guarantees(lesson: &dyn AnyLesson, link: &Link) -> Vec<Verdict> {
@@ -54,12 +56,13 @@ impl<'l> Targets<'l> {
         });
         let target = |verdict: &Verdict| {
             let name = verdict.name;
-            if !wanted.is_empty() {
-                return wanted.iter().any(|it| it == name).then_some((name, false));
-            }
             let is_expected = verdict.promised.is_ok() || by_default.contains(&name);
             let is_exposed = off.iter().any(|rule| rule.breaks == name);
-            (is_expected || is_exposed).then_some((name, !is_expected))
+            let is_wanted = match wanted {
+                [] => is_expected || is_exposed,
+                wanted => wanted.iter().any(|it| it == name),
+            };
+            is_wanted.then_some((name, is_exposed && !is_expected))
         };
         Targets { lesson, all: verdicts.iter().filter_map(target).collect(), off }
     }
@@ -87,7 +90,7 @@ impl<'l> Targets<'l> {
         let link = self.off.iter().fold(link.clone().with_param("off", None), switch_on);
         let mut holds = false;
         self.lesson.with_trial(&link, EVENTS, &mut |trial| {
-            holds = trial.breach_of(&link, guarantee).is_none();
+            holds = breach_by(trial, &link, guarantee, Time(u64::MAX)).is_none();
         });
         holds
     }

@@ -74,6 +74,10 @@ pub enum LazyView {
     RuleOff(Panel),
     /// The reason for which the guide opened the run.
     Reason(Panel),
+    /// The effect of a changed setting.
+    Change(Panel),
+    /// The explanation of a run that **Break it** found.
+    Found(Panel),
     /// The keyboard shortcuts.
     Shortcuts,
     /// Saves the reader's progress. While the reader works on a worksheet, also shows the
@@ -151,6 +155,7 @@ pub fn Lazy(Props { view }: &Props) -> Html {
         (LoadState::Loaded, view) => RENDERER.get().expect("`mount` sets the renderer")(view),
         // These views are invisible on screen, so they need no placeholder.
         (_, LazyView::Print(_) | LazyView::Progress(_) | LazyView::Twin(_)) => html! {},
+        (LoadState::Loading, LazyView::Change(_)) => html! {},
         (LoadState::Loading, LazyView::Worksheet(_, View::Bar(_))) => html! {},
         (_, LazyView::Share(..)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>

@@ -36,6 +36,8 @@ impl Session {
         Session {
             storyboard: None,
             chapter: None,
+            before: None,
+            lacks_promise: false,
             left_chapter: None,
             left_part: None,
             left_play: None,

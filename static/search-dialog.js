@@ -27,7 +27,7 @@ dialog.innerHTML = `
       aria-controls="search-results" aria-expanded="false" autocomplete="off" autocapitalize="off"
       spellcheck="false" enterkeyhint="go" maxlength="100"
       placeholder="Search for a term, such as quorum or split brain">
-    <button class="button small bare" aria-label="Close"><kbd>Esc</kbd><span>Close</span></button>
+    <button class="button small bare"><span>Close</span> <kbd>Esc</kbd></button>
   </div>
   <p class="search-message" hidden><span></span> <button class="button small">Try again</button></p>
   <div id="search-results" role="listbox" aria-label="Results" tabindex="-1" hidden></div>

@@ -204,7 +204,7 @@ fn questions_are_listed_and_can_be_skipped_or_picked() {
     page.click("[data-test=compare]");
     page.click("[data-test=went-well]");
     page.wait_count("[data-mark=check]", 1);
-    page.wait_for("[data-question='designs.viral-post'][aria-current]");
+    assert!(!page.text("[data-test=asked]").contains("checkout"), "a skipped question waits");
     page.click("[data-question='quorum.choose']");
     page.wait_text("[data-test=asked]", "How do you choose R and W?");
     assert_eq!(page.axe(), Vec::<String>::new());

@@ -1,0 +1,28 @@
+//! Runs a node's JavaScript handlers in a sandbox, as pure functions from text to text.
+//!
+//! The sandbox is `engine.wasm`: QuickJS with the wrapper and the API in this crate's `guest`
+//! folder, compiled by `cargo xtask engine`. It has no imports, and it counts its own steps, so a
+//! program gives the same result in every host. This crate knows nothing of the simulator.
+//!
+//! A host provides an [`Engine`]. A [`Program`] then turns a [`Call`] into a [`Step`].
+
+mod cache;
+mod engine;
+mod error;
+pub mod limits;
+mod outline;
+mod packing;
+mod program;
+mod runtime;
+mod step;
+mod tokens;
+mod wire;
+
+pub use engine::{Engine, Exit, Operation};
+pub use error::{Error, ErrorKind};
+pub use outline::{Handler, Outline};
+pub use packing::{UnpackError, pack, unpack};
+pub use program::Program;
+pub use runtime::{install, is_installed, steps_used};
+pub use step::{Action, Call, Effect, Input, Step};
+pub use tokens::without_layout;

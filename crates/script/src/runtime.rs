@@ -1,0 +1,164 @@
+//! The thread's engine, with the memory images and cached results of one program.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use crate::cache::Cache;
+use crate::wire::{self, Answer, Outcome};
+use crate::{Call, Engine, Error, ErrorKind, Operation, Outline, Program, Step, limits};
+
+/// Fuel for the engine's own operations, which run no code of the program.
+const AMPLE_FUEL: u32 = 1 << 30;
+
+/// Steps that are charged for a call on top of those that the engine counted, so that the total
+/// also bounds the number of calls.
+const CALL_OVERHEAD: u32 = 100;
+
+thread_local! {
+    static RUNTIME: RefCell<Option<Runtime>> = const { RefCell::new(None) };
+    static STEPS_USED: Cell<u64> = const { Cell::new(0) };
+}
+
+/// Makes `engine` run the programs of this thread.
+pub fn install(engine: Box<dyn Engine>) {
+    let runtime = Runtime { engine, program: None, outlines: Vec::new(), cache: Cache::default() };
+    RUNTIME.set(Some(runtime));
+}
+
+/// Returns whether this thread can run programs.
+pub fn is_installed() -> bool {
+    RUNTIME.with_borrow(Option::is_some)
+}
+
+/// Returns the number of engine steps that handlers have used on this thread. Cached calls count
+/// too, so the difference across a run does not depend on earlier runs. It can depend on the C
+/// compiler that built the engine.
+pub fn steps_used() -> u64 {
+    STEPS_USED.get()
+}
+
+/// Calls `work` with this thread's runtime, switched to `program`.
+pub(crate) fn with<T>(
+    program: &Program,
+    work: impl FnOnce(&mut Runtime) -> Result<T, Error>,
+) -> Result<T, Error> {
+    let missing = || Error::new(ErrorKind::NoEngine, "The JavaScript engine is not loaded.");
+    if !is_installed() {
+        return Err(missing());
+    }
+    RUNTIME.with_borrow_mut(|runtime| {
+        let runtime = runtime.as_mut().ok_or_else(missing)?;
+        runtime.switch_to(program)?;
+        work(runtime)
+    })
+}
+
+pub(crate) struct Runtime {
+    engine: Box<dyn Engine>,
+    program: Option<Program>,
+    /// The result of the top level for each node that has run it.
+    outlines: Vec<Option<Result<Rc<Outline>, Error>>>,
+    cache: Cache,
+}
+
+impl Runtime {
+    fn switch_to(&mut self, program: &Program) -> Result<(), Error> {
+        if self.program.as_ref() != Some(program) {
+            self.program = None;
+            self.outlines = vec![None; program.node_count()];
+            self.cache = Cache::default();
+            self.engine.reset();
+            if self.engine.run(Operation::Init, 0, "", AMPLE_FUEL).output.as_deref() != Some("") {
+                let message = "The JavaScript engine did not start.";
+                return Err(Error::new(ErrorKind::NoEngine, message));
+            }
+        }
+        // Keep the caller's copy, so that the next comparison is one of pointers.
+        self.program = Some(program.clone());
+        Ok(())
+    }
+
+    pub(crate) fn outline(&mut self, node: usize) -> Result<Rc<Outline>, Error> {
+        if let Some(known) = &self.outlines[node] {
+            return known.clone();
+        }
+        let outline = self.load(node).map(Rc::new);
+        self.outlines[node].insert(outline).clone()
+    }
+
+    fn load(&mut self, node: usize) -> Result<Outline, Error> {
+        let program = self.program.as_ref().expect("a runtime is only lent with a program");
+        if program.source().len() > limits::SOURCE_BYTES {
+            return Err(Error::new(ErrorKind::Limit, "The code is longer than 16 KB."));
+        }
+        let input = wire::load_input(program, node);
+        wire::parse_outline(&self.run(Operation::Load, node, &input).0?)
+    }
+
+    pub(crate) fn step(
+        &mut self,
+        call: &Call,
+        roll: &mut dyn FnMut(u32) -> u32,
+    ) -> Result<Rc<Step>, Error> {
+        self.outline(call.node)?;
+        let mut rolls = Vec::new();
+        // The engine has no imports, so it cannot ask for a number. It stops instead, and the
+        // handler runs again with one more. The steps of all attempts share one limit.
+        let mut steps = 0;
+        loop {
+            let answer = self.answer(call, &rolls);
+            STEPS_USED.set(STEPS_USED.get() + u64::from(answer.steps + CALL_OVERHEAD));
+            steps += answer.steps;
+            match answer.outcome {
+                Outcome::Done(result) => return result,
+                Outcome::Roll(_) if steps > limits::CALL_STEPS => {
+                    let message = "The handler took too many steps for its random numbers.";
+                    return Err(Error::new(ErrorKind::Limit, message));
+                }
+                Outcome::Roll(sides) => rolls.push(roll(sides)),
+            }
+        }
+    }
+
+    /// Returns the cached answer, or calls the engine. The time is part of the key only if the
+    /// handler read it.
+    fn answer(&mut self, call: &Call, rolls: &[u32]) -> Answer {
+        let mut input = wire::timeless_input(call, rolls);
+        let timeless = input.len();
+        let known = self.cache.get(&input);
+        if let Some(answer) = known.filter(|answer| !answer.read_clock) {
+            return answer.clone();
+        }
+        let is_known_to_read_clock = known.is_some();
+        wire::append_time(&mut input, call.now);
+        if is_known_to_read_clock && let Some(answer) = self.cache.get(&input) {
+            return answer.clone();
+        }
+        let (output, steps) = self.run(Operation::Call, call.node, &input);
+        let size = output.as_ref().map_or(0, String::len);
+        let name_count = self.program.as_ref().map_or(0, |program| program.names().len());
+        let handler_count = match &self.outlines[call.node] {
+            Some(Ok(outline)) => outline.handlers.len(),
+            _ => 0,
+        };
+        let answer = wire::parse_answer(output, steps, wire::Bounds { name_count, handler_count });
+        if !is_known_to_read_clock {
+            self.cache.insert(&input[..timeless], answer.clone(), size);
+        }
+        if answer.read_clock {
+            self.cache.insert(&input, answer.clone(), size);
+        }
+        answer
+    }
+
+    /// Runs code of the program. Returns the output or the reason for a trap, and the steps used.
+    fn run(&mut self, work: Operation, node: usize, input: &str) -> (Result<String, Error>, u32) {
+        let exit = self.engine.run(work, node as u32, input, limits::CALL_STEPS);
+        let steps = limits::CALL_STEPS.saturating_sub(exit.fuel.max(0).unsigned_abs());
+        let output = exit.output.ok_or_else(|| {
+            let explanation = self.engine.run(Operation::Explain, 0, "", AMPLE_FUEL).output;
+            wire::parse_trap(&explanation.unwrap_or_default(), exit.fuel)
+        });
+        (output, steps)
+    }
+}

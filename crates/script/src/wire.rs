@@ -1,0 +1,203 @@
+//! The texts that go into the engine and come out of it. `guest/api.js` is the other side.
+//!
+//! An input is JSON. An output has one value per line, and its last line says how the operation
+//! ended: `ok`, `roll SIDES`, `error LINE MESSAGE` or `limit LINE MESSAGE`. The engine runs a
+//! stranger's code, so nothing here trusts its output.
+
+use std::fmt::Write;
+use std::rc::Rc;
+use std::str::{FromStr, Split};
+
+use crate::{Action, Call, Effect, Error, ErrorKind, Handler, Input, Outline, Program, Step};
+
+const TOO_MANY_STEPS: &str = "The code took too many steps. Is there an endless loop?";
+
+/// The engine's answer to one attempt at a call.
+#[derive(Clone)]
+pub(crate) struct Answer {
+    pub outcome: Outcome,
+    /// Whether the outcome may depend on the time.
+    pub read_clock: bool,
+    pub steps: u32,
+}
+
+#[derive(Clone)]
+pub(crate) enum Outcome {
+    Done(Result<Rc<Step>, Error>),
+    /// The handler needs one more random number, below this bound.
+    Roll(u32),
+}
+
+/// The exclusive upper bounds of the indexes in an answer.
+#[derive(Clone, Copy)]
+pub(crate) struct Bounds {
+    pub name_count: usize,
+    pub handler_count: usize,
+}
+
+/// Returns `[node, node count, names…]`, a line break, and the source.
+pub(crate) fn load_input(program: &Program, node: usize) -> String {
+    let mut text = format!("[{node},{}", program.node_count());
+    for name in program.names() {
+        text.push(',');
+        push_quoted(&mut text, name);
+    }
+    text + "]\n" + program.source()
+}
+
+/// Returns `[node, type or timer, sender, fields, disk, memory, rolls, `, which
+/// [`append_time`] completes.
+pub(crate) fn timeless_input(call: &Call, rolls: &[u32]) -> String {
+    let mut text = String::with_capacity(call.disk.len() + call.memory.len() + 160);
+    let _ = write!(text, "[{},", call.node);
+    match call.input {
+        Input::Start => text.push_str("null,null,{}"),
+        Input::Timer(timer) => _ = write!(text, "{timer},null,{{}}"),
+        Input::Message { kind, from, fields } => {
+            push_quoted(&mut text, kind);
+            text.push(',');
+            push_quoted(&mut text, from);
+            text.push(',');
+            text.push_str(fields);
+        }
+    }
+    text.extend([",", call.disk, ",", call.memory]);
+    let _ = write!(text, ",{rolls:?},");
+    text
+}
+
+pub(crate) fn append_time(input: &mut String, now: i64) {
+    let _ = write!(input, "{now}]");
+}
+
+fn push_quoted(json: &mut String, text: &str) {
+    json.push('"');
+    for c in text.chars() {
+        if c < ' ' || c == '"' || c == '\\' {
+            let _ = write!(json, "\\u{:04x}", u32::from(c));
+        } else {
+            json.push(c);
+        }
+    }
+    json.push('"');
+}
+
+/// The lines of an output.
+struct Values<'a>(Split<'a, char>);
+
+impl<'a> Values<'a> {
+    fn text(&mut self) -> Option<&'a str> {
+        self.0.next()
+    }
+
+    fn number<T: FromStr>(&mut self) -> Option<T> {
+        self.text()?.parse().ok()
+    }
+
+    fn index(&mut self, bound: usize) -> Option<usize> {
+        self.number().filter(|&index| index < bound)
+    }
+
+    fn timer(&mut self, bounds: Bounds) -> Option<u8> {
+        self.index(bounds.handler_count)?.try_into().ok()
+    }
+}
+
+/// Splits an output into its values and its last line.
+fn split(output: &str) -> (Values<'_>, &str) {
+    let (values, end) = output.rsplit_once('\n').unwrap_or(("", output));
+    (Values(values.split('\n')), end)
+}
+
+pub(crate) fn parse_outline(output: &str) -> Result<Outline, Error> {
+    let (mut values, end) = split(output);
+    if end != "ok" {
+        return Err(parse_error(end));
+    }
+    let mut parse = || {
+        let (disk, memory) = (values.text()?.into(), values.text()?.into());
+        let mut handlers = Vec::new();
+        while let Some(name) = values.text() {
+            let period = Some(values.number()?).filter(|&period| period > 0);
+            let (first_line, last_line) = (values.number()?, values.number()?);
+            handlers.push(Handler { name: name.into(), period, first_line, last_line });
+        }
+        Some(Outline { disk, memory, handlers })
+    };
+    parse().ok_or_else(garbled)
+}
+
+pub(crate) fn parse_answer(output: Result<String, Error>, steps: u32, bounds: Bounds) -> Answer {
+    let failed = |error| Answer { outcome: Outcome::Done(Err(error)), read_clock: true, steps };
+    let output = match output {
+        Ok(output) => output,
+        Err(error) => return failed(error),
+    };
+    let (values, end) = split(&output);
+    let (end, read_clock) = end.strip_prefix("clock ").map_or((end, false), |rest| (rest, true));
+    let outcome = match end.strip_prefix("roll ").map(str::parse) {
+        Some(Ok(sides @ 1..)) => Outcome::Roll(sides),
+        _ if end == "ok" => {
+            Outcome::Done(parse_step(values, bounds).map(Rc::new).ok_or_else(garbled))
+        }
+        _ => return failed(parse_error(end)),
+    };
+    Answer { outcome, read_clock, steps }
+}
+
+fn parse_step(mut values: Values, bounds: Bounds) -> Option<Step> {
+    let mut effects = Vec::new();
+    loop {
+        let action = match values.text()? {
+            "send" => Action::Send {
+                to: values.index(bounds.name_count)?,
+                kind: values.text()?.into(),
+                fields: values.text()?.into(),
+            },
+            "arm" => {
+                let (timer, least) = (values.timer(bounds)?, values.number()?);
+                Action::Arm { timer, least, most: values.number().filter(|&most| most >= least)? }
+            }
+            "cancel" => Action::Cancel { timer: values.timer(bounds)? },
+            "log" => Action::Log(printable(values.text()?).into()),
+            "state" => {
+                return Some(Step {
+                    disk: values.text()?.into(),
+                    memory: values.text()?.into(),
+                    effects,
+                });
+            }
+            _ => return None,
+        };
+        effects.push(Effect { line: values.number()?, action });
+    }
+}
+
+fn parse_error(end: &str) -> Error {
+    let parse = || {
+        let (kind, rest) = end.split_once(' ')?;
+        let (line, message) = rest.split_once(' ')?;
+        let line = line.parse().ok().filter(|&line| line > 0);
+        Some(match kind {
+            "steps" => Error { line, ..Error::new(ErrorKind::Limit, TOO_MANY_STEPS) },
+            "limit" => Error { kind: ErrorKind::Limit, line, message: printable(message) },
+            _ => Error { kind: ErrorKind::Exception, line, message: printable(message) },
+        })
+    };
+    parse().unwrap_or_else(garbled)
+}
+
+/// Returns the error for a trap. `fuel` is the fuel that was left.
+pub(crate) fn parse_trap(explanation: &str, fuel: i32) -> Error {
+    let error = parse_error(explanation);
+    if fuel < 0 { Error { message: TOO_MANY_STEPS.to_owned(), ..error } } else { error }
+}
+
+fn garbled() -> Error {
+    Error::new(ErrorKind::Limit, "The code made the JavaScript engine fail.")
+}
+
+/// Replaces control characters, which a terminal would interpret.
+fn printable(text: &str) -> String {
+    text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
+}

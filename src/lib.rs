@@ -59,7 +59,7 @@ pub use course::{exercise, worksheet};
 #[doc(inline)]
 pub use {export, logs, sim, view};
 #[doc(hidden)]
-pub use {fault_search, session};
+pub use {challenges, fault_search, session};
 
 /// The interface of a pattern: the [`Lesson`](lesson::Lesson) trait, the types with which a pattern
 /// declares its settings, story, pseudocode, cards and metrics, and the catalog of patterns.

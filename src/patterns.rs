@@ -63,6 +63,7 @@ macro_rules! register {
                 let entry = CatalogEntry::lazy::<$folder::guide::Pattern>($folder::guide::lesson);
                 trimmed::<EXERCISES>(entry).also(const { $folder::guide::PROFILE.aliases })
             }),*])
+            .with_unlisted(CatalogEntry::lazy::<challenges::Scripted>(challenges::lesson))
         }
     };
 }

@@ -61,6 +61,8 @@ impl CatalogEntry {
 /// All patterns, in the order in which they were registered.
 pub struct Catalog {
     entries: Vec<CatalogEntry>,
+    /// An entry that only its exact name finds, and that no list includes.
+    unlisted: Option<CatalogEntry>,
     /// A link and its trace, which `keep` stored for the next call of `run`.
     prefetched: RefCell<Option<(Link, Trace)>>,
 }
@@ -68,7 +70,13 @@ pub struct Catalog {
 impl Catalog {
     /// Creates a catalog from its entries.
     pub fn new(entries: Vec<CatalogEntry>) -> Catalog {
-        Catalog { entries, prefetched: RefCell::new(None) }
+        Catalog { entries, unlisted: None, prefetched: RefCell::new(None) }
+    }
+
+    /// Adds an entry that links can open, but that is not listed as a pattern.
+    #[doc(hidden)]
+    pub fn with_unlisted(self, entry: CatalogEntry) -> Catalog {
+        Catalog { unlisted: Some(entry), ..self }
     }
 
     /// Returns the trace of `link`, or `None` if the pattern is unknown. If `keep` has stored a
@@ -138,7 +146,8 @@ impl Catalog {
 
     /// Returns the pattern that `name` refers to, and the settings that the name implies.
     fn lookup(&self, name: &str) -> Option<(&CatalogEntry, &'static str)> {
-        if let Some(entry) = self.entries.iter().find(|entry| entry.about.name == name) {
+        let mut all = self.entries.iter().chain(&self.unlisted);
+        if let Some(entry) = all.find(|entry| entry.about.name == name) {
             return Some((entry, ""));
         }
         // Ignore case, punctuation and a plural s. Overlong names are rejected to save time.

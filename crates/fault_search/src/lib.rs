@@ -11,11 +11,13 @@ mod finding;
 mod nemesis;
 mod requests;
 mod scales;
+mod shortening;
 mod shrink;
 mod targets;
 
 pub use finding::{FOUND, Finding, faults_of};
 pub use nemesis::Nemesis;
+pub use shortening::Shortening;
 pub use targets::{given_up, promised_by};
 
 use crate::lesson::AnyLesson;

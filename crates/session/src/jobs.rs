@@ -16,6 +16,7 @@ use super::variants::Outcome;
 use crate::lesson::{AnyLesson, Checked, Checking};
 use crate::link::Link;
 use crate::run::{IncrementalRun, Trace};
+use challenges::check::{self, Task, TaskResult, Work};
 use course::catalog::Catalog;
 use course::exercise::proof;
 use course::exercise::solver::Solver;
@@ -53,6 +54,9 @@ pub enum Request {
     Break(Link, Vec<String>, u32),
     /// Measure the link's settings beside the default settings.
     TradeOffs(Link),
+    /// Do a part of the test of a challenge's solution.
+    #[doc(hidden)]
+    Test(Task),
 }
 
 /// A job's progress report or result.
@@ -76,6 +80,9 @@ pub enum Report {
     Searched(Searched),
     /// The metrics that differ from those with the default settings.
     TradeOffs(Vec<TradeOff>),
+    /// The result of a part of a test.
+    #[doc(hidden)]
+    Tested(Box<TaskResult>),
 }
 
 /// The result of searching for a solution to an exercise.
@@ -94,6 +101,7 @@ impl Request {
     pub fn pattern(&self) -> &str {
         match self {
             Request::Check(pattern, _) => pattern,
+            Request::Test(task) => &task.link().pattern,
             Request::Shortest(link, _)
             | Request::Fewer(link, _)
             | Request::Solve(link)
@@ -146,6 +154,7 @@ impl Request {
                 Box::new(Search::new(lesson, &link, &guarantees, runs))
             }
             Request::TradeOffs(link) => Box::new(TradeOffs::new(lesson, &link)),
+            Request::Test(task) => Box::new(check::begin(&task)),
         })
     }
 }
@@ -174,6 +183,15 @@ impl Job for Search<'static> {
         let searched = self.advance(has_time);
         let is_over = searched.is_over;
         (Report::Searched(searched), is_over)
+    }
+}
+
+impl Job for Box<dyn Work> {
+    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
+        match self.advance(has_time) {
+            Some(result) => (Report::Tested(Box::new(result)), true),
+            None => (Report::Underway(0.0), false),
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 //! `simulation/delivery.rs` applies faults to messages.
 
 use super::protocol::Protocol;
-use super::time::{NodeId, Span};
+use super::time::{NodeId, Span, Time};
 
 #[doc(hidden)]
 pub use crate::compat::renamed::sim_fault::*;
@@ -61,6 +61,20 @@ pub enum MessageFault {
     Deliver,
     /// The message arrives after this delay, counted from now.
     Delay(Span),
+}
+
+/// A message fault that has taken effect.
+#[doc(hidden)]
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct Disturbance {
+    /// The message.
+    pub name: MessageName,
+    /// The fault.
+    pub fault: MessageFault,
+    /// The time at which the original message was sent.
+    pub sent: Time,
+    /// The time at which the message or its new copy now arrives. `None` if it is lost or held.
+    pub due: Option<Time>,
 }
 
 /// A user's action at one moment of a run.

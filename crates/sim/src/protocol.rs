@@ -8,7 +8,7 @@ mod property;
 pub use context::Context;
 pub use property::{Property, Scope, When, judged, promised};
 
-use super::fault::Fault;
+use super::fault::{Disturbance, Fault};
 use super::lines::Lines;
 use super::search::hash;
 use super::symmetry::Symmetry;
@@ -68,6 +68,11 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     /// partway through a step, this is called with [`Fault::Crash`] too, because the node cannot
     /// announce its own crash.
     fn befalls(_history: &mut Self::History, _now: Time, _fault: &Fault) {}
+
+    /// Records in the history a message fault that took effect at true time `now`. Only the
+    /// simulator calls this, and not for random losses and duplicates.
+    #[doc(hidden)]
+    fn disturbs(_history: &mut Self::History, _now: Time, _disturbance: &Disturbance) {}
 
     /// Returns the pseudocode lines that the learner has switched off.
     fn switched_off(&self) -> Lines {

@@ -17,7 +17,7 @@ pub use delivery::{DeliveryStatus, Envelope, Loss};
 #[doc(hidden)]
 pub use crate::compat::renamed::sim_simulation::*;
 
-use super::fault::{Fault, Intervention, MessageFault, MessageName};
+use super::fault::{Disturbance, Fault, Intervention, MessageFault, MessageName};
 use super::network::Network;
 use super::protocol::{Effect, PendingActivity, Protocol};
 use super::random::{Random, Tag};
@@ -147,6 +147,8 @@ pub struct Simulation<'p, P: Protocol> {
     envelopes: Vec<Envelope<P>>,
     ordinals: SortedMap<(NodeId, NodeId), u32>,
     pending_faults: SortedMap<MessageName, Vec<MessageFault>>,
+    /// The message faults that have taken effect, each with the index of its step.
+    disturbances: Vec<(u32, Disturbance)>,
     backlogs: Vec<Vec<Item<P>>>,
     node_rngs: Vec<Random>,
     draws: Vec<u64>,
@@ -180,6 +182,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             envelopes: Vec::with_capacity(INITIAL_CAPACITY),
             ordinals: SortedMap::new(),
             pending_faults: SortedMap::new(),
+            disturbances: Vec::new(),
             backlogs: node_rngs.iter().map(|_| Vec::new()).collect(),
             node_rngs,
             draws,
@@ -202,6 +205,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         self.envelopes.clear();
         self.ordinals.values_mut().for_each(|ordinal| *ordinal = 0);
         self.pending_faults.clear();
+        self.disturbances.clear();
         self.backlogs.iter_mut().for_each(Vec::clear);
         self.node_rngs = node_rngs(seed, self.node_rngs.len());
         self.draws.fill(0);
@@ -234,6 +238,12 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     /// Returns every message sent so far.
     pub fn flights(&self) -> &[Envelope<P>] {
         &self.envelopes
+    }
+
+    /// Returns the message faults that have taken effect, each with the index of its step.
+    #[doc(hidden)]
+    pub fn disturbances(&self) -> &[(u32, Disturbance)] {
+        &self.disturbances
     }
 
     /// Consumes the simulation and returns its messages.

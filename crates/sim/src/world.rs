@@ -6,7 +6,7 @@
 
 mod faults;
 
-use super::fault::Fault;
+use super::fault::{Disturbance, Fault};
 use super::lines::Lines;
 use super::protocol::{Context, Effect, Input, Protocol};
 use super::random::Random;
@@ -210,6 +210,12 @@ impl<P: Protocol> World<P> {
     /// Returns the history that properties are checked against.
     pub fn history(&self) -> &P::History {
         &self.history
+    }
+
+    /// Records a message fault in the history.
+    #[doc(hidden)]
+    pub fn record_disturbance(&mut self, now: Time, disturbance: &Disturbance) {
+        P::disturbs(Rc::make_mut(&mut self.history), now, disturbance);
     }
 
     /// Returns the directed network links that are cut, each as (from, to).

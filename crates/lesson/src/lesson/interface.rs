@@ -302,6 +302,12 @@ pub trait Lesson: Protocol {
         true
     }
 
+    /// Whether a split or a cut can sever the connection between nodes `a` and `b`.
+    #[doc(hidden)]
+    fn can_be_cut(&self, _a: NodeId, _b: NodeId) -> bool {
+        true
+    }
+
     /// Returns the groups of nodes to outline, such as a completed quorum.
     fn outlines(&self, _world: &World<Self>) -> Vec<Outline> {
         Vec::new()

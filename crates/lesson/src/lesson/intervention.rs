@@ -4,7 +4,7 @@
 use super::interface::Lesson;
 use crate::link::actor::Actor;
 use crate::link::intervention::{Parsed, RawIntervention, parse_with_fallback};
-use crate::sim::fault::Intervention;
+use crate::sim::fault::{Fault, Intervention};
 use crate::sim::time::Time;
 
 /// Parses one intervention. The error is a message for the user, and does not repeat `text`.
@@ -26,6 +26,10 @@ pub fn parse_with_warning<L: Lesson>(
     let intervention = match raw {
         RawIntervention::Command(node, verb, args) => {
             Intervention::Command(node, lesson.command(verb, &args)?)
+        }
+        RawIntervention::Fault(Fault::Cut(mut pairs)) => {
+            pairs.retain(|(from, to)| lesson.can_be_cut(*from, *to));
+            Intervention::Fault(Fault::Cut(pairs))
         }
         RawIntervention::Fault(fault) => Intervention::Fault(fault),
         RawIntervention::MessageFault(message, fate) => Intervention::Fate(message, fate),

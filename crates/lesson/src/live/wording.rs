@@ -66,7 +66,9 @@ fn fault_title(fault: &Fault, cast: &[Actor]) -> (Style, String) {
 
 /// Names the smaller side of a split into two groups.
 fn cut_title(pairs: &[(NodeId, NodeId)], cast: &[Actor]) -> String {
-    let ids = (0..).map(NodeId).take(cast.len());
+    // Nodes that cannot be cut off are on neither side.
+    let is_affected = |node: &NodeId| pairs.iter().any(|(from, to)| from == node || to == node);
+    let ids = (0..).map(NodeId).take(cast.len()).filter(is_affected);
     let (far, near): (Vec<NodeId>, Vec<NodeId>) =
         ids.partition(|node| pairs.contains(&(NodeId(0), *node)));
     let smaller = if far.len() <= near.len() { &far } else { &near };

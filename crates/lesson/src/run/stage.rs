@@ -60,4 +60,9 @@ pub trait Stage {
     fn poster(&self, _trace: &Trace, _at: u32) -> Vec<Item> {
         Vec::new()
     }
+    /// Returns the value behind this trait, for `Trace::with_shot`.
+    #[doc(hidden)]
+    fn as_any(&self) -> Option<&dyn std::any::Any> {
+        None
+    }
 }

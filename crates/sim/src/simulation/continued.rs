@@ -34,6 +34,7 @@ impl<P: Protocol> Simulation<'_, P> {
             envelopes: self.envelopes.clone(),
             ordinals: self.ordinals.clone(),
             pending_faults: self.pending_faults.clone(),
+            disturbances: self.disturbances.clone(),
             backlogs: self.backlogs.clone(),
             node_rngs: self.node_rngs.clone(),
             draws: self.draws.clone(),

@@ -3,7 +3,7 @@
 //! duplicate any message.
 
 use super::{Item, Key, Priority, Simulation, Step};
-use crate::fault::{MessageFault, MessageName};
+use crate::fault::{Disturbance, MessageFault, MessageName};
 use crate::protocol::Protocol;
 use crate::random::{Random, Tag, below};
 use crate::time::{NodeId, Span, Time};
@@ -113,6 +113,7 @@ impl<P: Protocol> Simulation<'_, P> {
         for fate in self.pending_faults.remove(&name).unwrap_or(default_faults) {
             if fate == MessageFault::Drop {
                 self.envelopes[id as usize].pending_loss = Some(Loss::Dropped);
+                self.record_disturbance(id, fate);
             } else {
                 sent.extend(self.apply_fault_to_copy(id, fate));
             }
@@ -212,10 +213,25 @@ impl<P: Protocol> Simulation<'_, P> {
                 self.envelopes[copy as usize].sent = now;
                 self.envelopes[copy as usize].sent_by = self.steps;
                 self.schedule_delivery(copy, now.after(latency));
+                self.record_disturbance(copy, fate);
                 return Some(copy);
             }
         }
+        self.record_disturbance(id, fate);
         None
+    }
+
+    /// Tells the history that `fault` has changed or created the message with index `id`.
+    fn record_disturbance(&mut self, id: u32, fault: MessageFault) {
+        let envelope = &self.envelopes[id as usize];
+        let sent = self.envelopes[envelope.copy_of.unwrap_or(id) as usize].sent;
+        let due = match envelope.journey {
+            DeliveryStatus::Due(due) if fault != MessageFault::Drop => Some(due),
+            _ => None,
+        };
+        let disturbance = Disturbance { name: envelope.name, fault, sent, due };
+        self.world.record_disturbance(self.now, &disturbance);
+        self.disturbances.push((self.steps, disturbance));
     }
 
     /// Reschedules a message at the user's request. If random loss was going to drop the message,

@@ -200,9 +200,16 @@ impl Param {
 /// The parameters of a pattern. A parameter's range and default may depend only on the parameters
 /// before it.
 #[derive(Clone, Debug)]
-pub struct Params(Vec<Param>);
+pub struct Params(Vec<Param>, Option<&'static str>);
 
 impl Params {
+    /// Declares that the link's part `name` holds free text, such as a program. It is not a
+    /// setting: forms do not show it, and `Values::text` returns it unchecked.
+    #[doc(hidden)]
+    pub fn with_text(self, name: &'static str) -> Params {
+        Params(self.0, Some(name))
+    }
+
     /// Returns all parameters, in order.
     pub fn iter(&self) -> impl Iterator<Item = &Param> {
         self.0.iter()
@@ -222,10 +229,12 @@ impl Params {
     /// Returns the values that differ from their defaults, as name and text pairs for a link.
     #[doc(hidden)]
     pub fn differing(&self, values: &Values) -> Vec<(String, String)> {
+        let text = self.1.filter(|_| !values.text().is_empty());
         self.0
             .iter()
             .filter(|param| values.get(param.name) != param.default_for(values))
             .map(|param| (param.name.to_string(), param.text(values.get(param.name))))
+            .chain(text.map(|name| (name.to_string(), values.text().to_string())))
             .collect()
     }
 }

@@ -144,10 +144,14 @@ impl Params {
             values.set(param.name, value);
         }
         let is_mode = |(name, text): &(String, String)| (&**name, &**text) == crate::live::MODE;
+        let is_text = |(name, _): &(String, String)| self.1 == Some(name);
+        if let Some((_, text)) = typed.iter().rfind(|pair| is_text(pair)) {
+            values.1.clone_from(text);
+        }
         let mut unknown = typed
             .iter()
             .zip(&matched)
-            .filter(|(pair, matched)| matched.is_none() && !is_mode(pair));
+            .filter(|(pair, matched)| matched.is_none() && !is_mode(pair) && !is_text(pair));
         for ((name, text), _) in unknown.by_ref().filter(|((name, _), _)| !is_tracking_param(name))
         {
             complaints.push(self.unknown_complaint(name, text, complaints.len() < SUGGESTIONS_MAX));

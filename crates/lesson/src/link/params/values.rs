@@ -9,9 +9,15 @@ use crate::sim::Span;
 /// The getters panic if a name is not declared or has another type. That is a bug in the pattern,
 /// and any test that reads the value reveals it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Values(Vec<(&'static str, Value)>);
+pub struct Values(Vec<(&'static str, Value)>, pub(super) String);
 
 impl Values {
+    /// Returns the value of the link's part that `Params::with_text` declares, or "".
+    #[doc(hidden)]
+    pub fn text(&self) -> &str {
+        &self.1
+    }
+
     /// Sets the value of `name`.
     pub(crate) fn set(&mut self, name: &'static str, value: Value) {
         match self.0.iter_mut().find(|(other, _)| *other == name) {

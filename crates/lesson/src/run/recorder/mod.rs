@@ -215,7 +215,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             self.builder.clock_history.set(node, (step.index, step.time), &world.slot(node).clock);
         }
         let due = take_triggered(&mut self.waiting, &moment);
-        self.replay.record(&moment);
+        self.replay.record(&moment, simulation.disturbances());
         self.schedule_triggered(due, &step, simulation);
     }
 

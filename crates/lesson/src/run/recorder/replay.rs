@@ -14,11 +14,13 @@ use crate::lesson::story::Moment;
 use crate::lesson::tree::{Detail, Tree};
 use crate::lesson::{Direction, Shot};
 use crate::run::trace::{Stage, Trace};
+use crate::sim::fault::Disturbance;
 use crate::sim::random::Random;
 use crate::sim::search::hash;
 use crate::sim::sorted::SortedSet;
 use crate::sim::time::{LocalTime, NodeId, Span, Time};
 use crate::sim::world::{Event, Outcome, Status, World};
+use std::any::Any;
 use std::cell::RefCell;
 
 /// Minimum number of events between key frames.
@@ -33,6 +35,8 @@ pub(crate) struct Replay<L: Lesson> {
     pub(crate) lesson: L,
     key_frames: Vec<World<L>>,
     log: Vec<(Option<Event<L>>, Time, Vec<u32>)>,
+    /// Every message fault with its event.
+    disturbances: Vec<(u32, Disturbance)>,
     /// Every note with its event and node. Recorded only if the pattern draws scenes.
     notes: Vec<(u32, NodeId, L::Note)>,
     /// The content of every message. Recorded only if the pattern draws scenes.
@@ -45,10 +49,13 @@ pub(crate) struct Replay<L: Lesson> {
 impl<L: Lesson> Replay<L> {
     pub(super) fn new(lesson: L) -> Replay<L> {
         let (notes, payloads, recent) = (Vec::new(), Vec::new(), RefCell::default());
-        Replay { lesson, key_frames: Vec::new(), log: Vec::new(), notes, payloads, recent }
+        let (key_frames, log, disturbances) = (Vec::new(), Vec::new(), Vec::new());
+        Replay { lesson, key_frames, log, disturbances, notes, payloads, recent }
     }
 
-    pub(super) fn record(&mut self, moment: &Moment<'_, L>) {
+    /// Records a step. `disturbances` holds all message faults up to and including that step.
+    pub(super) fn record(&mut self, moment: &Moment<'_, L>, disturbances: &[(u32, Disturbance)]) {
+        self.disturbances.extend_from_slice(&disturbances[self.disturbances.len()..]);
         let (step, after) = (moment.step, moment.world);
         if L::storyboard().is_some() {
             self.notes.extend(moment.notes().map(|(node, note)| (step.index, node, note.clone())));
@@ -98,9 +105,14 @@ impl<L: Lesson> Replay<L> {
     /// Applies event `at` to `world`, and returns whether it took effect.
     fn apply(&self, world: &mut World<L>, at: usize) -> bool {
         let (event, time, rolls) = &self.log[at];
-        let Some(event) = event else { return false };
-        let mut random = Random::Recorded(rolls.clone().into_iter());
-        world.apply(&self.lesson, event, *time, &mut random).outcome == Outcome::Done
+        let has_effect = event.as_ref().is_some_and(|event| {
+            let mut random = Random::Recorded(rolls.clone().into_iter());
+            world.apply(&self.lesson, event, *time, &mut random).outcome == Outcome::Done
+        });
+        let first = self.disturbances.partition_point(|(event, _)| (*event as usize) < at);
+        let own = self.disturbances[first..].iter().take_while(|(event, _)| *event as usize == at);
+        own.for_each(|(_, disturbance)| world.record_disturbance(*time, disturbance));
+        has_effect
     }
 
     fn time(&self, at: u32) -> Time {
@@ -138,6 +150,21 @@ impl<L: Lesson> Replay<L> {
     fn with_badge(&self, world: &World<L>, id: NodeId, card: Card) -> Card {
         let (badge, badge_tone) = self.lesson.badge(world, id);
         Card { badge, badge_tone, ..card }
+    }
+}
+
+impl Trace {
+    /// Calls `read` with the pattern and the typed state at `event`. Returns `None` if this is not
+    /// a run of `L`.
+    #[doc(hidden)]
+    pub fn with_shot<L: Lesson, T>(
+        &self,
+        event: u32,
+        read: impl FnOnce(&L, &Shot<'_, L>) -> T,
+    ) -> Option<T> {
+        let replay = self.stage().as_any()?.downcast_ref::<Replay<L>>()?;
+        let (event, direction) = (event.min(self.last()), Direction::default());
+        Some(replay.with_shot(self, event, &direction, |shot| read(&replay.lesson, shot)))
     }
 }
 
@@ -261,6 +288,10 @@ impl<L: Lesson> Stage for Replay<L> {
 
     fn poster(&self, trace: &Trace, at: u32) -> Vec<Item> {
         self.with_shot(trace, at, &Direction::default(), |shot| self.lesson.poster(shot))
+    }
+
+    fn as_any(&self) -> Option<&dyn Any> {
+        Some(self)
     }
 
     fn walk(&self, at: u32) -> Box<dyn Walk + '_> {

@@ -1,0 +1,241 @@
+//! The list of challenges, with the nodes, requests and assumptions of each.
+
+use crate::lesson::{Choice, choice};
+use crate::requests::{self, RequestKind};
+use crate::sim::{NodeId, Span};
+use std::ops::Range;
+
+choice! {
+    /// A challenge. The order is that of the ladder.
+    pub enum Challenge {
+        OrderNumbers = "order-numbers", "Order numbers";
+        ChargeOnce = "charge-once", "Charge once";
+        ShipOnce = "ship-once", "Ship once";
+        LikeCounter = "like-counter", "Like counter";
+        Gossip = "gossip", "Gossip";
+        FailureDetector = "failure-detector", "Failure detector";
+        OwnWrites = "own-writes", "Read your writes";
+        FencedLease = "fenced-lease", "Fenced lease";
+        Register = "register", "Quorum register";
+        Transfer = "transfer", "Bank transfer";
+        Election = "election", "Leader election";
+        ReplicatedLog = "replicated-log", "Replicated log";
+    }
+}
+
+/// The nodes, requests and assumptions of a challenge.
+///
+/// The cast starts with the servers, whose codes are A, B and so on. The store follows if there is
+/// one, and then the clients c1, c2 and so on.
+#[derive(Debug)]
+pub struct Spec {
+    /// The full name and the kind of each node that runs the code.
+    pub servers: &'static [(&'static str, &'static str)],
+    /// The full name of each client.
+    pub clients: &'static [&'static str],
+    /// The requests that clients make. The one that changes data comes first.
+    pub requests: &'static [RequestKind],
+    /// The servers of which one may be down in a calm period.
+    pub mortal: Range<u16>,
+    /// The length of the calm period after which progress is required.
+    pub grace: Span,
+}
+
+const SERVER_CODES: [&str; 9] = ["A", "B", "C", "D", "E", "F", "G", "H", "I"];
+const CLIENT_CODES: [&str; 3] = ["c1", "c2", "c3"];
+
+impl Challenge {
+    /// Every challenge, in the order of the ladder.
+    pub const ALL: &'static [Challenge] = <Challenge as Choice>::ALL;
+
+    /// Returns the challenge whose name in links is `name`.
+    pub fn named(name: &str) -> Option<Challenge> {
+        Challenge::read(name)
+    }
+
+    /// Returns the name in links, such as `charge-once`.
+    pub fn name(self) -> &'static str {
+        self.word()
+    }
+
+    pub fn title(self) -> &'static str {
+        Challenge::WORDS[self as usize].1
+    }
+
+    pub fn spec(self) -> &'static Spec {
+        &SPECS[self as usize]
+    }
+
+    /// Returns the nodes that run the code.
+    pub fn servers(self) -> impl Iterator<Item = NodeId> + Clone {
+        (0..self.spec().servers.len() as u16).map(NodeId)
+    }
+
+    pub fn is_server(self, node: NodeId) -> bool {
+        node.index() < self.spec().servers.len()
+    }
+
+    pub fn store(self) -> Option<NodeId> {
+        (self == Challenge::FencedLease).then_some(NodeId(self.spec().servers.len() as u16))
+    }
+
+    /// Returns the client with this index, counted from 0.
+    pub fn client(self, index: usize) -> NodeId {
+        NodeId((self.spec().servers.len() + usize::from(self.store().is_some()) + index) as u16)
+    }
+
+    pub fn clients(self) -> impl Iterator<Item = NodeId> + Clone {
+        (0..self.spec().clients.len()).map(move |index| self.client(index))
+    }
+
+    pub fn is_client(self, node: NodeId) -> bool {
+        node >= self.client(0)
+    }
+
+    /// Returns all nodes, in the order of the cast.
+    pub fn nodes(self) -> impl Iterator<Item = NodeId> + Clone {
+        self.servers().chain(self.store()).chain(self.clients())
+    }
+
+    /// Returns the name of `node` in links and in the learner's code.
+    pub fn code(self, node: NodeId) -> &'static str {
+        match node.index().checked_sub(self.client(0).index()) {
+            Some(index) => CLIENT_CODES[index],
+            None if self.is_server(node) => SERVER_CODES[node.index()],
+            None => "store",
+        }
+    }
+
+    /// Returns the full name of `node`, such as "Clinic A".
+    pub fn name_of(self, node: NodeId) -> &'static str {
+        match node.index().checked_sub(self.client(0).index()) {
+            Some(index) => self.spec().clients[index],
+            None => self.spec().servers.get(node.index()).map_or("Store", |(name, _)| name),
+        }
+    }
+
+    /// Returns the kind of `node`, such as "clinic".
+    pub fn kind_of(self, node: NodeId) -> &'static str {
+        match self.spec().servers.get(node.index()) {
+            Some((_, kind)) => kind,
+            None if self.is_client(node) => requests::CLIENT,
+            None => "store",
+        }
+    }
+
+    /// Whether the judge reads the servers' state, because the challenge has no clients.
+    pub fn is_watched(self) -> bool {
+        self.spec().clients.is_empty()
+    }
+
+    /// Whether the clients' messages are unreliable, so that clients repeat their requests.
+    pub fn has_lossy_clients(self) -> bool {
+        self == Challenge::ChargeOnce
+    }
+
+    /// Whether a running server must answer every request at once, whatever the faults.
+    pub(crate) fn always_answers(self) -> bool {
+        use Challenge::{Gossip, LikeCounter, OrderNumbers, ShipOnce};
+        matches!(self, OrderNumbers | ShipOnce | LikeCounter | Gossip)
+    }
+}
+
+/// Returns the servers of one kind, from a title and their letters.
+macro_rules! servers {
+    ($kind:literal, $title:literal: $($letter:ident)+) => {
+        &[$((concat!($title, " ", stringify!($letter)), $kind)),+]
+    };
+}
+
+const ANA_AND_BEN: &[&str] = &["Ana", "Ben"];
+
+static SPECS: [Spec; 12] = [
+    Spec {
+        servers: servers!("checkout", "Checkout": A B C),
+        clients: ANA_AND_BEN,
+        requests: requests::ORDER_NUMBERS,
+        mortal: 0..0,
+        grace: Span::ms(100),
+    },
+    Spec {
+        servers: servers!("server", "Server": A),
+        clients: ANA_AND_BEN,
+        requests: requests::CHARGE_ONCE,
+        mortal: 0..0,
+        grace: Span::ms(100),
+    },
+    Spec {
+        servers: &[("Shop A", "shop"), ("Warehouse B", "warehouse")],
+        clients: ANA_AND_BEN,
+        requests: requests::SHIP_ONCE,
+        mortal: 0..0,
+        grace: Span::ms(1_000),
+    },
+    Spec {
+        servers: servers!("server", "Server": A B C),
+        clients: ANA_AND_BEN,
+        requests: requests::LIKE_COUNTER,
+        mortal: 0..0,
+        grace: Span::ms(1_000),
+    },
+    Spec {
+        servers: servers!("server", "Server": A B C D E F G H I),
+        clients: ANA_AND_BEN,
+        requests: requests::GOSSIP,
+        mortal: 0..9,
+        grace: Span::ms(2_000),
+    },
+    Spec {
+        servers: servers!("server", "Server": A B C),
+        clients: &[],
+        requests: &[],
+        mortal: 0..3,
+        grace: Span::ms(1_500),
+    },
+    Spec {
+        servers: &[("Leader A", "server"), ("Follower B", "server"), ("Follower C", "server")],
+        clients: &["Ana", "Ben", "Cleo"],
+        requests: requests::OWN_WRITES,
+        mortal: 0..0,
+        grace: Span::ms(1_000),
+    },
+    Spec {
+        servers: &[
+            ("Worker A", "worker"),
+            ("Worker B", "worker"),
+            ("Coordinator C", "coordinator"),
+        ],
+        clients: ANA_AND_BEN,
+        requests: requests::FENCED_LEASE,
+        mortal: 0..2,
+        grace: Span::ms(1_000),
+    },
+    Spec {
+        servers: servers!("clinic", "Clinic": A B C),
+        clients: &["Doctor 1", "Doctor 2"],
+        requests: requests::REGISTER,
+        mortal: 0..3,
+        grace: Span::ms(500),
+    },
+    Spec {
+        servers: &[("Bank A", "bank"), ("Bank B", "bank"), ("Coordinator C", "coordinator")],
+        clients: ANA_AND_BEN,
+        requests: requests::TRANSFER,
+        mortal: 0..0,
+        grace: Span::ms(1_000),
+    },
+    Spec {
+        servers: servers!("controller", "Controller": A B C),
+        clients: &[],
+        requests: &[],
+        mortal: 0..3,
+        grace: Span::ms(2_000),
+    },
+    Spec {
+        servers: servers!("controller", "Controller": A B C),
+        clients: ANA_AND_BEN,
+        requests: requests::REPLICATED_LOG,
+        mortal: 0..3,
+        grace: Span::ms(1_500),
+    },
+];

@@ -1,0 +1,140 @@
+//! The costs of a solution in the run without faults, the reference's figures, and the budgets.
+
+use super::runner::Runner;
+use super::verdict::Failed;
+use crate::challenge::Challenge;
+use crate::guarantees::BUDGET;
+use crate::history::{Exhibit, Violation};
+use crate::link::Link;
+use crate::sim::sorted::sort_by_key;
+use serde::{Deserialize, Serialize};
+
+/// One cost, formatted for display.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
+pub struct Cost {
+    pub label: String,
+    pub yours: String,
+    pub reference: String,
+}
+
+#[derive(Copy, Clone, PartialEq)]
+enum Measure {
+    /// Messages between servers, or with the store, per unit.
+    Messages,
+    /// Handlers that change a disk, per unit.
+    DiskWrites,
+    /// The median time of a request, in milliseconds.
+    Wait,
+    Lines,
+}
+
+/// The costs of a challenge. All figures are in tenths.
+struct Table {
+    /// The unit of work, such as "order".
+    unit: &'static str,
+    /// The type of the requests that count, or `None` for all.
+    counted: Option<&'static str>,
+    references: &'static [(Measure, u64)],
+    budget: Option<(Measure, u64)>,
+}
+
+fn table(challenge: Challenge) -> Table {
+    use Measure::{DiskWrites, Lines, Messages, Wait};
+    let (unit, counted, references): (_, _, &[_]) = match challenge {
+        Challenge::OrderNumbers => ("number", None, &[(DiskWrites, 1), (Lines, 130)]),
+        Challenge::ChargeOnce => ("payment", None, &[(DiskWrites, 10), (Lines, 130)]),
+        Challenge::ShipOnce => ("order", Some("order"), &[(Messages, 6), (Lines, 250)]),
+        Challenge::LikeCounter => ("like", Some("like"), &[(Messages, 21), (Lines, 150)]),
+        Challenge::Gossip => ("post", Some("post"), &[(Messages, 64), (Lines, 210)]),
+        Challenge::FailureDetector => ("second", None, &[(Messages, 225), (Lines, 190)]),
+        Challenge::OwnWrites => ("load", Some("load"), &[(Wait, 200), (Lines, 280)]),
+        Challenge::FencedLease => ("price", None, &[(Messages, 70), (Lines, 540)]),
+        Challenge::Register => ("request", None, &[(Messages, 80), (Wait, 600), (Lines, 440)]),
+        Challenge::Transfer => ("transfer", None, &[(Messages, 60), (Wait, 400), (Lines, 500)]),
+        Challenge::Election => ("second", None, &[(Messages, 210), (Lines, 470)]),
+        Challenge::ReplicatedLog => ("entry", None, &[(Messages, 132), (Wait, 500), (Lines, 670)]),
+    };
+    let budget = match challenge {
+        Challenge::Gossip => Some((Messages, 80)),
+        Challenge::OwnWrites => Some((Wait, 200)),
+        _ => None,
+    };
+    Table { unit, counted, references, budget }
+}
+
+/// Returns the costs of the run of `link`, which `runner` has just played without a violation, and
+/// a failure if they exceed the budget.
+pub(super) fn measure(runner: &Runner<'_>, link: Link) -> (Vec<Cost>, Option<Failed>) {
+    let table = table(runner.challenge());
+    let cost = |(measure, reference): &(Measure, u64)| Cost {
+        label: table.label(*measure),
+        yours: measure.format(table.figure(runner, *measure)),
+        reference: measure.format(*reference),
+    };
+    let excess = table.budget.filter(|(measure, budget)| table.figure(runner, *measure) > *budget);
+    let failed = excess.map(|(measure, budget)| {
+        let exhibit =
+            |label: String, figure| Exhibit { label, value: measure.format(figure), request: None };
+        let exhibits = [
+            exhibit(table.label(measure), table.figure(runner, measure)),
+            exhibit("Budget".to_string(), budget),
+        ];
+        let text = if measure == Measure::Wait {
+            "A follower that is up to date must answer by itself."
+        } else {
+            "Every message between servers counts, including those that carry no news."
+        };
+        let violation = Violation::new(BUDGET, "The code is over the budget", text);
+        let requests = link.acts.len() as u32;
+        let link = Link { at: Some(runner.horizon().exact().to_string()), ..link };
+        Failed { requests, ..Failed::new(violation.showing(exhibits), link) }
+    });
+    (table.references.iter().map(cost).collect(), failed)
+}
+
+impl Table {
+    fn label(&self, measure: Measure) -> String {
+        match measure {
+            Measure::Messages => format!("Messages per {}", self.unit),
+            Measure::DiskWrites => format!("Disk writes per {}", self.unit),
+            Measure::Wait => format!("Typical wait per {}", self.unit),
+            Measure::Lines => "Lines of code".to_string(),
+        }
+    }
+
+    /// Returns a cost in tenths. It is rounded up, so that it never hides an excess.
+    fn figure(&self, runner: &Runner<'_>, measure: Measure) -> u64 {
+        let (challenge, requests) = (runner.challenge(), runner.history().requests.iter());
+        let requests = requests.filter(|it| self.counted.is_none_or(|kind| kind == it.kind));
+        let per_unit = |count: u64| match requests.clone().count() as u64 {
+            0 => (count * 10_000_000).div_ceil(runner.horizon().0.max(1)),
+            units => (count * 10).div_ceil(units),
+        };
+        match measure {
+            Measure::Messages => {
+                let routes = runner.messages().iter().map(|it| (it.name.from, it.name.to));
+                let internal =
+                    routes.filter(|(from, to)| from != to && !challenge.is_client(*from.max(to)));
+                per_unit(internal.count() as u64)
+            }
+            Measure::DiskWrites => per_unit(runner.disk_writes.into()),
+            Measure::Wait => {
+                let mut waits: Vec<u64> =
+                    requests.filter_map(|it| Some(it.ended?.since(it.began).0)).collect();
+                sort_by_key(&mut waits, |wait| *wait);
+                waits.get(waits.len() / 2).map_or(0, |us| us.div_ceil(100))
+            }
+            Measure::Lines => runner.protocol().source().trim().lines().count() as u64 * 10,
+        }
+    }
+}
+
+impl Measure {
+    fn format(self, tenths: u64) -> String {
+        let unit = if self == Measure::Wait { "\u{a0}ms" } else { "" };
+        match tenths % 10 {
+            0 => format!("{}{unit}", tenths / 10),
+            digit => format!("{}.{digit}{unit}", tenths / 10),
+        }
+    }
+}

@@ -1,0 +1,216 @@
+//! **Test it**: one run without faults that measures the costs, then 1,000 runs with random requests
+//! and faults, and the shortening of the first failures.
+//!
+//! A [`Test`] hands out [`Task`]s, which may run anywhere and finish in any order. It reads their
+//! results in the order of the seeds, so the verdict does not depend on how the work was divided.
+
+mod costs;
+mod nemesis;
+mod runner;
+mod shorten;
+mod task;
+mod verdict;
+mod workloads;
+
+pub use costs::Cost;
+pub use task::{Task, TaskResult, Work, begin};
+pub use verdict::{Failed, Verdict};
+
+use crate::challenge::Challenge;
+use crate::link::Link;
+use crate::links::opening_link;
+use crate::sim::SortedMap;
+use nemesis::Tried;
+use std::ops::RangeInclusive;
+use task::RunSummary;
+
+/// Number of runs with faults.
+pub const RUNS: u32 = 1_000;
+
+/// Number of seeds in one task.
+const BATCH: u32 = 20;
+/// Maximum number of failures that are shortened.
+const FAILURES_MAX: usize = 5;
+/// Number of runs after the first failure in which the test looks for a simpler one.
+const RUNS_AFTER_FAILURE: u32 = 200;
+/// The engine steps that a test may use from its start. The rest of its limit grows with each run,
+/// so that slow code is stopped early.
+const STEPS_ADVANCED: u64 = 200_000_000;
+
+/// Returns the number of engine steps that the first `runs` runs of a test may use.
+fn steps_allowed(runs: u32) -> u64 {
+    let per_run = (script::limits::TEST_STEPS - STEPS_ADVANCED) / u64::from(RUNS);
+    STEPS_ADVANCED + per_run * u64::from(runs)
+}
+
+/// The state of a test.
+#[derive(Clone, Debug)]
+pub struct Test {
+    /// The challenge and the code.
+    link: Link,
+    seeds: RangeInclusive<u32>,
+    has_started: bool,
+    /// The first seed that no task covers yet.
+    next_seed: u32,
+    /// The costs, once the run without faults has ended.
+    costs: Option<Vec<Cost>>,
+    /// The results that wait for those of lower seeds.
+    unread: SortedMap<u32, RunSummary>,
+    runs: u32,
+    steps: u64,
+    tried: Tried,
+    /// The seeds that failed, in order.
+    failing: Vec<u32>,
+    /// Number of those seeds that have been handed out for shortening.
+    shortening: usize,
+    shortened: SortedMap<u32, Failed>,
+    /// A failure that ends the test at once.
+    fatal: Option<Failed>,
+}
+
+impl Test {
+    pub fn new(challenge: Challenge, source: &str) -> Test {
+        Test {
+            link: opening_link(challenge, source),
+            seeds: 1..=RUNS,
+            has_started: false,
+            next_seed: 1,
+            costs: None,
+            unread: SortedMap::new(),
+            runs: 0,
+            steps: 0,
+            tried: Tried::default(),
+            failing: Vec::new(),
+            shortening: 0,
+            shortened: SortedMap::new(),
+            fatal: None,
+        }
+    }
+
+    /// Replaces the seeds of a test that has not started. They must be below `u32::MAX`.
+    pub fn with_seeds(self, seeds: RangeInclusive<u32>) -> Test {
+        Test { next_seed: *seeds.start(), seeds, ..self }
+    }
+
+    /// Returns a task that has not been handed out yet. There may be more after the next result.
+    pub fn next_task(&mut self) -> Option<Task> {
+        if !std::mem::replace(&mut self.has_started, true) {
+            return Some(Task::Measure(self.link.clone()));
+        }
+        if self.is_over() {
+            return None;
+        }
+        if let Some(seed) = self.failing.get(self.shortening) {
+            self.shortening += 1;
+            return Some(Task::Shorten(self.link.clone(), *seed));
+        }
+        let first = self.next_seed;
+        let last = self.last_seed().min(first.saturating_add(BATCH - 1));
+        (first <= last).then(|| {
+            self.next_seed = last.saturating_add(1);
+            let steps = steps_allowed(last - self.seeds.start() + 1) - self.steps;
+            Task::Try { link: self.link.clone(), seeds: (first, last), steps }
+        })
+    }
+
+    pub fn record(&mut self, result: TaskResult) {
+        match result {
+            TaskResult::Measured(costs, failed) => (self.costs, self.fatal) = (Some(costs), failed),
+            TaskResult::Tried(runs) => self.unread.extend(runs),
+            TaskResult::Shortened(seed, failed) => drop(self.shortened.insert(seed, failed)),
+        }
+        while self.costs.is_some() && self.fatal.is_none() && self.has_runs_left() {
+            let seed = self.seeds.start() + self.runs;
+            let Some(run) = self.unread.remove(&seed) else { break };
+            self.read(seed, &run);
+        }
+    }
+
+    /// Does all the remaining work on this thread. No task may be unfinished.
+    pub fn finish(mut self) -> Verdict {
+        loop {
+            if let Some(verdict) = self.verdict() {
+                return verdict;
+            }
+            let task = self.next_task().expect("a test without a verdict has a task");
+            self.record(task.run());
+        }
+    }
+
+    /// Returns the number of runs with faults that have been judged.
+    pub fn runs(&self) -> u32 {
+        self.runs
+    }
+
+    pub fn total_runs(&self) -> u32 {
+        self.seeds.clone().count() as u32
+    }
+
+    /// Returns the kinds of request and fault in those runs, each with its count.
+    pub fn tried(&self) -> Vec<(&'static str, u32)> {
+        self.tried.labeled()
+    }
+
+    /// Returns the costs, or nothing while they are unknown.
+    pub fn costs(&self) -> &[Cost] {
+        self.costs.as_deref().unwrap_or_default()
+    }
+
+    /// Returns the simplest failure so far. A simpler one may follow until there is a verdict.
+    pub fn failure(&self) -> Option<&Failed> {
+        let mut best: Option<&Failed> = None;
+        for failed in self.failing.iter().map_while(|seed| self.shortened.get(seed)) {
+            if best.is_none_or(|best| !best.is_simple() && failed.size() < best.size()) {
+                best = Some(failed);
+            }
+        }
+        self.fatal.as_ref().or(best)
+    }
+
+    /// Returns the verdict, once no further result can change it.
+    pub fn verdict(&self) -> Option<Verdict> {
+        self.is_over().then(|| match self.failure() {
+            Some(failed) => Verdict::Failed(failed.clone()),
+            None => Verdict::Passed { runs: self.runs, costs: self.costs().to_vec() },
+        })
+    }
+
+    fn is_over(&self) -> bool {
+        let is_shortened = |seed| self.shortened.contains_key(seed);
+        self.fatal.is_some()
+            || self.failure().is_some_and(Failed::is_simple)
+            || self.costs.is_some()
+                && !self.has_runs_left()
+                && self.failing.iter().all(is_shortened)
+    }
+
+    fn has_runs_left(&self) -> bool {
+        self.seeds.start() + self.runs <= self.last_seed()
+    }
+
+    /// Returns the last seed that counts, as far as the runs that have been read tell.
+    fn last_seed(&self) -> u32 {
+        let is_cut_short = self.failing.len() == FAILURES_MAX || self.is_too_slow();
+        match self.failing.first() {
+            _ if is_cut_short => self.seeds.start() + self.runs - 1,
+            Some(first) => first.saturating_add(RUNS_AFTER_FAILURE).min(*self.seeds.end()),
+            None => *self.seeds.end(),
+        }
+    }
+
+    fn is_too_slow(&self) -> bool {
+        self.steps > steps_allowed(self.runs)
+    }
+
+    fn read(&mut self, seed: u32, run: &RunSummary) {
+        self.runs += 1;
+        self.steps += run.steps;
+        self.tried.add(&run.tried);
+        if run.has_failed {
+            self.failing.push(seed);
+        }
+        if self.is_too_slow() && self.failing.is_empty() {
+            self.fatal = Some(Failed::too_slow(self.link.clone(), seed));
+        }
+    }
+}

@@ -1,0 +1,170 @@
+//! Plays runs without recording them. A run ends at its first violation, or once every request and
+//! fault has had the time that the judges allow.
+
+use crate::challenge::Challenge;
+use crate::guarantees::LIMIT;
+use crate::history::{History, Violation};
+use crate::lesson::{Lesson, intervention, limits};
+use crate::link::Link;
+use crate::live::shown_time;
+use crate::protocol::{PATIENCE, Scripted};
+use crate::run::recorder::cast;
+use crate::run::trace::Actor;
+use crate::run::trial::{Breach, Observation, Trial};
+use crate::sim::simulation::Priority;
+use crate::sim::{Effect, Envelope, Intervention, NodeId, Simulation, Span, Step, Time, World};
+
+pub(super) struct Runner<'p> {
+    protocol: &'p Scripted,
+    cast: Vec<Actor>,
+    initial_world: World<Scripted>,
+    simulation: Simulation<'p, Scripted>,
+    /// The time up to which the run continues at least.
+    horizon: Time,
+    /// The violation that ended the run, and the same for the shrinker.
+    failure: Option<(Violation, Breach)>,
+    /// Number of handlers in this run that changed a disk.
+    pub(super) disk_writes: u32,
+    /// Number of events in all runs.
+    pub(super) events: u64,
+}
+
+impl<'p> Runner<'p> {
+    pub(super) fn new(protocol: &'p Scripted) -> Runner<'p> {
+        let simulation = Simulation::new(protocol, protocol.network(), 1, limits(Span(0)));
+        Runner {
+            protocol,
+            cast: cast(protocol),
+            initial_world: simulation.world().clone(),
+            simulation,
+            horizon: Time(0),
+            failure: None,
+            disk_writes: 0,
+            events: 0,
+        }
+    }
+
+    pub(super) fn protocol(&self) -> &'p Scripted {
+        self.protocol
+    }
+
+    pub(super) fn challenge(&self) -> Challenge {
+        self.protocol.challenge
+    }
+
+    pub(super) fn history(&self) -> &History {
+        self.simulation.world().history()
+    }
+
+    pub(super) fn messages(&self) -> &[Envelope<Scripted>] {
+        self.simulation.flights()
+    }
+
+    pub(super) fn horizon(&self) -> Time {
+        self.horizon
+    }
+
+    pub(super) fn has_failed(&self) -> bool {
+        self.failure.is_some()
+    }
+
+    pub(super) fn failure(&self) -> Option<&(Violation, Breach)> {
+        self.failure.as_ref()
+    }
+
+    /// Plays the whole run of `link`, and returns its failure.
+    pub(super) fn play(&mut self, link: &Link) -> Option<&(Violation, Breach)> {
+        self.restart(link);
+        while self.next_step().is_some() {}
+        self.failure()
+    }
+
+    pub(super) fn next_step(&mut self) -> Option<Step<Scripted>> {
+        while self.failure.is_none() {
+            match self.simulation.step_until(self.horizon) {
+                Ok(Some(step)) => {
+                    self.record(&step);
+                    return Some(step);
+                }
+                Ok(None) if self.horizon < self.recovery_time() => {
+                    self.horizon = self.recovery_time();
+                }
+                Ok(None) => break,
+                Err(_) => {
+                    let text = "Send fewer messages, or run timers less often.";
+                    let violation = Violation::new(LIMIT, "A run has too many events", text);
+                    self.fail(Violation { time: self.simulation.now(), ..violation });
+                }
+            }
+        }
+        None
+    }
+
+    fn record(&mut self, step: &Step<Scripted>) {
+        use crate::protocol::Note::Handled;
+        self.events += 1;
+        let is_write = |(_, effect): &(NodeId, Effect<Scripted>)| matches!(effect, Effect::Note(Handled(call)) if call.changes_disk);
+        self.disk_writes += u32::from(step.applied.effects.iter().any(is_write));
+        if let Some(violation) = self.history().violations.first() {
+            self.fail(violation.clone());
+        }
+    }
+
+    fn fail(&mut self, violation: Violation) {
+        let Violation { guarantee, time, .. } = violation;
+        let breach = Breach { guarantee, time, is_final: false, why: violation.title.clone() };
+        self.failure = Some((violation, breach));
+    }
+
+    /// Returns the time by which the judges have seen whether the servers recover from the faults.
+    fn recovery_time(&self) -> Time {
+        let watched_for = match self.challenge() {
+            Challenge::FailureDetector => Span::ms(200),
+            // The leader must also be kept.
+            Challenge::Election => Span::ms(1_000),
+            _ => Span(0),
+        };
+        let last_fault = self.history().faults.last_end().unwrap_or_default();
+        last_fault.after(self.challenge().spec().grace).after(watched_for)
+    }
+}
+
+impl Trial for Runner<'_> {
+    fn cast(&self) -> &[Actor] {
+        &self.cast
+    }
+
+    fn keeps_time(&self, node: NodeId) -> bool {
+        self.challenge().is_server(node)
+    }
+
+    fn restart(&mut self, link: &Link) {
+        let seed = link.param("seed").and_then(|seed| seed.parse().ok()).unwrap_or(1);
+        self.simulation.restart(&self.initial_world, seed);
+        (self.failure, self.disk_writes) = (None, 0);
+        self.horizon = shown_time(link).unwrap_or_default();
+        for text in &link.acts {
+            self.post(text);
+        }
+    }
+
+    fn post(&mut self, text: &str) -> bool {
+        let Ok((time, intervention)) = intervention::parse(self.protocol, &self.cast, text) else {
+            return false;
+        };
+        let is_request = matches!(intervention, Intervention::Command(..));
+        self.horizon = self.horizon.max(if is_request { time.after(PATIENCE) } else { time });
+        self.simulation.post((time, Priority::Person), intervention, 0, None);
+        true
+    }
+
+    fn step(&mut self, seen: &mut Observation) -> bool {
+        let step = self.next_step();
+        seen.time = self.simulation.now();
+        step.is_some()
+    }
+
+    fn breaches(&self) -> &[Breach] {
+        self.failure.as_ref().map_or(&[], |(_, breach)| std::slice::from_ref(breach))
+    }
+}

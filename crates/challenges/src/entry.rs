@@ -1,0 +1,21 @@
+//! The entry points into the challenges' code. A release page loads each part on demand, under the
+//! names that a pattern called `write` would have.
+
+use crate::free_play::FreePlay;
+use crate::lesson::{AnyLesson, Entry, Lesson};
+use crate::live::{self, Engine, Play};
+use crate::protocol::Scripted;
+use ::lesson::split_point;
+
+fn erased() -> &'static dyn AnyLesson {
+    static LESSON: &dyn AnyLesson = &Entry::<Scripted>::with_parts(
+        Scripted::begin_check,
+        play,
+        <FreePlay as Play<Scripted>>::SETUP,
+        <FreePlay as Play<Scripted>>::FAULTS,
+    );
+    LESSON
+}
+
+split_point!("write", pub fn lesson() -> &'static dyn AnyLesson = erased);
+split_point!("write_live", fn play() -> Engine = live::engine::<Scripted, FreePlay>);

@@ -1,0 +1,175 @@
+//! The record of a run that the judges read: requests with their outcomes, faults, and the
+//! violations found so far. A run is judged up to its first violation.
+
+mod faults;
+mod request;
+mod violation;
+
+pub(crate) use faults::Faults;
+pub use request::{Outcome, Request};
+pub use violation::{Exhibit, Violation};
+
+use crate::challenge::Challenge;
+use crate::guarantees::NO_ERROR;
+use crate::json;
+use crate::judges::{self, Watch};
+use crate::protocol::{Command, Handled, Message, Note};
+use crate::sim::fault::Disturbance;
+use crate::sim::{Fault, NodeId, Time};
+use serde_json::Value;
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct History {
+    /// The challenge, which the first note of a run names.
+    pub(crate) challenge: Challenge,
+    /// Every request, in the order in which they were sent.
+    pub requests: Vec<Request>,
+    /// The first violation. It may be followed by the first error in the code.
+    pub violations: Vec<Violation>,
+    /// The reason why the run went beyond the challenge's assumptions, after which only errors in
+    /// the code are reported.
+    pub unjudged: Option<&'static str>,
+    /// The time of the latest note or fault.
+    pub(crate) now: Time,
+    pub(crate) faults: Faults,
+    pub(crate) watch: Watch,
+    /// The store's prices, as a JSON array.
+    pub(crate) prices: Rc<Value>,
+    /// Number of requests and outcomes so far, which orders those that share a time.
+    ticks: u32,
+}
+
+impl Default for History {
+    fn default() -> History {
+        History {
+            challenge: Challenge::OrderNumbers,
+            requests: Vec::new(),
+            violations: Vec::new(),
+            unjudged: None,
+            now: Time(0),
+            faults: Faults::default(),
+            watch: Watch::default(),
+            prices: Rc::new(Value::Array(Vec::new())),
+            ticks: 0,
+        }
+    }
+}
+
+impl History {
+    /// Returns the request with this id.
+    pub fn request(&self, id: u32) -> Option<&Request> {
+        self.requests.iter().rfind(|request| request.id == id)
+    }
+
+    /// Returns the requests of one type.
+    pub fn of_kind<'h>(
+        &'h self,
+        kind: &'h str,
+    ) -> impl DoubleEndedIterator<Item = &'h Request> + Clone {
+        self.requests.iter().filter(move |request| request.kind == kind)
+    }
+
+    pub(crate) fn remember(&mut self, now: Time, who: NodeId, note: &Note) {
+        self.advance(now);
+        match note {
+            Note::Booted { challenge, has_random_faults } => {
+                self.challenge = *challenge;
+                if *has_random_faults {
+                    self.unjudged = Some("the link loses or repeats messages at random");
+                }
+                self.faults.record(*challenge, now, &Fault::Restart(who));
+            }
+            Note::Handled(handled) => self.record_call(who, handled),
+            Note::Asked { id, command } => self.record_request(*id, who, command),
+            Note::Answered { id, message } => self.end(*id, outcome_of(message)),
+            Note::TimedOut(id) => self.end(*id, Outcome::TimedOut),
+            Note::AnsweredAgain { id, message } => {
+                self.judge(|it| judges::repeated(it, *id, &outcome_of(message)));
+            }
+            Note::Overdue(id) => self.judge(|it| judges::overdue(it, *id)),
+            Note::Stored { by, prices } => {
+                let prices = json::parse(prices);
+                self.judge(|it| judges::stored(it, *by, &prices));
+                self.prices = Rc::new(prices);
+            }
+            Note::Unexpected(why) => {
+                self.report_error(Violation::new(NO_ERROR, "A message cannot be handled", why));
+            }
+            Note::Watched | Note::Busy | Note::Retried(_) | Note::Fenced { .. } => {}
+        }
+    }
+
+    pub(crate) fn record_fault(&mut self, now: Time, fault: &Fault) {
+        self.advance(now);
+        self.unjudged = self.unjudged.or(faults::unexpected_fault(self.challenge, now, fault));
+        self.faults.record(self.challenge, now, fault);
+        if let Fault::Crash(node) = fault {
+            self.watch.forget(*node);
+        }
+    }
+
+    pub(crate) fn record_disturbance(&mut self, now: Time, disturbance: &Disturbance) {
+        self.faults.record_disturbance(self.challenge, now, disturbance);
+        self.unjudged = self.unjudged.or(self.faults.unexpected(self.challenge, disturbance));
+    }
+
+    /// Moves on to `now`. A deadline of a watched challenge may have passed since the last event.
+    fn advance(&mut self, now: Time) {
+        if std::mem::replace(&mut self.now, now) < now && self.challenge.is_watched() {
+            self.judge(judges::watched);
+        }
+    }
+
+    fn record_call(&mut self, server: NodeId, handled: &Handled) {
+        match &handled.result {
+            Err(error) => self.report_error(Violation::of_error(self.challenge, server, error)),
+            Ok(step) if self.challenge.is_watched() => {
+                if handled.changes_disk || handled.changes_memory || !self.watch.knows(server) {
+                    let seen = self.watch.update(self.challenge, self.now, server, step);
+                    self.judge(|it| seen.and_then(|()| judges::watched(it)));
+                }
+            }
+            Ok(_) => {}
+        }
+    }
+
+    fn record_request(&mut self, id: u32, client: NodeId, command: &Command) {
+        self.ticks += 1;
+        let request = Request::new(id, client, command, (self.now, self.ticks));
+        self.unjudged = self.unjudged.or(judges::unexpected_request(self, &request));
+        self.requests.push(request);
+    }
+
+    fn end(&mut self, id: u32, outcome: Outcome) {
+        self.ticks += 1;
+        let Some(index) = self.requests.iter().rposition(|request| request.id == id) else {
+            return;
+        };
+        self.requests[index].end(outcome, (self.now, self.ticks));
+        self.judge(|it| judges::ended(it, &it.requests[index]));
+    }
+
+    fn judge(&mut self, rule: impl FnOnce(&History) -> Result<(), Violation>) {
+        if self.violations.is_empty()
+            && self.unjudged.is_none()
+            && let Err(violation) = rule(self)
+        {
+            self.violations.push(Violation { time: self.now, ..violation });
+        }
+    }
+
+    fn report_error(&mut self, violation: Violation) {
+        if self.violations.iter().all(|known| known.guarantee != NO_ERROR) {
+            self.violations.push(Violation { time: self.now, ..violation });
+        }
+    }
+}
+
+fn outcome_of(answer: &Message) -> Outcome {
+    if answer.is_refusal() {
+        Outcome::Refused
+    } else {
+        Outcome::Answered(Rc::new(json::parse(&answer.fields)))
+    }
+}

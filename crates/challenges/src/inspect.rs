@@ -1,0 +1,126 @@
+//! Reads from a trace what the page shows beside the code: the handler of an event, and the run's
+//! failure.
+
+use crate::challenge::Challenge;
+use crate::history::Violation;
+use crate::json;
+use crate::protocol::{Handled, Message, Note, Scripted, Trigger};
+use crate::run::Trace;
+use crate::run::trace::{PropertyStatus, RecordKind};
+use crate::sim::{NodeId, Span, Time};
+use script::{Action, Error};
+
+/// One call of a handler. Its texts may quote the learner's data, so show them as plain text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HandlerStep {
+    pub node: NodeId,
+    /// The server's full name.
+    pub name: &'static str,
+    /// The handler's name: a message type, a timer such as "every 100 ms", or "start".
+    pub what: String,
+    /// For a message, the sender's full name or "itself", and the fields: `{key: "k1"}`.
+    pub from: Option<(&'static str, String)>,
+    /// The first and last line of the handler.
+    pub lines: Option<(u32, u32)>,
+    /// Each effect with its line: "Sent pay_ok {receipt: 1} to Ana".
+    pub effects: Vec<(u32, String)>,
+    pub error: Option<Error>,
+    /// Whether the call changed no state, and neither sent nor logged anything.
+    pub is_idle: bool,
+}
+
+/// The first violation of a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failure {
+    pub violation: Violation,
+    /// The event at which the judge found it.
+    pub event: u32,
+    /// The event to blame, which for a wrong answer is the one that sent it.
+    pub decisive_event: u32,
+    /// The time of `decisive_event`.
+    pub decisive_time: Time,
+}
+
+/// Returns the call of the learner's code at `event`, if there was one.
+pub fn handled(trace: &Trace, event: u32) -> Option<HandlerStep> {
+    trace.with_shot::<Scripted, _>(event, |protocol, shot| {
+        let notes = shot.notes();
+        let own = &notes[notes.partition_point(|(at, ..)| *at < shot.event)..];
+        own.iter().find_map(|(_, node, note)| match note {
+            Note::Handled(call) if call.lines.is_some() || call.result.is_err() => {
+                let sent = trace.record(shot.event).sent.iter();
+                let sent = sent.filter(|id| trace.letters[**id as usize].copy_of.is_none()).count();
+                Some(describe(protocol, *node, call, sent))
+            }
+            _ => None,
+        })
+    })?
+}
+
+/// Returns the first violation in `trace`. In a live run, it may lie ahead of the time shown.
+pub fn failure(trace: &Trace) -> Option<Failure> {
+    let events = trace.verdicts.iter().filter_map(|verdict| match verdict.standing {
+        PropertyStatus::Broken(event, _) => Some(event),
+        _ => None,
+    });
+    let event = events.min()?;
+    let (challenge, violation) = trace.with_shot::<Scripted, _>(event, |protocol, shot| {
+        Some((protocol.challenge, shot.world.history().violations.first()?.clone()))
+    })??;
+    let record = trace.record(event);
+    let is_received = record.kind == RecordKind::Deliver
+        && record.node.is_some_and(|node| !challenge.is_server(node));
+    let decisive_event = record.cause.filter(|_| is_received).unwrap_or(event);
+    let decisive_time = trace.record(decisive_event).time;
+    Some(Failure { violation, event, decisive_event, decisive_time })
+}
+
+/// Describes `call`, of whose messages only `sent` left the node.
+fn describe(protocol: &Scripted, node: NodeId, call: &Handled, sent: usize) -> HandlerStep {
+    let challenge = protocol.challenge;
+    let (what, from) = match &call.trigger {
+        Trigger::Start => ("start".to_string(), None),
+        Trigger::Timer(name) => (name.to_string(), None),
+        Trigger::Message { from, message } => {
+            let sender = name_for(challenge, node, *from);
+            (message.kind.to_string(), Some((sender, json::show_fields(&message.fields))))
+        }
+    };
+    let outline = protocol.outline(node).ok();
+    let timer_name = |timer: &u8| {
+        let handler = outline.as_ref().and_then(|it| it.handlers.get(usize::from(*timer)));
+        handler.map_or("", |handler| &handler.name)
+    };
+    let mut sends = 0;
+    let mut text = |action: &Action| match action {
+        Action::Send { to, kind, fields } => {
+            sends += 1;
+            let verb = if sends <= sent { "Sent" } else { "Crashed before sending" };
+            let message = Message { kind: kind.clone(), fields: fields.clone() };
+            format!("{verb} {message} to {}", name_for(challenge, node, NodeId(*to as u16)))
+        }
+        Action::Arm { timer, least, most } => {
+            let (least, most) = (Span::ms((*least).into()), Span::ms((*most).into()));
+            let wait = if least == most { least.to_string() } else { format!("{least} to {most}") };
+            format!("Set the timer “{}” for {wait}", timer_name(timer))
+        }
+        Action::Cancel { timer } => format!("Canceled the timer “{}”", timer_name(timer)),
+        Action::Log(text) => format!("Logged {text}"),
+    };
+    let effects = call.result.iter().flat_map(|step| &step.effects);
+    HandlerStep {
+        node,
+        name: challenge.name_of(node),
+        what,
+        from,
+        lines: call.lines,
+        effects: effects.map(|effect| (effect.line, text(&effect.action))).collect(),
+        error: call.result.as_ref().err().cloned(),
+        is_idle: call.is_idle(),
+    }
+}
+
+/// Returns the name of `other` in a sentence about `node`.
+fn name_for(challenge: Challenge, node: NodeId, other: NodeId) -> &'static str {
+    if other == node { "itself" } else { challenge.name_of(other) }
+}

@@ -1,0 +1,79 @@
+//! Decides whether a request that was refused or not answered had to succeed.
+
+use super::{Ruling, asked, label, server_of, transfer};
+use crate::challenge::Challenge;
+use crate::guarantees::ANSWERS;
+use crate::history::{Exhibit, History, Outcome, Request, Violation};
+use crate::protocol::{PATIENCE, PROMPT};
+use crate::sim::Span;
+
+/// A request is alone if no other is sent within this time of it.
+const ALONE: Span = Span::ms(250);
+
+/// Judges a request that ended without success.
+pub(super) fn unanswered(history: &History, request: &Request) -> Ruling {
+    prompt(history, request)?;
+    let grace = history.challenge.spec().grace;
+    let is_bound = !history.challenge.always_answers()
+        && history.faults.is_calm(grace, request.began)
+        && is_reachable(history, request)
+        && is_easy(history, request);
+    if !is_bound {
+        return Ok(());
+    }
+    let server = server_of(history, request);
+    let text = format!(
+        "{server} was running, and no fault that excuses it had been in effect for {grace}, so \
+         this request had to succeed."
+    );
+    Err(violation(history, request, &text, PATIENCE))
+}
+
+/// Judges a request that has not succeeded by the deadline for a prompt answer.
+pub(super) fn prompt(history: &History, request: &Request) -> Ruling {
+    let reason = if history.challenge.always_answers() {
+        "even if it cannot reach the others"
+    } else if transfer::is_settled(history, request) {
+        "because no transfer was in progress"
+    } else {
+        return Ok(());
+    };
+    if !is_reachable(history, request) {
+        return Ok(());
+    }
+    let server = server_of(history, request);
+    let text = format!("{server} was running, so it had to answer within {PROMPT}, {reason}.");
+    Err(violation(history, request, &text, PROMPT))
+}
+
+fn is_reachable(history: &History, request: &Request) -> bool {
+    history.faults.has_run_since(request.server, request.began)
+        && history.faults.has_reached(request.client, request.began)
+}
+
+/// Whether `request` meets the challenge's further conditions for success in a calm period.
+fn is_easy(history: &History, request: &Request) -> bool {
+    let distances = history.requests.iter().filter(|other| other.id != request.id);
+    let distances = distances.map(|other| Span(other.began.0.abs_diff(request.began.0)));
+    let is_alone = || distances.clone().all(|distance| distance > ALONE);
+    let grace = history.challenge.spec().grace;
+    match history.challenge {
+        Challenge::FencedLease => distances.clone().filter(|it| *it < grace).count() <= 1,
+        Challenge::Transfer => is_alone() && transfer::is_easy(history, request),
+        // The start counts as a fault, because there is no leader yet.
+        Challenge::ReplicatedLog => is_alone() && request.began.0 >= grace.0,
+        _ => true,
+    }
+}
+
+fn violation(history: &History, request: &Request, text: &str, deadline: Span) -> Violation {
+    let server = server_of(history, request);
+    let (title, label, value) = if request.outcome == Outcome::Refused {
+        (format!("{server} refused a request"), label(history, request, "got"), "a refusal")
+    } else {
+        let client = history.challenge.name_of(request.client);
+        (format!("{server} did not answer"), format!("After {deadline}, {client} had"), "no answer")
+    };
+    let outcome = Exhibit { label, value: value.to_string(), request: Some(request.id) };
+    Violation::new(ANSWERS, &title, text).showing([asked(history, request), outcome])
+}

@@ -1,0 +1,30 @@
+//! **Write it yourself**: challenges in which the learner's JavaScript runs on the servers.
+//!
+//! All challenges share one pattern, [`Scripted`], whose link names the challenge and carries the
+//! code. Clients and the store are nodes written in Rust. `history` records what they observe,
+//! `judges` applies each challenge's rules to that record, and `check` tests the code in many runs.
+
+use ::lesson::{draw, kit, lesson, link, live, run, sim};
+
+mod challenge;
+pub mod check;
+mod entry;
+mod free_play;
+pub mod guarantees;
+pub mod history;
+mod inspect;
+mod json;
+mod judges;
+mod links;
+mod presentation;
+pub mod protocol;
+mod requests;
+pub mod scene;
+pub mod texts;
+
+pub use challenge::{Challenge, Spec};
+pub use entry::lesson;
+pub use inspect::{Failure, HandlerStep, failure, handled};
+pub use links::{PATTERN, challenge_of, opening_link, source_of, with_code};
+pub use protocol::Scripted;
+pub use requests::{Field, RequestKind};

@@ -1,0 +1,40 @@
+//! The links of challenges: `#/write?challenge=register&code=1…&live=on`. `code` is the packed
+//! source.
+
+use crate::challenge::Challenge;
+use crate::lesson::{Param, Params};
+use crate::link::Link;
+use crate::live::MODE;
+use script::UnpackError;
+
+/// The pattern's name in links.
+pub const PATTERN: &str = "write";
+
+pub(crate) const CHALLENGE: &str = "challenge";
+const CODE: &str = "code";
+
+pub(crate) fn params() -> Params {
+    let challenge = Param::choice::<Challenge>(CHALLENGE, "Challenge");
+    Params::new(vec![challenge.about("Which task the code solves")]).with_text(CODE)
+}
+
+/// Returns the link of a new live run of `source`.
+pub fn opening_link(challenge: Challenge, source: &str) -> Link {
+    let link = Link::of(PATTERN).with_param(CHALLENGE, Some(challenge.name()));
+    with_code(link, source).with_param(MODE.0, Some(MODE.1))
+}
+
+/// Returns `link` with other code, and without the digest of its former run.
+pub fn with_code(link: Link, source: &str) -> Link {
+    Link { run: None, ..link.with_param(CODE, Some(&script::pack(source))) }
+}
+
+/// Returns the challenge of `link`. A link without a valid name opens the first challenge.
+pub fn challenge_of(link: &Link) -> Challenge {
+    params().resolve(&link.params).0.choice(CHALLENGE)
+}
+
+/// Returns the code in `link`, or `None` if it has none.
+pub fn source_of(link: &Link) -> Option<Result<String, UnpackError>> {
+    link.param(CODE).filter(|code| !code.is_empty()).map(script::unpack)
+}

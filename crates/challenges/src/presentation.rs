@@ -1,0 +1,182 @@
+//! The challenges as a `Lesson`: their settings, commands, cards and captions.
+
+use crate::challenge::Challenge;
+use crate::draw::{Room, Scene};
+use crate::kit::cards::with_status;
+use crate::kit::words::listed;
+use crate::lesson::storyboard::Storyboard;
+use crate::lesson::{
+    About, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Lesson, MessageRole, Metric, Moment,
+    Params, Phrases, Preset, Row, Run, Shot, Tone, Values,
+};
+use crate::protocol::{Command, HOP, Message, Node, Note, PATIENCE, Scripted, Trigger};
+use crate::requests::RequestKind;
+use crate::sim::{Delay, Event, Fault, Network, NodeId, Span, World};
+use crate::{guarantees, json, links, scene};
+
+static STORYBOARD: Storyboard =
+    Storyboard { chapters: &[], settings: &[], value_names: &[], words: &[], suggested: &[] };
+
+impl Lesson for Scripted {
+    fn about() -> About {
+        About {
+            name: links::PATTERN,
+            title: "Write it yourself",
+            scenario: "Your code",
+            idea: "You write a server’s handlers in JavaScript, and the lab runs them with faults.",
+            omitted: "",
+            trade_offs: &[],
+            sources: &[],
+        }
+    }
+
+    fn params() -> Params {
+        links::params()
+    }
+
+    fn new(values: &Values) -> Self {
+        let random_rate = values.count("loss") + values.count("dup");
+        Scripted::from_packed(values.choice(links::CHALLENGE), values.text(), random_rate)
+    }
+
+    fn network(&self) -> Network {
+        Network::calm(Delay::Constant(HOP))
+    }
+
+    fn script(&self) -> Vec<Cue<Self>> {
+        Vec::new()
+    }
+
+    fn beats(&self) -> Vec<Beat<Self>> {
+        Vec::new()
+    }
+
+    fn presets() -> &'static [Preset] {
+        &[]
+    }
+
+    fn commands(&self) -> Vec<CommandSpec> {
+        self.challenge.spec().requests.iter().map(RequestKind::command_spec).collect()
+    }
+
+    fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
+        let kind = self.challenge.spec().requests.iter().find(|kind| kind.verb == verb);
+        let command = kind.and_then(|kind| kind.command(self.challenge, args));
+        command.ok_or_else(|| "this challenge has no such request".to_string())
+    }
+
+    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
+        let rows = match world.node(node) {
+            Node::Server(server) => {
+                let disk = rows_of("disk", &server.disk, Row::durable);
+                let memory = rows_of("memory", &server.memory, Row::volatile);
+                [disk, memory].concat()
+            }
+            Node::Store(store) => vec![
+                Row::durable("prices", &store.prices),
+                Row::durable("highest token", store.highest),
+            ],
+            Node::Client(client) => {
+                let open = client
+                    .open
+                    .iter()
+                    .map(|(id, _, message)| Row::volatile(&format!("request {id}"), message));
+                client.token.iter().map(|token| Row::durable("token", token)).chain(open).collect()
+            }
+        };
+        with_status(Card { rows, ..Card::default() }, world.slot(node).status)
+    }
+
+    fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
+        match world.node(node) {
+            Node::Server(server) if server.error.is_some() => ("error".to_string(), Tone::Bad),
+            _ => (String::new(), Tone::Plain),
+        }
+    }
+
+    fn look(message: &Message) -> MessageRole {
+        if message.is_answer() { MessageRole::Answer } else { MessageRole::Request }
+    }
+
+    fn bytes(message: &Message) -> u64 {
+        (message.kind.len() + message.fields.len()) as u64
+    }
+
+    fn metrics(&self, _: &Run<'_, Self>) -> Vec<Metric> {
+        Vec::new()
+    }
+
+    fn phrases() -> Phrases {
+        Phrases { guarantees: guarantees::PHRASES, ..Phrases::default() }
+    }
+
+    fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
+        let name = |node: NodeId| self.challenge.name_of(node);
+        if let Some(Event::Fault(Fault::Cut(pairs))) = &moment.step.event {
+            return describe_split(self.challenge, pairs);
+        }
+        let (node, note) = moment.notes().next()?;
+        match (note, moment.step.event.as_ref()?) {
+            (Note::Handled(handled), Event::Timer { .. }) => Some(match &handled.trigger {
+                Trigger::Timer(timer) => format!("The timer “{timer}” of {} fires.", name(node)),
+                _ => format!("{} starts.", name(node)),
+            }),
+            (Note::Asked { command, .. }, _) => {
+                Some(format!("{} makes a request to {}.", name(node), name(command.to)))
+            }
+            _ => None,
+        }
+    }
+
+    fn storyboard() -> Option<&'static Storyboard> {
+        Some(&STORYBOARD)
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        scene::draw(self, shot, room)
+    }
+
+    fn linked(&self, a: NodeId, b: NodeId) -> bool {
+        self.challenge.is_server(a) || self.challenge.is_server(b)
+    }
+
+    fn can_be_cut(&self, a: NodeId, b: NodeId) -> bool {
+        let challenge = self.challenge;
+        challenge.has_lossy_clients() || challenge.is_server(a) && challenge.is_server(b)
+    }
+
+    fn begin_check(_: &Check) -> Box<dyn Checking> {
+        unreachable!("challenges declare no model checks")
+    }
+
+    fn rests_on_time() -> bool {
+        true
+    }
+
+    fn settle(&self) -> Span {
+        Span(self.challenge.spec().grace.0 + PATIENCE.0)
+    }
+
+    fn looks_at_seed() -> bool {
+        false
+    }
+}
+
+/// Returns a row for each field of `state`, with its whole value.
+fn rows_of(name: &str, state: &str, row: fn(&str, String) -> Row) -> Vec<Row> {
+    let fields = json::fields(state);
+    if fields.is_empty() {
+        return vec![row(name, state.to_string())];
+    }
+    fields.iter().map(|(key, value)| row(&format!("{name}.{key}"), value.to_string())).collect()
+}
+
+/// Describes a split of the servers into two groups. Clients and the store are in neither.
+fn describe_split(challenge: Challenge, pairs: &[(NodeId, NodeId)]) -> Option<String> {
+    let (far, near): (Vec<NodeId>, Vec<NodeId>) =
+        challenge.servers().partition(|node| pairs.contains(&(NodeId(0), *node)));
+    let is_split = !far.is_empty() && pairs.len() == 2 * far.len() * near.len();
+    let smaller = if far.len() <= near.len() { far } else { near };
+    let names: Vec<&str> = smaller.into_iter().map(|node| challenge.name_of(node)).collect();
+    is_split.then(|| format!("The network cuts off {} from the other servers.", listed(&names)))
+}

@@ -1,0 +1,131 @@
+//! A client, which sends requests and reports their answers and timeouts.
+
+use super::{Command, Message, Note, Scripted, Timer};
+use crate::challenge::Challenge;
+use crate::json;
+use crate::sim::{Context, Input, NodeId, Span};
+use std::rc::Rc;
+
+/// How long a client waits for an answer.
+pub(crate) const PATIENCE: Span = Span::ms(1_000);
+/// The deadline for a server that must always answer.
+pub(crate) const PROMPT: Span = Span::ms(100);
+/// The period at which a client with unreliable messages repeats a request.
+const RETRY_PERIOD: Span = Span::ms(200);
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Client {
+    /// Number of requests so far.
+    pub asked: u32,
+    /// The unanswered requests, each with its id and its server.
+    pub open: Vec<(u32, NodeId, Message)>,
+    /// The latest `token` in an answer, as JSON.
+    pub token: Option<Rc<str>>,
+}
+
+impl Client {
+    pub(super) fn rebooted(&self) -> Client {
+        Client { open: Vec::new(), ..self.clone() }
+    }
+
+    pub(super) fn step(
+        &mut self,
+        challenge: Challenge,
+        input: Input<Scripted>,
+        io: &mut Context<'_, Scripted>,
+    ) {
+        match input {
+            Input::Command(command) => self.ask(challenge, command, io),
+            Input::Message { from, message } => self.receive(challenge, from, message, io),
+            Input::Timer(Timer::Retry(id)) => {
+                if let Some((_, server, message)) = self.open.iter().find(|(it, ..)| *it == id) {
+                    io.note(Note::Retried(id));
+                    io.send(*server, message.clone());
+                    io.arm(Timer::Retry(id), RETRY_PERIOD);
+                }
+            }
+            Input::Timer(Timer::Overdue(id)) => io.note(Note::Overdue(id)),
+            Input::Timer(Timer::GiveUp(id)) => {
+                io.note(Note::TimedOut(id));
+                self.close(id, io);
+            }
+            Input::Boot | Input::Timer(_) | Input::Forced(_) => {}
+        }
+    }
+
+    fn ask(&mut self, challenge: Challenge, command: Command, io: &mut Context<'_, Scripted>) {
+        let has_tokens = challenge == Challenge::OwnWrites;
+        if has_tokens && !self.open.is_empty() {
+            return io.note(Note::Busy);
+        }
+        let id = id_of(challenge, io.me(), self.asked);
+        self.asked += 1;
+        let mut fields = command.fields.trim_end_matches('}').to_string();
+        if fields != "{" {
+            fields.push(',');
+        }
+        if has_tokens {
+            fields += &format!("\"token\":{},", self.token.as_deref().unwrap_or("null"));
+        }
+        let fields = format!("{fields}\"id\":{id}}}").into();
+        let (server, message) = (command.to, Message { kind: command.kind.into(), fields });
+        self.open.push((id, server, message.clone()));
+        io.note(Note::Asked { id, command });
+        io.send(server, message);
+        // One more millisecond lets an answer count that arrives exactly at the deadline.
+        let just_after = |span: Span| Span(span.0 + 1_000);
+        io.arm(Timer::GiveUp(id), PATIENCE);
+        if challenge.always_answers() || challenge == Challenge::Transfer {
+            io.arm(Timer::Overdue(id), just_after(PROMPT));
+        }
+        if challenge.has_lossy_clients() {
+            io.arm(Timer::Retry(id), RETRY_PERIOD);
+        }
+    }
+
+    fn receive(
+        &mut self,
+        challenge: Challenge,
+        from: NodeId,
+        message: Message,
+        io: &mut Context<'_, Scripted>,
+    ) {
+        let (fields, me) = (json::parse(&message.fields), io.me());
+        let mut ids = (0..self.asked).rev().map(|serial| id_of(challenge, me, serial));
+        let id = ids.find(|id| fields["id"] == *id).filter(|_| message.is_answer());
+        let open = self.open.iter().find(|(it, ..)| Some(*it) == id);
+        let fits = |asked: &Message| {
+            message.is_refusal() || message.kind.strip_suffix("_ok") == Some(&asked.kind)
+        };
+        match (id, open) {
+            (Some(id), None) => io.note(Note::AnsweredAgain { id, message }),
+            (Some(id), Some((_, _, asked))) if fits(asked) => {
+                if let Some(token) = fields.get("token").filter(|_| !message.is_refusal()) {
+                    self.token = Some(token.to_string().into());
+                }
+                io.note(Note::Answered { id, message });
+                self.close(id, io);
+            }
+            _ => io.note(Note::Unexpected(format!(
+                "{} sent {} to {}, which answers none of that client’s requests. Answer a request \
+                 with reply or refuse.",
+                challenge.name_of(from),
+                message.kind,
+                challenge.name_of(me),
+            ))),
+        }
+    }
+
+    fn close(&mut self, id: u32, io: &mut Context<'_, Scripted>) {
+        self.open.retain(|(it, ..)| *it != id);
+        for timer in [Timer::Retry(id), Timer::Overdue(id), Timer::GiveUp(id)] {
+            io.disarm(timer);
+        }
+    }
+}
+
+/// Returns the id of a client's request number `serial`. No two clients share an id.
+fn id_of(challenge: Challenge, client: NodeId, serial: u32) -> u32 {
+    let clients = challenge.spec().clients.len() as u32;
+    serial * clients + u32::from(client.0 - challenge.client(0).0) + 1
+}

@@ -1,0 +1,147 @@
+//! The protocol of every challenge. Servers run the learner's code, while clients and the store are
+//! written in Rust.
+
+mod client;
+mod message;
+mod note;
+mod server;
+mod store;
+
+pub use client::Client;
+pub(crate) use client::{PATIENCE, PROMPT};
+pub use message::{Command, Message, REFUSED, Timer};
+pub use note::{Handled, Note, Trigger};
+pub use server::Server;
+pub use store::Store;
+
+use crate::challenge::Challenge;
+use crate::guarantees;
+use crate::history::History;
+use crate::sim::fault::Disturbance;
+use crate::sim::fingerprint::fingerprint;
+use crate::sim::{
+    Context, Fault, Input, NodeId, PendingActivity, Property, Protocol, Role, Span, Time,
+};
+use script::{Error, ErrorKind, Outline, Program};
+use std::rc::Rc;
+
+/// The time that a message takes.
+pub const HOP: Span = Span::ms(10);
+
+/// A challenge with the learner's code.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Scripted {
+    pub challenge: Challenge,
+    /// The code, or the reason why the link's code cannot be read.
+    program: Result<Program, Error>,
+    /// Whether the link asks for random losses or duplicates, which the judges cannot see.
+    has_random_faults: bool,
+}
+
+/// The state of a node.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Node {
+    Server(Server),
+    Store(Store),
+    Client(Client),
+}
+
+impl Scripted {
+    /// Creates the protocol from the packed code of a link.
+    pub(crate) fn from_packed(challenge: Challenge, code: &str, random_rate: u32) -> Scripted {
+        let source = if code.is_empty() { Ok(String::new()) } else { script::unpack(code) };
+        let codes: Vec<&str> = challenge.nodes().map(|node| challenge.code(node)).collect();
+        let (servers, others) = codes.split_at(challenge.spec().servers.len());
+        let program = source.map(|source| Program::new(&source, servers, others));
+        let program = program.map_err(|why| exception(why.to_string()));
+        Scripted { challenge, program, has_random_faults: random_rate > 0 }
+    }
+
+    /// Returns the learner's code.
+    pub fn source(&self) -> &str {
+        self.program.as_ref().map_or("", Program::source)
+    }
+
+    fn program(&self) -> Result<&Program, Error> {
+        self.program.as_ref().map_err(Error::clone)
+    }
+
+    /// Returns the initial state and the handlers of `server`.
+    pub fn outline(&self, server: NodeId) -> Result<Rc<Outline>, Error> {
+        self.program()?.outline(server.index())
+    }
+}
+
+fn exception(message: String) -> Error {
+    Error { kind: ErrorKind::Exception, line: None, message }
+}
+
+impl Protocol for Scripted {
+    type Node = Node;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Command;
+    type Note = Note;
+    type History = History;
+
+    fn cast(&self) -> Vec<Role> {
+        let challenge = self.challenge;
+        let role = |node| Role {
+            code: challenge.code(node).to_string(),
+            name: challenge.name_of(node).to_string(),
+            kind: challenge.kind_of(node),
+        };
+        challenge.nodes().map(role).collect()
+    }
+
+    fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
+        match before {
+            Some(Node::Server(server)) => Node::Server(server.rebooted(self, me)),
+            Some(Node::Client(client)) => Node::Client(client.rebooted()),
+            Some(store @ Node::Store(_)) => store.clone(),
+            None if self.challenge.is_server(me) => Node::Server(Server::new(self, me)),
+            None if self.challenge.is_client(me) => Node::Client(Client::default()),
+            None => Node::Store(Store::default()),
+        }
+    }
+
+    fn step(&self, node: &mut Node, input: Input<Self>, io: &mut Context<'_, Self>) {
+        match node {
+            Node::Server(server) => server.step(self, input, io),
+            Node::Store(store) => store.step(self.challenge, input, io),
+            Node::Client(client) => client.step(self.challenge, input, io),
+        }
+    }
+
+    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
+        history.remember(now, who, note);
+    }
+
+    fn befalls(history: &mut History, now: Time, fault: &Fault) {
+        history.record_fault(now, fault);
+    }
+
+    fn disturbs(history: &mut History, now: Time, disturbance: &Disturbance) {
+        history.record_disturbance(now, disturbance);
+    }
+
+    fn fingerprint(node: &Node) -> u64 {
+        match node {
+            Node::Server(server) => fingerprint(&(&*server.disk, &*server.memory)),
+            Node::Store(store) => fingerprint(&(&*store.prices, store.highest)),
+            Node::Client(client) => fingerprint(&(client.asked, client.open.len() as u32)),
+        }
+    }
+
+    fn properties(&self) -> Vec<Property<Self>> {
+        guarantees::properties(self.challenge)
+    }
+
+    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+        match activity {
+            PendingActivity::Timer(timer) => matches!(timer, Timer::Handler(_) | Timer::Watch),
+            // The code may keep messages going forever. A client that waits has a timer.
+            PendingActivity::Message(_) => true,
+        }
+    }
+}

@@ -34,6 +34,8 @@ pub enum Command {
         #[arg(long, value_name = "URL", value_parser = site_url)]
         site_url: Option<String>,
     },
+    /// Compile the challenges' JavaScript engine; the page and the tests do so when they need it
+    Engine,
     /// Make one archive of the page and the native command that serves it
     Package,
     /// Run the native tests; with --full, all checks; or only the named steps

@@ -7,6 +7,9 @@ mod build;
 mod cargo_install;
 mod chunks;
 mod cli;
+mod code_files;
+mod editor;
+mod engine;
 mod install;
 mod lints;
 mod map;
@@ -47,6 +50,7 @@ fn run(command: Command) -> Result {
             }
             build::build(&mut toolbox)
         }
+        Command::Engine => engine::engine(&mut Toolbox::open()?),
         Command::Package => package::package(&mut Toolbox::open()?),
         Command::Test(options) => test_run::run(&mut Toolbox::open()?, &options),
         Command::Bench => bench::bench(&mut Toolbox::open()?),

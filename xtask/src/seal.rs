@@ -3,7 +3,8 @@
 //! `PATTERNSCOPE_SITE_URL`. Some steps are skipped under `trunk serve`.
 //!
 //! Trunk calls this command at the end of a build (see Trunk.toml). Under `cargo xtask build`, it
-//! first splits the wasm binary (see `chunks.rs`). The main steps after that are:
+//! first splits the wasm binary (see `chunks.rs`). Every build gets the challenges' engine and
+//! editor (see `code_files.rs`). The main steps after that are:
 //!
 //! 1. Join the scripts into one file and the style sheets into another, and minify both (see
 //!    `bundle` and `minify`).
@@ -33,9 +34,9 @@ mod service_worker;
 use std::env;
 use std::path::{Path, PathBuf};
 
-use crate::chunks;
 use crate::shell::{self, Result};
 use crate::tools::Toolbox;
+use crate::{chunks, code_files};
 use files::{list_files, read_text, write};
 use index_html::sealed_page;
 use previews::copy_previews;
@@ -53,14 +54,18 @@ pub const SITE_URL: &str = "PATTERNSCOPE_SITE_URL";
 /// these sources. Without it, `seal` compiles one.
 pub const COMMAND: &str = "PATTERNSCOPE_COMMAND";
 
-/// Seals the build that trunk has just finished. A development build only gets its service worker.
+/// Seals the build that trunk has just finished. A development build only gets its service worker
+/// and the challenges' files.
 pub fn seal() -> Result {
     let folder = trunk_env("TRUNK_STAGING_DIR")?;
     let root = trunk_env("TRUNK_SOURCE_DIR")?;
     let is_release = env::var_os("TRUNK_PROFILE").is_some_and(|profile| profile == "release");
-    if env::var_os(SPLIT).is_some() {
+    let is_split = env::var_os(SPLIT).is_some();
+    if is_split {
         chunks::split_engine(&folder)?;
-    } else if !is_release {
+    }
+    code_files::add_to_page(&folder)?;
+    if !is_split && !is_release {
         return add_development_worker(&folder, &root.join("static"));
     }
     bundle::bundle(&folder)?;

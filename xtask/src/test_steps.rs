@@ -127,8 +127,9 @@ fn wasm_tests(toolbox: &Toolbox, browser: &Browser, other_driver: &str) -> Resul
 /// behavior: focus, keys, pointers, history, storage and workers. The other tests are not repeated,
 /// because drawing is the same in all browsers and the wasm tests already compare the runs'
 /// digests.
-const FIREFOX_TESTS: [&str; 11] = [
+const FIREFOX_TESTS: [&str; 12] = [
     "accessibility::",
+    "challenges::a_wrong_solution",
     "film::a_video",
     "film::a_failed",
     "first_paint::",

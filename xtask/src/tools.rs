@@ -82,6 +82,11 @@ impl Toolbox {
         })
     }
 
+    /// Returns the folder into which tools are installed.
+    pub fn cache(&self) -> &Path {
+        &self.cache
+    }
+
     /// Makes the tools available. The error lists every tool that is missing. Nothing is compiled
     /// until all other tools are there, so that the user does not wait for that list.
     pub fn need(&mut self, tools: &[Tool]) -> Result {

@@ -10,6 +10,8 @@ mod cache;
 mod engine;
 mod error;
 pub mod limits;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod native;
 mod outline;
 mod packing;
 mod program;

@@ -27,6 +27,10 @@ pub fn install(engine: Box<dyn Engine>) {
 
 /// Returns whether this thread can run programs.
 pub fn is_installed() -> bool {
+    #[cfg(not(target_arch = "wasm32"))]
+    if RUNTIME.with_borrow(Option::is_none) {
+        crate::native::install_on_this_thread();
+    }
     RUNTIME.with_borrow(Option::is_some)
 }
 

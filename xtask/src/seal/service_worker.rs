@@ -1,5 +1,6 @@
 //! Generates a build's service worker: `static/service-worker.js`, preceded by the build's version
-//! and the list of files to cache for offline use. The images for link previews are not cached.
+//! and the list of files to cache for offline use. The images for link previews are not cached,
+//! and the challenges' engine and editor only on first use.
 
 use std::hash::{DefaultHasher, Hasher};
 
@@ -8,6 +9,7 @@ use serde_json::json;
 use super::files::File;
 use super::previews::is_preview;
 use super::security_policy::POLICY;
+use crate::code_files::PREFIX;
 
 /// Returns a content hash that distinguishes builds. It is not cryptographic.
 pub(super) fn version(files: &[File], worker: &str) -> String {
@@ -26,9 +28,13 @@ pub(super) fn version(files: &[File], worker: &str) -> String {
 }
 
 pub(super) fn sealed_worker(worker: &str, version: &str, files: &[File]) -> String {
-    let names: Vec<_> =
-        files.iter().map(|file| &file.name).filter(|name| !is_preview(name)).collect();
-    format!("const VERSION = {};\nconst FILES = {};\n{worker}", json!(version), json!(names))
+    let names = files.iter().map(|file| &file.name).filter(|name| !is_preview(name));
+    let (on_demand, names): (Vec<_>, Vec<_>) = names.partition(|name| name.starts_with(PREFIX));
+    let [version, names, on_demand] = [json!(version), json!(names), json!(on_demand)];
+    format!(
+        "const VERSION = {version};\nconst FILES = {names};\n\
+         const ON_DEMAND = {on_demand};\n{worker}"
+    )
 }
 
 #[cfg(test)]
@@ -38,10 +44,11 @@ mod tests {
 
     #[test]
     fn the_worker_knows_its_version_and_its_files() {
-        let files = [file("a/b.png", b""), file("index.html", b""), file("preview-a.png", b"")];
+        let files = ["a/b.png", "code-a.js", "index.html", "preview-a.png"].map(|it| file(it, b""));
         let worker = sealed_worker("rest", "v1", &files);
         let files = r#"const FILES = ["a/b.png","index.html"];"#;
-        assert_eq!(worker, format!("const VERSION = \"v1\";\n{files}\nrest"));
+        let on_demand = r#"const ON_DEMAND = ["code-a.js"];"#;
+        assert_eq!(worker, format!("const VERSION = \"v1\";\n{files}\n{on_demand}\nrest"));
     }
 
     #[test]

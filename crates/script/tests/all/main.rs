@@ -1,0 +1,35 @@
+//! Tests that run programs in the engine.
+
+mod api;
+mod limits;
+
+use std::rc::Rc;
+
+use script::{Action, Call, Error, Input, Program, Step};
+
+fn program(source: &str) -> Program {
+    script::native::install_from_checkout().expect("an engine");
+    Program::new(source, &["A", "B", "C"], &["c1"])
+}
+
+const GO: Input = Input::Message { kind: "go", from: "c1", fields: r#"{"id":7}"# };
+
+/// Runs one handler on A, in its initial state. Every `random(n)` gives `n - 1`.
+fn handle_at(program: &Program, input: Input, now: i64) -> Result<Rc<Step>, Error> {
+    let outline = program.outline(0)?;
+    let call = Call { node: 0, disk: &outline.disk, memory: &outline.memory, now, input };
+    program.step(&call, &mut |sides| sides - 1)
+}
+
+/// Runs `body` as the handler of a request. Its first line is line 2.
+fn handle(body: &str) -> Result<Rc<Step>, Error> {
+    handle_at(&program(&format!("on('go', (msg) => {{\n{body}\n}});")), GO, 0)
+}
+
+fn logs(step: &Step) -> Vec<&str> {
+    let texts = step.effects.iter().filter_map(|effect| match &effect.action {
+        Action::Log(text) => Some(&**text),
+        _ => None,
+    });
+    texts.collect()
+}

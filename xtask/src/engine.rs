@@ -1,0 +1,106 @@
+//! `cargo xtask engine`: compiles the JavaScript engine of the challenges into
+//! `target/code/code-engine.wasm`.
+//!
+//! The sources are QuickJS, from the crate `rquickjs-sys`, and `crates/script/guest`. The linker is
+//! Rust's own. `meter` then adds the counters for steps and call depth.
+
+mod compiler;
+mod meter;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
+
+use crate::code_files::{self, Product, io_error};
+use crate::shell::{self, Result, Shell};
+use crate::tools::{Toolbox, report};
+use compiler::Compiler;
+
+/// `crates/script/src/native.rs` and `page/src/code/engine.rs` look for this name.
+pub const ENGINE: Product = Product {
+    name: "code-engine.wasm",
+    sources: &[GUEST, "xtask/quickjs", "xtask/src/engine", "xtask/src/engine.rs"],
+    build,
+};
+
+const GUEST: &str = "crates/script/guest";
+
+const C_FLAGS: &str = "--target=wasm32-unknown-unknown -Os -w -mbulk-memory -mno-reference-types \
+                       -DNDEBUG -D_GNU_SOURCE -DEMSCRIPTEN=1 -DFE_DOWNWARD=0 -DFE_UPWARD=0";
+
+/// The stack comes first, so that an overflow traps and overwrites nothing.
+const STACK_BYTES: u32 = 256 << 10;
+/// Enough for the layout in `crates/script/guest/memory.h`.
+const MEMORY_BYTES: u32 = 17 << 20;
+
+/// Builds the engine unless it is up to date, and prints its path.
+pub fn engine(toolbox: &mut Toolbox) -> Result {
+    println!("{}", code_files::provide(toolbox, &ENGINE)?.display());
+    Ok(())
+}
+
+/// Writes the engine to `output`, using the empty folder `work`. Returns its license notices.
+fn build(toolbox: &mut Toolbox, work: &Path, output: &Path) -> Result<String> {
+    let compiler = Compiler::find_or_install(toolbox)?;
+    let shell = &toolbox.shell;
+    let sys = quickjs_crate(shell)?;
+    report("Compiling the JavaScript engine for the challenges.");
+    let guest = shell.root().join(GUEST);
+    let api = fs::read_to_string(guest.join("api.js")).map_err(io_error(&guest))?;
+    fs::write(work.join("api.inc"), c_bytes(&without_comments(&api))).map_err(io_error(work))?;
+
+    let mut compile = compiler.command(shell);
+    compile.args(C_FLAGS.split_whitespace()).current_dir(work);
+    for headers in ["vendor/wasi-libc/include", "wasm-shim/include"] {
+        compile.arg("-isystem").arg(sys.join(headers));
+    }
+    compile.args(["-I.", "-I"]).arg(sys.join("quickjs")).arg("-c").arg(guest.join("engine.c"));
+    let others = ["quickjs/libregexp.c", "quickjs/libunicode.c", "quickjs/dtoa.c"];
+    shell::run(compile.args(others.map(|file| sys.join(file))).arg(sys.join("wasm-shim/shim.c")))?;
+
+    let options = format!(
+        "-flavor wasm --no-entry --stack-first -z stack-size={STACK_BYTES} --strip-all \
+         --initial-memory={MEMORY_BYTES} --max-memory={MEMORY_BYTES} --compress-relocations \
+         -o linked.wasm engine.o libregexp.o libunicode.o dtoa.o shim.o"
+    );
+    let mut link = shell.command(&linker(shell)?.to_string_lossy(), options.split_whitespace());
+    shell::run(link.arg(sys.join("vendor/wasi-libc/lib/libc.a")).current_dir(work))?;
+
+    let linked = fs::read(work.join("linked.wasm")).map_err(io_error(work))?;
+    fs::write(output, meter::add_counters(&linked, STACK_BYTES)?).map_err(io_error(output))?;
+    Ok(code_files::notice("QuickJS", &sys.join("quickjs/LICENSE"))?
+        + &code_files::notice("wasi-libc", &sys.join("vendor/wasi-libc/NOTICE.md"))?)
+}
+
+/// Downloads the crate with QuickJS's sources if necessary, and returns its folder.
+fn quickjs_crate(shell: &Shell) -> Result<PathBuf> {
+    let line = "metadata --format-version=1 --locked --manifest-path xtask/quickjs/Cargo.toml";
+    let output = shell::run_for_output(&mut shell.cargo(line))?;
+    let metadata: Value = serde_json::from_str(&output).unwrap_or_default();
+    let mut packages = metadata["packages"].as_array().into_iter().flatten();
+    let package = packages.find(|package| package["name"] == "rquickjs-sys");
+    let folder = package.and_then(|it| Path::new(it["manifest_path"].as_str()?).parent());
+    folder.map(Path::to_owned).ok_or_else(|| "Cargo did not download rquickjs-sys.".to_owned())
+}
+
+/// Returns Rust's own linker, or else LLVM's. Rust from a Linux distribution has only the latter.
+fn linker(shell: &Shell) -> Result<PathBuf> {
+    let libraries = shell.try_output("rustc", &["--print", "target-libdir"]).unwrap_or_default();
+    let name = format!("bin/rust-lld{}", std::env::consts::EXE_SUFFIX);
+    let own = Path::new(libraries.trim()).with_file_name(name);
+    let found = Some(own).filter(|file| file.is_file()).or_else(|| shell.which("lld"));
+    found.ok_or_else(|| "Neither rust-lld nor lld is installed.".to_owned())
+}
+
+/// Drops indentation, and comments that have their own lines. QuickJS keeps the source of every
+/// function, and each call of a handler copies all of its memory.
+fn without_comments(script: &str) -> String {
+    let is_code = |line: &&str| !["//", "/*", "*"].iter().any(|start| line.starts_with(start));
+    script.lines().map(str::trim).filter(is_code).collect::<Vec<_>>().join("\n")
+}
+
+/// Returns the elements of a C array that holds `text` and a final zero.
+fn c_bytes(text: &str) -> String {
+    text.bytes().map(|byte| format!("{},", byte.cast_signed())).chain(["0".to_owned()]).collect()
+}

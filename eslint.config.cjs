@@ -19,7 +19,7 @@ const EXEMPT = [
 ];
 
 module.exports = [
-  { ignores: ['**/target/', 'dist/', ...EXEMPT] },
+  { ignores: ['**/target/', 'dist/', 'crates/script/tests/limit-cases/', ...EXEMPT] },
   js.configs.recommended,
   { rules: { eqeqeq: 'error', 'no-var': 'error', 'prefer-const': 'error' } },
   { files: ['**/*.{js,mjs}'], languageOptions: { globals: globals.browser } },

@@ -1,5 +1,6 @@
 // Keeps the files of one build, answers from them, and leaves everything else alone.
-// xtask/src/seal.rs writes the first lines: VERSION and FILES.
+// xtask/src/seal.rs writes the first lines: VERSION, FILES, and ON_DEMAND, which lists the
+// challenges' engine and editor. Those are only kept once a challenge has been opened.
 
 const SCOPE = registration.scope;
 const OURS = `patternscope ${SCOPE} `;
@@ -10,7 +11,10 @@ const PROBE_MS = 1000;
 
 addEventListener('install', (event) => event.waitUntil(keep()));
 addEventListener('activate', (event) => event.waitUntil(forget()));
-addEventListener('message', (event) => event.data === 'take over' && skipWaiting());
+addEventListener('message', (event) => {
+  if (event.data === 'take over') skipWaiting();
+  if (event.data === 'keep the code files') event.waitUntil(keepOnDemand());
+});
 addEventListener('fetch', (event) => {
   const { method, url } = event.request;
   const name = method === 'GET' && nameOf(url);
@@ -24,6 +28,16 @@ async function keep() {
   if (!page.includes(VERSION)) throw new Error('The host has not yet all files of this version.');
   const cache = await caches.open(CACHE);
   await Promise.all(FILES.map((name, at) => cache.put(name, responses[at])));
+  // Challenges that worked offline in the previous version must go on working.
+  if (ON_DEMAND.length > 0 && (await caches.match(ON_DEMAND[0]))) await keepOnDemand();
+}
+
+async function keepOnDemand() {
+  const cache = await caches.open(CACHE);
+  for (const name of ON_DEMAND) {
+    const isKept = await cache.match(name, { ignoreVary: true });
+    if (!isKept) await cache.put(name, await download(name));
+  }
 }
 
 // Returns a copy of the response. Some hosts redirect x.html to x, and browsers reject a redirected
@@ -43,6 +57,7 @@ async function forget() {
 function nameOf(url) {
   if (!url.startsWith(SCOPE)) return null;
   const path = url.slice(SCOPE.length).split(/[?#]/, 1)[0];
+  if (ON_DEMAND.includes(path)) return path;
   // After such a redirect, the address bar and bookmarks have the name without ".html".
   return [path || 'index.html', `${path}.html`].find((name) => FILES.includes(name));
 }

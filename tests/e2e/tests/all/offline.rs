@@ -158,7 +158,7 @@ fn exactly_the_files_of_the_build_are_cached() {
     let mut built = names(&site.folder);
     assert!(built.remove("service-worker.js"), "a worker does not keep itself");
     assert!(built.contains("preview.png") && built.contains("preview-quorum.png"));
-    built.retain(|name| !name.starts_with("preview"));
+    built.retain(|name| !name.starts_with("preview") && !name.starts_with("code-"));
     assert!(built.contains("index.html.br") && built.contains("index.html.gz"));
     built.retain(|name| !name.ends_with(".br") && !name.ends_with(".gz"));
     assert_eq!(cached.iter().map(name).collect::<BTreeSet<_>>(), built);

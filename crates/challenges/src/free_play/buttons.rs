@@ -1,0 +1,114 @@
+//! The action bar of a challenge: a button for each type of request, and its typical faults.
+//!
+//! Data is written at the first running server and read at the last one, so that two presses show
+//! whether it has spread. A client's menu sends a request to any server.
+
+use super::{is_waiting, request_text};
+use crate::challenge::Challenge;
+use crate::lesson::Shot;
+use crate::live::{Button, Style, split_off};
+use crate::protocol::{Node, Scripted};
+use crate::requests::RequestKind;
+use crate::run::trace::Ending;
+use crate::scene::values::{member, unquoted};
+use crate::sim::{NodeId, World};
+
+const NONE_RUNS: &str = "none is running";
+
+pub(super) fn all(challenge: Challenge, shot: &Shot<'_, Scripted>) -> Vec<Button> {
+    let (world, kinds) = (shot.world, challenge.spec().requests);
+    let mut buttons = Vec::new();
+    buttons.extend(kinds.first().map(|kind| request(challenge, world, kind, Style::Request)));
+    buttons.extend(kinds.get(1).map(|kind| request(challenge, world, kind, Style::Read)));
+    let stop = |verb, label, style| match target(challenge, world) {
+        Some(node) => Button::new(verb, label, style)
+            .does(format!("{verb}.{}", challenge.code(node)), challenge.name_of(node)),
+        None => Button::new(verb, label, style).unavailable(NONE_RUNS),
+    };
+    buttons.push(stop("crash", "Crash", Style::Crash));
+    if matches!(challenge, Challenge::FencedLease | Challenge::Election) {
+        buttons.push(stop("pause", "Pause", Style::Pause));
+    }
+    buttons.push(match challenge {
+        Challenge::ChargeOnce => lose("Lose a reply", shot, (NodeId(0), challenge.client(0))),
+        Challenge::FailureDetector => lose("Lose a message", shot, (NodeId(0), NodeId(1))),
+        _ => split(challenge, shot),
+    });
+    buttons
+}
+
+fn request(
+    challenge: Challenge,
+    world: &World<Scripted>,
+    kind: &'static RequestKind,
+    style: Style,
+) -> Button {
+    let button = Button::new(kind.verb, kind.label, style);
+    let is_read = style == Style::Read;
+    // These challenges are about what one and the same client sees.
+    let is_personal = matches!(challenge, Challenge::ChargeOnce | Challenge::OwnWrites);
+    let client = challenge.client(usize::from(is_read && !is_personal));
+    if challenge == Challenge::OwnWrites && is_waiting(world, client) {
+        return button.unavailable("Ana is waiting");
+    }
+    let mut servers = kind.servers(challenge);
+    if is_read {
+        servers.reverse();
+    }
+    // A request to a server that is down shows what its client experiences.
+    let running = servers.iter().find(|server| world.is_up(**server));
+    match running.or(servers.first()) {
+        Some(&server) => {
+            let text = request_text(challenge, world, kind, (client, server));
+            button.does(text, challenge.name_of(server))
+        }
+        None => button.unavailable(NONE_RUNS),
+    }
+}
+
+/// Returns the running server whose failure is the most instructive: the leader, the server of the
+/// latest request, or else the first one.
+fn target(challenge: Challenge, world: &World<Scripted>) -> Option<NodeId> {
+    let leads = |node: &NodeId| match world.node(*node) {
+        Node::Server(it) => {
+            member(&it.memory, "leader").map(unquoted) == Some(challenge.code(*node))
+        }
+        Node::Store(_) | Node::Client(_) => false,
+    };
+    let asked = world.history().requests.last().map(|request| request.server);
+    let leaders = challenge.servers().filter(leads);
+    leaders.chain(asked).chain(challenge.servers()).find(|node| world.is_up(*node))
+}
+
+fn split(challenge: Challenge, shot: &Shot<'_, Scripted>) -> Button {
+    let button = Button::new("split", "Split", Style::Split);
+    if !shot.world.cuts().is_empty() {
+        return button.unavailable("already split");
+    }
+    let count = challenge.spec().servers.len() as u16;
+    let nodes = match challenge {
+        Challenge::Gossip => vec![NodeId(count - 2), NodeId(count - 1)],
+        Challenge::Transfer => vec![NodeId(1)],
+        Challenge::FencedLease | Challenge::Election | Challenge::ReplicatedLog => {
+            vec![target(challenge, shot.world).unwrap_or(NodeId(0))]
+        }
+        _ => vec![NodeId(count - 1)],
+    };
+    split_off(button, shot.trace, &nodes)
+}
+
+/// Returns the button that drops the message in flight on a connection, or else the next one.
+fn lose(label: &'static str, shot: &Shot<'_, Scripted>, (from, to): (NodeId, NodeId)) -> Button {
+    let (all, cast) = (&shot.trace.letters, &shot.trace.cast);
+    let mut sent = all[..all.partition_point(|it| it.sent_by <= shot.event)].iter();
+    let latest = sent.rfind(|it| (it.name.from, it.name.to, it.copy_of) == (from, to, None));
+    let (ordinal, which) = match latest.map(|it| (it.name.ordinal, it.ending)) {
+        None => (1, "the next one"),
+        Some((ordinal, Ending::Arrived(end) | Ending::Lost(end, _))) if end <= shot.event => {
+            (ordinal + 1, "the next one")
+        }
+        Some((ordinal, _)) => (ordinal, "the one in flight"),
+    };
+    let (from, to) = (&cast[from.index()].code, &cast[to.index()].code);
+    Button::new("lose", label, Style::Split).does(format!("drop.{from}-{to}.{ordinal}"), which)
+}

@@ -1,0 +1,108 @@
+//! The live controls of a challenge: Traffic and Chaos here, the action bar in `buttons.rs`, and
+//! the feed in `feed.rs`. Every fault that they make lies within the challenge's assumptions.
+
+mod buttons;
+mod feed;
+#[cfg(test)]
+pub(crate) mod tests;
+
+use crate::challenge::Challenge;
+use crate::lesson::{Moment, Shot};
+use crate::live::{Button, Dice, Journal, Play, Setup};
+use crate::protocol::{Node, Scripted};
+use crate::requests::RequestKind;
+use crate::sim::{Intervention, NodeId, Span, Time, World};
+use feed::Feed;
+
+/// The observer of a live run.
+#[derive(Clone, Default)]
+pub(crate) struct FreePlay {
+    feed: Feed,
+}
+
+impl Play<Scripted> for FreePlay {
+    const SETUP: Setup = Setup {
+        query: "",
+        opens_at: Time(0),
+        slowdown_tenths: 500,
+        greeting: "Your code started.",
+        traffic: Some((4, "The clients now keep making requests.")),
+        tasks: &[],
+        scores: &[],
+        requests: "",
+    };
+
+    fn buttons(protocol: &Scripted, shot: &Shot<'_, Scripted>) -> Vec<Button> {
+        buttons::all(protocol.challenge, shot)
+    }
+
+    fn title(
+        protocol: &Scripted,
+        _: &World<Scripted>,
+        intervention: &Intervention<Scripted>,
+    ) -> Option<String> {
+        feed::title(protocol.challenge, intervention)
+    }
+
+    fn traffic(
+        &mut self,
+        protocol: &Scripted,
+        world: &World<Scripted>,
+        dice: &mut Dice,
+    ) -> Vec<String> {
+        random_request(protocol.challenge, world, dice).into_iter().collect()
+    }
+
+    /// Makes one fault at a time. It lasts long enough for the usual timeouts to expire.
+    fn chaos(protocol: &Scripted, world: &World<Scripted>, dice: &mut Dice) -> Vec<(Span, String)> {
+        let challenge = protocol.challenge;
+        if !world.cuts().is_empty() || challenge.servers().any(|node| !world.is_up(node)) {
+            return Vec::new();
+        }
+        let last = challenge.spec().servers.len() as u64 - 1;
+        let code = challenge.code(NodeId(dice.between(0, last) as u16));
+        let (fault, repair) = match dice.between(0, 2) {
+            0 if challenge != Challenge::FailureDetector => ("split", "heal".to_string()),
+            1 if has_pauses(challenge) => ("pause", format!("resume.{code}")),
+            _ => ("crash", format!("restart.{code}")),
+        };
+        let (least, most) = if challenge.is_watched() { (500, 1_800) } else { (100, 500) };
+        vec![(Span(0), format!("{fault}.{code}")), (Span::ms(dice.between(least, most)), repair)]
+    }
+
+    fn observe(&mut self, moment: &Moment<'_, Scripted>, journal: &mut Journal) {
+        self.feed.observe(moment, journal);
+    }
+}
+
+/// Whether the challenge's faults include pauses.
+fn has_pauses(challenge: Challenge) -> bool {
+    matches!(challenge, Challenge::FencedLease | Challenge::Election | Challenge::ReplicatedLog)
+}
+
+fn is_waiting(world: &World<Scripted>, client: NodeId) -> bool {
+    matches!(world.node(client), Node::Client(state) if !state.open.is_empty())
+}
+
+/// Returns a request with fresh values. `route` is its client and its server.
+fn request_text(
+    challenge: Challenge,
+    world: &World<Scripted>,
+    kind: &RequestKind,
+    route: (NodeId, NodeId),
+) -> String {
+    kind.text(challenge, route, world.history().of_kind(kind.verb).count())
+}
+
+fn random_request(
+    challenge: Challenge,
+    world: &World<Scripted>,
+    dice: &mut Dice,
+) -> Option<String> {
+    let is_free = |client: &NodeId| world.is_up(*client) && !is_waiting(world, *client);
+    let clients: Vec<NodeId> = challenge.clients().filter(is_free).collect();
+    let kind = dice.pick(challenge.spec().requests)?;
+    let mut servers = kind.servers(challenge);
+    servers.retain(|server| world.is_up(*server));
+    Some(request_text(challenge, world, kind, (*dice.pick(&clients)?, *dice.pick(&servers)?)))
+}

@@ -1,0 +1,102 @@
+//! Draws a client as a person, with a speech bubble about the latest request.
+
+use super::SceneContext;
+use super::layout::Place;
+use super::values::cut_to_width;
+use crate::challenge::Challenge;
+use crate::draw::things::{self, Mood, Outfit, Tail};
+use crate::draw::{Color, Item, Rect, Sign, text};
+use crate::history::{Outcome, Request};
+use crate::sim::NodeId;
+use crate::texts::phrases::{fill, phrases};
+
+/// The font size of a speech bubble.
+const SIZE: f64 = 14.0;
+/// A client whose bubble would be narrower than this gets a sign instead.
+const BUBBLE_MIN: f64 = 90.0;
+/// Maximum number of characters of a value in a bubble.
+const VALUE_MAX: usize = 18;
+
+/// Returns the requests of a client, the one to talk about first. That is its last request in the
+/// run's violation, or else its latest request.
+pub(super) fn requests<'c>(
+    ctx: &SceneContext<'c>,
+    id: NodeId,
+) -> impl Iterator<Item = &'c Request> + use<'c> {
+    let history = ctx.shot.world.history();
+    let own = history.requests.iter().rev().filter(move |request| request.client == id);
+    // The run may go on after the violation, and so do the bubbles.
+    let violation = history.violations.first().filter(|it| it.time == history.now);
+    let involved = own.clone().position(|it| violation.is_some_and(|found| found.involves(it.id)));
+    own.skip(involved.unwrap_or(0))
+}
+
+fn words(request: &Request, columns: usize) -> String {
+    let (phrases, fields) = (phrases(request.kind), request.fields.to_string());
+    let waiting = || fill(phrases.waiting, &[&fields], columns);
+    match &request.outcome {
+        Outcome::Open => format!("{}…", waiting()),
+        Outcome::Answered(answer) => fill(phrases.done, &[&fields, &answer.to_string()], columns),
+        Outcome::Refused => format!("{}:\nrefused", waiting()),
+        Outcome::TimedOut => format!("{}:\nno answer", waiting()),
+    }
+}
+
+/// Returns a sentence with the client's words, if it has made a request.
+pub(super) fn summary(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
+    let words = words(requests(ctx, id).next()?, VALUE_MAX).replace('\n', " ");
+    Some(format!("{} says: {words}", ctx.challenge.name_of(id)))
+}
+
+/// Returns the person, and the bubble if there is one.
+pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
+    let Place::Client(index) = ctx.place(id) else { return Vec::new() };
+    let latest = requests(ctx, id).next();
+    let violations = &ctx.shot.world.history().violations;
+    let is_wronged = latest.is_some_and(|it| violations.iter().any(|found| found.involves(it.id)));
+    let (mood, color, sign) = match latest.map(|request| &request.outcome) {
+        _ if is_wronged => (Mood::Sad, Color::Bad, Sign::Cross),
+        None | Some(Outcome::Open) => (Mood::Plain, Color::Ink, Sign::Wait),
+        Some(Outcome::Answered(_)) => (Mood::Glad, Color::Ink, Sign::Check),
+        Some(Outcome::Refused | Outcome::TimedOut) => (Mood::Sad, Color::Warn, Sign::Alert),
+    };
+    let look = match ctx.challenge {
+        Challenge::Register => (Color::Id(index as u16), Outfit::Doctor),
+        _ => (Color::Id([3, 1, 4][index % 3]), Outfit::Casual),
+    };
+    let (key, feet, name) = (ctx.key(id), ctx.layout.feet(index), ctx.challenge.name_of(id));
+    let mut person = things::person(&key, feet, name, look, mood).node(id);
+    if !ctx.shot.world.is_up(id) {
+        person.opacity = 0.4;
+    }
+    let (key, space) = (format!("speech-{index}"), ctx.layout.speech(index));
+    let speech = latest.map(|latest| {
+        if space.width < BUBBLE_MIN {
+            let badge = Rect::around(feet.offset(36.0, -38.0), 20.0, 20.0);
+            return Item::new(key, badge).shape(sign.shape(badge.center(), color, 1.0));
+        }
+        let lines = lines(latest, requests(ctx, id).nth(1), space.width - 14.0);
+        let widest = lines.iter().map(|line| text::width(line, SIZE)).fold(0.0, f64::max);
+        let width = (widest + 24.0).min(space.width);
+        let (x, tail) = if ctx.layout.faces_left(index) {
+            (space.right() - width, Tail::Right)
+        } else {
+            (space.x, Tail::Left)
+        };
+        things::bubble(&key, Rect { x, width, ..space }, &lines.join("\n"), color, tail)
+    });
+    [person].into_iter().chain(speech.map(|speech| speech.part_of(id))).collect()
+}
+
+/// Returns the lines of a bubble. While a request is open, the previous answer stays if it fits.
+fn lines(latest: &Request, previous: Option<&Request>, width: f64) -> Vec<String> {
+    let wrapped = |request| {
+        let columns = ((width / 8.0) as usize).min(VALUE_MAX);
+        text::wrap(&words(request, columns), SIZE, width)
+    };
+    let own = wrapped(latest);
+    let previous = previous.filter(|it| it.is_confirmed() && latest.outcome == Outcome::Open);
+    let earlier = previous.map(wrapped).filter(|earlier| earlier.len() + own.len() == 2);
+    let all = earlier.into_iter().flatten().chain(own).take(3);
+    all.map(|line| cut_to_width(&line, SIZE, width)).collect()
+}

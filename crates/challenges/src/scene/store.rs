@@ -1,0 +1,24 @@
+//! Draws the store of the fenced lease, with its prices and the highest token that it has seen.
+
+use super::SceneContext;
+use super::server::line;
+use super::values::Row;
+use crate::draw::{Color, Item, things};
+use crate::protocol::{Node, Scripted, Store};
+use crate::sim::World;
+
+pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
+    let (id, frame) = (ctx.challenge.store()?, ctx.layout.store());
+    let values = |world: &World<Scripted>| match world.node(id) {
+        Node::Store(Store { prices, highest }) => Some([prices.to_string(), highest.to_string()]),
+        Node::Server(_) | Node::Client(_) => None,
+    };
+    let (now, before) = (values(ctx.shot.world)?, values(ctx.shot.before)?);
+    let rows = ["prices", "token"].into_iter().enumerate().map(|(index, name)| {
+        let place = frame.part(6.0, 37.0 + 18.0 * index as f64, frame.width - 12.0, 18.0);
+        let row = Row { path: name.to_string(), json: &now[index] };
+        line(index, place, &row, Some(&before[index]))
+    });
+    let store = things::server(&ctx.key(id), frame, "Store", Color::Id(2), ctx.shot.status(id));
+    Some(store.children(rows).node(id))
+}

@@ -1,0 +1,90 @@
+//! Checks the layout of every challenge in every room, and the marks in the tables.
+
+use super::{frame, show_server};
+use crate::challenge::Challenge;
+use crate::draw::{Color, Item, Room, Scene};
+use crate::free_play::tests::Game;
+use crate::sim::{NodeId, Time};
+
+fn scene(game: &Game, room: Room) -> Scene {
+    game.trace.live_scene(game.event(), game.now, room).expect("a scene")
+}
+
+fn texts(item: &Item) -> Vec<&str> {
+    item.texts().iter().map(|text| text.content.as_str()).filter(|it| !it.is_empty()).collect()
+}
+
+/// Returns the layout problems of the run up to now, at `samples` moments in each room.
+fn problems(game: &mut Game, samples: u64) -> Vec<String> {
+    let (end, mut found) = (game.now.0, Vec::new());
+    for (sample, room) in (0..samples).flat_map(|sample| Room::ALL.map(|room| (sample, room))) {
+        game.now = Time(end * sample / samples + 3_000);
+        let scene = scene(game, room);
+        let solid = scene.items.iter().filter(|item| !item.is_backdrop);
+        let outside = solid.filter(|item| !frame(room).contains(item.bounds));
+        let outside = outside.map(|item| format!("{} leaves the frame", item.key));
+        let all = outside.chain(scene.layout_problems()).map(|it| format!("{room:?}: {it}"));
+        found.extend(all.filter(|problem| !found.contains(problem)).collect::<Vec<_>>());
+    }
+    found
+}
+
+#[test]
+fn every_challenge_fits_every_room_under_traffic_and_chaos() {
+    let found = Challenge::ALL.iter().flat_map(|&challenge| {
+        let mut game = Game::with_starter(challenge);
+        let found = problems(game.act("traffic.on").act("chaos.on").wait(900), 13);
+        found.into_iter().map(move |problem| format!("{challenge:?}, {problem}"))
+    });
+    assert_eq!(found.collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn any_state_and_any_answer_fit() {
+    let source = r#"
+        const wide = "W".repeat(40);
+        disk = { [wide]: wide, "日本語": "語".repeat(30), a: [[1e300]], "": {}, term: wide, b: 1, c: 2 };
+        memory = { leader: wide, suspects: [wide, wide], deep: { a: { b: { c: [wide] } } } };
+        every(120, () => { disk["k" + ++disk.b] = [disk.b]; send(peers, wide, { wide }); });
+        on(wide, () => {});
+        for (const kind of ["pay", "total", "read", "record", "write"]) {
+          on(kind, (msg) => reply(msg, { total: wide, value: disk }));
+        }"#;
+    use Challenge::{ChargeOnce, Election, FailureDetector, FencedLease, Register};
+    for challenge in [ChargeOnce, FailureDetector, FencedLease, Register, Election] {
+        let mut game = Game::with_source(challenge, source);
+        let found = problems(game.act("traffic.on").wait(150), 7);
+        assert_eq!(found, [""; 0], "{challenge:?}");
+        assert!(scene(&game, Room::Wide).items.iter().any(|item| texts(item).contains(&"disk")));
+    }
+}
+
+#[test]
+fn a_change_shows_its_old_value_and_a_crash_keeps_the_disk() {
+    let mut game = Game::with_starter(Challenge::ChargeOnce);
+    let server = |game: &mut Game| scene(game, Room::Wide).node(NodeId(0)).cloned().expect("A");
+    let paid = server(game.press("pay").wait(15));
+    assert!(texts(&paid).windows(3).any(|it| it == ["total", "40", "0 →"]), "{:?}", texts(&paid));
+    let restarted = server(game.press("crash").wait(1).press("repair").wait(1));
+    assert!(texts(&restarted).windows(3).any(|it| it == ["total", "40", "charges"]));
+}
+
+#[test]
+fn a_wrong_answer_is_red_and_labeled_from_the_moment_it_is_sent() {
+    let mut game = Game::with_starter(Challenge::OrderNumbers);
+    game.press("take").wait(30).press("crash").wait(1).press("repair").wait(1);
+    let scene = scene(game.press("take").wait(10), Room::Wide);
+    let answer = scene.visible_capsules().next().expect("an answer");
+    assert_eq!(answer.content.color, Some(Color::Bad));
+    assert_eq!(texts(&answer.item()), ["take_ok number: 1"]);
+}
+
+#[test]
+fn the_selected_one_of_nine_servers_shows_its_tables() {
+    let mut game = Game::with_starter(Challenge::Gossip);
+    let mut scene = scene(game.press("post").wait(30), Room::Wide);
+    let title = |scene: &Scene| texts(scene.item(super::DETAILS).expect("tables"))[0].to_string();
+    assert_eq!(title(&scene), "Server A");
+    show_server(&mut scene, &game.trace, game.event(), NodeId(4));
+    assert_eq!(title(&scene), "Server E");
+}

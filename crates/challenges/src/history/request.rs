@@ -16,6 +16,8 @@ pub struct Request {
     pub kind: &'static str,
     /// The request's fields, without `id` and `token`.
     pub fields: Rc<Value>,
+    /// The same fields as JSON text, in their original order.
+    pub(crate) text: Rc<str>,
     pub began: Time,
     /// The time of the outcome.
     pub ended: Option<Time>,
@@ -44,6 +46,7 @@ impl Request {
             server: command.to,
             kind: command.kind,
             fields: Rc::new(json::parse(&command.fields)),
+            text: command.fields.clone(),
             began: at.0,
             ended: None,
             outcome: Outcome::Open,

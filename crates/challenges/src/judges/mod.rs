@@ -197,7 +197,7 @@ fn got(history: &History, request: &Request, name: &str) -> Exhibit {
 
 /// Returns the exhibit of a request as it was sent.
 fn asked(history: &History, request: &Request) -> Exhibit {
-    let value = match json::show(&request.fields).as_str() {
+    let value = match json::show_fields(&request.text).as_str() {
         "{}" => request.kind.to_string(),
         fields => format!("{} {fields}", request.kind),
     };

@@ -5,7 +5,7 @@ use crate::challenge::Challenge;
 use crate::guarantees::ANSWERS;
 use crate::history::{Exhibit, History, Outcome, Request, Violation};
 use crate::protocol::{PATIENCE, PROMPT};
-use crate::sim::Span;
+use crate::sim::{Span, Status};
 
 /// A request is alone if no other is sent within this time of it.
 const ALONE: Span = Span::ms(250);
@@ -22,9 +22,13 @@ pub(super) fn unanswered(history: &History, request: &Request) -> Ruling {
         return Ok(());
     }
     let server = server_of(history, request);
+    let challenge = history.challenge;
+    let down = challenge.servers().find(|it| history.faults.status(*it) == Status::Down);
+    let without = down.map(|it| format!(", even without {}", challenge.name_of(it)));
     let text = format!(
-        "{server} was running, and no fault that excuses it had been in effect for {grace}, so \
-         this request had to succeed."
+        "{server} was running, and there had been no new fault for {grace}, so this request had to \
+         succeed{}.",
+        without.unwrap_or_default()
     );
     Err(violation(history, request, &text, PATIENCE))
 }

@@ -45,14 +45,14 @@ fn table(challenge: Challenge) -> Table {
         Challenge::ChargeOnce => ("payment", None, &[(DiskWrites, 10), (Lines, 130)]),
         Challenge::ShipOnce => ("order", Some("order"), &[(Messages, 6), (Lines, 250)]),
         Challenge::LikeCounter => ("like", Some("like"), &[(Messages, 21), (Lines, 150)]),
-        Challenge::Gossip => ("post", Some("post"), &[(Messages, 64), (Lines, 210)]),
-        Challenge::FailureDetector => ("second", None, &[(Messages, 225), (Lines, 190)]),
+        Challenge::Gossip => ("post", Some("post"), &[(Messages, 65), (Lines, 210)]),
+        Challenge::FailureDetector => ("second", None, &[(Messages, 212), (Lines, 190)]),
         Challenge::OwnWrites => ("load", Some("load"), &[(Wait, 200), (Lines, 280)]),
         Challenge::FencedLease => ("price", None, &[(Messages, 70), (Lines, 540)]),
         Challenge::Register => ("request", None, &[(Messages, 80), (Wait, 600), (Lines, 440)]),
         Challenge::Transfer => ("transfer", None, &[(Messages, 60), (Wait, 400), (Lines, 500)]),
-        Challenge::Election => ("second", None, &[(Messages, 210), (Lines, 470)]),
-        Challenge::ReplicatedLog => ("entry", None, &[(Messages, 132), (Wait, 500), (Lines, 670)]),
+        Challenge::Election => ("second", None, &[(Messages, 214), (Lines, 470)]),
+        Challenge::ReplicatedLog => ("entry", None, &[(Messages, 134), (Wait, 500), (Lines, 670)]),
     };
     let budget = match challenge {
         Challenge::Gossip => Some((Messages, 80)),

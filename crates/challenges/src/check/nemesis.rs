@@ -303,7 +303,7 @@ impl Nemesis {
     }
 
     fn disturb(&mut self, name: MessageName, rates: Rates, sent: Time) {
-        let text = self.text_of(name);
+        let text = message_text(self.challenge, name);
         if chance(&mut self.dice, rates.loss) && self.may_lose(name) {
             self.lost.push(name);
             self.add(Kind::Loss, sent, &format!("drop.{text}"));
@@ -351,7 +351,7 @@ impl Nemesis {
                 && now >= earliest
                 && chance(&mut self.dice, self.release_percent)
             {
-                self.follow_up(arrival, &format!("deliver.{}", self.text_of(name)));
+                self.follow_up(arrival, &format!("deliver.{}", message_text(self.challenge, name)));
             } else {
                 self.lurking.push((name, earliest, latest));
             }
@@ -370,11 +370,11 @@ impl Nemesis {
         }
         self.crash(server, arrival, restart);
     }
+}
 
-    fn text_of(&self, name: MessageName) -> String {
-        let code = |node| self.challenge.code(node);
-        format!("{}-{}.{}", code(name.from), code(name.to), name.ordinal)
-    }
+/// Returns the name of a message in links, such as `A-B.3`.
+pub(super) fn message_text(challenge: Challenge, name: MessageName) -> String {
+    format!("{}-{}.{}", challenge.code(name.from), challenge.code(name.to), name.ordinal)
 }
 
 fn at(ms: u64) -> Time {

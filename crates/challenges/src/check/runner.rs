@@ -7,12 +7,16 @@ use crate::history::{History, Violation};
 use crate::lesson::{Lesson, intervention, limits};
 use crate::link::Link;
 use crate::live::shown_time;
-use crate::protocol::{PATIENCE, Scripted};
+use crate::protocol::{Note, PATIENCE, Scripted};
 use crate::run::recorder::cast;
 use crate::run::trace::Actor;
 use crate::run::trial::{Breach, Observation, Trial};
 use crate::sim::simulation::Priority;
 use crate::sim::{Effect, Envelope, Intervention, NodeId, Simulation, Span, Step, Time, World};
+
+/// An idle call counts for this fraction of its steps. Nearly all of them come from the cache, and
+/// a fast timer with nothing to do should not fail a right solution.
+const IDLE_DISCOUNT: u64 = 5;
 
 pub(super) struct Runner<'p> {
     protocol: &'p Scripted,
@@ -25,6 +29,8 @@ pub(super) struct Runner<'p> {
     failure: Option<(Violation, Breach)>,
     /// Number of handlers in this run that changed a disk.
     pub(super) disk_writes: u32,
+    /// Number of engine steps in this run that count toward the limit of a test.
+    pub(super) steps: u64,
     /// Number of events in all runs.
     pub(super) events: u64,
 }
@@ -40,6 +46,7 @@ impl<'p> Runner<'p> {
             horizon: Time(0),
             failure: None,
             disk_writes: 0,
+            steps: 0,
             events: 0,
         }
     }
@@ -101,10 +108,13 @@ impl<'p> Runner<'p> {
     }
 
     fn record(&mut self, step: &Step<Scripted>) {
-        use crate::protocol::Note::Handled;
         self.events += 1;
-        let is_write = |(_, effect): &(NodeId, Effect<Scripted>)| matches!(effect, Effect::Note(Handled(call)) if call.changes_disk);
-        self.disk_writes += u32::from(step.applied.effects.iter().any(is_write));
+        for (_, effect) in &step.applied.effects {
+            if let Effect::Note(Note::Handled(call)) = effect {
+                self.disk_writes += u32::from(call.changes_disk);
+                self.steps += if call.is_idle() { call.steps / IDLE_DISCOUNT } else { call.steps };
+            }
+        }
         if let Some(violation) = self.history().violations.first() {
             self.fail(violation.clone());
         }
@@ -141,7 +151,7 @@ impl Trial for Runner<'_> {
     fn restart(&mut self, link: &Link) {
         let seed = link.param("seed").and_then(|seed| seed.parse().ok()).unwrap_or(1);
         self.simulation.restart(&self.initial_world, seed);
-        (self.failure, self.disk_writes) = (None, 0);
+        (self.failure, self.disk_writes, self.steps) = (None, 0, 0);
         self.horizon = shown_time(link).unwrap_or_default();
         for text in &link.acts {
             self.post(text);

@@ -1,5 +1,6 @@
 //! Shortens a failing run with the general shrinker, within a limit on its work.
 
+use super::nemesis::message_text;
 use super::runner::Runner;
 use super::verdict::Failed;
 use crate::entry::lesson;
@@ -7,6 +8,7 @@ use crate::guarantees::LIMIT;
 use crate::link::Link;
 use crate::link::intervention::{VERBS, message, split_time};
 use crate::run::trial::Breach;
+use crate::sim::sorted::sort_by_key;
 use fault_search::{Shortening, faults_of};
 
 /// Maximum number of events and of engine steps for shortening one run.
@@ -60,7 +62,7 @@ impl Shortener {
     }
 
     fn result(&self, runner: &mut Runner<'_>) -> Failed {
-        let link = self.shortening.finding().link;
+        let link = with_timely_faults(runner, self.shortening.finding().link);
         let (violation, _) = runner.play(&link).expect("a link replays its run").clone();
         let requests = link.acts.iter().filter(|text| !VERBS.contains(&verb(text))).count() as u32;
         let faults = faults_of(lesson(), &link.acts).len() as u32;
@@ -94,6 +96,26 @@ fn prune(runner: &mut Runner<'_>, mut link: Link, mut breach: Breach) -> (Link, 
         attempt(&|acts, _| without(acts, &|text| verbs.contains(&verb(text))));
     }
     (link, breach)
+}
+
+/// Moves each fault that waits for its message to the moment at which the message is sent, so that
+/// a replay shows both together.
+fn with_timely_faults(runner: &mut Runner<'_>, link: Link) -> Link {
+    let before = runner.play(&link).map(|(_, breach)| breach.clone());
+    let challenge = runner.challenge();
+    let sent = |name: &str| {
+        let mut all = runner.messages().iter();
+        all.find(|it| message_text(challenge, it.name) == name).map(|envelope| envelope.sent)
+    };
+    let timely = |text: &String| {
+        let (time, rest) = split_time(text)?;
+        Some((message(text).and_then(sent).map_or(time, |sent| sent.max(time)), rest.to_string()))
+    };
+    let mut all: Vec<_> = link.acts.iter().filter_map(timely).collect();
+    sort_by_key(&mut all, |(time, _)| *time);
+    let acts = all.iter().map(|(time, rest)| format!("{}.{rest}", time.exact())).collect();
+    let moved = Link { acts, ..link.clone() };
+    if runner.play(&moved).map(|(_, breach)| breach) == before.as_ref() { moved } else { link }
 }
 
 /// Replaces each delay that a `deliver` ends early with a shorter delay.

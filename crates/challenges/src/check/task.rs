@@ -117,10 +117,11 @@ impl Progress {
                 Some(TaskResult::Shortened(*seed, failed))
             }
             (Task::Try { link, seeds: (first, last), steps }, _) => {
-                let (seed, steps_before) = (first + self.runs.len() as u32, script::steps_used());
+                let seed = first + self.runs.len() as u32;
                 let (_, tried) = nemesis::play(runner, link, seed);
-                let (has_failed, used) = (runner.has_failed(), script::steps_used() - steps_before);
-                self.runs.push((seed, RunSummary { has_failed, steps: used, tried }));
+                let run =
+                    RunSummary { has_failed: runner.has_failed(), steps: runner.steps, tried };
+                self.runs.push((seed, run));
                 let runs = || self.runs.iter().map(|(_, run)| run);
                 let is_done = seed >= *last
                     || runs().filter(|run| run.has_failed).count() == FAILURES_MAX

@@ -47,6 +47,8 @@ pub struct Handled {
     pub result: Result<Rc<Step>, Error>,
     pub changes_disk: bool,
     pub changes_memory: bool,
+    /// Number of engine steps that the call took.
+    pub(crate) steps: u64,
 }
 
 /// The reason why a handler ran.

@@ -111,9 +111,10 @@ impl Server {
         let (node, now) = (io.me().index(), io.now().0.div_euclid(1_000));
         let call = Call { node, disk: &self.disk, memory: &self.memory, now, input };
         let steps_before = script::steps_used();
-        let step = protocol.program()?.step(&call, &mut |sides| io.roll(sides))?;
-        let (steps, actions) = (script::steps_used() - steps_before, step.effects.len() as u64 + 1);
-        self.load.add(io.monotonic_now().0 / 1_000, steps, actions)?;
+        let result = protocol.program()?.step(&call, &mut |sides| io.roll(sides));
+        self.load.latest_steps = script::steps_used() - steps_before;
+        let step = result?;
+        self.load.add(io.monotonic_now().0 / 1_000, step.effects.len() as u64 + 1)?;
         Ok(step)
     }
 
@@ -132,6 +133,7 @@ impl Server {
             changes_disk: result.as_ref().is_ok_and(|step| step.disk != self.disk),
             changes_memory: result.as_ref().is_ok_and(|step| step.memory != self.memory),
             result: result.clone(),
+            steps: std::mem::take(&mut self.load.latest_steps),
         })));
         match result {
             Ok(step) => {
@@ -176,12 +178,14 @@ struct Load {
     steps: u64,
     actions: u64,
     updated_ms: i64,
+    /// The steps of the call that is being handled.
+    latest_steps: u64,
 }
 
 impl Load {
-    fn add(&mut self, now_ms: i64, steps: u64, actions: u64) -> Result<(), Error> {
+    fn add(&mut self, now_ms: i64, actions: u64) -> Result<(), Error> {
         let elapsed = now_ms.abs_diff(std::mem::replace(&mut self.updated_ms, now_ms));
-        self.steps = self.steps.saturating_sub(elapsed * STEPS.per_ms) + steps;
+        self.steps = self.steps.saturating_sub(elapsed * STEPS.per_ms) + self.latest_steps;
         self.actions = self.actions.saturating_sub(elapsed * ACTIONS.per_ms) + actions;
         let message = if self.actions > ACTIONS.burst {
             "The code sends too many messages or sets too many timers. Look for handlers that \

@@ -1,0 +1,38 @@
+//! Tests the challenges with real code, which runs in the native engine.
+
+mod browser;
+mod limits;
+mod rules;
+mod scheduling;
+mod solutions;
+
+use challenges::check::{Failed, Test};
+use challenges::{Challenge, texts};
+use effort::Effort;
+use std::fs;
+
+fn install_engine() {
+    script::native::install_from_checkout().unwrap();
+}
+
+/// Returns the code of the `starter`, the `reference`, or a wrong solution such as `wrong-1`.
+fn solution(challenge: Challenge, name: &str) -> String {
+    if name == "starter" {
+        return texts::task(challenge.name()).unwrap().starter.to_string();
+    }
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/solutions");
+    fs::read_to_string(format!("{folder}/{}/{name}.js", challenge.name())).unwrap()
+}
+
+/// Tests `source`, which must fail. Only the deep level waits for the simplest of several failures.
+#[track_caller]
+fn failure_of(challenge: Challenge, source: &str) -> Failed {
+    install_engine();
+    let mut test = Test::new(challenge, source);
+    while test.verdict().is_none() && (test.failure().is_none() || effort::level() == Effort::Deep)
+    {
+        let task = test.next_task().expect("an unfinished test has a task");
+        test.record(task.run());
+    }
+    test.failure().unwrap_or_else(|| panic!("{} passes:\n{source}", challenge.name())).clone()
+}

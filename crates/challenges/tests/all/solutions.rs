@@ -1,0 +1,170 @@
+//! Every reference passes, and every starter and wrong solution fails for its own reason.
+
+use crate::{failure_of, install_engine, solution};
+use challenges::Challenge::{self, *};
+use challenges::check::{Failed, RUNS, Test, Verdict};
+use challenges::guarantees::*;
+use lesson::link::Link;
+
+/// The guarantees of which a solution breaks one, and the verbs of which its failure needs one.
+type Reason = (&'static [&'static str], &'static [&'static str]);
+
+const NONE: &[&str] = &[];
+const ANY: &[&str] = &["drop", "dup", "delay", "crash", "split", "pause"];
+const CRASH: &[&str] = &["crash"];
+const NETWORK: &[&str] = &["drop", "dup", "delay", "split"];
+
+/// Returns the reasons for the starter and the three wrong solutions.
+fn reasons(challenge: Challenge) -> [Reason; 4] {
+    const TWICE: &[&str] = &[ONE_RECEIPT, CHARGED_ONCE];
+    const PARCELS: &[&str] = &[IN_ORDER, SHIPS];
+    match challenge {
+        OrderNumbers => {
+            [(&[UNIQUE], CRASH), (&[UNIQUE], NONE), (&[UNIQUE], NONE), (&[ANSWERS], ANY)]
+        }
+        ChargeOnce => [(TWICE, ANY), (TWICE, CRASH), (TWICE, ANY), (&[ONE_RECEIPT], ANY)],
+        ShipOnce => [(PARCELS, ANY), (&[IN_ORDER], ANY), (PARCELS, CRASH), (&[SHIPS], NONE)],
+        LikeCounter => [
+            (&[CONVERGES, NO_EXTRA], ANY),
+            (&[CONVERGES], NONE),
+            (&[NEVER_FALLS], ANY),
+            (&[NEVER_FALLS, CONVERGES], CRASH),
+        ],
+        Gossip => [(&[SPREADS], ANY), (&[BUDGET], NONE), (&[SPREADS], CRASH), (&[SPREADS], ANY)],
+        FailureDetector => [
+            (&[ACCURATE], ANY),
+            (&[ACCURATE], &["delay"]),
+            (&[ACCURATE, COMPLETE], &["clock"]),
+            (&[ACCURATE], CRASH),
+        ],
+        OwnWrites => [
+            (&[NEVER_BACK, CATCHES_UP], ANY),
+            (&[NEVER_BACK], ANY),
+            (&[BUDGET], NONE),
+            (&[CATCHES_UP], ANY),
+        ],
+        FencedLease => {
+            [(&[ANSWERS], ANY), (&[ONLY_GROWS], ANY), (&[ONLY_GROWS], ANY), (&[ANSWERS], ANY)]
+        }
+        Register => [
+            (&[ANSWERS], CRASH),
+            (&[LINEARIZABLE], ANY),
+            (&[LINEARIZABLE], NONE),
+            (&[LINEARIZABLE], NONE),
+        ],
+        Transfer => {
+            [(&[ATOMIC, ANSWERS], ANY), (&[ATOMIC], ANY), (&[ATOMIC], CRASH), (&[ATOMIC], NETWORK)]
+        }
+        Election => {
+            [(&[ELECTS], CRASH), (&[ONE_LEADER], NONE), (&[ONE_LEADER], ANY), (&[ONE_LEADER], ANY)]
+        }
+        ReplicatedLog => [
+            (&[ANSWERS, LOGGED_ONCE], ANY),
+            (&[ONE_ORDER], ANY),
+            (&[ONE_ORDER], ANY),
+            (&[LOGGED_ONCE], &["dup"]),
+        ],
+    }
+}
+
+fn reference_passes(challenge: Challenge) {
+    install_engine();
+    let runs = effort::by_level(3, 20, RUNS);
+    let test = Test::new(challenge, &solution(challenge, "reference")).with_seeds(1..=runs);
+    let verdict = test.finish();
+    let Verdict::Passed { runs: passed, costs } = &verdict else {
+        panic!("{verdict}\n{verdict:?}")
+    };
+    assert_eq!(*passed, runs);
+    assert!(costs.len() >= 2 && costs.iter().all(|cost| cost.yours == cost.reference), "{costs:?}");
+}
+
+fn wrong_solutions_fail(challenge: Challenge) {
+    let names = ["starter", "wrong-1", "wrong-2", "wrong-3"].into_iter().zip(reasons(challenge));
+    let mut problems = Vec::new();
+    for (name, (guarantees, verbs)) in names.take(effort::by_level(1, 4, 4)) {
+        let failed = failure_of(challenge, &solution(challenge, name));
+        let has = |verb| failed.link.acts.iter().any(|text| text.contains(&format!(".{verb}.")));
+        let is_expected = guarantees.contains(&failed.guarantee.as_str())
+            && (verbs.is_empty() || verbs.iter().any(has))
+            && (name != "starter" || failed.seed.is_some());
+        let is_short = failed.guarantee == BUDGET || failed.requests + failed.faults <= 12;
+        if !is_expected || !is_short {
+            problems.push(format!("{name}: {failed} {:?}", failed.link.acts));
+        }
+        if failed.guarantee != BUDGET {
+            assert_replays(&failed);
+        }
+    }
+    assert!(problems.is_empty(), "{problems:#?}");
+}
+
+/// Asserts that the failing link, after being shared, shows the same verdict in the lab.
+fn assert_replays(failed: &Failed) {
+    let trace = challenges::lesson().run(&Link::parse(&failed.link.address()));
+    assert_eq!(trace.complaints, []);
+    let violation = challenges::failure(&trace).expect("the link fails").violation;
+    assert_eq!((violation.guarantee, &violation.text), (failed.guarantee.as_str(), &failed.text));
+    assert_eq!(violation.exhibits, failed.exhibits);
+    assert_eq!(Some(violation.time), lesson::live::shown_time(&failed.link));
+    assert!(!failed.exhibits.is_empty(), "{failed}");
+}
+
+/// Code that does nothing, always refuses, or always gives one answer.
+fn lazy_solutions_fail(challenge: Challenge) {
+    let handlers = |body: &str| -> String {
+        let requests = challenge.spec().requests.iter();
+        requests.map(|it| format!("on(\"{}\", (msg) => {{ {body} }});\n", it.verb)).collect()
+    };
+    let answer = "reply(msg, { number: 1, receipt: 1, total: 0, items: [], count: 0, texts: [], \
+                  address: null, value: null, balance: 105, log: [msg.entry ?? null] });";
+    let state = |suspects: &str, leader: &str| {
+        format!("disk = {{ term: 1 }}; memory = {{ suspects: {suspects}, leader: {leader} }};")
+    };
+    let sources = if challenge.is_watched() {
+        [state("[]", "null"), state("peers", "me"), state("[\"C\"]", "\"C\"")]
+    } else {
+        [handlers(""), handlers("refuse(msg);"), handlers(answer)]
+    };
+    for source in sources {
+        let failed = failure_of(challenge, &source);
+        assert!(![NO_ERROR, WELL_FORMED, LIMIT].contains(&&*failed.guarantee), "{source}{failed}");
+    }
+    assert!([NO_ERROR, WELL_FORMED].contains(&&*failure_of(challenge, "").guarantee));
+}
+
+macro_rules! test_each {
+    ($($module:ident: $challenge:ident,)+) => {$(
+        mod $module {
+            #[test]
+            fn the_reference_passes_with_its_stated_costs() {
+                super::reference_passes(super::$challenge);
+            }
+
+            #[test]
+            fn wrong_solutions_fail_in_a_short_run_that_replays() {
+                super::wrong_solutions_fail(super::$challenge);
+            }
+
+            #[test]
+            fn lazy_solutions_fail() {
+                super::lazy_solutions_fail(super::$challenge);
+            }
+        }
+    )+};
+}
+
+test_each! {
+    order_numbers: OrderNumbers,
+    charge_once: ChargeOnce,
+    ship_once: ShipOnce,
+    like_counter: LikeCounter,
+    gossip: Gossip,
+    failure_detector: FailureDetector,
+    own_writes: OwnWrites,
+    fenced_lease: FencedLease,
+    register: Register,
+    transfer: Transfer,
+    election: Election,
+    replicated_log: ReplicatedLog,
+}

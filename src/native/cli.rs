@@ -7,7 +7,7 @@ use crate::exercise::gradebook::Repeats;
 use clap::{ArgGroup, Args, Parser};
 use clap_complete::Shell;
 use std::num::NonZeroUsize;
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 use std::path::PathBuf;
 
 const AFTER_HELP: &str = "\
@@ -83,6 +83,11 @@ pub(super) struct Cli {
     /// Search for a run that breaks a guarantee under the link's settings, and print its link
     #[arg(long = "break", group = "mode", help_heading = "Measure and check")]
     pub(super) break_it: bool,
+    /// Test the JavaScript in FILE against a challenge; the exit status is 0 if it passes
+    #[arg(long, group = "mode", value_names = ["NAME", "FILE"], num_args = 2)]
+    #[arg(action = clap::ArgAction::Set, conflicts_with_all = ["links", "log"])]
+    #[arg(help_heading = "Measure and check")]
+    pub(super) challenge: Option<Vec<String>>,
     /// With --check, the number of threads; the default is one per core
     #[arg(long, value_name = "NUMBER", value_parser = parse_threads)]
     #[arg(help_heading = "Measure and check")]
@@ -135,6 +140,10 @@ pub(super) struct Grading {
     /// With --grade, start the CSV with a byte order mark, so that Excel reads it as UTF-8
     #[arg(long, requires = "grade", help_heading = "Teach and publish")]
     pub(super) bom: bool,
+    /// With --grade, also try passing code with the seeds from A up to B; this changes no points
+    #[arg(long, requires = "grade", value_name = "A..B", value_parser = extra_seeds)]
+    #[arg(help_heading = "Teach and publish")]
+    pub(super) extra_seeds: Option<RangeInclusive<u32>>,
 }
 
 impl Cli {
@@ -167,6 +176,14 @@ fn seeds(text: &str) -> Result<Range<u64>, String> {
     range
         .filter(|range| range.start < range.end)
         .ok_or_else(|| format!("--seeds needs a range such as 1..1000{}", rejected(text)))
+}
+
+fn extra_seeds(text: &str) -> Result<RangeInclusive<u32>, String> {
+    let range = seeds(text).ok().filter(|range| range.start > challenges::check::RUNS.into());
+    let narrow = |it: Range<u64>| Some(it.start.try_into().ok()?..=u32::try_from(it.end).ok()? - 1);
+    range.and_then(narrow).ok_or_else(|| {
+        format!("--extra-seeds needs a range above 1000, such as 5000..6000{}", rejected(text))
+    })
 }
 
 /// Returns the part of an error message that quotes a flag's value. Empty if no value was given.

@@ -3,6 +3,7 @@
 //! `crates/course/src/exercise/`, and `crates/lesson/src/encoding.rs` detects a file's character
 //! encoding.
 
+mod code;
 mod files;
 
 use super::cli::Grading;
@@ -29,7 +30,9 @@ pub(super) fn grade(
     };
     let mut grader = Grader::new(catalog, plan, ids)?;
     let skipped = Lists::read(&paths)?.load_into(&mut grader)?;
-    while grader.advance(catalog).map_err(|why| format!("{}: {why}", paths.join(", ")))? {}
+    while grader.advance(catalog).map_err(|why| format!("{}: {why}", paths.join(", ")))? {
+        code::test_code(&mut grader, options.extra_seeds.as_ref())?;
+    }
 
     let mut book = grader.gradebook(options.repeats.unwrap_or_default());
     if let (Some(_), [student]) = (&options.student, book.students.as_mut_slice()) {

@@ -2,6 +2,7 @@
 //! errors, and sets the exit status. The flags and their allowed values are in `cli.rs`.
 
 mod break_it;
+mod challenge;
 mod cli;
 mod grade;
 mod link_argument;
@@ -52,6 +53,9 @@ fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
     }
     if let Some(args) = &cli.grade {
         return grade::grade(&catalog(), args, &cli.grading, out);
+    }
+    if let Some([name, file]) = cli.challenge.as_deref() {
+        return challenge::challenge(name, file, out);
     }
     if let Some(address) = &cli.serve {
         return serve::serve(address.as_deref(), out);

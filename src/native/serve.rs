@@ -6,6 +6,7 @@ mod connections;
 mod files;
 mod urls;
 
+pub(super) use build_page::find_or_build as find_page;
 use std::io::{self, Write};
 use std::net::SocketAddr;
 use tokio::net::TcpSocket;

@@ -1,5 +1,6 @@
 //! Tests grading a class in one pass: variants, worksheets, repeated hand-ins, copies and exports.
 
+mod challenges;
 mod command;
 mod copies;
 mod exercises;

@@ -2,6 +2,8 @@
 //! the links of exercises. The list of patterns that fills it is in the crate `patternscope`.
 
 pub mod catalog;
+#[doc(hidden)]
+pub mod challenge;
 mod compat;
 pub mod exercise;
 pub mod worksheet;

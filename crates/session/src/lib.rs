@@ -39,6 +39,8 @@ pub mod found_run;
 mod free_play;
 mod hint;
 mod interventions;
+#[doc(hidden)]
+pub mod code_grading;
 pub mod jobs;
 mod open;
 mod playback;

@@ -67,6 +67,9 @@ impl Session {
     /// changed anything. Use it if there is no [answer](Session::worksheet_answer).
     #[doc(hidden)]
     pub fn worksheet_attempt(&self) -> Option<Answer> {
+        if let Some(code) = course::challenge::hand_in(&self.link) {
+            return Some(Answer::attempt(code));
+        }
         let has_work = self.attempt()?.spent.count > 0 || !self.link.acts.is_empty();
         has_work.then(|| Answer::attempt(self.hand_in()))
     }

@@ -5,10 +5,13 @@
 use super::storage::{self, Slot};
 use super::student::lab_link;
 use crate::browser::href;
+use crate::code;
 use crate::context::AppContext;
 use crate::widgets::icon::icon;
+use patternscope::link::Link;
 use patternscope::session::Session;
-use patternscope::worksheet::{Kind, Submission, Worksheet};
+use patternscope::session::code_grading::hand_in;
+use patternscope::worksheet::{Answer, Kind, Submission, Worksheet};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -38,6 +41,8 @@ pub enum Msg {
     /// The student clicked a link in the bar. Holds the index of the item to go to. An index past
     /// the last item means the hand-in section.
     Go(Option<usize>),
+    /// The code in this link has passed the test of its challenge.
+    Passed(Box<Link>),
     Close,
 }
 
@@ -55,6 +60,7 @@ impl Component for Bar {
         let work = Submission::default();
         let mut bar =
             Bar { sheet, worksheet_href, submission: work, opened, shown: None, is_own_tab };
+        code::on_pass(ctx.link().callback(|link| Msg::Passed(Box::new(link))));
         bar.locate(ctx);
         bar.record(ctx);
         bar
@@ -87,6 +93,14 @@ impl Component for Bar {
                 // follows it.
                 false
             }
+            (Msg::Passed(link), Some(sheet)) => {
+                let (Some(at), Some(code)) = (self.shown, hand_in(&link)) else { return false };
+                let answer = Answer::Solution(Box::new(code));
+                storage::edit_submission(sheet, |work| work.record(sheet, at, answer));
+                self.submission = storage::submission(sheet);
+                true
+            }
+            (Msg::Passed(_), None) => false,
             _ => {
                 storage::deactivate();
                 self.sheet = None;

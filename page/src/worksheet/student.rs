@@ -13,6 +13,7 @@ use crate::widgets::icon::icon;
 use patternscope::exercise::assignment::{normalize_id, normalize_labeled_id};
 use patternscope::link::Link;
 use patternscope::patterns::catalog_with_exercises;
+use patternscope::session::code_grading::challenge_name;
 use patternscope::worksheet::limits::TEXT_MAX;
 use patternscope::worksheet::{Answer, Item, Kind, NAME, Submission, Worksheet};
 use std::rc::Rc;
@@ -60,6 +61,8 @@ pub fn lab_link(sheet: &Worksheet, submission: &Submission, at: usize) -> Option
     let item = sheet.items.get(at)?;
     match &submission.answers[at] {
         Answer::Solution(link) if submission.has_answered(sheet, at) => Some((**link).clone()),
+        // A challenge's own link opens the student's draft, which may be newer than the attempt.
+        Answer::Solution(link) if challenge_name(link).is_some() => item.link().cloned(),
         Answer::Solution(link) if submission.has_attempted(sheet, at) => {
             Some(Link { at: None, ..(**link).clone() })
         }

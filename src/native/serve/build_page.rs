@@ -32,7 +32,7 @@ const CORES_MAX: usize = 4;
 /// Returns the folder of the built page. Looks for `page` beside this program (the layout of a
 /// release archive), then for `dist` in the current directory (a clone), and then in the cache.
 /// Builds the page if none of them has it. Another project's `dist` is skipped.
-pub(super) fn find_or_build() -> Result<PathBuf, String> {
+pub(in crate::native) fn find_or_build() -> Result<PathBuf, String> {
     let program = env::current_exe();
     let beside = program.iter().map(|program| program.with_file_name("page"));
     let dist = Some(PathBuf::from("dist")).filter(|folder| is_lab(folder));

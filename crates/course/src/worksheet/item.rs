@@ -6,6 +6,7 @@
 use super::NAME;
 use super::fields::{clean, excerpt};
 use crate::catalog::Catalog;
+use crate::challenge;
 use crate::exercise::Exercise;
 use crate::exercise::assignment::{
     assignment_id, base_name, is_assignment, student_of, variant_id,
@@ -32,7 +33,8 @@ pub enum Kind {
     Chapter(Link),
     /// A run, usually with notes.
     Run(Link),
-    /// An exercise. With `exercise=NAME.assigned`, each student gets a variant.
+    /// An exercise. With `exercise=NAME.assigned`, each student gets a variant. A challenge is
+    /// an exercise too.
     Exercise(Link),
     /// A multiple-choice question.
     Choice {
@@ -51,7 +53,8 @@ pub enum Kind {
 impl Kind {
     /// Returns the kind for a pasted link: an exercise if it names or defines one, or else a run.
     pub fn of_link(link: Link) -> Kind {
-        if link.exercise.is_some() || link.goal.is_some() {
+        let is_challenge = challenge::name(&link).is_some() && link.notes.is_empty();
+        if link.exercise.is_some() || link.goal.is_some() || is_challenge {
             Kind::Exercise(unsolved(link))
         } else {
             Kind::Run(Link { embed: None, ..link })
@@ -63,6 +66,7 @@ impl Kind {
         match self {
             Kind::Chapter(_) => "Chapter",
             Kind::Run(_) => "Run",
+            Kind::Exercise(link) if challenge::name(link).is_some() => "Challenge",
             Kind::Exercise(_) => "Exercise",
             Kind::Choice { .. } => "Multiple choice",
             Kind::Text { .. } => "Free text",
@@ -96,6 +100,10 @@ impl Item {
         let mut item = match (Kind::of_link(link), chapter) {
             (Kind::Run(link), Some(chapter)) if link.notes.is_empty() && link.at.is_none() => {
                 Item::new(chapter.title, Kind::Chapter(chapter.link(&link.pattern)))
+            }
+            (Kind::Exercise(link), _) if link.pattern == challenge::PATTERN => {
+                let title = challenge::name(&link).map(challenge::title).unwrap_or_default();
+                Item::new(&title, Kind::Exercise(link))
             }
             (Kind::Exercise(link), _) => {
                 let id = excerpt(link.exercise.as_deref().unwrap_or_default());
@@ -150,6 +158,9 @@ impl Item {
         let Some(own) = self.link_for(student).filter(|_| self.kind.is_graded()) else {
             return false;
         };
+        if let Some(name) = challenge::name(&own) {
+            return challenge::name(solution) == Some(name);
+        }
         (&own.pattern, &own.exercise, &own.goal, &own.may, &own.given)
             == (
                 &solution.pattern,
@@ -218,6 +229,9 @@ impl Item {
 /// Returns the exercise in `link` with any attempt at solving it removed. A lecturer usually copies
 /// the link after trying the exercise, and that solution must not reach the students.
 pub(super) fn unsolved(link: Link) -> Link {
+    if let Some(challenge) = challenge::without_code(&link) {
+        return challenge;
+    }
     let Some(id) = &link.exercise else {
         let start = Exercise::from_link(&link).start;
         return Link {

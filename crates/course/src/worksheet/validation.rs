@@ -8,6 +8,7 @@ use super::limits::{
 };
 use super::{Item, Kind, Worksheet};
 use crate::catalog::Catalog;
+use crate::challenge;
 use crate::exercise::assignment::DEFAULT_ID_LABEL;
 use crate::exercise::{Exercise, named};
 use crate::link::{Link, TOO_LONG};
@@ -123,7 +124,7 @@ impl Item {
             return Some(Problem::new("the link is too long".to_string()));
         }
         missing("the link", &link_text(link)).or_else(|| match &self.kind {
-            Kind::Exercise(_) if link.exercise.is_none() => {
+            Kind::Exercise(_) if link.exercise.is_none() && challenge::name(link).is_none() => {
                 let why = Exercise::from_link(link).wrong.into_iter().next();
                 why.map(|why| Problem::new(format!("the exercise cannot be graded: {why}")))
             }
@@ -137,6 +138,9 @@ impl Item {
     #[doc(hidden)]
     pub fn unknown_target(&self, catalog: &Catalog) -> Option<String> {
         let link = catalog.resolve_alias(self.link()?.clone());
+        if challenge::name(&link).is_some() {
+            return None;
+        }
         let Some(listed) = catalog.listed().iter().find(|it| it.about.name == link.pattern) else {
             return Some(format!("there is no pattern {}", excerpt(&link.pattern)));
         };

@@ -21,7 +21,7 @@ impl Grading {
         let pasted = link.callback(|event: InputEvent| {
             Msg::Pasted(event.target_unchecked_into::<HtmlTextAreaElement>().value())
         });
-        let is_busy = matches!(self.state, State::Loading(..) | State::Grading(..));
+        let is_busy = !matches!(self.state, State::Idle | State::Done(..));
         let toggle = move |_| if is_busy { Msg::Cancel } else { Msg::Grade };
         html! {
             <section class="card">
@@ -61,6 +61,8 @@ impl Grading {
                     <p role="status" data-test="mark-news">{ self.status() }</p>
                     if let State::Grading(grader, _) = &self.state {
                         <ProgressBar label="Grading" fraction={fraction(grader.progress())} />
+                    } else if let State::Testing { progress, .. } = &self.state {
+                        <ProgressBar label="Testing the code" fraction={fraction(*progress)} />
                     }
                 </div>
                 if self.inputs.size() > 0 || !self.manual_points.0.is_empty() {
@@ -107,6 +109,9 @@ impl Grading {
             State::Idle => String::new(),
             State::Loading(..) => "Loading the patterns…".to_string(),
             State::Grading(..) => "Grading…".to_string(),
+            State::Testing { progress: (done, all), .. } => {
+                format!("Testing the code: {done} of {all} programs are done.")
+            }
             State::Done(_, book) => summary(book),
         }
     }

@@ -4,10 +4,13 @@
 
 use super::results::Listing;
 use super::{Grading, Msg, State};
-use crate::chunks::when_loaded;
+use crate::chunks::{missing_chunk, when_loaded};
+use crate::code;
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
 use patternscope::exercise::gradebook::{Grader, Ids, Plan};
+use patternscope::link::Link;
+use patternscope::session::code_grading::Tested;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -31,9 +34,12 @@ impl Grading {
     /// Loads the next pattern, or starts grading once all are loaded.
     pub(super) fn load(&mut self, ctx: &Context<Self>) -> Result<(), String> {
         let State::Loading(plan, patterns) = &mut self.state else { return Ok(()) };
-        if let Some(pattern) = patterns.pop() {
+        // A challenge has several chunks.
+        let has_code = patterns.contains(&code::PATTERN);
+        let chunk = has_code.then(|| missing_chunk(&Link::of(code::PATTERN))).flatten();
+        if let Some(chunk) = chunk.or_else(|| patterns.pop().map(str::to_string)) {
             let (link, pass) = (ctx.link().clone(), self.pass);
-            when_loaded(pattern, move |is_loaded| link.send_message(Msg::Loaded(pass, is_loaded)));
+            when_loaded(&chunk, move |is_loaded| link.send_message(Msg::Loaded(pass, is_loaded)));
             return Ok(());
         }
         let mut grader = Grader::new(&self.catalog, plan.clone(), self.inputs.ids.clone())?;
@@ -46,11 +52,47 @@ impl Grading {
         self.slice(ctx)
     }
 
+    fn start_tests(&mut self, ctx: &Context<Self>, links: &[Link]) {
+        if let State::Grading(grader, _) = std::mem::replace(&mut self.state, State::Idle) {
+            let pass = self.pass;
+            let notify =
+                ctx.link().callback(move |it: Option<_>| Msg::Tested(pass, it.map(Box::new)));
+            let _tests = code::test_class(links, &notify);
+            self.state = State::Testing { grader, progress: (0, links.len()), _tests };
+        }
+    }
+
+    /// Stores the result of a test, and goes on grading after the last.
+    pub(super) fn record_test(
+        &mut self,
+        ctx: &Context<Self>,
+        result: Option<Box<(Link, Tested)>>,
+    ) -> Result<(), String> {
+        let State::Testing { grader, progress: (done, all), .. } = &mut self.state else {
+            return Ok(());
+        };
+        let (link, tested) = *result
+            .ok_or("the JavaScript engine could not be loaded, so the code cannot be tested")?;
+        grader.record_test(&link, &tested);
+        *done += 1;
+        if done == all
+            && let State::Testing { grader, .. } = std::mem::replace(&mut self.state, State::Idle)
+        {
+            self.state = State::Grading(grader, None);
+        }
+        self.slice(ctx)
+    }
+
     /// Grades for one time slice. Then schedules the next slice, or shows the finished gradebook.
     pub(super) fn slice(&mut self, ctx: &Context<Self>) -> Result<(), String> {
         let State::Grading(grader, timer) = &mut self.state else { return Ok(()) };
         let start = Date::now();
         while grader.advance(&self.catalog)? {
+            let untested = grader.take_untested();
+            if !untested.is_empty() {
+                self.start_tests(ctx, &untested);
+                return Ok(());
+            }
             if Date::now() - start >= SLICE_MS {
                 let link = ctx.link().clone();
                 *timer = Some(Timeout::new(0, move || link.send_message(Msg::Slice)));

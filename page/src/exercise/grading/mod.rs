@@ -25,8 +25,11 @@ use manual_points::ManualPoints;
 use patternscope::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Repeats};
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
+use patternscope::link::Link;
+use patternscope::session::code_grading::Tested;
 use patternscope::worksheet::Worksheet;
 use results::Listing;
+use std::any::Any;
 use std::rc::Rc;
 use storage::{Attachment, Inputs};
 use web_sys::{File, HtmlTextAreaElement};
@@ -67,6 +70,8 @@ pub enum Msg {
     Loaded(u32, bool),
     /// Grade for one more time slice.
     Slice,
+    /// The code in a link was tested during this grading pass. `None` if a test could not run.
+    Tested(u32, Option<Box<(Link, Tested)>>),
     /// Stop grading.
     Cancel,
     /// Choose which hand-in counts if a student has sent several.
@@ -87,6 +92,14 @@ enum State {
     Loading(Plan, Vec<&'static str>),
     /// Grading is in progress. The timer starts the next slice.
     Grading(Box<Grader>, Option<Timeout>),
+    /// The grader waits for the tests of the students' code.
+    Testing {
+        grader: Box<Grader>,
+        /// The number of programs that have been tested, and of all programs.
+        progress: (usize, usize),
+        /// Dropping this cancels the tests.
+        _tests: Option<Rc<dyn Any>>,
+    },
     Done(Box<Grader>, Gradebook),
 }
 
@@ -152,7 +165,8 @@ impl Component for Grading {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let is_frequent = matches!(msg, Msg::Slice | Msg::SetPoints(..) | Msg::List(_));
+        let is_frequent =
+            matches!(msg, Msg::Slice | Msg::Tested(..) | Msg::SetPoints(..) | Msg::List(_));
         if let Err(why) = self.handle(ctx, msg) {
             self.error = Some(format!("{}.", capitalize(&why).trim_end_matches('.')));
             if !matches!(self.state, State::Done(..)) {
@@ -219,7 +233,8 @@ impl Grading {
                     "a pattern could not be loaded. Check the connection, and try again".into()
                 );
             }
-            Msg::Loaded(..) | Msg::Remove(_) => {}
+            Msg::Tested(pass, result) if pass == self.pass => self.record_test(ctx, result)?,
+            Msg::Loaded(..) | Msg::Remove(_) | Msg::Tested(..) => {}
             Msg::Slice => self.slice(ctx)?,
             Msg::Cancel => (self.state, self.pass) = (State::Idle, self.pass + 1),
             Msg::Repeats(repeats) => {

@@ -123,8 +123,8 @@ impl Component for AddPanel {
                     { self.pattern_select(ctx) }
                     if let Some(listed) = chosen { { self.lists(ctx, listed) } }
                     <form class="with-button" {onsubmit}>
-                        { text_field("A run or your own exercise: paste its link", "item-link",
-                            &self.typed, &link.callback(Msg::Type)) }
+                        { text_field("A run, a challenge or your own exercise: paste its link",
+                            "item-link", &self.typed, &link.callback(Msg::Type)) }
                         <button class="button" data-test="add-link">{ "Add link" }</button>
                     </form>
                     <p class="status error" role="alert" data-test="add-error">{ &self.error }</p>

@@ -5,7 +5,7 @@
 //! The second file exists only if a single exercise is graded. Its `same_as` column points to an
 //! earlier hand-in that is identical or a near copy.
 
-use super::{Gradebook, Grader, Status, Student, points_text};
+use super::{Gradebook, Grader, Status, Student, code, points_text};
 use crate::exercise::hand_in::{HEAD, Row};
 use crate::worksheet::{Item, Kind};
 use export::csv::table;
@@ -85,10 +85,14 @@ impl Grader {
         if !self.plan.is_single() {
             return None;
         }
-        let head = HEAD.split(',').chain(EXTRA_COLUMNS).map(str::to_string).collect();
+        let challenge = self.tasks.first().filter(|task| task.challenge().is_some());
+        let code_columns = challenge.into_iter().flat_map(|_| code::COLUMNS);
+        let head = HEAD.split(',').chain(EXTRA_COLUMNS).chain(code_columns);
+        let head = head.map(str::to_string).collect();
         let records =
             self.entries.iter().zip(&self.list.hand_ins).filter_map(|(entry, hand_in)| {
-                let row = &entry.attempts.first()?.judgment.as_ref()?.row;
+                let attempt = entry.attempts.first()?;
+                let row = &attempt.judgment.as_ref()?.row;
                 let same_as = row.same_as.or(entry.copy_of.filter(|line| *line < row.line));
                 let derived = entry.identity.id.clone().filter(|_| self.checks_ids);
                 let mut cells = Row { same_as, ..row.clone() }.cells();
@@ -97,6 +101,7 @@ impl Grader {
                     entry.copy_of.map(|line| line.to_string()).unwrap_or_default(),
                     entry.flags.join(" "),
                 ]);
+                cells.extend(challenge.into_iter().flat_map(|task| task.code_cells(attempt)));
                 Some(cells)
             });
         Some(table(std::iter::once(head).chain(records)))

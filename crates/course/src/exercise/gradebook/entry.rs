@@ -9,10 +9,12 @@
 use super::id_owners::Ownership;
 use super::{Grade, Grader, Ids, Status};
 use crate::catalog::Catalog;
+use crate::challenge::{self, Tested};
 use crate::exercise::assignment::normalize_id;
 use crate::exercise::hand_in::identity::Identity;
 use crate::exercise::hand_in::{HandIn, Judge, Judgment, claimed_id};
 use crate::link::Link;
+use crate::sim::sorted::SortedMap;
 use crate::worksheet::{self, Answer, Item, Submission};
 
 /// A worksheet item that can earn points: an exercise or a question.
@@ -22,6 +24,8 @@ pub(super) struct Task {
     pub(super) item: Item,
     /// The judge, if the item is an exercise.
     pub(super) judge: Option<Judge>,
+    /// The result for each packed code, if the item is a challenge.
+    pub(super) tests: SortedMap<String, Tested>,
 }
 
 /// One answer to one task.
@@ -116,6 +120,10 @@ impl Grader {
     ) {
         let mut by_task = vec![Vec::new(); self.tasks.len()];
         for link in links {
+            if let Some(at) = self.tasks.iter().position(|task| task.is_challenge_of(&link)) {
+                by_task[at].push(link);
+                continue;
+            }
             let judges =
                 self.tasks.iter().enumerate().filter_map(|(at, it)| Some((at, it.judge.as_ref()?)));
             // Reversed so that the first task wins a tie, because `max_by_key` returns the last
@@ -135,7 +143,8 @@ impl Grader {
         for (at, links) in by_task.into_iter().enumerate() {
             let task = &mut self.tasks[at];
             let is_handed_in =
-                task.judge.iter().any(|judge| links.iter().any(|it| judge.accepts(it)));
+                task.judge.iter().any(|judge| links.iter().any(|it| judge.accepts(it)))
+                    || links.iter().any(|it| task.is_challenge_of(it));
             if is_handed_in || is_single {
                 let (mut grade, judgment) =
                     task.grade_solution(catalog, hand_in, links, entry.identity.id.as_deref());
@@ -213,6 +222,9 @@ impl Grader {
 fn stray_remark(catalog: &Catalog, link: &Link, line: u32) -> Option<String> {
     let description = if link.pattern == worksheet::NAME {
         "a worksheet's link, not a hand-in".to_string()
+    } else if let Some(name) = challenge::name(link) {
+        let name: String = name.chars().take(60).collect();
+        format!("a link to the challenge “{name}”, which is not being graded")
     } else {
         let title = catalog.listed().iter().find(|it| it.about.name == link.pattern)?.about.title;
         let id = link.exercise.as_ref().map(|id| id.chars().take(60).collect::<String>());

@@ -68,6 +68,7 @@ impl Grader {
     pub(super) fn flag_copies(&mut self, task: usize) {
         let found = match self.tasks[task].item.kind {
             Kind::Text { .. } => self.equal_texts(task),
+            _ if self.tasks[task].challenge().is_some() => self.equal_code(task),
             _ => self.similar_solutions(task),
         };
         for (at, source, start) in found {

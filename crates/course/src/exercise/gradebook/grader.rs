@@ -2,16 +2,19 @@
 //! responsive. It rejects PDFs and archives, and may take a student's name from a file name. It
 //! warns about missing answer keys, practice-only exercises, and a list whose IDs match no hand-in.
 
+use super::code::check_name;
 use super::entry::{Entry, Task, claimed_student_id};
 use super::id_owners::Owners;
 use super::other_variants::VariantSearch;
 use super::{BYTES_MAX, Plan};
 use crate::catalog::Catalog;
+use crate::challenge;
 use crate::exercise::assignment::{base_name, is_assignment, normalize_id, practice_reason};
 use crate::exercise::hand_in::identity::is_same_id;
 use crate::exercise::hand_in::links::LINKS_MAX;
 use crate::exercise::hand_in::list::List;
 use crate::exercise::hand_in::{HandIn, Judge, LINES_MAX, wrapped};
+use crate::link::Link;
 use crate::run::trace::Actor;
 use crate::sim::sorted::SortedMap;
 use crate::worksheet::{Kind, Submission};
@@ -67,6 +70,8 @@ pub struct Grader {
     pub(super) warnings: Vec<String>,
     pub(super) owners: Owners,
     pub(super) ids: Ids,
+    /// The programs that the caller has yet to take for testing.
+    pub(super) untested: Vec<Link>,
     cast: Vec<Actor>,
     /// The files that are still to be read.
     files: VecDeque<String>,
@@ -86,9 +91,14 @@ impl Grader {
         let (mut tasks, mut warnings) = (Vec::new(), Vec::new());
         for (number, item) in (1..).zip(&plan.sheet.items).filter(|(_, it)| it.kind.is_graded()) {
             let locate = |why| if plan.is_single() { why } else { format!("item {number}: {why}") };
+            item.link().map_or(Ok(()), |link| check_name(catalog, link)).map_err(locate)?;
+            let exercise = item.link().filter(|link| challenge::name(link).is_none());
             let judge =
-                item.link().map(|link| Judge::new(catalog, link)).transpose().map_err(locate)?;
-            let mut task = Task { number, item: item.clone(), judge };
+                exercise.map(|link| Judge::new(catalog, link)).transpose().map_err(locate)?;
+            let mut task = Task { number, item: item.clone(), judge, tests: SortedMap::new() };
+            if let Some(name) = task.challenge().filter(|_| item.title.is_empty()) {
+                task.item.title = challenge::title(name);
+            }
             if let Some(exercise) =
                 task.judge.as_ref().map(|it| &it.exercise).filter(|_| item.title.is_empty())
             {
@@ -113,6 +123,7 @@ impl Grader {
             warnings,
             owners: Owners::default(),
             ids,
+            untested: Vec::new(),
             cast: Vec::new(),
             files: VecDeque::new(),
             text: None,
@@ -182,6 +193,7 @@ impl Grader {
             }
             Phase::Comparing(task) if task < self.tasks.len() => {
                 self.flag_copies(task);
+                self.remark_on_extra_seeds(task);
                 self.search = VariantSearch::new(self, catalog, task);
                 self.phase = Phase::Searching(task);
             }
@@ -220,6 +232,7 @@ impl Grader {
         }
         if self.text.is_none() && self.files.is_empty() {
             self.identify()?;
+            self.find_untested();
             let needs_owners = self.checks_ids && self.plan.fingerprint.is_some();
             self.phase = if needs_owners { Phase::Matching } else { Phase::Judging };
         }

@@ -22,6 +22,7 @@
 //! # Ok::<(), String>(())
 //! ```
 
+mod code;
 mod copied_solutions;
 mod copied_texts;
 mod entry;

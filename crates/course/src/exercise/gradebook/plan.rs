@@ -3,6 +3,7 @@
 //! default points from `crates/course/src/worksheet/item.rs`. The limit is in `hand_in/links.rs`.
 
 use crate::catalog::Catalog;
+use crate::challenge;
 use crate::exercise::assignment::base_name;
 use crate::exercise::hand_in::links::{LINKS_MAX, find_all};
 use crate::exercise::hand_in::list::List;
@@ -106,7 +107,7 @@ impl Plan {
         let links = exercises.filter_map(Item::link).map(|it| catalog.resolve_alias(it.clone()));
         let names: Vec<String> = links.map(|link| link.pattern).collect();
         let all = catalog.listed().iter().map(|listed| listed.about.name);
-        all.filter(|name| names.iter().any(|it| it == name)).collect()
+        all.chain([challenge::PATTERN]).filter(|name| names.iter().any(|it| it == name)).collect()
     }
 
     /// Whether this is one exercise, as opposed to several or a worksheet.

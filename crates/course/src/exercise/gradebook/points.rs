@@ -43,7 +43,7 @@ pub enum Status {
 }
 
 impl Grade {
-    fn new(status: Status, item: &Item, line: u32, reason: &str) -> Grade {
+    pub(super) fn new(status: Status, item: &Item, line: u32, reason: &str) -> Grade {
         let points = match status {
             Status::Missing | Status::Wrong => Some(0.0),
             Status::Right => Some(f64::from(item.points)),
@@ -95,6 +95,10 @@ impl Task {
         links: Vec<Link>,
         student: Option<&str>,
     ) -> (Grade, Option<Judgment>) {
+        if self.challenge().is_some() {
+            let (grade, judgment) = self.grade_code(hand_in, &links);
+            return (grade, Some(judgment));
+        }
         let Some(judge) = &mut self.judge else { return (self.missing_grade(), None) };
         let mut judgment = judge.grade(catalog, hand_in, links, student);
         let row = &mut judgment.row;

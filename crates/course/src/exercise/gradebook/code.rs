@@ -1,0 +1,166 @@
+//! Grades the code that students hand in for a challenge, from the results of tests that the
+//! grader's caller runs. Equal code is tested once. Passing code is flagged if it differs from
+//! another student's only in comments and white space.
+
+use super::entry::{Attempt, Task};
+use super::{Grade, Grader, Status};
+use crate::catalog::Catalog;
+use crate::challenge::{self, Tested};
+use crate::exercise::Altered;
+use crate::exercise::hand_in::{HandIn, Judgment, Row};
+use crate::link::Link;
+use crate::sim::sorted::SortedMap;
+use crate::worksheet::{Answer, Submission};
+
+/// The columns that the table with one row per hand-in gains for a challenge.
+pub(super) const COLUMNS: [&str; 4] = ["costs", "failure", "extra_verdict", "extra_failure"];
+
+/// Returns an error if `link` names a challenge that does not exist.
+pub(super) fn check_name(catalog: &Catalog, link: &Link) -> Result<(), String> {
+    let Some(link) = challenge::without_code(link) else { return Ok(()) };
+    let lesson = catalog.get(&link.pattern).ok_or("there is no such pattern")?;
+    let complaint = lesson.params().resolve(&link.params).1.into_iter().next();
+    complaint.map_or(Ok(()), |why| Err(format!("there is no such challenge: {why}")))
+}
+
+fn address(link: &Link) -> String {
+    link.address().trim_start_matches('/').to_string()
+}
+
+impl Task {
+    /// Returns the name of the challenge, if the task is one.
+    pub(super) fn challenge(&self) -> Option<&str> {
+        challenge::name(self.item.link()?)
+    }
+
+    /// Whether `link` opens this task's challenge.
+    pub(super) fn is_challenge_of(&self, link: &Link) -> bool {
+        self.challenge().is_some_and(|name| challenge::name(link) == Some(name))
+    }
+
+    /// Grades the first of `links` whose code has passed, or else the first with code.
+    pub(super) fn grade_code(&self, hand_in: &HandIn, links: &[Link]) -> (Grade, Judgment) {
+        let own = links.iter().filter(|link| self.is_challenge_of(link));
+        let own: Vec<Link> = own.filter_map(challenge::hand_in).collect();
+        let result = |link: &Link| self.tests.get(challenge::code(link)?);
+        let passing = own.iter().find(|link| result(link).is_some_and(|it| it.has_passed));
+        let link = passing.or(own.first());
+        let tested = link.and_then(result);
+        let (status, verdict) = match (link, tested) {
+            (_, Some(it)) if it.has_passed => (Status::Right, it.verdict.as_str()),
+            (_, Some(it)) => (Status::Wrong, it.verdict.as_str()),
+            (Some(_), None) => (Status::Manual, "The code has not been tested."),
+            (None, None) => (Status::Wrong, "There is no link with code for this challenge."),
+        };
+        let row = Row {
+            line: hand_in.line,
+            name: hand_in.name.clone(),
+            solved: status == Status::Right,
+            interventions: None,
+            reason: verdict.to_string(),
+            same_as: None,
+            link: link.map(address).unwrap_or_default(),
+        };
+        let reason = format!("{verdict} {}", tested.map_or("", |it| &it.costs));
+        let shown = tested.and_then(|it| it.failure.as_ref()).or(link);
+        let grade = Grade {
+            link: shown.map(address).unwrap_or_default(),
+            ..Grade::new(status, &self.item, hand_in.line, reason.trim_end())
+        };
+        (grade, Judgment { row, altered: Altered::default(), made_for: None, solution: None })
+    }
+
+    fn tested(&self, attempt: &Attempt) -> Option<&Tested> {
+        self.tests.get(challenge::code(&Link::parse(&attempt.judgment.as_ref()?.row.link))?)
+    }
+
+    /// Returns the cells of [`COLUMNS`].
+    pub(super) fn code_cells(&self, attempt: &Attempt) -> [String; 4] {
+        let Some(tested) = self.tested(attempt) else { return Default::default() };
+        let failure = |it: &Tested| it.failure.as_ref().map(address).unwrap_or_default();
+        let extra = tested.extra.clone().unwrap_or_default();
+        [tested.costs.clone(), failure(tested), extra.verdict.clone(), failure(&extra)]
+    }
+}
+
+impl Grader {
+    /// Returns the links whose code must be tested, each with a challenge and code only. Call this
+    /// after every [`Grader::advance`], and pass all results to [`Grader::record_test`] before the
+    /// next. Code without a result is left to the lecturer.
+    #[doc(hidden)]
+    pub fn take_untested(&mut self) -> Vec<Link> {
+        std::mem::take(&mut self.untested)
+    }
+
+    /// Stores the result for a link from [`Grader::take_untested`].
+    #[doc(hidden)]
+    pub fn record_test(&mut self, link: &Link, tested: &Tested) {
+        let Some(code) = challenge::code(link) else { return };
+        for task in self.tasks.iter_mut().filter(|task| task.is_challenge_of(link)) {
+            task.tests.insert(code.to_string(), tested.clone());
+        }
+    }
+
+    /// Collects the distinct programs in the list of hand-ins.
+    pub(super) fn find_untested(&mut self) {
+        if self.tasks.iter().all(|task| task.challenge().is_none()) {
+            return;
+        }
+        let mut programs = SortedMap::new();
+        for found in self.list.hand_ins.iter().flat_map(|hand_in| &hand_in.links) {
+            for link in solutions(&found.text).iter().filter_map(challenge::hand_in) {
+                if self.tasks.iter().any(|task| task.is_challenge_of(&link)) {
+                    programs.insert(link.to_string(), link);
+                }
+            }
+        }
+        self.untested = programs.iter().map(|(_, link)| link.clone()).collect();
+    }
+
+    /// Like `equal_texts`, for passing code. Failing code is often the starter, which all share.
+    pub(super) fn equal_code(&self, task: usize) -> Vec<(usize, usize, &'static str)> {
+        let (mut firsts, mut found) = (SortedMap::new(), Vec::new());
+        for (at, tested) in self.passing_code(task) {
+            let first = *firsts.entry(tested.bare_code.clone()).or_insert(at);
+            if self.entries[first].student != self.entries[at].student {
+                found.push((at, first, "Apart from comments and spaces, the code is"));
+            }
+        }
+        found
+    }
+
+    /// Remarks on passing code that fails with the lecturer's extra seeds.
+    pub(super) fn remark_on_extra_seeds(&mut self, task: usize) {
+        let remark = |(at, tested): (usize, &Tested)| {
+            let extra = tested.extra.as_ref()?;
+            let link = address(extra.failure.as_ref()?);
+            let text = format!("Extra seeds, which cost no points: {} {link}", extra.verdict);
+            Some((at, self.with_item_number(task, &text)))
+        };
+        let remarks: Vec<_> = self.passing_code(task).into_iter().filter_map(remark).collect();
+        for (at, remark) in remarks {
+            self.entries[at].remarks.push(remark);
+        }
+    }
+
+    /// Returns each passing program for `task`, with the index of its entry.
+    fn passing_code(&self, task: usize) -> Vec<(usize, &Tested)> {
+        let mut found = Vec::new();
+        for (at, entry) in self.entries.iter().enumerate() {
+            let passes = |it: &&Attempt| it.task == task && it.grade.status == Status::Right;
+            let attempts = entry.attempts.iter().filter(passes);
+            found.extend(attempts.filter_map(|it| Some((at, self.tasks[task].tested(it)?))));
+        }
+        found
+    }
+}
+
+/// Returns the solutions in a worksheet's hand-in, or else the link `text` itself.
+fn solutions(text: &str) -> Vec<Link> {
+    if !Submission::is_link(text) {
+        return vec![Link::parse(text)];
+    }
+    let answers = Submission::from_link(text).map(|it| it.answers).unwrap_or_default();
+    let link = |answer| if let Answer::Solution(link) = answer { Some(*link) } else { None };
+    answers.into_iter().filter_map(link).collect()
+}

@@ -1,0 +1,40 @@
+//! Connects the grader to the test of a challenge, for the command line and for the page.
+
+use crate::link::Link;
+use challenges::check::{Cost, Test, Verdict};
+use challenges::{challenge_of, source_of};
+pub use course::challenge::{Tested, hand_in, name as challenge_name};
+
+/// Returns the test that the student ran on the code in `link`. If the code cannot be read, returns
+/// the result at once.
+pub fn test_of(link: &Link) -> Result<Test, Box<Tested>> {
+    match source_of(link).transpose() {
+        Ok(source) => Ok(Test::new(challenge_of(link), &source.unwrap_or_default())),
+        Err(why) => Err(Box::new(Tested { verdict: why.to_string(), ..Tested::default() })),
+    }
+}
+
+/// Returns the result for the code in `link`.
+pub fn tested(link: &Link, verdict: &Verdict) -> Tested {
+    let source = source_of(link).and_then(Result::ok).unwrap_or_default();
+    let bare_code = script::without_layout(&source);
+    let result = Tested { verdict: sentences(verdict), bare_code, ..Tested::default() };
+    match verdict {
+        Verdict::Passed { costs, .. } => {
+            let costs: Vec<String> = costs.iter().map(cost_sentence).collect();
+            Tested { has_passed: true, costs: costs.join(" "), ..result }
+        }
+        Verdict::Failed(failed) => Tested { failure: Some(failed.link.clone()), ..result },
+    }
+}
+
+/// Returns the verdict as one line. It may quote the program's data, which must not be able to
+/// control a terminal.
+pub fn sentences(verdict: &Verdict) -> String {
+    let text = verdict.to_string().replace(char::is_control, " ");
+    if matches!(verdict, Verdict::Passed { .. }) { text + "." } else { text }
+}
+
+pub fn cost_sentence(Cost { label, yours, reference }: &Cost) -> String {
+    format!("{label}: {yours} (reference: {reference}).")
+}

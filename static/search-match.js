@@ -20,6 +20,7 @@
 
 const KIND_BONUS = {
   missing: 1000, term: 4, pattern: 3, part: 1.5, question: 1, exercise: 0.5, experiment: 0.5, guide: 0,
+  challenge: 0,
 };
 const WEIGHT = { title: 10, keyword: 8, passage: 3, place: 2, name: 30, phrase: 3 };
 const QUALITY = { exact: 1, prefix: 0.6, typo: 0.8 };

@@ -188,7 +188,9 @@ fn generic_code_names_no_pattern() {
     let mut problems = Vec::new();
     for source in product().iter().filter(|source| !source.is_test()) {
         let exempt = ["crates/patterns/", "crates/logs/", "crates/lesson/src/draw/", "src/"];
-        if !exempt.iter().any(|folder| source.path.starts_with(folder)) {
+        // The challenges link to their lessons.
+        let mut exempt = exempt.iter().chain(&["crates/challenges/"]);
+        if !exempt.any(|folder| source.path.starts_with(folder)) {
             for (number, line) in source.code() {
                 if names.iter().any(|name| line.contains(name)) {
                     problems.push(format!("{}:{number} names a pattern: {line}", source.path));

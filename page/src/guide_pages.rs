@@ -7,6 +7,7 @@ use crate::exercise::grading::Grading;
 use crate::exercise::list::AllExercises;
 use crate::header::{brand, search_button};
 use crate::home::Home;
+use crate::ladder;
 use crate::lazy::{Lazy, LazyView};
 use crate::practice::Practice;
 use crate::text::raw;
@@ -30,6 +31,7 @@ pub fn with_header(inner: Html) -> Html {
                 { brand() }
                 <span class="space"></span>
                 <nav class="modes" aria-label="To read">
+                    { link(Page::CHALLENGES, "Write it yourself") }
                     { link(Page::Which, "Which pattern when?") }
                     { link(Page::Interview, "Interview") }
                     { link(Page::Exercises, "Exercises") }
@@ -102,6 +104,7 @@ pub fn GuidePage(GuidePageProps { context, link }: &GuidePageProps) -> Html {
             // A key takes effect only in a list.
             html! { <><Practice {key} context={context.clone()} {topic} {question} /></> }
         }
+        Page::CHALLENGES => ladder::view(),
         Page::Exercises => html! { <AllExercises /> },
         Page::Mark => {
             let exercise = link.param("of").unwrap_or_default().to_string();

@@ -13,8 +13,9 @@ use crate::practice::{self};
 use crate::saved_progress::progress;
 use crate::text::raw;
 use gloo_timers::callback::Timeout;
+use patternscope::guide::challenges::Standings;
 use patternscope::guide::home::{
-    LIVE, LIVE_PATTERN, StoryProgress, entries, home_with_bookmarks, live_scene,
+    LIVE, LIVE_PATTERN, StoryProgress, entries, home_with_challenges, live_scene,
 };
 use patternscope::guide::pictures;
 use patternscope::lesson::Catalog;
@@ -114,7 +115,8 @@ pub fn Home(AppContext { catalog }: &AppContext) -> Html {
         });
     }
     let picture = |name: &str| cached_picture(name).map_or_else(String::new, |it| it.to_string());
-    let shown = home_with_bookmarks(&catalog_with_exercises(), story_progress, bookmark, picture);
+    let (listed, standings) = (catalog_with_exercises(), Standings::of(&progress()));
+    let shown = home_with_challenges(&listed, story_progress, bookmark, picture, &standings);
     let mut markup = shown.into_string();
     DOCUMENTS.with_borrow(|links| markup.push_str(links));
     html! { <main class="home">{ raw(markup) }</main> }

@@ -10,6 +10,7 @@ mod footer_links;
 pub use cards::{Entry, entries, hook};
 pub use live::{LIVE, LIVE_PATTERN, live_scene};
 
+use super::challenges::{Standings, home_card};
 use super::{pictures, search};
 use crate::lesson::{Catalog, Direction};
 use crate::link::Link;
@@ -68,6 +69,18 @@ pub fn home_with_bookmarks(
     bookmark: impl Fn(&str) -> Option<Link>,
     picture: impl Fn(&str) -> String,
 ) -> Markup {
+    home_with_challenges(catalog, progress, bookmark, picture, &Standings::default())
+}
+
+/// Like [`home_with_bookmarks`], with the reader's progress in the challenges.
+#[doc(hidden)]
+pub fn home_with_challenges(
+    catalog: &Catalog,
+    progress: impl Fn(&str) -> StoryProgress,
+    bookmark: impl Fn(&str) -> Option<Link>,
+    picture: impl Fn(&str) -> String,
+    standings: &Standings,
+) -> Markup {
     let card = |entry: Entry| {
         let listed = catalog.listed().iter().find(|listed| listed.about.name == entry.pattern);
         let progress = progress(entry.pattern);
@@ -91,6 +104,7 @@ pub fn home_with_bookmarks(
                     @for card in column { (card.markup(&picture(card.entry.pattern))) }
                 }
             }
+            (home_card(standings))
         }
         (footer_links::links(catalog))
     }

@@ -13,6 +13,8 @@
 //! same content as the lab.
 
 mod assemble;
+#[doc(hidden)]
+pub mod challenges;
 mod citations;
 pub mod closing;
 pub mod designs;

@@ -21,7 +21,7 @@ pub enum Page {
     Log,
     /// The glossary.
     Glossary,
-    /// The page with this id: a comparison, or [`Page::WORKSHEET`].
+    /// The page with this id: a comparison, [`Page::WORKSHEET`], or the list of challenges.
     Comparison(&'static str),
 }
 
@@ -30,10 +30,15 @@ impl Page {
     /// because a new variant would break programs that match on this released enum.
     pub const WORKSHEET: Page = Page::Comparison(crate::worksheet::NAME);
 
+    /// The list of the challenges of "Write it yourself".
+    #[doc(hidden)]
+    pub const CHALLENGES: Page = Page::Comparison(page_names::CHALLENGES);
+
     /// Returns every page, in display order.
     pub fn all() -> Vec<Page> {
         let others = [Page::Which, Page::Interview, Page::Exercises, Page::Mark];
         let others = others.into_iter().chain([Page::WORKSHEET, Page::Log, Page::Glossary]);
+        let others = others.chain([Page::CHALLENGES]);
         others.chain(COMPARISON_IDS.iter().map(|id| Page::Comparison(id))).collect()
     }
 
@@ -63,6 +68,7 @@ impl Page {
             Page::Exercises => "Exercises",
             Page::Mark => "Mark hand-ins",
             Page::WORKSHEET => "Build a worksheet",
+            Page::CHALLENGES => "Write it yourself",
             Page::Log => "Open your own log",
             Page::Glossary => "Glossary",
             Page::Comparison(id) => {
@@ -94,6 +100,10 @@ impl Page {
             Page::WORKSHEET => {
                 "Put chapters, runs, exercises and your own questions into one link. Students work \
                  through it in their browser and hand in once."
+            }
+            Page::CHALLENGES => {
+                "Write a server in JavaScript. The lab tests it in 1,000 runs with faults and \
+                 shows you what breaks."
             }
             Page::Log => {
                 "See a log of your own system in the same diagram: what influenced an event, and \

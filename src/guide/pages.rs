@@ -8,7 +8,7 @@
 use super::home::entries;
 use super::read::{Item, sections};
 use super::write::{UrlContext, question, run_links, see_links, sources, strip_citations};
-use super::{COMPARISONS, Page, WHICH, closing, designs, reasons};
+use super::{COMPARISONS, Page, WHICH, challenges, closing, designs, reasons};
 use crate::exercise::declared;
 use crate::lesson::Catalog;
 use maud::{Markup, html};
@@ -27,6 +27,7 @@ pub fn page(page: Page, catalog: &Catalog, context: UrlContext) -> Markup {
                     p { a.button.primary href=(context.run(page.name())) { (page.title()) } }
                 }
                 Page::Glossary => { (glossary(context)) }
+                Page::CHALLENGES => { (challenges::list(context)) }
                 Page::Comparison(id) => { (comparison(id, context)) }
             }
         }
@@ -139,7 +140,7 @@ fn comparison(id: &str, context: UrlContext) -> Markup {
         nav.more-pages aria-label="Other comparisons" {
             @for page in Page::all() {
                 @if matches!(page, Page::Comparison(other) if other != id)
-                    && page != Page::WORKSHEET {
+                    && !matches!(page, Page::WORKSHEET | Page::CHALLENGES) {
                     a href=(context.page(page.name())) { (page.title()) }
                 }
             }

@@ -18,6 +18,7 @@ use crate::exercise::declared;
 use crate::lesson::storyboard::{Chapter, Part};
 use crate::lesson::{Catalog, CatalogEntry};
 use crate::link::Link;
+use challenges::texts::{CARDS, Card, task};
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
@@ -86,6 +87,7 @@ fn all(catalog: &Catalog) -> Vec<Entry> {
         let questions = questions.iter().filter(|it| matches!(it.kind, "ask" | "senior"));
         all.extend(questions.map(|it| question(card.pattern, listed.about.title, it)));
     }
+    all.extend(CARDS.iter().map(challenge));
     all.extend(Page::all().into_iter().map(page));
     all.extend(reasons::problems().iter().map(problem));
     all
@@ -133,6 +135,16 @@ fn problem(problem: &Explanation) -> Entry {
 fn page(page: Page) -> Entry {
     let passages = vec![strip_citations(page.description())];
     Entry { passages, ..Entry::new("guide", page.title(), page.name()) }
+}
+
+/// Returns a challenge's entry. Its hints are left out, because they give the solution away.
+fn challenge(card: &Card) -> Entry {
+    let task = task(card.name).map_or("", |task| task.text).replace('`', "");
+    Entry {
+        place: Page::CHALLENGES.title().to_string(),
+        passages: vec![card.summary.to_string(), task],
+        ..Entry::new("challenge", card.title, &super::challenges::link(card))
+    }
 }
 
 fn text_of(part: &Part) -> String {
@@ -220,6 +232,7 @@ mod tests {
         let all = all(&catalog);
         let count = |kind: &str| all.iter().filter(|entry| entry.kind == kind).count();
         assert_eq!(count("pattern"), catalog.listed().len());
+        assert_eq!(count("challenge"), CARDS.len());
         assert_eq!(count("missing"), sections(NOT_COVERED)[0].items.len());
         for kind in ["term", "part", "experiment", "exercise", "question", "guide"] {
             assert!(count(kind) >= 20, "{} of {kind}", count(kind));

@@ -5,6 +5,7 @@ pub const INTERVIEW: &str = "interview";
 pub const EXERCISES: &str = "exercises";
 pub const MARK: &str = "mark-hand-ins";
 pub const GLOSSARY: &str = "glossary";
+pub const CHALLENGES: &str = "challenges";
 
 /// The ids of the comparisons, repeated from the guide's `comparisons.txt`. This keeps that file
 /// out of WebAssembly chunks that only look up a page by name.
@@ -21,6 +22,6 @@ pub const COMPARISON_IDS: &[&str] = &[
 /// Whether `name` is the name of a page.
 pub(crate) fn is_page(name: &str) -> bool {
     let tools = [course::worksheet::NAME, crate::run::imported::NAME];
-    let others = [WHICH, INTERVIEW, EXERCISES, MARK, GLOSSARY];
+    let others = [WHICH, INTERVIEW, EXERCISES, MARK, GLOSSARY, CHALLENGES];
     others.iter().chain(&tools).chain(COMPARISON_IDS).any(|page| *page == name)
 }

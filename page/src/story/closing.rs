@@ -5,6 +5,7 @@
 use crate::browser::href;
 use crate::context::AppContext;
 use crate::exercise::list::next_exercise;
+use crate::ladder::invitation::invitation;
 use crate::panel::{Memo, Panel};
 use crate::practice::open_answers::use_open_answers;
 use crate::story::{about, experiments};
@@ -111,6 +112,7 @@ pub fn Closing(panel: &Panel) -> Html {
                 { replay(panel) }
             </div>
             <div class="seen-parts">{ cards }</div>
+            { invitation(pattern) }
             <div class="after">
                 <div>{ raw(interview_questions(pattern, UrlContext::Lab).into_string()) }</div>
                 <div>{ raw(when_to_use(&catalog, pattern, UrlContext::Lab).into_string()) }</div>

@@ -54,7 +54,8 @@ fn features(catalog: &Catalog) -> [Feature; 3] {
 pub(super) fn links(catalog: &Catalog) -> Markup {
     let features = features(catalog);
     let is_featured = |page: &Page| {
-        matches!(*page, Page::WORKSHEET | Page::Mark) || features.iter().any(|it| it.page == *page)
+        matches!(*page, Page::WORKSHEET | Page::Mark | Page::CHALLENGES)
+            || features.iter().any(|it| it.page == *page)
     };
     let others = Page::all().into_iter().filter(|page| !is_featured(page));
     html! {

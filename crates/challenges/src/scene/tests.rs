@@ -43,7 +43,8 @@ fn every_challenge_fits_every_room_under_traffic_and_chaos() {
 fn any_state_and_any_answer_fit() {
     let source = r#"
         const wide = "W".repeat(40);
-        disk = { [wide]: wide, "日本語": "語".repeat(30), a: [[1e300]], "": {}, term: wide, b: 1, c: 2 };
+        disk = { [wide]: wide, "日本語": "語".repeat(30), a: [[1e300]], "": {} };
+        disk = { ...disk, term: wide, b: 1, c: 2 };
         memory = { leader: wide, suspects: [wide, wide], deep: { a: { b: { c: [wide] } } } };
         every(120, () => { disk["k" + ++disk.b] = [disk.b]; send(peers, wide, { wide }); });
         on(wide, () => {});

@@ -215,7 +215,7 @@ static FAILURE_DETECTOR: Task = Task {
         "Note the time at which you last heard from each server. Use your own `now()`, because the \
          sender’s clock can show a different time.",
         "Choose a timeout above three heartbeat intervals plus 300\u{a0}ms. A last heartbeat can \
-         also be 300\u{a0}ms late, so stay below 1.2\u{a0}s. Rebuild the list often, so that a \
+         also be 300\u{a0}ms late, so stay within 1.1\u{a0}s. Rebuild the list often, so that a \
          restarted server leaves it.",
     ],
     starter: include_str!("starters/failure-detector.js"),

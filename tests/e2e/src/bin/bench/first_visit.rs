@@ -26,13 +26,13 @@ pub fn measure(table: &Table) {
 }
 
 /// A browser on a slow connection to a host that it has never visited.
-struct Visit {
-    page: Page,
+pub struct Visit {
+    pub page: Page,
     _host: StaticServer,
 }
 
 impl Visit {
-    fn open(link: &str) -> Result<Visit, String> {
+    pub fn open(link: &str) -> Result<Visit, String> {
         let host = StaticServer::start_as(Host::Gzip, e2e::dist_folder())?;
         let page = Page::start()?;
         page.set_viewport(1440, 790);
@@ -51,7 +51,7 @@ impl Visit {
     }
 
     /// Returns the time until the picture is painted and the time until the run responds, in ms.
-    fn times(&self) -> (f64, f64) {
+    pub fn times(&self) -> (f64, f64) {
         self.page.wait_until("the run respond", "visit.responds");
         let time = |name| self.page.exec(&format!("return visit.{name}")).as_f64();
         (time("picture").unwrap_or(f64::NAN), time("responds").unwrap_or(f64::NAN))
@@ -60,7 +60,8 @@ impl Visit {
 
 /// Measures the link of every card on the home page.
 fn lessons() -> Result<Vec<Row>, String> {
-    let cards = "return [...document.querySelectorAll('a.entry')].map(card => card.hash)";
+    let cards =
+        "return [...document.querySelectorAll('[data-test^=entry-]')].map(card => card.hash)";
     let links = Visit::open("")?.page.exec(cards);
     let links: Vec<String> = serde_json::from_value(links).map_err(|why| why.to_string())?;
     let (mut pictures, mut slowest, mut patterns) = (Vec::new(), vec![0.0; VISITS], Vec::new());
@@ -97,7 +98,7 @@ fn from_home() -> Result<Vec<Row>, String> {
         (0..VISITS).map(once).collect()
     };
     let (_, suggested) = open("[data-test=start]")?;
-    let (picture, responds) = open(".catalog > :last-child > a.entry:last-child")?;
+    let (picture, responds) = open(".catalog > :nth-last-child(2) > a.entry:last-child")?;
     Ok(vec![
         Row::new("home to the suggested lesson after 5 s, responds", "ms", suggested)
             .at_most(500.0),

@@ -142,7 +142,8 @@ fn measure_slow_cpu(page: &Page) -> Row {
     let throttle = |rate: u8| page.cdp("Emulation.setCPUThrottlingRate", json!({ "rate": rate }));
     page.visit("");
     page.wait_for("a.entry");
-    let cards = "[...document.querySelectorAll('a.entry')].map(card => card.hash.split('?')[0])";
+    let cards = "[...document.querySelectorAll('[data-test^=entry-]')]\
+        .map(card => card.hash.split('?')[0])";
     let links = page.exec(&format!("return {cards}"));
     let missed = links.as_array().into_iter().flatten().filter_map(Value::as_str).map(|link| {
         page.visit(link);

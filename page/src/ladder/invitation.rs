@@ -1,0 +1,42 @@
+//! The band on a story's closing page that opens the lesson's challenge.
+
+use super::{href, load_styles, open_button};
+use crate::saved_progress::progress;
+use crate::text::raw;
+use patternscope::challenges::texts::CARDS;
+use patternscope::guide::Page;
+use patternscope::guide::challenges::{Standing, Standings, of_lesson, snippet};
+use patternscope::guide::write::UrlContext;
+use yew::prelude::*;
+
+/// Offers the first challenge of `pattern` that has not passed, and links to its others. Renders
+/// nothing for a lesson without a challenge.
+pub fn invitation(pattern: &str) -> Html {
+    let standings = Standings::of(&progress());
+    let open = of_lesson(pattern).find(|card| standings.get(card) != Standing::Passed);
+    let Some(card) = open.or_else(|| of_lesson(pattern).next()) else { return html! {} };
+    load_styles();
+    let verb = match standings.get(card) {
+        Standing::New => "Start",
+        Standing::Begun => "Continue",
+        Standing::Passed => "Open",
+    };
+    let others = of_lesson(pattern).filter(|other| other.name != card.name);
+    html! {
+        <section class="invitation" data-test="invitation">
+            { raw(snippet().into_string()) }
+            <div>
+                <p class="eyebrow">{ Page::CHALLENGES.title() }</p>
+                <h2>{ card.invitation }</h2>
+                <p>{ card.summary }{ " The lab tests your code in 1,000 runs with faults." }</p>
+            </div>
+            <nav aria-label="Challenges">
+                { open_button(card, format!("{verb} “{}”", card.title)) }
+                { for others.map(|it| html! { <a href={href(it)}>{ it.title }</a> }) }
+                <a href={UrlContext::Lab.page(Page::CHALLENGES.name())}>
+                    { format!("All {} challenges", CARDS.len()) }
+                </a>
+            </nav>
+        </section>
+    }
+}

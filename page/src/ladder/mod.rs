@@ -1,0 +1,100 @@
+//! The ladder: the list of all challenges, with the learner's progress. None of them is locked.
+//! `invitation.rs` links to a challenge from the end of its lesson.
+
+pub mod invitation;
+
+use crate::browser::adopt_styles;
+use crate::saved_progress::progress;
+use crate::text::raw;
+use patternscope::challenges::texts::{CARDS, Card};
+use patternscope::guide::Page;
+use patternscope::guide::challenges::{Standing, Standings, groups, link};
+use patternscope::guide::home::entries;
+use patternscope::guide::write::UrlContext;
+use std::sync::Once;
+use yew::prelude::*;
+
+fn load_styles() {
+    static STYLES: Once = Once::new();
+    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+}
+
+fn href(card: &Card) -> String {
+    UrlContext::Lab.run(&link(card))
+}
+
+/// The button that opens a challenge.
+fn open_button(card: &Card, label: String) -> Html {
+    html! {
+        <a class="button primary onward" href={href(card)} data-test="open-challenge">
+            { label }
+            <svg class="icon" viewBox="0 0 16 16" aria-hidden="true">
+                <path d="M2.5 8h10M9 4.2L12.8 8 9 11.8" />
+            </svg>
+        </a>
+    }
+}
+
+/// The page.
+pub fn view() -> Html {
+    load_styles();
+    let standings = Standings::of(&progress());
+    let next = standings.next();
+    let button = next.map(|card| {
+        let verb = if standings.get(card) == Standing::Begun { "Continue" } else { "Start" };
+        open_button(card, format!("{verb}: {}", card.title))
+    });
+    let group = |(heading, cards): (&'static str, &'static [Card])| {
+        let rungs = cards.iter().map(|card| rung(card, standings.get(card), next));
+        html! { <section><h2>{ heading }</h2><ul>{ for rungs }</ul></section> }
+    };
+    html! {
+        <main class="ladder" data-test="ladder">
+            <div class="ladder-top">
+                <h1>{ Page::CHALLENGES.title() }</h1>
+                <p>{ Page::CHALLENGES.description() }</p>
+                <div class="ladder-count" data-test="passed">
+                    <b>{ standings.summary() }</b>{ raw(standings.pips().into_string()) }
+                </div>
+                { for button }
+            </div>
+            { for groups().map(group) }
+        </main>
+    }
+}
+
+/// The card of one challenge. `next` is the challenge that the page suggests.
+fn rung(card: &Card, standing: Standing, next: Option<&Card>) -> Html {
+    let number = CARDS.iter().take_while(|other| other.name != card.name).count() + 1;
+    let (class, word) = match standing {
+        Standing::New => (None, "Not started"),
+        Standing::Begun => (Some("begun"), "In progress"),
+        Standing::Passed => (Some("done"), "Passed"),
+    };
+    let (pattern, lesson) = card.lesson;
+    let story = entries().into_iter().find(|entry| entry.pattern == pattern);
+    html! {
+        <li class={classes!("rung", class, (next == Some(card)).then_some("suggested"))}
+            data-test={format!("challenge-{}", card.name)}>
+            <span class="rung-number">{ number }</span>
+            <h3><a href={href(card)}>{ card.title }</a></h3>
+            <span class="rung-size">{ format!("about {} lines", card.lines) }</span>
+            <p>{ card.summary }</p>
+            <div class="rung-foot">
+                <span class="rung-standing">
+                    if standing == Standing::Passed {
+                        <svg class="icon" viewBox="0 0 16 16" aria-hidden="true">
+                            <path d="M3 8.5l3.2 3.2L13 4.8" />
+                        </svg>
+                    }
+                    { word }
+                </span>
+                if let Some(story) = story {
+                    <span class="rung-lesson">
+                        { "Lesson: " }<a href={format!("#{}", story.start())}>{ lesson }</a>
+                    </span>
+                }
+            </div>
+        </li>
+    }
+}

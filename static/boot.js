@@ -184,10 +184,11 @@
     };
   }
 
-  // For page/src/chunks.rs and page/src/workers.
+  // For page/src/chunks.rs, page/src/workers and page/src/code.
   window.patternscope = {
     has,
     hire,
+    importEditor: () => import(new URL('code-editor.js', document.baseURI).href),
     bring: (pattern, told) =>
       bring(pattern).then(
         () => told(true),

@@ -1,6 +1,7 @@
 //! Loads chunks, the wasm files into which a release build is split. These are bindings to
 //! `static/boot.js`, which does the fetching.
 
+use crate::code;
 use patternscope::link::Link;
 use patternscope::live::is_live;
 use wasm_bindgen::prelude::*;
@@ -11,17 +12,23 @@ extern "C" {
     fn has(chunk: &str) -> bool;
     /// Loads a chunk and calls `notify` with whether that succeeded.
     #[wasm_bindgen(js_name = bring)]
-    pub fn load_chunk(chunk: &str, notify: &JsValue);
+    fn load_chunk(chunk: &str, notify: &JsValue);
 }
 
 /// Whether the chunk with this name, such as a pattern, is loaded.
 pub fn is_loaded(chunk: &str) -> bool {
-    has(chunk)
+    if chunk == code::ENGINE { code::has_tried_engine() } else { has(chunk) }
 }
 
 /// Loads a chunk if necessary, then calls `notify` with whether it is available.
 pub fn when_loaded(chunk: &str, notify: impl FnOnce(bool) + 'static) {
-    if has(chunk) { notify(true) } else { load_chunk(chunk, &Closure::once_into_js(notify)) }
+    if is_loaded(chunk) {
+        notify(true);
+    } else if chunk == code::ENGINE {
+        code::load_engine(Box::new(|| notify(true)));
+    } else {
+        load_chunk(chunk, &Closure::once_into_js(notify));
+    }
 }
 
 /// The name of the chunk with the page of free play.
@@ -30,6 +37,9 @@ pub const FREE_PLAY: &str = "free-play";
 /// Returns the next chunk that must be loaded before the run of `link` can be shown.
 pub fn missing_chunk(link: &Link) -> Option<String> {
     let live = [format!("{}-live", link.pattern), FREE_PLAY.to_string()];
-    let live = live.into_iter().filter(|_| is_live(link));
-    [link.pattern.clone()].into_iter().chain(live).find(|chunk| !is_loaded(chunk))
+    let is_challenge = link.pattern == code::PATTERN;
+    let live = live.into_iter().filter(|_| is_live(link) || is_challenge);
+    let challenge = [code::CHUNK, code::ENGINE].into_iter().filter(|_| is_challenge);
+    let mut all = [link.pattern.clone()].into_iter().chain(live).chain(challenge.map(String::from));
+    all.find(|chunk| !is_loaded(chunk))
 }

@@ -10,8 +10,10 @@ use web_sys::{Element, Event};
 use yew::prelude::*;
 
 /// Selectors of the next thing to press, best first.
-const NEXT: [&str; 6] = [
+const NEXT: [&str; 8] = [
     "[data-test=next-exercise]",
+    "[data-test=next-challenge]",
+    "[data-test=test]",
     ".predict .option",
     "button.next",
     ".closing [data-test=again]",
@@ -68,7 +70,8 @@ pub fn use_advance(is_done: bool) {
     let was_done = use_mut_ref(|| is_done);
     use_effect_with(is_done, move |&is_done| {
         let is_busy = active().is_some_and(|element| {
-            element.closest("input, select, textarea, dialog").is_ok_and(|it| it.is_some())
+            let field = element.closest("input, select, textarea, dialog, .code-editor");
+            field.is_ok_and(|it| it.is_some())
         });
         if !was_done.replace(is_done) && is_done && !is_busy {
             advance();

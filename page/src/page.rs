@@ -20,6 +20,7 @@
 //! screen always shows the stage and the playback controls, with one other region between them.
 
 use super::algorithm::Listing;
+use super::code;
 use super::deferred_redraw::{Deferred, Region};
 use super::diagram::Diagram;
 use super::embedded::embedded;
@@ -106,6 +107,9 @@ pub fn Page(props: &Props) -> Html {
     let props = Props { inspect, ..props.clone() };
     if let Some(part) = session.embed() {
         return embedded(&props, part);
+    }
+    if session.link.pattern == code::PATTERN {
+        return code::draw(&props);
     }
     let leave = {
         let presenting = presenting.setter();

@@ -7,6 +7,7 @@
 //! Some features handle their own keys:
 //!
 //! - `diagram/shortcuts.rs`: +, −, 0 and T
+//! - `code/screen.rs`: Ctrl+Enter
 //! - `header.rs`: the key that starts presentation mode
 //! - `present.rs`: the presenter's keys
 //! - `story/question.rs`: the keys that answer a question
@@ -81,7 +82,7 @@ pub struct Listener {
 }
 
 impl Listener {
-    fn new(handler: impl FnMut(KeyboardEvent) + 'static) -> Listener {
+    pub fn new(handler: impl FnMut(KeyboardEvent) + 'static) -> Listener {
         Listener::in_phase(handler, Phase::Bubble)
     }
 

@@ -20,9 +20,13 @@
 //!
 //! `stories` and `answers` list the most recent entry first. A further field, `chapters`, lists the
 //! chapters that were read to their end, as in `[["quorum",1]]`. `exercises`, `bookmarks` and
-//! `chapters` are omitted if they are empty.
+//! `chapters` are omitted if they are empty, as is `challenges`, which holds the learner's code.
 //!
 //! Fields are only ever added, so later versions can read this format.
+
+mod attempts;
+
+pub use attempts::Attempt;
 
 use super::Session;
 use crate::link::Link;
@@ -53,6 +57,10 @@ pub struct Progress {
     /// index.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     chapters: Vec<(String, usize)>,
+    /// The challenges that have a draft, most recently edited first.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub challenges: Vec<Attempt>,
 }
 
 /// The furthest part reached in a story with chapters.
@@ -108,6 +116,7 @@ impl Default for Progress {
             exercises: Vec::new(),
             bookmarks: Vec::new(),
             chapters: Vec::new(),
+            challenges: Vec::new(),
         }
     }
 }

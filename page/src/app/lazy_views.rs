@@ -44,7 +44,7 @@ pub fn render(lazy_view: &LazyView) -> Html {
         LazyView::Log(context) => logs::draw(context),
         LazyView::Worksheet(context, view) => worksheet::draw(context, view),
         LazyView::Ring(notify) => html! { <ring::Loaded notify={notify.clone()} /> },
-        LazyView::FreePlay(props) => free_play::draw(props),
+        LazyView::FreePlay(props) => free_play::draw(&free_play::Part::Page(props)),
         lazy_view => draw(lazy_view),
     }
 }

@@ -14,7 +14,7 @@ use crate::context::AppContext;
 use crate::lazy::{self, Lazy, LazyView};
 use crate::widgets::player::Player;
 use crate::widgets::undo::History;
-use crate::{guide_pages, home, page, shortcuts};
+use crate::{code, guide_pages, home, page, shortcuts};
 use address::Address;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
@@ -83,7 +83,7 @@ impl Component for App {
         let catalog = ctx.props().catalog.clone();
         let link = ctx.link();
         let address = Address::new(link.callback(|()| Msg::Address));
-        let route = Route::open(&catalog, Link::parse(&address.read()));
+        let route = Route::open(&catalog, code::completed(Link::parse(&address.read())));
         let player = Player::new(link.callback(|()| Msg::Do(Action::Tick)));
         let go_history = link.callback(Msg::GoHistory);
         let send = link.callback(Msg::Do);
@@ -154,6 +154,10 @@ impl Component for App {
     fn rendered(&mut self, _: &Context<Self>, _first: bool) {
         match &self.route {
             Route::Home(..) => self.player.stop(),
+            // The page of a challenge sets its own title.
+            Route::Lesson(session) if session.link.pattern == code::PATTERN => {
+                self.player.show(session);
+            }
             Route::Lesson(session) => {
                 self.player.show(session);
                 let title = session.declared.about.title;

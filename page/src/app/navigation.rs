@@ -5,13 +5,12 @@
 use crate::app::background_run::derive;
 use crate::app::{App, Msg};
 use crate::browser::hash;
-use crate::chunks::{load_chunk, missing_chunk, when_loaded};
-use crate::lazy;
+use crate::chunks::{missing_chunk, when_loaded};
+use crate::{code, lazy};
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::session::{Action, Route};
-use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 /// A link to show once its pattern is loaded and its run is computed.
@@ -32,7 +31,7 @@ pub fn when_ready(on_ready: fn(Catalog)) {
     let finish =
         move |catalog| if hash() == address { on_ready(catalog) } else { when_ready(on_ready) };
     let Some(chunk) = missing_chunk(&link) else {
-        let link = catalog.normalize(link);
+        let link = catalog.normalize(code::completed(link));
         let Some(run) = catalog.get(&link.pattern).map(|lesson| lesson.derive(&link)) else {
             // Pages without a pattern are in `lazy::CHUNK`. Load it before mounting, so that
             // "Loading…" does not replace the static page.
@@ -49,7 +48,7 @@ pub fn when_ready(on_ready: fn(Catalog)) {
             when_ready(on_ready)
         }
     };
-    load_chunk(&chunk, &Closure::once_into_js(notify));
+    when_loaded(&chunk, notify);
 }
 
 impl App {
@@ -70,7 +69,7 @@ impl App {
             Route::Lesson(session)
                 if session.link.pattern == link.pattern && missing_chunk(&link).is_none() =>
             {
-                let open = Action::Open(Box::new(self.catalog.normalize(link)));
+                let open = Action::Open(Box::new(self.catalog.normalize(code::completed(link))));
                 if self.is_ready(ctx, &open) {
                     self.apply(open);
                 }
@@ -85,7 +84,7 @@ impl App {
         let link = self.catalog.resolve_alias(link);
         let scope = ctx.link().clone();
         let Some(chunk) = missing_chunk(&link) else {
-            let link = self.catalog.normalize(link);
+            let link = self.catalog.normalize(code::completed(link));
             let Some(lesson) = self.catalog.get(&link.pattern) else {
                 self.route = Route::open(&self.catalog, link);
                 return;
@@ -98,7 +97,7 @@ impl App {
         };
         let pattern = link.pattern.clone();
         let notify = move |loaded: bool| scope.send_message(Msg::Loaded(pattern, loaded));
-        load_chunk(&chunk, &Closure::once_into_js(notify));
+        when_loaded(&chunk, notify);
         self.loading = Some(Loading { link, has_failed: false });
     }
 

@@ -1,5 +1,6 @@
 //! The "Your progress" card on the page that lists all exercises. One button exports the reader's
-//! progress to a file. Another button imports such a file, which replaces the current progress.
+//! progress to a file. Another button imports such a file, which replaces the current progress
+//! but loses no draft.
 
 use crate::browser::read_file;
 use crate::save::save_text;
@@ -44,7 +45,8 @@ pub(super) fn ProgressFile(ProgressFileProps { on_import }: &ProgressFileProps) 
                     Err(why) => return status.set(format!("{why} Nothing was changed.")),
                 };
                 status.set(match Progress::read(text.trim()) {
-                    Some(progress) => {
+                    Some(mut progress) => {
+                        progress.keep_drafts_of(crate::saved_progress::progress());
                         replace(&progress);
                         on_import.emit(());
                         "Your progress is as it was in the file.".to_string()

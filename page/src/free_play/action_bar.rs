@@ -1,6 +1,7 @@
 //! The buttons under the scene, and the switches for Traffic and Chaos.
 
 use super::icons::{glyph, tone};
+use crate::code;
 use crate::panel::Panel;
 use patternscope::live::Button;
 use patternscope::session::Action;
@@ -16,6 +17,10 @@ pub fn action_bar(panel: &Panel) -> Html {
         && !session.hardware_resets().is_empty()
     {
         *repair = repair.clone().does("repair", "reset clocks and disks");
+    }
+    // The bar beside the code editor is narrow.
+    if let Some(repair) = buttons.last_mut().filter(|_| session.link.pattern == code::PATTERN) {
+        repair.label = "Repair";
     }
     let class = classes!("live-bar", (buttons.len() > 4).then_some("five"));
     html! {

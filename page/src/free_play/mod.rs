@@ -37,7 +37,6 @@ use crate::widgets::icon::icon;
 use crate::widgets::node_picker::node_lists;
 use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;
-use clock::Clock;
 use patternscope::session::Action;
 use patternscope::split_point;
 use stage::LiveStage;
@@ -45,6 +44,12 @@ use std::rc::Rc;
 use std::sync::Once;
 use yew::prelude::*;
 
+pub use clock::Clock;
+pub use stage::{Framing, Props as StageProps};
+pub use timeline::State;
+
+/// The state of a running clock that waits for the user.
+pub const HELD: State = State::Running("Held", "tone-warn");
 /// Minimum font size in the scene while presenting, in CSS pixels.
 const PRESENTING_TEXT_PX: f64 = 20.0;
 
@@ -62,12 +67,31 @@ pub struct Props {
     pub leave: Option<Callback<()>>,
 }
 
-split_point!("free_play", pub fn draw(props: &Props) -> Html = render);
+/// The page, or a part of it that the page of a challenge shows too.
+pub enum Part<'p> {
+    Page(&'p Props),
+    /// Nothing but the styles.
+    Styles,
+    Stage(StageProps),
+    ActionBar(&'p Panel),
+    /// The timeline, with the clock's state if it is not the usual one, and the diagram's switch.
+    Timeline(&'p Panel, Option<State>, &'p UseStateHandle<bool>),
+}
 
-fn render(props: &Props) -> Html {
+split_point!("free_play", pub fn draw(part: &Part<'_>) -> Html = render);
+
+fn render(part: &Part<'_>) -> Html {
     static STYLES: Once = Once::new();
     STYLES.call_once(|| adopt_styles(include_str!("style.css")));
-    html! { <FreePlay key={props.run.session.trace.pattern} ..props.clone() /> }
+    match part {
+        Part::Page(props) => {
+            html! { <FreePlay key={props.run.session.trace.pattern} ..(*props).clone() /> }
+        }
+        Part::Styles => Html::default(),
+        Part::Stage(props) => html! { <LiveStage ..props.clone() /> },
+        Part::ActionBar(panel) => action_bar::action_bar(panel),
+        Part::Timeline(panel, state, diagram) => timeline::timeline(panel, *state, diagram),
+    }
 }
 
 #[component]
@@ -118,7 +142,7 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
                 } else {
                     { scoreboard::scoreboard(session) }
                 }
-                { timeline::timeline(&panel, *is_held, &shows_diagram) }
+                { timeline::timeline(&panel, is_held.then_some(HELD), &shows_diagram) }
             </main>
             <aside class="live-left" aria-label="Free play">
                 { tabs(&panel, room, &tab, open) }

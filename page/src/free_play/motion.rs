@@ -5,6 +5,7 @@
 //! tab is hidden.
 
 use super::clock::Clock;
+use super::stage::Framing;
 use crate::browser::window;
 use crate::deferred_redraw;
 use crate::stage::scene_patch::{Handle, Layers};
@@ -34,6 +35,7 @@ pub struct Props {
     /// The scene at the session's time, if there is one.
     pub scene: Option<Rc<Scene>>,
     pub handles: Rc<[Handle]>,
+    pub framing: Option<Framing>,
     /// Whether the page holds the clock.
     pub holds: bool,
     /// Reports whether the running clock is held, for any reason.
@@ -111,7 +113,11 @@ impl Component for Motion {
         } else {
             let room = scene.as_ref().map(|scene| scene.room);
             let (trace, event) = (&session.trace, session.cursor);
-            self.draw(ctx, room.and_then(|room| trace.live_scene(event, clock.now(), room)));
+            let mut scene = room.and_then(|room| trace.live_scene(event, clock.now(), room));
+            if let Some((framing, scene)) = ctx.props().framing.zip(scene.as_mut()) {
+                (framing.adjust)(session, scene);
+            }
+            self.draw(ctx, scene);
             deferred_redraw::redraw_next();
         }
         if session.playing || self.change.is_some() {

@@ -14,32 +14,55 @@ use crate::stage::selection_menu::{self, selection_menu};
 use crate::stage::{Props as Run, Stage};
 use crate::widgets::gesture::{Gestures, Phase, Pick, use_handlers};
 use crate::widgets::size::use_size;
-use patternscope::draw::Room;
-use patternscope::session::Action;
+use patternscope::draw::{Room, Scene};
+use patternscope::session::{Action, Session};
 use patternscope::view::ring::overlay::Side;
 use patternscope::view::{TopologyOptions, number};
 use std::rc::Rc;
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
+/// The functions with which a page frames the scene in its own way. Such a stage has no settings.
+#[derive(Copy, Clone)]
+pub struct Framing {
+    /// Returns the scene for a stage of this size.
+    pub fit: fn(&Session, (f64, f64)) -> Option<Fitted>,
+    /// Changes the scene of each frame.
+    pub adjust: fn(&Session, &mut Scene),
+}
+
+/// A stage keeps its framing.
+impl PartialEq for Framing {
+    fn eq(&self, _: &Framing) -> bool {
+        true
+    }
+}
+
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub run: Run,
     pub clock: Rc<Clock>,
     pub set_held: Callback<bool>,
     /// Whether a panel hides the stage.
     pub is_covered: bool,
+    #[prop_or_default]
+    pub framing: Option<Framing>,
 }
 
 #[component]
-pub fn LiveStage(Props { run, clock, set_held, is_covered }: &Props) -> Html {
+pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) -> Html {
     let (container, root) = (use_node_ref(), use_node_ref());
     let size = use_size(&container);
     let line = use_state(|| None::<CutLine>);
     let (session, panel) = (&run.session, run.panel());
-    let rooms = rooms(size, run.text_px);
-    let scene = rooms.iter().find_map(|room| session.scene(*room)).map(Rc::new);
-    let fitted = scene.clone().filter(|_| size.0 > 0.0 && size.1 > 0.0);
-    let fitted = fitted.map(|scene| Fitted::new(scene, size, run.text_px));
+    let fitted = match framing {
+        Some(framing) => (framing.fit)(session, size),
+        None => {
+            let scene = rooms(size, run.text_px).iter().find_map(|room| session.scene(*room));
+            scene.map(|scene| Fitted::new(Rc::new(scene), size, run.text_px))
+        }
+    };
+    let scene = fitted.as_ref().map(|fitted| fitted.scene.clone());
+    let fitted = fitted.filter(|_| size.0 > 0.0 && size.1 > 0.0);
     let frame = fitted.as_ref().map_or(Room::Wide.area(), |fitted| fitted.frame);
     let pick = {
         let (send, line, selected) = (run.send.clone(), line.setter(), session.selected);
@@ -66,7 +89,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered }: &Props) -> Html {
     let motion = html! {
         <Motion session={session.clone()} send={run.send.clone()} clock={clock.clone()}
             scene={fitted.as_ref().map(|it| it.scene.clone())} set_held={set_held.clone()}
-            {handles} holds={*is_covered || line.is_some()} />
+            {handles} framing={*framing} holds={*is_covered || line.is_some()} />
     };
     let view_box = [frame.x, frame.y, frame.width, frame.height].map(number).join(" ");
     let menu = session.selected.zip(fitted).map(|(target, fitted)| selection_menu::Props {
@@ -80,7 +103,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered }: &Props) -> Html {
     html! {
         <>
             if let Some(scene) = &scene {
-                { key_settings(&panel, scene.verdict.as_ref()) }
+                if framing.is_none() { { key_settings(&panel, scene.verdict.as_ref()) } }
             } else {
                 <Stage ..run.clone() />
             }

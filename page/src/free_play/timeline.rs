@@ -15,15 +15,29 @@ const MARKS_MAX: usize = 24;
 /// Number of positions on the timeline.
 const STEPS: u64 = 1_000;
 
-/// The bar. `is_held` tells whether the running clock is waiting for the user.
-pub fn timeline(panel: &Panel, is_held: bool, shows_diagram: &UseStateHandle<bool>) -> Html {
+/// A state of the clock other than "Live" and "Paused", with its label and its CSS class.
+#[derive(Copy, Clone)]
+pub enum State {
+    /// Shown in place of "Live".
+    Running(&'static str, &'static str),
+    /// Shown at any time, even after a rewind.
+    Fixed(&'static str, &'static str),
+}
+
+/// The bar.
+pub fn timeline(
+    panel: &Panel,
+    special: Option<State>,
+    shows_diagram: &UseStateHandle<bool>,
+) -> Html {
     let session = &panel.session;
     let (Some(run), Some(clock)) = (session.trace.live(), session.live) else { return html! {} };
     let (play, icon_name) = if session.playing { ("Pause", "pause") } else { ("Play", "play") };
-    let (state, color) = match (session.playing, is_held) {
-        (false, _) => ("Paused", "soft"),
-        (true, true) => ("Held", "tone-warn"),
-        (true, false) => ("Live", "tone-good"),
+    let (state, color) = match special {
+        Some(State::Fixed(label, color)) => (label, color),
+        _ if !session.playing => ("Paused", "soft"),
+        Some(State::Running(label, color)) => (label, color),
+        None => ("Live", "tone-good"),
     };
     let back_to_live = {
         let (send, is_playing) = (panel.send.clone(), session.playing);
@@ -40,7 +54,7 @@ pub fn timeline(panel: &Panel, is_held: bool, shows_diagram: &UseStateHandle<boo
             <button class={classes!("round", (!session.playing).then_some("big"))} aria-label={play}
                 title={play} data-test="play" onclick={panel.on(Action::TogglePlay)}>
                 { icon(icon_name) }</button>
-            if clock.is_rewound() {
+            if clock.is_rewound() && !matches!(special, Some(State::Fixed(..))) {
                 <button class="button small" data-test="back-to-live" onclick={back_to_live}>
                     { "Back to live" }</button>
             } else {

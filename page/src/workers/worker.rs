@@ -3,13 +3,15 @@
 //!
 //! The page sends jobs as JSON text, and commands for the GIF encoder as bytes.
 
+use crate::code::engine;
 use crate::film::encoder::Encoder;
 use gloo_timers::callback::Timeout;
 use js_sys::{Date, Uint8Array};
 use patternscope::lesson::Catalog;
-use patternscope::session::jobs::{Request, Scheduler};
+use patternscope::session::jobs::{Report, Request, Scheduler};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::spawn_local;
 
 /// Interval at which a worker reports progress and checks for cancellation, in ms.
 const SLICE_MS: f64 = 60.0;
@@ -42,6 +44,22 @@ fn on_request(text: &str) {
     let Ok((number, request)) = serde_json::from_str::<(u32, Option<Request>)>(text) else {
         return;
     };
+    if !matches!(request, Some(Request::Test(_))) {
+        return schedule(number, request);
+    }
+    spawn_local(async move {
+        match engine::load().await {
+            Ok(()) => schedule(number, request),
+            Err(_) => post_report(&(number, Report::Unknown, true)),
+        }
+    });
+}
+
+fn post_report(report: &(u32, Report, bool)) {
+    post_message(&serde_json::to_string(report).unwrap_or_default().into());
+}
+
+fn schedule(number: u32, request: Option<Request>) {
     SCHEDULER.with_borrow_mut(|scheduler| {
         if scheduler.is_empty() {
             schedule_slice();
@@ -60,7 +78,7 @@ fn schedule_slice() {
         if let Some(report) =
             SCHEDULER.with_borrow_mut(|scheduler| scheduler.run_slice(&|| Date::now() < until))
         {
-            post_message(&serde_json::to_string(&report).unwrap_or_default().into());
+            post_report(&report);
             schedule_slice();
         }
     };

@@ -4,7 +4,9 @@
 mod accessibility;
 mod algorithm;
 mod assignments;
+mod challenges;
 mod charts;
+mod code_grading;
 mod compare_and_undo;
 mod chunks;
 mod unreadable_files;
@@ -23,6 +25,7 @@ mod harness;
 mod hosts;
 mod diagram;
 mod logs;
+mod ladder;
 mod layout;
 mod membership;
 mod interventions;

@@ -1,0 +1,146 @@
+//! The learner's drafts of the challenges. Anything that replaces a draft without the learner
+//! typing it keeps the old text as an earlier version.
+
+use super::Progress;
+use serde::{Deserialize, Serialize};
+
+/// Maximum number of earlier versions of a draft.
+const EARLIER_MAX: usize = 8;
+/// Maximum number of remembered runs of a draft.
+const RAN_MAX: usize = 40;
+
+/// The learner's work on one challenge.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Attempt {
+    /// The challenge's name in links.
+    pub challenge: String,
+    /// The code in the editor.
+    pub draft: String,
+    /// Whether any version of the draft has passed the test.
+    #[serde(default)]
+    pub passed: bool,
+    /// Drafts that were replaced, most recent first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub earlier: Vec<String>,
+    /// Hashes of the versions that have run. They tell the learner's links from other people's.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    ran: Vec<u32>,
+}
+
+impl Attempt {
+    pub fn new(challenge: &str, draft: &str) -> Attempt {
+        Attempt { challenge: challenge.to_string(), draft: draft.to_string(), ..Attempt::default() }
+    }
+
+    /// Whether `source` is the draft, or a version of it that has run.
+    pub fn owns(&self, source: &str) -> bool {
+        self.draft == source || self.ran.contains(&hash(source))
+    }
+
+    /// Records that `source` is a version of the draft that has run.
+    pub fn record_run(&mut self, source: &str) {
+        push_recent(&mut self.ran, hash(source), RAN_MAX);
+    }
+
+    /// Replaces the draft, and keeps the old one as an earlier version.
+    pub fn replace(&mut self, draft: &str) {
+        let old = std::mem::replace(&mut self.draft, draft.to_string());
+        self.earlier.retain(|text| text != draft);
+        self.keep(old);
+    }
+
+    fn keep(&mut self, text: String) {
+        if text != self.draft {
+            push_recent(&mut self.earlier, text, EARLIER_MAX);
+        }
+    }
+}
+
+#[doc(hidden)]
+impl Progress {
+    /// Returns the work on the challenge called `name`, if it has a draft.
+    pub fn attempt(&self, name: &str) -> Option<&Attempt> {
+        self.challenges.iter().find(|attempt| attempt.challenge == name)
+    }
+
+    /// Saves `attempt`, which was made from the draft `base`. If another tab has saved a different
+    /// draft since then, that one becomes an earlier version.
+    pub fn save_attempt(&mut self, mut attempt: Attempt, base: &str) {
+        if let Some(at) = self.challenges.iter().position(|it| it.challenge == attempt.challenge) {
+            let saved = self.challenges.remove(at);
+            attempt.passed |= saved.passed;
+            if saved.draft != base {
+                attempt.keep(saved.draft);
+            }
+        }
+        self.challenges.insert(0, attempt);
+    }
+
+    /// Adds the drafts of `old`, which this progress replaces.
+    pub fn keep_drafts_of(&mut self, old: Progress) {
+        for attempt in old.challenges {
+            match self.challenges.iter_mut().find(|it| it.challenge == attempt.challenge) {
+                Some(own) => {
+                    let versions = attempt.earlier.into_iter().rev().chain([attempt.draft]);
+                    versions.for_each(|text| own.keep(text));
+                }
+                None => self.challenges.push(attempt),
+            }
+        }
+    }
+}
+
+/// Moves `item` to the front of `list`, which keeps at most `most` items.
+fn push_recent<T: PartialEq>(list: &mut Vec<T>, item: T, most: usize) {
+    list.retain(|other| *other != item);
+    list.insert(0, item);
+    list.truncate(most);
+}
+
+/// The 32-bit FNV-1a hash. It is stored, so it must not change.
+fn hash(text: &str) -> u32 {
+    text.bytes().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Attempt, Progress};
+
+    fn with_draft(name: &str, draft: &str) -> Progress {
+        let mut progress = Progress::default();
+        progress.save_attempt(Attempt::new(name, draft), "");
+        progress
+    }
+
+    #[test]
+    fn typing_keeps_no_version_but_overwriting_another_tab_does() {
+        let mut progress = with_draft("gossip", "a");
+        progress.save_attempt(Attempt::new("gossip", "ab"), "a");
+        assert_eq!(progress.challenges, [Attempt::new("gossip", "ab")]);
+        progress.save_attempt(Attempt::new("gossip", "ac"), "a");
+        assert_eq!(progress.challenges[0].earlier, ["ab"]);
+        assert_eq!(Progress::read(&progress.text()), Some(progress));
+    }
+
+    #[test]
+    fn importing_progress_loses_no_draft() {
+        let mut old = with_draft("gossip", "here");
+        old.save_attempt(Attempt::new("register", "only here"), "");
+        let mut imported = with_draft("gossip", "in the file");
+        imported.keep_drafts_of(old);
+        let [gossip, register] = &imported.challenges[..] else { panic!("{imported:?}") };
+        assert_eq!((&*gossip.draft, &*gossip.earlier[0]), ("in the file", "here"));
+        assert_eq!(register.draft, "only here");
+    }
+
+    #[test]
+    fn a_draft_owns_the_versions_that_ran() {
+        let mut attempt = Attempt::new("gossip", "first");
+        attempt.record_run("first");
+        attempt.replace("second");
+        assert_eq!(["first", "second", "other"].map(|it| attempt.owns(it)), [true, true, false]);
+        attempt.replace("first");
+        assert_eq!(attempt.earlier, ["second"]);
+    }
+}

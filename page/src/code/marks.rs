@@ -1,0 +1,85 @@
+//! Chooses the lines that the editor marks: those of the handler on the stage, or after an edit
+//! those that differ from the code of the run. `page/editor/marks.js` draws them.
+
+use challenges::HandlerStep;
+use serde_json::{Value, json};
+
+/// Maximum number of effects that are spelled out under one line.
+const NOTES_MAX: usize = 3;
+/// Maximum length of such a note, in characters.
+const NOTE_CHARS: usize = 160;
+
+/// The marks of the editor.
+#[derive(PartialEq)]
+pub struct Marks {
+    pub json: String,
+    /// The line to scroll into view.
+    pub focus: Option<u32>,
+}
+
+impl Marks {
+    /// Marks the handler of `step`, its effects and its error.
+    pub fn of_step(step: Option<&HandlerStep>) -> Marks {
+        let Some(step) = step else { return Marks::new(Vec::new(), None) };
+        let mut noted: Vec<(u32, &str, Vec<String>)> = Vec::new();
+        for (line, text) in &step.effects {
+            match noted.iter_mut().find(|(other, ..)| other == line) {
+                Some((.., notes)) => notes.push(effect_note(text)),
+                None => noted.push((*line, "effect", vec![effect_note(text)])),
+            }
+        }
+        let first_line = step.lines.map(|(first, _)| first);
+        if let Some(error) = &step.error {
+            let line = error.line.or(first_line).unwrap_or(1);
+            noted.push((line, "error", vec![error.message.replace('`', "'")]));
+        }
+        let focus = noted.last().map(|(line, ..)| *line).or(first_line);
+        let lines = step.lines.into_iter().flat_map(|(first, last)| first..=last);
+        let plain = lines.filter(|line| noted.iter().all(|(other, ..)| other != line));
+        let mut marks: Vec<Value> = plain.map(|line| mark(line, "handler", Vec::new())).collect();
+        marks.extend(noted.into_iter().map(|(line, kind, notes)| mark(line, kind, notes)));
+        Marks::new(marks, focus)
+    }
+
+    /// Marks the lines of `text` that `before` lacks.
+    pub fn of_edits(before: &str, text: &str) -> Marks {
+        let (old, new): (Vec<&str>, Vec<&str>) = (before.lines().collect(), text.lines().collect());
+        let start = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
+        let ends = old[start..].iter().rev().zip(new[start..].iter().rev());
+        let end = ends.take_while(|(a, b)| a == b).count();
+        let mut unmatched = old[start..old.len() - end].to_vec();
+        let edited = (start..new.len() - end).filter(|index| {
+            let twin = unmatched.iter().position(|line| *line == new[*index]);
+            twin.map(|at| unmatched.swap_remove(at)).is_none()
+        });
+        Marks::new(edited.map(|index| mark(index as u32 + 1, "edited", Vec::new())).collect(), None)
+    }
+
+    fn new(marks: Vec<Value>, focus: Option<u32>) -> Marks {
+        Marks { json: Value::Array(marks).to_string(), focus }
+    }
+}
+
+fn mark(line: u32, kind: &str, mut notes: Vec<String>) -> Value {
+    if notes.len() > NOTES_MAX {
+        let rest = notes.split_off(NOTES_MAX - 1);
+        notes.push(format!("And {} more", rest.len()));
+    }
+    json!({ "line": line, "kind": kind, "notes": notes })
+}
+
+/// Shortens the text of an effect, and marks the message in "Sent MESSAGE to NODE" as code.
+fn effect_note(text: &str) -> String {
+    let text = text.replace('`', "'");
+    match text.strip_prefix("Sent ").and_then(|rest| rest.rsplit_once(" to ")) {
+        Some((message, receiver)) => format!("Sent `{}` to {receiver}", shortened(message)),
+        None => shortened(&text),
+    }
+}
+
+fn shortened(text: &str) -> String {
+    match text.char_indices().nth(NOTE_CHARS) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_string(),
+    }
+}

@@ -1,0 +1,195 @@
+//! The page of a challenge, on which the learner writes a server and tests it. It is a separate
+//! chunk, and reuses the stage and the controls of free play. `style.css` arranges its regions:
+//!
+//! ```text
+//! ┌──────────────────────────────────────────────────────────────────┐
+//! │ top bar                                                          │
+//! ├─────────────────┬───────────────────────┬────────────────────────┤
+//! │ task, or result │ editor                │ stage                  │
+//! │ and feed        │ API or hint           │ action bar, handler    │
+//! │ new run, next   │ run again, test       │ timeline               │
+//! └─────────────────┴───────────────────────┴────────────────────────┘
+//! ```
+//!
+//! Typing changes only the draft. The run on the stage is that of the link, which carries its own
+//! copy of the code. The buttons that run or test the draft write a new link.
+
+mod buttons;
+mod class;
+mod drafts;
+mod drawer;
+mod editor;
+pub(crate) mod engine;
+mod icons;
+mod marks;
+mod outcome;
+mod pane;
+mod playback;
+mod result;
+mod run;
+mod screen;
+mod storage;
+mod task;
+mod testing;
+mod top;
+
+use crate::browser::{adopt_styles, href, window};
+use crate::free_play::{self, Part};
+use crate::stage::Props as Run;
+use challenges::{Challenge, challenge_of, source_of, texts, with_code};
+use patternscope::link::Link;
+use patternscope::live::MODE;
+use patternscope::split_point;
+use std::any::Any;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use std::sync::Once;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+pub use challenges::PATTERN;
+
+/// The name of this page's chunk.
+pub const CHUNK: &str = "write-page";
+/// The name under which `chunks.rs` loads the JavaScript engine.
+pub const ENGINE: &str = "code-engine";
+
+thread_local! {
+    /// The result of loading the engine, once there is one.
+    static LOADED: RefCell<Option<Result<(), String>>> = const { RefCell::new(None) };
+    static ON_PASS: RefCell<Option<Callback<Link>>> = const { RefCell::new(None) };
+}
+
+/// Makes `notify` receive the link of each program that passes **Test it**.
+pub fn on_pass(notify: Callback<Link>) {
+    ON_PASS.set(Some(notify));
+}
+
+fn report_pass(link: Link) {
+    if let Some(notify) = ON_PASS.with_borrow(Clone::clone) {
+        notify.emit(link);
+    }
+}
+
+/// Tests the code in each of `links`, until the returned handle is dropped. The chunks of a
+/// challenge must be loaded.
+pub fn test_class(links: &[Link], notify: &class::OnTested) -> Option<Rc<dyn Any>> {
+    let handle = Cell::new(None);
+    let _ = call(&Call::TestClass(links, notify, &handle));
+    handle.take()
+}
+
+/// Whether the engine has loaded or failed to load. The page opens in either case.
+pub fn has_tried_engine() -> bool {
+    LOADED.with_borrow(Option::is_some)
+}
+
+/// Loads the engine, and then calls `notify`. [`CHUNK`] must be loaded.
+pub fn load_engine(notify: Box<dyn FnOnce()>) {
+    let _ = call(&Call::LoadEngine(Cell::new(Some(notify))));
+}
+
+/// Makes a challenge's link live, and gives it the draft or the starter if it has no code. Returns
+/// any other link as it is. A challenge needs [`CHUNK`].
+pub fn completed(link: Link) -> Link {
+    if link.pattern != PATTERN {
+        return link;
+    }
+    let link = RefCell::new(link);
+    let _ = call(&Call::Complete(&link));
+    link.into_inner()
+}
+
+/// Renders the page. [`CHUNK`] must be loaded.
+pub fn draw(run: &Run) -> Html {
+    call(&Call::Draw(run))
+}
+
+/// A call into the chunk. All calls go through the single split point below.
+enum Call<'c> {
+    LoadEngine(Cell<Option<Box<dyn FnOnce()>>>),
+    Complete(&'c RefCell<Link>),
+    Draw(&'c Run),
+    TestClass(&'c [Link], &'c class::OnTested, &'c Cell<Option<Rc<dyn Any>>>),
+}
+
+split_point!("write_page", fn call(what: &Call<'_>) -> Html = dispatch);
+
+fn dispatch(call: &Call<'_>) -> Html {
+    match call {
+        Call::LoadEngine(notify) => {
+            let notify = notify.take();
+            spawn_local(async move {
+                LOADED.set(Some(engine::load().await));
+                notify.into_iter().for_each(|notify| notify());
+            });
+        }
+        Call::Complete(link) => link.swap(&RefCell::new(complete(link.take()))),
+        Call::TestClass(links, notify, handle) => {
+            handle.set(Some(class::start(links.to_vec(), (*notify).clone())));
+        }
+        Call::Draw(run) => {
+            static STYLES: Once = Once::new();
+            STYLES.call_once(|| {
+                // These styles override those of free play, so they must come later.
+                let _ = free_play::draw(&Part::Styles);
+                adopt_styles(include_str!("style.css"));
+            });
+            let key = challenge_of(&run.session.link).name();
+            // A key takes effect only in a list.
+            return html! { <><screen::Screen {key} ..(*run).clone() /></> };
+        }
+    }
+    Html::default()
+}
+
+fn complete(link: Link) -> Link {
+    let link = playback::with_aftermath(link.with_param(MODE.0, Some(MODE.1)));
+    if source_of(&link).is_some() {
+        return link;
+    }
+    let challenge = challenge_of(&link);
+    let attempt = storage::load(challenge).filter(|attempt| !is_too_long(&attempt.draft));
+    with_code(link, attempt.as_ref().map_or(task_of(challenge).starter, |it| &it.draft))
+}
+
+/// Returns the reason why the engine did not load.
+fn engine_error() -> Option<String> {
+    LOADED.with_borrow(|loaded| loaded.clone()?.err())
+}
+
+/// Whether `source` does not fit into a link.
+fn is_too_long(source: &str) -> bool {
+    source.len() > script::limits::SOURCE_BYTES
+}
+
+fn task_of(challenge: Challenge) -> &'static texts::Task {
+    texts::task(challenge.name()).expect("every challenge has a task")
+}
+
+/// Returns the position of `challenge` on the ladder, counted from 1.
+fn number_of(challenge: Challenge) -> usize {
+    Challenge::ALL.iter().take_while(|other| **other != challenge).count() + 1
+}
+
+/// Returns the address that opens `challenge` with the learner's draft.
+fn address_of(challenge: Challenge) -> String {
+    format!("#/{PATTERN}?challenge={}", challenge.name())
+}
+
+/// Opens `link` as a new entry of the browser's history.
+fn open(link: &Link) {
+    let _ = window().location().set_hash(&href(link));
+}
+
+/// Renders one of the lab's texts, in which backticks mark code.
+fn with_code_spans(text: &str) -> Html {
+    let piece = |(index, piece): (usize, &str)| {
+        if index % 2 == 1 {
+            html! { <code>{ piece }</code> }
+        } else {
+            html! { piece }
+        }
+    };
+    text.split('`').enumerate().map(piece).collect()
+}

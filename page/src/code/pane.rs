@@ -1,0 +1,130 @@
+//! The middle column: the editor with its title bar, its menu, its notices and its drawer.
+
+use super::drafts::Change;
+use super::drawer::{Drawer, drawer};
+use super::editor::Editor;
+use super::icons::{BOOK, BULB, DOTS, outline};
+use super::marks::Marks;
+use super::screen::View;
+use super::top::menu;
+use super::{address_of, is_too_long, task_of};
+use crate::browser::window;
+use crate::save::save_text;
+use script::limits::SOURCE_BYTES;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// In a lower window, the API would leave too little room for the code, so it starts closed.
+const ROOMY_PX: f64 = 720.0;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub view: Rc<View>,
+    /// The line to move the cursor to.
+    pub target: Option<Rc<u32>>,
+}
+
+#[component]
+pub fn Pane(Props { view, target }: &Props) -> Html {
+    let (draft, challenge) = (&view.draft, view.challenge);
+    let state = use_state_eq(|| {
+        let sizes = [window().inner_width(), window().inner_height()];
+        let is_roomy =
+            sizes.into_iter().all(|it| it.ok().and_then(|it| it.as_f64()) > Some(ROOMY_PX));
+        let is_new = draft.attempt.is_none() && *draft.text == *task_of(challenge).starter;
+        if is_roomy && is_new { Drawer::ApiBasics } else { Drawer::Closed }
+    });
+    let sources = (view.running.clone(), draft.text.clone());
+    let marks = use_memo((sources, view.step.clone()), |((running, text), step)| {
+        if running == text {
+            Marks::of_step((**step).as_ref().map(|step| &step.call))
+        } else {
+            Marks::of_edits(running, text)
+        }
+    });
+    let on_edit = use_callback(draft.change.clone(), |text, it| it.emit(Change::Edit(text)));
+    let toggle = |(label, icon): (&'static str, &'static str), opened: Drawer| {
+        let is_hint = |it: Drawer| matches!(it, Drawer::Hint(_));
+        let is_open = *state != Drawer::Closed && is_hint(*state) == is_hint(opened);
+        let (state, next) = (state.setter(), if is_open { Drawer::Closed } else { opened });
+        html! {
+            <button class="write-link" aria-expanded={is_open.to_string()}
+                data-test={label.to_lowercase()} onclick={move |_: MouseEvent| state.set(next)}>
+                { outline(icon) }{ label }</button>
+        }
+    };
+    html! {
+        <section class="write-code" aria-label="Code">
+            <div class="write-title">
+                <h2>{ if draft.is_foreign { "Shared code" } else { "Your code" } }</h2>
+                <span>{ format!("runs on {}", task_of(challenge).runs_on) }</span>
+                { toggle(("API", BOOK), Drawer::ApiBasics) }
+                { toggle(("Hint", BULB), Drawer::Hint(0)) }
+                { more(view) }
+            </div>
+            <div role="status">{ notice(view) }</div>
+            <Editor {challenge} text={draft.text.clone()} is_read_only={draft.is_foreign} {marks}
+                target={target.clone()} {on_edit} />
+            { drawer(challenge, &state) }
+        </section>
+    }
+}
+
+/// Returns a click handler that makes `text` the draft.
+fn replace_with(view: &View, text: &str) -> Callback<MouseEvent> {
+    let text: Rc<str> = text.into();
+    view.draft.change.reform(move |_| Change::Replace(text.clone()))
+}
+
+fn download(view: &View) -> Callback<MouseEvent> {
+    let (name, text) = (format!("{}.js", view.challenge.name()), view.draft.text.clone());
+    Callback::from(move |_| drop(save_text(&name, "text/javascript", &text)))
+}
+
+/// The menu ⋯.
+fn more(view: &View) -> Html {
+    let attempt = (*view.draft.attempt).as_ref().filter(|_| !view.draft.is_foreign);
+    let restore = |(index, text): (usize, &String)| {
+        let label = format!("Restore earlier draft {} ({} lines)", index + 1, text.lines().count());
+        html! { <button data-test="restore" onclick={replace_with(view, text)}>{ label }</button> }
+    };
+    let summary = html! { <>{ outline(DOTS) }<span class="hidden">{ "More" }</span></> };
+    menu(
+        "code-menu",
+        summary,
+        html! { <>
+            <button onclick={download(view)}>{ "Save as a file" }</button>
+            if !view.draft.is_foreign {
+                <button data-test="reset"
+                    onclick={replace_with(view, task_of(view.challenge).starter)}>
+                    { "Reset to the starter code" }</button>
+            }
+            { for attempt.iter().flat_map(|it| &it.earlier).enumerate().map(restore) }
+        </> },
+    )
+}
+
+fn notice(view: &View) -> Html {
+    let draft = &view.draft;
+    html! {
+        if draft.is_foreign {
+            <p class="notice info" data-test="foreign">
+                <span>{ "This code came with the link. Your own draft is kept." }</span>
+                <button class="button small" data-test="edit-copy"
+                    onclick={replace_with(view, &draft.text)}>{ "Edit a copy" }</button>
+                <a class="button small" data-test="my-draft" href={address_of(view.challenge)}>
+                    { "Open my draft" }</a>
+            </p>
+        } else if is_too_long(&draft.text) {
+            <p class="notice warn" data-test="too-long"><span>
+                { format!("The code is longer than {} KB, so it cannot run.", SOURCE_BYTES / 1024) }
+            </span></p>
+        } else if draft.is_at_risk {
+            <p class="notice warn" data-test="unsaved">
+                <span>{ "This browser's storage is full or blocked, so only this tab has your \
+                    draft." }</span>
+                <button class="button small" onclick={download(view)}>{ "Save as a file" }</button>
+            </p>
+        }
+    }
+}

@@ -1,0 +1,167 @@
+//! Plays a challenge's run. The clock stops at the step to blame for a failure. A *case*, which is
+//! a run that a test found, replays from its start and skips the stretches without events.
+
+use crate::free_play::Clock;
+use crate::stage::Props as Run;
+use crate::widgets::experiment::use_experiment;
+use crate::widgets::player::reduced_motion;
+use challenges::{Failure, challenge_of, with_code};
+use patternscope::fault_search::FOUND;
+use patternscope::link::Link;
+use patternscope::link::intervention::split_time;
+use patternscope::live::shown_time;
+use patternscope::session::{Action, SPEEDS, Session, Span, Time};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The part of a stretch without events that a replay shows, in µs.
+const LEAD_US: u64 = 15_000;
+/// The preferred length of a replay on the screen, in ms.
+const REPLAY_MS: u64 = 10_000;
+/// How long a case runs on after its last action, so that a failure of progress is found.
+const AFTERMATH: Span = Span(3_000_000);
+/// How much of that time the replay of a passing case shows.
+const SHOWN_AFTERMATH: Span = Span(100_000);
+
+/// Whether `link` is a case.
+pub fn is_case(link: &Link) -> bool {
+    link.notes.iter().any(|note| note.starts_with(FOUND))
+}
+
+/// Returns the case that repeats the failing run of `session` with `source`.
+pub fn case_with(session: &Session, failure: &Failure, source: &str) -> Link {
+    let notes = vec![format!("{FOUND}{}", failure.violation.guarantee)];
+    let at = Some(time_text(failure.violation.time));
+    with_code(Link { notes, at, ..session.link.experiment() }, source)
+}
+
+/// Returns `link` with a time that lies after any failure, if it is a case. A case may have been
+/// shared in the middle of its replay, or fail later with other code.
+pub fn with_aftermath(link: Link) -> Link {
+    if !is_case(&link) {
+        return link;
+    }
+    let times = link.acts.iter().filter_map(|text| Some(split_time(text)?.0));
+    let end = times.max().unwrap_or_default().after(AFTERMATH);
+    Link { at: Some(time_text(end.max(shown_time(&link).unwrap_or_default()))), ..link }
+}
+
+/// Formats a time for `at`, which needs a unit and so cannot be zero.
+fn time_text(time: Time) -> String {
+    time.max(Time(1)).exact().to_string()
+}
+
+/// The callbacks that control the run.
+pub struct Playback {
+    pub clock: Rc<Clock>,
+    /// Sends an action at the time on the screen.
+    pub send: Callback<Action>,
+    pub replay: Callback<()>,
+}
+
+struct Latest {
+    session: Rc<Session>,
+    failure: Rc<Option<Failure>>,
+    /// Whether the run last changed because the learner acted on it.
+    has_acted: bool,
+}
+
+impl Latest {
+    /// Returns the event at which playback stops.
+    fn stop(&self) -> Option<u32> {
+        let Latest { session, failure, .. } = self;
+        let end = || {
+            let run = session.trace.live().filter(|_| is_case(&session.link) && !self.has_acted)?;
+            Some(session.trace.event_at(run.last_action.after(SHOWN_AFTERMATH)))
+        };
+        (**failure).as_ref().map(|failure| failure.decisive_event).or_else(end)
+    }
+
+    /// Returns the action that moves the clock on to about `time`.
+    fn advance(&self, time: Time) -> Action {
+        let (trace, cursor) = (&self.session.trace, self.session.cursor);
+        let Some(stop) = self.stop().filter(|stop| *stop > cursor && self.session.playing) else {
+            return Action::Advance(time);
+        };
+        if trace.record(stop).time <= time {
+            return Action::Go(stop);
+        }
+        let is_idle = time.since(trace.record(cursor).time).0 > LEAD_US;
+        let skips = is_idle && is_case(&self.session.link) && !self.has_acted;
+        let before_next = Time(trace.record(cursor + 1).time.0.saturating_sub(LEAD_US));
+        Action::Advance(if skips { time.max(before_next) } else { time })
+    }
+
+    /// Returns the actions that replay the run up to its stop.
+    fn replay(&self) -> Vec<Action> {
+        let (trace, stop) = (&self.session.trace, self.stop().unwrap_or(self.session.cursor));
+        let Some(run) = trace.live().filter(|_| stop > 0) else { return vec![Action::Go(0)] };
+        let gap = |event| trace.record(event).time.since(trace.record(event - 1).time).0;
+        let shown_us: u64 = (1..=stop).map(|event| gap(event).min(2 * LEAD_US)).sum();
+        let percent = (shown_us * 100 / run.setup.screen_ms(REPLAY_MS).0).max(100);
+        let speed = SPEEDS.into_iter().find(|speed| u64::from(*speed) >= percent);
+        let speed = speed.unwrap_or(SPEEDS[SPEEDS.len() - 1]);
+        vec![Action::Go(0), Action::Speed(speed), Action::TogglePlay]
+    }
+
+    /// Returns the actions with which a run starts when it opens or changes.
+    fn opening(&self) -> Vec<Action> {
+        let session = &self.session;
+        let is_replay = is_case(&session.link) && !self.has_acted;
+        if let Some(stop) = self.stop().filter(|_| is_replay) {
+            // The timeline ends with the failure, and not with the aftermath.
+            let last = (*self.failure).as_ref().map_or(stop, |failure| failure.event);
+            let at = Some(time_text(session.trace.record(last).time));
+            let trim = Action::Open(Box::new(Link { at, ..session.link.clone() }));
+            let rest = if reduced_motion() { vec![Action::Go(stop)] } else { self.replay() };
+            return [trim].into_iter().chain(rest).collect();
+        }
+        if self.stop() == Some(0) {
+            return vec![Action::Go(0)];
+        }
+        // Servers without clients act only every few hundred ms.
+        let speed = if challenge_of(&session.link).is_watched() { 400 } else { 100 };
+        let speed = session.link.acts.is_empty().then_some(Action::Speed(speed));
+        let play = (!session.playing && !reduced_motion()).then_some(Action::TogglePlay);
+        speed.into_iter().chain(play).collect()
+    }
+}
+
+#[hook]
+pub fn use_playback(run: &Run, failure: &Rc<Option<Failure>>) -> Playback {
+    let (session, failure) = (run.session.clone(), failure.clone());
+    let first = || Latest { session: session.clone(), failure: failure.clone(), has_acted: false };
+    let latest = use_mut_ref(first);
+    let is_acting = use_mut_ref(|| false);
+    let has_acted = latest.borrow().has_acted;
+    latest.replace(Latest { session, failure, has_acted });
+    let clock = use_memo((), |()| Clock::default());
+    let send = use_callback((run.send.clone(), clock.clone()), {
+        let (latest, is_acting) = (latest.clone(), is_acting.clone());
+        move |action, (send, clock)| {
+            *is_acting.borrow_mut() |= matches!(action, Action::AddAct(_));
+            let action = match action {
+                Action::Advance(time) => latest.borrow().advance(time),
+                action => action,
+            };
+            clock.send_in_time(send, action);
+        }
+    });
+    let replay = use_callback(run.send.clone(), {
+        let latest = latest.clone();
+        move |(), send| {
+            let actions = latest.borrow().replay();
+            actions.into_iter().for_each(|action| send.emit(action));
+        }
+    });
+    let experiment = use_experiment(&run.session.link);
+    use_effect_with(experiment, {
+        let send = run.send.clone();
+        move |_| {
+            latest.borrow_mut().has_acted = is_acting.take();
+            let actions = latest.borrow().opening();
+            actions.into_iter().for_each(|action| send.emit(action));
+        }
+    });
+    Playback { clock, send, replay }
+}

@@ -1,0 +1,221 @@
+//! The right column: the stage and controls of free play, and the strip that steps through the
+//! calls of the learner's handlers.
+
+use super::icons::{CODE, LEFT, RIGHT, outline};
+use super::outcome::Outcome;
+use super::playback::is_case;
+use super::result::verdict;
+use super::screen::{Command, Tab, View};
+use crate::diagram::Diagram;
+use crate::free_play::icons::glyph;
+use crate::free_play::{Clock, Framing, HELD, Part, StageProps, State, draw};
+use crate::stage::Props as Run;
+use crate::stage::scene::Fitted;
+use crate::widgets::icon::icon;
+use challenges::guarantees::NO_ERROR;
+use challenges::scene::{frame, show_server};
+use challenges::{HandlerStep, challenge_of, handled};
+use patternscope::draw::{Rect, Room, Scene};
+use patternscope::live::{Style, duration};
+use patternscope::run::Trace;
+use patternscope::session::{Action, Session, Span};
+use patternscope::view::Target;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Maximum number of events that are searched for a handler's call.
+const SEARCH_MAX: usize = 60;
+/// Maximum enlargement of the scene.
+const SCALE_MAX: f64 = 1.5;
+/// Minimum scale at which a room's text is legible.
+const SCALE_MIN: f64 = 0.84;
+/// Minimum width of a stage with the servers side by side, in CSS pixels.
+const WIDE_PX: f64 = 470.0;
+
+/// A trace that is compared by its address.
+pub struct ByAddress(pub Rc<Trace>);
+
+impl PartialEq for ByAddress {
+    fn eq(&self, other: &ByAddress) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+/// A call of a handler, with its event.
+#[derive(PartialEq)]
+pub struct Step {
+    pub event: u32,
+    pub call: HandlerStep,
+}
+
+/// Returns the latest call at or before the cursor.
+#[hook]
+pub fn use_step(session: &Session) -> Rc<Option<Step>> {
+    use_memo((ByAddress(session.trace.clone()), session.cursor), |(_, cursor)| {
+        first_step(session, (0..=*cursor).rev())
+    })
+}
+
+/// Returns the first call among `events`. Skips timers that did nothing, which fill long runs.
+fn first_step(session: &Session, events: impl Iterator<Item = u32>) -> Option<Step> {
+    let (trace, challenge) = (&session.trace, challenge_of(&session.link));
+    let at_server =
+        |event: &u32| trace.record(*event).node.is_none_or(|it| challenge.is_server(it));
+    events.filter(at_server).take(SEARCH_MAX).find_map(|event| {
+        let call = handled(trace, event)?;
+        (!call.is_idle || call.from.is_some() || call.error.is_some())
+            .then_some(Step { event, call })
+    })
+}
+
+fn fit(session: &Session, (width, height): (f64, f64)) -> Option<Fitted> {
+    let scale = |room| (width / frame(room).width).min(height / frame(room).height);
+    let room = match width {
+        WIDE_PX.. if scale(Room::Wide) >= SCALE_MIN => Room::Wide,
+        WIDE_PX.. => Room::Presenting,
+        _ => Room::Narrow,
+    };
+    let mut scene = session.scene(room)?;
+    show_selected_server(session, &mut scene);
+    let scale = scale(room).min(SCALE_MAX);
+    let frame = Rect::around(frame(room).center(), width / scale, height / scale);
+    Some(Fitted { scene: Rc::new(scene), scale, frame })
+}
+
+/// Shows the tables of the selected server, where the scene has room for only one server's.
+fn show_selected_server(session: &Session, scene: &mut Scene) {
+    if let Some(Target::Node(node)) = session.selected {
+        show_server(scene, &session.trace, session.cursor, node);
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub view: Rc<View>,
+    pub run: Run,
+    pub clock: Rc<Clock>,
+}
+
+#[component]
+pub fn RunColumn(Props { view, run, clock }: &Props) -> Html {
+    let is_held = use_state_eq(|| false);
+    let set_held = use_callback(is_held.setter(), |is_held, state| state.set(is_held));
+    let shows_diagram = use_state(|| false);
+    let framing = Some(Framing { fit, adjust: show_selected_server });
+    let (run, clock) = (run.clone(), clock.clone());
+    let stage = StageProps { run: run.clone(), clock, set_held, is_covered: false, framing };
+    let state = if is_case(&run.session.link) {
+        Some(State::Fixed("Replay", "write-replay"))
+    } else {
+        is_held.then_some(HELD)
+    };
+    let (toggle, is_shown) = (shows_diagram.setter(), *shows_diagram);
+    let has_verdict = matches!(view.outcome, Outcome::Failed(_) | Outcome::CasePasses);
+    html! {
+        <section class="write-run" aria-label="Run">
+            <div class="write-title">
+                { status(view) }
+                <button class="write-link" data-test="inspect"
+                    onclick={view.on(Command::Show(Tab::Inspect))}>{ "Inspect" }</button>
+                <button class="write-link" aria-expanded={is_shown.to_string()}
+                    onclick={move |_: MouseEvent| toggle.set(!is_shown)}>{ "Diagram" }</button>
+            </div>
+            <div class="write-banner">if has_verdict { { verdict(view) } }</div>
+            <>{ draw(&Part::Stage(stage)) }</>
+            { draw(&Part::ActionBar(&view.panel)) }
+            if is_shown { <Diagram ..run /> }
+            { strip(view) }
+            { draw(&Part::Timeline(&view.panel, state, &shows_diagram)) }
+        </section>
+    }
+}
+
+/// The line above the stage.
+fn status(view: &View) -> Html {
+    let session = &view.panel.session;
+    let at_failure = view.failure.as_ref().filter(|it| it.decisive_event == session.cursor);
+    let (class, mark, text) = match at_failure.filter(|_| !session.playing) {
+        _ if view.is_edited() => {
+            ("tone-warn", Some("pencil"), "This run used your code before the edit.")
+        }
+        Some(it) if it.violation.guarantee == NO_ERROR => {
+            ("tone-bad", Some("cross"), "The run stopped at the error.")
+        }
+        Some(it) if it.decisive_event != it.event => {
+            ("tone-bad", Some("cross"), "Paused at the step that gave the wrong answer")
+        }
+        Some(_) => ("tone-bad", Some("cross"), "Paused where the guarantee broke"),
+        None if view.outcome == Outcome::CasePasses => {
+            ("tone-good", Some("check"), "No guarantee broke in this run")
+        }
+        None if is_case(&session.link) => ("soft", None, "This is the run that failed."),
+        None if session.is_full() => ("soft", None, "This run has reached the lab's limit."),
+        None if session.playing => ("soft", None, "The code is running. Try the buttons below."),
+        None => ("soft", None, "The run is paused."),
+    };
+    html! { <p {class} data-test="run-status">{ for mark.map(icon) }<span>{ text }</span></p> }
+}
+
+/// The strip with the latest call, and the buttons that go to the previous and the next one.
+fn strip(view: &View) -> Html {
+    let (session, step) = (&view.panel.session, (*view.step).as_ref());
+    let earlier = step.map_or(0, |step| step.event + u32::from(step.event < session.cursor));
+    let back = go_to_step(view, (0..earlier).rev());
+    let on = go_to_step(view, session.cursor + 1..=session.trace.last());
+    let has_error = step.is_some_and(|step| step.call.error.is_some());
+    html! {
+        <div class={classes!("write-step", if has_error { "is-incident" } else { "is-request" })}
+            data-test="step">
+            <i>{ if has_error { glyph(Style::Incident) } else { outline(CODE) } }</i>
+            <div>
+                { step.map_or_else(|| html! { <p class="soft">{ "No handler has run yet." }</p> },
+                    |step| describe(view, &step.call)) }
+            </div>
+            <time>{ step.map(|it| duration(Span(session.trace.record(it.event).time.0))) }</time>
+            <button class="button square" aria-label="Previous handler" data-test="step-back"
+                aria-disabled={(earlier == 0).to_string()} onclick={back}>{ outline(LEFT) }</button>
+            <button class="button square" aria-label="Next handler" data-test="step-on"
+                onclick={on}>{ outline(RIGHT) }</button>
+        </div>
+    }
+}
+
+/// Returns a click handler that goes to the first call among `events`.
+fn go_to_step(
+    view: &View,
+    events: impl Iterator<Item = u32> + Clone + 'static,
+) -> Callback<MouseEvent> {
+    let panel = view.panel.clone();
+    Callback::from(move |_| {
+        if let Some(step) = first_step(&panel.session, events.clone()) {
+            panel.send.emit(Action::Go(step.event));
+        }
+    })
+}
+
+fn describe(view: &View, call: &HandlerStep) -> Html {
+    let verb = if call.error.is_some() { "could not handle" } else { "handled" };
+    let line = match &call.error {
+        Some(error) => error.line,
+        None => call.effects.last().map(|(line, _)| *line).or(call.lines.map(|(first, _)| first)),
+    };
+    let line = line.filter(|_| !view.is_edited()).map(|line| {
+        html! {
+            <button class="write-link" onclick={view.on(Command::GoToLine(line))}>
+                { format!("Line {line}") }</button>
+        }
+    });
+    html! {
+        <>
+            <p><b>{ format!("{} {verb} ", call.name) }<code>{ &call.what }</code>
+                { call.from.as_ref().map(|(sender, _)| format!(" from {sender}")) }{ "." }</b></p>
+            <p>{ for line }{ match (&call.error, &call.from) {
+                (Some(error), _) => html! { <code>{ &error.message }</code> },
+                (None, Some((_, fields))) if !fields.is_empty() => html! {
+                    <>{ "It got " }<code>{ fields }</code></>
+                },
+                _ => html! {},
+            } }</p>
+        </>
+    }
+}

@@ -1,0 +1,308 @@
+//! The root of a challenge's page. It joins the link, the draft and the test into one [`View`] for
+//! the regions, and carries out their commands. Ctrl+Enter starts a test.
+
+use super::drafts::{Change, Draft, use_draft};
+use super::outcome::{Outcome, Sources, revealed};
+use super::playback::{case_with, is_case, use_playback};
+use super::run::{ByAddress, RunColumn, Step, use_step};
+use super::testing::{Tester, use_tester};
+use super::{buttons, engine_error, is_too_long, open, pane, result, task, top};
+use crate::browser::{hash, set_title};
+use crate::focus::use_advance;
+use crate::lazy::{LazyView, lazy};
+use crate::panel::{Memo, Panel};
+use crate::shortcuts::Listener;
+use crate::stage::{Props as Run, lanes_style};
+use crate::widgets::node_picker::node_lists;
+use challenges::{Challenge, Failure, challenge_of, opening_link, source_of};
+use patternscope::link::Link;
+use patternscope::session::Action;
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The time of a request that starts a new run. The servers have started by then.
+const FIRST_ACTION: &str = "2ms";
+
+/// A tab. The left column shows the first three, and a phone shows one of all five at a time.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub enum Tab {
+    Task,
+    Result,
+    Inspect,
+    Code,
+    Run,
+}
+
+/// A request from a region of the page.
+#[derive(Clone)]
+pub enum Command {
+    Show(Tab),
+    GoToLine(u32),
+    Test,
+    Cancel,
+    /// Start a new run of the code in the editor, with this action if there is one.
+    NewRun(Option<String>),
+    /// Repeat the failing run with the code in the editor.
+    RunCase,
+    Replay,
+}
+
+/// Everything that the regions show.
+#[derive(Clone, PartialEq)]
+pub struct View {
+    pub challenge: Challenge,
+    pub panel: Panel,
+    pub draft: Draft,
+    /// The code of the run on the stage.
+    pub running: Rc<str>,
+    /// The run's failure, once the learner may see it.
+    pub failure: Option<Failure>,
+    /// The latest call of a handler.
+    pub step: Rc<Option<Step>>,
+    pub outcome: Outcome,
+    /// While a test runs, the numbers of its finished runs and of all its runs.
+    pub progress: Option<(u32, u32)>,
+    pub command: Callback<Command>,
+}
+
+impl View {
+    /// Whether the editor's code differs from the run's.
+    pub fn is_edited(&self) -> bool {
+        self.draft.text != self.running
+    }
+
+    pub fn can_run(&self) -> bool {
+        engine_error().is_none() && !is_too_long(&self.draft.text)
+    }
+
+    /// Returns a click handler that sends `command`.
+    pub fn on(&self, command: Command) -> Callback<MouseEvent> {
+        self.command.reform(move |_| command.clone())
+    }
+}
+
+/// The parts of the page's state that commands change.
+#[derive(Clone)]
+struct Controls {
+    side: UseStateSetter<Tab>,
+    tab: UseStateSetter<Tab>,
+    target: UseStateSetter<Option<Rc<u32>>>,
+    tester: Tester,
+    replay: Callback<()>,
+}
+
+impl Controls {
+    fn show(&self, tab: Tab) {
+        self.tab.set(tab);
+        if !matches!(tab, Tab::Code | Tab::Run) {
+            self.side.set(tab);
+        }
+    }
+
+    fn execute(&self, view: &View, command: Command) {
+        let (session, text) = (&view.panel.session, &view.draft.text);
+        let start = |link: Link| {
+            view.draft.change.emit(Change::Run);
+            open(&link);
+        };
+        match command {
+            Command::Show(tab) => self.show(tab),
+            Command::GoToLine(line) => {
+                self.show(Tab::Code);
+                self.target.set(Some(Rc::new(line)));
+            }
+            Command::Cancel => self.tester.cancel(),
+            Command::Replay => {
+                self.show(Tab::Run);
+                self.replay.emit(());
+            }
+            _ if !view.can_run() => {}
+            Command::Test => {
+                let is_stale = view.is_edited() || view.failure.is_some() || is_case(&session.link);
+                // The address is the learner's hand-in, so it has to hold the tested code.
+                if is_stale || source_of(&Link::parse(&hash())).is_none() {
+                    start(opening_link(view.challenge, text));
+                }
+                self.show(Tab::Result);
+                self.tester.start(view.challenge, text.clone());
+            }
+            Command::NewRun(action) => {
+                let acts = action.iter().map(|text| format!("{FIRST_ACTION}.{text}")).collect();
+                let at = Some(FIRST_ACTION.to_string());
+                start(Link { acts, at, ..opening_link(view.challenge, text) });
+                self.show(Tab::Run);
+            }
+            Command::RunCase => {
+                view.failure.iter().for_each(|failure| start(case_with(session, failure, text)));
+                self.show(Tab::Run);
+            }
+        }
+    }
+}
+
+#[component]
+pub fn Screen(run: &Run) -> Html {
+    let session = &run.session;
+    let challenge = challenge_of(&session.link);
+    let running = use_memo(session.link.params.clone(), |_| {
+        Rc::<str>::from(source_of(&session.link).and_then(Result::ok).unwrap_or_default())
+    });
+    let failure = use_memo(ByAddress(session.trace.clone()), |trace| {
+        challenges::failure(&trace.0).filter(|_| engine_error().is_none())
+    });
+    let (side, tab, target) =
+        (use_state_eq(|| Tab::Task), use_state_eq(|| Tab::Task), use_state(|| None));
+    let (draft, tester) = (use_draft(challenge, &running), use_tester());
+    let (playback, step) = (use_playback(run, &failure), use_step(session));
+    let controls = Controls {
+        side: side.setter(),
+        tab: tab.setter(),
+        target: target.setter(),
+        tester: tester.clone(),
+        replay: playback.replay,
+    };
+    // The callbacks read the latest view from here, so that they can stay the same.
+    let latest: Rc<RefCell<Option<Rc<View>>>> = use_mut_ref(|| None);
+    let (weak, commands) = (Rc::downgrade(&latest), controls.clone());
+    let current = move || weak.upgrade()?.borrow().clone();
+    let command = use_callback((), {
+        let current = current.clone();
+        move |command, ()| {
+            if let Some(view) = current() {
+                commands.execute(&view, command);
+            }
+        }
+    });
+    let send =
+        use_callback(
+            (playback.send, command.clone()),
+            move |action, (send, command)| match action {
+                Action::AddAct(text) if current().is_some_and(|view| view.is_edited()) => {
+                    command.emit(Command::NewRun(Some(text)));
+                }
+                action => send.emit(action),
+            },
+        );
+    let inspect = use_callback(command.clone(), |(), it| it.emit(Command::Show(Tab::Inspect)));
+    let run = Run { send, inspect, ..run.clone() };
+    let failure = revealed(session, (*failure).as_ref());
+    let (outcome, progress) = {
+        let (testing, sources) =
+            (tester.latest.borrow(), Sources { running: &running, shown: &draft.text });
+        let underway = testing.as_ref().filter(|testing| testing.is_running());
+        let progress = underway.map(|it| (it.test.runs(), it.test.total_runs()));
+        (Outcome::of(session, failure, testing.as_ref(), sources), progress)
+    };
+    let (panel, running, failure) = (run.panel(), Rc::clone(&*running), failure.cloned());
+    let view = View { challenge, panel, draft, running, failure, step, outcome, progress, command };
+    let view = Rc::new(view);
+    latest.replace(Some(view.clone()));
+    use_reactions(&view, controls);
+    html! {
+        <div class="lab free write" data-room="story" data-tab={tab.name()} data-test="challenge"
+            style={lanes_style(session)}>
+            { top::top(&view) }
+            { tabs(&view, "write-tabs", *tab, &[Tab::Task, Tab::Code, Tab::Run, Tab::Result]) }
+            <main class="write-main">
+                { left_column(&view, *side) }
+                <pane::Pane view={view.clone()} target={(*target).clone()} />
+                { buttons::code_buttons(&view) }
+                <RunColumn view={view.clone()} {run} clock={playback.clock} />
+                <p class="hidden" role="status">{ result::announcement(&view.outcome) }</p>
+            </main>
+            <Memo panel={view.panel.clone()} view={node_lists as fn(&Panel) -> Html} />
+        </div>
+    }
+}
+
+/// Reacts to keys, edits and results.
+#[hook]
+fn use_reactions(view: &View, controls: Controls) {
+    use_effect_with(view.challenge, |it| set_title(&format!("{} · patternscope", it.title())));
+    use_effect_with(view.command.clone(), |command| {
+        let command = command.clone();
+        let listener = Listener::new(move |event| {
+            if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
+                event.prevent_default();
+                command.emit(Command::Test);
+            }
+        });
+        move || drop(listener)
+    });
+    let tester = controls.tester.clone();
+    use_effect_with(view.draft.text.clone(), move |text| {
+        if tester.latest.borrow().as_ref().is_some_and(|testing| testing.source != *text) {
+            tester.cancel();
+        }
+    });
+    let has_passed = matches!(view.outcome, Outcome::Passed { .. });
+    let has_failed = matches!(view.outcome, Outcome::Failed(_));
+    let (change, is_replay) = (view.draft.change.clone(), is_case(&view.panel.session.link));
+    use_effect_with((has_passed, has_failed), move |_| {
+        if has_passed {
+            change.emit(Change::Pass);
+        }
+        if has_passed || has_failed {
+            controls.side.set(Tab::Result);
+        }
+        if has_failed && is_replay {
+            controls.show(Tab::Run);
+        }
+    });
+    use_advance(has_passed);
+}
+
+impl Tab {
+    fn name(self) -> &'static str {
+        match self {
+            Tab::Task => "task",
+            Tab::Result => "result",
+            Tab::Inspect => "inspect",
+            Tab::Code => "code",
+            Tab::Run => "run",
+        }
+    }
+
+    fn label(self) -> &'static str {
+        match self {
+            Tab::Task => "Task",
+            Tab::Result => "What happened",
+            Tab::Inspect => "Inspect",
+            Tab::Code => "Code",
+            Tab::Run => "Run",
+        }
+    }
+}
+
+/// A row of tabs. `class` also prefixes their test ids.
+fn tabs(view: &View, class: &'static str, current: Tab, all: &[Tab]) -> Html {
+    let button = |tab: &Tab| {
+        html! {
+            <button class={tab.name()} aria-pressed={(*tab == current).to_string()}
+                data-test={format!("{class}-{}", tab.name())}
+                onclick={view.on(Command::Show(*tab))}>{ tab.label() }</button>
+        }
+    };
+    let label = if all.contains(&Tab::Code) { "Views" } else { "Left column" };
+    html! { <nav {class} aria-label={label}>{ for all.iter().map(button) }</nav> }
+}
+
+fn left_column(view: &View, side: Tab) -> Html {
+    let all = [Tab::Task, Tab::Result, Tab::Inspect];
+    html! {
+        <section class="write-side" aria-label="Task and result">
+            { tabs(view, "side-tabs", side, &all[..if side == Tab::Inspect { 3 } else { 2 }]) }
+            <div class="write-body" tabindex="0" role="group"
+                aria-label={side.label()}>
+                { result::warnings(view) }
+                { match side {
+                    Tab::Task => task::task(view.challenge),
+                    Tab::Inspect => lazy(LazyView::State, &view.panel),
+                    _ => result::result(view),
+                } }
+            </div>
+            <buttons::SideButtons view={view.clone()} {side} />
+        </section>
+    }
+}

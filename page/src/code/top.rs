@@ -1,0 +1,85 @@
+//! The top bar of a challenge, with the menu of all challenges.
+
+use super::icons::{DOWN, outline};
+use super::screen::View;
+use super::{address_of, number_of};
+use crate::header::{brand, search_button};
+use crate::help::Help;
+use crate::lazy::{Lazy, LazyView};
+use crate::theme::ThemeButton;
+use challenges::Challenge;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+/// The address of the list of challenges.
+pub const LADDER: &str = "#/challenges";
+
+pub fn top(view: &View) -> Html {
+    let challenge = view.challenge;
+    let entry = |other: &Challenge| {
+        html! {
+            <a href={address_of(*other)} aria-current={(*other == challenge).then_some("page")}>
+                { format!("{}. {}", number_of(*other), other.title()) }</a>
+        }
+    };
+    let position = format!("{} of {}", number_of(challenge), Challenge::ALL.len());
+    html! {
+        <header class="top">
+            { brand() }
+            <span class="slash" aria-hidden="true">{ "/" }</span>
+            <a class="write-crumb" href={LADDER}>{ "Write it yourself" }</a>
+            <span class="slash" aria-hidden="true">{ "/" }</span>
+            <h1>{ challenge.title() }</h1>
+            { menu("rung", html! { <>{ position }{ outline(DOWN) }</> }, html! { <>
+                { for Challenge::ALL.iter().map(entry) }
+                <a href={LADDER}>{ "All challenges" }</a>
+            </> }) }
+            <span class="space"></span>
+            { search_button() }
+            <Lazy view={LazyView::Share(view.panel.clone(), no_editor())} />
+            <Help />
+            <ThemeButton />
+        </header>
+    }
+}
+
+/// Returns the callback for the editor of exercises, which a live run does not offer.
+fn no_editor() -> Callback<()> {
+    thread_local! {
+        static NOTHING: Callback<()> = Callback::noop();
+    }
+    NOTHING.with(Callback::clone)
+}
+
+/// A drop-down menu, which closes on a choice, on Escape and when the focus leaves it.
+pub fn menu(test: &'static str, summary: Html, items: Html) -> Html {
+    let onkeydown = |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            dismiss(&event);
+        }
+    };
+    let onfocusout = |event: FocusEvent| {
+        let next = event.related_target().map(|it| it.unchecked_into::<Element>());
+        let is_outside = |menu: &Element| next.is_some_and(|next| !menu.contains(Some(&next)));
+        let _ = menu_of(&event).filter(is_outside).map(|menu| menu.remove_attribute("open"));
+    };
+    html! {
+        <details class="write-menu" {onkeydown} {onfocusout}>
+            <summary data-test={test}>{ summary }</summary>
+            <div onclick={|event: MouseEvent| dismiss(&event)}>{ items }</div>
+        </details>
+    }
+}
+
+fn menu_of(event: &Event) -> Option<Element> {
+    event.target_dyn_into::<Element>()?.closest("details").ok()?
+}
+
+/// Closes the menu in which `event` occurred, and moves the focus to its button.
+fn dismiss(event: &Event) {
+    let Some(menu) = menu_of(event) else { return };
+    let _ = menu.remove_attribute("open");
+    let summary = menu.first_element_child();
+    let _ = summary.map(|it| it.unchecked_into::<HtmlElement>().focus());
+}

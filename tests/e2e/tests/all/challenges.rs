@@ -1,0 +1,257 @@
+//! Tests the page of a challenge: the editor, drafts, **Test it**, window sizes and the keyboard.
+
+use e2e::{ColorScheme, Key, Page};
+use serde_json::json;
+
+const OPEN: &str = "#/write?challenge=charge-once";
+const STARTER: &str =
+    include_str!("../../../../crates/challenges/src/texts/starters/charge-once.js");
+const REFERENCE: &str =
+    include_str!("../../../../crates/challenges/tests/solutions/charge-once/reference.js");
+const FORGETFUL: &str =
+    include_str!("../../../../crates/challenges/tests/solutions/charge-once/wrong-1.js");
+/// The failing link of `FORGETFUL`, and then the lines of its verdict. A native test checks them.
+const NATIVE: &str = include_str!("../../../../crates/challenges/tests/browser_verdict.txt");
+
+const TEST: &str = "[data-test=test]";
+const VERDICT: &str = ".write-side [data-test=verdict]";
+const NEXT: &str = "[data-test=next-challenge]";
+/// JavaScript for the editor's shadow root.
+const EDITOR: &str = "document.querySelector('[data-test=editor]')?.shadowRoot";
+
+fn open(link: &str) -> Page {
+    let page = Page::open(link);
+    wait_code(&page, "on(");
+    page
+}
+
+/// Waits until an element of the editor contains `text`.
+fn wait_in_editor(page: &Page, css: &str, text: &str) {
+    let all = format!("[...{EDITOR}?.querySelectorAll('{css}') ?? []]");
+    page.wait_until(text, &format!("{all}.some(it => it.textContent.includes({}))", json!(text)));
+}
+
+fn wait_code(page: &Page, text: &str) {
+    wait_in_editor(page, ".cm-content", text);
+}
+
+fn focus_editor(page: &Page) {
+    page.exec(&format!("{EDITOR}.querySelector('.cm-content').focus()"));
+}
+
+/// Replaces the text of the focused editor, as a paste does.
+fn paste(page: &Page, source: &str) {
+    page.press_with(Key::Control, 'a');
+    page.exec(&format!(
+        "const clipboardData = new DataTransfer();
+         clipboardData.setData('text/plain', {});
+         const event = Object.defineProperty(new Event('paste', {{ bubbles: true }}),
+           'clipboardData', {{ value: clipboardData }});
+         {EDITOR}.querySelector('.cm-content').dispatchEvent(event);",
+        json!(source)
+    ));
+}
+
+fn write(page: &Page, source: &str) {
+    focus_editor(page);
+    paste(page, source);
+    wait_code(page, source.lines().next().unwrap_or_default());
+}
+
+fn wait_verdict(page: &Page, text: &str) {
+    page.wait_text(VERDICT, text);
+    page.wait_gone("[data-test=testing]");
+}
+
+#[test]
+fn a_wrong_solution_gets_the_same_verdict_and_link_as_natively() {
+    let (link, verdict) = NATIVE.split_once('\n').expect("a link and a verdict");
+    let page = open(OPEN);
+    write(&page, FORGETFUL);
+    page.click(TEST);
+    wait_verdict(&page, "Failed in run");
+    let shown = "location.hash.replace(/&at=[^&]*/, '')";
+    page.wait_until(link, &format!("{shown} == {}", json!(link)));
+    let shown = page.prop(VERDICT, "textContent").unwrap_or_default();
+    for line in verdict.lines() {
+        assert!(shown.contains(line), "{line:?} is not in {shown:?}");
+    }
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_failure_marks_its_line_and_passes_after_a_fix() {
+    let page = open(OPEN);
+    page.click(TEST);
+    wait_verdict(&page, "Failed in run");
+    wait_in_editor(&page, ".cm-line.cm-effect", "reply(msg");
+    page.reload();
+    page.wait_text(VERDICT, "This case fails");
+    wait_code(&page, "on(");
+    write(&page, REFERENCE);
+    page.wait_text(VERDICT, "Failed before your edit");
+    wait_in_editor(&page, ".cm-line.cm-edited", "disk.receipts");
+    assert_eq!(page.count(".write .button.primary:not(.share *)"), 1);
+    page.click("[data-test=run-case]");
+    page.wait_text(VERDICT, "No guarantee broke");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn errors_appear_at_their_line_as_text() {
+    let page = open(OPEN);
+    write(&page, "// Throws.\non(\"pay\", (msg) => {\n  throw new Error(\"<b>bold</b>\");\n});");
+    page.click("[data-test=press-pay]");
+    page.wait_text("[data-test=run-status]", "paused");
+    page.click("[data-test=step-on]");
+    wait_in_editor(&page, ".cm-line.cm-error", "throw");
+    wait_in_editor(&page, ".cm-note", "<b>bold</b>");
+    page.wait_text(VERDICT, "Error in the code");
+    write(&page, "// Loops.\non(\"pay\", (msg) => {\n  for (;;) {}\n});");
+    page.click(TEST);
+    wait_verdict(&page, "steps");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_draft_survives_a_reload_a_shared_link_and_another_tab() {
+    let page = open(OPEN);
+    write(&page, &format!("// Mine.\n{STARTER}"));
+    page.reload();
+    wait_code(&page, "// Mine.");
+
+    page.exec(&format!("location.hash = {}", json!(NATIVE.lines().next())));
+    wait_code(&page, FORGETFUL.lines().next().unwrap_or_default());
+    page.click("[data-test=my-draft]");
+    wait_code(&page, "// Mine.");
+    page.back();
+    page.click("[data-test=edit-copy]");
+    page.wait_gone("[data-test=foreign]");
+    page.click("[data-test=code-menu]");
+    page.click("[data-test=restore]");
+    wait_code(&page, "// Mine.");
+
+    // A frame of the same origin shares the storage, as another tab does.
+    page.exec(
+        "const other = document.body.appendChild(document.createElement('iframe')).contentWindow;
+         const key = 'patternscope-progress';
+         other.localStorage.setItem(key, localStorage.getItem(key).replace('Mine', 'Other tab'));",
+    );
+    wait_code(&page, "// Other tab.");
+}
+
+#[test]
+fn a_draft_survives_a_full_storage() {
+    let page = open(OPEN);
+    page.exec(
+        "for (let size = 1 << 22, count = 0; size >= 1; ) {
+           try { localStorage.setItem(count++, 'x'.repeat(size)); } catch { size >>= 1; }
+         }",
+    );
+    write(&page, &format!("// Unsaved.\n{STARTER}"));
+    page.wait_for("[data-test=unsaved]");
+    page.reload();
+    wait_code(&page, "// Unsaved.");
+    page.exec("localStorage.clear()");
+    write(&page, &format!("// Saved.\n{STARTER}"));
+    page.wait_gone("[data-test=unsaved]");
+}
+
+fn tab_to(page: &Page, css: &str) {
+    let is_there = format!("return document.activeElement.matches('{css}')");
+    for _ in 0..60 {
+        page.press(Key::Tab);
+        assert_focus_is_kept(page);
+        if page.exec(&is_there) == true {
+            return;
+        }
+    }
+    panic!("Tab does not reach {css}");
+}
+
+fn assert_focus_is_kept(page: &Page) {
+    assert_eq!(page.exec("return document.activeElement == document.body"), false);
+}
+
+#[test]
+fn a_challenge_is_completed_with_the_keyboard_alone() {
+    let page = open(OPEN);
+    tab_to(&page, "[data-test=editor]");
+    page.press_with(Key::Control, Key::Enter);
+    wait_verdict(&page, "Failed in run");
+    assert_focus_is_kept(&page);
+    paste(&page, REFERENCE);
+    page.press(Key::Escape);
+    tab_to(&page, "[data-test=run-case]");
+    page.press(Key::Enter);
+    page.wait_until("the focus on Test it", &format!("document.activeElement.matches('{TEST}')"));
+    page.press(Key::Enter);
+    wait_verdict(&page, "Passed 1,000 runs");
+    assert!(page.link().contains("&code="), "the address is the hand-in");
+    assert_eq!(page.axe(), [""; 0]);
+    page.wait_until("the focus on Next", &format!("document.activeElement.matches('{NEXT}')"));
+    page.press(Key::Enter);
+    page.wait_text("h1", "Ship once");
+    assert_focus_is_kept(&page);
+    page.assert_no_console_errors();
+}
+
+fn assert_in_view(page: &Page, css: &str, size: (u32, u32)) {
+    let is_in_view = format!(
+        "(it => {{
+           const {{ left, top, right, bottom }} = it.getBoundingClientRect();
+           const points = [[left + 6, top + 6], [right - 6, bottom - 6]];
+           return points.every(point => it.contains(document.elementFromPoint(...point)));
+         }})(document.querySelector('{css}'))"
+    );
+    page.wait_until(&format!("{css} in view at {size:?}"), &is_in_view);
+}
+
+#[test]
+fn the_task_and_the_next_button_are_in_view_at_every_size() {
+    let page = open("#/write?challenge=register");
+    let sizes =
+        [(750, 340), (720, 395), (820, 1100), (1024, 768), (390, 750), (360, 640), (1366, 650)];
+    for size in sizes {
+        page.set_viewport(size.0, size.1);
+        let show = |tab: &str| {
+            page.exec(&format!("document.querySelector('[data-test=write-tabs-{tab}]').click()"));
+        };
+        show("task");
+        assert_in_view(&page, "[data-test=task]", size);
+        assert_in_view(&page, TEST, size);
+        show("run");
+        for css in ["[data-test=press-write]", "[data-test=step-on]", TEST] {
+            assert_in_view(&page, css, size);
+        }
+        page.wait_until(
+            &format!("a scene that fills the stage at {size:?}"),
+            "(() => {
+               const stage = document.querySelector('[data-test=stage]').getBoundingClientRect();
+               const boxes = [...document.querySelectorAll('.scene [data-key]')]
+                 .map(it => it.getBoundingClientRect()).filter(it => it.width > 0);
+               const span = (from, to) =>
+                 Math.max(...boxes.map(it => it[to])) - Math.min(...boxes.map(it => it[from]));
+               return Math.max(span('left', 'right') / stage.width,
+                 span('top', 'bottom') / stage.height) >= 0.85;
+             })()",
+        );
+        show("code");
+        assert_in_view(&page, "[data-test=editor]", size);
+    }
+}
+
+#[test]
+fn a_challenge_passes_axe_in_both_themes() {
+    let page = open(OPEN);
+    assert_eq!(page.axe(), [""; 0]);
+    page.click(TEST);
+    wait_verdict(&page, "Failed in run");
+    page.click("[data-test=hint]");
+    page.wait_text("[data-test=drawer]", "Hint 1 of 3");
+    assert_eq!(page.axe(), [""; 0]);
+    page.set_color_scheme(ColorScheme::Dark);
+    assert_eq!(page.axe_colors(), [""; 0]);
+    page.set_viewport(390, 750);
+    assert_eq!(page.axe(), [""; 0]);
+}

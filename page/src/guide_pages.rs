@@ -7,7 +7,7 @@ use crate::exercise::grading::Grading;
 use crate::exercise::list::AllExercises;
 use crate::header::{brand, search_button};
 use crate::home::Home;
-use crate::ladder;
+use crate::ladder::Ladder;
 use crate::lazy::{Lazy, LazyView};
 use crate::practice::Practice;
 use crate::text::raw;
@@ -104,7 +104,7 @@ pub fn GuidePage(GuidePageProps { context, link }: &GuidePageProps) -> Html {
             // A key takes effect only in a list.
             html! { <><Practice {key} context={context.clone()} {topic} {question} /></> }
         }
-        Page::CHALLENGES => ladder::view(),
+        Page::CHALLENGES => html! { <Ladder /> },
         Page::Exercises => html! { <AllExercises /> },
         Page::Mark => {
             let exercise = link.param("of").unwrap_or_default().to_string();

@@ -3,7 +3,7 @@
 
 pub mod invitation;
 
-use crate::browser::adopt_styles;
+use crate::browser::{adopt_styles, window};
 use crate::saved_progress::progress;
 use crate::text::raw;
 use patternscope::challenges::texts::{CARDS, Card};
@@ -26,7 +26,7 @@ fn href(card: &Card) -> String {
 /// The button that opens a challenge.
 fn open_button(card: &Card, label: String) -> Html {
     html! {
-        <a class="button primary onward" href={href(card)} data-test="open-challenge">
+        <a class="button primary open-challenge" href={href(card)} data-test="open-challenge">
             { label }
             <svg class="icon" viewBox="0 0 16 16" aria-hidden="true">
                 <path d="M2.5 8h10M9 4.2L12.8 8 9 11.8" />
@@ -36,7 +36,10 @@ fn open_button(card: &Card, label: String) -> Html {
 }
 
 /// The page.
-pub fn view() -> Html {
+#[component]
+pub fn Ladder() -> Html {
+    // The home page links here from its last card.
+    use_effect_with((), |()| window().scroll_to_with_x_and_y(0.0, 0.0));
     load_styles();
     let standings = Standings::of(&progress());
     let next = standings.next();
@@ -74,7 +77,7 @@ fn rung(card: &Card, standing: Standing, next: Option<&Card>) -> Html {
     let (pattern, lesson) = card.lesson;
     let story = entries().into_iter().find(|entry| entry.pattern == pattern);
     html! {
-        <li class={classes!("rung", class, (next == Some(card)).then_some("suggested"))}
+        <li class={classes!("rung", class, (next == Some(card)).then_some("rung-next"))}
             data-test={format!("challenge-{}", card.name)}>
             <span class="rung-number">{ number }</span>
             <h3><a href={href(card)}>{ card.title }</a></h3>

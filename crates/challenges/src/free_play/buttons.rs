@@ -21,8 +21,10 @@ pub(super) fn all(challenge: Challenge, shot: &Shot<'_, Scripted>) -> Vec<Button
     buttons.extend(kinds.first().map(|kind| request(challenge, world, kind, Style::Request)));
     buttons.extend(kinds.get(1).map(|kind| request(challenge, world, kind, Style::Read)));
     let stop = |verb, label, style| match target(challenge, world) {
-        Some(node) => Button::new(verb, label, style)
-            .does(format!("{verb}.{}", challenge.code(node)), challenge.name_of(node)),
+        Some(node) => {
+            let code = challenge.code(node);
+            Button::new(verb, label, style).does(format!("{verb}.{code}"), format!("stop {code}"))
+        }
         None => Button::new(verb, label, style).unavailable(NONE_RUNS),
     };
     buttons.push(stop("crash", "Crash", Style::Crash));
@@ -60,7 +62,7 @@ fn request(
     match running.or(servers.first()) {
         Some(&server) => {
             let text = request_text(challenge, world, kind, (client, server));
-            button.does(text, challenge.name_of(server))
+            button.does(text, format!("at {}", challenge.code(server)))
         }
         None => button.unavailable(NONE_RUNS),
     }

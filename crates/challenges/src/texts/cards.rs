@@ -117,7 +117,7 @@ pub static CARDS: [Card; 12] = [
         summary: "Choose one leader per term, and replace it when it fails.",
         invitation: "Can your code elect exactly one leader?",
         lines: 45,
-        lesson: ("raft", "Raft"),
+        lesson: ("state-machine-replication", "Raft"),
     },
     Card {
         name: "replicated-log",
@@ -125,6 +125,6 @@ pub static CARDS: [Card; 12] = [
         summary: "Agree on the order of a machine’s steps, even if a controller fails.",
         invitation: "Can your code keep three logs in one order?",
         lines: 65,
-        lesson: ("raft", "Raft"),
+        lesson: ("state-machine-replication", "Raft"),
     },
 ];

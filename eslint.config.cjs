@@ -20,6 +20,8 @@ const EXEMPT = [
 
 module.exports = [
   { ignores: ['**/target/', 'dist/', 'crates/script/tests/limit-cases/', ...EXEMPT] },
+  // The challenges' starters and solutions run in the sandbox, which has its own globals.
+  { ignores: ['crates/challenges/**/*.js'] },
   js.configs.recommended,
   { rules: { eqeqeq: 'error', 'no-var': 'error', 'prefer-const': 'error' } },
   { files: ['**/*.{js,mjs}'], languageOptions: { globals: globals.browser } },

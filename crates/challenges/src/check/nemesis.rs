@@ -99,7 +99,7 @@ struct Rates {
     crash: u64,
 }
 
-/// Plays the run of `seed` to its end or its failure. Returns its link and its interventions' kinds.
+/// Plays the run of `seed` to its end or its failure. Returns its link and what it tried.
 pub(super) fn play(runner: &mut Runner<'_>, base: &Link, seed: u32) -> (Link, Tried) {
     let link = base.clone().with_param("seed", Some(&seed.to_string()));
     runner.restart(&link);

@@ -110,7 +110,8 @@ fn the_detector_is_judged_even_if_no_handler_runs_at_the_deadline() {
 
 #[test]
 fn a_run_beyond_the_assumptions_is_not_judged() {
-    let code = "memory = { suspects: [] }; on('beat', () => {}); on('go', () => { memory.suspects = ['A']; });
+    let code = "memory = { suspects: [] }; on('beat', () => {});
+        on('go', () => { memory.suspects = ['A']; });
         on('start', () => { after(900, 'go'); if (me === 'A') send(['B', 'B', 'B'], 'beat'); });";
     for (acts, is_judged) in [
         ("1ms.drop.A-B.1 1ms.drop.A-B.3", true),
@@ -129,13 +130,15 @@ fn a_run_beyond_the_assumptions_is_not_judged() {
 fn only_workers_reach_the_store_and_it_refuses_old_tokens() {
     let from = |node: &str| {
         format!(
-            "on('start', () => {{ if (me === '{node}') send('store', 'get'); }}); on('get_ok', () => {{}});"
+            "on('start', () => {{ if (me === '{node}') send('store', 'get'); }});
+             on('get_ok', () => {{}});"
         )
     };
     assert_eq!(broken(FencedLease, &from("A"), ""), None);
     assert_eq!(broken(FencedLease, &from("C"), ""), Some(NO_ERROR));
     let code = "on('get_ok', () => {}); on('refused', (msg) => log(msg.id));
-        on('start', () => { if (me !== 'C') send('store', 'get', { token: me === 'A' ? 2 : 1, id: me }); });";
+        const token = me === 'A' ? 2 : 1;
+        on('start', () => { if (me !== 'C') send('store', 'get', { token, id: me }); });";
     let trace = play(FencedLease, code, "");
     let last = handled(&trace, trace.last()).unwrap();
     assert_eq!((last.name, last.what.as_str()), ("Worker B", "refused"));

@@ -1,5 +1,5 @@
 //! The files that the page loads when a challenge opens: the JavaScript engine, the editor, and
-//! their licenses. They are cached in `target/code`, and rebuilt when one of their sources is newer.
+//! their licenses. They are cached in `target/code`, and rebuilt when a source is newer.
 //!
 //! Both need tools that may be missing. The page is then built without them, with a warning.
 

@@ -76,10 +76,11 @@ pub fn Page(props: &Props) -> Html {
     let choose_code =
         use_callback(chosen_code.setter(), |is_whole, chosen| chosen.set(Some(is_whole)));
     let open_editor = {
-        let (is_editing, browsing, active_tab) =
-            (is_editing.setter(), browsing.setter(), active_tab.setter());
+        let (is_editing, open, browsing, active_tab) =
+            (is_editing.setter(), open.setter(), browsing.setter(), active_tab.setter());
         use_callback((), move |(), ()| {
             is_editing.set(true);
+            open.set(None);
             browsing.set(None);
             active_tab.set("story");
         })
@@ -131,9 +132,8 @@ pub fn Page(props: &Props) -> Html {
         };
     }
     let has_listing = base == DefaultView::Listing;
-    // These panels take the algorithm's place, so that the scene keeps its size. The exercise
-    // editor needs the whole column.
-    let is_docked = matches!(*open, Some(Tool::Settings | Tool::Guarantees | Tool::Inspect));
+    // These panels take the algorithm's place, so that the scene keeps its size.
+    let is_docked = open.is_some_and(|tool| !matches!(tool, Tool::Algorithm | Tool::Measure));
     let lab = classes!(
         "lab",
         has_chart.then_some("charted"),
@@ -141,7 +141,7 @@ pub fn Page(props: &Props) -> Html {
         (has_listing && session.storyboard().is_some()).then_some("scenic"),
         (session.part().is_some() && shows_story).then_some("chaptered"),
         is_editing.then_some("preparing"),
-        (has_listing && is_docked && !*is_editing).then_some("docked"),
+        (has_listing && is_docked).then_some("docked"),
         mechanism_class(session),
     );
     let has_question = session.question().is_some() && !*is_editing;

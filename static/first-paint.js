@@ -128,7 +128,7 @@
 
   function keepClick({ target, shiftKey }) {
     const control = target.closest('[data-live]');
-    // Links, folds the theme button and the search work without the engine.
+    // Links, folds, the theme button and the search work without the engine.
     if (!control || control.matches('a, summary, .theme, .search-button, :disabled')) return;
     cover.querySelector('.kept')?.classList.remove('kept');
     control.classList.add('kept');

@@ -132,6 +132,8 @@ impl Component for Code {
         };
         let more = algorithm.lines().filter(|line| is_hidden(&panel.session, line)).count();
         let toggle = ctx.link().callback(|_: MouseEvent| Msg::ToggleOptional);
+        // The remark on the running line changes with every event, so it is not announced.
+        let is_announced = self.explained.is_some() || !off.is_empty() && ctx.props().is_whole;
         html! {
             <section {class} aria-labelledby="algorithm-title" data-test="algorithm">
                 <div class="title">
@@ -159,7 +161,8 @@ impl Component for Code {
                             { format!(" {more} optional rules") }</button></li>
                     }
                 </ol>
-                <div class="remark" role="status" data-test="remark">
+                <div class="remark" role="status" data-test="remark"
+                    aria-live={if is_announced { "polite" } else { "off" }}>
                     if off.is_empty() {
                         { remark(panel, self.explained) }
                     } else if !panel.session.embedded() {

@@ -40,7 +40,7 @@ impl Value<'_> {
     }
 }
 
-/// The way in which the nodes of a drawing can be selected.
+/// The way in which the nodes and messages of a drawing can be selected.
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub enum InputMode {
     Pointer,
@@ -105,8 +105,9 @@ impl<'s> Markup<'s> {
         let is_placed = group.motion.is_some() || group.at != Point::default();
         // A node without a label, as in a large cluster, is not a tab stop. The N key still cycles
         // through all nodes.
-        let is_named_node = group.label.is_some() && matches!(group.target, Some(Target::Node(_)));
-        let is_button = input_mode == InputMode::PointerAndKeyboard && is_named_node;
+        let is_named = group.label.is_some()
+            && matches!(group.target, Some(Target::Node(_) | Target::Letter(_)));
+        let is_button = input_mode == InputMode::PointerAndKeyboard && is_named;
         let for_button = |word| if is_button { Value::Word(word) } else { Value::Absent };
         let markup = Markup::new("g", &group.class, &[])
             .with("transform", if is_placed { Value::Translate(group.at) } else { Value::Absent })

@@ -20,8 +20,8 @@ pub struct Props {
     pub player: Player,
     /// The gesture callbacks.
     pub gestures: Gestures,
-    /// Whether nodes can be reached and selected by keyboard. It must not change after the first
-    /// render.
+    /// Whether nodes and messages can be reached and selected by keyboard. It must not change
+    /// after the first render.
     #[prop_or_default]
     pub is_focusable: bool,
     /// The zoom factor.

@@ -21,6 +21,7 @@ use super::plan::{Caption, Frame};
 use super::wrap::lines;
 use crate::browser::pause;
 use crate::browser::window;
+use crate::diagram::Viewport;
 use crate::save::{blob, drawing_css};
 use js_sys::{Object, Promise, Reflect};
 use patternscope::draw::Room;
@@ -170,11 +171,15 @@ impl Renderer {
         })
     }
 
-    /// Makes the frames' diagram match the page's: the same selection, compared event, cut, clocks
-    /// and hidden events.
+    /// Makes the frames' diagram match the page's: the same range, selection, compared event, cut,
+    /// clocks and hidden events.
     pub fn like_page(mut self) -> Renderer {
         let session = &self.session;
+        let Viewport { axis, from, to, .. } = Viewport::shown(session);
         self.diagram = SpacetimeOptions {
+            axis,
+            from,
+            to,
             selected: session.selected,
             until: session.until(),
             discreet: session.has_open_question(),

@@ -91,7 +91,7 @@ fn panel(view: &View<'_>) -> (Item, String) {
     if layout.is_narrow() {
         let text = match (is_random, map.version) {
             (true, _) => format!("Random hashes: {conclusion}"),
-            (false, 1) => format!("The ring as a line: {conclusion}"),
+            (false, 1) => format!("Ring unrolled clockwise: {conclusion}"),
             (false, _) => conclusion,
         };
         return view.panel(&title, text, ink);

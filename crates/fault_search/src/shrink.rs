@@ -156,7 +156,7 @@ impl Shrinker {
 }
 
 /// Runs `link` until it breaks `guarantee`, but not beyond `deadline`, and returns the violation.
-pub(super) fn breach_by(
+fn breach_by(
     trial: &mut dyn Trial,
     link: &Link,
     guarantee: &str,

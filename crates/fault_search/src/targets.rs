@@ -1,16 +1,14 @@
 //! Decides which violations a search is looking for.
 //!
 //! Some guarantees are never promised, or need a setting that is off by default. Any run may break
-//! those, so they count only on request, or where a switched-off rule is to blame.
+//! those, so they count only on request. If rules are switched off, a violation counts only where
+//! they are to blame, unless the other settings give up that guarantee anyway.
 
-use super::EVENTS;
-use super::shrink::breach_by;
 use crate::lesson::AnyLesson;
 use crate::lesson::algorithm::Rule;
 use crate::link::Link;
-use crate::run::trace::Verdict;
+use crate::run::trace::{PropertyStatus, Verdict};
 use crate::run::trial::Breach;
-use crate::sim::time::Time;
 
 /// Returns the guarantees of a run with the settings of `link`, before its first event.
 fn guarantees(lesson: &dyn AnyLesson, link: &Link) -> Vec<Verdict> {
@@ -48,6 +46,7 @@ impl<'l> Targets<'l> {
         let is_default = |rule: &&Rule| rule.on.is_some_and(|(name, _)| base.param(name).is_none());
         let off: Vec<&'static Rule> = off.filter(|rule| !is_default(rule)).collect();
         let by_default = promised_by(lesson, &Link::of(&base.pattern));
+        let with_rules = promised_by(lesson, &with_rules_on(base, &off));
         let mut verdicts = guarantees(lesson, base);
         // Only free play shows a violation as it happens, and it has no end.
         let statements = lesson.statements();
@@ -62,7 +61,8 @@ impl<'l> Targets<'l> {
                 [] => is_expected || is_exposed,
                 wanted => wanted.iter().any(|it| it == name),
             };
-            is_wanted.then_some((name, is_exposed && !is_expected))
+            let is_given_up = by_default.contains(&name) && !with_rules.contains(&name);
+            is_wanted.then_some((name, !off.is_empty() && !is_given_up))
         };
         Targets { lesson, all: verdicts.iter().filter_map(target).collect(), off }
     }
@@ -83,15 +83,17 @@ impl<'l> Targets<'l> {
         if !self.all.contains(&(guarantee, true)) {
             return true;
         }
-        let switch_on = |link: Link, rule: &&Rule| match rule.off {
-            Some((name, _)) => link.with_param(name, None),
-            None => link,
-        };
-        let link = self.off.iter().fold(link.clone().with_param("off", None), switch_on);
-        let mut holds = false;
-        self.lesson.with_trial(&link, EVENTS, &mut |trial| {
-            holds = breach_by(trial, &link, guarantee, Time(u64::MAX)).is_none();
-        });
-        holds
+        let verdicts = self.lesson.measure(&with_rules_on(link, &self.off)).verdicts;
+        let is_broken = |it: &Verdict| matches!(it.standing, PropertyStatus::Broken(..));
+        !verdicts.iter().any(|it| it.name == guarantee && is_broken(it))
     }
+}
+
+/// Returns `link` without the settings that switch off the rules `off`.
+fn with_rules_on(link: &Link, off: &[&Rule]) -> Link {
+    let switch_on = |link: Link, rule: &&Rule| match rule.off {
+        Some((name, _)) => link.with_param(name, None),
+        None => link,
+    };
+    off.iter().fold(link.clone().with_param("off", None), switch_on)
 }

@@ -2,6 +2,7 @@
 
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::trace::PropertyStatus;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::process::{Command, Output};
@@ -26,6 +27,18 @@ fn the_command_prints_the_narrated_run() {
         assert!(text.starts_with("/quorum") && text.contains("\n  digest "), "{text}");
     }
     assert!(stdout(&command(&["--help"])).contains("--seeds [<A..B>]"));
+}
+
+#[test]
+fn break_prints_a_failing_link_or_says_that_it_found_none() {
+    let output = command(&["--break", "quorum?w=2"]);
+    let link = Link::parse(String::from_utf8(output.stdout).unwrap().trim());
+    assert!(output.status.success() && link.param("w") == Some("2"), "{link}");
+    let trace = catalog().get("quorum").unwrap().run(&link);
+    let is_broken = |status: &PropertyStatus| matches!(status, PropertyStatus::Broken(..));
+    assert!(trace.verdicts.iter().any(|it| it.name == "fresh" && is_broken(&it.standing)));
+    let none = stdout(&command(&["--break", "quorum?n=1"]));
+    assert!(none.starts_with("Found none: 5,000 runs") && none.contains("not a proof"), "{none}");
 }
 
 #[test]

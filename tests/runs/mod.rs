@@ -2,6 +2,7 @@
 //! The tests share one binary, so that no core sits idle while one file's longest test finishes.
 
 mod bad_links;
+mod changed_settings;
 mod checker;
 mod checks;
 mod command;

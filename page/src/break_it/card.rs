@@ -38,7 +38,7 @@ pub fn Card(panel: &Panel) -> Html {
     let (risk, change) = &*facts;
     use_effect_with(change.as_ref().map(|it| it.title.clone()), |title| {
         if title.is_some() {
-            scroll_into_view(".effect", (0.0, 12.0));
+            scroll_into_view(".effect", (0.0, 48.0));
         }
     });
     if risk.is_none() && change.is_none() {

@@ -7,12 +7,13 @@
 //!        │        │        └─ benches/peers, built natively
 //!        └────────┴─ benches/engine: built natively, and as a page for the browser
 //!
-//! bench --only <group>...    weight, first-visit, page or free-play; needs only the page in dist/
-//!                            or E2E_DIST
+//! bench --only <group>...    weight, first-visit, page, free-play or break-it; needs only the page
+//!                            in dist/ or E2E_DIST
 //! ```
 //!
 //! `cargo xtask bench` builds all four inputs and runs the first form.
 
+mod break_it;
 mod cores;
 mod engine;
 mod samples;
@@ -50,13 +51,15 @@ enum Group {
     FirstVisit,
     Page,
     FreePlay,
+    BreakIt,
 }
 
-const GROUPS: [(&str, Group); 4] = [
+const GROUPS: [(&str, Group); 5] = [
     ("weight", Group::DownloadSize),
     ("first-visit", Group::FirstVisit),
     ("page", Group::Page),
     ("free-play", Group::FreePlay),
+    ("break-it", Group::BreakIt),
 ];
 
 impl Group {
@@ -70,6 +73,7 @@ impl Group {
             Group::FirstVisit => first_visit::measure(table),
             Group::Page => page::measure(table, minutes),
             Group::FreePlay => free_play::measure(table),
+            Group::BreakIt => break_it::measure(table),
         }
     }
 }
@@ -102,6 +106,7 @@ fn measure() -> Result<(), String> {
             Group::FirstVisit.measure(&table, minutes);
             Group::Page.measure(&table, minutes);
             Group::FreePlay.measure(&table, minutes);
+            Group::BreakIt.measure(&table, minutes);
         }
         _ => return Err("Run `cargo xtask bench`, or pass `--only` and groups.".to_owned()),
     }

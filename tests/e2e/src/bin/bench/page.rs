@@ -20,7 +20,7 @@ const GESTURES: usize = 64;
 /// Duration of two frames at 60 Hz, in milliseconds.
 const TWO_FRAMES: f64 = 33.4;
 /// The name, the link and the selector of each slider that is dragged.
-const SLIDERS: [(&str, &str, &str); 3] = [
+pub const SLIDERS: [(&str, &str, &str); 3] = [
     ("R", "#/quorum?at=20", "[data-test=param-r] .slider"),
     ("W", "#/quorum?at=20", "[data-test=param-w] .slider"),
     ("φ", "#/failure-detector?detector=phi&at=80", ".key-settings .slider"),
@@ -48,7 +48,6 @@ pub fn measure(table: &Table, minutes: f64) {
     table.measure("jump in a 10,000-event run", || Ok(vec![measure_seek(page)]));
     table.measure("zoom and pan in 10,000 events", || Ok(measure_zoom_and_pan(page)));
     table.measure("frames on a slow CPU", || Ok(vec![measure_slow_cpu(page)]));
-    table.measure("dragging a setting", || Ok(SLIDERS.map(|it| measure_drag(page, it)).into()));
     table.measure("frames while measuring", || Ok(measure_under_load(page).into()));
     table.measure("proving a par", || crate::proofs::measure(page));
     table.measure("opening a large log", || crate::logs::measure(page));
@@ -160,7 +159,7 @@ fn measure_slow_cpu(page: &Page) -> Row {
 
 /// Time from a move of a slider until the new run is painted, with the Settings panel open. It
 /// includes up to 17 ms of waiting for the frame.
-fn measure_drag(page: &Page, (name, link, slider): (&str, &str, &str)) -> Row {
+pub fn measure_drag(page: &Page, (name, link, slider): (&str, &str, &str)) -> Row {
     eprintln!("the page, dragging {name}");
     page.visit(link);
     page.wait_until("the play button react", "watch.interactive");

@@ -81,6 +81,22 @@ window.watch = (() => {
     return spent;
   };
 
+  /**
+   * Starts a search. Returns the time until it has found a failing run.
+   * @param {string} css The button.
+   * @returns {Promise<number>}
+   */
+  watch.breakIt = async (css) => {
+    clearInterval(playing);
+    const begin = performance.now();
+    document.querySelector(css).click();
+    while (!find("found") && !find("search")?.textContent.includes("Found one")) {
+      if (find("none-found")) throw new Error(`no failing run for ${location.hash}`);
+      await new Promise((done) => setTimeout(done, 5));
+    }
+    return performance.now() - begin;
+  };
+
   const drawing = () => document.querySelector("[data-test=diagram] .drawing");
   const turnWheel = (options) => {
     const { left, top, width, height } = drawing().getBoundingClientRect();

@@ -1,0 +1,46 @@
+//! Tests what follows a changed setting: "Before and now", **Break it** and the trade-offs.
+
+use e2e::Page;
+
+const CARD: &str = "[data-test=change]";
+
+#[test]
+fn an_unsafe_setting_leads_to_a_failing_run_and_its_remedy() {
+    let page = Page::open("#/quorum?at=19");
+    page.click("[data-test=key-w-1]");
+    page.wait_text(CARD, "You changed W from 3 to 2.");
+    page.wait_text("[data-test=before]", "14 ms");
+    page.wait_text("[data-test=now]", "11 ms");
+    page.click("[data-test=risk] [data-test=break-it]");
+    page.wait_text("[data-test=found]", "a doctor saw an outdated chart");
+    let link = page.link();
+    assert!(link.contains("w=2") && link.contains("note=breaks.fresh"), "{link}");
+    page.wait_text("[data-test=feed]", "A doctor saw an outdated chart.");
+    page.reload();
+    page.click("[data-test=remedy]");
+    page.wait_text("[data-test=found]", "Now it holds");
+    assert!(!page.link().contains("w=2"));
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_safe_setting_is_tested_without_a_click_and_can_be_undone() {
+    let page = Page::open("#/quorum?at=19");
+    page.click("[data-test='key-w+1']");
+    page.wait_text("[data-test=none-found]", "2,000 runs with faults");
+    page.wait_text(CARD, "This is a test, not a proof.");
+    page.wait_for("[data-test=trade-offs] tbody tr");
+    page.click("[data-test=undo-change]");
+    page.wait_gone(CARD);
+    page.wait_event(19);
+    assert!(!page.link().contains("w="));
+}
+
+#[test]
+fn a_proof_for_other_settings_says_so_in_its_headline() {
+    let page = Page::open("#/quorum?w=2&r=2");
+    page.click("[data-test=panel-measure]");
+    page.click("[data-test=checks] [data-test=check-run]");
+    page.wait_text("[data-test=proved] b", "Not your settings.");
+    assert_eq!(page.count("[data-test=proved].good"), 0);
+}

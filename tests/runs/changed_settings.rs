@@ -1,0 +1,107 @@
+//! Tests "Before and now", the comparison that follows a changed setting, and the explanation of a
+//! run that **Break it** found.
+
+use patternscope::fault_search::{RUNS, Search};
+use patternscope::lesson::{Kind, Param, Value, Values};
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::session::{Action, Session};
+
+fn open(link: Link) -> Session {
+    Session::open(catalog(), link).unwrap()
+}
+
+fn set(session: &Session, name: &'static str, text: &str) -> Session {
+    session.update(catalog(), Action::SetParam(name, Some(text.into())))
+}
+
+/// Returns a value of `param` next to the current one, if it has another.
+fn neighbor(param: &Param, values: &Values) -> Option<String> {
+    let (value, (least, most)) = (values.get(param.name), param.range_for(values));
+    let amounts = match (param.kind, value) {
+        (Kind::Choice(words), _) => {
+            let others = words.iter().map(|it| it.0).filter(|word| *word != param.text(value));
+            return others.map(String::from).next();
+        }
+        (_, Value::Number(number)) => [number - 1, number + 1],
+        (_, Value::Span(span)) => [span.0 as i64 / 2, span.0 as i64 * 2],
+        _ => [least, most],
+    };
+    let amount = amounts.into_iter().find(|amount| (least..=most).contains(amount))?;
+    Some(param.text(param.of(amount)))
+}
+
+/// Changes each setting above the scene. Returns how many of the changes had a visible effect.
+fn change_each_setting(session: &Session) -> usize {
+    let (declared, mut effects) = (&session.declared, 0);
+    for (name, label) in session.storyboard().unwrap().settings {
+        let param = declared.params.get(name).filter(|it| it.applies(&declared.values));
+        let Some(text) = param.and_then(|it| neighbor(it, &declared.values)) else { continue };
+        let next = set(session, name, &text);
+        let what = format!("{name}={text} in {}", session.link);
+        if next.declared.values == declared.values {
+            continue;
+        }
+        let change = next.change().unwrap_or_else(|| panic!("no comparison after {what}"));
+        assert!(change.title.contains(label), "{what}: {}", change.title);
+        assert_eq!(next.link.acts, session.link.acts, "{what}");
+        assert_eq!(open(change.undo).declared.values, declared.values, "{what}");
+        for other in declared.params.applying(&declared.values) {
+            let has_moved = next.declared.values.get(other.name) != declared.values.get(other.name);
+            if has_moved && other.name != *name && other.applies(&next.declared.values) {
+                assert!(change.title.matches(" to ").count() > 1 || change.title.contains(" and "));
+            }
+        }
+        if session.live.is_some() {
+            assert_eq!(next.act_time(), session.act_time(), "{what}");
+        } else {
+            let chapter = |it: &Session| it.chapter().or(it.left_chapter()).map(|it| it.0);
+            assert_eq!(chapter(&next), chapter(session), "{what}");
+        }
+        if let Ok((before, now)) = change.facts {
+            assert!(before != now && before.ends_with('.') && now.ends_with('.'), "{what}");
+            effects += 1;
+        }
+    }
+    effects
+}
+
+#[test]
+fn every_setting_above_the_scene_keeps_the_place_and_says_what_it_changed() {
+    for lesson in catalog().iter() {
+        let story = open(Link::of(lesson.about().name));
+        let story = story.update(catalog(), Action::Go(story.trace.last() / 2));
+        let (setup, mut live) = (lesson.play_setup(), lesson.free_play());
+        live.acts.push(format!("{}.traffic.on", setup.opens_at.exact()));
+        live.at = Some(setup.opens_at.after(setup.screen_ms(30_000)).exact().to_string());
+        let effects = change_each_setting(&story) + change_each_setting(&open(live));
+        assert!(effects > 0, "no setting of {} has an effect", lesson.about().name);
+    }
+}
+
+#[test]
+fn quick_changes_are_compared_with_the_run_before_the_first() {
+    let session = set(&set(&open(Link::parse("quorum?at=19")), "w", "2"), "r", "2");
+    let change = session.change().unwrap();
+    assert!(change.title.ends_with("from 3 to 2.") && change.title.contains(" and "), "{change:?}");
+    assert_eq!(change.undo.params, []);
+    assert!(session.lacks_promise());
+    assert_eq!(session.update(catalog(), Action::Settle).change(), None);
+}
+
+#[test]
+fn a_setting_without_an_effect_says_so() {
+    let session = set(&open(Link::parse("quorum?skip=all")), "r", "4");
+    assert!(session.change().unwrap().facts.is_err());
+}
+
+#[test]
+fn a_found_run_is_explained_and_holds_with_its_remedy() {
+    let (link, quorum) = (Link::parse("quorum?w=2"), catalog().get("quorum").unwrap());
+    let session = open(Search::new(quorum, &link, &[], RUNS).finish().found.unwrap().link);
+    assert!(session.is_at_finding() && session.complaints().next().is_none());
+    assert!(session.found_run(quorum).unwrap().text.ends_with("saw an outdated chart."));
+    let (settings, remedy) = session.remedy(quorum).unwrap();
+    assert_eq!(settings, "W = 3");
+    assert_eq!(open(remedy).found_run(quorum).unwrap().title, "Now it holds");
+}

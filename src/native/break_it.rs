@@ -1,9 +1,7 @@
 //! Implements `--break`, which searches for a run that breaks a guarantee under a link's settings.
-//! The shortened link goes to standard output, and its explanation to standard error.
 
 use crate::lesson::{AnyLesson, format_number};
 use crate::link::Link;
-use crate::patterns::kit::words::pluralize;
 use fault_search::{FAULTS_TRIED, RUNS, Search};
 use std::io::{self, Write};
 
@@ -20,8 +18,5 @@ pub(super) fn break_it(
         writeln!(out, "The faults were {FAULTS_TRIED}.")?;
         return writeln!(out, "This is a test, not a proof.");
     };
-    let faults = pluralize(found.faults as u64, "fault");
-    let why = found.why.trim_end_matches('.');
-    eprintln!("patternscope: run {runs} broke a guarantee, and needs only {faults}: {why}.");
     writeln!(out, "{}", found.link)
 }

@@ -70,12 +70,15 @@ pub struct ServeOptions {
 /// The arguments of `cargo xtask test`.
 #[derive(Debug, PartialEq, Args)]
 pub struct TestOptions {
-    /// Run every step, and all cases of the random and exhaustive tests, as CI does
+    /// Run every step, and all cases of the random and exhaustive tests
     #[arg(long)]
     pub full: bool,
     /// Like --full, but search for hours
     #[arg(long, conflicts_with = "full")]
     pub deep: bool,
+    /// Like --full, but without running the native tests
+    #[arg(long, conflicts_with_all = ["full", "deep", "steps"])]
+    pub rest: bool,
     /// Run only these steps
     pub steps: Vec<String>,
 }

@@ -7,11 +7,12 @@ use std::time::{Duration, Instant};
 use crate::build::BackgroundBuild;
 use crate::cli::TestOptions;
 use crate::shell::Result;
-use crate::test_steps::{NATIVE, PAGE, STEPS, Step};
+use crate::test_steps::{NATIVE, PAGE, STEPS, Step, reuse_native_command};
 use crate::tools::{Tool, Toolbox, report};
 
 /// The variable that `crates/effort` reads.
 const EFFORT: &str = "PATTERNSCOPE_EFFORT";
+const QUICK: &str = "quick";
 const INCREMENTAL: &str = "CARGO_INCREMENTAL";
 
 /// The steps during which the page may compile in the background. That compilation takes minutes
@@ -23,19 +24,22 @@ type Times = Vec<(&'static str, Duration)>;
 
 impl TestOptions {
     fn is_quick(&self) -> bool {
-        !self.full && !self.deep
+        !self.full && !self.deep && !self.rest
     }
 
-    fn effort(&self) -> &'static str {
-        match (self.deep, self.full) {
-            (true, _) => "deep",
-            (_, true) => "full",
-            _ => "quick",
+    /// Returns the level of effort. Without a flag, it is that of the environment.
+    fn effort(&self) -> String {
+        match (self.deep, self.is_quick()) {
+            (true, _) => "deep".to_owned(),
+            (_, false) => "full".to_owned(),
+            _ => std::env::var(EFFORT).unwrap_or_else(|_| QUICK.to_owned()),
         }
     }
 
     fn includes(&self, step: &Step) -> bool {
-        if self.steps.is_empty() {
+        if self.rest {
+            step.name != NATIVE
+        } else if self.steps.is_empty() {
             !self.is_quick() || step.name == NATIVE
         } else {
             self.steps.iter().any(|name| name == step.name)
@@ -55,7 +59,7 @@ impl TestOptions {
     fn left_out(&self) -> String {
         let skipped = STEPS.iter().filter(|step| !self.includes(step));
         let mut lines: Vec<_> = skipped.map(Step::summary).collect();
-        if self.is_quick() {
+        if self.effort() == QUICK {
             lines.push("  most cases of the random and exhaustive tests".to_owned());
         }
         if lines.is_empty() {
@@ -84,6 +88,9 @@ pub fn run(toolbox: &mut Toolbox, options: &TestOptions) -> Result {
         toolbox.need(&tools)?;
         times.push(("tools", start.elapsed()));
     }
+    if options.rest {
+        reuse_native_command(toolbox)?;
+    }
     let result = run_steps(toolbox, &steps, &mut times);
     times.push(("total", start.elapsed()));
     println!("\n{:16}{:>10}", "step", "seconds");
@@ -92,10 +99,6 @@ pub fn run(toolbox: &mut Toolbox, options: &TestOptions) -> Result {
     }
     result?;
     println!("\nPassed, at {} effort.", options.effort());
-    // Incremental caches would add a sixth to the first build, and gigabytes to target/.
-    if std::env::var_os(INCREMENTAL).is_none() {
-        toolbox.shell.set(INCREMENTAL, "0");
-    }
     toolbox.warnings.iter().for_each(|message| report(message));
     print!("{}", options.left_out());
     Ok(())
@@ -146,6 +149,13 @@ mod tests {
             assert_eq!(chosen(line).unwrap().len(), STEPS.len());
             assert_eq!(options(line).left_out(), "");
         }
+    }
+
+    #[test]
+    fn the_rest_is_every_step_but_the_native_tests() {
+        let mut all = chosen("--full").unwrap();
+        all.retain(|name| *name != "native");
+        assert_eq!((chosen("--rest"), options("--rest").effort()), (Ok(all), "full".to_owned()));
     }
 
     #[test]

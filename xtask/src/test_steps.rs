@@ -98,9 +98,14 @@ pub static STEPS: [Step; 10] = [
     },
 ];
 
-/// Runs the native tests, and lets the `page` step reuse the native command that they compiled.
 fn native_tests(toolbox: &mut Toolbox) -> Result {
     shell::run(&mut toolbox.shell.cargo(&format!("test --no-fail-fast {MAIN}")))?;
+    reuse_native_command(toolbox)
+}
+
+/// Lets the `page` step use the native command that is compiled with the native tests.
+pub fn reuse_native_command(toolbox: &mut Toolbox) -> Result {
+    shell::run(&mut toolbox.shell.cargo(&format!("test --quiet --no-run {MAIN}")))?;
     let command = format!("debug/patternscope{}", env::consts::EXE_SUFFIX);
     let command = chunks::target_folder(&toolbox.shell)?.join(command);
     if command.is_file() {
@@ -142,10 +147,10 @@ const FIREFOX_TESTS: [&str; 11] = [
 ];
 
 /// Name filters for the tests that Firefox skips although they match `FIREFOX_TESTS`, because they
-/// are slow there. The dark theme differs only in colors, so one browser is enough for its
-/// accessibility checks.
+/// are slow there. axe and the sizes of click targets depend on the markup and the styles, so one
+/// browser is enough for them.
 const FIREFOX_SKIPS: [&str; 3] =
-    ["on_a_desktop_in_dark_mode", "on_a_phone_in_dark_mode", "every_chapter_without_a_jump"];
+    ["axe_finds_nothing_on_a_", "click_targets_are_large_enough", "every_chapter_without_a_jump"];
 
 fn e2e_tests(toolbox: &Toolbox, browser: &Browser, name: &str) -> Result {
     let dist = toolbox.shell.root().join("dist");

@@ -195,7 +195,12 @@ fn the_first_tab_stop_skips_to_the_stage() {
         assert!(x >= 0.0 && y >= 0.0 && x + width <= f64::from(size.0) && height >= 24.0);
         page.press(Key::Enter);
         page.wait_until("the stage", "document.activeElement.dataset.test == 'stage'");
+        // People and things that respond to a click may come before the first node.
+        page.wait_for("[data-test=stage] .acts");
         page.press(Key::Tab);
+        while page.count("[data-test=stage] .acts:not(.node):focus") > 0 {
+            page.press(Key::Tab);
+        }
         page.wait_until("a node", "document.activeElement.matches('[data-test=stage] .node')");
         assert_eq!(page.link(), "#/quorum?at=14");
     }

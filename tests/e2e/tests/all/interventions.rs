@@ -92,7 +92,7 @@ fn a_line_across_the_stage_splits_the_network() {
 fn a_line_across_a_ring_of_cards_cuts_its_connections() {
     // With seven warehouses, a narrow stage shows the ring of cards instead of the scene.
     // Without a story, the split edits the recorded run.
-    let page = Page::open_sized("#/version-vector?warehouses=7&at=2&note=no-story", 560, 900);
+    let page = Page::open_sized("#/version-vector?warehouses=7&at=2&note=no-story", 470, 900);
     page.wait_for("[data-test=stage] .drawing .node");
     let (x, y, width, height) = page.rect("[data-test=stage]");
     let line = ((x + width * 0.42, y + 12.0), (x + width * 0.42, y + height - 14.0));

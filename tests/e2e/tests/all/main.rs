@@ -4,6 +4,7 @@
 mod accessibility;
 mod algorithm;
 mod assignments;
+mod break_it;
 mod charts;
 mod compare_and_undo;
 mod chunks;
@@ -33,6 +34,7 @@ mod panels;
 mod mangled_links;
 mod prepare;
 mod scenes;
+mod screens;
 mod search;
 mod share;
 mod story;

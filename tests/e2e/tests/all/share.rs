@@ -147,15 +147,21 @@ fn pictures_are_saved_as_svg_and_png() {
     page.assert_no_console_errors();
 }
 
-/// The picture shows the whole run, regardless of the playhead.
+/// The picture shows the range on the screen, including the events after the playhead.
 #[test]
-fn a_saved_diagram_does_not_depend_on_the_playhead() {
-    let diagram = |link: &str| {
-        let page = open(link);
+fn a_saved_diagram_depends_on_the_visible_range_and_not_on_the_playhead() {
+    let diagram = |link: &str, zoom_key: char| {
+        let page = Page::open(link);
+        page.wait_for("[data-test=diagram] .lane");
+        page.press(zoom_key);
+        page.exec(CAPTURE_OUTPUT);
+        page.click("[data-test=share]");
         assert_saves(&page, "save-diagram-svg", "quorum.diagram.svg", "file.text.includes('<svg')");
         page.exec("return window.saved[0].text")
     };
-    assert!(diagram("#/quorum") == diagram("#/quorum?at=26"), "the picture depends on the moment");
+    let whole = diagram("#/quorum", '0');
+    assert!(whole == diagram("#/quorum?at=26", '0'), "the picture depends on the moment");
+    assert!(whole != diagram("#/quorum", '+'), "the picture ignores the zoom");
 }
 
 #[test]

@@ -56,7 +56,8 @@ pub fn watch() {
     });
     let _ = body.add_event_listener_with_callback("focusin", on_focus.as_ref().unchecked_ref());
     on_focus.forget();
-    let options = json(r#"{"childList":true,"subtree":true,"attributeFilter":["disabled"]}"#);
+    let options =
+        json(r#"{"childList":true,"subtree":true,"attributeFilter":["disabled","tabindex"]}"#);
     let on_change = Closure::<dyn FnMut()>::new(restore).into_js_value();
     MutationObserver::new(&on_change).observe(&body, &options);
 }
@@ -79,7 +80,9 @@ pub fn use_advance(is_done: bool) {
 fn restore() {
     let Some(last) = FOCUSED.take() else { return };
     let has_focus = active().as_ref() == Some(&last.element);
-    if last.element.is_connected() && !last.element.has_attribute("disabled") {
+    // An item of a scene loses its `tabindex` when it no longer acts.
+    let is_inert = last.element.matches("[disabled], g:not([tabindex])").unwrap_or_default();
+    if last.element.is_connected() && !is_inert {
         return FOCUSED.set(has_focus.then_some(last));
     }
     let neighbor = || {

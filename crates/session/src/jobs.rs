@@ -73,7 +73,7 @@ pub enum Report {
     /// The request names something that does not exist.
     Unknown,
     /// The progress or result of a search for a failing run.
-    Searched(Searched),
+    Searched(Box<Searched>),
     /// The metrics that differ from those with the default settings.
     TradeOffs(Vec<TradeOff>),
 }
@@ -173,7 +173,7 @@ impl Job for Search<'static> {
     fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
         let searched = self.advance(has_time);
         let is_over = searched.is_over;
-        (Report::Searched(searched), is_over)
+        (Report::Searched(Box::new(searched)), is_over)
     }
 }
 

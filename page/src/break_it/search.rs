@@ -82,7 +82,7 @@ impl Component for BreakIt {
                 if let Some(found) = searched.found.as_ref().filter(|_| opens) {
                     let _ = window().location().set_hash(&href(&found.link));
                 }
-                self.searched = Some(searched);
+                self.searched = Some(*searched);
             }
             Msg::Progress(_) => *self = BreakIt { has_failed: true, ..BreakIt::default() },
         }

@@ -6,7 +6,7 @@ use crate::draw::{Point, Rect, Room, Track};
 use crate::sim::NodeId;
 use crate::{Raft, Replication};
 
-/// The radius of the smallest nodes, which show only their letter.
+/// The radius of the smallest nodes, which have no room for the word “term”.
 pub(super) const SMALL: f64 = 15.0;
 /// The bends to try for a track, in order of preference. Each is the distance of the curve's
 /// control point from the straight line. Positive values bend toward the center of the ring.

@@ -57,7 +57,10 @@ pub(super) fn node(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Item 
         disc = disc.dash(Dash::Dashed);
     }
     let has_term = radius > SMALL && term > 0;
-    let name = center.offset(0.0, if has_term { -10.0 } else { 0.0 });
+    // A small node has its term as a subscript.
+    let subscript = (!has_term && (1..100).contains(&term)).then(|| term.to_string());
+    let shift = subscript.as_ref().map_or(0.0, |digits| 4.0 * digits.len() as f64);
+    let name = center.offset(-shift, if has_term { -10.0 } else { 0.0 });
     let name = Shape::label(name, letter(id), 11.0 + 0.3 * radius);
     let frame = Rect::around(center, 2.0 * radius + 12.0, 2.0 * radius + 12.0);
     let mut item = Item::new(format!("node-{}", letter(id)), frame).node(id);
@@ -69,6 +72,10 @@ pub(super) fn node(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Item 
         let label = if radius < 30.0 { label } else { label.bold() };
         let label = label.anchor(Anchor::Middle).fill(color);
         item = item.child(Item::of_text(format!("term-{term}"), label));
+    }
+    if let Some(digits) = subscript {
+        let label = Shape::text(center.offset(6.5 - shift, 8.0), digits, MIN_SIZE);
+        item = item.child(Item::of_text(format!("term-{term}"), label.fill(color)));
     }
     let corner = |side: f64| center.offset(side * 0.85 * radius, -0.75 * radius);
     let marked = |key: &str, shape: Shape| Item::new(key, frame).shape(shape).backdrop();

@@ -4,6 +4,7 @@
 mod accessibility;
 mod algorithm;
 mod assignments;
+mod break_it;
 mod challenges;
 mod charts;
 mod code_grading;
@@ -36,6 +37,7 @@ mod panels;
 mod mangled_links;
 mod prepare;
 mod scenes;
+mod screens;
 mod search;
 mod share;
 mod story;

@@ -1,6 +1,6 @@
 //! Implements `--break`, which searches for a run that breaks a guarantee under a link's settings.
 
-use crate::lesson::{AnyLesson, format_number};
+use crate::lesson::{AnyLesson, with_thousands_separators};
 use crate::link::Link;
 use fault_search::{FAULTS_TRIED, RUNS, Search};
 use std::io::{self, Write};
@@ -12,7 +12,7 @@ pub(super) fn break_it(
     out: &mut impl Write,
 ) -> io::Result<()> {
     let searched = Search::new(lesson, link, &[], RUNS).finish();
-    let runs = format_number(Some(searched.runs.into()));
+    let runs = with_thousands_separators(searched.runs as usize);
     let Some(found) = searched.found else {
         writeln!(out, "Found none: {runs} runs with faults broke no guarantee.")?;
         writeln!(out, "The faults were {FAULTS_TRIED}.")?;

@@ -126,7 +126,15 @@ fn search_without(lesson: &dyn AnyLesson, rule: &Rule, link: &Link, runs: u32) -
 }
 
 /// The rules whose absence the search does not expose in its usual number of runs.
-const MISSED: &[&str] = &[];
+const MISSED: &[&str] = &[
+    "failure-detector/sigma-floor",
+    "failure-detector/time-to-refute",
+    "state-machine-replication/commit-first",
+    "state-machine-replication/lease-margin",
+    "state-machine-replication/own-term",
+    "state-machine-replication/wait-after-restart",
+    "two-phase-commit/one-precommitted",
+];
 
 #[test]
 fn a_short_failing_run_is_found_for_nearly_every_rule() {

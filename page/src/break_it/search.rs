@@ -6,7 +6,7 @@ use crate::widgets::icon::icon;
 use crate::workers::{self, Job};
 use gloo_timers::callback::Timeout;
 use patternscope::fault_search::{FAULTS_TRIED, Finding, RUNS, Searched};
-use patternscope::lesson::format_number;
+use patternscope::lesson::with_thousands_separators;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::Session;
@@ -155,7 +155,7 @@ fn runs(start: Start) -> u32 {
 }
 
 fn count(runs: u32) -> String {
-    format_number(Some(runs.into()))
+    with_thousands_separators(runs as usize)
 }
 
 fn bolt() -> Html {

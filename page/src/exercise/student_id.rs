@@ -137,7 +137,8 @@ pub fn Embedded(panel: &Panel) -> Html {
                     },
                 } }
             </p>
-            <HandIn panel={panel.clone()} solved={attempt.is_solved() && !session.awaits_result()} />
+            <HandIn panel={panel.clone()}
+                solved={attempt.is_solved() && !session.awaits_result()} />
         </div>
     }
 }

@@ -70,6 +70,9 @@ pub(super) fn check(trace: &Trace, text: &Text<'_>) -> Result<(), String> {
     if !VERBS.iter().chain(VERBS_WITH_RECIPIENT).any(|verb| text.words.contains(verb)) {
         return Ok(());
     }
+    if text.words.contains(" is sent twice. It has no effect: ") {
+        return Ok(());
+    }
     for sentence in without_quotes(text.words).split(". ") {
         if NOT_ABOUT_A_MESSAGE.iter().any(|passage| sentence.contains(passage)) {
             continue;

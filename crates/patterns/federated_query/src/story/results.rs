@@ -80,7 +80,6 @@ fn parallelism(now: &Now, result: &Answer) -> Parallelism {
 
 /// Narrates the first violation of a guarantee that the settings promise.
 pub(super) fn rule_off(now: &Now) -> Option<String> {
-    now.notes().next()?;
     current_violation(now.protocol, now.world).map(|why| text::rule_off(&why))
 }
 

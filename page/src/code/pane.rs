@@ -14,8 +14,8 @@ use script::limits::SOURCE_BYTES;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// In a lower window, the API would leave too little room for the code, so it starts closed.
-const ROOMY_PX: f64 = 720.0;
+/// In a smaller window, the API would leave too little room for the code, so it starts closed.
+const ROOMY_PX: [f64; 2] = [1_200.0, 720.0];
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -29,10 +29,19 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
     let (draft, challenge) = (&view.draft, view.challenge);
     let state = use_state_eq(|| {
         let sizes = [window().inner_width(), window().inner_height()];
-        let is_roomy =
-            sizes.into_iter().all(|it| it.ok().and_then(|it| it.as_f64()) > Some(ROOMY_PX));
+        let [width, height] = sizes.map(|it| it.ok().and_then(|it| it.as_f64()));
+        let is_roomy = width >= Some(ROOMY_PX[0]) && height >= Some(ROOMY_PX[1]);
         let is_new = draft.attempt.is_none() && *draft.text == *task_of(challenge).starter;
         if is_roomy && is_new { Drawer::ApiBasics } else { Drawer::Closed }
+    });
+    // A failure marks lines that the API could cover.
+    use_effect_with(view.failure.is_some(), {
+        let state = state.clone();
+        move |has_failed| {
+            if *has_failed && *state == Drawer::ApiBasics {
+                state.set(Drawer::Closed);
+            }
+        }
     });
     let sources = (view.running.clone(), draft.text.clone());
     let marks = use_memo((sources, view.step.clone()), |((running, text), step)| {

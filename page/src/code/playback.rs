@@ -10,6 +10,7 @@ use patternscope::fault_search::FOUND;
 use patternscope::link::Link;
 use patternscope::link::intervention::split_time;
 use patternscope::live::shown_time;
+use patternscope::run::Trace;
 use patternscope::session::{Action, SPEEDS, Session, Span, Time};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -26,6 +27,17 @@ const SHOWN_AFTERMATH: Span = Span(100_000);
 /// Whether `link` is a case.
 pub fn is_case(link: &Link) -> bool {
     link.notes.iter().any(|note| note.starts_with(FOUND))
+}
+
+/// Returns the failure of `trace`. If the wrong answer was delayed, playback stops at its arrival,
+/// because the events in between are part of the failure.
+pub fn failure_of(trace: &Trace) -> Option<Failure> {
+    let failure = challenges::failure(trace)?;
+    let arrival = trace.record(failure.event).time;
+    if arrival.since(failure.decisive_time).0 <= LEAD_US {
+        return Some(failure);
+    }
+    Some(Failure { decisive_event: failure.event, decisive_time: arrival, ..failure })
 }
 
 /// Returns the case that repeats the failing run of `session` with `source`.

@@ -11,7 +11,7 @@ use crate::story::notices::notices;
 use crate::widgets::icon::icon;
 use challenges::check::{Cost, RUNS};
 use challenges::texts::card;
-use patternscope::lesson::format_number;
+use patternscope::lesson::with_thousands_separators;
 use patternscope::live::{self, FeedItem, duration};
 use patternscope::session::{Action, Span};
 use yew::prelude::*;
@@ -20,7 +20,7 @@ use yew::prelude::*;
 const ENTRIES_MAX: usize = 40;
 
 pub fn count(number: u32) -> String {
-    format_number(Some(number.into()))
+    with_thousands_separators(number as usize)
 }
 
 /// The problems with the link or the engine.

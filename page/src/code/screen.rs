@@ -3,7 +3,7 @@
 
 use super::drafts::{Change, Draft, use_draft};
 use super::outcome::{Outcome, Sources, revealed};
-use super::playback::{case_with, is_case, use_playback};
+use super::playback::{case_with, failure_of, is_case, use_playback};
 use super::run::{ByAddress, RunColumn, Step, use_step};
 use super::testing::{Tester, use_tester};
 use super::{buttons, engine_error, is_too_long, open, pane, result, task, top};
@@ -149,7 +149,7 @@ pub fn Screen(run: &Run) -> Html {
         Rc::<str>::from(source_of(&session.link).and_then(Result::ok).unwrap_or_default())
     });
     let failure = use_memo(ByAddress(session.trace.clone()), |trace| {
-        challenges::failure(&trace.0).filter(|_| engine_error().is_none())
+        failure_of(&trace.0).filter(|_| engine_error().is_none())
     });
     let (side, tab, target) =
         (use_state_eq(|| Tab::Task), use_state_eq(|| Tab::Task), use_state(|| None));

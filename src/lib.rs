@@ -56,10 +56,10 @@ pub use ::lesson::{check, choice, draw, encoding, lines, link, run};
 pub use ::lesson::{live, split_point};
 #[doc(inline)]
 pub use course::{exercise, worksheet};
-#[doc(inline)]
-pub use {export, logs, sim, view};
 #[doc(hidden)]
 pub use {challenges, fault_search, session};
+#[doc(inline)]
+pub use {export, logs, sim, view};
 
 /// The interface of a pattern: the [`Lesson`](lesson::Lesson) trait, the types with which a pattern
 /// declares its settings, story, pseudocode, cards and metrics, and the catalog of patterns.

@@ -155,8 +155,9 @@ impl Group {
             Some(Subject::Message(id)) => Some(Target::Letter(id)),
             Some(Subject::PartOf(_)) | None => None,
         };
-        let by_key = |it: &&Handle| {
-            matches!(&it.of, Handled::Key(key) | Handled::Part(key) if *key == item.key)
+        let by_key = |it: &&Handle| match &it.of {
+            Handled::Key(key) | Handled::Part(key) => *key == item.key,
+            Handled::Target(_) => false,
         };
         let by_target =
             || handles.iter().find(|it| Some(&it.of) == target.map(Handled::Target).as_ref());

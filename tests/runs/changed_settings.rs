@@ -8,11 +8,11 @@ use patternscope::patterns::catalog;
 use patternscope::session::{Action, Session};
 
 fn open(link: Link) -> Session {
-    Session::open(catalog(), link).unwrap()
+    Session::open(&catalog(), link).unwrap()
 }
 
 fn set(session: &Session, name: &'static str, text: &str) -> Session {
-    session.update(catalog(), Action::SetParam(name, Some(text.into())))
+    session.update(&catalog(), Action::SetParam(name, Some(text.into())))
 }
 
 /// Returns a value of `param` next to the current one, if it has another.
@@ -70,7 +70,7 @@ fn change_each_setting(session: &Session) -> usize {
 fn every_setting_above_the_scene_keeps_the_place_and_says_what_it_changed() {
     for lesson in catalog().iter() {
         let story = open(Link::of(lesson.about().name));
-        let story = story.update(catalog(), Action::Go(story.trace.last() / 2));
+        let story = story.update(&catalog(), Action::Go(story.trace.last() / 2));
         let (setup, mut live) = (lesson.play_setup(), lesson.free_play());
         live.acts.push(format!("{}.traffic.on", setup.opens_at.exact()));
         live.at = Some(setup.opens_at.after(setup.screen_ms(30_000)).exact().to_string());
@@ -86,7 +86,7 @@ fn quick_changes_are_compared_with_the_run_before_the_first() {
     assert!(change.title.ends_with("from 3 to 2.") && change.title.contains(" and "), "{change:?}");
     assert_eq!(change.undo.params, []);
     assert!(session.lacks_promise());
-    assert_eq!(session.update(catalog(), Action::Settle).change(), None);
+    assert_eq!(session.update(&catalog(), Action::Settle).change(), None);
 }
 
 #[test]

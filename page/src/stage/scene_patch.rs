@@ -157,7 +157,7 @@ impl Group {
         };
         let by_key = |it: &&Handle| match &it.of {
             Handled::Key(key) | Handled::Part(key) => *key == item.key,
-            Handled::Target(_) => false,
+            Handled::Target(_) | Handled::PartOf(..) => false,
         };
         let by_target =
             || handles.iter().find(|it| Some(&it.of) == target.map(Handled::Target).as_ref());

@@ -131,7 +131,7 @@
 
   // Patterns may be apart from the engine, each in a file (xtask/src/chunks.rs): then the page has
   // a list of [address, size] by name. They share the engine's memory, and all need "common";
-  // what is no pattern needs "search", too.
+  // the challenges and what is no pattern need "search", too.
   const CHUNKS = new Map(JSON.parse(find('meta[name=chunks]')?.content ?? '[]'));
   const chunks = new Map();
   const arrived = new Set();
@@ -157,7 +157,7 @@
 
   async function bring(name) {
     if (has(name)) return;
-    const isPattern = CHUNKS.has(`${name}-checks`);
+    const isPattern = name !== 'write' && CHUNKS.has(`${name}-checks`);
     const shared = isPattern ? ['common'] : ['common', 'search'];
     await Promise.all([...shared, name].map(chunk));
     for (const part of [...shared, name]) arrived.add(part);

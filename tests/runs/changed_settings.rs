@@ -54,7 +54,8 @@ fn change_each_setting(session: &Session) -> usize {
         }
         if session.live.is_some() {
             assert_eq!(next.act_time(), session.act_time(), "{what}");
-        } else {
+        } else if next.chapter().is_none() {
+            // Settings that equal those of another chapter lead there.
             let chapter = |it: &Session| it.chapter().or(it.left_chapter()).map(|it| it.0);
             assert_eq!(chapter(&next), chapter(session), "{what}");
         }

@@ -24,6 +24,9 @@ pub struct TradeOff {
     pub default: String,
 }
 
+/// A sum of values, and their number.
+type Sum = (f64, u32);
+
 /// The measurement, which advances one seed at a time.
 pub(super) struct TradeOffs {
     lesson: &'static dyn AnyLesson,
@@ -31,7 +34,7 @@ pub(super) struct TradeOffs {
     links: [Link; 2],
     seed: u32,
     /// For each metric: its name and label, and for both links its sum and number of values.
-    sums: Vec<(&'static str, &'static str, [(f64, u32); 2])>,
+    sums: Vec<(&'static str, &'static str, [Sum; 2])>,
 }
 
 impl TradeOffs {

@@ -17,7 +17,8 @@ use yew::prelude::*;
 pub fn settings_card(panel: &Panel) -> Html {
     let session = &panel.session;
     let is_unsafe = session.lacks_promise() && session.found_verdict().is_none();
-    let is_free = session.chapter().is_none() && session.exercise.is_none() && !session.embedded();
+    let is_unsafe = is_unsafe && session.chapter().is_none();
+    let is_free = session.exercise.is_none() && !session.embedded();
     html! {
         if is_free && (session.has_changed_setting() || is_unsafe) {
             { lazy(LazyView::Change, panel) }

@@ -124,11 +124,16 @@ fn target_modules<'n>(users: &[&'n str], patterns: &[&str], is_constant: bool) -
     if !others.iter().all(is_covered) {
         modules.push(SEARCH);
     }
+    if modules == [CHALLENGES, SEARCH] {
+        return vec![SEARCH];
+    }
     if modules.len() > 1 && !is_constant { vec![COMMON] } else { modules }
 }
 
 /// The module that is loaded after the main module and before all others.
 const COMMON: &str = "common";
+/// The pattern of the challenges. Unlike the others, it is always loaded together with `SEARCH`.
+const CHALLENGES: &str = "write";
 
 /// The name suffix of split points that lead to model checks.
 const CHECKS: &str = "_checks";
@@ -156,6 +161,12 @@ mod tests {
             let found = super::target_modules(&users, &["lease", "quorum"], is_constant);
             assert_eq!(found.join(" "), modules, "{users:?}");
         }
+    }
+
+    #[test]
+    fn the_challenges_add_nothing_to_the_common_module() {
+        let found = super::target_modules(&["write", "write_page"], &["lease", "write"], false);
+        assert_eq!(found, ["search"]);
     }
 
     #[test]

@@ -69,6 +69,11 @@ fn every_pattern_completes_its_tasks_and_reopens_its_link() {
         let steps = script.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
         steps.for_each(|line| play(&page, line));
         page.wait_text("[data-test=tasks]", "3 of 3");
+        // A link does not hold the comparison with an earlier setting.
+        if page.count("[data-test=undo-change]") > 0 {
+            page.click("[data-test=change] [aria-label=Dismiss]");
+            page.wait_gone("[data-test=undo-change]");
+        }
         let state = || [FEED, TIME, "[data-test=scoreboard]"].map(|css| page.text(css));
         let before = state();
         page.reload();

@@ -145,9 +145,14 @@ fn Editor(props: &EditorProps) -> Html {
         None => (String::new(), text),
     };
     {
-        let time = time.clone();
-        use_effect_with((), move |()| {
+        // A `value` property would undo the typing at each render, such as after a hover.
+        let (time, what) = (time.clone(), what.clone());
+        use_effect_with((old_time, old_what), move |(old_time, old_what)| {
+            if let Some(field) = what.cast::<HtmlInputElement>() {
+                field.set_value(old_what);
+            }
             if let Some(field) = time.cast::<HtmlInputElement>() {
+                field.set_value(old_time);
                 let _ = field.focus();
                 field.select();
             }
@@ -180,9 +185,8 @@ fn Editor(props: &EditorProps) -> Html {
     html! {
         <li class="act own editing" data-test="act" onkeydown={escape}>
             <form class="row" {onsubmit} data-test="act-editor">
-                <input ref={time} class="text mono when" aria-label="When" value={old_time} />
-                <input ref={what} class="text mono what" aria-label="What, as links say it"
-                    value={old_what} />
+                <input ref={time} class="text mono when" aria-label="When" />
+                <input ref={what} class="text mono what" aria-label="What, as links say it" />
                 <button class="button small" data-test="act-save">{ "Change" }</button>
                 <button class="button small bare" type="button" onclick={cancel}>{ "Cancel" }
                 </button>

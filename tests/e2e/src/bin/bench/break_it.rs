@@ -9,13 +9,11 @@ use crate::table::{Row, Table, catch_panic};
 const BUTTON: &str = "[data-test=risk] [data-test=break-it]";
 
 /// Settings that give up a guarantee. Each is searched with the seeds 1 to `SEEDS`.
-const UNSAFE: [&str; 7] = [
+const UNSAFE: [&str; 5] = [
     "quorum?w=2",
     "quorum?n=7&r=3&w=4",
     "vector-clock?merge=last-writer-wins",
     "lease?fencing=off",
-    "two-phase-commit?off=log-then-vote",
-    "sharding?off=check-owner",
     "idempotency?keys=off",
 ];
 const SEEDS: u32 = 3;

@@ -68,18 +68,3 @@ pub struct Breach {
     /// The description of the violation.
     pub why: String,
 }
-
-impl dyn Trial + '_ {
-    /// Runs `link` until it breaks `guarantee`, and returns that violation.
-    pub fn breach_of(&mut self, link: &Link, guarantee: &str) -> Option<Breach> {
-        self.restart(link);
-        let mut seen = Observation::default();
-        loop {
-            let goes_on = self.step(&mut seen);
-            let breach = self.breaches().iter().find(|it| it.guarantee == guarantee);
-            if breach.is_some() || !goes_on {
-                return breach.cloned();
-            }
-        }
-    }
-}

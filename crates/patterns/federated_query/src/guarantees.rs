@@ -86,12 +86,10 @@ pub(super) fn excuse(world: &Cluster, id: &str) -> Option<String> {
     (compares_clocks && world.history().skewed).then(|| unless::SKEWED.to_string())
 }
 
-/// Describes the first applicable guarantee that is currently violated, if any.
-pub(super) fn current_violation(it: &Federation, world: &Cluster) -> Option<String> {
-    let applies = |one: &Property<Federation>| {
-        one.when == Always && (one.promised)(it).is_ok() && excuse(world, one.name).is_none()
-    };
-    all().iter().filter(|one| applies(one)).find_map(|one| (one.holds)(it, world).err())
+/// Returns the ID and the description of each promised guarantee that is currently violated.
+pub(super) fn current_violations(it: &Federation, world: &Cluster) -> Vec<(&'static str, String)> {
+    let promised = all().into_iter().filter(|one| one.when == Always && (one.promised)(it).is_ok());
+    promised.filter_map(|one| Some((one.name, (one.holds)(it, world).err()?))).collect()
 }
 
 /// Returns the query results of the most recent step that emitted a note. There can be several,

@@ -9,7 +9,7 @@ use super::{Now, received_result};
 use crate::answer::{Answer, Consistency};
 use crate::cast::ENGINE;
 use crate::engine::FinishedQuery;
-use crate::guarantees::{check_snapshot, current_violation};
+use crate::guarantees::{check_snapshot, current_violations, excuse};
 use crate::lesson::Switch;
 use crate::sim::Span;
 use crate::text::{self, Parallelism, PriceConsistency, ResultFacts};
@@ -78,9 +78,14 @@ fn parallelism(now: &Now, result: &Answer) -> Parallelism {
     }
 }
 
-/// Narrates the first violation of a guarantee that the settings promise.
+/// Narrates the first violation of a guarantee that the settings promise. Whether a changed clock
+/// excuses it is known only after the run, so the caption then names both possible causes.
 pub(super) fn rule_off(now: &Now) -> Option<String> {
-    current_violation(now.protocol, now.world).map(|why| text::rule_off(&why))
+    let violations = current_violations(now.protocol, now.world);
+    match violations.iter().find(|(id, _)| excuse(now.world, id).is_none()) {
+        Some((_, why)) => Some(text::rule_off(why)),
+        None => violations.first().map(|(_, why)| text::rule_off_or_clock(why)),
+    }
 }
 
 pub(super) fn all_results(now: &Now) -> Option<String> {

@@ -387,6 +387,10 @@ pub fn rule_off(why: &str) -> String {
     format!("{}. A rule that prevents this is off.", capitalize(why))
 }
 
+pub fn rule_off_or_clock(why: &str) -> String {
+    format!("{}. The cause is a rule that is off, or a changed clock.", capitalize(why))
+}
+
 /// Latency statistics of a measured workload.
 pub struct LatencyStats {
     /// Number of answered queries.

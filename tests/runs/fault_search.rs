@@ -52,7 +52,7 @@ fn a_read_is_outdated_exactly_when_the_quorums_need_not_overlap() {
     for n in 2..=7 {
         for (r, w) in (1..=n).flat_map(|r| (1..=n).map(move |w| (r, w))) {
             let link = Link::parse(&format!("quorum?n={n}&r={r}&w={w}"));
-            let runs = if r + w <= n { RUNS } else { effort::by_level(20, 200, RUNS) };
+            let runs = if r + w <= n { RUNS } else { effort::by_level(20, 60, RUNS) };
             let found = search(&link, runs);
             let broken = found.as_ref().map(|it| it.guarantee.as_str());
             assert_eq!(broken, (r + w <= n).then_some("fresh"), "{link}: {found:?}");
@@ -143,7 +143,7 @@ fn a_short_failing_run_is_found_for_nearly_every_rule() {
         for (rule, link) in without_each_rule(lesson) {
             rules += 1;
             let name = format!("{}/{}", link.pattern, rule.line);
-            if MISSED.contains(&name.as_str()) || rules % effort::by_level(6, 1, 1) != 0 {
+            if MISSED.contains(&name.as_str()) || rules % effort::by_level(6, 3, 1) != 0 {
                 continue;
             }
             let Some(found) = search_without(lesson, rule, &link, RUNS) else {

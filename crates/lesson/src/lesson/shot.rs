@@ -114,7 +114,10 @@ impl<'s, P: Protocol> Shot<'s, P> {
 
 fn visible_flights(trace: &Trace, (event, now): (u32, Time), direction: &Direction) -> Vec<Flight> {
     let losses_after = direction.losses_after.unwrap_or(event.saturating_sub(1));
-    let sent = (0..).zip(&trace.letters).take_while(|(_, message)| message.sent_by <= event);
+    let blocks = trace.message_blocks().iter();
+    let open = blocks.filter(|it| it.last.is_none_or(|last| last >= event || last > losses_after));
+    let all = open.flat_map(|block| block.ids.clone()).map(|id| (id, &trace.letters[id as usize]));
+    let sent = all.take_while(|(_, message)| message.sent_by <= event);
     let flights = sent.filter_map(|(id, message)| {
         let progress = match message.ending {
             Ending::Arrived(end) if end == event => Progress::Arrived,

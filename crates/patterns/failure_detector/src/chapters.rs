@@ -7,8 +7,8 @@
 //! threshold for φ can tell a pause from a crash.
 
 use super::scene::cue::{
-    LEARNING, LONG_TIMEOUT, OUTAGE, PREVIEW, REMEDIES, ROLES, SCALE, SERVICE_2, TERMS, THRESHOLDS,
-    VERDICTS, WIDENED,
+    CLOSE_UP, LEARNING, LONG_TIMEOUT, OUTAGE, PAIR, PREVIEW, REMEDIES, ROLES, SCALE, SERVICE_2,
+    THRESHOLDS, TIMELINE, TRAFFIC, WIDENED,
 };
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
@@ -54,7 +54,6 @@ pub(super) static STORYBOARD: Storyboard = Storyboard {
     suggested: &["jitter-phi", "own-pause", "slow-refutes"],
 };
 
-const INSET: &[&str] = &["inset"];
 const MONITOR: &[&str] = &["monitor"];
 const SECOND: &[&str] = &["service-2"];
 const THIRD: &[&str] = &["service-3"];
@@ -63,7 +62,7 @@ const BOTH: &[&str] = &["service-2", "service-3"];
 const PROBLEM: Chapter = Chapter {
     title: "The problem",
     query: "model=timeout&timeout=1.5s&latency=constant&workload=empty&do=2.1s.slow.S2",
-    cues: &[SERVICE_2],
+    cues: &[CLOSE_UP, SERVICE_2, TIMELINE],
     hidden_settings: &["detector", "model"],
     hides_mechanism: false,
     parts: &[
@@ -76,7 +75,7 @@ const PROBLEM: Chapter = Chapter {
              called a failover.",
         )
         .with_focus(MONITOR)
-        .with_cues(&[ROLES])
+        .with_cues(&[ROLES, TRAFFIC])
         .lasting(),
         Part::new(
             "still-alive",
@@ -86,8 +85,7 @@ const PROBLEM: Chapter = Chapter {
              timeout of 1.5\u{a0}s without one, the [[monitor]] declares the service dead and has \
              it replaced.",
         )
-        .with_focus(MONITOR)
-        .with_cues(&[TERMS]),
+        .with_focus(MONITOR),
         Part::new(
             "slow-network",
             20,
@@ -95,7 +93,6 @@ const PROBLEM: Chapter = Chapter {
             "[[Service 2]] is healthy, but its messages to the monitor now take 0.6\u{a0}s longer.",
         )
         .with_focus(SECOND)
-        .with_cues(&[TERMS])
         .with_quiz(Quiz {
             question: "Service 2 is healthy, and its next heartbeat will be 0.6\u{a0}s late. What \
                        will the monitor do?",
@@ -115,8 +112,8 @@ const PROBLEM: Chapter = Chapter {
             "[[Service 2]] is still answering its clients, and its [[heartbeat]] is almost there. \
              But the 1.5\u{a0}s are up, so the monitor declares it [[dead]].",
         )
-        .with_focus(INSET)
-        .with_cues(&[TERMS])
+        .with_focus(MONITOR)
+        .with_cues(&[TRAFFIC])
         .lasting(),
         Part::new(
             "needless-restart",
@@ -126,15 +123,16 @@ const PROBLEM: Chapter = Chapter {
              restarting. A 5\u{a0}s timeout would avoid this. But after a real crash, clients \
              would then wait up to 5\u{a0}s.",
         )
-        .with_focus(&["service-2", "inset"])
-        .with_cues(&[LONG_TIMEOUT]),
+        .with_focus(SECOND)
+        .with_cues(&[LONG_TIMEOUT, TRAFFIC])
+        .lasting(),
     ],
 };
 
 const PATTERN: Chapter = Chapter {
     title: "The pattern",
     query: "",
-    cues: &[],
+    cues: &[CLOSE_UP],
     hidden_settings: &[],
     hides_mechanism: false,
     parts: &[
@@ -146,7 +144,7 @@ const PATTERN: Chapter = Chapter {
              [[heartbeats]] of each service. For [[Service 2]], it starts from two guesses near \
              1\u{a0}s, the hollow dots.",
         )
-        .with_focus(INSET)
+        .with_focus(MONITOR)
         .with_cues(&[SERVICE_2, LEARNING])
         .with_detail(
             "A gap is also called an inter-arrival time. Before the monitor has measured any, it \
@@ -160,7 +158,7 @@ const PATTERN: Chapter = Chapter {
              gaps the monitor expects. It gets narrower, because the measured gaps are all close \
              to 1\u{a0}s.",
         )
-        .with_focus(INSET)
+        .with_focus(MONITOR)
         .with_cues(&[SERVICE_2, LEARNING])
         .lasting(),
         Part::new(
@@ -171,7 +169,7 @@ const PATTERN: Chapter = Chapter {
              A silence as rare as 1 gap in 10 gets φ\u{a0}=\u{a0}1. One as rare as 1 in 100 gets \
              φ\u{a0}=\u{a0}2.",
         )
-        .with_focus(INSET)
+        .with_focus(MONITOR)
         .with_cues(&[SERVICE_2, SCALE])
         .lasting()
         .with_detail(
@@ -202,8 +200,7 @@ const PATTERN: Chapter = Chapter {
              = 3]]. At this threshold, the monitor alerts the [[on-call engineer]] but does not \
              fail over.",
         )
-        .with_focus(&["inset", "on-call"])
-        .with_cues(&[SCALE]),
+        .with_focus(&["monitor", "on-call"]),
         Part::new(
             "adapts",
             42,
@@ -211,7 +208,7 @@ const PATTERN: Chapter = Chapter {
             "The heartbeat arrives, and φ drops to 0. The long gap widens the curve. [[Service \
              2]] may now be silent for 2.59\u{a0}s before a failover, up from 1.89\u{a0}s.",
         )
-        .with_focus(INSET)
+        .with_focus(MONITOR)
         .with_cues(&[WIDENED])
         .with_detail(
             "Each service has its own curve. A service whose gaps vary a lot gets more time than a \
@@ -224,7 +221,9 @@ const PATTERN: Chapter = Chapter {
             "[[Service 3]] crashes, and its clients get no answers. The monitor cannot see the \
              crash. It only sees that no heartbeat arrives.",
         )
-        .with_focus(THIRD),
+        .with_focus(THIRD)
+        .with_cues(&[TIMELINE, TRAFFIC])
+        .lasting(),
         Part::new(
             "sure-enough",
             86,
@@ -233,8 +232,8 @@ const PATTERN: Chapter = Chapter {
              tells the [[gateway]] to send the clients to the standby. It tells the \
              [[orchestrator]], which starts services, to replace [[Service 3]].",
         )
-        .with_focus(INSET)
-        .with_cues(&[ROLES])
+        .with_focus(MONITOR)
+        .with_cues(&[TRAFFIC])
         .lasting(),
         Part::new(
             "standby-serves",
@@ -244,7 +243,9 @@ const PATTERN: Chapter = Chapter {
              answers for 1.65\u{a0}s. Meanwhile, the orchestrator starts a new instance (a fresh \
              copy) of the service.",
         )
-        .with_focus(&["standby"]),
+        .with_focus(&["standby"])
+        .with_cues(&[TIMELINE, TRAFFIC])
+        .lasting(),
         Part::new(
             "back-to-normal",
             104,
@@ -254,14 +255,15 @@ const PATTERN: Chapter = Chapter {
              outage caused it.",
         )
         .with_focus(THIRD)
-        .with_cues(&[OUTAGE]),
+        .with_cues(&[OUTAGE, TRAFFIC])
+        .lasting(),
     ],
 };
 
 const LIMIT: Chapter = Chapter {
     title: "Where it breaks",
     query: "latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000",
-    cues: &[],
+    cues: &[CLOSE_UP, PAIR, TIMELINE],
     hidden_settings: &[],
     hides_mechanism: false,
     parts: &[
@@ -298,9 +300,7 @@ const LIMIT: Chapter = Chapter {
              [[Service 2]] was older, so that service was declared dead first. Now [[Service 3]] \
              follows, although it is only [[paused]].",
         )
-        .with_focus(BOTH)
-        .with_cues(&[VERDICTS])
-        .lasting(),
+        .with_focus(BOTH),
         Part::new(
             "no-right-threshold",
             55,
@@ -309,7 +309,7 @@ const LIMIT: Chapter = Chapter {
              threshold of 16 allows 2.30\u{a0}s, which avoids this false alarm. But the clients of \
              [[Service 2]] would wait longer.",
         )
-        .with_focus(INSET)
+        .with_focus(MONITOR)
         .with_cues(&[THRESHOLDS])
         .lasting()
         .with_detail(
@@ -330,7 +330,7 @@ const LIMIT: Chapter = Chapter {
              silent service, ask whether it is alive. The old copy may still wake up, so block \
              its writes (fencing).",
         )
-        .with_focus(THIRD)
+        .with_focus(MONITOR)
         .with_cues(&[REMEDIES])
         .lasting()
         .with_detail(

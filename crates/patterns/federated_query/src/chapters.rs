@@ -7,7 +7,7 @@
 //!
 //! No chapter starts at time 0. The page skips ahead to the first query or the first central copy.
 
-use super::scene::cue::{LEGEND, PRICE, ROWS, SUB_QUERIES};
+use super::scene::cue::{BOUND, CLOSE_UP, FEED, JOIN, LATENCY, PRICE, RESULT, ROWS};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -42,13 +42,12 @@ pub(super) static STORYBOARD: Storyboard = Storyboard {
 
 const SCREEN: &[&str] = &["screen"];
 const ENGINE: &[&str] = &["engine"];
-const INSET: &[&str] = &["inset"];
 const FEED_B: &[&str] = &["primary-2", "replica-2-1"];
 
 const PROBLEM: Chapter = Chapter {
     title: "The problem",
     query: "centralised=on&replicas=1",
-    cues: &[],
+    cues: &[CLOSE_UP],
     hidden_settings: &["execution", "freshness"],
     hides_mechanism: true,
     parts: &[
@@ -77,6 +76,7 @@ const PROBLEM: Chapter = Chapter {
              says [[$180.00]].",
         )
         .with_focus(&["primary-2", "inset"])
+        .with_cues(&[FEED, PRICE])
         .with_quiz(Quiz {
             question: "The manager asks again 2.6\u{a0}s from now. Which price will she see for \
                        SAGE?",
@@ -93,7 +93,8 @@ const PROBLEM: Chapter = Chapter {
              for SAGE, [[$180.00]], is 6.4 seconds old and $14.64 too high, so the total is wrong \
              too.",
         )
-        .with_focus(SCREEN),
+        .with_focus(SCREEN)
+        .with_cues(&[FEED, PRICE, RESULT]),
         Part::new(
             "costly-sale",
             48,
@@ -102,14 +103,16 @@ const PROBLEM: Chapter = Chapter {
              [[$165.36]], so the sale brings $1,976.40 less than she planned. A copy misses every \
              change made after it was taken.",
         )
-        .with_focus(&["manager", "inset"]),
+        .with_focus(&["manager"])
+        .with_cues(&[FEED, PRICE, RESULT])
+        .lasting(),
     ],
 };
 
 const PATTERN: Chapter = Chapter {
     title: "The pattern",
     query: "",
-    cues: &[LEGEND],
+    cues: &[CLOSE_UP],
     hidden_settings: &[],
     hides_mechanism: false,
     parts: &[
@@ -134,7 +137,6 @@ const PATTERN: Chapter = Chapter {
              primaries have less work.",
         )
         .with_focus(ENGINE)
-        .with_cues(&[SUB_QUERIES])
         .with_detail(
             "The engine's catalog lists which source holds which rows. A source that cannot have \
              any of the rows is skipped. Sending requests to many nodes and combining their \
@@ -178,7 +180,8 @@ const PATTERN: Chapter = Chapter {
             "The sub-queries ran in parallel and took [[34\u{a0}ms]]. One by one, they would take \
              130\u{a0}ms. A federated query is as slow as its slowest source.",
         )
-        .with_focus(INSET),
+        .with_focus(ENGINE)
+        .with_cues(&[LATENCY]),
         Part::new(
             "join-and-sum",
             23,
@@ -188,6 +191,8 @@ const PATTERN: Chapter = Chapter {
              trip to the engine and back.",
         )
         .with_focus(&["engine", "screen"])
+        .with_cues(&[JOIN, RESULT])
+        .lasting()
         .with_detail(
             "Each row says how old its price was when the engine read it. The prices come from \
              different moments, so the holdings may never have been worth exactly this total. If \
@@ -204,7 +209,7 @@ const PATTERN: Chapter = Chapter {
              [[$181.79]].",
         )
         .with_focus(FEED_B)
-        .with_cues(&[PRICE])
+        .with_cues(&[FEED, PRICE])
         .with_quiz(Quiz {
             question: "The manager sends the same query again. What does she get?",
             options: &[
@@ -225,7 +230,7 @@ const PATTERN: Chapter = Chapter {
              gives a stale result.",
         )
         .with_focus(SCREEN)
-        .with_cues(&[PRICE])
+        .with_cues(&[FEED, PRICE, RESULT])
         .lasting()
         .with_detail(
             "If the manager now sells her 135 shares, she gets $2,218.05 less than her screen \
@@ -237,7 +242,7 @@ const PATTERN: Chapter = Chapter {
 const LIMIT: Chapter = Chapter {
     title: "Where it breaks",
     query: "freshness=3s&do=7.5s.crash.FB1",
-    cues: &[LEGEND],
+    cues: &[CLOSE_UP, FEED],
     hidden_settings: &[],
     hides_mechanism: false,
     parts: &[
@@ -249,7 +254,8 @@ const LIMIT: Chapter = Chapter {
              seconds old. A replica normally gets an update every 2 seconds, so it meets the \
              bound.",
         )
-        .with_focus(ENGINE),
+        .with_focus(ENGINE)
+        .with_cues(&[BOUND]),
         Part::new(
             "behind-again",
             44,
@@ -257,7 +263,8 @@ const LIMIT: Chapter = Chapter {
             "As before, the [[replica]] of [[Feed B]] misses its updates while prices fall. Its \
              data is 5.2 seconds old when the [[manager]] sends her next query.",
         )
-        .with_focus(FEED_B),
+        .with_focus(FEED_B)
+        .with_cues(&[BOUND]),
         Part::new(
             "too-old",
             50,
@@ -266,7 +273,9 @@ const LIMIT: Chapter = Chapter {
              bound is 3 seconds. The engine then sends the sub-query to the primary of \
              [[Feed B]].",
         )
-        .with_focus(&["replica-2-1"]),
+        .with_focus(&["replica-2-1"])
+        .with_cues(&[BOUND])
+        .lasting(),
         Part::new(
             "from-primary",
             60,
@@ -274,7 +283,9 @@ const LIMIT: Chapter = Chapter {
             "The primary of [[Feed B]] returns the real price, [[$165.36]]. Freshness costs an \
              extra round trip and puts more load on the primary.",
         )
-        .with_focus(&["screen", "primary-2"]),
+        .with_focus(&["screen", "primary-2"])
+        .with_cues(&[LATENCY, RESULT])
+        .lasting(),
         Part::new(
             "primary-down",
             87,
@@ -283,6 +294,7 @@ const LIMIT: Chapter = Chapter {
              sources answer the next query within 33\u{a0}ms, but the join waits for the fourth.",
         )
         .with_focus(FEED_B)
+        .with_cues(&[LATENCY])
         .with_quiz(Quiz {
             question: "Neither Feed B's primary nor its replica can send fresh prices. What does \
                        the manager get?",
@@ -304,6 +316,8 @@ const LIMIT: Chapter = Chapter {
              would have made the result complete.",
         )
         .with_focus(SCREEN)
+        .with_cues(&[LATENCY, RESULT])
+        .lasting()
         .with_detail(
             "If another replica has fresh data, the engine asks it, and the result is complete. \
              The worst choice is to leave a source out silently, because the total then looks \

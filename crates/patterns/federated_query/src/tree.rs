@@ -59,6 +59,26 @@ pub(super) fn tree(protocol: &Federation, world: &World<Federation>, now: Time) 
     }
 }
 
+/// Returns the index of the operator that the scene draws as `step`: the result ("sum"), the first
+/// operator with several inputs ("join"), or the first sub-query of a source ("scan-2", "copy-2").
+pub(super) fn operator_of_step(protocol: &Federation, step: &str) -> Option<usize> {
+    let operators = &memo::tree_layout(protocol).operators;
+    match step.split_once('-') {
+        None if step == "sum" => (!operators.is_empty()).then_some(0),
+        None if step == "join" => {
+            let has_inputs =
+                |it: &FlatOperator| matches!(it.node.plan, Plan::Join(_) | Plan::Union(_));
+            operators.iter().position(has_inputs).or_else(|| operator_of_step(protocol, "sum"))
+        }
+        Some(("scan" | "copy", source)) => {
+            let source: u8 = source.parse().ok()?;
+            let is_own = |part: u32| protocol.split.parts[part as usize].query.source == source;
+            operators.iter().position(|it| matches!(it.node.site, Site::Part(part) if is_own(part)))
+        }
+        _ => None,
+    }
+}
+
 /// Returns the planner's explanations. Its replica choices are omitted, because the engine selects
 /// replicas itself.
 fn remarks(protocol: &Federation) -> Vec<String> {

@@ -130,7 +130,7 @@ const PATTERN: Chapter = Chapter {
              it stops writing before the lease ends.",
         )
         .with_focus(&["inset"])
-        .with_cues(&[cue::MARGIN])
+        .with_cues(&[cue::MARGIN, cue::TIMELINE])
         .lasting()
         .with_detail(
             "The margin has a limit. If the holder's clock runs at 60% of the right speed, its \
@@ -205,7 +205,7 @@ const PATTERN: Chapter = Chapter {
              34]].",
         )
         .with_focus(&["coordinator"])
-        .with_cues(&[cue::GRANT_SENT]),
+        .with_cues(&[cue::GRANT_SENT, cue::TIMELINE]),
         Part::new(
             "updates-continue",
             44,
@@ -215,6 +215,7 @@ const PATTERN: Chapter = Chapter {
              more renewals.",
         )
         .with_focus(&["node-B", "store"])
+        .with_cues(&[cue::TIMELINE])
         .with_detail(
             "Choose the longest wait that you can accept after a crash. A 1\u{a0}s lease is \
              replaced quickly, but needs 150 renewals a minute. A 20\u{a0}s lease needs only 7.5. \
@@ -265,7 +266,8 @@ const LIMIT: Chapter = Chapter {
             "The lease expires, so [[Node B]] gets a new one with [[token 34]] and sets the price \
              to $96. [[Node A]] is still paused and thinks it has 2.3\u{a0}s left.",
         )
-        .with_focus(NODE_B),
+        .with_focus(NODE_B)
+        .with_cues(&[cue::TIMELINE]),
         Part::new(
             "old-holder",
             27,

@@ -6,8 +6,8 @@
 //! warehouses still sell the same last item.
 
 use super::scene::cue::{
-    ABSORBED, CHANGES, COPIES, CUSTOMERS, ENTRIES, LEADER, MERGED, NO_ACKS, NO_REPLY, RESOLVED,
-    SOURCE, UNRESOLVED,
+    ABSORBED, CHANGES, COPIES, CUSTOMERS, ENTRIES, HISTORY, LEADER, MERGED, NO_ACKS, NO_REPLY,
+    RESOLVED, SOURCE, UNRESOLVED,
 };
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
@@ -136,7 +136,8 @@ const PATTERN: Chapter = Chapter {
             "[[Warehouse B]] has not heard from A, so its record still says 100. It ships 40 \
              items and writes 60 with [0,\u{a0}1,\u{a0}0]. The history now has two branches.",
         )
-        .with_focus(B),
+        .with_focus(B)
+        .with_cues(&[HISTORY]),
         Part::new(
             "descends",
             3,
@@ -146,6 +147,7 @@ const PATTERN: Chapter = Chapter {
              safely replaces 120.",
         )
         .with_focus(A)
+        .with_cues(&[HISTORY])
         .with_detail(
             "Suppose two workers at Warehouse A both read 100. One saves 120 as \
              [1,\u{a0}0,\u{a0}0], and the other saves 110 as [2,\u{a0}0,\u{a0}0]. The second \
@@ -178,7 +180,7 @@ const PATTERN: Chapter = Chapter {
              [[siblings]].",
         )
         .with_focus(INSET)
-        .with_cues(&[UNRESOLVED, NO_REPLY, ABSORBED]),
+        .with_cues(&[HISTORY, UNRESOLVED, NO_REPLY, ABSORBED]),
         Part::new(
             "join",
             5,
@@ -188,7 +190,7 @@ const PATTERN: Chapter = Chapter {
              [2,\u{a0}1,\u{a0}0].",
         )
         .with_focus(INSET)
-        .with_cues(&[NO_REPLY, ABSORBED, CHANGES])
+        .with_cues(&[HISTORY, NO_REPLY, ABSORBED, CHANGES])
         .with_detail(
             "The vector only detects the conflict, and the application has to resolve it. Adding \
              130 and 60 would count the original 100 twice, so this one adds up the changes. If no \
@@ -216,7 +218,7 @@ const PATTERN: Chapter = Chapter {
              [[siblings]], so 65 replaces both. A and B keep their siblings until the next sync.",
         )
         .with_focus(&["warehouse-C", "inset"])
-        .with_cues(&[MERGED]),
+        .with_cues(&[HISTORY, MERGED]),
     ],
 };
 

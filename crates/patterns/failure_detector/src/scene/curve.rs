@@ -5,13 +5,11 @@
 //! The *silence* is the time since the last heartbeat. The *tail* is the area under the curve to
 //! the right of the silence: the probability that a gap is at least that long.
 
-use super::cue;
 use super::fleet::Fleet;
 use super::labels::{caption, label, seconds};
-use super::monitor::format_threshold;
 use super::row::MonitorView;
 use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use crate::gaps::Gaps;
 use crate::sim::Span;
 use crate::suspicion_level::Fit;
@@ -28,29 +26,39 @@ const LENS_RADIUS: f64 = 25.0;
 const PEAK_MAX: f64 = 150.0;
 
 /// The geometry of one service's curve. It is drawn in `frame`, whose bottom edge is the time axis.
-struct Plot {
+pub(super) struct Plot {
     model: Model,
     fit: Fit,
     frame: Rect,
     /// The gap at the right end of the axis, in microseconds.
     end: f64,
+    /// The height of the tallest possible curve.
+    peak: f64,
     /// The silence at which the failover threshold is reached.
     limit: Span,
 }
 
 impl Plot {
     fn new(detector: &FailureDetector, view: &MonitorView<'_>, frame: Rect) -> Plot {
-        let limit = detector.crossing(&view.watch.gaps, detector.threshold());
-        // Extend the axis only by doubling. If the axis grew in proportion to `limit`, it would
+        let gaps = &view.watch.gaps;
+        let limit = detector.crossing(gaps, detector.threshold());
+        // Extend the axis only by doubling. If the axis grew in proportion to the limit, it would
         // cancel out any widening of the curve, and the viewer would not see the change.
         let mut end = 2.8 * detector.heartbeat.0 as f64;
         while end < limit.0 as f64 {
             end *= 2.0;
         }
-        Plot { model: detector.model, fit: detector.fit(&view.watch.gaps), frame, end, limit }
+        let peak = frame.height.min(PEAK_MAX);
+        Plot { model: detector.model, fit: detector.fit(gaps), frame, end, peak, limit }
     }
 
-    fn on_axis(&self, us: f64) -> Point {
+    /// Returns the plot of `gaps` that may fill all of `frame`, with an axis that ends at `end`.
+    pub(super) fn up_to(detector: &FailureDetector, gaps: &Gaps, frame: Rect, end: Span) -> Plot {
+        let (fit, limit) = (detector.fit(gaps), detector.crossing(gaps, detector.threshold()));
+        Plot { model: detector.model, fit, frame, end: end.0 as f64, peak: frame.height, limit }
+    }
+
+    pub(super) fn on_axis(&self, us: f64) -> Point {
         self.frame.at(self.frame.width * (us / self.end).clamp(0.0, 1.0), self.frame.height)
     }
 
@@ -67,14 +75,13 @@ impl Plot {
     }
 
     /// Returns the area under the curve for gaps longer than `from` microseconds.
-    fn area(&self, from: f64) -> Shape {
+    pub(super) fn area(&self, from: f64) -> Shape {
         let Fit { mean_us, sigma_us, .. } = self.fit;
         let reach = if self.model == Model::Exponential { self.end } else { 4.0 * sigma_us };
         let to = (mean_us + reach).min(self.end);
         let from = from.max(mean_us - reach).min(to);
         let gap = |step: u32| from + (to - from) * f64::from(step) / f64::from(SEGMENTS);
-        let full = self.frame.height.min(PEAK_MAX);
-        let top = |us: f64| self.on_axis(us).offset(0.0, -full * self.height(us));
+        let top = |us: f64| self.on_axis(us).offset(0.0, -self.peak * self.height(us));
         let mut points = vec![self.on_axis(from)];
         points.extend((0..=SEGMENTS).map(gap).map(top));
         points.push(self.on_axis(to));
@@ -163,38 +170,12 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &MonitorView<'_>, space: Rect) -> I
     let period = Item::of_text("period", period);
     let has_room =
         space.contains(period.bounds) && !period.bounds.grown(3.0).overlaps(limit.bounds);
-    let shows_scale = fleet.shot.has_cue(cue::SCALE) && !has_lens;
-    let scale = [(1.0, 40.0), (2.0, 24.0)].into_iter().filter(|_| shows_scale).map(|(phi, up)| {
-        let (span, wording) = (detector.crossing(&view.watch.gaps, phi), format_threshold(phi));
-        let at = plot.on_axis(span.0 as f64).offset(4.0, 4.0 - up);
-        let text = label(at, format!("φ = {wording}"), Color::Ink).anchor(Anchor::Start);
-        Item::of_text(format!("phi-{wording}"), text).shape(plot.vertical_line(span, up)).backdrop()
-    });
     Item::new("curve", space)
         .shape(silence)
         .child(bare_plot(fleet, view, frame))
         .child(limit)
         .children(has_room.then_some(period))
-        .children(scale)
-        .children(newest_gap(fleet, view, &plot))
         .children(has_lens.then(|| lens(space, silence_point, color)))
-}
-
-/// Returns a label for the newest gap if the chapter requests it with the `WIDENED` or `OUTAGE`
-/// cue.
-fn newest_gap(fleet: &Fleet<'_>, view: &MonitorView<'_>, plot: &Plot) -> Option<Item> {
-    let gap = view.gap?;
-    let at = plot.on_axis(gap.0 as f64);
-    let (prefix, anchor, mark) = if fleet.shot.has_cue(cue::WIDENED) {
-        ("new gap", Anchor::Start, Shape::path(at, "M0-30v8").stroke(Color::Warn, 1.5))
-    } else if fleet.shot.has_cue(cue::OUTAGE) {
-        ("ignored", Anchor::End, Sign::Cross.shape(at.offset(-6.0, -12.0), Color::Warn, 0.9))
-    } else {
-        return None;
-    };
-    let above = if anchor == Anchor::End { at.offset(0.0, -30.0) } else { at.offset(-6.0, -38.0) };
-    let text = label(above, format!("{prefix}: {}", seconds(gap)), Color::Warn);
-    Some(Item::of_text("newest", text.anchor(anchor)).shape(mark).backdrop())
 }
 
 /// Draws the magnifying lens, with a line to the current silence on the axis. The tail inside the

@@ -1,12 +1,14 @@
 //! Assembles the scene of the φ accrual detector: the fleet of services, their clients and their
 //! monitor. Chooses the message tracks to draw, and the service to show in the inset panel.
+//!
+//! This overview shows everything. The story's chapters ask for the scene in `close_up/` instead.
 
-use super::layout::Layout;
+use super::layout::{Framing, Layout};
 use super::row::Row;
 use super::{
-    DetectorShot, cue, explanation, inset, latest_outage, machines, messages, monitor, traffic,
+    DetectorShot, close_up, cue, inset, latest_outage, machines, messages, monitor, traffic,
 };
-use crate::draw::{Progress, Room, Scene};
+use crate::draw::{Room, Scene};
 use crate::message::{FIRST, GATEWAY, Level, MONITOR, Message, Note, ORCHESTRATOR, STANDBY};
 use crate::sim::NodeId;
 use crate::{Action, FailureDetector};
@@ -24,27 +26,35 @@ pub(super) fn draw(
     shot: &DetectorShot<'_>,
     room: Room,
 ) -> Option<Scene> {
-    let layout = Layout::new(detector.services, room)?;
+    let framing = match (shot.has_cue(cue::CLOSE_UP), shot.has_cue(cue::TRAFFIC)) {
+        (true, false) => Framing::Board,
+        (true, true) if room != Room::Narrow => Framing::Traffic,
+        _ => Framing::Overview,
+    };
+    let layout = Layout::new(detector.services, room, framing)?;
     let rows = detector.watched().filter_map(|id| Row::new(detector, shot, id)).collect();
     let fleet = Fleet { detector, shot, layout, rows };
     let subject = fleet.subject();
     let mut scene = Scene::new(room);
-    scene.items.extend(fleet.rows.iter().filter_map(|row| monitor::highlight(&fleet, row)));
-    scene.add(machines::gateway_background(&fleet));
-    fleet.add_tracks(&mut scene);
-    traffic::add(&fleet, &mut scene);
-    machines::add(&fleet, &mut scene);
-    scene.add(monitor::monitor(&fleet));
-    let explanation = explanation::from_cues(&fleet, subject);
-    let brief = explanation.as_ref().and_then(|it| it.brief.as_deref());
-    scene.add(inset::inset(&fleet, subject, brief).part_of(subject.id));
-    scene
-        .items
-        .extend(explanation.zip(fleet.layout.explanation()).map(|(it, frame)| it.panel(frame)));
-    for (flight, sent) in shot.flights() {
-        if shot.has_cue(cue::VERDICTS) && flight.progress == Progress::Lost {
-            continue;
-        }
+    if framing == Framing::Overview {
+        add_overview(&fleet, subject, &mut scene);
+    } else {
+        close_up::add(&fleet, subject, &mut scene);
+    }
+    scene.summary = fleet.summary(subject);
+    scene.verdict = Some(fleet.verdict(subject));
+    Some(scene)
+}
+
+fn add_overview(fleet: &Fleet<'_>, subject: &Row<'_>, scene: &mut Scene) {
+    scene.items.extend(fleet.rows.iter().filter_map(|row| monitor::highlight(fleet, row)));
+    scene.add(machines::gateway_background(fleet));
+    fleet.add_tracks(scene);
+    traffic::add(fleet, scene);
+    machines::add(fleet, scene);
+    scene.add(monitor::monitor(fleet));
+    scene.add(inset::inset(fleet, subject).part_of(subject.id));
+    for (flight, sent) in fleet.shot.flights() {
         let track = fleet.layout.track(sent.from, sent.to);
         let content = messages::capsule_content(&fleet.layout, sent.message);
         if matches!(sent.message, Message::Heartbeat { .. }) {
@@ -53,9 +63,6 @@ pub(super) fn draw(
             scene.send(flight, track, content);
         }
     }
-    scene.summary = fleet.summary(subject);
-    scene.verdict = Some(fleet.verdict(subject));
-    Some(scene)
 }
 
 /// Returns the service that a note from `node` is about. That is the service that the note names,
@@ -76,7 +83,7 @@ fn affected_service(node: NodeId, note: &Note) -> Option<NodeId> {
 impl<'s> Fleet<'s> {
     /// Returns the service that the inset panel shows. In order of preference:
     ///
-    /// 1. Service 2, if the story asks for it with `cue::SERVICE_2`.
+    /// 1. The service that the story or the learner asks for with `cue::service`.
     /// 2. A service that the story's text names. Rule 3 breaks ties.
     /// 3. The service with the latest crash, pause or non-routine note.
     /// 4. The service that the monitor heard first.
@@ -94,7 +101,8 @@ impl<'s> Fleet<'s> {
                 _ => None,
             })
         };
-        let cued = self.shot.has_cue(cue::SERVICE_2).then_some(NodeId(FIRST + 1));
+        let is_cued = |id: &NodeId| cue::service(*id).is_some_and(|cue| self.shot.has_cue(cue));
+        let cued = self.rows.iter().map(|row| row.id).find(is_cued);
         let named = || self.shot.named().filter(|id| id.0 >= FIRST);
         let mentioned = named().find(|id| Some(*id) == latest).or_else(|| named().next());
         let id = cued.or(mentioned).or(latest).or_else(first_heard);

@@ -1,61 +1,43 @@
 //! The inset: a detail panel that shows how the monitor judges one service. It has a picture and a
-//! conclusion, such as "Timed out, declared dead". The picture is a bell curve, bars that grow
-//! toward a timeout, or a comparison of three φ thresholds. `curve.rs` draws the bell curve.
+//! conclusion, such as "Timed out, declared dead". The picture is a bell curve, which
+//! `curve.rs` draws, or bars that grow toward a timeout.
 
 use super::fleet::Fleet;
 use super::labels::{caption, label, seconds};
 use super::layout::BRIEF_HEIGHT;
-use super::monitor::{format_threshold, phi_equation};
+use super::monitor::phi_equation;
 use super::row::{MonitorView, Row};
 use super::{INSET, cue, curve};
 use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
+use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
 use crate::message::{GapHandling, Level, Note, name};
 use crate::sim::Span;
 use crate::text::odds;
 
-/// A low and a high failover threshold, drawn beside the configured one for comparison.
-pub(super) const OTHER_THRESHOLDS: (f64, f64) = (3.0, 16.0);
 /// From this φ on, the inset says "Under 1 gap in a billion" instead of writing out the odds.
-const ODDS_PHI_MAX: f64 = 9.5;
+pub(super) const ODDS_PHI_MAX: f64 = 9.5;
 
 /// The sentence at the bottom of the inset: (alternative wordings from long to short, text color).
 /// The first wording that fits is shown.
 type Conclusion = (Vec<String>, Color);
 
-/// Returns the inset for the service in `row`. In the narrow layout it is a single line, which the
-/// story can replace with the text in `brief`.
-pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> Item {
+/// Returns the inset for the service in `row`. In the narrow layout it is a single line.
+pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
     let (frame, service) = (fleet.layout.inset, name(row.id));
     let plot = frame.part(14.0, 30.0, frame.width - 28.0, frame.height - 60.0);
-    let mut title = format!("Heartbeat gaps of {service}");
+    let title = format!("Heartbeat gaps of {service}");
     let (picture, (wordings, color)) = match &row.view {
         None => (None, (vec!["Not being watched".to_string()], Color::Bad)),
-        Some(view) => match expected_silence(fleet, row, view) {
-            Some(next_gap) => {
-                title = "Silence that each threshold allows".to_string();
-                let next_gap_text = seconds(next_gap);
-                let wordings = vec![
-                    format!("Next heartbeat: after {next_gap_text}"),
-                    format!("Back after {next_gap_text}"),
-                ];
-                (Some(threshold_bars(fleet, view, next_gap, plot)), (wordings, Color::Request))
-            }
-            None if fleet.detector.model.is_graded() => {
-                (Some(curve::curve(fleet, view, plot)), phi_conclusion(fleet, view))
-            }
-            None => {
-                let gap = last_gap(fleet, row, view);
-                (Some(timeout_bars(fleet, view, gap, plot)), timeout_conclusion(fleet, view, gap))
-            }
-        },
+        Some(view) if fleet.detector.model.is_graded() => {
+            (Some(curve::curve(fleet, view, plot)), phi_conclusion(fleet, view))
+        }
+        Some(view) => {
+            let gap = last_gap(fleet, row, view);
+            (Some(timeout_bars(fleet, view, gap, plot)), timeout_conclusion(fleet, view, gap))
+        }
     };
     if fleet.layout.is_narrow() {
         let plate = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
-        if let Some(text) = brief {
-            let text = label(frame.center(), text, Color::Request);
-            return Item::new(INSET, frame).shapes([plate, text]);
-        }
         let has_curve = fleet.detector.model.is_graded();
         let view = row.view.as_ref().filter(|_| has_curve);
         let sketch =
@@ -78,23 +60,14 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> It
 
 fn phi_conclusion(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Conclusion {
     let phi = phi_equation(view);
-    let (gaps, has) = (&view.watch.gaps, |cue: &str| fleet.shot.has_cue(cue));
+    let gaps = &view.watch.gaps;
     let bootstrapped = curve::bootstrap_count(fleet.detector, gaps);
     let wordings = match view.suspicion {
-        _ if has(cue::SCALE) && view.alarm().is_none() => {
-            vec!["A rarer silence has a higher φ".to_string(), "1 gap in 10 is φ = 1".to_string()]
-        }
-        _ if has(cue::WIDENED) && !fleet.layout.is_narrow() => {
-            vec!["The long gap widens the curve".to_string()]
-        }
-        _ if has(cue::OUTAGE) => {
+        _ if fleet.shot.has_cue(cue::OUTAGE) => {
             vec!["An outage is not a normal gap".to_string(), "outage gap ignored".to_string()]
         }
         ..0.3 if bootstrapped > 0 && bootstrapped == gaps.iter().len() => {
             vec!["Only guesses, no gap measured".to_string(), "only guesses so far".to_string()]
-        }
-        _ if has(cue::LEARNING) => {
-            vec!["Steady gaps narrow the curve".to_string(), "the curve narrows".to_string()]
         }
         ..0.3 => {
             let limit = fleet.detector.crossing(&view.watch.gaps, fleet.detector.threshold());
@@ -142,7 +115,7 @@ fn timeout_conclusion(fleet: &Fleet<'_>, view: &MonitorView<'_>, gap: Option<Spa
 
 /// Returns a bar of the given `width` that extends to the right from `start`. It is labeled with
 /// the duration `span`, inside the bar if that is wide enough and beside it otherwise.
-pub(super) fn bar(key: &str, start: Point, width: f64, span: Span, color: Color) -> Item {
+fn bar(key: &str, start: Point, width: f64, span: Span, color: Color) -> Item {
     let frame = Rect::new(start.x, start.y - 10.0, width.max(2.0), 20.0);
     let at = start.offset(if width < 56.0 { width + 6.0 } else { 8.0 }, 0.0);
     Item::new(key, Rect { width: width.max(112.0), ..frame })
@@ -176,46 +149,4 @@ fn timeout_bars(fleet: &Fleet<'_>, view: &MonitorView<'_>, gap: Option<Span>, pl
         .children(last)
         .child(bar("silence", row(1.0), width(view.silence), view.silence, color))
         .child(Item::new("limit", plot).shapes([line, text]).backdrop())
-}
-
-/// Predicts the full silence of a service that is paused for garbage collection, if it is not
-/// replaced. Returns `None` unless the service is suspected and the `THRESHOLDS` cue is set.
-fn expected_silence(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>) -> Option<Span> {
-    let Fleet { shot, detector, .. } = fleet;
-    if !shot.has_cue(cue::THRESHOLDS) || view.watch.level != Level::Suspected {
-        return None;
-    }
-    let resumes = shot.notes().iter().rev().find_map(|(event, node, note)| match note {
-        Note::Collecting { span } if *node == row.id => {
-            Some(shot.trace.record(*event).time.after(*span))
-        }
-        _ => None,
-    })?;
-    let left = resumes.0.checked_sub(shot.now().0)?;
-    Some(Span(view.silence.0 + left + detector.delay.0))
-}
-
-/// Returns bars for the silence that a low, the configured and a high threshold each tolerate. A
-/// line marks when the next heartbeat would arrive.
-fn threshold_bars(fleet: &Fleet<'_>, view: &MonitorView<'_>, next_gap: Span, plot: Rect) -> Item {
-    let configured = fleet.detector.threshold();
-    let limit = |phi: f64| fleet.detector.crossing(&view.watch.gaps, phi);
-    let longest = limit(OTHER_THRESHOLDS.1).max(next_gap).0 as f64;
-    let width = |span: Span| span.0 as f64 / longest * (plot.width - 128.0);
-    let left = plot.x + 48.0;
-    let mut item = Item::new("thresholds", plot);
-    for (row, phi) in (0_u8..).zip([OTHER_THRESHOLDS.0, configured, OTHER_THRESHOLDS.1]) {
-        let (y, limit) = (plot.y + 13.0 + 25.0 * f64::from(row), limit(phi));
-        let (result, color) =
-            if limit < next_gap { ("too short", Color::Bad) } else { ("enough", Color::Answer) };
-        let name = caption(Point::new(plot.x, y), format!("φ = {}", format_threshold(phi)));
-        let name = if row == 1 { name.bold().fill(Color::Ink) } else { name };
-        item = item
-            .shapes([name, label(Point::new(plot.right(), y), result, color).anchor(Anchor::End)])
-            .child(bar(&format!("bar-{row}"), Point::new(left, y), width(limit), limit, color));
-    }
-    let top = Point::new(left + width(next_gap), plot.y + 14.0);
-    let line = Shape::path(top, "M0 0v62").stroke(Color::Request, 2.0).dash(Dash::Dashed);
-    let heart = Sign::Heart.shape(top.offset(0.0, -4.0), Color::Request, 1.0);
-    item.child(Item::new("back", plot).shapes([line, heart]).backdrop())
 }

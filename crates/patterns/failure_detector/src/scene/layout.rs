@@ -11,12 +11,22 @@ use crate::sim::NodeId;
 
 /// The height of a brief inset, which has a title and one sentence but no plot.
 pub(super) const BRIEF_HEIGHT: f64 = 56.0;
-/// The height that the explanation panel, below the gateway, needs for its title and three lines.
-const EXPLANATION_HEIGHT: f64 = 85.0;
 /// The width of the orchestrator, which has room for its name and its state.
 const ORCHESTRATOR_WIDTH: f64 = 184.0;
 
+/// The division of the scene between the machines and the monitor.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub(super) enum Framing {
+    /// Every service has its clients, and a row in the monitor.
+    Overview,
+    /// The clients and the gateway are shown, and the monitor has the scene's full height.
+    Traffic,
+    /// The monitor takes about two thirds of the scene.
+    Board,
+}
+
 pub(super) struct Layout {
+    pub(super) framing: Framing,
     pub(super) room: Room,
     /// The distance from one service's row (or column) to the next.
     pub(super) pitch: f64,
@@ -74,8 +84,11 @@ const PRESENTING: Rows = Rows {
 };
 
 impl Layout {
-    pub(super) fn new(services: u16, room: Room) -> Option<Layout> {
+    pub(super) fn new(services: u16, room: Room, framing: Framing) -> Option<Layout> {
         match room {
+            _ if framing != Framing::Overview => {
+                (services <= 4).then(|| Layout::close_up(services, room, framing))
+            }
             Room::Wide => Layout::rows(services, room, &WIDE),
             Room::Presenting => Layout::rows(services, room, &PRESENTING),
             Room::Narrow => (services <= 4).then(|| Layout::columns(services)),
@@ -105,6 +118,7 @@ impl Layout {
         let gateway_top = rows.first_y - 46.0;
         let gateway_height = standby.bottom() + 4.0 - gateway_top;
         Some(Layout {
+            framing: Framing::Overview,
             room,
             pitch,
             gateway: Rect::new(rows.gateway.0, gateway_top, rows.gateway.1, gateway_height),
@@ -120,6 +134,7 @@ impl Layout {
     fn columns(services: u16) -> Layout {
         let pitch = 280.0 / f64::from(services);
         Layout {
+            framing: Framing::Overview,
             room: Room::Narrow,
             pitch,
             gateway: Rect::new(4.0, 36.0, 352.0, 36.0),
@@ -132,17 +147,59 @@ impl Layout {
         }
     }
 
-    pub(super) fn is_narrow(&self) -> bool {
-        self.room == Room::Narrow
+    /// Returns the layout of the story's scene, which has no inset.
+    fn close_up(services: u16, room: Room, framing: Framing) -> Layout {
+        let (rows, pitch, first_y, height, board_x) = match room {
+            Room::Wide => (&WIDE, 56.0, 112.0, 42.0, 350.0),
+            Room::Presenting => (&PRESENTING, 44.0, 92.0, 34.0, 304.0),
+            Room::Narrow => return Layout::narrow_close_up(services),
+        };
+        let area = room.area().grown(-7.0);
+        let has_traffic = framing == Framing::Traffic;
+        let (x, monitor_x) =
+            if has_traffic { (rows.service.0, rows.monitor_x) } else { (area.x, board_x) };
+        let blade = |y: f64| Rect::new(x, y - height / 2.0, rows.service.1, height);
+        let standby = blade(first_y + pitch * f64::from(services));
+        let (gateway, orchestrator) = if has_traffic {
+            let (top, left) = (first_y - 52.0, monitor_x - 200.0 - ORCHESTRATOR_WIDTH);
+            (
+                Rect::new(rows.gateway.0, top, rows.gateway.1, standby.bottom() + 4.0 - top),
+                Rect::new(left, area.bottom() - 30.0, ORCHESTRATOR_WIDTH, 30.0),
+            )
+        } else {
+            (blade(first_y - pitch), blade(standby.center().y + pitch))
+        };
+        Layout {
+            framing,
+            room,
+            pitch,
+            gateway,
+            standby,
+            orchestrator,
+            monitor: Rect::new(monitor_x, area.y, area.right() - monitor_x, area.height),
+            inset: Rect::default(),
+            on_call: Rect::new(monitor_x - 78.0, area.bottom() - 116.0, 54.0, 116.0),
+            first_service: blade(first_y),
+        }
     }
 
-    /// Returns the area for the explanation panel, in the free corner below the gateway. Returns
-    /// `None` if that corner is too small or the layout is narrow.
-    pub(super) fn explanation(&self) -> Option<Rect> {
-        // `monitor.y` equals the outer margin, so it also serves as the panel's left edge.
-        let (x, y) = (self.monitor.y, self.gateway.bottom() + 6.0);
-        let frame = Rect::new(x, y, self.orchestrator.x - 6.0 - x, self.inset.bottom() - y);
-        (!self.is_narrow() && frame.height >= EXPLANATION_HEIGHT).then_some(frame)
+    fn narrow_close_up(services: u16) -> Layout {
+        let columns = Layout::columns(services);
+        Layout {
+            framing: Framing::Board,
+            gateway: Rect::new(289.0, 2.0, 67.0, 19.0),
+            standby: Rect::new(289.0, 23.0, 67.0, 19.0),
+            orchestrator: Rect::new(262.0, 44.0, 94.0, 19.0),
+            monitor: Rect::new(4.0, 102.0, 352.0, 215.0),
+            inset: Rect::default(),
+            on_call: Rect::new(304.0, 65.0, 52.0, 35.0),
+            first_service: Rect { y: 4.0, ..columns.first_service },
+            ..columns
+        }
+    }
+
+    pub(super) fn is_narrow(&self) -> bool {
+        self.room == Room::Narrow
     }
 
     pub(super) fn service(&self, id: NodeId) -> Rect {
@@ -162,6 +219,7 @@ impl Layout {
     fn row_track(&self, from: NodeId, to: NodeId) -> Track {
         let Layout { monitor, gateway, orchestrator, standby, .. } = *self;
         let (hub, at) = (gateway.center().x, Point::new);
+        // Without a tall inset beside it, the orchestrator lies to the left of the services.
         let is_brief = self.inset.height <= BRIEF_HEIGHT;
         let orchestrator_edge = at(orchestrator.right(), orchestrator.center().y);
         match (from, to) {
@@ -169,6 +227,9 @@ impl Layout {
                 let y = monitor.y + 16.0;
                 let start = Track::from(at(monitor.x, y)).line_to(at(hub + 20.0, y));
                 start.curve_to(at(hub, y), at(hub, y), at(hub, gateway.y))
+            }
+            (MONITOR, ORCHESTRATOR) if self.framing != Framing::Overview => {
+                Track::from(at(monitor.x, orchestrator_edge.y)).line_to(orchestrator_edge)
             }
             (MONITOR, ORCHESTRATOR) => {
                 let start = at(monitor.x, monitor.bottom() - 8.0);

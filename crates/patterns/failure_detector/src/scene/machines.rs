@@ -48,7 +48,13 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
 }
 
 /// Returns a machine, drawn as a blade server. Passing [`Color::Soft`] as `color` draws it as idle.
-fn blade(key: &str, frame: Rect, name: &str, color: Color, outage: Option<Outage>) -> Item {
+pub(super) fn blade(
+    key: &str,
+    frame: Rect,
+    name: &str,
+    color: Color,
+    outage: Option<Outage>,
+) -> Item {
     let hull = Shape::rect(frame, (frame.height / 3.0).min(9.0));
     let (hull, light) = match outage {
         Some((_, Color::Bad, _)) => (hull.tinted(Color::Bad).dash(Dash::Dashed), Color::Bad),
@@ -102,7 +108,7 @@ pub(super) fn gateway_background(fleet: &Fleet<'_>) -> Item {
     ])
 }
 
-fn gateway(fleet: &Fleet<'_>) -> Item {
+pub(super) fn gateway(fleet: &Fleet<'_>) -> Item {
     let frame = fleet.layout.gateway;
     let outage = things::outage(fleet.shot.status(GATEWAY));
     let (ink, dash) = outage.map_or((Color::Ink, Dash::Solid), |it| (it.1, Dash::Dashed));
@@ -140,7 +146,7 @@ fn connection_marks(fleet: &Fleet<'_>, row: &Row<'_>) -> Vec<Item> {
     wave.into_iter().chain([text]).collect()
 }
 
-fn on_call(fleet: &Fleet<'_>) -> Item {
+pub(super) fn on_call(fleet: &Fleet<'_>) -> Item {
     let Layout { on_call: frame, .. } = fleet.layout;
     let is_ringing = fleet.rows.iter().any(|row| row.alarm().is_some());
     let has_person = frame.height > 110.0;

@@ -1,8 +1,8 @@
 //! Chooses the scene to draw: `fleet` for the φ accrual detector, or `group` for SWIM. Also lists
 //! the cues with which a chapter asks a scene to show something extra.
 
+mod close_up;
 mod curve;
-mod explanation;
 mod fleet;
 mod group;
 mod inset;
@@ -24,37 +24,55 @@ use crate::lesson::Shot;
 use crate::run::trace::StretchKind;
 use crate::sim::NodeId;
 
+pub(super) use monitor::phi_at;
 pub(super) use poster::poster;
 
 /// Cues: names with which a chapter of the story asks the scene to show something extra.
 ///
 /// A *gap* is the time between two heartbeats, and a *silence* is the time since the last one.
 pub(super) mod cue {
-    /// Makes the inset (the detail panel) always show Service 2.
+    use crate::message::FIRST;
+    use crate::sim::NodeId;
+
+    /// The cues of all services, separated by spaces.
+    const SERVICES: &str = "service-1 service-2 service-3 service-4 service-5 service-6 service-7 \
+        service-8 service-9 service-10 service-11 service-12 service-13 service-14 service-15 \
+        service-16";
+
+    /// Returns the cue that makes the inset show the service `id`.
+    pub(crate) fn service(id: NodeId) -> Option<&'static str> {
+        SERVICES.split(' ').nth(id.0.checked_sub(FIRST)?.into())
+    }
+
+    /// Replaces the overview with the close-up, which follows only the services of the part.
+    pub(crate) const CLOSE_UP: &str = "close-up";
+    /// Adds the clients, the gateway and the monitor's orders to the close-up. The narrow layout
+    /// has no room for them there, and shows the overview.
+    pub(crate) const TRAFFIC: &str = "traffic";
+    /// Follows Service 2.
     pub(crate) const SERVICE_2: &str = "service-2";
-    /// Explains the gateway, the standby and the orchestrator.
+    /// Follows Service 2 and Service 3.
+    pub(crate) const PAIR: &str = "pair";
+    /// Follows all services, and says what the monitor and the standby are for.
     pub(crate) const ROLES: &str = "roles";
-    /// Explains the terms gap and silence.
-    pub(crate) const TERMS: &str = "terms";
-    /// Shows the cost of a longer timeout.
+    /// Shows heartbeats and silence on a timeline, in place of the bell curve.
+    pub(crate) const TIMELINE: &str = "timeline";
+    /// States the cost of a longer timeout.
     pub(crate) const LONG_TIMEOUT: &str = "long-timeout";
-    /// Explains the dots and the failover mark in the plot of the gaps, and hides φ, which the
-    /// story has not introduced yet.
+    /// Explains the dots under the curve, and hides φ, which the story has not introduced yet.
     pub(crate) const LEARNING: &str = "learning";
+    /// Marks the silences at which φ is 1 and 2.
+    pub(crate) const SCALE: &str = "scale";
     /// Marks the newest gap, and shows how that gap changed the silence needed for a failover.
     pub(crate) const WIDENED: &str = "widened";
-    /// Marks the newest gap as an outage, which is not added to the sampling window.
+    /// Marks the gap of an outage, which is not added to the sampling window.
     pub(crate) const OUTAGE: &str = "outage";
     /// Announces that Service 2 will crash and that Service 3 will pause.
     pub(crate) const PREVIEW: &str = "preview";
-    /// Lists the silences after which services were suspected, and hides lost messages.
-    pub(crate) const VERDICTS: &str = "verdicts";
+    /// Compares two failover thresholds for a paused and a crashed service.
+    pub(crate) const THRESHOLDS: &str = "thresholds";
     /// Shows how systems limit the harm of false alarms.
     pub(crate) const REMEDIES: &str = "remedies";
-    /// Marks the silences at which φ is 1 and 2.
-    pub(crate) const SCALE: &str = "scale";
-    /// Compares three failover thresholds for a paused service.
-    pub(crate) const THRESHOLDS: &str = "thresholds";
 }
 
 /// The item key of the inset (the detail panel). All kinds of inset use the same key.

@@ -5,9 +5,9 @@
 //! Each heartbeat is a heart that slides along the timeline as it ages. The drawing uses only
 //! information that the monitor has.
 
-use super::cue;
 use super::fleet::Fleet;
 use super::labels::{caption, label, seconds};
+use super::layout::Layout;
 use super::row::{MonitorView, Row, monitor_status};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
@@ -73,9 +73,6 @@ fn gauge_fraction(detector: &FailureDetector, suspicion: f64) -> f64 {
 
 /// Returns the thresholds, highest first.
 fn marks(fleet: &Fleet<'_>) -> Vec<ThresholdMark> {
-    if fleet.shot.has_cue(cue::LEARNING) {
-        return Vec::new();
-    }
     let detector = fleet.detector;
     let (name, value) = match detector.model {
         Model::Timeout => ("timeout", detector.timeout.to_string()),
@@ -155,8 +152,7 @@ fn gauge(frame: Rect, filled: Rect, view: &MonitorView<'_>) -> Item {
 }
 
 fn reading_at(fleet: &Fleet<'_>, view: &MonitorView<'_>, at: Point, anchor: Anchor) -> Item {
-    let hides_phi = fleet.shot.has_cue(cue::LEARNING) && view.alarm().is_none();
-    let value = if hides_phi { "alive".to_string() } else { reading(fleet.detector, view) };
+    let value = reading(fleet.detector, view);
     let text = match view.alarm() {
         Some(color) => label(at, value, color),
         None => caption(at, value),
@@ -164,13 +160,47 @@ fn reading_at(fleet: &Fleet<'_>, view: &MonitorView<'_>, at: Point, anchor: Anch
     Item::of_text("reading", text.anchor(anchor))
 }
 
+/// Returns the number of heartbeat intervals that a row's timeline covers.
+fn periods_shown(layout: &Layout) -> u32 {
+    if layout.room == Room::Wide { 3 } else { 2 }
+}
+
+/// Returns the left end and the width of the gauge in a row.
+fn gauge_extent(layout: &Layout) -> (f64, f64) {
+    let x = layout.monitor.x + 18.0 + PERIOD_LENGTH.0 * f64::from(periods_shown(layout)) + 28.0;
+    (x, layout.monitor.right() - 58.0 - x)
+}
+
+/// Returns the value of φ whose mark lies at the point `at`. The narrow layout has only labels.
+pub(crate) fn phi_at(detector: &FailureDetector, room: Room, at: Point) -> Option<f64> {
+    let layout = Layout::new(detector.services, room).filter(|it| !it.is_narrow())?;
+    let (x, width) = gauge_extent(&layout);
+    Some((at.x - x - GAUGE_THICKNESS) / (width - GAUGE_THICKNESS) * PHI_MAX)
+}
+
+/// Returns the items of a threshold. In free play they can be clicked, so each of its `texts` and
+/// its `line` has bounds of its own.
+fn mark_items(
+    fleet: &Fleet<'_>,
+    name: &str,
+    line: Option<(Rect, [Shape; 2])>,
+    texts: Vec<Shape>,
+) -> Vec<Item> {
+    if !fleet.shot.has_cue(crate::live::CUE) {
+        let shapes = line.into_iter().flat_map(|(_, shapes)| shapes).chain(texts);
+        return vec![Item::new(name, fleet.layout.monitor).shapes(shapes).backdrop()];
+    }
+    let line = line.map(|(grip, shapes)| Item::new(name, grip).shapes(shapes));
+    let texts = (1..).zip(texts).map(|(at, text)| Item::of_text(&format!("{name}-{at}"), text));
+    line.into_iter().chain(texts).map(Item::backdrop).collect()
+}
+
 fn row_monitor(fleet: &Fleet<'_>) -> Item {
     let Fleet { layout, detector, .. } = fleet;
     let frame = layout.monitor;
-    let periods_shown: u32 = if layout.room == Room::Wide { 3 } else { 2 };
+    let periods_shown = periods_shown(layout);
     let (now_x, timeline_length) = (frame.x + 18.0, PERIOD_LENGTH.0 * f64::from(periods_shown));
-    let gauge_x = now_x + timeline_length + 28.0;
-    let gauge_width = frame.right() - 58.0 - gauge_x;
+    let (gauge_x, gauge_width) = gauge_extent(layout);
     let along = |share: f64| GAUGE_THICKNESS + share * (gauge_width - GAUGE_THICKNESS);
     let mut item =
         things::server("monitor", frame, "Monitor", Color::Ink, monitor_status(fleet.shot));
@@ -222,8 +252,9 @@ fn row_monitor(fleet: &Fleet<'_>) -> Item {
             label(Point::new(right, axis_y - 16.0), text_label, mark.color).anchor(Anchor::End);
         right -= width + 8.0;
         let pointer = Shape::path(top, "M-6-6h12L0 3z").solid(mark.color);
-        let mark = Item::new(mark.name, frame).shapes([line.dash(Dash::Dashed), pointer, title]);
-        item = item.child(mark.backdrop());
+        let grip = Rect::new(x - 8.0, axis_y - 6.0, 16.0, height + 6.0);
+        let line = Some((grip, [line.dash(Dash::Dashed), pointer]));
+        item = item.children(mark_items(fleet, mark.name, line, vec![title]));
     }
     item
 }
@@ -260,7 +291,7 @@ fn column_monitor(fleet: &Fleet<'_>) -> Item {
     for (mark, y) in marks.iter().zip([46.0, 80.0]) {
         let lines =
             [label(side(y), mark.name, mark.color), label(side(y + 14.0), &mark.value, mark.color)];
-        item = item.child(Item::new(mark.name, frame).shapes(lines).backdrop());
+        item = item.children(mark_items(fleet, mark.name, None, lines.into()));
     }
     for row in &fleet.rows {
         let Some(view) = &row.view else { continue };

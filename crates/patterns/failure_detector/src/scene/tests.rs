@@ -8,7 +8,7 @@ use crate::draw::{Item, Room, Scene};
 use crate::lesson::{AnyLesson, Direction, Entry};
 use crate::link::Link;
 use crate::run::Trace;
-use crate::sim::Span;
+use crate::sim::{NodeId, Span};
 use view::stage;
 
 fn run(query: &str) -> Trace {
@@ -52,26 +52,26 @@ fn assert_shows(scene: &Scene, expected: &[&str]) {
 #[test]
 fn every_part_shows_the_words_and_figures_of_its_text() {
     let parts: &[(&str, &[&str])] = &[
-        ("four-services", &["Clients", "Gateway", "Service 4", "Monitor", "Standby"]),
-        ("still-alive", &["timeout 1.5 s", "last gap", "1.00 s"]),
-        ("slow-network", &["slow", "♥"]),
-        ("declared-dead", &["dead", "♥", "Fail over Service 2", "Replace Service 2"]),
-        ("needless-restart", &["Service 2 starting", "0.10 s too late", "timeout 5 s", "5.00 s"]),
-        ("no-fixed-timeout", &["No fixed timeout", "Only guesses", "failover at 2.40 s"]),
-        ("learn-normal", &["gaps of Service 2", "failover at 1.89 s"]),
-        ("suspicion-number", &["φ = 1: only 1 gap in 10 ", "φ = 2: only 1 gap in 100 "]),
-        ("slow-again", &["slow", "On call"]),
-        ("suspicious", &["silent 1.49 s", "1 gap in 1,000, so φ = 3.0", "Alerted"]),
-        ("adapts", &["new gap: 1.60 s", "φ 0.0", "failover at 2.59 s", "1.89 s", "On call"]),
-        ("real-crash", &["Service 3 crashed", "no answer", "A normal silence"]),
+        ("four-services", &["Clients", "Gateway", "Service 4 is alive", "standby can take over"]),
+        ("still-alive", &["timeout 1.50 s", "gap 1.00 s", "dead and replaced"]),
+        ("slow-network", &["slow network", "Heartbeat"]),
+        ("declared-dead", &["still get answers", "Fail over Service 2", "Replace Service 2"]),
+        ("needless-restart", &["Service 2 starting", "0.10 s too late", "5 s timeout"]),
+        ("no-fixed-timeout", &["No fixed timeout", "guess", "failover after 2.40 s"]),
+        ("learn-normal", &["gaps of Service 2", "measured gap", "failover after 1.89 s"]),
+        ("suspicion-number", &["φ = 1: 1 gap in 10 is over 1.20 s", "φ = 2: 1 gap in 100 "]),
+        ("slow-again", &["slow network", "On call"]),
+        ("suspicious", &["silent 1.49 s", "1 gap in 1,000 is this long: φ = 3.0", "Alerted"]),
+        ("adapts", &["new gap: 1.60 s", "failover after 2.59 s", "before: 1.89 s", "On call"]),
+        ("real-crash", &["Service 3 crashed", "get no answers", "sees only silence"]),
         ("sure-enough", &["silent 1.63 s", "φ = 8.0", "Fail over Service 3", "Replace Service 3"]),
-        ("standby-serves", &["waited 1.65 s", "Service 3 starting"]),
-        ("back-to-normal", &["Fail back Service 3", "failover at 1.63 s", "ignored"]),
-        ("same-monitor", &["failover at φ = 8", "Service 2 will crash", "will only pause"]),
-        ("crash-and-pause", &["Service 2 crashed", "Service 3 paused"]),
-        ("same-silence", &["(crashed): dead after 1.89 s", "(paused): dead after 1.89 s"]),
-        ("no-right-threshold", &["waited 1.64 s", "φ = 16 enough", "2.06 s", "2.08 s"]),
-        ("plan-for-false-alarms", &["I am alive", "late write", "rejected"]),
+        ("standby-serves", &["waited 1.65 s", "Service 3 starting", "has taken over"]),
+        ("back-to-normal", &["Fail back Service 3", "outage of 2.91 s: ignored"]),
+        ("same-monitor", &["will crash", "will only pause"]),
+        ("crash-and-pause", &["Service 2 crashed", "Service 3 paused", "no heartbeats"]),
+        ("same-silence", &["both count as dead", "dead after 1.89 s"]),
+        ("no-right-threshold", &["after 2.08 s", "2.30 s φ = 16 spared", "wait 1.64 s", "2.06 s"]),
+        ("plan-for-false-alarms", &["Are you alive?", "late write", "rejected"]),
     ];
     let count: usize = STORYBOARD.chapters.iter().map(|it| it.parts.len()).sum();
     assert_eq!(parts.len(), count);
@@ -80,12 +80,37 @@ fn every_part_shows_the_words_and_figures_of_its_text() {
             assert_shows(&scene_of_part(id, room), expected);
         }
     }
-    assert_shows(&scene_of_part("adapts", Room::Narrow), &["Service 2: failover after 2.59 s"]);
+    assert_shows(&scene_of_part("adapts", Room::Narrow), &["failover after 2.59 s"]);
     assert_shows(&scene_of_part("suspicious", Room::Narrow), &["1 gap in 1,000", "Alerted"]);
 }
 
 #[test]
-fn the_inset_stays_on_service_2_until_service_3_crashes() {
+fn every_moment_of_every_chapter_is_laid_out_with_all_nodes() {
+    for chapter in STORYBOARD.chapters {
+        let trace = run(chapter.query);
+        for (event, room) in (0..=trace.last()).flat_map(|it| Room::ALL.map(|room| (it, room))) {
+            let direction = STORYBOARD.direction(chapter, event, "");
+            let scene = stage::scene(&trace, event, room, &direction).expect("a scene");
+            assert_eq!(scene.layout_problems(), [""; 0], "{} at {event}, {room:?}", chapter.title);
+            assert!((0..).take(trace.cast.len()).all(|id| scene.node(NodeId(id)).is_some()));
+        }
+    }
+}
+
+#[test]
+fn a_part_about_the_curve_gives_the_monitor_most_of_the_scene_and_hides_the_clients() {
+    for (id, room) in
+        ["learn-normal", "adapts"].into_iter().flat_map(|id| Room::ALL.map(|it| (id, it)))
+    {
+        let scene = scene_of_part(id, room);
+        let (monitor, all) = (scene.item("monitor").expect("the monitor").bounds, room.area());
+        assert!(monitor.overlap(all) > 0.6 * all.width * all.height, "{id}, {room:?}");
+        assert!(scene.item("client-2").is_none());
+    }
+}
+
+#[test]
+fn the_monitor_stays_on_service_2_until_service_3_crashes() {
     let chapter = &STORYBOARD.chapters[1];
     let trace = run(chapter.query);
     for event in 0..74 {

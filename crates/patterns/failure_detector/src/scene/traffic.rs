@@ -37,7 +37,7 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
     }
 }
 
-fn client(layout: &Layout, row: &Row<'_>) -> Item {
+pub(super) fn client(layout: &Layout, row: &Row<'_>) -> Item {
     let service = layout.service(row.id).center();
     let (center, scale) = if layout.is_narrow() {
         (Point::new(service.x, 17.0), 0.5)
@@ -106,7 +106,7 @@ fn route(fleet: &Fleet<'_>, row: &Row<'_>) -> (Track, Option<Point>) {
     (track.line_to(end), Some(first))
 }
 
-fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
+pub(super) fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
     let (track, switch) = route(fleet, row);
     let (color, state) = match row.current_downtime {
         Some(_) => (Color::Bad, "failing"),
@@ -132,7 +132,7 @@ fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
 }
 
 /// Minimum total wait that is still shown after a failover. Clients would not notice a shorter one.
-const MIN_SHOWN_DOWNTIME: Span = Span(100_000);
+pub(super) const MIN_SHOWN_DOWNTIME: Span = Span(100_000);
 
 /// Returns the label that says how long a service's clients have been waiting for answers. While
 /// the standby serves them, the label shows the total of their past waits, if there is room.

@@ -17,7 +17,7 @@ use crate::text::{self, short_duration};
 use crate::{Asked, Moment};
 
 /// The state of a step of the plan.
-enum StepState {
+pub(super) enum StepState {
     /// No query has been sent.
     Idle,
     Waiting,
@@ -113,7 +113,7 @@ fn scan_title(ctx: &SceneContext<'_>, source: u8) -> Vec<String> {
     long.into_iter().chain(["Scan".to_string()]).collect()
 }
 
-fn scan_state(ctx: &SceneContext<'_>, source: u8) -> StepState {
+pub(super) fn scan_state(ctx: &SceneContext<'_>, source: u8) -> StepState {
     let split = &ctx.lesson.split;
     if !split.queried.contains(&source) {
         return StepState::Unused(if split.pruned.contains(&source) {
@@ -151,7 +151,7 @@ fn scan_state(ctx: &SceneContext<'_>, source: u8) -> StepState {
 
 /// Returns the box for a step of the plan, which is dashed until its rows arrive. A frame that is
 /// less than 30 units high gets one line of text instead of two.
-fn step(key: &str, frame: Rect, title: Vec<String>, state: StepState) -> Item {
+pub(super) fn step(key: &str, frame: Rect, title: Vec<String>, state: StepState) -> Item {
     let outline = Shape::rect(frame, 8.0);
     let dashed = outline.clone().stroke(Color::Edge, 1.5).dash(Dash::Dashed);
     let face = frame.part(3.0, 2.0, frame.width - 6.0, frame.height - 4.0);
@@ -207,7 +207,7 @@ fn copy_cylinder(ctx: &SceneContext<'_>, source: u8) -> Item {
 }
 
 /// Returns a line along which rows flow. It is solid if `color` is given, and dashed otherwise.
-fn flow_line(track: &Track, color: Option<Color>) -> Shape {
+pub(super) fn flow_line(track: &Track, color: Option<Color>) -> Shape {
     let line = track.trail(1.0, Color::Edge);
     color
         .map_or(line.clone().stroke(Color::Edge, 1.5).dash(Dash::Dashed), |it| line.stroke(it, 2.2))

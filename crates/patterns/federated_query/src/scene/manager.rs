@@ -5,7 +5,7 @@ use super::format::price;
 use super::result::ShownResult;
 use crate::cast::MANAGER;
 use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Color, Item, Shape};
+use crate::draw::{Color, Item, Point, Shape};
 use crate::message::Note;
 use crate::text::short_duration;
 
@@ -13,12 +13,12 @@ const COLOR: Color = Color::Id(3);
 
 /// The manager's speech bubble and facial expression.
 pub(super) struct Speech {
-    text: String,
+    pub(super) text: String,
     /// A line for layouts without a speech bubble. Set only if the manager is selling or has sold
     /// shares, or if her laptop is crashed or paused.
     pub(super) summary: Option<String>,
     pub(super) color: Color,
-    mood: Mood,
+    pub(super) mood: Mood,
 }
 
 impl Speech {
@@ -88,13 +88,17 @@ fn result_speech<'s>(ctx: &SceneContext<'s>, shown: &ShownResult<'s>) -> Option<
     })
 }
 
+pub(super) fn figure(feet: Point, name: &str, mood: Mood) -> Item {
+    let mut person = things::person("manager", feet, name, (COLOR, Outfit::Casual), mood);
+    person.shapes.insert(0, Shape::path(feet, "M-17-22v-17a17 17 0 0 1 34 0v17z").fill(COLOR));
+    person
+}
+
 pub(super) fn items(ctx: &SceneContext<'_>, speech: Option<&Speech>) -> Vec<Item> {
     let layout = &ctx.layout;
     let name = if layout.is_narrow() { "" } else { "Manager" };
     let mood = speech.map_or(Mood::Plain, |it| it.mood);
-    let mut person = things::person("manager", layout.feet, name, (COLOR, Outfit::Casual), mood);
-    let hair = Shape::path(layout.feet, "M-17-22v-17a17 17 0 0 1 34 0v17z").fill(COLOR);
-    person.shapes.insert(0, hair);
+    let mut person = figure(layout.feet, name, mood);
     if layout.is_narrow() {
         person.shapes.retain(|shape| shape.as_text().is_none());
         person.bounds.height = 56.0;

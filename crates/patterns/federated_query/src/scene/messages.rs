@@ -9,7 +9,9 @@ use super::timeline::{Attempt, Outcome};
 use super::{SceneContext, format};
 use crate::cast::{ENGINE, MANAGER};
 use crate::central_copy::COPY_EVERY;
-use crate::draw::{Anchor, CapsuleContent, Color, Item, Progress, Scene, Shape, Sign, things};
+use crate::draw::{
+    Anchor, CapsuleContent, Color, Flight, Item, Point, Progress, Scene, Shape, Sign, Track, things,
+};
 use crate::message::{Message, Note, Why};
 use crate::sim::{NodeId, Span};
 use crate::text;
@@ -64,7 +66,11 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
 /// would overlap another item or leave the canvas.
 pub(super) fn add_outcomes(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let attempts = ctx.timeline.as_ref().map_or(&[][..], |timeline| &timeline.attempts);
-    let outcomes = attempts.iter().rev().filter_map(|attempt| outcome(ctx, attempt));
+    let outcomes = attempts.iter().rev().filter_map(|attempt| {
+        let (source, replica) =
+            (ctx.lesson.source_of(attempt.to), ctx.lesson.replica_of(attempt.to));
+        outcome(ctx, attempt, ctx.layout.label_position(source, replica))
+    });
     for item in outcomes.chain(next_copy(ctx)) {
         let covers =
             |it: &Item| it.key == item.key || (!it.is_backdrop && it.bounds.overlaps(item.bounds));
@@ -74,7 +80,8 @@ pub(super) fn add_outcomes(ctx: &SceneContext<'_>, scene: &mut Scene) {
     }
 }
 
-fn outcome(ctx: &SceneContext<'_>, attempt: &Attempt) -> Option<Item> {
+/// Returns the label for a rejected, failed or retried attempt, centered on `center`.
+pub(super) fn outcome(ctx: &SceneContext<'_>, attempt: &Attempt, center: Point) -> Option<Item> {
     let (label, color, icon) = match (attempt.outcome, attempt.why) {
         (Outcome::TooOld, _) => ("too old", Color::Bad, Sign::Cross),
         (Outcome::TimedOut, _) => ("no reply", Color::Bad, Sign::Cross),
@@ -86,7 +93,6 @@ fn outcome(ctx: &SceneContext<'_>, attempt: &Attempt) -> Option<Item> {
     {
         return None;
     }
-    let center = ctx.layout.label_position(ctx.lesson.source_of(to), ctx.lesson.replica_of(to));
     Some(things::chip(&format!("outcome-{}", to.0), center, label, color, Some(icon)))
 }
 
@@ -111,22 +117,32 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
     for (delivery, sent) in &ctx.deliveries {
         let track = ctx.layout.track(ctx.lesson, sent.from, sent.to);
         let (label, short) = text::capsule(ctx.lesson, sent.message);
-        let content = CapsuleContent::new(label, short);
-        match sent.message {
-            Message::Sold { .. } => scene.send(*delivery, track, content),
-            // Hide an update that would cover the cross on a cut connection. The cross already
-            // shows that the update is lost.
-            Message::Replicate { .. }
-                if ctx.shot.is_cut(sent.from, sent.to)
-                    && (delivery.progress == Progress::Lost || !ctx.layout.is_stacked()) => {}
-            Message::Replicate { .. } => {
-                scene.deliver(*delivery, track, content.colored(Color::Soft))
-            }
-            Message::TooOld { .. } => scene.deliver(*delivery, track, content.colored(Color::Bad)),
-            Message::Answer(answer) if !answer.missing.is_empty() => {
-                scene.deliver(*delivery, track, content.colored(Color::Warn));
-            }
-            _ => scene.deliver(*delivery, track, content),
+        // Hide an update that would cover the cross on a cut connection. The cross already shows
+        // that the update is lost.
+        let covers_cross = matches!(sent.message, Message::Replicate { .. })
+            && ctx.shot.is_cut(sent.from, sent.to)
+            && (delivery.progress == Progress::Lost || !ctx.layout.is_stacked());
+        if !covers_cross {
+            add_message(scene, *delivery, sent.message, track, CapsuleContent::new(label, short));
         }
+    }
+}
+
+/// Puts a message on `track`, in the color of its kind.
+pub(super) fn add_message(
+    scene: &mut Scene,
+    flight: Flight,
+    message: &Message,
+    track: Track,
+    content: CapsuleContent,
+) {
+    match message {
+        Message::Sold { .. } => scene.send(flight, track, content),
+        Message::Replicate { .. } => scene.deliver(flight, track, content.colored(Color::Soft)),
+        Message::TooOld { .. } => scene.deliver(flight, track, content.colored(Color::Bad)),
+        Message::Answer(answer) if !answer.missing.is_empty() => {
+            scene.deliver(flight, track, content.colored(Color::Warn));
+        }
+        _ => scene.deliver(flight, track, content),
     }
 }

@@ -5,12 +5,14 @@
 //! The engine is drawn with its plan, and the sources are drawn with their replicas. The scene also
 //! has a small chart, called the inset. This chart either shows the latency of each sub-query, or
 //! compares a live price with an older copy.
+//!
+//! This overview shows everything. The story's chapters ask for the scene in `close_up/` instead.
 
+mod close_up;
 mod engine;
 mod format;
 mod latency_bars;
 mod layout;
-mod legend;
 mod manager;
 mod messages;
 mod poster;
@@ -41,15 +43,22 @@ use timeline::Timeline;
 
 /// The cues that a chapter uses to select what is shown.
 pub(super) mod cue {
-    /// Makes the inset compare the live price with its older copy, even if a query has just
-    /// finished.
-    pub(crate) const PRICE: &str = "price";
-    /// Labels the dots and the crosses between primaries and replicas.
-    pub(crate) const LEGEND: &str = "legend";
-    /// Shows the heading "Sub-queries" while sub-query messages are on the tracks.
-    pub(crate) const SUB_QUERIES: &str = "wanted";
-    /// Shows the number of rows in the table of holdings.
+    /// Replaces the overview with the close-up, except in the narrow layout.
+    pub(crate) const CLOSE_UP: &str = "close-up";
+    /// Enlarges the feed whose prices fall, and reduces the other sources to outlines.
+    pub(crate) const FEED: &str = "feed";
+    /// Enlarges the table of holdings, and shows how many rows it has.
     pub(crate) const ROWS: &str = "rows";
+    /// Compares the live price with its older copy, even if a query has just finished.
+    pub(crate) const PRICE: &str = "price";
+    /// Compares the age of the feed's replica with the freshness bound.
+    pub(crate) const BOUND: &str = "bound";
+    /// Shows the time of each sub-query.
+    pub(crate) const LATENCY: &str = "latency";
+    /// Shows how the join matches holdings with prices.
+    pub(crate) const JOIN: &str = "join";
+    /// Shows the details of the result, and what the manager says about it.
+    pub(crate) const RESULT: &str = "result";
 }
 
 /// The item key of the inset. The latency bars and the price chart use the same key.
@@ -77,21 +86,28 @@ pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room)
     let ctx = SceneContext { lesson, shot, layout, deliveries, timeline };
     let shown = ShownResult::of(&ctx);
     let mut scene = Scene::new(room);
-    messages::add_tracks(&ctx, &mut scene);
-    scene.items.extend(screen::items(&ctx, shown.as_ref()));
-    let speech = manager::speech(&ctx, shown.as_ref());
-    scene.items.extend(manager::items(&ctx, speech.as_ref()));
-    scene.add(engine::engine(&ctx));
-    scene.items.extend(sources::items(&ctx));
-    scene.add(ctx.inset(speech.as_ref()));
-    messages::add_outcomes(&ctx, &mut scene);
-    screen::add_stale_tags(&ctx, shown.as_ref(), &mut scene);
-    scene.items.extend(legend::items(&ctx));
-    messages::add_messages(&ctx, &mut scene);
+    if close_up::is_wanted(&ctx) {
+        close_up::add(&ctx, shown.as_ref(), &mut scene);
+    } else {
+        add_overview(&ctx, shown.as_ref(), &mut scene);
+    }
     let verdict = status_line::verdict(&ctx, shown.as_ref());
     scene.summary = ctx.summary(shown.as_ref(), &verdict.0);
     scene.verdict = Some(verdict);
     Some(scene)
+}
+
+fn add_overview<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>, scene: &mut Scene) {
+    messages::add_tracks(ctx, scene);
+    scene.items.extend(screen::items(ctx, shown));
+    let speech = manager::speech(ctx, shown);
+    scene.items.extend(manager::items(ctx, speech.as_ref()));
+    scene.add(engine::engine(ctx));
+    scene.items.extend(sources::items(ctx));
+    scene.add(ctx.inset(speech.as_ref()));
+    messages::add_outcomes(ctx, scene);
+    screen::add_stale_tags(ctx, shown, scene);
+    messages::add_messages(ctx, scene);
 }
 
 impl<'s> SceneContext<'s> {

@@ -28,7 +28,7 @@ pub(super) struct PriceChart<'s> {
     /// Each later change of the live price: the time since the copy was made, and the new price.
     steps: Vec<(Span, i64)>,
     /// Whether the copy has missed a price jump, as opposed to only small random changes.
-    has_missed_jump: bool,
+    pub(super) has_missed_jump: bool,
 }
 
 impl<'s> PriceChart<'s> {
@@ -84,6 +84,12 @@ impl<'s> PriceChart<'s> {
     }
 
     pub(super) fn inset(&self, frame: Rect) -> Item {
+        let title = format!("Price of {}", self.symbol);
+        things::inset(INSET, frame, &title, Color::Edge).child(self.chart(frame))
+    }
+
+    /// Returns the chart without a border and a title.
+    pub(super) fn chart(&self, frame: Rect) -> Item {
         let labels = [(self.holder, self.copied), ("live", self.live())];
         let labels = labels.map(|(name, cents)| format!("{name} {}", price(cents)));
         let margin = labels.iter().map(|it| text::width(it, MIN_SIZE)).fold(0.0, f64::max) + 32.0;
@@ -116,7 +122,7 @@ impl<'s> PriceChart<'s> {
         let axis = [area.at(0.0, area.height + 10.0), area.at(area.width, area.height + 10.0)];
         let foot = frame.at(14.0, frame.height - 13.0);
         let age = format!("The {} is {} old", self.holder, seconds(self.age));
-        let chart = Item::new("chart", frame).backdrop().shapes([
+        Item::new("chart", frame).backdrop().shapes([
             Shape::polygon(&[&line[..], &flat[1..]].concat()).solid(self.ink().tint()),
             Shape::line(&axis).stroke(Color::Edge, 1.0),
             Shape::line(&line).stroke(self.color, 2.5),
@@ -125,8 +131,7 @@ impl<'s> PriceChart<'s> {
             label(&labels[1], y(self.live()) + shift, self.color),
             plain(foot, &age, Anchor::Start, Color::Soft),
             plain(frame.at(frame.width - 12.0, 16.0), &self.gap(), Anchor::End, self.ink()).bold(),
-        ]);
-        things::inset(INSET, frame, &format!("Price of {}", self.symbol), Color::Edge).child(chart)
+        ])
     }
 }
 

@@ -83,7 +83,11 @@ fn first_row(shown: &ShownResult<'_>) -> u8 {
 }
 
 /// Returns a banner that names the first missing source.
-fn warning(ctx: &SceneContext<'_>, shown: &ShownResult<'_>, frame: Rect) -> Option<Item> {
+pub(super) fn warning(
+    ctx: &SceneContext<'_>,
+    shown: &ShownResult<'_>,
+    frame: Rect,
+) -> Option<Item> {
     let label = format!("{} is missing", ctx.lesson.source_name(*shown.answer.missing.first()?));
     let wordings = [format!("Warning: {label}"), label];
     Some(Item::new("warning", frame).shapes([
@@ -175,7 +179,7 @@ fn row(index: u8, row: &Row, frame: Rect) -> Item {
         .shapes(age)
 }
 
-fn waiting(ctx: &SceneContext<'_>, frame: Rect) -> Item {
+pub(super) fn waiting(ctx: &SceneContext<'_>, frame: Rect) -> Item {
     let (start, end) =
         (frame.at(0.0, frame.height / 2.0), frame.at(frame.width, frame.height / 2.0));
     let is_waiting = ctx.manager().is_some_and(|it| !it.open.is_empty());
@@ -186,7 +190,7 @@ fn waiting(ctx: &SceneContext<'_>, frame: Rect) -> Item {
         .shapes(is_waiting.then(|| Sign::Wait.shape(end.offset(-62.0, 0.0), Color::Soft, 0.9)))
 }
 
-fn total(shown: &ShownResult<'_>, frame: Rect, size: f64) -> Item {
+pub(super) fn total(shown: &ShownResult<'_>, frame: Rect, size: f64) -> Item {
     let answer = shown.answer;
     let (label, wordings) = match answer.total {
         Some(total) => (

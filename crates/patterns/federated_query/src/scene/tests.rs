@@ -8,6 +8,7 @@ use crate::draw::{Color, Item, Room, Scene};
 use crate::lesson::Direction;
 use crate::message::Note;
 use crate::run::Trace;
+use crate::sim::NodeId;
 use testing::{notes, run};
 use view::stage;
 
@@ -40,46 +41,45 @@ fn item_text(scene: &Scene, prefix: &str) -> String {
 /// Each tuple holds the id of a chapter part, a prefix of item keys, and text that those items must
 /// show in that part.
 const CLAIMS: &[(&str, &str, &str)] = &[
-    ("one-copy", "primary-0", "Portfolio DB all holdings"),
-    ("pushdown", "replica-0-1", "200 rows"),
-    ("one-copy", "engine", "SAGE $180.00"),
-    ("one-copy", "primary-2", "SAGE $180.00"),
-    ("market-drops", "inset", "copy $180.00 live $166.24"),
+    ("one-copy", "primary-0", "Portfolio DB holdings"),
+    ("one-copy", "engine", "every 10 s"),
+    ("one-copy", "engine", "copy of the holdings copy of the prices"),
+    ("market-drops", "engine", "SAGE $180.00"),
+    ("market-drops", "primary-2", "SAGE $166.24"),
+    ("market-drops", "inset", "the copy has not changed copy $180.00 live $166.24"),
     ("from-the-copy", "screen", "$180.00 6.4 s old"),
     ("from-the-copy", "inset", "$14.64 too high"),
     ("costly-sale", "bubble", "$1,976.40 less"),
     ("costly-sale", "message", "Sold at $165.36"),
-    ("data-stays", "engine", "Query engine"),
+    ("data-stays", "engine", "Query engine Keeps no data"),
     ("four-sub-queries", "message", "client 1"),
-    ("pushdown", "message", "7 rows 20 rows"),
+    ("pushdown", "source-0", "client 1: 7 of 200 rows"),
+    ("pushdown", "message", "7 rows"),
     (
         "rows-return",
         "engine",
-        "waiting Scan Feed A waiting Scan Feed B 20 rows Scan profiles 1 row",
+        "waiting Read prices waiting Read prices 20 rows Read risk profiles 1 row",
     ),
-    ("slowest", "inset", "34 ms 34 ms 30 ms 32 ms one by one: 130 ms in parallel: 34 ms"),
+    ("slowest", "engine", "34 ms (one by one: 130 ms) 34 ms 34 ms: the slowest 30 ms 32 ms"),
     ("join-and-sum", "bubble", "57 ms after I asked"),
-    ("join-and-sum", "engine", "Join 7 holdings Sum $156,551.05"),
-    ("join-and-sum", "screen", "4 more Total $156,551.05"),
-    ("falls-behind", "replica-2", "SAGE $181.79"),
-    ("falls-behind", "connection", "connection cut"),
-    ("falls-behind", "update", "update to a replica"),
-    ("falls-behind", "primary-2", "SAGE $166.24"),
+    ("join-and-sum", "engine", "135 SAGE × SAGE $181.79 and 4 more Sum: $156,551.05"),
+    ("join-and-sum", "engine", "sources 34 ms trip 23 ms"),
+    ("join-and-sum", "screen", "Total $156,551.05"),
+    ("falls-behind", "replica-2", "$181.79"),
+    ("falls-behind", "source-2", "price of SAGE connection cut"),
+    ("falls-behind", "primary-2", "$166.24"),
     ("stale-result", "screen", "$181.79 5.2 s old"),
-    ("stale-result", "stale", "stale"),
+    ("stale-result", "stale", "live price: $165.36"),
     ("stale-result", "inset", "live $165.36"),
     ("set-bound", "engine", "Freshness bound: 3 s"),
     ("behind-again", "replica-2", "5.2 s old"),
-    ("behind-again", "engine", "Join Sum Freshness"),
+    ("behind-again", "inset", "bound: 3 s The replica is 5.2 s old"),
     ("too-old", "outcome", "too old"),
     ("from-primary", "screen", "$165.36 20 ms old"),
     ("primary-down", "primary-2", "crashed"),
-    ("primary-down", "inset", "now: 33 ms"),
-    ("partial-result", "screen", "Warning: Feed B is missing"),
-    ("partial-result", "screen", "2 more Partial total $103,361.55"),
-    ("partial-result", "inset", "500 ms timeout"),
-    ("partial-result", "engine", "4 holdings"),
-    ("partial-result", "inset", "waiting for the primary: 500 ms"),
+    ("primary-down", "engine", "After 33 ms"),
+    ("partial-result", "screen", "Feed B is missing Partial total $103,361"),
+    ("partial-result", "engine", "primary: no reply for 500 ms"),
 ];
 
 #[test]
@@ -89,6 +89,31 @@ fn every_part_shows_the_figures_that_its_text_states() {
             let shown = item_text(&part_scene(id, room), key);
             assert!(shown.contains(claim), "{id} ({room:?}): {shown}");
         }
+    }
+}
+
+#[test]
+fn every_moment_of_every_chapter_is_laid_out_with_all_nodes() {
+    for chapter in STORYBOARD.chapters {
+        let trace = run::<Federation>(chapter.query);
+        for (event, room) in (0..=trace.last()).flat_map(|it| Room::ALL.map(|room| (it, room))) {
+            let direction = STORYBOARD.direction(chapter, event, "");
+            let scene = stage::scene(&trace, event, room, &direction).expect("a scene");
+            assert_eq!(scene.layout_problems(), [""; 0], "{} at {event}, {room:?}", chapter.title);
+            assert!((0..).take(trace.cast.len()).all(|id| scene.node(NodeId(id)).is_some()));
+        }
+    }
+}
+
+#[test]
+fn the_overview_shows_the_plan_the_rows_and_the_times_together() {
+    let scene = scene_at(&run::<Federation>(""), 23);
+    for (key, claim) in [
+        ("engine", "Join 7 holdings Sum $156,551.05"),
+        ("screen", "4 more Total $156,551.05"),
+        ("inset", "34 ms 34 ms 30 ms 32 ms one by one: 130 ms in parallel: 34 ms"),
+    ] {
+        assert!(item_text(&scene, key).contains(claim), "{key}");
     }
 }
 
@@ -115,9 +140,9 @@ fn the_narrow_layout_shows_the_key_figures() {
 #[test]
 fn the_part_after_each_question_shows_its_answer() {
     let expected = [
-        ("Still $180.00", "screen", "SAGE 135 × $180.00"),
-        ("34\u{a0}ms", "inset", "in parallel: 34 ms"),
-        ("A full result with the old price", "screen", "$181.79 5.2 s old 4 more Total"),
+        ("Still $180.00", "screen", "SAGE $180.00"),
+        ("34\u{a0}ms", "engine", "the slowest: 34 ms"),
+        ("A full result with the old price", "screen", "$181.79 5.2 s old Total"),
         ("A result marked as partial", "screen", "Partial total"),
     ];
     let pairs = STORYBOARD.chapters.iter().flat_map(|chapter| chapter.parts.windows(2));

@@ -27,3 +27,6 @@ pub(crate) const STALE_CHECK: &str = "stale-check";
 pub(crate) const ONLY_WRITE: &str = "only-write";
 /// Says that the token check stopped the late write.
 pub(crate) const TOKEN_CHECK: &str = "token-check";
+/// Gives the timeline the scene's full width, except in the narrow layout. Hides the callout, the
+/// gate and the traders' prices.
+pub(crate) const TIMELINE: &str = "timeline";

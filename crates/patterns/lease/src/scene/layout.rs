@@ -1,5 +1,6 @@
 //! The positions of the lease scene's elements, and the tracks along which its messages travel.
-//! Both depend only on the settings and the size of the scene.
+//! Both depend only on the settings, the size of the scene, and whether the story enlarges the
+//! timeline.
 
 use crate::Lease;
 use crate::draw::{Point, Rect, Room, Track};
@@ -22,6 +23,8 @@ pub(super) struct Layout {
     pub(super) traders: [TraderLayout; 2],
     pub(super) timeline: Option<Rect>,
     pub(super) panel: Option<Rect>,
+    /// Whether the timeline has the full width, in place of the details around the nodes.
+    pub(super) has_large_timeline: bool,
 }
 
 #[derive(Copy, Clone)]
@@ -86,6 +89,32 @@ impl Layout {
             traders: [left, right],
             timeline: timeline.filter(|_| lease.is_leased()),
             panel,
+            has_large_timeline: false,
+        }
+    }
+
+    /// Moves everything up, to make room for a timeline along the bottom. Changes only the large
+    /// layouts with two nodes and one coordinator.
+    pub(super) fn with_large_timeline(mut self) -> Layout {
+        let (rise, store_y, top) = match self.room {
+            _ if !self.is_pair || self.coordinators.len() != 1 => return self,
+            Room::Wide => (76.0, 194.0, 256.0),
+            Room::Presenting => (58.0, 168.0, 222.0),
+            Room::Narrow => return self,
+        };
+        self.nodes.iter_mut().for_each(|node| node.y -= rise);
+        self.traders.iter_mut().for_each(|trader| trader.feet.y -= rise);
+        // The nodes now reach up to the coordinator, which has to fit between them.
+        let (coordinator, gap) = (self.coordinators[0], self.nodes[1].x - self.nodes[0].right());
+        let width = coordinator.width.min(gap - 8.0);
+        self.coordinators[0] = Rect::around(coordinator.center(), width, coordinator.height);
+        let area = self.room.area().grown(-7.0);
+        Layout {
+            store: Rect { y: store_y, height: 49.0, ..self.store },
+            timeline: Some(Rect::new(area.x, top, area.width, area.bottom() + 3.0 - top)),
+            panel: None,
+            has_large_timeline: true,
+            ..self
         }
     }
 
@@ -131,7 +160,9 @@ impl Layout {
     fn to_store(&self, node: Rect) -> Track {
         let port = self.store.at(self.store.width / 2.0, 0.0);
         if self.is_pair {
-            self.elbow(node, 0.66, port.offset(self.side(node.center()) * self.spread(), 0.0))
+            // Beside a large timeline, the store is almost level with the nodes.
+            let share = if self.has_large_timeline { 0.5 } else { 0.66 };
+            self.elbow(node, share, port.offset(self.side(node.center()) * self.spread(), 0.0))
         } else {
             self.bend(node.at(node.width / 2.0, node.height), port)
         }

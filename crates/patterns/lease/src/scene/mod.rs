@@ -65,10 +65,11 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
         let client = slot.node.client().filter(|_| slot.status != Status::Down);
         client.is_some_and(|it| lease.valid_lease(it, slot.clock.monotonic(shot.now())).is_some())
     };
+    let layout = Layout::new(lease, room);
     let ctx = SceneContext {
         lease,
         shot,
-        layout: Layout::new(lease, room),
+        layout: if shot.has_cue(cue::TIMELINE) { layout.with_large_timeline() } else { layout },
         holders: lease.clients().filter(holds).collect(),
         trades: [1, 2].map(|number| Trade::last(shot, lease.trader_id(number))),
         late_write: harmful_write(lease, shot.world),

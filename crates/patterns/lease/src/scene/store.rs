@@ -25,7 +25,8 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     });
     items.push(cylinder(ctx).node(id));
     let has_accepted = || ctx.shot.notes().iter().any(|it| matches!(it.2, Note::Accepted { .. }));
-    if !ctx.lease.is_leased() || (ctx.shot.has_cue(cue::GRADUAL) && !has_accepted()) {
+    let is_too_early = ctx.shot.has_cue(cue::GRADUAL) && !has_accepted();
+    if !ctx.lease.is_leased() || is_too_early || ctx.layout.has_large_timeline {
         return items;
     }
     if ctx.lease.fencing {

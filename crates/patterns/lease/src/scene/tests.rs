@@ -74,7 +74,7 @@ const IN_EVERY_ROOM: &[Claim] = &[
     ("holder-crashes", "coordinator", "4.0 s"),
     ("next-holder", "coordinator", "Node B has token 34"),
     ("next-holder", "messages", "Grant"),
-    ("updates-continue", "gate", "34"),
+    ("updates-continue", "node-B", "34"),
     ("updates-continue", "store", "$96"),
     ("from-the-start", "store", "$100"),
     ("worst-pause", "node-A", "paused"),
@@ -87,7 +87,6 @@ const IN_EVERY_ROOM: &[Claim] = &[
     ("both-ask", "bubble-2", "$96"),
     ("lock-with-limit", "callout", "set the price"),
     ("gets-key", "callout", "higher token"),
-    ("stops-first", "callout", "margin"),
     ("holder-writes", "callout", "lower token"),
     ("no-write", "remark-0", "enewed"),
     ("holder-crashes", "callout", "plain lock would stay locked"),
@@ -98,6 +97,9 @@ const IN_EVERY_ROOM: &[Claim] = &[
 
 const IN_LARGE_ROOMS: &[Claim] = &[
     ("stops-first", "inset", "1.7 s margin, in case clocks differ"),
+    ("stops-first", "inset", "Node A, for 3.3 s"),
+    ("stops-first", "inset", "Node A, for 5.0 s"),
+    ("others-move-on", "inset", "The pause outlasted the lease"),
     ("lock-with-limit", "coordinator", "It lasts 5.0 s"),
     ("holder-writes", "gate", "highest token seen"),
     ("no-write", "inset", "margin"),
@@ -121,6 +123,32 @@ fn every_part_shows_what_its_text_states() {
         missing.extend(IN_EVERY_ROOM.iter().chain(more).filter(is_missing).map(|it| (room, it)));
     }
     assert_eq!(missing, []);
+}
+
+#[test]
+fn every_moment_with_the_large_timeline_is_laid_out() {
+    for chapter in STORYBOARD.chapters {
+        let trace = run::<Lease>(chapter.query);
+        for (event, room) in (0..=trace.last()).flat_map(|it| Room::ALL.map(|room| (it, room))) {
+            let direction = STORYBOARD.direction(chapter, event, "");
+            if direction.cues.contains(&super::cue::TIMELINE) {
+                let scene = stage::scene(&trace, event, room, &direction).expect("a scene");
+                assert_eq!(scene.layout_problems(), [""; 0], "{} at {event}", chapter.title);
+            }
+        }
+    }
+}
+
+#[test]
+fn the_parts_about_the_timeline_give_it_the_full_width() {
+    for id in ["stops-first", "next-holder", "updates-continue", "others-move-on"] {
+        for room in Room::ALL {
+            let width = part(id, room).item("inset").expect("the timeline").bounds.width;
+            assert!(width > 0.9 * room.area().width, "{id} in {room:?}");
+        }
+    }
+    assert!(item_text(&part("stops-first", Room::Narrow), "callout").contains("margin"));
+    assert!(item_text(&part("updates-continue", Room::Narrow), "gate").contains("34"));
 }
 
 #[test]

@@ -17,8 +17,8 @@ use crate::text::node;
 
 /// Maximum number of terms that are drawn. The oldest ones are left out.
 const TERMS_MAX: usize = 16;
-/// Vertical distance from the holders' row to the coordinators' row.
-const PITCH: f64 = 24.0;
+/// Vertical distance between the holders' row and the coordinators' row.
+const GAP: f64 = 4.0;
 
 struct Timeline<'t> {
     ctx: &'t SceneContext<'t>,
@@ -53,8 +53,10 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let terms = &terms[terms.len().saturating_sub(TERMS_MAX)..];
 
     let is_short = frame.height < 100.0;
-    let top = if is_short { 3.0 } else { frame.height / 2.0 - 22.0 };
-    let row = frame.part(96.0, top, frame.width - 108.0, 20.0);
+    let (height, result_size) = if frame.height > 170.0 { (36.0, 20.0) } else { (20.0, 15.5) };
+    let pitch = height + GAP;
+    let top = if is_short { 3.0 } else { frame.height / 2.0 - height - 2.0 };
+    let row = frame.part(96.0, top, frame.width - 108.0, height);
     let held = terms.iter().filter(|it| it.is_holder_side()).collect();
     let timeline = Timeline { ctx, terms, held, row, from, to };
     let (result, ink) = timeline.conclusion();
@@ -63,20 +65,23 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     if is_short {
         inset.shapes.truncate(1);
     }
-    let name = |text: &str, dy: f64| Shape::text(frame.at(12.0, top + 15.0 + dy), text, MIN_SIZE);
+    let name = |text: &str, dy: f64| {
+        Shape::text(frame.at(12.0, top + height / 2.0 + 5.0 + dy), text, MIN_SIZE)
+    };
     let coordinators = if ctx.lease.coordinators() > 1 { "Reserved ×3" } else { "Reserved" };
     let bars = timeline.bars();
     let needs_legend = bars.iter().any(|it| it.key.starts_with("margin") && it.texts().is_empty());
-    inset = inset.shapes([name("Used by", 0.0), name(coordinators, PITCH)]).children(bars);
+    inset = inset.shapes([name("Used by", 0.0), name(coordinators, pitch)]).children(bars);
     if !is_short {
-        let line = Shape::text(frame.at(12.0, frame.height - 11.0), result, 15.5).bold().fill(ink);
+        let line =
+            Shape::text(frame.at(12.0, frame.height - 11.0), result, result_size).bold().fill(ink);
         inset = inset
             .children(timeline.axis())
             .children(needs_legend.then(|| legend(frame)))
             .children(timeline.annotations())
             .child(Item::of_text("result", line.fit(frame.width - 22.0)));
     }
-    let needle = Rect::new(timeline.x(now) - 1.0, row.y - 2.0, 2.0, PITCH + 24.0);
+    let needle = Rect::new(timeline.x(now) - 1.0, row.y - 2.0, 2.0, 2.0 * pitch);
     Some(inset.child(layer("needle", needle).shape(Shape::rect(needle, 1.0).solid(Color::Ink))))
 }
 
@@ -97,6 +102,11 @@ impl Timeline<'_> {
     fn x(&self, time: Time) -> f64 {
         let share = time.min(self.to).since(self.from).0 as f64 / self.to.since(self.from).0 as f64;
         self.row.x + self.row.width * share
+    }
+
+    /// Returns the baseline of the labels below the two rows.
+    fn axis_y(&self) -> f64 {
+        self.row.bottom() + GAP + self.row.height + 16.0
     }
 
     /// Returns the part of the holders' row between two moments.
@@ -126,7 +136,7 @@ impl Timeline<'_> {
             if !term.is_holder_side() {
                 let lane = f64::from(term.by.0 - self.ctx.lease.nodes);
                 rect.height /= f64::from(coordinators);
-                rect.y += PITCH + lane * rect.height;
+                rect.y += self.row.height + GAP + lane * rect.height;
             }
             bars.push(self.bar(term, rect));
         }
@@ -150,9 +160,12 @@ impl Timeline<'_> {
     fn bar(&self, term: &Term, rect: Rect) -> Item {
         let ink = term.holder.map_or(Color::Warn, color);
         let used = Rect { width: self.x(term.end()) - rect.x, ..rect };
-        let names = term.holder.map_or(["waits".to_string(), String::new()], |holder| {
-            [node(holder), letter(holder.0).to_string()]
+        let mut names = term.holder.map_or(vec!["waits".to_string()], |holder| {
+            vec![node(holder), letter(holder.0).to_string()]
         });
+        if self.ctx.layout.has_large_timeline && self.ctx.shot.has_cue(cue::MARGIN) {
+            names.insert(0, format!("{}, for {}", names[0], seconds(term.to.since(term.from))));
+        }
         // Put the name before or after the needle, so that the needle never crosses it.
         let needle = self.x(self.ctx.shot.now()).clamp(used.x, used.right());
         let (before, after) = (needle - used.x, used.right() - needle);
@@ -164,7 +177,7 @@ impl Timeline<'_> {
         let bolt = bolt.map(|at| Sign::Bolt.shape(at, Color::Bad, 0.04 * rect.height));
         layer(format!("term-{}-{}", term.by.0, term.start_event), rect)
             .shapes([planned, Shape::rect(used, 4.0).tinted(ink).stroke(ink, 1.3)])
-            .shape(bold(Point::new(left + 5.0, used.y + 15.0), name, ink, Anchor::Start))
+            .shape(bold(Point::new(left + 5.0, used.center().y + 5.0), name, ink, Anchor::Start))
             .shapes(bolt)
     }
 
@@ -190,7 +203,7 @@ impl Timeline<'_> {
             } else {
                 whole
             };
-            let at = Point::new(self.x(Time(time)), self.row.y + PITCH + 36.0);
+            let at = Point::new(self.x(Time(time)), self.axis_y());
             let label = Shape::text(at, text, MIN_SIZE).anchor(Anchor::Middle).fill(Color::Soft);
             let tick = Item::of_text(format!("tick-{time}"), label);
             let is_free = ticks.last().is_none_or(|last| !last.bounds.overlaps(tick.bounds));
@@ -221,7 +234,7 @@ impl Timeline<'_> {
     /// Returns the time axis below the bars: the "now" label, and the ticks that do not collide
     /// with it.
     fn axis(&self) -> Vec<Item> {
-        let at = Point::new(self.x(self.ctx.shot.now()), self.row.y + PITCH + 36.0);
+        let at = Point::new(self.x(self.ctx.shot.now()), self.axis_y());
         let now = self.label("now", at, "now", Color::Ink);
         let mut items = self.ticks();
         items.retain(|tick| !tick.bounds.overlaps(now.bounds.grown(5.0)));

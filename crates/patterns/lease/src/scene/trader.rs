@@ -25,6 +25,9 @@ pub(super) fn items(ctx: &SceneContext<'_>, number: u16) -> Vec<Item> {
     };
     let key = format!("trader-{number}");
     let person = things::person(&key, layout.feet, &role::trader(number), appearance(number), mood);
+    if ctx.layout.has_large_timeline {
+        return vec![person.node(id)];
+    }
     let mut notes = ctx.current_notes();
     let is_unanswered =
         notes.any(|(_, by, note)| *by == id && matches!(note, Note::Unanswered { .. }));

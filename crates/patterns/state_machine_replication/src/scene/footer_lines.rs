@@ -150,8 +150,11 @@ fn overwritten(ctx: &SceneContext<'_>) -> Option<StatusLine> {
     let is_same = |it: &&(NodeId, u32, &[Entry])| it.1 == *index && it.2.first() == entries.first();
     let nodes: Vec<String> =
         removed.iter().rev().filter(is_same).map(|it| letter(it.0).to_string()).collect();
-    let wording = format!("removed from {}", listed(&nodes));
-    let age = if ctx.shot.has_cue(OVERWRITTEN) { "old " } else { "" };
+    let (age, wording) = if ctx.shot.has_cue(OVERWRITTEN) {
+        ("old ", "was never committed".to_string())
+    } else {
+        ("", format!("removed from {}", listed(&nodes)))
+    };
     Some(line(
         "removed",
         format!("{age}{}", names::entry(entries.first()?)),

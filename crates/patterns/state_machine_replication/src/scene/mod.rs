@@ -2,6 +2,7 @@
 //! the colors of the election terms, the summary for screen readers, and the picture for the home
 //! page.
 
+mod consistency_check;
 mod factory;
 mod factory_state;
 mod footer_lines;

@@ -43,8 +43,7 @@ impl PartitionLine {
     }
 
     fn is_left(&self, point: Point) -> bool {
-        let [a, b] = self.ends;
-        (b.x - a.x) * (point.y - a.y) < (b.y - a.y) * (point.x - a.x)
+        is_left(self.ends, point)
     }
 
     /// Returns the fraction of a track's length at which it meets the partition line.
@@ -67,28 +66,24 @@ impl PartitionLine {
             // The other end does not pass the second sensor, so this one runs in front of both.
             Some(y) if are_sensors_beyond(ctx) && beside_sensor(ctx, other).is_none() => {
                 let x = ring.x - ctx.layout.radius - 16.0;
-                vec![Point::new(x, y), Point::new(x, outward(other).y)]
+                let (sensors, last) = (&ctx.layout.sensors, outward(other).y);
+                let last = if y < ring.center().y {
+                    last.max(sensors[1].bottom())
+                } else {
+                    last.min(sensors[0].y)
+                };
+                vec![Point::new(x, y), Point::new(x, last)]
             }
             Some(y) => vec![Point::new(ring.x - 20.0, y), Point::new(2.0, y)],
             None => vec![outward(end)],
         };
         let corners: Vec<Point> =
             tail(a, b).into_iter().rev().chain([a, b]).chain(tail(b, a)).collect();
-        let mut points = vec![corners[0]];
-        for (from, to) in corners.windows(2).map(|pair| (pair[0], pair[1])) {
-            let length = from.distance(to).max(1.0);
-            let steps = (length / 24.0) as u32 + 1;
-            for step in 1..steps {
-                let jag = [5.0, -4.0, 2.0, -6.0][step as usize % 4] / length;
-                let point = from.toward(to, f64::from(step) / f64::from(steps));
-                points.push(point.offset((to.y - from.y) * jag, (from.x - to.x) * jag));
-            }
-            points.push(to);
+        let (item, line) = (Item::new("crack", ring).backdrop(), jagged(&corners));
+        if self.is_past {
+            return item.shape(line.stroke(Color::Soft, 2.0).dash(Dash::Dashed));
         }
-        let line = Shape::line(&points).stroke(Color::Bad, 3.0);
-        let line =
-            if self.is_past { line.stroke(Color::Soft, 2.0).dash(Dash::Dashed) } else { line };
-        Item::new("crack", ring).shape(line).backdrop()
+        item.shape(line).shapes(sensor_fences(ctx, &corners))
     }
 
     /// Labels each side of the partition as the majority, the minority or half. Each label goes in
@@ -139,6 +134,50 @@ impl PartitionLine {
         let found = [1.0, 0.0, 0.8, 0.2, 0.5].into_iter().map(chip).find(is_free);
         scene.items.extend(found);
     }
+}
+
+/// Returns a jagged line through `corners`.
+fn jagged(corners: &[Point]) -> Shape {
+    let mut points = vec![corners[0]];
+    for (from, to) in corners.windows(2).map(|pair| (pair[0], pair[1])) {
+        let length = from.distance(to).max(1.0);
+        let steps = (length / 24.0) as u32 + 1;
+        for step in 1..steps {
+            let jag = [5.0, -4.0, 2.0, -6.0][step as usize % 4] / length;
+            let point = from.toward(to, f64::from(step) / f64::from(steps));
+            points.push(point.offset((to.y - from.y) * jag, (from.x - to.x) * jag));
+        }
+        points.push(to);
+    }
+    Shape::line(&points).stroke(Color::Bad, 3.0)
+}
+
+/// Returns a line around each sensor that the partition line through `corners` leaves on the wrong
+/// side. One line cannot show every split, because the sensors always stand on the left.
+fn sensor_fences(ctx: &SceneContext<'_>, corners: &[Point]) -> Vec<Shape> {
+    let Some(node) = leftmost(ctx) else { return Vec::new() };
+    let fence = |(number, frame): (u16, &Rect)| {
+        let is_beyond = separates(corners, frame.center(), ctx.layout.nodes[node.index()]);
+        let (top, bottom, right) = (frame.y - 1.0, frame.bottom() + 1.0, frame.right() + 9.0);
+        let fence = [(frame.x, top), (right, top), (right, bottom), (frame.x, bottom)];
+        let fence = fence.map(|(x, y)| Point::new(x, y));
+        (is_beyond != ctx.shot.is_cut(node, ctx.raft.sensor(number))).then(|| jagged(&fence))
+    };
+    (1..).zip(&ctx.layout.sensors).filter_map(fence).collect()
+}
+
+/// Whether the straight way from `from` to `to` crosses `line` an odd number of times.
+pub(super) fn separates(line: &[Point], from: Point, to: Point) -> bool {
+    let crosses = |pair: &&[Point]| {
+        let (a, b) = (pair[0], pair[1]);
+        is_left([a, b], from) != is_left([a, b], to)
+            && is_left([from, to], a) != is_left([from, to], b)
+    };
+    line.windows(2).filter(crosses).count() % 2 == 1
+}
+
+fn is_left([a, b]: [Point; 2], point: Point) -> bool {
+    (b.x - a.x) * (point.y - a.y) < (b.y - a.y) * (point.x - a.x)
 }
 
 /// Returns the y coordinate at which to extend the partition line to the scene's left edge. The

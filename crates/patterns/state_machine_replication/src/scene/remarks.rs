@@ -4,6 +4,7 @@
 //! Each part of a chapter selects its remark with a cue, which is a named instruction to the scene.
 
 use super::SceneContext;
+use super::consistency_check::Check;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Item, Rect, Shape};
 use crate::sim::NodeId;
@@ -37,7 +38,8 @@ pub(crate) mod cue {
     pub const UP_TO_DATE: &str = "up-to-date";
     /// Marks the leader that steps down, and hides routine traffic.
     pub const STEPS_DOWN: &str = "steps-down";
-    /// Shows the entries that were just removed, and the messages that replace them.
+    /// Shows the entries that were just removed, the messages that replace them, and the
+    /// consistency check that those messages passed.
     pub const OVERWRITTEN: &str = "overwritten";
     /// States how often the sensor had to send its alert, and for how long the machine overheated.
     pub const TRIES: &str = "tries";
@@ -89,8 +91,8 @@ fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
         let main = format!("{name} has only {share} and steps down");
         remark(&[&main], &format!("only\n{share}:\n{name} steps down"))
     } else if has(cue::OVERWRITTEN) {
-        let lines = ["The old ALERT was never committed", "The sensor resent it: see entry 5"];
-        remark(&lines, "entry 5: sent again")
+        let ([question, answer], short) = Check::of(ctx)?.dialogue();
+        remark(&[&question, &answer, "The sensor resent the alert: see entry 5"], &short)
     } else if has(cue::TRIES) {
         let ms = ctx.factory.overheated?.0 / 1_000;
         let main = format!("The ALERT got through on try {tries}");

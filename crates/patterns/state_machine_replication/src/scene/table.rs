@@ -2,6 +2,7 @@
 //! column, the vertical line after the last committed entry, and up to two status lines below. The
 //! text of the status lines is in `footer_lines.rs`, and `row.rs` draws the entries.
 
+use super::consistency_check::Check;
 use super::cue::OVERWRITTEN;
 use super::factory_state::OperatorUpdate;
 use super::footer_lines::{self, ReplicaCount, StatusLine};
@@ -35,7 +36,8 @@ pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
     if !ctx.is_replicated() {
         return table;
     }
-    table.children(commit_line(ctx, &window, title)).children(footer(ctx, counts))
+    let rings = Check::of(ctx).and_then(|check| check.rings(ctx, &window));
+    table.children(commit_line(ctx, &window, title)).children(rings).children(footer(ctx, counts))
 }
 
 /// Returns the highlight behind the column of the entry whose copies a leader is counting.

@@ -2,7 +2,7 @@
 //! snapshot or a lease, and can be laid out for every cluster size.
 
 use crate::chapters::STORYBOARD;
-use crate::draw::{Color, Item, Room, Scene};
+use crate::draw::{self, Color, Item, Room, Scene};
 use crate::lesson::{Direction, Lesson};
 use crate::run::Trace;
 use crate::{Raft, lease, paper};
@@ -73,7 +73,10 @@ fn every_part_shows_the_machine_and_the_roles_that_its_text_states_in_every_room
         ("two-leaders", "overheating", "logs", "term 1: 2 of 5"),
         ("two-leaders", "overheating", "logs", "term 2: 3 of 5"),
         ("gives-up", "overheating", "row-B", "ALERT"),
-        ("heals", "overheating", "logs", "old ALERT removed"),
+        ("heals", "overheating", "logs", "old ALERT"),
+        ("heals", "overheating", "remark", "entry 2"),
+        ("heals", "overheating", "remark", "term 1?"),
+        ("heals", "overheating", "remark", "C: yes"),
         ("retry", "shut down", "logs", "5 of 5"),
         ("same-inputs", "running", "remark", "same state"),
         ("same-state", "shut down", "node-E", "restarted"),
@@ -95,11 +98,23 @@ fn every_part_shows_the_machine_and_the_roles_that_its_text_states_in_every_room
 }
 
 #[test]
+fn log_repair_marks_the_checked_entry_in_three_logs() {
+    for room in Room::ALL {
+        let scene = part("heals", room);
+        let mut marks = scene.item("logs").expect("the table").children.iter();
+        assert_eq!(marks.find(|it| it.key == "checked").map(|it| it.shapes.len()), Some(3));
+        assert_eq!(scene.layout_problems(), [""; 0], "{room:?}");
+    }
+}
+
+#[test]
 fn the_larger_rooms_spell_out_counts_and_retries() {
     for (id, key, expected) in [
         ("majority-commits", "logs", "3 of 5 stored ALERT: committed"),
         ("gives-up", "node-C", "steps down"),
+        ("heals", "remark", "D: is your entry 2 from term 1? B and C: yes"),
         ("heals", "remark", "see entry 5"),
+        ("heals", "logs", "old ALERT was never committed"),
         ("two-nodes", "remark", "the other takes over"),
         ("follower-crashes", "remark", "5 nodes survive 2 crashes"),
         ("replicates", "logs", "1 of 5 known to have ALERT"),
@@ -236,6 +251,35 @@ fn no_event_line_or_message_title_has_a_code() {
         let titles = trace.letters.iter().map(|message| trace.message_title(message));
         for text in trace.records.iter().map(|record| record.text.as_str()).chain(titles) {
             assert!(!codes.iter().any(|code| text.contains(code)), "{text}");
+        }
+    }
+}
+
+/// Returns the points of a shape that `Shape::line` made.
+fn line_points(shape: &draw::Shape) -> Vec<draw::Point> {
+    let draw::Geometry::Path { d, scale, .. } = &shape.geometry else { panic!("{shape:?}") };
+    let numbers = d.split(['M', 'L', ' ']).filter_map(|number| number.parse::<f64>().ok());
+    let numbers: Vec<f64> = numbers.map(|number| number * scale).collect();
+    numbers.chunks(2).map(|it| draw::Point::new(it[0], it[1])).collect()
+}
+
+#[test]
+fn the_crack_runs_between_a_sensor_and_the_nearest_node_only_if_they_are_cut() {
+    let sides = ["C", "B", "B,C", "C,D", "A,E", "B,C,D", "C,D,E", "C,S1", "B,S1", "A,B,S1"];
+    for (sensors, side) in (1..=3).flat_map(|sensors| sides.map(|side| (sensors, side))) {
+        let settings = format!("sensors={sensors}");
+        let mut game = testing::free_play::Game::open(crate::guide::lesson(), &settings);
+        game.act(&format!("split.{side}"));
+        for scene in Room::ALL.into_iter().filter_map(|room| game.scene(room)) {
+            let center = |key: &str| scene.item(key).expect(key).bounds.center();
+            for number in 1..=sensors {
+                let (from, to) = (center(&format!("sensor-{number}")), center("node-C"));
+                let lines = scene.item("crack").expect("a crack").shapes.iter().map(line_points);
+                let crossed = lines.filter(|line| super::network::separates(line, from, to));
+                let is_cut = side.contains('C') != side.contains(&format!("S{number}"));
+                let case = format!("Sensor {number} of {sensors}, split.{side}, {:?}", scene.room);
+                assert_eq!(crossed.count() % 2 == 1, is_cut, "{case}");
+            }
         }
     }
 }

@@ -7,6 +7,8 @@
 use super::finding::{self, Conflict, Finding, VectorComparison};
 use super::history_graph::{Graph, PlacedCard, edge, tag_frame, with_stock};
 use super::labels::{self, caption, cells, letters};
+use super::layout::Arrangement;
+use super::magnify::magnified;
 use super::{Accuracy, INSET, SceneContext, color, cue, inset_notes, leader, versions};
 use crate::draw::things::{self, chip};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign};
@@ -17,6 +19,10 @@ use std::cmp::Ordering;
 
 const CARD_WIDTH: f64 = 124.0;
 const LANES_MAX: usize = 4;
+/// The frame in which the content of a large inset is drawn before it is enlarged.
+const DRAFT: Rect = Rect::new(0.0, 0.0, 270.0, 344.0);
+/// The width of the column beside the history in a large inset.
+const NOTES_WIDTH: f64 = 262.0;
 const EQUAL: &str = "M-11-4h22M-11 4h22";
 const NOT_EQUAL: &str = "M-11-4h22M-11 4h22M5-12L-5 12";
 
@@ -34,7 +40,8 @@ struct Panel<'p> {
 
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let frame = ctx.layout.inset;
-    let scale = if ctx.layout.room == Room::Wide { 1.0 } else { 0.83 };
+    let is_large = ctx.layout.arrangement == Arrangement::Column;
+    let scale = if ctx.layout.room == Room::Wide && !is_large { 1.0 } else { 0.83 };
     if ctx.shot.has_cue(cue::LEADER) {
         return leader::inset(frame);
     }
@@ -53,7 +60,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
         "Latest versions of the record"
     };
     let border = if ctx.stock(id).accuracy == Accuracy::Wrong { Color::Bad } else { Color::Edge };
-    let panel = Panel { ctx, id, frame, graph, scale };
+    let panel = Panel { ctx, id, frame: if is_large { DRAFT } else { frame }, graph, scale };
     let below = match &finding {
         Finding::Conflict(conflict) => panel.conflict(conflict),
         Finding::SiblingsReplaced(siblings) => panel.siblings_replaced(*siblings),
@@ -62,7 +69,34 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
         }
         Finding::StockVsTruth => panel.stock_vs_truth(),
     };
-    things::inset(INSET, frame, title, border).children(panel.history(&finding)).children(below)
+    let (inset, history) = (things::inset(INSET, frame, title, border), panel.history(&finding));
+    if is_large {
+        inset.children(side_by_side(frame, history, below, &finding))
+    } else {
+        inset.children(history).children(below)
+    }
+}
+
+/// Returns the enlarged history, with the items `below` it in a column at its right. Those that
+/// label or continue the graph stay with it.
+fn side_by_side(
+    frame: Rect,
+    mut history: Vec<Item>,
+    below: Vec<Item>,
+    finding: &Finding,
+) -> Vec<Item> {
+    let continues_graph = |item: &Item| match item.key.split('-').next() {
+        Some("fate" | "branches" | "join") => true,
+        Some("reason" | "verdict") => matches!(finding, Finding::Conflict(_)),
+        _ => false,
+    };
+    let undivided = below.into_iter().filter(|item| item.key != "rule");
+    let (rest, notes): (Vec<Item>, Vec<Item>) = undivided.partition(continues_graph);
+    history.extend(rest);
+    let body = frame.part(14.0, 34.0, frame.width - 24.0, frame.height - 46.0);
+    let left = Rect { width: body.width - NOTES_WIDTH - 10.0, ..body };
+    let right = body.part(body.width - NOTES_WIDTH, 0.0, NOTES_WIDTH, body.height);
+    [magnified(history, left, 1.7), magnified(notes, right, 1.3)].concat()
 }
 
 impl Panel<'_> {

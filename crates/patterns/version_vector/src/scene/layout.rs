@@ -20,6 +20,8 @@ pub(super) enum Arrangement {
     Triangle,
     /// Two rows, with the messages between them. The clerks come last in the lower row.
     Rows,
+    /// One column at the left edge, beside a large inset.
+    Column,
 }
 
 pub(super) struct Layout {
@@ -48,9 +50,7 @@ impl Layout {
             (Room::Narrow, Arrangement::Triangle) => {
                 ((0.0, 3.0, 360.0, 194.0), (4.0, 203.0, 352.0, 114.0))
             }
-            (Room::Narrow, Arrangement::Rows) => {
-                ((0.0, 3.0, 360.0, 256.0), (4.0, 265.0, 352.0, 52.0))
-            }
+            (Room::Narrow, _) => ((0.0, 3.0, 360.0, 256.0), (4.0, 265.0, 352.0, 52.0)),
         };
         let [stage, inset] = [stage, inset].map(|(x, y, w, h)| Rect::new(x, y, w, h));
         let (width, height) = match room {
@@ -79,6 +79,20 @@ impl Layout {
         Some(Layout { room, arrangement, stage, inset, frames })
     }
 
+    /// Creates the layout with a large inset, or returns `None` if there is no room for one.
+    pub fn column(lesson: &VersionVectors, room: Room) -> Option<Layout> {
+        if room == Room::Narrow || lesson.warehouses != 3 || lesson.clerks > 0 {
+            return None;
+        }
+        let area = room.area().grown(-8.0);
+        let stage = Rect { width: 264.0, ..area };
+        let inset =
+            Rect::new(stage.right() + 4.0, area.y, area.width - stage.width - 4.0, area.height);
+        let top = |share: f64| share * (stage.height - SMALL_HEIGHT);
+        let frames = [0.0, 0.5, 1.0].map(|it| stage.part(0.0, top(it), 132.0, SMALL_HEIGHT));
+        Some(Layout { room, arrangement: Arrangement::Column, stage, inset, frames: frames.into() })
+    }
+
     pub fn frame(&self, id: NodeId) -> Rect {
         self.frames[id.index()]
     }
@@ -92,7 +106,9 @@ impl Layout {
     pub fn road(&self, id: NodeId) -> Option<Point> {
         let frame = self.frame(id);
         match (self.room, self.arrangement, id.0) {
-            (Room::Narrow, ..) | (_, Arrangement::Rows, _) | (Room::Presenting, _, 2) => None,
+            (Room::Narrow, ..)
+            | (_, Arrangement::Rows | Arrangement::Column, _)
+            | (Room::Presenting, _, 2) => None,
             (Room::Wide, _, 2) => Some(Point::new(frame.right() + 58.0, frame.bottom() - 4.0)),
             (_, _, 0) => Some(frame.at(88.0, LARGE_HEIGHT + 84.0)),
             _ => Some(frame.at(frame.width - 88.0, LARGE_HEIGHT + 84.0)),
@@ -104,6 +120,15 @@ impl Layout {
             return self.track(to, from).reversed();
         }
         let (a, b) = (self.frame(from), self.frame(to));
+        if self.arrangement == Arrangement::Column {
+            let [start, end] = [a, b].map(|it| it.at(it.width - 5.0, 0.6 * it.height));
+            let bulge = if to.0 - from.0 > 1 { 96.0 } else { 64.0 };
+            return Track::from(start).curve_to(
+                start.offset(bulge, 0.0),
+                end.offset(bulge, 0.0),
+                end,
+            );
+        }
         let uses_top_corners = self.arrangement == Arrangement::Triangle || self.is_large();
         if uses_top_corners && to.0 == 1 {
             let y = a.y + a.height * 0.52;

@@ -15,6 +15,7 @@ mod warehouse;
 mod inset;
 mod layout;
 mod leader;
+mod magnify;
 mod network;
 mod people;
 mod poster;
@@ -59,6 +60,9 @@ pub(super) mod cue {
     /// Adds a card to the version history that shows the siblings' merged stock. The latest write
     /// was based on that stock.
     pub(crate) const MERGED: &str = "merged";
+    /// Gives most of the scene to the version history, except in the narrow layout. The warehouses
+    /// shrink to a column, without their trucks and workers.
+    pub(crate) const HISTORY: &str = "history";
     /// Shows customers in place of workers.
     pub(crate) const CUSTOMERS: &str = "customers";
     /// Shows in the inset how one leader prevents overselling.
@@ -156,7 +160,8 @@ impl<'s> SceneContext<'s> {
         shot: &'s Shot<'s, VersionVectors>,
         room: Room,
     ) -> Option<SceneContext<'s>> {
-        let (world, layout) = (shot.world, Layout::new(lesson, room)?);
+        let close_up = shot.has_cue(cue::HISTORY).then(|| Layout::column(lesson, room)).flatten();
+        let (world, layout) = (shot.world, close_up.or_else(|| Layout::new(lesson, room))?);
         let truth = world.history().true_stock(lesson.opening);
         let warehouses =
             || lesson.ids().filter_map(|id| Some((id, world.node(id).as_warehouse()?)));

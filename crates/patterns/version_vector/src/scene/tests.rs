@@ -85,6 +85,18 @@ fn every_part_shows_the_stocks_and_vectors_that_its_text_states() {
 }
 
 #[test]
+fn the_parts_about_the_history_give_it_most_of_the_scene() {
+    for id in ["fork", "descends", "compared", "join", "next-write"] {
+        for room in [Room::Wide, Room::Presenting] {
+            let scene = part(id, room);
+            let inset = scene.item("inset").expect("the inset");
+            assert!(inset.bounds.width > 0.6 * room.area().width, "{id} in {room:?}");
+            assert_eq!(scene.layout_problems(), [""; 0], "{id} in {room:?}");
+        }
+    }
+}
+
+#[test]
 fn every_room_shows_the_point_of_a_part_and_not_before_its_question() {
     for (id, point, before) in [
         ("last-write", "overwritten", "trucks"),
@@ -138,7 +150,7 @@ fn the_right_answers_are_what_the_runs_do() {
     let answers: Vec<&str> = answers.map(|quiz| quiz.options[quiz.answer]).collect();
     assert_eq!(answers[0], stocks(&part("last-write", Room::Wide))[1]);
     let kept = text_of(child(&part("compared", Room::Wide), WAREHOUSES[1], "state"));
-    assert_eq!((answers[1], kept.as_str()), ("Both versions", "siblings: 130 and 60"));
+    assert_eq!((answers[1], kept.as_str()), ("Both versions", "2 siblings"));
     let sold = text_of(part("second-sale", Room::Wide).item("truck-B-1"));
     assert_eq!((answers[2], sold.as_str()), ("It sells the item", "−1"));
     let offered = at(STORYBOARD.chapters[2].parts.last().expect("a part").runs[0].1, u32::MAX);

@@ -1,0 +1,166 @@
+//! The board that shows a service's last heartbeats on a timeline, and its silence as a bar that
+//! grows toward the deadline. Timelines are aligned at the last heartbeat, so that two silences can
+//! be compared.
+
+use super::board::{Board, Canvas, arrow};
+use crate::draw::text;
+use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
+use crate::message::name;
+use crate::scene::cue;
+use crate::scene::fleet::Fleet;
+use crate::scene::labels::seconds;
+use crate::scene::row::{MonitorView, Row};
+use crate::sim::Span;
+
+/// The time that a timeline shows before the last heartbeat, in heartbeat intervals.
+const PAST: f64 = 1.2;
+/// The minimum time that it shows after the last heartbeat, in heartbeat intervals.
+const FUTURE: f64 = 2.4;
+/// Maximum height of a timeline.
+const HEIGHT_MAX: f64 = 230.0;
+
+pub(super) fn board(fleet: &Fleet<'_>, followed: &[&Row<'_>], canvas: Canvas) -> Board {
+    let mut area = canvas.area;
+    let mut picture = Item::new("timelines", area);
+    if fleet.shot.has_cue(cue::LONG_TIMEOUT) {
+        let note = "With a 5\u{a0}s timeout, clients would wait up to 5\u{a0}s after a real crash.";
+        for line in text::wrap(note, canvas.size, area.width).iter().rev() {
+            area.height -= canvas.line();
+            let at = area.at(0.0, area.height + 0.7 * canvas.line());
+            picture = picture.shape(Shape::text(at, line, canvas.size).fill(Color::Soft));
+        }
+    }
+    let share = area.height / followed.len() as f64;
+    let height = (0.92 * share).min(HEIGHT_MAX);
+    for (index, row) in (0_u8..).zip(followed) {
+        let center = area.at(area.width / 2.0, share * (f64::from(index) + 0.5));
+        let canvas = Canvas { area: Rect::around(center, area.width, height), ..canvas };
+        picture = picture.children(row.view.as_ref().map(|it| timeline(fleet, row, it, canvas)));
+    }
+    let (topic, headline) = match followed {
+        [row] => (format!("heartbeats of {}", name(row.id)), headline(fleet, row)),
+        _ => ("heartbeats".to_string(), comparison(fleet, followed)),
+    };
+    Board { topic, headline, picture }
+}
+
+fn limit(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Span {
+    fleet.detector.crossing(&view.watch.gaps, fleet.detector.threshold())
+}
+
+fn headline(fleet: &Fleet<'_>, row: &Row<'_>) -> (String, Color) {
+    let Some(view) = &row.view else { return (String::new(), Color::Soft) };
+    let (service, limit) = (name(row.id), limit(fleet, view));
+    match view.gap.filter(|_| view.was_late) {
+        Some(gap) => {
+            let late = seconds(Span(gap.0.saturating_sub(limit.0)));
+            (
+                format!("The heartbeat is {late} too late.\nA healthy service is restarted."),
+                Color::Bad,
+            )
+        }
+        None if view.alarm() == Some(Color::Bad) && row.outage.is_none() => {
+            (format!("{service} is declared dead,\nalthough it is running."), Color::Bad)
+        }
+        None if view.alarm() == Some(Color::Bad) => {
+            (format!("{service} is declared dead\nand is being replaced."), Color::Bad)
+        }
+        None if row.outage.is_some() => {
+            ("The monitor cannot see a crash.\nIt sees only silence.".to_string(), Color::Ink)
+        }
+        None => (format!("A silence of {} counts as dead", seconds(limit)), Color::Ink),
+    }
+}
+
+/// Returns the headline above the timelines of two services.
+fn comparison(fleet: &Fleet<'_>, rows: &[&Row<'_>]) -> (String, Color) {
+    let (text, color) = if fleet.shot.has_cue(cue::PREVIEW) {
+        ("Can it tell a crash from a pause?", Color::Ink)
+    } else if rows.iter().all(|row| row.alarm() == Some(Color::Bad)) {
+        ("The same silence, so both count as dead", Color::Bad)
+    } else {
+        ("One crashed, one paused: both fall silent", Color::Ink)
+    };
+    (text.to_string(), color)
+}
+
+fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Canvas) -> Item {
+    let (area, line) = (canvas.area, canvas.line());
+    let (period, limit) = (fleet.detector.heartbeat.0 as f64, limit(fleet, view));
+    let end = (FUTURE * period).max(limit.0 as f64 + 0.5 * period);
+    let body = area.part(0.0, line + 2.0, area.width, area.height - line - 2.0);
+    let (axis, thickness) = (0.36 * body.height, (0.3 * body.height).clamp(20.0, 46.0));
+    let at = |us: f64| body.at(body.width * (us + PAST * period) / (end + PAST * period), axis);
+    let (start, deadline) = (at(0.0), at(limit.0 as f64).x);
+    let heart = |key: &str, at: Point| {
+        let shape = Sign::Heart.shape(at, Color::Request, thickness / 20.0);
+        Item::new(key, area).shape(shape).backdrop()
+    };
+    // A heartbeat that missed the deadline is drawn at the end of the silence that it broke.
+    let late = view.gap.filter(|_| view.was_late);
+    let (length, color, wordings) = match (late, view.alarm()) {
+        (Some(gap), _) => (gap, Color::Bad, vec![format!("gap {}", seconds(gap))]),
+        (None, Some(Color::Bad)) => {
+            let time = seconds(limit);
+            let long = format!("dead after {time} of silence");
+            (limit, Color::Bad, vec![long, format!("dead after {time}"), time])
+        }
+        (None, alarm) => {
+            let text = format!("silent {}", seconds(view.silence));
+            (view.silence, alarm.unwrap_or(Color::Answer), vec![text, seconds(view.silence)])
+        }
+    };
+    let width = (at(length.0 as f64).x - start.x).max(2.0);
+    let bar = Rect::new(start.x, start.y - thickness / 2.0, width, thickness);
+    let is_reached = length >= limit;
+    let outcome = if is_reached {
+        "declared dead and replaced"
+    } else {
+        "would be declared dead and replaced"
+    };
+    let under = |at: Point| at.offset(0.0, thickness / 2.0 + 0.7 * line);
+    let earlier =
+        view.gap.filter(|gap| late.is_none() && gap.0 as f64 <= PAST * period).map(|gap| {
+            let (from, text) = (at(-(gap.0 as f64)), format!("gap {}", seconds(gap)));
+            heart("earlier", from).shape(canvas.label(
+                under(from.toward(start, 0.5)),
+                &text,
+                Color::Soft,
+            ))
+        });
+    let kind = if fleet.detector.model.is_graded() { "failover after" } else { "timeout" };
+    let top = Point::new(deadline, area.y + line / 2.0);
+    let edge = [Point::new(deadline, body.y), Point::new(deadline, body.bottom())];
+    let zone = Rect::new(deadline, body.y, body.right() - deadline, body.height);
+    let has_heard = !view.hearts.is_empty();
+    Item::new(row.key("timeline"), area)
+        .shape(Shape::rect(zone, 0.0).solid(Color::Bad.tint()))
+        .shapes(arrow(body.at(0.0, axis), body.at(body.width, axis), Color::Edge))
+        .shapes([
+            Shape::line(&edge).stroke(Color::Bad, 2.5),
+            canvas.label(top, &format!("{kind} {}", seconds(limit)), Color::Bad),
+            canvas.anchored(area.at(0.0, line / 2.0), &name(row.id), row.color(), Anchor::Start),
+        ])
+        .shapes(consequence(canvas, outcome, zone, under(start).y))
+        .children(earlier)
+        .children(has_heard.then(|| canvas.bar("silence", bar, &wordings, color)))
+        .children(has_heard.then(|| heart("last", start)))
+        .children(late.map(|gap| heart("late", at(gap.0 as f64).offset(thickness / 3.0, 0.0))))
+        .backdrop()
+}
+
+/// Returns `outcome`, or one word if it does not fit into the `zone` beyond the deadline. Its first
+/// line is centered on `y`.
+fn consequence(canvas: Canvas, outcome: &str, zone: Rect, y: f64) -> Vec<Shape> {
+    let mut lines = text::wrap(outcome, canvas.size, zone.width - 10.0);
+    let is_too_wide = lines.iter().any(|it| text::width(it, canvas.size) > zone.width - 10.0);
+    if is_too_wide || y + canvas.line() * (lines.len() as f64 - 0.5) > zone.bottom() {
+        lines = vec!["dead".to_string()];
+    }
+    let y = y.min(zone.bottom() - canvas.line() / 2.0);
+    let line = |(index, text): (u8, String)| {
+        let at = Point::new(zone.center().x, y + canvas.line() * f64::from(index));
+        canvas.label(at, &text, Color::Bad)
+    };
+    (0..).zip(lines).map(line).collect()
+}

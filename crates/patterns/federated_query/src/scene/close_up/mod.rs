@@ -1,0 +1,111 @@
+//! The scene of the story's chapters. It follows only the sources that the current part is about,
+//! and has one picture with a headline in the middle, the *board*.
+//!
+//! The narrow layout, and every run outside the chapters, get the overview, which shows everything.
+
+mod board;
+mod charts;
+mod desk;
+mod plan;
+mod seats;
+mod source_cards;
+
+use super::result::ShownResult;
+use super::timeline::Attempt;
+use super::{SceneContext, cue, messages};
+use crate::cast::{ENGINE, MANAGER};
+use crate::draw::{CapsuleContent, Point, Scene};
+use crate::message::Message;
+use crate::text;
+use seats::Seats;
+
+/// The drawing context of the close-up.
+struct CloseUp<'c, 's> {
+    ctx: &'c SceneContext<'s>,
+    shown: Option<&'c ShownResult<'s>>,
+    seats: Seats,
+}
+
+/// Returns whether the story asks for the close-up, and the canvas has room for it.
+pub(super) fn is_wanted(ctx: &SceneContext<'_>) -> bool {
+    ctx.shot.has_cue(cue::CLOSE_UP) && !ctx.layout.is_narrow()
+}
+
+pub(super) fn add<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>, scene: &mut Scene) {
+    let enlarged = if ctx.shot.has_cue(cue::FEED) {
+        Some(ctx.lesson.last_feed())
+    } else {
+        ctx.shot.has_cue(cue::ROWS).then_some(0)
+    };
+    let mut seats = Seats::new(ctx.lesson, scene.room, enlarged);
+    let panel = charts::panel(ctx, shown, seats.panel());
+    if panel.is_some() {
+        seats.shorten_engine();
+    }
+    let view = CloseUp { ctx, shown, seats };
+    scene.items.extend(source_cards::items(&view));
+    view.add_tracks(scene);
+    scene.items.extend(desk::items(&view));
+    scene.add(if panel.is_some() { board::short_engine(&view) } else { board::engine(&view) });
+    scene.items.extend(panel);
+    view.add_messages(scene);
+}
+
+impl CloseUp<'_, '_> {
+    fn has(&self, cue: &str) -> bool {
+        self.ctx.shot.has_cue(cue)
+    }
+
+    fn follows(&self, source: u8) -> bool {
+        self.seats.enlarged.is_none_or(|it| it == source)
+    }
+
+    fn attempts(&self) -> &[Attempt] {
+        self.ctx.timeline.as_ref().map_or(&[], |timeline| &timeline.attempts)
+    }
+
+    /// Adds the tracks to the followed sources, with the outcomes of rejected and failed attempts.
+    fn add_tracks(&self, scene: &mut Scene) {
+        let (lesson, seats) = (self.ctx.lesson, &self.seats);
+        scene.add(seats.track(lesson, MANAGER, ENGINE).idle("track-query"));
+        for source in lesson.all_sources().filter(|it| self.follows(*it)) {
+            for number in 0..lesson.replicas {
+                let node = lesson.replica(source, number);
+                let attempt = self.attempts().iter().rfind(|it| it.to == node);
+                if number + 1 < lesson.replicas && attempt.is_none() {
+                    continue;
+                }
+                let track = seats.track(lesson, ENGINE, node);
+                let center = Point::new(seats.label_x(), seats.entry(source, number));
+                scene.add(track.idle(format!("track-{}-{}", ENGINE.0, node.0)));
+                scene.items.extend(attempt.and_then(|it| messages::outcome(self.ctx, it, center)));
+            }
+        }
+    }
+
+    /// Adds the manager's messages, and those of the followed sources.
+    fn add_messages(&self, scene: &mut Scene) {
+        let SceneContext { lesson, shot, deliveries, .. } = self.ctx;
+        for (flight, sent) in deliveries {
+            let last = sent.from.max(sent.to);
+            let is_update = matches!(sent.message, Message::Replicate { .. });
+            if (last != ENGINE && !self.follows(lesson.source_of(last)))
+                || (is_update && shot.is_cut(sent.from, sent.to))
+            {
+                continue;
+            }
+            let (label, short) = text::capsule(lesson, sent.message);
+            let track = self.seats.track(lesson, sent.from, sent.to);
+            if sent.from.min(sent.to) == MANAGER && last != ENGINE {
+                scene.add(track.idle(format!("track-order-{}", flight.id)));
+            }
+            messages::add_message(
+                scene,
+                *flight,
+                sent.message,
+                track,
+                CapsuleContent::new(label, short),
+            );
+        }
+    }
+}

@@ -1,0 +1,142 @@
+//! Draws the sources of the close-up. Each is one card that holds its primary and its replica. Only
+//! an enlarged source shows its data, and the sources beside it are plain outlines.
+
+use super::CloseUp;
+use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
+use crate::queries::Question;
+use crate::relation::Tables;
+use crate::scene::shapes::{self, CylinderStyle, Line, plain};
+use crate::scene::{cue, format};
+
+/// Number of cells in one line of the picture of a table.
+const TABLE_COLUMNS: usize = 25;
+
+pub(super) fn items(view: &CloseUp<'_, '_>) -> Vec<Item> {
+    let (lesson, mut items) = (view.ctx.lesson, Vec::new());
+    for source in lesson.all_sources() {
+        if view.follows(source) && lesson.replicas > 1 {
+            items.push(card(view, source));
+        }
+        items.extend((0..lesson.replicas).map(|number| machine(view, source, number)));
+    }
+    items
+}
+
+/// Returns the name of the data that a source holds.
+pub(super) fn data_name(view: &CloseUp<'_, '_>, source: u8) -> &'static str {
+    match view.ctx.lesson {
+        lesson if lesson.is_feed(source) => "prices",
+        lesson if lesson.has_table(source, "positions") => "holdings",
+        _ => "risk profiles",
+    }
+}
+
+fn card(view: &CloseUp<'_, '_>, source: u8) -> Item {
+    let (ctx, seats) = (view.ctx, &view.seats);
+    let (frame, color) = (seats.card(source), ctx.color(source));
+    let symbol = ctx.quote(source, 1).filter(|_| view.has(cue::FEED));
+    let data =
+        symbol.map_or(data_name(view, source).to_string(), |it| format!("price of {}", it.0));
+    let title = format!("{}: {data}", ctx.lesson.source_name(source));
+    let (primary, replica) = (seats.machine(source, 0), seats.machine(source, 1));
+    let y = replica.center().y;
+    let (from, to) = (Point::new(primary.x, y), Point::new(replica.right() + 2.0, y));
+    let card = Item::new(format!("source-{source}"), frame)
+        .shape(Shape::rect(frame, 10.0).tinted(color).stroke(color, 1.0))
+        .shape(plain(frame.at(9.0, 12.0), &title, Anchor::Start, color).bold())
+        .children(table(view, source))
+        .backdrop();
+    let link = Item::new("updates", frame).backdrop();
+    let nodes = [0, 1].map(|number| ctx.lesson.replica(source, number));
+    if !ctx.shot.is_cut(nodes[0], nodes[1]) {
+        let head = Shape::path(to, "M7-5l-7 5 7 5").stroke(Color::Soft, 1.5);
+        return card.child(link.shapes([Shape::line(&[from, to]).stroke(Color::Soft, 1.5), head]));
+    }
+    let middle = from.toward(to, 0.5);
+    let below = Point::new(middle.x, primary.bottom() + 12.0);
+    let label = plain(below, "connection cut", Anchor::Middle, Color::Bad).bold();
+    let cut = Item { key: "cut".to_string(), ..link }.shapes([
+        Shape::line(&[from, to]).stroke(Color::Bad, 1.5),
+        Shape::circle(middle, 9.0).tinted(Color::Bad),
+        Sign::Cross.shape(middle, Color::Bad, 0.7),
+    ]);
+    card.child(cut.shapes((seats.enlarged == Some(source)).then_some(label)))
+}
+
+/// Returns the table of holdings, with a cell for each row. The rows of the client are filled.
+fn table(view: &CloseUp<'_, '_>, source: u8) -> Option<Item> {
+    let (lesson, color) = (view.ctx.lesson, view.ctx.color(source));
+    let (Question::Holdings { client } | Question::Portfolio { client }) = lesson.question else {
+        return None;
+    };
+    let tables = lesson.data.sources.get(usize::from(source)).filter(|_| view.has(cue::ROWS))?;
+    let positions = tables.table("positions")?;
+    let column = positions.schema().find("client_id").ok()?;
+    let card = view.seats.card(source);
+    let top = view.seats.machine(source, 1).bottom() + 7.0;
+    let area = Rect::new(card.x + 9.0, top, card.width - 16.0, card.bottom() - 22.0 - top);
+    let lines = positions.rows().len().div_ceil(TABLE_COLUMNS);
+    let (width, height) = (area.width / TABLE_COLUMNS as f64, area.height / lines as f64);
+    let (mut matching, mut others, mut count) = (String::new(), String::new(), 0);
+    for (index, row) in positions.rows().iter().enumerate() {
+        let is_match = crate::prices::cents(&row[column]) == Some(100 * client);
+        let (x, y) =
+            ((index % TABLE_COLUMNS) as f64 * width, (index / TABLE_COLUMNS) as f64 * height);
+        let (across, down) = ((width - 2.0) as u32, (height - 2.0) as u32);
+        let path = if is_match { &mut matching } else { &mut others };
+        path.push_str(&format!("M{} {}h{across}v{down}h-{across}z", x as u32, y as u32));
+        count += usize::from(is_match);
+    }
+    let caption = format!("client {client}: {count} of {}", format::rows(positions.rows().len()));
+    Some(Item::new("table", card).backdrop().shapes([
+        Shape::path(area.at(0.0, 0.0), others).solid(Color::Edge),
+        Shape::path(area.at(0.0, 0.0), matching).solid(color),
+        plain(area.at(0.0, area.height + 9.0), &caption, Anchor::Start, color).bold(),
+    ]))
+}
+
+fn machine(view: &CloseUp<'_, '_>, source: u8, number: u16) -> Item {
+    let (ctx, frame) = (view.ctx, view.seats.machine(source, number));
+    let (node, name) = (ctx.lesson.replica(source, number), ctx.lesson.source_name(source));
+    let (key, role) = match number {
+        0 => (format!("primary-{source}"), "primary"),
+        _ => (format!("replica-{source}-{number}"), "replica"),
+    };
+    if !view.follows(source) {
+        let frame = Rect::around(frame.center(), frame.width, frame.height.min(26.0));
+        let name = if number == 0 { &name } else { role };
+        let outline = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
+        let name = plain(frame.center(), name, Anchor::Middle, Color::Soft);
+        return Item::new(key, frame).shapes([outline, name]).node(node);
+    }
+    let color = ctx.color(source);
+    let mut style = CylinderStyle::new(color, Color::Ink);
+    let mut lines = vec![match ctx.lesson.replicas {
+        1 => Line::bold(vec![name], color),
+        _ => Line::plain(vec![role.to_string()], Color::Ink),
+    }];
+    let quote = ctx.source(node).and_then(|it| Some((it, ctx.quote(source, it.ticks.len())?)));
+    if let Some((word, ink, icon)) = things::outage(ctx.shot.status(node)) {
+        style = CylinderStyle::dashed(ink);
+        lines.push(Line::state(word, ink, icon));
+    } else if let Some((state, (symbol, cents))) = quote.filter(|_| view.has(cue::FEED)) {
+        let price = format::price(cents);
+        // The card around a primary and its replica already names the share.
+        let price = vec![if ctx.lesson.replicas > 1 { price } else { format!("{symbol} {price}") }];
+        if number == 0 {
+            lines.extend([
+                Line::bold(price, color),
+                Line::state("live", Color::Answer, Sign::Check),
+            ]);
+        } else {
+            let is_stale = ctx.has_missed_update(node);
+            let ink = if is_stale { Color::Bad } else { Color::Ink };
+            style = if is_stale { CylinderStyle::stale() } else { style };
+            let age = format::age(ctx.clock(node).since(state.as_of));
+            lines.extend([Line::bold(price, ink), Line::bold(age, ink)]);
+        }
+    } else if ctx.lesson.replicas == 1 {
+        lines.push(Line::plain(vec![data_name(view, source).to_string()], Color::Ink));
+    }
+    shapes::cylinder(&key, frame, 0.0, style, &lines).node(node)
+}

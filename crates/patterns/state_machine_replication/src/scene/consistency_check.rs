@@ -1,0 +1,62 @@
+//! Shows the consistency check of AppendEntries in the story part about log repair: the entry that
+//! the leader names as the previous one, and the followers that have it.
+
+use super::row::Window;
+use super::{SceneContext, cue, footer_lines};
+use crate::draw::{Color, Item, Rect, Shape};
+use crate::kit::words::listed;
+use crate::log::Position;
+use crate::message::Message;
+use crate::sim::NodeId;
+use crate::text::letter;
+
+/// A consistency check that followers have just passed before they truncated their logs.
+pub(super) struct Check {
+    leader: NodeId,
+    /// The entry before the new ones.
+    previous: Position,
+    followers: Vec<NodeId>,
+}
+
+impl Check {
+    /// Returns the check that preceded the current truncations, if the part is about them.
+    pub(super) fn of(ctx: &SceneContext<'_>) -> Option<Check> {
+        if !ctx.shot.has_cue(cue::OVERWRITTEN) {
+            return None;
+        }
+        let asked = |follower: NodeId| {
+            ctx.shot.deliveries().rev().find_map(|(_, sent)| match sent.message {
+                Message::Append { prev, .. } if sent.to == follower => Some((sent.from, *prev)),
+                _ => None,
+            })
+        };
+        let mut followers: Vec<NodeId> =
+            footer_lines::truncations(ctx).iter().rev().map(|it| it.0).collect();
+        let (leader, previous) = asked(*followers.first()?)?;
+        followers.retain(|it| asked(*it) == Some((leader, previous)));
+        Some(Check { leader, previous, followers })
+    }
+
+    /// Returns the leader's question and the followers' answer, and both in short for the narrow
+    /// layout.
+    pub(super) fn dialogue(&self) -> ([String; 2], String) {
+        let Position { term, index } = self.previous;
+        let names: Vec<String> = self.followers.iter().map(|it| letter(*it).to_string()).collect();
+        let question = format!("{}: is your entry {index} from term {term}?", letter(self.leader));
+        let answer = format!("{}: yes, so we replace what follows", listed(&names));
+        ([question, answer], format!("entry {index},\nterm {term}?\n{}: yes", names.join(", ")))
+    }
+
+    /// Returns a ring around the checked entry in the logs of the leader and of the followers.
+    pub(super) fn rings(&self, ctx: &SceneContext<'_>, window: &Window) -> Option<Item> {
+        let (grid, index) = (&ctx.layout.grid, self.previous.index);
+        let x = window.indexes().contains(&index).then(|| window.right_edge(index - 1))?;
+        let ring = |id: &NodeId| {
+            let y = grid.cells.y + f64::from(id.0) * grid.row_height;
+            let cell = Rect::new(x, y, window.cell, grid.row_height);
+            Shape::rect(cell.grown(-1.0), 6.0).hollow().stroke(Color::Request, 3.0)
+        };
+        let rings = self.followers.iter().chain([&self.leader]).map(ring);
+        Some(Item::new("checked", grid.cells).shapes(rings).backdrop())
+    }
+}

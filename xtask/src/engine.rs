@@ -93,8 +93,8 @@ fn linker(shell: &Shell) -> Result<PathBuf> {
     found.ok_or_else(|| "Neither rust-lld nor lld is installed.".to_owned())
 }
 
-/// Drops indentation, and comments that have their own lines. QuickJS keeps the source of every
-/// function, and each call of a handler copies all of its memory.
+/// Drops indentation, and comments that have their own lines. The script is part of the engine's
+/// download.
 fn without_comments(script: &str) -> String {
     let is_code = |line: &&str| !["//", "/*", "*"].iter().any(|start| line.starts_with(start));
     script.lines().map(str::trim).filter(is_code).collect::<Vec<_>>().join("\n")

@@ -8,7 +8,7 @@ use crate::protocol::{Handled, Message, Note, Scripted, Trigger};
 use crate::run::Trace;
 use crate::run::trace::{PropertyStatus, RecordKind};
 use crate::sim::{NodeId, Span, Time};
-use script::{Action, Error};
+use script::{Action, Error, ErrorKind};
 
 /// One call of a handler. Its texts may quote the learner's data, so show them as plain text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,6 +73,12 @@ pub fn failure(trace: &Trace) -> Option<Failure> {
     let decisive_event = record.cause.filter(|_| is_received).unwrap_or(event);
     let decisive_time = trace.record(decisive_event).time;
     Some(Failure { violation, event, decisive_event, decisive_time })
+}
+
+/// Runs the top level of `source` on the first server, and returns its error.
+pub fn top_level_error(challenge: Challenge, source: &str) -> Option<Error> {
+    let protocol = Scripted::from_packed(challenge, &script::pack(source), 0);
+    protocol.outline(NodeId(0)).err().filter(|error| error.kind != ErrorKind::NoEngine)
 }
 
 /// Describes `call`, of whose messages only `sent` left the node.

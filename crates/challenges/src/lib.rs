@@ -11,6 +11,7 @@ pub mod check;
 mod entry;
 mod free_play;
 pub mod guarantees;
+mod heartbeats;
 pub mod history;
 mod inspect;
 mod json;
@@ -24,7 +25,8 @@ pub mod texts;
 
 pub use challenge::{Challenge, Spec};
 pub use entry::lesson;
-pub use inspect::{Failure, HandlerStep, failure, handled};
+pub use heartbeats::notable_events;
+pub use inspect::{Failure, HandlerStep, failure, handled, top_level_error};
 pub use links::{PATTERN, challenge_of, opening_link, source_of, with_code};
 pub use protocol::Scripted;
 pub use requests::{Field, RequestKind};

@@ -25,7 +25,7 @@ typedef struct {
 
 // A block is preceded by its size. Freed blocks up to this size are reused. A larger one is only
 // reclaimed if it is the last.
-#define SMALL_BLOCK_BYTES 256
+#define SMALL_BLOCK_BYTES 512
 #define ALIGNMENT 8
 
 extern char __heap_base;
@@ -41,7 +41,10 @@ static _Noreturn void run_out_of_memory(void) {
 
 static size_t align(size_t size) { return (size + ALIGNMENT - 1) & -ALIGNMENT; }
 
-static void start_heap(void) { heap_top = (char *)align((size_t)&__heap_base); }
+static void start_heap(void) {
+    heap_top = (char *)align((size_t)&__heap_base);
+    memset(free_lists, 0, sizeof free_lists);
+}
 
 static size_t block_size(const void *block) { return block ? ((size_t *)block)[-1] : 0; }
 

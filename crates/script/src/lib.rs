@@ -5,6 +5,8 @@
 //! program gives the same result in every host. This crate knows nothing of the simulator.
 //!
 //! A host provides an [`Engine`]. A [`Program`] then turns a [`Call`] into a [`Step`].
+//! Every call starts from a saved memory image, so its result can be cached. Browsers run
+//! `engine.wasm` directly, and the command line uses `wasmi`.
 
 mod cache;
 mod engine;

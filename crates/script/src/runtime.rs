@@ -11,8 +11,8 @@ use crate::{Call, Engine, Error, ErrorKind, Operation, Outline, Program, Step, l
 const AMPLE_FUEL: u32 = 1 << 30;
 
 /// Steps that are charged for a call on top of those that the engine counted, so that the total
-/// also bounds the number of calls.
-const CALL_OVERHEAD: u32 = 100;
+/// also bounds the number of calls. The smallest call then costs about 5,000 steps.
+const CALL_OVERHEAD: u32 = 2_800;
 
 thread_local! {
     static RUNTIME: RefCell<Option<Runtime>> = const { RefCell::new(None) };
@@ -111,8 +111,9 @@ impl Runtime {
         let mut steps = 0;
         loop {
             let answer = self.answer(call, &rolls);
-            STEPS_USED.set(STEPS_USED.get() + u64::from(answer.steps + CALL_OVERHEAD));
-            steps += answer.steps;
+            let charged = answer.steps + CALL_OVERHEAD;
+            STEPS_USED.set(STEPS_USED.get() + u64::from(charged));
+            steps += charged;
             match answer.outcome {
                 Outcome::Done(result) => return result,
                 Outcome::Roll(_) if steps > limits::CALL_STEPS => {

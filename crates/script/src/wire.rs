@@ -61,9 +61,11 @@ pub(crate) fn timeless_input(call: &Call, rolls: &[u32]) -> String {
             text.push_str(fields);
         }
     }
-    text.extend([",", call.disk, ",", call.memory]);
-    let _ = write!(text, ",{rolls:?},");
-    text
+    text.extend([",", call.disk, ",", call.memory, ",["]);
+    for (index, roll) in rolls.iter().enumerate() {
+        let _ = write!(text, "{}{roll}", if index > 0 { "," } else { "" });
+    }
+    text + "],"
 }
 
 pub(crate) fn append_time(input: &mut String, now: i64) {

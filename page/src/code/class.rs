@@ -1,6 +1,6 @@
 //! Tests a class's programs for **Mark hand-ins**, one after the other, each on all workers.
 
-use crate::workers::{self, Job, max_workers};
+use crate::workers::{self, Job, max_test_workers};
 use challenges::check::Test;
 use patternscope::link::Link;
 use patternscope::session::code_grading::{Tested, test_of, tested};
@@ -49,7 +49,7 @@ fn advance(shared: &Rc<RefCell<Class>>) {
         if let Some(verdict) = test.verdict() {
             results.push((link.clone(), tested(link, &verdict)));
             (class.current, class.jobs) = (None, Vec::new());
-        } else if class.jobs.len() <= max_workers()
+        } else if class.jobs.len() <= max_test_workers()
             && let Some(task) = test.next_task()
         {
             class.started += 1;

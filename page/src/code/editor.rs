@@ -59,6 +59,7 @@ pub struct Props {
 
 pub enum Msg {
     Loaded(Option<JsValue>),
+    Upgrade(JsValue),
     Edited(String),
     Insert(&'static str),
 }
@@ -67,6 +68,8 @@ pub enum Msg {
 pub struct Editor {
     host: NodeRef,
     area: NodeRef,
+    /// The editor's module, from its arrival until the rest of the page has been drawn.
+    module: Option<JsValue>,
     rich: Option<(Rich, OnEdit)>,
     /// The typed texts that have not come back as properties yet. Rendering may lag behind typing,
     /// and an older text must not overwrite a newer one.
@@ -86,7 +89,11 @@ impl Component for Editor {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Loaded(module) => return module.and_then(|it| self.upgrade(ctx, &it)).is_some(),
+            Msg::Loaded(module) => {
+                self.module = module;
+                return true;
+            }
+            Msg::Upgrade(module) => return self.upgrade(ctx, &module).is_some(),
             Msg::Edited(text) => {
                 self.unechoed.push(text.clone());
                 ctx.props().on_edit.emit(text);
@@ -149,6 +156,11 @@ impl Component for Editor {
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
         if let Some(area) = self.area().filter(|_| is_first) {
             area.set_value(&ctx.props().text);
+        }
+        // Starting the editor is slow. Yew calls this only after all pending renders, so the scene
+        // does not stay blank meanwhile.
+        if let Some(module) = self.module.take() {
+            ctx.link().send_message(Msg::Upgrade(module));
         }
         match (self.target.take(), &self.rich, self.area()) {
             (Some(line), Some((rich, _)), _) => rich.go_to(line),

@@ -3,6 +3,7 @@
 
 use js_sys::{Object, Promise, Reflect, Uint8Array, WebAssembly};
 use script::{Engine, Exit, Operation};
+use std::string::FromUtf8Error;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
@@ -108,7 +109,8 @@ impl Engine for Host {
         let length = input.len() as u32;
         instance.text(length).copy_from(input.as_bytes());
         let length = instance.exports.run(operation as u32, node, length, fuel).ok();
-        let read = |length| String::from_utf8_lossy(&instance.text(length).to_vec()).into_owned();
+        let lossy = |error: FromUtf8Error| String::from_utf8_lossy(error.as_bytes()).into_owned();
+        let read = |length| String::from_utf8(instance.text(length).to_vec()).unwrap_or_else(lossy);
         let fuel = instance.fuel.value().as_f64().unwrap_or_default() as i32;
         Exit { output: length.map(read), fuel }
     }

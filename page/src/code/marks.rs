@@ -1,7 +1,8 @@
 //! Chooses the lines that the editor marks: those of the handler on the stage, or after an edit
-//! those that differ from the code of the run. `page/editor/marks.js` draws them.
+//! those that differ from the code of the run or have an error. `page/editor/marks.js` draws them.
 
 use challenges::HandlerStep;
+use script::Error;
 use serde_json::{Value, json};
 
 /// Maximum number of effects that are spelled out under one line.
@@ -31,7 +32,7 @@ impl Marks {
         let first_line = step.lines.map(|(first, _)| first);
         if let Some(error) = &step.error {
             let line = error.line.or(first_line).unwrap_or(1);
-            noted.push((line, "error", vec![error.message.replace('`', "'")]));
+            noted.push((line, "error", error_notes(error)));
         }
         let focus = noted.last().map(|(line, ..)| *line).or(first_line);
         let lines = step.lines.into_iter().flat_map(|(first, last)| first..=last);
@@ -41,8 +42,8 @@ impl Marks {
         Marks::new(marks, focus)
     }
 
-    /// Marks the lines of `text` that `before` lacks.
-    pub fn of_edits(before: &str, text: &str) -> Marks {
+    /// Marks the lines of `text` that `before` lacks, and the line of its `error`.
+    pub fn of_edits(before: &str, text: &str, error: Option<&Error>) -> Marks {
         let (old, new): (Vec<&str>, Vec<&str>) = (before.lines().collect(), text.lines().collect());
         let start = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
         let ends = old[start..].iter().rev().zip(new[start..].iter().rev());
@@ -52,7 +53,9 @@ impl Marks {
             let twin = unmatched.iter().position(|line| *line == new[*index]);
             twin.map(|at| unmatched.swap_remove(at)).is_none()
         });
-        Marks::new(edited.map(|index| mark(index as u32 + 1, "edited", Vec::new())).collect(), None)
+        let edited = edited.map(|index| mark(index as u32 + 1, "edited", Vec::new()));
+        let error = error.map(|it| mark(it.line.unwrap_or(1), "error", error_notes(it)));
+        Marks::new(edited.chain(error).collect(), None)
     }
 
     fn new(marks: Vec<Value>, focus: Option<u32>) -> Marks {
@@ -66,6 +69,10 @@ fn mark(line: u32, kind: &str, mut notes: Vec<String>) -> Value {
         notes.push(format!("And {} more", rest.len()));
     }
     json!({ "line": line, "kind": kind, "notes": notes })
+}
+
+fn error_notes(error: &Error) -> Vec<String> {
+    vec![error.message.replace('`', "'")]
 }
 
 /// Shortens the text of an effect, and marks the message in "Sent MESSAGE to NODE" as code.

@@ -32,6 +32,7 @@ mod storage;
 mod task;
 mod testing;
 mod top;
+mod typos;
 
 use crate::browser::{adopt_styles, href, window};
 use crate::free_play::{self, Part};

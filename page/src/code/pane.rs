@@ -7,6 +7,7 @@ use super::icons::{BOOK, BULB, DOTS, outline};
 use super::marks::Marks;
 use super::screen::View;
 use super::top::menu;
+use super::typos::use_typo;
 use super::{address_of, is_too_long, task_of};
 use crate::browser::window;
 use crate::save::save_text;
@@ -44,11 +45,13 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
         }
     });
     let sources = (view.running.clone(), draft.text.clone());
-    let marks = use_memo((sources, view.step.clone()), |((running, text), step)| {
+    let typo = use_typo(view);
+    let spoken_typo = typo.as_ref().map(ToString::to_string);
+    let marks = use_memo((sources, view.step.clone(), typo), |((running, text), step, typo)| {
         if running == text {
             Marks::of_step((**step).as_ref().map(|step| &step.call))
         } else {
-            Marks::of_edits(running, text)
+            Marks::of_edits(running, text, typo.as_ref())
         }
     });
     let on_edit = use_callback(draft.change.clone(), |text, it| it.emit(Change::Edit(text)));
@@ -71,7 +74,7 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
                 { toggle(("Hint", BULB), Drawer::Hint(0)) }
                 { more(view) }
             </div>
-            <div role="status">{ notice(view) }</div>
+            <div role="status">{ notice(view) }<span class="hidden">{ spoken_typo }</span></div>
             <Editor {challenge} text={draft.text.clone()} is_read_only={draft.is_foreign} {marks}
                 target={target.clone()} {on_edit} />
             { drawer(challenge, &state) }

@@ -1,11 +1,12 @@
 //! Plays a challenge's run. The clock stops at the step to blame for a failure. A *case*, which is
-//! a run that a test found, replays from its start and skips the stretches without events.
+//! a run that a test found, replays from its start and skips the stretches with only heartbeats.
 
+use super::run::ByAddress;
 use crate::free_play::Clock;
 use crate::stage::Props as Run;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::player::reduced_motion;
-use challenges::{Failure, challenge_of, with_code};
+use challenges::{Failure, challenge_of, notable_events, with_code};
 use patternscope::fault_search::FOUND;
 use patternscope::link::Link;
 use patternscope::link::intervention::split_time;
@@ -15,7 +16,7 @@ use patternscope::session::{Action, SPEEDS, Session, Span, Time};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The part of a stretch without events that a replay shows, in µs.
+/// How long before and after each notable event a replay shows the run, in µs.
 const LEAD_US: u64 = 15_000;
 /// The preferred length of a replay on the screen, in ms.
 const REPLAY_MS: u64 = 10_000;
@@ -71,9 +72,12 @@ pub struct Playback {
     pub replay: Callback<()>,
 }
 
+#[derive(Clone)]
 struct Latest {
     session: Rc<Session>,
     failure: Rc<Option<Failure>>,
+    /// The events that a replay shows. Empty unless the run is a case.
+    notable: Rc<Vec<u32>>,
     /// Whether the run last changed because the learner acted on it.
     has_acted: bool,
 }
@@ -98,9 +102,11 @@ impl Latest {
         if trace.record(stop).time <= time {
             return Action::Go(stop);
         }
-        let is_idle = time.since(trace.record(cursor).time).0 > LEAD_US;
-        let skips = is_idle && is_case(&self.session.link) && !self.has_acted;
-        let before_next = Time(trace.record(cursor + 1).time.0.saturating_sub(LEAD_US));
+        let (past, ahead) = self.notable.split_at(self.notable.partition_point(|it| *it <= cursor));
+        let is_idle = past.last().is_some_and(|it| time.since(trace.record(*it).time).0 > LEAD_US);
+        let skips = is_idle && !self.has_acted;
+        let next = ahead.first().map_or(stop, |event| stop.min(*event));
+        let before_next = Time(trace.record(next).time.0.saturating_sub(LEAD_US));
         Action::Advance(if skips { time.max(before_next) } else { time })
     }
 
@@ -108,8 +114,11 @@ impl Latest {
     fn replay(&self) -> Vec<Action> {
         let (trace, stop) = (&self.session.trace, self.stop().unwrap_or(self.session.cursor));
         let Some(run) = trace.live().filter(|_| stop > 0) else { return vec![Action::Go(0)] };
-        let gap = |event| trace.record(event).time.since(trace.record(event - 1).time).0;
-        let shown_us: u64 = (1..=stop).map(|event| gap(event).min(2 * LEAD_US)).sum();
+        let mut shown: Vec<u32> = (0..stop).collect();
+        shown.retain(|event| self.notable.is_empty() || self.notable.binary_search(event).is_ok());
+        shown.push(stop);
+        let gap = |pair: &[u32]| trace.record(pair[1]).time.since(trace.record(pair[0]).time).0;
+        let shown_us: u64 = shown.windows(2).map(|pair| gap(pair).min(2 * LEAD_US)).sum();
         let percent = (shown_us * 100 / run.setup.screen_ms(REPLAY_MS).0).max(100);
         let speed = SPEEDS.into_iter().find(|speed| u64::from(*speed) >= percent);
         let speed = speed.unwrap_or(SPEEDS[SPEEDS.len() - 1]);
@@ -142,11 +151,14 @@ impl Latest {
 #[hook]
 pub fn use_playback(run: &Run, failure: &Rc<Option<Failure>>) -> Playback {
     let (session, failure) = (run.session.clone(), failure.clone());
-    let first = || Latest { session: session.clone(), failure: failure.clone(), has_acted: false };
-    let latest = use_mut_ref(first);
+    let case = is_case(&session.link).then(|| ByAddress(session.trace.clone()));
+    let notable =
+        use_memo(case, |it| it.as_ref().map_or_else(Vec::new, |it| notable_events(&it.0)));
+    let current = Latest { session, failure, notable, has_acted: false };
+    let latest = use_mut_ref(|| current.clone());
     let is_acting = use_mut_ref(|| false);
     let has_acted = latest.borrow().has_acted;
-    latest.replace(Latest { session, failure, has_acted });
+    latest.replace(Latest { has_acted, ..current });
     let clock = use_memo((), |()| Clock::default());
     let send = use_callback((run.send.clone(), clock.clone()), {
         let (latest, is_acting) = (latest.clone(), is_acting.clone());

@@ -2,6 +2,7 @@
 //!
 //! Up to three servers stand in a row, each with its tables. Nine servers, or several on a phone,
 //! form a ring of small boxes, beside which one server shows its tables. Clients stand below.
+//! The scene uses only the middle of a wide room, to fit beside the editor.
 
 use super::server::height_for;
 use crate::draw::{Point, Rect, Room, Track};

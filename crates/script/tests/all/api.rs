@@ -72,6 +72,21 @@ fn a_sender_cannot_choose_its_name() {
 }
 
 #[test]
+fn a_state_comes_back_as_it_went_in() {
+    let program = program("on('go', () => {});");
+    for disk in [
+        r#"{"1":"","a":[true,false,null,[],{}],"":-12,"__proto__":{"b":999999999}}"#,
+        r#"{"long":1234567890123}"#,
+        r#"{"half":-0.5,"huge":1e+21}"#,
+        r#"{"é":"🙂"}"#,
+        r#"{"quoted":"\"\\\u000a"}"#,
+    ] {
+        let call = Call { node: 0, disk, memory: "{}", now: 0, input: GO };
+        assert_eq!(&*program.step(&call, &mut |_| 0).unwrap().disk, disk);
+    }
+}
+
+#[test]
 fn a_cached_call_rolls_and_counts_like_the_first() {
     let program = program("on('go', () => { try { log(random(6), random(9)); } catch {} });");
     let run = |rolls: [u32; 2]| {

@@ -114,6 +114,50 @@ fn errors_appear_at_their_line_as_text() {
 }
 
 #[test]
+fn a_syntax_error_appears_while_typing_and_goes_when_it_is_fixed() {
+    let page = open(OPEN);
+    write(&page, "// Broken.\ndisk = { total: };");
+    wait_in_editor(&page, ".cm-line.cm-error", "total");
+    wait_in_editor(&page, ".cm-note", "SyntaxError");
+    write(&page, "// Fixed.\ndisk = { total: 0 };");
+    page.wait_until("no error", &format!("!{EDITOR}.querySelector('.cm-error')"));
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_scene_waits_neither_for_a_frame_nor_for_the_editor() {
+    const SCENE: &str = "document.querySelector('.free .scene [data-key]')";
+    let page = Page::open("#/glossary");
+    page.reduce_motion();
+    // A size observer reports only when the browser finds the time for a frame.
+    page.exec(&format!(
+        "ResizeObserver.prototype.observe = () => {{}};
+         const attach = Element.prototype.attachShadow;
+         Element.prototype.attachShadow = function (options) {{
+           window.hadScene = !!{SCENE};
+           return attach.call(this, options);
+         }};
+         patternscope.importEditor().then(() => (location.hash = '#/write?challenge=election'));"
+    ));
+    wait_code(&page, "on(");
+    assert_eq!(page.exec("return hadScene"), true);
+    assert_eq!(page.count("[data-test=traffic]"), 0, "this challenge has no clients");
+    page.exec("location.hash = '#/quorum?live=on'");
+    page.wait_for("[data-test=traffic]");
+    page.wait_until("the scene of free play", SCENE);
+}
+
+#[test]
+fn the_worksheet_builder_offers_every_challenge() {
+    let page = Page::open("#/worksheet");
+    page.type_keys("[data-test=pattern]", "Write");
+    page.wait_count("[data-test=add-challenge]", 12);
+    page.click_text("Quorum register");
+    page.wait_text("[data-item]", "Challenge");
+    page.wait_for("[data-item] a[href*='challenge=register']");
+}
+
+#[test]
 fn a_draft_survives_a_reload_a_shared_link_and_another_tab() {
     let page = open(OPEN);
     write(&page, &format!("// Mine.\n{STARTER}"));

@@ -163,6 +163,11 @@ const PATTERN_FILES: &[&str] = &[
     "pseudocode.rs",
     "script.rs",
     "settings.rs",
+    "text/events.rs",
+    "text/experiments.rs",
+    "text/guarantees.rs",
+    "text/rules.rs",
+    "text/settings.rs",
     "verdicts.rs",
 ];
 

@@ -10,6 +10,9 @@ use crate::lesson::algorithm::off;
 use crate::lesson::{Choice, Group, Kind, Lesson, Param, Params, Value, Values, choice};
 use crate::sim::{Lines, Span};
 
+/// The lowest and the highest threshold, in tenths of φ.
+pub(super) const PHI_TENTHS: (i64, i64) = (5, 160);
+
 settings! {
     /// The failure detector pattern and its settings.
     pub struct FailureDetector with SETTINGS {
@@ -19,9 +22,9 @@ settings! {
         model: Model, when(uses_heartbeats);
         /// The value of φ at which a service is suspected (the failover threshold), in tenths: 80
         /// means φ = 8.
-        phi: u32, tenths(), range(|_| (5, 160)), default(|_| Value::Number(80)), when(uses_phi);
+        phi: u32, tenths(), range(|_| PHI_TENTHS), default(|_| Value::Number(80)), when(uses_phi);
         /// The value of φ at which the on-call team is alerted, in tenths.
-        alert: u32, tenths(), range(|it| (5, it.number("phi"))),
+        alert: u32, tenths(), range(|it| (PHI_TENTHS.0, it.number("phi"))),
             default(|it| Value::Number(it.number("phi").min(30))), when(uses_phi);
         /// The heartbeat interval.
         heartbeat: Span, range(|_| (50_000, 5_000_000)),

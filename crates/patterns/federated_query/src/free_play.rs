@@ -9,6 +9,7 @@ use super::Federation;
 use super::cast::{ENGINE, MANAGER, Node};
 use super::manager::Manager;
 use super::message::Command;
+use super::tree::operator_of_step;
 use crate::lesson::{Moment, Shot};
 use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
 use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
@@ -80,7 +81,7 @@ impl Play<Federation> for FreePlay {
         vec![ask, fall, slow, crash]
     }
 
-    fn click(lesson: &Federation, _: &Shot<'_, Federation>, key: &str) -> Option<Click> {
+    fn click(lesson: &Federation, shot: &Shot<'_, Federation>, key: &str) -> Option<Click> {
         let feed = target_feed(lesson);
         match key {
             "total" if lesson.is_sellable() => Some(Click::Act(
@@ -90,7 +91,21 @@ impl Play<Federation> for FreePlay {
             "manager" | "bubble" | "screen" | "total" => {
                 Some(Click::Act(super::text::ASK.to_string(), "ask.M".to_string()))
             }
-            _ => None,
+            // A click on a stopped engine starts it again.
+            _ if !shot.world.is_up(ENGINE) => None,
+            _ => show_rows(lesson, key.strip_prefix("/engine/")?.strip_suffix('/')?),
+        }
+    }
+
+    fn menu(lesson: &Federation, _: &Shot<'_, Federation>, node: NodeId) -> Vec<Click> {
+        Vec::from_iter(show_rows(lesson, "sum").filter(|_| node == ENGINE))
+    }
+
+    fn style(command: &Command) -> Style {
+        match command {
+            Command::Speed(100) => Style::Repair,
+            Command::Speed(_) => Style::Pause,
+            Command::Ask | Command::Sell(_) | Command::Tick(_) => Style::Request,
         }
     }
 
@@ -231,4 +246,10 @@ fn name(lesson: &Federation, node: NodeId) -> String {
         _ if lesson.replicas == 1 => lesson.node_name(node),
         _ => lesson.node_in_sentence(node),
     }
+}
+
+/// Returns the effect that shows the rows of a step of the plan in the engine.
+fn show_rows(lesson: &Federation, step: &str) -> Option<Click> {
+    let operator = operator_of_step(lesson, step)?;
+    Some(Click::Rows("Show the rows".to_string(), ENGINE, operator))
 }

@@ -4,6 +4,7 @@
 
 use super::guarantees::{ONCE, ONE_PARCEL, PAID, SHIPPED};
 use super::model_checks::{LOSS_AND_CRASH, PAY, with_timers};
+use super::text;
 use crate::kit::tables::{CRASH, LOSS, Rules, TWICE, shortest};
 use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Rule, lines};
@@ -44,15 +45,7 @@ lines! {
 /// The values that the `off` parameter accepts in links.
 pub(super) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
-const WHY: Rules = Rules(&[
-    ("retry", "Networks lose requests, and only the sender can make up for that."),
-    ("same-key", "The key is all that tells a retry from a new purchase."),
-    ("replay", "A retry needs the first request's result, not a second charge."),
-    ("in-progress", "A duplicate can arrive before the first request has stored its reply."),
-    ("atomic", "A crash between two separate writes leaves a charge without its key."),
-    ("outbox", "A message that is only in memory is lost in a crash, although the charge is not."),
-    ("ship-once", "The outbox resends until it gets an ACK, so an order can arrive twice."),
-]);
+const WHY: Rules = Rules(text::RULES);
 
 /// Every line that can be switched off. A rule's index is its bit in the value of the `off`
 /// setting, so the order must never change.

@@ -2,6 +2,7 @@
 //! `free_play/observer.rs` writes the feed, the scoreboard and the tasks.
 
 mod observer;
+mod rewind;
 
 use super::Idempotency;
 use super::message::PRICE;
@@ -58,7 +59,7 @@ impl Play<Idempotency> for FreePlay {
         ]
     }
 
-    fn click(settings: &Idempotency, _: &Shot<'_, Idempotency>, key: &str) -> Option<Click> {
+    fn click(settings: &Idempotency, shot: &Shot<'_, Idempotency>, key: &str) -> Option<Click> {
         match key {
             "ana" | "speech" | "phone" => {
                 Some(Click::Act(format!("Pay ${PRICE}"), PAY.to_string()))
@@ -67,8 +68,12 @@ impl Play<Idempotency> for FreePlay {
                 let value = if settings.keys { "off" } else { "on" };
                 Some(Click::Set(format!("Turn idempotency keys {value}"), "keys", value))
             }
-            _ => None,
+            _ => rewind::click(shot, key),
         }
+    }
+
+    fn menu(_: &Idempotency, shot: &Shot<'_, Idempotency>, node: NodeId) -> Vec<Click> {
+        rewind::menu(shot, node)
     }
 
     fn title(

@@ -1,12 +1,13 @@
-//! The guarantees, such as "No purchase is charged twice": their text, their checks, and the
-//! settings and faults that excuse a violation, such as keys that expire too soon.
+//! The guarantees, such as "No purchase is charged twice": their checks, and the settings and
+//! faults that excuse a violation, such as keys that expire too soon. The titles are in
+//! `text/guarantees.rs`.
 
 use super::Idempotency;
 use super::message::{ChargeId, Timer};
 use super::phone::{Phase, Purchase};
 use super::protocol::{ANA, SERVICE, can_relay, phones, service, warehouse};
 use crate::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
-use crate::lesson::{Phrase, phrase, pluralize};
+use crate::lesson::pluralize;
 use crate::sim::When::Always;
 use crate::sim::{OpId, Property, World};
 
@@ -14,37 +15,6 @@ pub(super) const ONCE: &str = "once";
 pub(super) const PAID: &str = "paid";
 pub(super) const SHIPPED: &str = "shipped";
 pub(super) const ONE_PARCEL: &str = "one_parcel";
-
-/// The names of the guarantees in exports, which stay the same if their wording changes.
-pub(super) const EXPORTED: &[(&str, &str)] = &[
-    (ONCE, "No purchase is charged twice"),
-    (PAID, "Every purchase is charged, and the customer is told"),
-    (SHIPPED, "Every charge gets a parcel"),
-    (ONE_PARCEL, "No charge gets two parcels"),
-];
-
-pub(super) const PHRASES: &[Phrase] = &[
-    phrase(
-        ONCE,
-        "No purchase is charged twice",
-        "However often a request arrives, the card is charged at most once for it.",
-    ),
-    phrase(
-        PAID,
-        "Every purchase is charged, and the customer is told",
-        "Checked at the end of the run: the phone shows “Paid” for every purchase.",
-    ),
-    phrase(
-        SHIPPED,
-        "Every charge gets a parcel",
-        "Checked at the end of the run: the warehouse has heard of every charge.",
-    ),
-    phrase(
-        ONE_PARCEL,
-        "No charge gets two parcels",
-        "However often OrderPaid arrives, the warehouse ships at most once for it.",
-    ),
-];
 
 pub(super) fn all() -> Vec<Property<Idempotency>> {
     vec![

@@ -43,6 +43,7 @@ mod settings;
 mod story;
 #[cfg(test)]
 mod tests;
+mod text;
 mod warehouse;
 
 pub use settings::Idempotency;
@@ -120,13 +121,7 @@ impl Lesson for Idempotency {
     }
 
     fn phrases() -> Phrases {
-        Phrases {
-            guarantees: guarantees::PHRASES,
-            parts: story::PARTS,
-            experiments: experiments::PHRASES,
-            checks: model_checks::CHECK_TITLES,
-            ..Phrases::exported(guarantees::EXPORTED)
-        }
+        text::PHRASES
     }
 
     fn statements() -> Statements {
@@ -146,7 +141,7 @@ impl Lesson for Idempotency {
     }
 
     fn topics() -> &'static [Phrase] {
-        experiments::TOPICS
+        text::TOPICS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {
@@ -194,11 +189,11 @@ impl Lesson for Idempotency {
     }
 
     fn sending_verbs(note: &Note) -> &'static [&'static str] {
-        message::sending_verbs(note)
+        text::sending_verbs(note)
     }
 
     fn sending_parts() -> &'static [&'static str] {
-        story::SENDING_PARTS
+        text::SENDING_PARTS
     }
 
     fn fact(&self, note: &Note) -> &'static str {

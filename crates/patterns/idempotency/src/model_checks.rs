@@ -1,10 +1,10 @@
-//! The idempotency pattern's model checks (**All orderings** in the lab), with their titles and
-//! bounds.
+//! The idempotency pattern's model checks (**All orderings** in the lab), with their bounds. The
+//! titles are in `text/guarantees.rs`.
 
 use super::guarantees::{ONCE, ONE_PARCEL, SHIPPED};
+use super::text::check;
 use crate::kit::tables::{CRASH, Commands, LOSS, TWICE, breaks, holds};
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Bounds, Check, DeliveryMode, Phrase, Timers, phrase};
+use crate::lesson::{Bounds, Check, DeliveryMode, Timers};
 
 pub(super) const PAY: Commands = &["pay.Ana"];
 
@@ -31,37 +31,20 @@ const LATE_COPY: Bounds = Bounds {
 };
 const THREE_ATTEMPTS: &str = "attempts=3&backoff=none&key_ttl=off";
 
-pub(super) const CHECK_TITLES: &[Phrase] = &[
-    phrase("once", "One charge despite any losses, any duplicates and a crash", ""),
-    phrase("one-parcel", "One parcel despite any losses, any duplicates and a crash", ""),
-    phrase(
-        "shipped",
-        "Every charge ships or is still being resent, despite a loss and a crash",
-        "",
-    ),
-    phrase("no-keys", "Without keys, a retry charges twice", ""),
-    phrase("duplicate", "Without keys, even a single attempt can charge twice", ""),
-    phrase("expiry", "If keys expire, a late enough request charges twice", ""),
-];
-
-const fn title(id: &str) -> &'static str {
-    phrase_by_id(id, CHECK_TITLES).title
-}
-
 /// The model checks. Each ends in an expected number: the states that `holds` visits, or the length
 /// of the shortest counterexample that `breaks` finds.
 pub(super) const CHECKS: &[Check] = &[
-    holds(title("once"), THREE_ATTEMPTS, PAY, ANY_NETWORK, ONCE, 10_053),
-    holds(title("one-parcel"), THREE_ATTEMPTS, PAY, ANY_NETWORK, ONE_PARCEL, 10_053),
+    holds(check("once"), THREE_ATTEMPTS, PAY, ANY_NETWORK, ONCE, 10_053),
+    holds(check("one-parcel"), THREE_ATTEMPTS, PAY, ANY_NETWORK, ONE_PARCEL, 10_053),
     holds(
-        title("shipped"),
+        check("shipped"),
         "attempts=2&backoff=none&key_ttl=off",
         PAY,
         LOSS_AND_CRASH,
         SHIPPED,
         9_507,
     ),
-    breaks(title("no-keys"), "keys=off&backoff=none", PAY, with_timers(LOSS), ONCE, 6),
-    breaks(title("duplicate"), "keys=off&attempts=1", PAY, with_timers(TWICE), ONCE, 6),
-    breaks(title("expiry"), "attempts=1&timeout=10s&key_ttl=1s", PAY, LATE_COPY, ONCE, 9),
+    breaks(check("no-keys"), "keys=off&backoff=none", PAY, with_timers(LOSS), ONCE, 6),
+    breaks(check("duplicate"), "keys=off&attempts=1", PAY, with_timers(TWICE), ONCE, 6),
+    breaks(check("expiry"), "attempts=1&timeout=10s&key_ttl=1s", PAY, LATE_COPY, ONCE, 9),
 ];

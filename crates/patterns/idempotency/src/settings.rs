@@ -1,24 +1,14 @@
-//! The pattern's settings, with their options, ranges, defaults and help texts. They determine how
-//! long retries can go on (the retry window), and whether keys expire too soon. The backoff before
-//! each retry is computed in `phone.rs`.
+//! The pattern's settings, with their options, ranges and defaults. They determine how long retries
+//! can go on (the retry window), and whether keys expire too soon. The backoff before each retry is
+//! computed in `phone.rs`. The labels and help texts are in `text/settings.rs`.
 
 use super::algorithm;
 use super::algorithm::Line;
+use super::text::SETTINGS;
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
-use crate::lesson::{Choice, Group, Param, Phrase, Switch, Value, Values, choice, phrase};
+use crate::lesson::{Choice, Group, Param, Switch, Value, Values, choice};
 use crate::sim::{Lines, Span};
-
-const SETTINGS: &[Phrase] = &[
-    phrase("keys", "Idempotency keys", "Whether every attempt at a purchase carries the same key"),
-    phrase("attempts", "Attempts", "How many requests a phone sends before it gives up"),
-    phrase("backoff", "Backoff", "How long a phone waits between a timeout and its retry"),
-    phrase("timeout", "Timeout", "How long a phone waits for a reply"),
-    phrase("work", "Time to charge", "How long the service works on one request"),
-    phrase("key_ttl", "Keys are kept for", "How long the service keeps a key; off means forever"),
-    phrase("customers", "Customers", "How many customers pay at the same moment, including Ana"),
-    phrase("workload", "Workload", "What happens without any intervention of yours"),
-];
 
 settings! {
     /// The pattern with its settings.

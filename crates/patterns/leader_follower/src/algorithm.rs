@@ -5,7 +5,8 @@
 use super::LeaderFollower;
 use super::guarantees::{CONVERGED, DURABLE, MONOTONIC, OWN_WRITES};
 use super::settings::{Reads, Replication};
-use crate::kit::tables::{Commands, shortest};
+use super::text;
+use crate::kit::tables::{Commands, Rules, shortest};
 use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Bounds, Rule, lines};
 use crate::sim::Lines;
@@ -50,23 +51,21 @@ const SAVE_AND_FAIL_OVER: Commands = &["save.Ana.elm", "failover.M"];
 /// `remember-write`, `remember-read` and `wait-for-position`.
 const NO_SESSIONS: Option<(&str, &str)> = Some(("reads", "any"));
 
+const WHY: Rules = Rules(text::RULES);
+
 /// The rules that can be switched off. Each comes with an example run, which keeps a guarantee
 /// while the rule is on and breaks it while the rule is off.
 pub(super) static RULES: [Rule; 8] = [
     Rule {
-        line: "remember-write",
-        why: "A later read can wait for the user’s write only if the app knows its position.",
-        breaks: OWN_WRITES,
-        run: "latency=constant&skip=all&do=100ms.save.Ana.elm~150ms.reload.Ana.C",
         check: shortest("off=remember-write", SAVE_AND_RELOAD, Bounds::CALM, OWN_WRITES, 6),
-        on: None,
         off: NO_SESSIONS,
+        ..WHY.rule(
+            "remember-write",
+            OWN_WRITES,
+            "latency=constant&skip=all&do=100ms.save.Ana.elm~150ms.reload.Ana.C",
+        )
     },
     Rule {
-        line: "remember-read",
-        why: "The next read may go to a node that is further behind than the last one.",
-        breaks: MONOTONIC,
-        run: "latency=constant",
         check: shortest(
             "off=remember-read",
             &["save.Ana.elm", "reload.Ben.B", "reload.Ben.C"],
@@ -74,15 +73,10 @@ pub(super) static RULES: [Rule; 8] = [
             MONOTONIC,
             9,
         ),
-        on: None,
         off: NO_SESSIONS,
+        ..WHY.rule("remember-read", MONOTONIC, "latency=constant")
     },
     Rule {
-        line: "wait-for-acks",
-        why: "A change that only the leader has is lost if another node takes over.",
-        breaks: DURABLE,
-        run: "replication=semi&latency=constant&skip=all&\
-              do=100ms.save.Ana.elm~150ms.split.A~200ms.failover.M",
         check: shortest(
             "replication=semi&off=wait-for-acks",
             SAVE_AND_FAIL_OVER,
@@ -91,25 +85,23 @@ pub(super) static RULES: [Rule; 8] = [
             9,
         ),
         on: Some(("replication", "semi")),
-        off: None,
+        ..WHY.rule(
+            "wait-for-acks",
+            DURABLE,
+            "replication=semi&latency=constant&skip=all&\
+              do=100ms.save.Ana.elm~150ms.split.A~200ms.failover.M",
+        )
     },
     Rule {
-        line: "resend",
-        why: "A follower that misses the last change would stay behind until the next write.",
-        breaks: CONVERGED,
-        run: "latency=constant&skip=all&do=0.drop.A-C.1~100ms.save.Ana.elm",
         // The model checker ends a run once only resends are left, so it cannot judge this rule.
         check: None,
-        on: None,
-        off: None,
+        ..WHY.rule(
+            "resend",
+            CONVERGED,
+            "latency=constant&skip=all&do=0.drop.A-C.1~100ms.save.Ana.elm",
+        )
     },
     Rule {
-        line: "fence",
-        why: "The old leader may still be running. It must not collect acknowledgments for a \
-              change that the new leader lacks.",
-        breaks: DURABLE,
-        run: "replication=semi&latency=constant&skip=all&\
-              do=50ms.cut.M-A~100ms.failover.M~100ms.save.Ana.elm",
         check: shortest(
             "replication=semi&off=fence",
             SAVE_AND_FAIL_OVER,
@@ -117,15 +109,14 @@ pub(super) static RULES: [Rule; 8] = [
             DURABLE,
             11,
         ),
-        on: None,
-        off: None,
+        ..WHY.rule(
+            "fence",
+            DURABLE,
+            "replication=semi&latency=constant&skip=all&\
+              do=50ms.cut.M-A~100ms.failover.M~100ms.save.Ana.elm",
+        )
     },
     Rule {
-        line: "only-newer",
-        why: "Messages can overtake each other, so a late log may be older than the node’s own.",
-        breaks: CONVERGED,
-        run: "latency=constant&skip=all&\
-              do=0.delay.A-C.1.500ms~100ms.save.Ana.elm~200ms.save.Ana.pine",
         check: shortest(
             "nodes=2&off=only-newer",
             &["save.Ana.elm", "save.Ana.pine"],
@@ -133,25 +124,23 @@ pub(super) static RULES: [Rule; 8] = [
             CONVERGED,
             10,
         ),
-        on: None,
-        off: None,
+        ..WHY.rule(
+            "only-newer",
+            CONVERGED,
+            "latency=constant&skip=all&\
+              do=0.delay.A-C.1.500ms~100ms.save.Ana.elm~200ms.save.Ana.pine",
+        )
     },
     Rule {
-        line: "wait-for-position",
-        why: "A node that is behind the session lacks something that the user wrote or saw.",
-        breaks: OWN_WRITES,
-        run: "latency=constant&skip=all&do=100ms.save.Ana.elm~150ms.reload.Ana.C",
         check: shortest("off=wait-for-position", SAVE_AND_RELOAD, Bounds::CALM, OWN_WRITES, 6),
-        on: None,
         off: NO_SESSIONS,
+        ..WHY.rule(
+            "wait-for-position",
+            OWN_WRITES,
+            "latency=constant&skip=all&do=100ms.save.Ana.elm~150ms.reload.Ana.C",
+        )
     },
     Rule {
-        line: "promote-newest",
-        why: "A saved change may be on only one follower, and the new leader’s log replaces all \
-              others.",
-        breaks: DURABLE,
-        run: "replication=semi&latency=constant&skip=all&\
-              do=0.drop.A-B.1~100ms.save.Ana.elm~350ms.crash.A~400ms.failover.M",
         check: shortest(
             "replication=semi&off=promote-newest",
             SAVE_AND_FAIL_OVER,
@@ -159,8 +148,12 @@ pub(super) static RULES: [Rule; 8] = [
             DURABLE,
             11,
         ),
-        on: None,
-        off: None,
+        ..WHY.rule(
+            "promote-newest",
+            DURABLE,
+            "replication=semi&latency=constant&skip=all&\
+              do=0.drop.A-B.1~100ms.save.Ana.elm~350ms.crash.A~400ms.failover.M",
+        )
     },
 ];
 

@@ -1,5 +1,5 @@
-//! The guarantees, such as read-your-writes: their text, their checks, the settings that promise
-//! each one, and when a failover excuses a violation.
+//! The guarantees, such as read-your-writes: their checks, the settings that promise each one, and
+//! when a failover excuses a violation. The titles are in `text/guarantees.rs`.
 
 use super::LeaderFollower;
 use super::cast::name;
@@ -7,7 +7,6 @@ use super::history::{PageLoad, Reply};
 use super::protocol::{Cluster, can_communicate, newest_leader, replicas};
 use super::settings::{Reads, Replication};
 use crate::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
-use crate::lesson::{Phrase, phrase};
 use crate::sim::When::Always;
 use crate::sim::{NodeId, Property};
 
@@ -16,44 +15,6 @@ pub(super) const MONOTONIC: &str = "monotonic";
 pub(super) const FRESH: &str = "fresh";
 pub(super) const DURABLE: &str = "durable";
 pub(super) const CONVERGED: &str = "converged";
-
-/// Each guarantee's id and its name in exports, which are the same here.
-pub(super) const EXPORTED: &[(&str, &str)] = &[
-    (OWN_WRITES, OWN_WRITES),
-    (MONOTONIC, MONOTONIC),
-    (FRESH, FRESH),
-    (DURABLE, DURABLE),
-    (CONVERGED, CONVERGED),
-];
-
-pub(super) const PHRASES: &[Phrase] = &[
-    phrase(
-        OWN_WRITES,
-        "Users see their own saved changes (read-your-writes)",
-        "A reload includes every change that the same user had been told is saved.",
-    ),
-    phrase(
-        MONOTONIC,
-        "A user never sees the address go back in time (monotonic reads)",
-        "A reload includes every change that the same user’s previous reload included.",
-    ),
-    phrase(
-        FRESH,
-        "A reload includes every saved change",
-        "This covers the changes of all users, if they were confirmed before the reload began.",
-    ),
-    phrase(
-        DURABLE,
-        "The newest leader has every saved change",
-        "A change that a user was told is saved survives every failover.",
-    ),
-    phrase(
-        CONVERGED,
-        "Followers end up with the leader’s log",
-        "At the end, every node has the newest leader’s log. This is not judged if a node lacks it \
-         and no leader can reach that node.",
-    ),
-];
 
 pub(super) fn all() -> Vec<Property<LeaderFollower>> {
     vec![

@@ -32,7 +32,7 @@
 //! | Vocabulary | `settings`, `cast`, `position`, `address`, `message`, `commands`, `note` |
 //! | Engine | `protocol`, a file for each role (`user`, `replica`, `manager`), `algorithm` |
 //! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
-//! | Teaching | `about`, `chapters`, `script`, `story`, `experiments` |
+//! | Teaching | `about`, `chapters`, `script`, `story`, `experiments`, `text` |
 //! | Free play | `free_play`, `feed` |
 //! | Display | `scene`, `cards`, `pseudocode`, `guide` |
 
@@ -70,6 +70,7 @@ mod settings;
 mod story;
 #[cfg(test)]
 mod tests;
+mod text;
 mod user;
 
 pub use settings::LeaderFollower;
@@ -152,7 +153,7 @@ impl Lesson for LeaderFollower {
     }
 
     fn topics() -> &'static [Phrase] {
-        experiments::TOPICS
+        text::TOPICS
     }
 
     fn algorithm(&self) -> Algorithm {
@@ -170,12 +171,7 @@ impl Lesson for LeaderFollower {
     // Wording
 
     fn phrases() -> Phrases {
-        Phrases {
-            guarantees: guarantees::PHRASES,
-            parts: story::PHRASES,
-            experiments: experiments::PHRASES,
-            ..Phrases::exported(guarantees::EXPORTED)
-        }
+        text::PHRASES
     }
 
     fn statements() -> Statements {
@@ -187,7 +183,7 @@ impl Lesson for LeaderFollower {
     }
 
     fn sending_verbs(note: &Note) -> &'static [&'static str] {
-        note::sending_verbs(note)
+        text::sending_verbs(note)
     }
 
     fn fact(&self, note: &Note) -> &'static str {

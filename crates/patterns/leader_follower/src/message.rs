@@ -1,12 +1,10 @@
-//! The inputs of a node: messages with their names and sizes in bytes, timers with their captions,
-//! and commands. The commands are parsed in `commands.rs`.
+//! The inputs of a node: messages with their sizes in bytes, timers and commands. The commands are
+//! parsed in `commands.rs`. The names and captions are in `text/events.rs`.
 
 use super::address::Address;
-use super::cast::name;
 use super::position::Position;
 use crate::lesson::MessageRole;
 use crate::sim::{NodeId, SortedMap};
-use std::fmt;
 
 /// For each user, the request number of the last write in a log.
 pub(super) type LatestWrites = SortedMap<NodeId, u32>;
@@ -75,25 +73,6 @@ impl Message {
     }
 }
 
-impl fmt::Display for Message {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Message::Write { address, .. } => write!(f, "Write({address})"),
-            Message::Saved { position, .. } => write!(f, "Saved({position})"),
-            Message::Read { session: Position::START, .. } => f.write_str("Read"),
-            Message::Read { session, .. } => write!(f, "Read({session})"),
-            Message::Value { address, .. } => write!(f, "Value({address})"),
-            Message::Replicate { end, .. } => write!(f, "Replicate({end})"),
-            Message::Ack { end } => write!(f, "Ack({end})"),
-            Message::Fenced { epoch } => write!(f, "Fenced(epoch {epoch})"),
-            Message::NewEpoch { epoch } => write!(f, "NewEpoch({epoch})"),
-            Message::Report { end, .. } => write!(f, "Report({end})"),
-            Message::Promote { epoch } => write!(f, "Promote(epoch {epoch})"),
-            Message::NewLeader { leader, .. } => write!(f, "NewLeader({})", name(*leader)),
-        }
-    }
-}
-
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// A user's timeout for the request with this number.
@@ -102,30 +81,10 @@ pub enum Timer {
     Resend,
 }
 
-impl fmt::Display for Timer {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Timer::GiveUp(request) => write!(f, "the time for request {request} is up"),
-            Timer::Resend => f.write_str("an acknowledgment is overdue, so it resends its log"),
-        }
-    }
-}
-
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
     Save(Address),
     /// Reads at this replica. Scripts pass `None` for a random follower.
     Reload(Option<NodeId>),
     Failover,
-}
-
-impl fmt::Display for Command {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Command::Save(address) => write!(f, "save {address}"),
-            Command::Reload(Some(node)) => write!(f, "reload at {}", name(*node)),
-            Command::Reload(None) => f.write_str("reload at a random follower"),
-            Command::Failover => f.write_str("start a failover"),
-        }
-    }
 }

@@ -1,23 +1,14 @@
-//! The pattern's settings, with their options, ranges, defaults and help texts. They determine how
-//! many followers must acknowledge a write, and how often the leader resends its log.
+//! The pattern's settings, with their options, ranges and defaults. They determine how many
+//! followers must acknowledge a write, and how often the leader resends its log. The labels and
+//! help texts are in `text/settings.rs`.
 
 use super::algorithm;
 use super::algorithm::Line;
+use super::text::SETTINGS;
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
-use crate::lesson::{Group, Latency, Param, Phrase, Value, Values, choice, phrase};
+use crate::lesson::{Group, Latency, Param, Value, Values, choice};
 use crate::sim::{Lines, Span};
-
-/// The label and help of each setting.
-const SETTINGS: &[Phrase] = &[
-    phrase("replication", "Replication", "How many followers must have a change before “Saved”"),
-    phrase("reads", "Reads", "Which node answers a reload, and whether it may have to wait"),
-    phrase("lag", "Lag", "How long a change takes to reach a follower, on average"),
-    phrase("nodes", "Nodes", "How many nodes keep the address, including the leader"),
-    phrase("latency", "Lag varies", "How much the lag differs from one message to the next"),
-    phrase("timeout", "Timeout", "How long a user waits; the leader resends after half that time"),
-    phrase("workload", "Workload", "Which saves, reloads and faults happen without your help"),
-];
 
 settings! {
     /// The pattern with its settings.

@@ -1,13 +1,15 @@
-//! The narration of runs outside the chapters: the story parts, and the captions of commands.
+//! The narration of runs outside the chapters: when each story part appears, and with which facts.
+//! The wording is in `text/story.rs`.
 
 use super::LeaderFollower;
 use super::cast::name;
-use super::message::{Command, Timer};
+use super::message::Timer;
 use super::missed_save;
 use super::note::Note;
+use super::text::story as text;
 use crate::kit::story::{find_note, part};
 use crate::lesson::text::timer_fired;
-use crate::lesson::{Beat, Moment, Phrase, phrase};
+use crate::lesson::{Beat, Moment};
 use crate::sim::{Event, Outcome};
 
 pub(super) type Now<'m> = Moment<'m, LeaderFollower>;
@@ -16,29 +18,12 @@ pub(super) type Now<'m> = Moment<'m, LeaderFollower>;
 /// the generic caption.
 pub(super) fn caption(now: &Now<'_>) -> Option<String> {
     if let Some(Event::Timer { node, timer: Timer::Resend }) = now.step.event {
-        let overdue = || timer_fired(&name(node), &"an acknowledgment is overdue");
+        let overdue = || timer_fired(&name(node), &text::OVERDUE);
         return now.is_interrupted().then(overdue);
     }
     let (node, command) = now.command().filter(|_| now.step.applied.outcome == Outcome::Done)?;
-    Some(match command {
-        Command::Save(address) => format!("{} saves {address}.", name(node)),
-        Command::Reload(_) => format!("{} reloads the page.", name(node)),
-        Command::Failover => "The manager starts a failover.".to_string(),
-    })
+    Some(text::command(node, command))
 }
-
-/// The id and title of each story part. The hints are empty, so a part is listed only in runs where
-/// it occurs.
-pub(super) const PHRASES: &[Phrase] = &[
-    phrase("saved", "A change is confirmed", ""),
-    phrase("read-waits", "A read waits", ""),
-    phrase("stale", "A reload misses a change", ""),
-    phrase("up-to-date", "A reload shows the change", ""),
-    phrase("promotion", "A node is promoted", ""),
-    phrase("fencing", "An old leader is rejected", ""),
-    phrase("discard", "A log is replaced", ""),
-    phrase("no-answer", "A save times out", ""),
-];
 
 /// Returns the parts. Each occurs at the first step for which its function returns a caption.
 pub(super) fn parts() -> Vec<Beat<LeaderFollower>> {
@@ -56,16 +41,13 @@ pub(super) fn parts() -> Vec<Beat<LeaderFollower>> {
 
 fn saved(now: &Now<'_>) -> Option<String> {
     now.notes().find(|(_, note)| matches!(note, Note::Saved { .. }))?;
-    let save = now.world.history().saves.last()?;
-    let (user, address, latency) = (name(save.user), &save.address, save.latency);
-    Some(format!("After {latency}, {user} is told that {address} is saved at {}.", save.position))
+    now.world.history().saves.last().map(text::saved)
 }
 
 fn read_waits(now: &Now<'_>) -> Option<String> {
     find_note(now, |node, note| {
         let Note::HoldsRead { user, needs, has } = note else { return None };
-        let (user, node) = (name(*user), name(node));
-        Some(format!("{user}’s session is at {needs}. {node} is at {has}, so it holds the read."))
+        Some(text::read_waits(*user, *needs, node, *has))
     })
 }
 
@@ -85,43 +67,34 @@ fn stale(now: &Now<'_>) -> Option<String> {
 fn up_to_date(now: &Now<'_>) -> Option<String> {
     let (node, history) = (answered_by(now)?, now.world.history());
     let page = history.pages.last().filter(|it| it.missed.is_none())?;
-    let (user, seen, latency) = (name(page.reply.user), &page.reply.address, page.reply.latency);
     let has_changed = page.reply.position.length > 1;
-    has_changed.then(|| format!("{user} sees {seen} from {node}. The reload took {latency}."))
+    has_changed.then(|| text::up_to_date(&page.reply, &node))
 }
 
 fn promotion(now: &Now<'_>) -> Option<String> {
     find_note(now, |node, note| {
         let Note::Promoted { epoch, inherited } = note else { return None };
-        let log = match now.world.history().missing_from(*inherited).next() {
-            Some(save) => {
-                format!("Its log lacks {}, although that change was saved.", save.address)
-            }
-            None => "Its log has every change that was saved so far.".to_string(),
-        };
-        Some(format!("{} leads epoch {epoch}. {log}", name(node)))
+        let missing = now.world.history().missing_from(*inherited).next();
+        Some(text::promotion(node, epoch, missing.map(|save| &save.address)))
     })
 }
 
 fn fencing(now: &Now<'_>) -> Option<String> {
     find_note(now, |node, note| {
         let Note::Fenced { old_epoch } = note else { return None };
-        let node = name(node);
-        Some(format!("{node} rejects a log of epoch {old_epoch}, because it knows a newer epoch."))
+        Some(text::fencing(node, old_epoch))
     })
 }
 
 fn discard(now: &Now<'_>) -> Option<String> {
     find_note(now, |node, note| {
-        let is_discard = matches!(note, Note::Discarded { .. });
-        is_discard
-            .then(|| format!("{} replaces its log with the one it received. {note}", name(node)))
+        matches!(note, Note::Discarded { .. }).then(|| text::discard(node, note))
     })
 }
 
 fn no_answer(now: &Now<'_>) -> Option<String> {
     find_note(now, |user, note| {
         let Note::SaveTimedOut { address } = note else { return None };
-        Some(format!("{} gets no answer and cannot tell whether {address} is saved.", name(user)))
+        Some(text::no_answer(user, address))
     })
 }

@@ -1,10 +1,10 @@
 //! Free play: the doctors' buttons and clicks, Traffic and Chaos, and the observer that writes the
-//! feed and the scoreboard. The sentences of the feed are in `text/feed.rs`.
+//! feed and the scoreboard. The sentences of the feed are in `text/free_play.rs`.
 
 use super::Quorum;
 use super::message::{Command, Note, OpKind};
 use super::record::{Copy, Version, clinic, letter};
-use super::text::feed;
+use super::text::free_play as feed;
 use crate::lesson::{Moment, Shot, Tone};
 use crate::live::{
     Button, Click, Dice, EntryId, Figure, Journal, Play, Request, Setup, Style, fault_and_repair,

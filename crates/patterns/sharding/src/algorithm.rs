@@ -4,6 +4,7 @@
 
 use super::guarantees::{FRESH, KEPT, ONE_OWNER, SETTLED};
 use super::model_checks::{ADD, DUPLICATING, JOIN, JOINING, LEAVE_VIEW, VIEW, small};
+use super::text;
 use crate::kit::tables::{Rules, shortest};
 use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Bounds, Rule, lines};
@@ -44,24 +45,16 @@ lines! {
     }
 }
 
-const RULE_REASONS: Rules = Rules(&[
-    ("one-at-a-time", "A node cannot pass on a cart that has not reached it yet"),
-    ("check-owner", "The app server's map may be stale, so the node has the last word"),
-    ("wait-for-cart", "The old owner may still be answering, and the items are not here yet"),
-    ("hand-off", "A new map changes where requests go, so the carts have to follow"),
-    ("import-once", "A repeated handoff would replace the cart with its older contents"),
-    ("keep-until-ack", "A message can be lost, so it must never hold the only copy"),
-    ("resend", "One lost message would otherwise stall the move forever"),
-]);
-
 pub(super) const RULE_OPTIONS: &[(&str, &str)] = &rule_options(&RULES);
+
+const WHY: Rules = Rules(text::RULES);
 
 /// The rules. Each `check` is a model check with the rule switched off. The last argument of
 /// `shortest` is the length of the shortest counterexample.
 pub(super) static RULES: [Rule; 7] = [
     Rule {
         check: shortest(small!("one-at-a-time"), LEAVE_VIEW, JOINING, FRESH, 11),
-        ..RULE_REASONS.rule(
+        ..WHY.rule(
             "one-at-a-time",
             FRESH,
             "skip=all&do=200ms.join.K.D~230ms.leave.K.D~800ms.view.R.63",
@@ -69,27 +62,19 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         check: shortest(small!("check-owner"), VIEW, JOINING, FRESH, 7),
-        ..RULE_REASONS.rule(
-            "check-owner",
-            FRESH,
-            "skip=all&do=0.drop.K-R.1~200ms.join.K.D~500ms.view.R.63",
-        )
+        ..WHY.rule("check-owner", FRESH, "skip=all&do=0.drop.K-R.1~200ms.join.K.D~500ms.view.R.63")
     },
     Rule {
         check: shortest(small!("wait-for-cart"), JOIN, JOINING, ONE_OWNER, 4),
-        ..RULE_REASONS.rule(
-            "wait-for-cart",
-            ONE_OWNER,
-            "skip=all&do=0.delay.K-C.1.90ms~200ms.join.K.D",
-        )
+        ..WHY.rule("wait-for-cart", ONE_OWNER, "skip=all&do=0.delay.K-C.1.90ms~200ms.join.K.D")
     },
     Rule {
         check: shortest(small!("hand-off"), VIEW, JOINING, FRESH, 8),
-        ..RULE_REASONS.rule("hand-off", FRESH, "skip=all&do=200ms.join.K.D~500ms.view.R.63")
+        ..WHY.rule("hand-off", FRESH, "skip=all&do=200ms.join.K.D~500ms.view.R.63")
     },
     Rule {
         check: shortest(small!("import-once"), ADD, DUPLICATING, KEPT, 12),
-        ..RULE_REASONS.rule(
+        ..WHY.rule(
             "import-once",
             KEPT,
             "skip=all&do=0.drop.D-C.1~200ms.join.K.D~450ms.add.R.63.tea",
@@ -97,7 +82,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         check: shortest(small!("keep-until-ack"), JOIN, JOINING, KEPT, 4),
-        ..RULE_REASONS.rule(
+        ..WHY.rule(
             "keep-until-ack",
             KEPT,
             "skip=all&do=0.drop.C-D.1~200ms.join.K.D~900ms.view.R.63",
@@ -105,6 +90,6 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         check: shortest(small!("resend"), JOIN, Bounds { drops: 1, ..JOINING }, SETTLED, 6),
-        ..RULE_REASONS.rule("resend", SETTLED, "skip=all&do=0.drop.K-C.1~200ms.join.K.D")
+        ..WHY.rule("resend", SETTLED, "skip=all&do=0.drop.K-C.1~200ms.join.K.D")
     },
 ];

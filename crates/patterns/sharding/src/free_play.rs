@@ -78,6 +78,19 @@ impl Play<Sharding> for FreePlay {
         }
     }
 
+    /// The coordinator takes these commands, but the learner looks for them at the node.
+    fn menu(store: &Sharding, shot: &Shot<'_, Sharding>, node: NodeId) -> Vec<Click> {
+        let members = planned_nodes(shot.world);
+        let (label, verb) = if unused_nodes(store, shot.world).any(|it| it == node) {
+            ("Add", "join")
+        } else if members.len() > 1 && members.iter().any(|it| it == node) {
+            ("Remove", "leave")
+        } else {
+            return Vec::new();
+        };
+        vec![Click::Act(format!("{label} {}", name(node)), format!("{verb}.K.{}", letter(node)))]
+    }
+
     /// `owner63` is the node that owns cart 63 in the newest map.
     fn role(store: &Sharding, world: &World<Sharding>, role: &str) -> Option<NodeId> {
         let key = role.strip_prefix("owner")?.parse().ok()?;

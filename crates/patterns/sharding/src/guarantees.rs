@@ -1,5 +1,5 @@
 //! Checks the sharding guarantees, such as one owner per cart, and describes each violation. Also
-//! decides when a move of carts counts as blocked. The guarantees' titles are in `verdicts.rs`.
+//! decides when a move of carts counts as blocked. The titles are in `text/guarantees.rs`.
 
 use super::Sharding;
 use super::algorithm::Line;

@@ -48,6 +48,7 @@ mod shard;
 mod story;
 #[cfg(test)]
 mod tests;
+mod text;
 mod verdicts;
 
 use crate::draw::{Item, Room, Scene};
@@ -123,7 +124,7 @@ impl Lesson for Sharding {
     }
 
     fn topics() -> &'static [Phrase] {
-        experiments::TOPICS
+        text::TOPICS
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
@@ -167,11 +168,11 @@ impl Lesson for Sharding {
     }
 
     fn sending_verbs(note: &Note) -> &'static [&'static str] {
-        message::sending_verbs(note)
+        text::sending_verbs(note)
     }
 
     fn sending_parts() -> &'static [&'static str] {
-        story::SENDING_PARTS
+        text::SENDING_PARTS
     }
 
     fn fact(&self, note: &Note) -> &'static str {
@@ -199,12 +200,7 @@ impl Lesson for Sharding {
     }
 
     fn phrases() -> Phrases {
-        Phrases {
-            guarantees: verdicts::GUARANTEES,
-            parts: story::PARTS,
-            experiments: experiments::EXPERIMENTS,
-            ..Phrases::exported(verdicts::EXPORTED)
-        }
+        text::PHRASES
     }
 
     fn statements() -> Statements {

@@ -1,11 +1,10 @@
-//! The sharding protocol's messages, commands, timers and notes, and the sentences that describe
-//! them in a run. Message sizes in bytes and the item that every cart starts with are set here.
+//! The sharding protocol's messages, commands, timers and notes. Message sizes in bytes and the
+//! item that every cart starts with are set here. The captions are in `text/events.rs`.
 
-use super::placement::{APP, Key, Map, name};
-use crate::kit::words::{listed, pluralize};
+use super::placement::{APP, Key, Map};
+use crate::kit::words::pluralize;
 use crate::lesson::{MessageRole, Milestone};
 use crate::sim::{NodeId, OpId, SortedMap, SortedSet};
-use std::fmt::{self, Display, Formatter};
 use std::rc::Rc;
 
 /// The item that every cart holds at first.
@@ -223,127 +222,4 @@ pub(super) fn keys(carts: &Carts) -> Vec<Key> {
 /// Lists the items of a cart: "book, tea", or "empty".
 pub(super) fn contents(items: &Items) -> String {
     if items.is_empty() { "empty".to_string() } else { items.as_slice().join(", ") }
-}
-
-impl Display for Request {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match &self.item {
-            Some(item) => write!(f, "Add “{item}” to cart {}", self.key),
-            None => write!(f, "Get cart {}", self.key),
-        }
-    }
-}
-
-impl Display for Message {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self {
-            Message::Ask { request, .. } => request.fmt(f),
-            Message::Cart { request, items } => {
-                write!(f, "Cart {}: {}", request.key, contents(items))
-            }
-            Message::Moved { request, .. } => write!(f, "Moved (cart {})", request.key),
-            Message::NewMap(map) => write!(f, "NewMap (version {})", map.version),
-            Message::GetMap => f.write_str("GetMap"),
-            Message::Done { version } => write!(f, "Done (version {version})"),
-            Message::Handoff { carts: all, .. } => {
-                write!(f, "Handoff ({})", describe_carts(&keys(all)))
-            }
-            Message::Ack { version } => write!(f, "ACK (version {version})"),
-        }
-    }
-}
-
-impl Display for Change {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self {
-            Change::Join(node) => write!(f, "add {}", name(*node)),
-            Change::Leave(node) => write!(f, "remove {}", name(*node)),
-        }
-    }
-}
-
-impl Display for Command {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self {
-            Command::View(key) => write!(f, "view cart {key}"),
-            Command::Add(key, item) => write!(f, "add “{item}” to cart {key}"),
-            Command::Change(change) => change.fmt(f),
-        }
-    }
-}
-
-impl Display for Timer {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self {
-            Timer::Traffic => f.write_str("another shopper opens a cart"),
-            Timer::GiveUp(id) => write!(f, "time is up for request {id}"),
-            Timer::FetchMap(id) => write!(f, "the reply to request {id} is overdue"),
-            Timer::Serve => f.write_str("the next request in its queue has its turn"),
-            Timer::Resend => f.write_str("a reply is overdue, so it sends again"),
-        }
-    }
-}
-
-impl Display for Note {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        f.write_str(&match self {
-            Note::Asked { request, to } => {
-                format!("Its map puts cart {} on {}.", request.key, name(*to))
-            }
-            Note::Answered { request: Request { key, item: Some(item), .. }, .. } => {
-                format!("It confirms that “{item}” is in cart {key}.")
-            }
-            Note::Answered { items, .. } if items.is_empty() => {
-                "The shopper sees an empty cart.".to_string()
-            }
-            Note::Answered { items, .. } => {
-                let quoted: Vec<String> = items.iter().map(|item| format!("“{item}”")).collect();
-                format!("The shopper sees {}.", listed(&quoted))
-            }
-            Note::GaveUp(request) => {
-                format!("The shopper gets no answer for cart {}.", request.key)
-            }
-            Note::Learned(map) => format!("It now routes by version {} of the map.", map.version),
-            Note::DoubtsMap(node) => {
-                format!(
-                    "{} has not answered since a timeout, so the map may be stale.",
-                    name(*node)
-                )
-            }
-            Note::Rerouted { key, owner } => {
-                format!("That map puts cart {key} on {}.", name(*owner))
-            }
-            Note::KeptChanges(count) => {
-                format!("It finds {} on its disk.", pluralize(*count, "postponed change"))
-            }
-            Note::Postponed(change) => format!("It will {change} when the current move is done."),
-            Note::Rejected(change, why) => format!("It does not {change}, because {why}."),
-            Note::Published(map) => {
-                let nodes = pluralize(map.nodes.len(), "node");
-                format!("It publishes version {} of the map, with {nodes}.", map.version)
-            }
-            Note::Finished(map) => format!("Every node is done with version {}.", map.version),
-            Note::Redirected { key, owner } => {
-                format!("Its map puts cart {key} on {}, so it replies Moved.", name(*owner))
-            }
-            Note::Held { key, from } => {
-                format!("The request for cart {key} waits for the handoff from {}.", name(*from))
-            }
-            Note::HandedOff { to, keys, .. } => {
-                format!("It hands {} to {}.", describe_carts(keys), name(*to))
-            }
-            Note::Imported(keys) => format!("It stores {}.", describe_carts(keys)),
-            Note::Deleted(keys) => format!("It deletes its copy of {}.", describe_carts(keys)),
-        })
-    }
-}
-
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub(super) fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Published(_) => &["publishes"],
-        Note::Redirected { .. } => &["replies"],
-        Note::HandedOff { .. } => &["hands"],
-        _ => &[],
-    }
 }

@@ -1,12 +1,13 @@
-//! The sharding pattern's settings, with their ranges, defaults, labels and help texts. The story
-//! uses a small table of fixed hashes. A run with more carts, nodes or virtual nodes than that
-//! table covers gets random hashes.
+//! The sharding pattern's settings, with their ranges and defaults. The story uses a small table of
+//! fixed hashes. A run with more carts, nodes or virtual nodes than that table covers gets random
+//! hashes. The labels and help texts are in `text/settings.rs`.
 
 use super::algorithm::{self, Line};
 use super::placement::KEY_MAX;
+use super::text::SETTINGS;
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
-use crate::lesson::{Choice, Group, Latency, Param, Params, Phrase, Value, Values, choice, phrase};
+use crate::lesson::{Choice, Group, Latency, Param, Params, Value, Values, choice};
 use crate::sim::{Lines, Span};
 
 choice! {
@@ -25,22 +26,9 @@ choice! {
     }
 }
 
-const HELP: &[Phrase] = &[
-    phrase("placement", "Placement", "How a cart's hash picks the node that owns the cart"),
-    phrase("nodes", "Nodes", "How many nodes hold carts at first; one more is ready to join"),
-    phrase("vnodes", "Virtual nodes", "How many points each node has on the ring"),
-    phrase("carts", "Carts", "How many carts the store holds at first, each with a book"),
-    phrase("hashes", "Hashes", "Whether the hashes are the story's small numbers or random"),
-    phrase(
-        "traffic",
-        "Traffic",
-        "How many views arrive each second, for 2 s, instead of the story",
-    ),
-];
-
 settings! {
     /// The values of the settings.
-    pub(super) struct Settings with HELP {
+    pub(super) struct Settings with SETTINGS {
         placement: Placement;
         nodes: u16, range(|_| (2, 7)), default(|_| Value::Number(3));
         vnodes: u16, range(|_| (1, 256)), default(|_| Value::Number(3)), when(has_ring);

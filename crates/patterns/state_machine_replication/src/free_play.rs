@@ -97,14 +97,27 @@ impl Play<Raft> for FreePlay {
     }
 
     fn repairs(raft: &Raft, world: &World<Raft>) -> Vec<String> {
-        // A running node notices a damaged disk only at its next start.
-        let needs_disk = |id: &NodeId| {
-            world.node(*id).server().is_some_and(|server| {
-                server.disk.health == Health::Damaged
-                    && (server.role == Role::Halted || world.slot(*id).status == Status::Down)
-            })
+        let noticed = damaged(raft, world).filter(|id| can_get_disk(world, *id));
+        noticed.map(|id| format!("repair.{}", letter(id))).collect()
+    }
+
+    fn lasting_faults(raft: &Raft, world: &World<Raft>) -> Vec<String> {
+        let sentence = |id| {
+            format!(
+                "The disk of {} stays damaged, because a node notices that only when it starts. \
+                 Crash it, and then repair again.",
+                text::node(id)
+            )
         };
-        raft.servers().filter(needs_disk).map(|id| format!("repair.{}", letter(id))).collect()
+        damaged(raft, world).filter(|id| !can_get_disk(world, *id)).map(sentence).collect()
+    }
+
+    fn style(command: &Command) -> Style {
+        match command {
+            Command::Damage => Style::Crash,
+            Command::Repair => Style::Repair,
+            _ => Style::Request,
+        }
     }
 
     fn title(raft: &Raft, world: &World<Raft>, action: &Intervention<Raft>) -> Option<String> {
@@ -181,6 +194,18 @@ impl FreePlay {
         }
         journal.score(3, Figure::Span(self.leaderless), Tone::Plain);
     }
+}
+
+/// Returns the nodes whose log disk is damaged.
+fn damaged(raft: &Raft, world: &World<Raft>) -> impl Iterator<Item = NodeId> {
+    let is_damaged = |server: &Server| server.disk.health == Health::Damaged;
+    raft.servers().filter(move |id| world.node(*id).server().is_some_and(is_damaged))
+}
+
+/// Whether a node with a damaged disk has halted, or halts when it is restarted.
+fn can_get_disk(world: &World<Raft>, id: NodeId) -> bool {
+    let is_halted = world.node(id).server().is_some_and(|server| server.role == Role::Halted);
+    is_halted || world.slot(id).status == Status::Down
 }
 
 /// Returns the number of the first sensor that is running.

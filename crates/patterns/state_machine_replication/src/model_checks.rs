@@ -1,5 +1,5 @@
 //! The model checks that **All orderings** offers, each with its bounds, its starting state and its
-//! expected result. The titles are in `text/checks.rs`.
+//! expected result. The titles are in `text/guarantees.rs`.
 //!
 //! Some checks show that a guarantee holds, and the others find the shortest counterexample when a
 //! rule is disabled.

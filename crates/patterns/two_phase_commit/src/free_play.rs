@@ -80,14 +80,14 @@ impl Play<TwoPhaseCommit> for FreePlay {
             "total" => Some(Click::Act(super::text::AUDIT.to_string(), "audit.C".to_string())),
             _ => {
                 let (number, _) = key.strip_prefix("/bank-")?.split_once("/note-")?;
-                let from = NodeId(number.parse().ok()?);
-                let others = lesson.banks().filter(|id| *id != from);
-                let to = others.min_by_key(|id| bank_state(lesson, shot.world, *id).balance)?;
-                let tooltip = format!("Send {}", route(from, to, AMOUNT));
-                let click = Click::Act(tooltip, transfer(from, to, AMOUNT));
-                shot.world.is_up(from).then_some(click)
+                send_from(lesson, shot.world, NodeId(number.parse().ok()?))
             }
         }
+    }
+
+    fn menu(lesson: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>, node: NodeId) -> Vec<Click> {
+        let bank = lesson.banks().find(|id| *id == node);
+        Vec::from_iter(bank.and_then(|from| send_from(lesson, shot.world, from)))
     }
 
     fn role(lesson: &TwoPhaseCommit, world: &Cluster, role: &str) -> Option<NodeId> {
@@ -199,4 +199,16 @@ fn bank_to_crash(lesson: &TwoPhaseCommit, world: &Cluster) -> Option<NodeId> {
     let receivers = changes.filter(|(_, change)| **change > 0).map(|(id, _)| *id);
     let mut all = receivers.chain([NodeId(2)]).chain(lesson.banks());
     all.find(|id| world.slot(*id).status != Status::Down)
+}
+
+/// Returns the transfer from a running bank to the poorest other one.
+fn send_from(
+    lesson: &TwoPhaseCommit,
+    world: &World<TwoPhaseCommit>,
+    from: NodeId,
+) -> Option<Click> {
+    let others = lesson.banks().filter(|id| *id != from);
+    let to = others.min_by_key(|id| bank_state(lesson, world, *id).balance)?;
+    let tooltip = format!("Send {}", route(from, to, AMOUNT));
+    world.is_up(from).then(|| Click::Act(tooltip, transfer(from, to, AMOUNT)))
 }

@@ -1,6 +1,6 @@
 //! The model checks that **All orderings** offers, each with its expected result and its limits on
-//! crashes, lost messages and timeouts. Their titles are in `text/checks.rs`. The searches for the
-//! shortest counterexample when a rule is switched off are in `algorithm.rs`.
+//! crashes, lost messages and timeouts. Their titles are in `text/guarantees.rs`. The searches for
+//! the shortest counterexample when a rule is switched off are in `algorithm.rs`.
 //!
 //! A model check tests a guarantee in every order of events within those limits. Larger model
 //! checks would take too long in the browser, so they run as tests in `tests/runs/checker`.

@@ -6,10 +6,13 @@ mod services;
 
 use super::message::{Command, FIRST, Level, LinkQuality, MONITOR, Site, code, name};
 use super::protocol::Node;
+use super::scene::{cue, phi_at};
 use super::service::Process;
+use super::settings::PHI_TENTHS;
 use super::swim::member::Phase;
 use super::{Action, Detector, FailureDetector, swim};
-use crate::lesson::{Moment, Shot, Tone};
+use crate::draw::{Point, Room};
+use crate::lesson::{Lesson, Moment, Shot, Tone, Value};
 use crate::live::{
     Button, Click, Dice, Journal, Play, Request, Setup, Style, duration, fault_and_repair,
 };
@@ -95,6 +98,9 @@ impl Play<FailureDetector> for FreePlay {
             _ if detector.detector == Detector::Swim => return None,
             _ => {}
         }
+        if let Some(part) = key.strip_prefix("/monitor/") {
+            return monitor_click(detector, part.strip_suffix('/')?);
+        }
         let mut parts = key.split('-');
         let (kind, number) = (parts.next()?, parts.next()?.parse::<u16>().ok()?);
         let id = match (kind, parts.next()) {
@@ -107,13 +113,34 @@ impl Play<FailureDetector> for FreePlay {
             Click::Act(format!("{tooltip} {}", name(id)), format!("{verb}.{}", code(id)))
         };
         match kind {
-            "client" | "wait" => Some(Click::Menu(id)),
+            "client" | "wait" => show_gaps(id),
             "service" if service.process == Process::Stopped => Some(act("Restart", "restore")),
             "track" | "wave" | "slow" | "jittery" => Some(match service.weather {
                 LinkQuality::Calm => act("Slow down the connection of", "slow"),
                 LinkQuality::Slow | LinkQuality::Jittery => act("Repair the connection of", "calm"),
             }),
             _ => None,
+        }
+    }
+
+    fn menu(detector: &FailureDetector, _: &Shot<FailureDetector>, node: NodeId) -> Vec<Click> {
+        Vec::from_iter(show_gaps(node).filter(|_| detector.detector == Detector::Phi))
+    }
+
+    fn slide(detector: &FailureDetector, setting: &str, room: Room, to: Point) -> Option<String> {
+        let param = FailureDetector::params().get(setting)?.clone();
+        let most = if setting == "alert" { i64::from(detector.phi) } else { PHI_TENTHS.1 };
+        let tenths = (phi_at(detector, room, to)? * 10.0 + 0.5) as i64;
+        Some(param.text(Value::Number(tenths.clamp(PHI_TENTHS.0, most))))
+    }
+
+    fn style(command: &Command) -> Style {
+        match command {
+            Command::Stop => Style::Crash,
+            Command::Collect(_) => Style::Pause,
+            Command::Link(LinkQuality::Slow | LinkQuality::Jittery) => Style::Split,
+            Command::Restore | Command::Link(LinkQuality::Calm) => Style::Repair,
+            Command::Leave | Command::Join => Style::Request,
         }
     }
 
@@ -193,6 +220,26 @@ impl Play<FailureDetector> for FreePlay {
             Detector::Swim => self.members.observe(now, journal),
         }
     }
+}
+
+/// Returns the effect of a click on a part of the monitor: a service's row or a threshold.
+fn monitor_click(detector: &FailureDetector, part: &str) -> Option<Click> {
+    if let Some(number) = part.strip_prefix("row-") {
+        return show_gaps(NodeId(number.parse::<u16>().ok()?.checked_add(FIRST - 1)?));
+    }
+    let name = part.split('-').next()?;
+    let setting = match name {
+        "alert" => "alert",
+        "failover" | "restart" | "suspect" => "phi",
+        _ => return None,
+    };
+    detector.model.is_graded().then(|| Click::Slide(format!("Move the {name} threshold"), setting))
+}
+
+/// Returns the effect that puts the service `id` into the inset.
+fn show_gaps(id: NodeId) -> Option<Click> {
+    let cue = cue::service(id)?;
+    Some(Click::Cue(format!("Show the gaps of {}", name(id)), cue))
 }
 
 /// Records that a crash was detected after `wait`.

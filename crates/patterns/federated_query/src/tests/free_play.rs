@@ -3,6 +3,7 @@
 use super::metric;
 use crate::draw::Room;
 use crate::guide::lesson;
+use crate::live::Click;
 
 use testing::free_play::{Game, check_chaos, check_controls, check_script};
 
@@ -46,4 +47,19 @@ fn a_sale_at_a_crashed_feed_does_not_stay_pending() {
     }
     let feed = game.act("crash.FA1").click("total").wait(3.0).feed();
     assert!(feed.last().is_some_and(|entry| entry.contains("lost")), "{feed:#?}");
+}
+
+#[test]
+fn each_step_in_the_engine_shows_the_rows_of_its_own_operator() {
+    let mut game = Game::open(lesson(), "rows=10");
+    let clicks = game.press("ask").wait(10.0).part_clicks(Room::Wide, "engine");
+    let mut shown = Vec::new();
+    for click in &clicks {
+        let Click::Rows(_, _, index) = click else { panic!("{click:?}") };
+        assert!(!game.trace.operator(game.event(), *index).table.rows.is_empty(), "{index}");
+        assert!(!shown.contains(index), "{clicks:?}");
+        shown.push(*index);
+    }
+    assert_eq!(shown.len(), 6, "four scans, the join and the sum");
+    assert_eq!(game.menu(&game.trace.cast[1].code), clicks[5..]);
 }

@@ -30,6 +30,8 @@ use exchanges::Exchange;
 use layout::Layout;
 use std::borrow::Cow;
 
+pub(super) use warehouse::PARCELS_MAX;
+
 /// Cue: show only the charges in the service, and no ACKs.
 pub(super) const ONLY_CHARGES: &str = "only-charges";
 /// Cue: list the cases that a timeout cannot tell apart, in place of the tally.

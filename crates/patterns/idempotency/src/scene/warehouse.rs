@@ -9,7 +9,7 @@ use crate::message::Note;
 use crate::protocol::{self, WAREHOUSE};
 
 /// Maximum number of parcels that are drawn.
-const PARCELS_MAX: u32 = 3;
+pub(crate) const PARCELS_MAX: u32 = 3;
 
 pub(super) fn item(view: &View<'_>) -> Item {
     let (frame, is_narrow) = (view.layout.warehouse, view.layout.is_narrow());

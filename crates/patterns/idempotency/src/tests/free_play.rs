@@ -2,6 +2,7 @@
 
 use crate::draw::Room;
 use crate::guide::lesson;
+use crate::live::Click;
 use testing::free_play::*;
 use testing::metric;
 
@@ -49,4 +50,26 @@ fn a_clickable_part_is_drawn_above_its_owner() {
     let layers = Game::open(lesson(), "").scene(Room::Wide).expect("a scene").layers();
     let depth = |key: &str| layers.iter().position(|item| item.key == key).expect(key);
     assert!(depth("key") > depth("phone"));
+}
+
+#[test]
+fn a_charge_or_a_parcel_rewinds_to_the_moment_that_made_it() {
+    let mut game = Game::open(lesson(), "keys=off");
+    game.press("pay").wait(10.0).press("pay").wait(10.0);
+    // The number of charges and of parcels at the moment to which each click rewinds.
+    let counts = |clicks: Vec<Click>| {
+        let at = |click: &Click| {
+            let Click::Rewind(_, event) = click else { panic!("{click:?}") };
+            let scores = game.live().journal.scores_at(*event);
+            [1, 2].map(|index| scores[index].text(game.now).0).join("/")
+        };
+        clicks.iter().map(at).collect::<Vec<_>>()
+    };
+    for room in Room::ALL {
+        assert_eq!(counts(game.part_clicks(room, "service")), ["1/0", "2/1"], "{room:?}");
+        assert_eq!(counts(game.part_clicks(room, "warehouse")), ["1/1", "2/2"], "{room:?}");
+        assert_eq!(counts(game.part_clicks(room, "inset")), ["2/1", "2/2"], "{room:?}");
+    }
+    assert_eq!(counts(game.menu("S")), ["2/1"]);
+    assert_eq!(counts(game.menu("W")), ["1/1", "2/2"]);
 }

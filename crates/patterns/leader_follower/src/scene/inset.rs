@@ -5,6 +5,7 @@
 use super::icons::{self, coin_width};
 use super::timeline::timeline;
 use super::{FENCING, SECOND_COPY, View};
+use crate::algorithm::Line;
 use crate::cast::{USERS, letter, name};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
@@ -93,10 +94,38 @@ fn lost_save(view: &View<'_>) -> Option<Finding> {
     Some(Finding::new(fact, ("saved change lost", Color::Bad, Sign::Cross)))
 }
 
+/// Several leaders are a split brain only if more than one of them can get writes confirmed.
 fn two_leaders(view: &View<'_>) -> Option<Finding> {
-    let leaders = running(view).filter(|(_, replica)| replica.is_leader).count();
-    let chip = ("split brain", Color::Bad, Sign::Alert);
-    (leaders > 1).then(|| Finding::new(format!("{leaders} nodes lead at once"), chip))
+    let leaders: Vec<_> = running(view).filter(|(_, replica)| replica.is_leader).collect();
+    let count = Some(leaders.len()).filter(|count| *count > 1)?;
+    let mut confirming = leaders.iter().filter(|(id, leader)| can_confirm(view, *id, leader));
+    let harmless = ("no split brain", Color::Warn, Sign::Wait);
+    Some(match (confirming.next(), confirming.next()) {
+        (None, _) => Finding::new(format!("{count} lead, none can confirm"), harmless),
+        (Some((id, _)), None) => {
+            Finding::new(format!("{count} lead, only {} confirms", letter(*id)), harmless)
+        }
+        (Some(_), Some(_)) => {
+            let chip = ("split brain", Color::Bad, Sign::Alert);
+            Finding::new(format!("{count} nodes lead at once"), chip)
+        }
+    })
+}
+
+/// Whether a user reaches the leader `id`, and enough followers would acknowledge its next write.
+fn can_confirm(view: &View<'_>, id: NodeId, leader: &Replica) -> bool {
+    let (shot, config) = (view.shot, view.config);
+    let is_on = |line: Line| !config.off.meets(line.into());
+    let acknowledges = |(other, follower): &(NodeId, &Replica)| {
+        let is_fenced = is_on(Line::Fence) && follower.epoch > leader.epoch;
+        let keeps_its_log = is_on(Line::OnlyNewer) && follower.end.epoch > leader.epoch;
+        let answers = *other != id && shot.world.is_up(*other) && !shot.is_cut(id, *other);
+        answers && !is_fenced && !keeps_its_log
+    };
+    let needed = if is_on(Line::WaitForAcks) { config.acks_needed() } else { 0 };
+    shot.world.is_up(id)
+        && USERS.iter().any(|user| !shot.is_cut(id, *user))
+        && running(view).filter(acknowledges).count() >= needed.into()
 }
 
 fn waiting_read(view: &View<'_>) -> Option<Finding> {

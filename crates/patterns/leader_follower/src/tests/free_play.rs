@@ -69,3 +69,22 @@ fn nothing_stays_pending_once_it_cannot_finish() {
     game.act("crash.B").act("crash.C").press("failover").wait(12.0);
     assert!(!game.feed().iter().any(|entry| entry.ends_with('…')), "{:#?}", game.feed());
 }
+
+#[test]
+fn two_leaders_are_a_split_brain_only_if_both_can_confirm_writes() {
+    for (settings, split, finding) in [
+        ("", "split.A,Ana", ": split brain"),
+        ("", "split.A", "only B confirms: no split brain"),
+        ("replication=semi", "split.A,Ana", "only B confirms: no split brain"),
+        ("replication=sync", "split.A,Ana", "none can confirm: no split brain"),
+        ("replication=semi&off=wait-for-acks", "split.A,Ana", ": split brain"),
+    ] {
+        let mut game = Game::open(lesson(), settings);
+        game.act(split).press("failover").wait(4.0);
+        for room in Room::ALL {
+            let scene = game.scene(room).expect("a scene");
+            assert!(scene.summary.contains(finding), "{settings} {split}: {}", scene.summary);
+            assert_eq!(scene.layout_problems(), [""; 0], "{room:?}");
+        }
+    }
+}

@@ -64,3 +64,39 @@ fn a_split_can_be_healed_in_the_scene_before_any_request() {
     assert!(!can_split(game.press("split")));
     assert!(can_split(game.click("cut-label")));
 }
+
+/// Returns the outdated reads and all reads under Traffic: first on the scoreboards of some runs,
+/// and then as **Many runs** measures them with other seeds.
+fn sampled_reads(settings: &str, runs: u32) -> [(f64, f64); 2] {
+    let (mut shown, mut measured) = ((0.0, 0.0), (0.0, 0.0));
+    for seed in runs + 1..=2 * runs {
+        let mut game = Game::open(lesson(), &format!("{settings}&seed={seed}"));
+        game.act("traffic.on").wait(150.0);
+        let scores = game.live().journal.scores_at(game.event());
+        let Figure::Rate(outdated, reads) = scores[1].figure else { panic!("{scores:?}") };
+        shown = (shown.0 + outdated as f64, shown.1 + reads as f64);
+    }
+    let link = Game::open(lesson(), settings).act("traffic.on").link.experiment();
+    lesson().measure_each(&link, (1, runs), &mut |_, run| {
+        let value = |name: &str| {
+            run.metrics.iter().find(|it| it.name == name).and_then(|it| it.value).expect(name)
+        };
+        measured = (measured.0 + value("stale_reads"), measured.1 + value("reads"));
+        true
+    });
+    [shown, measured]
+}
+
+#[test]
+fn the_share_of_outdated_reads_agrees_with_many_runs() {
+    let [shown, measured] = sampled_reads("r=1&w=1", 20);
+    let share = (shown.0 + measured.0) / (shown.1 + measured.1);
+    let variance = share * (1.0 - share) * (1.0 / shown.1 + 1.0 / measured.1);
+    let difference = shown.0 / shown.1 - measured.0 / measured.1;
+    assert!(share > 0.1, "{shown:?} and {measured:?}");
+    // Three standard errors of the difference between two samples.
+    assert!(difference * difference < 9.0 * variance, "{shown:?} and {measured:?}");
+    for (outdated, reads) in sampled_reads("r=3&w=3", 3) {
+        assert!(outdated == 0.0 && reads >= 45.0, "{outdated} of {reads}");
+    }
+}

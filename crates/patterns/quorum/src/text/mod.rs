@@ -14,7 +14,7 @@
 //! | `guarantees` | Guarantees, their violations, and the titles of model checks |
 //! | `rules` | The reason for each rule of the algorithm |
 //! | `cards` | Cards in the inspector |
-//! | `feed` | Outcomes in the feed of free play |
+//! | `free_play` | Outcomes in the feed of free play |
 //! | `metrics` | Labels of the metrics |
 //!
 //! The pattern's `about.rs`, `chapters.rs`, `verdicts.rs` and `scene` folder hold their own text.
@@ -22,7 +22,7 @@
 pub(super) mod cards;
 mod events;
 mod experiments;
-pub(crate) mod feed;
+pub(crate) mod free_play;
 mod guarantees;
 mod metrics;
 mod names;

@@ -79,3 +79,14 @@ fn a_clickable_part_is_drawn_above_its_owner() {
     let depth = |key: &str| layers.iter().position(|item| item.key == key).expect(key);
     assert!(depth("cart-63-in-node-C") > depth("node-C"));
 }
+
+#[test]
+fn the_menu_of_a_node_removes_it_and_adds_it_again() {
+    let mut game = Game::open(lesson(), "");
+    for expected in ["leave.K.B", "join.K.B"] {
+        let [crate::live::Click::Act(_, action)] = &game.menu("B")[..] else { panic!("one line") };
+        assert_eq!(action, expected);
+        game.act(action).wait(30.0);
+    }
+    assert_eq!(game.menu("K"), []);
+}

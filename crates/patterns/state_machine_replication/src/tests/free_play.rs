@@ -60,3 +60,13 @@ fn no_label_claims_a_majority_that_the_status_line_denies() {
         assert_eq!(texts(&scene.items).iter().any(claims), has_majority, "{fault}");
     }
 }
+
+#[test]
+fn a_repair_names_a_damaged_disk_until_it_can_replace_it() {
+    let mut game = Game::open(lesson(), "");
+    let feed = game.act("damage.E").press("repair").feed();
+    assert!(feed.last().is_some_and(|it| it.contains("Node E stays damaged")), "{feed:#?}");
+    let feed = game.act("crash.E").press("repair").wait(10.0).feed();
+    assert!(feed.last().is_some_and(|it| it.starts_with("You repaired everything")), "{feed:#?}");
+    assert_eq!(game.buttons().last().and_then(|repair| repair.action.clone()), None);
+}

@@ -6,7 +6,6 @@
 //! arguments. The callers of those functions decide when a text is shown.
 
 pub mod cards;
-mod checks;
 mod cluster;
 mod commands;
 mod events;
@@ -20,7 +19,6 @@ pub mod story;
 
 use crate::lesson::Phrases;
 
-pub use checks::check;
 pub use cluster::Cluster;
 pub use commands::{
     ADD, DAMAGE, READ, REMOVE, REPAIR, RESET, SEND_ALERT, SEND_READING, SUBSCRIBE, TO_ADD,
@@ -32,7 +30,7 @@ pub use events::{
     unheard_request,
 };
 pub use experiments::{EXPERIMENTS, SWEEPS, TOPICS};
-pub use guarantees::{broken, open, unless};
+pub use guarantees::{broken, check, open, unless};
 pub use metrics::{COMMIT_TIME, ELECTION_TIME, METRICS, SPLIT_SHARE};
 pub use names::{alerts, entries, letter, letters, node};
 pub use rules::{RULES, rule_off_effect};
@@ -42,7 +40,7 @@ pub const PHRASES: Phrases = Phrases {
     guarantees: guarantees::GUARANTEES,
     parts: story::PARTS,
     experiments: EXPERIMENTS,
-    checks: checks::CHECKS,
+    checks: guarantees::CHECKS,
     exported: guarantees::EXPORTED,
     elsewhere: &[],
 };

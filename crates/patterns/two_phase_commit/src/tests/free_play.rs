@@ -41,3 +41,10 @@ fn nothing_stays_pending_after_a_repair() {
         assert!(!feed.iter().any(|entry| entry.ends_with('…')), "{protocol}: {feed:#?}");
     }
 }
+
+#[test]
+fn the_menu_of_a_bank_has_the_transfer_of_its_banknotes() {
+    let game = Game::open(lesson(), "");
+    assert_eq!(game.menu("N1"), game.part_clicks(crate::draw::Room::Wide, "bank-1")[..1]);
+    assert_eq!(game.menu("C"), []);
+}

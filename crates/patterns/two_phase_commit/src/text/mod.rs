@@ -6,7 +6,6 @@
 //! arguments. The callers of those functions decide when a text is shown.
 
 pub(super) mod cards;
-mod checks;
 mod commands;
 mod events;
 mod experiments;
@@ -20,15 +19,14 @@ mod settings;
 mod story;
 
 use crate::lesson::Phrases;
-use checks::CHECKS;
+use guarantees::CHECKS;
 
-pub(super) use checks::check;
 pub(super) use commands::{
     AMOUNT, AUDIT, COLLECT, FROM, SHARE, TO, TRANSFER, describe_command, no_command,
 };
 pub(super) use events::{flag, note, on_disk, sending_verbs, timer_fires};
 pub(super) use experiments::{EXPERIMENTS, SWEEPS, TOPICS};
-pub(super) use guarantees::{broken, open, unless};
+pub(super) use guarantees::{broken, check, open, unless};
 pub(super) use metrics::{COUNT_FORMULA, METRICS, PARALLEL_FORMULA, SEQUENTIAL_FORMULA};
 pub(super) use names::{COORDINATOR, Names, TxName, tx_name};
 pub use names::{account, node, signed};

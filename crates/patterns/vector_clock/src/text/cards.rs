@@ -1,7 +1,7 @@
 //! The text on a server's card in **Inspect**: its rows, and the description of each vector entry.
 //! The label of the diagram's bar for a held-back comment is here too.
 
-use super::formatting::{dotted, named};
+use super::names::{dotted, named};
 use crate::crdt::Dot;
 use crate::feed::Comment;
 use crate::kit::words::pluralize;

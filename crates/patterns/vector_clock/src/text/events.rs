@@ -2,7 +2,7 @@
 //! such as "concurrent", "too early" or two compared vectors. This file also picks the symbols for
 //! the legend.
 
-use super::formatting::{copy_summary, dotted, missing_comments, named, servers};
+use super::names::{copy_summary, dotted, missing_comments, named, servers};
 use crate::crdt::Dot;
 use crate::feed::{Comment, VersionOrder};
 use crate::kit::words::capitalize;

@@ -9,10 +9,11 @@ pub(super) mod cards;
 mod commands;
 mod events;
 mod experiments;
-mod formatting;
 pub(super) mod free_play;
 mod guarantees;
 mod metrics;
+mod names;
+mod rules;
 mod settings;
 pub(super) mod story;
 
@@ -25,9 +26,10 @@ pub(super) use commands::{
 };
 pub(super) use events::{command_caption, flag, message_title, sending_verbs, symbols};
 pub(super) use experiments::{EXPERIMENTS, SWEEPS, TOPICS};
-pub use formatting::{dotted, named, servers};
-pub(super) use guarantees::{RULES, broken, check, unless};
+pub(super) use guarantees::{broken, check, unless};
 pub(super) use metrics::METRICS;
+pub use names::{dotted, named, servers};
+pub(super) use rules::RULES;
 pub(super) use settings::{CAUSAL, DISK, MERGE, MISTAKE, SETTINGS, TOPOLOGY};
 
 pub(super) const PHRASES: Phrases = Phrases {

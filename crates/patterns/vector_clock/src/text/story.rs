@@ -1,7 +1,7 @@
 //! The story's titles, narration, hints and questions for runs outside the chapters. The chapters'
 //! text is in `../chapters.rs`.
 
-use super::formatting::{copy_summary, missing_comments, named, servers};
+use super::names::{copy_summary, missing_comments, named, servers};
 use crate::crdt::Dot;
 use crate::feed::{Comment, VersionOrder};
 use crate::kit::story::Question;

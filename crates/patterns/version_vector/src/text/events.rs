@@ -3,7 +3,7 @@
 //! left out of flags.
 
 use super::cards::stocks;
-use super::formatting::{
+use super::names::{
     describe_movement, items, letters, shipment, short_list, tag_label, vector_suffix, warehouses,
 };
 use crate::lesson::Symbol;

@@ -1,7 +1,7 @@
 //! The feed of free play: the titles of the learner's commands, the outcomes of actions, and the
 //! reasons for incidents.
 
-use super::formatting::items;
+use super::names::items;
 use crate::algorithm::Line;
 use crate::live::duration;
 use crate::message::{Command, Note, RecordSummary, ShownStock};

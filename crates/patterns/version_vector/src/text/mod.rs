@@ -11,10 +11,11 @@ pub mod cards;
 mod commands;
 mod events;
 mod experiments;
-mod formatting;
 pub(super) mod free_play;
 mod guarantees;
 mod metrics;
+mod names;
+mod rules;
 mod settings;
 pub mod story;
 
@@ -26,8 +27,9 @@ pub use commands::{
 };
 pub use events::{command_caption, flag, message_name, message_title, sending_verbs, symbols};
 pub use experiments::{EXPERIMENTS, SWEEPS, TOPICS};
-pub use guarantees::{CHECKS, EXPORTED, GUARANTEES, RULES, broken, check, unless};
+pub use guarantees::{CHECKS, EXPORTED, GUARANTEES, broken, check, unless};
 pub use metrics::{METRICS, TIMESTAMP_SIZE_SOURCE, VECTOR_SIZE_SOURCE};
+pub use rules::RULES;
 pub use settings::{CONTEXT, MISTAKE, RESOLVE, SCHEME, SETTINGS, WORKLOAD};
 
 pub const PHRASES: Phrases = Phrases {

@@ -5,7 +5,7 @@
 //! A *movement* is a delivery or a shipment. A *dot*, such as A.1, names a write and the version
 //! that it creates. *Siblings* are conflicting versions that a record holds side by side.
 
-use super::formatting::{
+use super::names::{
     counted_twice, describe_correct_stock, describe_movement, items, letters, shipment, short_list,
     tag_label, vector_suffix, warehouses,
 };

@@ -96,12 +96,25 @@
     for (const promise of [engine(), bring(chunkOf(link)), program()]) promise.catch(() => {});
   }
 
+  const editor = once((failures) =>
+    import(new URL(`code-editor.js${failures ? `?${failures}` : ''}`, document.baseURI).href));
+
+  // The files of a challenge, which the page would ask for one after the other.
+  const challengeFiles = once(() => {
+    const preload = { rel: 'preload', as: 'fetch', crossOrigin: '', href: 'code-engine.wasm' };
+    document.head.append(Object.assign(document.createElement('link'), preload));
+    const parts = ['write', 'write-live', 'free-play', 'write-page'];
+    return Promise.allSettled([...parts.map(bring), editor()]);
+  });
+
   async function start() {
     // Asked for at once; it is the engine that knows what a link names, and asks again.
     const pattern = chunkOf(location.hash);
     // A frame in another page keeps nothing, and tells nobody of newer versions.
     const embedded = /[?&]embed=(1|story|code|chart)(&|$)/.test(location.hash);
-    const there = bring(pattern);
+    const warmChallenge = () => !embedded && chunkOf(location.hash) === 'write' && challengeFiles();
+    addEventListener('hashchange', warmChallenge);
+    const there = Promise.all([bring(pattern), warmChallenge()]);
     // Told below, should the program itself be missing.
     there.catch(() => {});
     const [module, { default: init }] = await Promise.all([engine(), program()]);
@@ -110,12 +123,22 @@
     // What a visit does not begin with (page/src/lazy.rs) comes while nobody waits for anything.
     if (!embedded) (window.requestIdleCallback ?? setTimeout)(() => bring('later').catch(() => {}));
     const offline = find('meta[name=offline]');
-    if (offline && !embedded) import(offline.content).catch(() => {});
+    if (offline && !embedded) keepOffline(offline.content).catch(() => {});
+  }
+
+  // The service worker answers only from the next visit on. Until then, `get` reads its cache.
+  let findKept = async () => undefined;
+
+  /** @param {string} script the address of static/offline.js */
+  async function keepOffline(script) {
+    await import(script);
+    await navigator.serviceWorker.ready;
+    findKept = (url) => caches.match(url, { ignoreVary: true }).catch(() => undefined);
   }
 
   // A sealed page knows the size of what it loads; the size the host tells may be that of a zip.
   async function get(url) {
-    const response = await fetch(url);
+    const response = (await findKept(url)) ?? (await fetch(url));
     if (!response.ok) throw new TypeError(`${response.status} ${response.statusText}`);
     const bar = find('.arrival progress');
     if (bar?.max > 1) measure(response.clone().body.getReader(), bar).catch(() => {});
@@ -188,7 +211,7 @@
   window.patternscope = {
     has,
     hire,
-    importEditor: () => import(new URL('code-editor.js', document.baseURI).href),
+    importEditor: editor,
     bring: (pattern, told) =>
       bring(pattern).then(
         () => told(true),

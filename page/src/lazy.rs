@@ -10,6 +10,8 @@ use crate::context::AppContext;
 use crate::free_play;
 use crate::logs::save::SaveLogProps;
 use crate::panel::Panel;
+use crate::present;
+use crate::stage::partition_gesture::CutMenu;
 use crate::stage::{effects, selection_menu};
 use crate::worksheet::View;
 use patternscope::link::Link;
@@ -78,6 +80,12 @@ pub enum LazyView {
     Change(Panel),
     /// The explanation of a run that **Break it** found.
     Found(Panel),
+    /// The definition of the glossary term with this name.
+    Definition(&'static str),
+    /// Presentation mode.
+    Present(Rc<present::Props>),
+    /// The menu of a line that was drawn to split the network.
+    CutMenu(Rc<CutMenu>),
     /// The keyboard shortcuts.
     Shortcuts,
     /// Saves the reader's progress. While the reader works on a worksheet, also shows the
@@ -147,10 +155,9 @@ pub fn Lazy(Props { view }: &Props) -> Html {
     }
     // The placeholder for the stage's menu floats above the page, because the stage has no space
     // for it.
-    let class = classes!(
-        "later",
-        matches!(view, LazyView::SelectionMenu(..) | LazyView::Ring(_)).then_some("coming")
-    );
+    let floats =
+        matches!(view, LazyView::SelectionMenu(..) | LazyView::CutMenu(_) | LazyView::Ring(_));
+    let class = classes!("later", floats.then_some("coming"));
     match (*state, view) {
         (LoadState::Loaded, view) => RENDERER.get().expect("`mount` sets the renderer")(view),
         // These views are invisible on screen, so they need no placeholder.

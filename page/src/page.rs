@@ -29,7 +29,7 @@ use super::header::{ListKind, Modes, header};
 use super::panel::{Memo, Panel};
 use super::panels::{DefaultView, Panels, Tool};
 use super::playback_controls::playback_controls;
-use super::present::Present;
+use super::present;
 use super::stage::caption::caption_with;
 use super::stage::{Props, Stage, lanes_style, mechanism_class};
 use super::story::Column;
@@ -37,7 +37,8 @@ use super::story::question::use_answer_keys;
 use super::widgets::experiment::use_experiment;
 use super::widgets::icon::icon;
 use super::widgets::node_picker::node_lists;
-use crate::lazy::{Lazy, LazyView, lazy};
+use crate::chunks::when_loaded;
+use crate::lazy::{CHUNK, Lazy, LazyView, lazy};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -96,7 +97,11 @@ pub fn Page(props: &Props) -> Html {
             active_tab.set("story");
         })
     };
-    let present = use_callback(presenting.setter(), |(), presenting| presenting.set(true));
+    let present = use_callback(presenting.setter(), |(), presenting| {
+        // The page stays until the mode's code is there. `Lazy` reports a failed download.
+        let presenting = presenting.clone();
+        when_loaded(CHUNK, move |_| presenting.set(true));
+    });
     let modes = Modes { browsing: *browsing, browse, present, open_editor };
     let top = use_callback(modes, |panel: Panel, modes| header(&panel, modes));
     let top = html! { <Deferred panel={panel.clone()} region={Region::Code} view={top} /> };
@@ -123,7 +128,9 @@ pub fn Page(props: &Props) -> Html {
         return html! { <Lazy view={LazyView::FreePlay(Rc::new(props))} /> };
     }
     if *presenting {
-        return html! { <Present run={props} {leave} /> };
+        let view = LazyView::Present(Rc::new(present::Props { run: props, leave }));
+        // Keyed, so that it does not inherit the loading state of free play's chunk.
+        return html! { <><Lazy key="present" {view} /></> };
     }
     // Both Prepare and Settings list the recorded run's interventions.
     let props = Props { is_editing: *is_editing || *open == Some(Tool::Settings), ..props };

@@ -26,6 +26,7 @@ pub mod read;
 pub mod reasons;
 pub mod recap;
 pub mod search;
+mod spellings;
 pub mod terms;
 pub(crate) mod urls;
 pub mod write;

@@ -4,7 +4,7 @@
 use crate::draw::{Item, POSTER, Rect, Room, Shape};
 use crate::lesson::{AnyLesson, Direction};
 use crate::run::Trace;
-use crate::view::stage::{self, Element, element, opacity_attribute};
+use crate::view::stage::{self, element, opacity_attribute};
 use crate::view::{Sheet, number, svg, thumbnail};
 use maud::{Markup, PreEscaped, html};
 
@@ -47,15 +47,5 @@ fn items(all: &[Item]) -> Markup {
 
 /// Returns the SVG element for one shape.
 pub(super) fn shape(shape: &Shape) -> Markup {
-    let Element { tag, attributes, text } =
-        element(shape, &|color| format!("var({})", color.variable()));
-    let escaped = |text: &str| html! { (text) }.into_string();
-    let mut out = format!("<{tag}");
-    for (name, value) in attributes {
-        out += &format!(" {name}=\"{}\"", escaped(&value));
-    }
-    PreEscaped(match text {
-        Some(text) => format!("{out}>{}</{tag}>", escaped(text)),
-        None => out + "/>",
-    })
+    PreEscaped(element(shape).to_string())
 }

@@ -3,6 +3,7 @@
 
 use super::GLOSSARY;
 use super::read::sections;
+use super::spellings::SPELLINGS;
 use std::sync::LazyLock;
 
 /// A term of the glossary.
@@ -34,18 +35,46 @@ static TERMS: LazyLock<Vec<Term>> = LazyLock::new(|| {
         name: item.part(0),
         meaning: item.part(1),
         link: item.shown.first().map_or("", |run| run.link),
-        spellings: item.part(2).split(',').map(str::trim).filter(|it| !it.is_empty()).collect(),
+        spellings: split_spellings(item.part(2)),
     };
     items.map(term).collect()
 });
 
+/// The terms that can be underlined, without their meanings and links.
+static UNDEFINED_TERMS: LazyLock<Vec<Term>> = LazyLock::new(|| {
+    let term = |line: &'static str| {
+        let (name, spellings) = line.split_once("||")?;
+        Some(Term {
+            name: name.trim(),
+            meaning: "",
+            link: "",
+            spellings: split_spellings(spellings),
+        })
+    };
+    SPELLINGS.lines().filter_map(term).collect()
+});
+
+fn split_spellings(list: &str) -> Vec<&str> {
+    list.split(',').map(str::trim).filter(|it| !it.is_empty()).collect()
+}
+
+/// Returns the term with this name.
+#[doc(hidden)]
+pub fn defined(name: &str) -> Option<&'static Term> {
+    TERMS.iter().find(|term| term.name == name)
+}
+
 /// Splits `text` into plain text and terms. Only the first occurrence of each term is marked.
 pub fn pieces(text: &str) -> Vec<Piece<'_>> {
+    split(text, &TERMS)
+}
+
+fn split<'t>(text: &'t str, terms: &'static [Term]) -> Vec<Piece<'t>> {
     let mut pieces = Vec::new();
     let mut marked: Vec<&str> = Vec::new();
     let (mut from, mut at) = (0, 0);
     while at < text.len() {
-        let found = starts_word(text, at).then(|| term_at(text, at)).flatten();
+        let found = starts_word(text, at).then(|| term_at(text, at, terms)).flatten();
         match found.filter(|(term, _)| !marked.contains(&term.name)) {
             Some((term, length)) => {
                 if from < at {
@@ -78,11 +107,14 @@ pub struct Punctuated<'t> {
 
 /// Splits `text` like [`pieces`], and attaches to each term the punctuation that touches it.
 /// A term is shown as a button, so a comma after it could otherwise wrap to the next line.
+///
+/// These terms have only their names, so that a story can load without the glossary's definitions.
 pub fn punctuated(text: &str) -> Vec<Punctuated<'_>> {
     const OPENING: [char; 3] = ['(', '“', '‘'];
     const CLOSING: [char; 9] = [')', '”', '’', '.', ',', ':', ';', '!', '?'];
     let bare = |piece| Punctuated { before: "", piece, after: "" };
-    let mut all: Vec<Punctuated<'_>> = pieces(text).into_iter().map(bare).collect();
+    let mut all: Vec<Punctuated<'_>> =
+        split(text, &UNDEFINED_TERMS).into_iter().map(bare).collect();
     // Plain pieces are never adjacent, so their neighbors are terms.
     for at in 0..all.len() {
         let Piece::Words(mut plain) = all[at].piece else { continue };
@@ -103,7 +135,7 @@ fn starts_word(text: &str, at: usize) -> bool {
 }
 
 /// Returns the longest term that starts at byte `at`, and the length of the match.
-fn term_at(text: &str, at: usize) -> Option<(&'static Term, usize)> {
+fn term_at(text: &str, at: usize, terms: &'static [Term]) -> Option<(&'static Term, usize)> {
     let rest = &text[at..];
     let is_match = |form: &&str| {
         let here = rest.get(..form.len()).filter(|here| here.eq_ignore_ascii_case(form));
@@ -114,7 +146,7 @@ fn term_at(text: &str, at: usize) -> Option<(&'static Term, usize)> {
         let lengths = term.spellings.iter().filter(|form| is_match(form)).map(|form| form.len());
         lengths.max().map(|length| (term, length))
     };
-    TERMS.iter().filter_map(longest).max_by_key(|(_, length)| *length)
+    terms.iter().filter_map(longest).max_by_key(|(_, length)| *length)
 }
 
 #[cfg(test)]
@@ -138,6 +170,13 @@ mod tests {
         assert_eq!(pieces(text).iter().map(whole).collect::<String>(), text);
         assert_eq!(pieces(""), []);
         assert_eq!(pieces("→ 3, ÷ 4").len(), 1);
+    }
+
+    #[test]
+    fn the_terms_without_definitions_have_the_spellings_of_the_glossary() {
+        let spelled = TERMS.iter().filter(|term| !term.spellings.is_empty());
+        let bare = spelled.map(|term| Term { meaning: "", link: "", ..term.clone() });
+        assert_eq!(*UNDEFINED_TERMS, bare.collect::<Vec<_>>());
     }
 
     #[test]

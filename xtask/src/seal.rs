@@ -13,7 +13,8 @@
 //! 3. Add `offline.js`, which registers the service worker and offers newer versions to the user.
 //! 4. Hash the built files to get the version of this build.
 //! 5. Add the Content Security Policy to `index.html`. It allows only the same origin, and no
-//!    inline scripts (see `security_policy` and `index_html`).
+//!    inline scripts (see `security_policy` and `index_html`). The static pages have their own,
+//!    stricter policy in `src/native/site/documents.rs`.
 //! 6. Write `service-worker.js` for this version. It caches the built files, except link previews
 //!    (see `service_worker` and `previews`).
 //! 7. Add a `.br` and a `.gz` copy of each file (see `xtask/compress`).

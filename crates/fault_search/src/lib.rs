@@ -79,7 +79,8 @@ impl<'l> Search<'l> {
     pub fn new(lesson: &'l dyn AnyLesson, link: &Link, guarantees: &[String], runs: u32) -> Self {
         let base = settings_of(link);
         let targets = Targets::new(lesson, &base, guarantees);
-        let progress = Searched { checked: targets.names(), ..Searched::default() };
+        let checked = targets.guarantees().into_iter().map(String::from).collect();
+        let progress = Searched { checked, ..Searched::default() };
         Search {
             lesson,
             targets,
@@ -136,6 +137,7 @@ impl<'l> Search<'l> {
     }
 
     fn try_next_run(&mut self, trial: &mut dyn Trial) {
+        trial.watch(&self.targets.guarantees());
         let nemesis =
             self.nemesis.get_or_insert_with(|| Nemesis::new(self.lesson, &self.base, trial));
         let link = nemesis.run(trial, &self.base, self.next.into());

@@ -162,6 +162,7 @@ fn breach_by(
     guarantee: &str,
     deadline: Time,
 ) -> Option<Breach> {
+    trial.watch(&[guarantee]);
     trial.restart(link);
     let mut seen = Observation::default();
     loop {

@@ -68,8 +68,8 @@ impl<'l> Targets<'l> {
     }
 
     /// Returns the names of the guarantees.
-    pub(super) fn names(&self) -> Vec<String> {
-        self.all.iter().map(|(name, _)| name.to_string()).collect()
+    pub(super) fn guarantees(&self) -> Vec<&'static str> {
+        self.all.iter().map(|(name, _)| *name).collect()
     }
 
     /// Returns the most important of the `breaches` in the run of `link` that counts.

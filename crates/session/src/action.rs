@@ -118,4 +118,10 @@ pub enum Action {
     Advance(Time),
     /// Pause free play at this time, which it has already reached.
     Seek(Time),
+    /// Give the scene of free play this cue, until the next action.
+    #[doc(hidden)]
+    Cue(&'static str),
+    /// Select this node, and show the rows of the operator with this index in place of its menu.
+    #[doc(hidden)]
+    ShowRows(NodeId, usize),
 }

@@ -76,7 +76,7 @@ impl Session {
                 Session { playing: next.cursor > self.cursor, ..next }
             }
             Action::Beat(by) => paused().at_time(self.adjacent_entry(clock, *by)?),
-            Action::AddAct(text) => self.acted(catalog, clock, text),
+            Action::AddAct(text) => Session { cue: None, ..self.acted(catalog, clock, text) },
             _ => return None,
         })
     }
@@ -135,6 +135,7 @@ impl Session {
     }
 
     fn with_trace(self, trace: Trace) -> Session {
+        trace.replaces(self.trace.clone());
         Session { trace: Rc::new(trace), hovered: None, ..self }
     }
 
@@ -184,7 +185,7 @@ impl Session {
     /// Returns this newly opened session with the clock of `before`, whose settings were changed.
     pub(super) fn with_clock_of(self, before: &Session) -> Session {
         let Some(clock) = before.live.filter(|_| self.live.is_some()) else { return self };
-        self.at_time(clock.present).at_time(clock.now)
+        Session { cue: before.cue, ..self.at_time(clock.present).at_time(clock.now) }
     }
 }
 

@@ -38,6 +38,8 @@ impl Session {
             chapter: None,
             before: None,
             lacks_promise: false,
+            cue: None,
+            shown_operator: None,
             left_chapter: None,
             left_part: None,
             left_play: None,

@@ -175,6 +175,12 @@ pub struct Session {
     pub refused: Option<String>,
     authorship: Authorship,
     lacks_promise: bool,
+    /// The cue that the learner has given the scene of free play.
+    #[doc(hidden)]
+    pub cue: Option<&'static str>,
+    /// The index of the operator whose rows are shown in place of the selected node's menu.
+    #[doc(hidden)]
+    pub shown_operator: Option<usize>,
     /// The run before the latest change of settings.
     before: Option<Rc<change::Before>>,
     notes: Vec<Note>,
@@ -221,6 +227,8 @@ impl PartialEq for Session {
             && self.awaits_result == other.awaits_result
             && self.speed == other.speed
             && self.selected == other.selected
+            && self.shown_operator == other.shown_operator
+            && self.cue == other.cue
             && self.hovered == other.hovered
             && self.guesses == other.guesses
             && self.shared == other.shared

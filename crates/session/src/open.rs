@@ -103,6 +103,8 @@ impl Session {
             chapter,
             before: None,
             lacks_promise,
+            cue: None,
+            shown_operator: None,
             left_chapter: None,
             left_part: None,
             left_play: None,

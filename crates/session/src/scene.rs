@@ -9,7 +9,7 @@ impl Session {
     /// Returns the scene at this moment, or `None` if the pattern draws none.
     pub fn scene(&self, room: Room) -> Option<Scene> {
         match self.live {
-            Some(clock) => self.trace.live_scene(self.cursor, clock.now, room),
+            Some(clock) => self.trace.cued_live_scene((self.cursor, clock.now), room, self.cue),
             None => stage::scene(&self.trace, self.cursor, room, &self.direction()),
         }
     }

@@ -19,7 +19,7 @@ pub enum Emphasis {
 impl Session {
     pub(super) fn with_selection(mut self, target: Option<Target>) -> Session {
         let same = self.selected == target;
-        self.selected = target;
+        (self.selected, self.shown_operator) = (target, None);
         self.link.select = target.map(|target| target_text::text(&self.trace, target));
         self.complaints.retain(|complaint| !complaint.part.starts_with("select="));
         match target {

@@ -109,6 +109,11 @@ impl Session {
                 None => self.clone(),
             },
             Action::Advance(_) | Action::Seek(_) => self.clone(),
+            Action::Cue(cue) => Session { cue: Some(cue), ..self.clone().with_selection(None) },
+            Action::ShowRows(node, operator) => {
+                let next = self.clone().with_selection(Some(Target::Node(node)));
+                Session { shown_operator: Some(operator), ..next }
+            }
             Action::Settle => {
                 Session { previous: None, before: None, shared: None, ..self.clone() }
             }

@@ -3,7 +3,7 @@
 //! A script has one step per line: `press ID` (a button), `click KEY` (an item of the scene),
 //! `set NAME VALUE` or `wait SECONDS` (on the screen). The browser tests play the same scripts.
 
-use crate::draw::{Room, Scene};
+use crate::draw::{Item, Room, Scene};
 use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::live::{Button, Click, LiveRun, Outcome, Style};
@@ -100,6 +100,21 @@ impl Game {
         scene.map_or_else(Vec::new, |scene| self.trace.live_clicks(self.event(), &scene))
     }
 
+    /// Returns the effect of each child of the scene's item `parent` that has one.
+    #[track_caller]
+    pub fn part_clicks(&self, room: Room, parent: &str) -> Vec<Click> {
+        let (scene, mut parts) = (self.scene(room).expect("a scene"), Scene::new(room));
+        let part = |child: &Item| Item::new(format!("/{parent}/{}/", child.key), child.bounds);
+        parts.items.extend(scene.item(parent).expect(parent).children.iter().map(part));
+        self.trace.live_clicks(self.event(), &parts).into_iter().map(|(_, it)| it).collect()
+    }
+
+    /// Returns the pattern's own lines in the menu of the node with this code.
+    #[track_caller]
+    pub fn menu(&self, code: &str) -> Vec<Click> {
+        self.trace.live_menu(self.event(), self.trace.node(code).expect(code))
+    }
+
     /// Plays a script.
     #[track_caller]
     pub fn play(&mut self, script: &str) -> &mut Game {
@@ -175,7 +190,7 @@ pub fn check_controls(lesson: &'static dyn AnyLesson, settings: &str) {
     let buttons = first.buttons().into_iter().filter_map(|button| button.action);
     let clicks = first.clicks(Room::Wide).into_iter().filter_map(|(_, click)| match click {
         Click::Act(_, action) => Some(action),
-        Click::Set(..) | Click::Menu(_) => None,
+        _ => None,
     });
     for action in buttons.chain(clicks) {
         let mut game = Game::open(lesson, settings);

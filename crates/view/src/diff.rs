@@ -1,8 +1,5 @@
-//! Matches the shapes of a new drawing with those of the previous one, so that the page can reuse
-//! their SVG elements. It applies to the diagram, the charts and the ring view.
-//!
-//! A shape is identified by its kind, its target (the item that it represents) and its first CSS
-//! class. Shapes that agree in all three are matched in order.
+//! Matches the parts of a new drawing with those of the previous one, so that the page can reuse
+//! their SVG elements. Parts with the same [`Key`] are matched in order.
 
 use super::shapes::{Shape, Target, Track};
 use crate::sim::sorted::sort_by_key;
@@ -18,45 +15,59 @@ pub enum Origin {
     Moved(usize),
 }
 
-type Key<'s> = (u8, Option<Target>, &'s str);
+/// The identity of a part of a drawing: its kind, the item that it represents, and a name.
+pub type Key<'s> = (u8, Option<Target>, &'s str);
 
-fn key(shape: &Shape) -> Key<'_> {
-    let (kind, target, class) = match shape {
-        Shape::Line { class, .. } => (0, None, class),
-        Shape::Path { class, .. } => (1, None, class),
-        Shape::Circle { class, .. } => (2, None, class),
-        Shape::Rect { class, .. } => (3, None, class),
-        Shape::Text { class, .. } => (4, None, class),
-        Shape::Dial(dial) => (5 + u8::from(dial.track == Track::Line), None, &dial.class),
+/// Returns the key of a shape in a diagram, chart or ring. Its name is its first CSS class.
+#[inline]
+pub fn key(shape: &Shape) -> Key<'_> {
+    let (kind, target) = match shape {
+        Shape::Line { .. } => (0, None),
+        Shape::Path { .. } => (1, None),
+        Shape::Circle { .. } => (2, None),
+        Shape::Rect { .. } => (3, None),
+        Shape::Text { .. } => (4, None),
+        Shape::Dial(dial) => (5 + u8::from(dial.track == Track::Line), None),
         // Playback overwrites the position of a moving group's element, so a static group cannot
         // reuse that element.
-        Shape::Group(group) => (7 + u8::from(group.motion.is_some()), group.target, &group.class),
+        Shape::Group(group) => (7 + u8::from(group.motion.is_some()), group.target),
     };
+    let class = shape.class();
     let end = class.bytes().position(|byte| byte == b' ').unwrap_or(class.len());
     (kind, target, &class[..end])
 }
 
-/// Returns the origin of each shape in `new`, with as few moves as this matching allows.
-pub fn origins(old: &[Shape], new: &[Shape]) -> Vec<Origin> {
+/// Returns the origin of each part in `new`, with as few moves as this matching allows.
+pub fn origins<T>(old: &[T], new: &[T], key: impl Fn(&T) -> Key<'_> + Copy) -> Vec<Origin> {
     let prefix = old.iter().zip(new).take_while(|(old, new)| key(old) == key(new)).count();
     let mut origins = Vec::with_capacity(new.len());
     origins.extend((0..prefix).map(Origin::Kept));
     if prefix == old.len() || prefix == new.len() {
         origins.resize(new.len(), Origin::New);
-        return origins;
+    } else {
+        let rest = old[prefix..].iter().map(key).zip(prefix..).collect();
+        match_rest(rest, &mut new[prefix..].iter().map(key), &mut origins);
     }
-    let mut rest: Vec<(Key<'_>, usize)> = old[prefix..].iter().map(key).zip(prefix..).collect();
+    origins
+}
+
+/// Appends an origin for each key in `new`. `rest` has the keys and indexes of the old parts.
+fn match_rest<'s>(
+    mut rest: Vec<(Key<'s>, usize)>,
+    new: &mut dyn Iterator<Item = Key<'s>>,
+    origins: &mut Vec<Origin>,
+) {
+    let prefix = origins.len();
     sort_by_key(&mut rest, |entry| *entry);
     // The number of matches so far for each key, stored at the index of the key's first entry.
     let mut matched = vec![0; rest.len() + 1];
-    for wanted in new[prefix..].iter().map(key) {
+    for wanted in new {
         let first = rest.partition_point(|(key, _)| *key < wanted);
         let found = rest.get(first + matched[first]).filter(|(key, _)| *key == wanted);
         matched[first] += usize::from(found.is_some());
         origins.push(found.map_or(Origin::New, |(_, index)| Origin::Moved(*index)));
     }
     keep_longest_increasing(&mut origins[prefix..]);
-    origins
 }
 
 /// Marks as many moved shapes as possible as kept. Shapes can stay in place if their old indexes
@@ -95,7 +106,7 @@ mod tests {
     #[test]
     fn inserting_removing_or_moving_a_shape_leaves_the_others_in_place() {
         use Origin::{Kept, Moved, New};
-        let from_abc = |new| origins(&shapes("abc"), &shapes(new));
+        let from_abc = |new| origins(&shapes("abc"), &shapes(new), key);
         assert_eq!(from_abc("axbc"), [Kept(0), New, Kept(1), Kept(2)]);
         assert_eq!(from_abc("bc"), [Kept(1), Kept(2)]);
         assert_eq!(from_abc("bca"), [Kept(1), Kept(2), Moved(0)]);
@@ -110,7 +121,7 @@ mod tests {
         };
         let old = [event(1, "event"), event(2, "event future")];
         let new = [event(2, "event now"), event(2, "chip")];
-        assert_eq!(origins(&old, &new), [Origin::Kept(1), Origin::New]);
+        assert_eq!(origins(&old, &new, key), [Origin::Kept(1), Origin::New]);
     }
 
     #[test]
@@ -123,7 +134,7 @@ mod tests {
         for (old, new) in words.iter().flat_map(|old| words.iter().map(move |new| (old, new))) {
             let (mut unused, mut kept): (Vec<_>, _) = (old.chars().map(Some).collect(), Vec::new());
             let mut created = Vec::new();
-            for (class, origin) in new.chars().zip(origins(&shapes(old), &shapes(new))) {
+            for (class, origin) in new.chars().zip(origins(&shapes(old), &shapes(new), key)) {
                 match origin {
                     Origin::New => created.push(class),
                     Origin::Kept(index) | Origin::Moved(index) => {

@@ -258,6 +258,19 @@ impl Shape {
         Shape::Text { at, anchor, text: text.into(), class: class.into() }
     }
 
+    /// Returns its CSS classes.
+    pub(crate) fn class(&self) -> &str {
+        match self {
+            Shape::Line { class, .. }
+            | Shape::Path { class, .. }
+            | Shape::Circle { class, .. }
+            | Shape::Rect { class, .. }
+            | Shape::Text { class, .. }
+            | Shape::Dial(Dial { class, .. })
+            | Shape::Group(Group { class, .. }) => class,
+        }
+    }
+
     fn elements(&self) -> usize {
         match self {
             Shape::Group(group) => {

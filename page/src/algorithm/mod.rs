@@ -6,7 +6,7 @@
 
 mod line;
 pub mod operator_tree;
-mod optional_rules;
+pub mod optional_rules;
 pub mod rule_off;
 mod scrolling;
 

@@ -349,7 +349,7 @@ fn reading(it: Option<&Reading>) -> Html {
 }
 
 /// The details of an operator.
-fn operator_details(it: &Operator, detail: &Detail) -> Html {
+pub fn operator_details(it: &Operator, detail: &Detail) -> Html {
     let place = if it.place.is_empty() { String::new() } else { format!(" · {}", it.place) };
     html! {
         <div class="detail" data-test="detail">

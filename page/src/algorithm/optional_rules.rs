@@ -3,7 +3,7 @@
 //! A *disabled* rule is one that the user has switched off. An *optional* rule is off by default.
 //! It stays hidden until the user switches it on or clicks "Show optional rules" (see `mod.rs`).
 
-use patternscope::lesson::algorithm::Line;
+use patternscope::lesson::algorithm::{Line, Rule};
 use patternscope::session::Session;
 
 /// Returns the lines that are switched off. A rule that is off by default is included only if the
@@ -11,6 +11,12 @@ use patternscope::session::Session;
 pub fn disabled_lines(session: &Session) -> Vec<&Line> {
     let lines = session.trace.algorithm.lines();
     lines.filter(|line| !session.is_on(line) && !is_optional(session, line)).collect()
+}
+
+/// Returns the rules that the link's `off` parameter switches off.
+pub fn rules_off(session: &Session) -> impl Iterator<Item = &'static Rule> {
+    let lines = disabled_lines(session).into_iter();
+    lines.filter(|line| is_explicitly_off(session, line)).filter_map(|line| line.rule)
 }
 
 /// Whether a line is off by default and not explicitly switched off.

@@ -14,6 +14,9 @@ use yew::prelude::*;
 
 /// Main-thread time slice, in ms: half a frame.
 pub(super) const SLICE_MS: f64 = 8.0;
+/// The first slice after an action, in ms. It is longer, so that the run of a story is ready before
+/// the browser draws another frame of the old one.
+const FIRST_SLICE_MS: f64 = 20.0;
 /// Interval between progress bar updates, in ms. Rendering also takes time.
 const BAR_MS: f64 = 100.0;
 
@@ -51,12 +54,17 @@ impl App {
         let (run, link, action) = (lesson.derive(&link), link.clone(), action.clone());
         let pending =
             PendingRun { link, run, action, queue, drawn_at: js_sys::Date::now(), timer: None };
-        self.advance_run(ctx, pending).is_some()
+        self.advance_run(ctx, pending, FIRST_SLICE_MS).is_some()
     }
 
     /// Computes one slice. Returns the pending action if the run is complete.
-    fn advance_run(&mut self, ctx: &Context<App>, mut pending: PendingRun) -> Option<Action> {
-        let until = js_sys::Date::now() + SLICE_MS;
+    fn advance_run(
+        &mut self,
+        ctx: &Context<App>,
+        mut pending: PendingRun,
+        slice_ms: f64,
+    ) -> Option<Action> {
+        let until = js_sys::Date::now() + slice_ms;
         if let Some(trace) = pending.run.advance(|| js_sys::Date::now() < until) {
             self.catalog.keep(&pending.link, trace);
             for next in pending.queue {
@@ -79,7 +87,7 @@ impl App {
         if should_redraw {
             pending.drawn_at = now;
         }
-        match self.advance_run(ctx, pending) {
+        match self.advance_run(ctx, pending, SLICE_MS) {
             Some(action) => {
                 self.apply(action);
                 true

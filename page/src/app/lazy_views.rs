@@ -25,13 +25,16 @@ use crate::panel::{Memo, Panel};
 use crate::panels::contents::{MeasurePanel, inspect, settings};
 use crate::panels::guarantees::guarantees;
 use crate::panels::print::Print;
+use crate::present::Present;
 use crate::reason::Reason;
 use crate::saved_progress::SaveProgress;
 use crate::share::Share;
 use crate::stage::effects::Twin;
+use crate::stage::partition_gesture::cut_menu;
 use crate::stage::ring;
 use crate::stage::selection_menu::selection_menu;
 use crate::story::closing::Closing;
+use crate::story::definition::definition;
 use crate::story::end;
 use crate::story::experiments::experiments;
 use crate::worksheet::{self, BarIfActive};
@@ -77,6 +80,9 @@ fn render_view(view: &LazyView) -> Html {
         LazyView::Reason(panel) => html! { <Reason ..panel.clone() /> },
         LazyView::Change(panel) => html! { <Card ..panel.clone() /> },
         LazyView::Found(panel) => html! { <Found ..panel.clone() /> },
+        LazyView::Definition(name) => definition(name),
+        LazyView::Present(props) => html! { <Present ..(**props).clone() /> },
+        LazyView::CutMenu(it) => cut_menu(&it.panel, it.effect, &it.line, it.side, it.set.clone()),
         LazyView::Shortcuts => help::shortcut_table(),
         LazyView::Progress(session) => html! {
             <><SaveProgress session={session.clone()} /><BarIfActive session={session.clone()} /></>

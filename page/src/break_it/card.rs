@@ -3,6 +3,7 @@
 
 use super::search::{BreakIt, Start};
 use super::trade_offs::TradeOffs;
+use crate::algorithm::optional_rules::rules_off;
 use crate::browser::href;
 use crate::panel::Panel;
 use crate::text::prose;
@@ -17,9 +18,10 @@ use patternscope::session::change::Change;
 use patternscope::session::{Action, Session};
 use yew::prelude::*;
 
-/// The guarantees that the settings give up.
+/// The guarantees that the settings put at risk.
 #[derive(PartialEq)]
 struct Risk {
+    /// The guarantees that are given up. If there are none, a rule is off.
     names: Vec<String>,
     /// The most important of them, as a sentence.
     text: String,
@@ -33,7 +35,7 @@ pub fn Card(panel: &Panel) -> Html {
     let experiment = use_experiment(&session.link);
     let facts = use_memo((experiment, session.has_changed_setting()), |_| {
         let change = session.change();
-        (risk(session, change.as_ref()), change)
+        (risk(session, change.as_ref()).or_else(|| rule_risk(session)), change)
     });
     let (risk, change) = &*facts;
     use_effect_with(change.as_ref().map(|it| it.title.clone()), |title| {
@@ -97,7 +99,23 @@ fn risk(session: &Session, change: Option<&Change>) -> Option<Risk> {
     Some(Risk { names: lost.iter().map(|verdict| verdict.name.to_string()).collect(), text })
 }
 
+/// Finds the guarantee that a switched-off rule protects. It stays promised, so that its violation
+/// is blamed on the rule.
+fn rule_risk(session: &Session) -> Option<Risk> {
+    let protected: Vec<&str> = rules_off(session).map(|rule| rule.breaks).collect();
+    protected.first()?;
+    let verdicts = session.trace.verdicts.iter().filter(|it| protected.contains(&it.name));
+    let text = match session.trace.statements().most_important(verdicts) {
+        Some(first) => format!("It protects this: “{}”.", first.title.trim_end_matches('.')),
+        None => String::new(),
+    };
+    Some(Risk { names: Vec::new(), text })
+}
+
 fn warning(session: &Session, risk: &Risk) -> &'static str {
+    if risk.names.is_empty() {
+        return "A rule is switched off.";
+    }
     let mut verdicts = session.trace.verdicts.iter();
     let is_broken = verdicts.any(|verdict| {
         matches!(verdict.standing, PropertyStatus::Broken(..))

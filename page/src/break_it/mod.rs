@@ -12,12 +12,12 @@ use crate::panel::Panel;
 use std::sync::Once;
 use yew::prelude::*;
 
-/// The card about the settings, if one has just changed or if they give up a guarantee. A chapter
-/// explains its own settings.
+/// The card about the settings, if one has just changed, or if they give up a guarantee or switch a
+/// rule off. A chapter explains its own settings.
 pub fn settings_card(panel: &Panel) -> Html {
     let session = &panel.session;
-    let is_unsafe = session.lacks_promise() && session.found_verdict().is_none();
-    let is_unsafe = is_unsafe && session.chapter().is_none();
+    let is_unsafe = session.lacks_promise() || session.link.param("off").is_some();
+    let is_unsafe = is_unsafe && session.found_verdict().is_none() && session.chapter().is_none();
     let is_free = session.exercise.is_none() && !session.embedded();
     html! {
         if is_free && (session.has_changed_setting() || is_unsafe) {

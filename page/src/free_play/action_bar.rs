@@ -3,23 +3,50 @@
 use super::icons::{glyph, tone};
 use crate::code;
 use crate::panel::Panel;
-use patternscope::live::Button;
+use patternscope::live::{Button, Style};
 use patternscope::session::Action;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The action bar.
 pub fn action_bar(panel: &Panel) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
-    let [traffic, chaos] = run.journal.switches_at(session.act_time());
+    html! { <Bar panel={panel.clone()} switches={run.journal.switches_at(session.act_time())} /> }
+}
+
+#[derive(Properties)]
+struct Props {
+    panel: Panel,
+    /// Whether Traffic and Chaos are on.
+    switches: [bool; 2],
+}
+
+/// Ignores the clock, so that the bar is not rendered again between two events.
+impl PartialEq for Props {
+    fn eq(&self, other: &Props) -> bool {
+        let (ours, theirs) = (&self.panel.session, &other.panel.session);
+        Rc::ptr_eq(&ours.trace, &theirs.trace)
+            && (ours.cursor, ours.is_full()) == (theirs.cursor, theirs.is_full())
+            && (self.switches, &self.panel.send) == (other.switches, &other.panel.send)
+    }
+}
+
+#[component]
+fn Bar(Props { panel, switches }: &Props) -> Html {
+    let (session, [traffic, chaos]) = (&panel.session, *switches);
+    let Some(run) = session.trace.live() else { return html! {} };
     let mut buttons = session.trace.live_buttons(session.cursor);
     if let Some(repair) = buttons.last_mut().filter(|repair| repair.action.is_none())
         && !session.hardware_resets().is_empty()
     {
         *repair = repair.clone().does("repair", "reset clocks and disks");
     }
+    let is_challenge = session.link.pattern == code::PATTERN;
+    // Traffic does nothing in a challenge without requests.
+    let has_clients = !is_challenge || buttons.iter().any(|it| it.style == Style::Request);
     // The bar beside the code editor is narrow.
-    if let Some(repair) = buttons.last_mut().filter(|_| session.link.pattern == code::PATTERN) {
+    if let Some(repair) = buttons.last_mut().filter(|_| is_challenge) {
         repair.label = "Repair";
     }
     let class = classes!("live-bar", (buttons.len() > 4).then_some("five"));
@@ -27,7 +54,7 @@ pub fn action_bar(panel: &Panel) -> Html {
         <div {class} role="group" aria-label="Actions" data-test="actions">
             { for buttons.into_iter().map(|it| button(panel, it)) }
             <div class="live-switches">
-                if run.setup.traffic.is_some() {
+                if run.setup.traffic.is_some() && has_clients {
                     { switch(panel, ("traffic", "Traffic"), traffic) }
                 }
                 { switch(panel, ("chaos", "Chaos"), chaos) }

@@ -2,7 +2,7 @@
 //! A screen reader is told only the outcomes of the learner's latest action.
 
 use super::icons::{glyph, tone};
-use super::tasks::tasks;
+use super::tasks::Tasks;
 use crate::break_it::{found_banner, settings_card};
 use crate::browser::href;
 use crate::panel::Panel;
@@ -33,12 +33,7 @@ pub fn feed(panel: &Panel, ticks: &[bool]) -> Html {
         [&item.title].into_iter().chain(told).next_back().cloned()
     });
     let is_fresh = items.len() <= 1;
-    let entry = |item: FeedItem| {
-        // Only a running time needs the clock, so the other entries are not rendered again.
-        let is_pending = item.outcomes.iter().any(|it| matches!(it, Outcome::Pending(..)));
-        let (key, now) = (item.id, if is_pending { now } else { item.time });
-        html! { <Entry {key} {item} {now} send={panel.send.clone()} /> }
-    };
+    let now = if items.iter().any(is_pending) { now } else { Time(0) };
     html! {
         <div class="live-room" data-test="story">
             { super::way_back::way_back(panel) }
@@ -54,10 +49,10 @@ pub fn feed(panel: &Panel, ticks: &[bool]) -> Html {
                 <p class="notice info" data-test="advice"><span>{ REWOUND }</span></p>
             }
             if session.found_verdict().is_none() {
-                { tasks(run.setup.tasks, ticks) }
+                <Tasks titles={run.setup.tasks} ticks={ticks.to_vec()} />
             }
             { settings_card(panel) }
-            <ol class="live-feed" data-test="feed">{ for items.into_iter().map(entry) }</ol>
+            <Entries {items} {now} send={panel.send.clone()} />
             if is_fresh {
                 <p class="live-hint">{ HINT }</p>
             }
@@ -75,6 +70,28 @@ pub fn headline(session: &Session) -> Html {
             { for item.outcomes.last().map(|it| outcome(it, session.act_time())) }
         </div>
     }
+}
+
+/// Whether `item` shows a running time. Other entries do not get the clock, so that they are not
+/// rendered again when it moves.
+fn is_pending(item: &FeedItem) -> bool {
+    item.outcomes.iter().any(|outcome| matches!(outcome, Outcome::Pending(..)))
+}
+
+#[derive(Properties, PartialEq)]
+struct EntriesProps {
+    items: Vec<FeedItem>,
+    now: Time,
+    send: Callback<Action>,
+}
+
+#[component]
+fn Entries(EntriesProps { items, now, send }: &EntriesProps) -> Html {
+    let entry = |item: &FeedItem| {
+        let now = if is_pending(item) { *now } else { item.time };
+        html! { <Entry key={item.id} item={item.clone()} {now} send={send.clone()} /> }
+    };
+    html! { <ol class="live-feed" data-test="feed">{ for items.iter().map(entry) }</ol> }
 }
 
 #[derive(Properties, PartialEq)]

@@ -20,6 +20,7 @@ mod feed;
 pub mod icons;
 mod motion;
 mod scoreboard;
+mod slide;
 mod stage;
 mod tasks;
 mod timeline;
@@ -128,7 +129,8 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
     let (session, panel) = (&run.session, run.panel());
     let room = if open.is_some() { "more" } else { *tab };
     let room = if list.is_some() { "list" } else { room };
-    let class = classes!("lab", "free", leave.is_some().then_some("presenting"));
+    let tree = session.trace.tree.map(|_| "with-tree");
+    let class = classes!("lab", "free", tree, leave.is_some().then_some("presenting"));
     html! {
         <div {class} data-test="free" data-room={room} style={lanes_style(session)}
             data-panel={open.map(|open| open.label_and_id().1)}>

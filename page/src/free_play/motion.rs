@@ -16,6 +16,7 @@ use patternscope::view::stage::frame;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
+use web_sys::Element;
 use yew::prelude::*;
 
 /// Duration of the change of items at an event, in ms.
@@ -24,8 +25,6 @@ const CHANGE_MS: f64 = 260.0;
 const REPORT_MS: f64 = 200.0;
 /// A frame counts for at most this long, in ms. So no time passes while the tab is hidden.
 const FRAME_MAX_MS: f64 = 100.0;
-/// The elements that hold the clock while they are present.
-const HOLDING: &str = "dialog[open], .opened .text:focus, .free .picked";
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -97,7 +96,7 @@ impl Component for Motion {
         if let Some((_, age_ms)) = &mut self.change {
             *age_ms += elapsed_ms;
         }
-        let is_held = session.playing && (*holds || is_present(HOLDING));
+        let is_held = session.playing && (*holds || waits_for_user(ctx.props()));
         if std::mem::replace(&mut self.is_held, is_held) != is_held {
             set_held.emit(is_held);
         }
@@ -113,7 +112,8 @@ impl Component for Motion {
         } else {
             let room = scene.as_ref().map(|scene| scene.room);
             let (trace, event) = (&session.trace, session.cursor);
-            let mut scene = room.and_then(|room| trace.live_scene(event, clock.now(), room));
+            let mut scene = room
+                .and_then(|room| trace.cued_live_scene((event, clock.now()), room, session.cue));
             if let Some((framing, scene)) = ctx.props().framing.zip(scene.as_mut()) {
                 (framing.adjust)(session, scene);
             }
@@ -177,6 +177,15 @@ impl Motion {
     }
 }
 
-fn is_present(css: &str) -> bool {
-    window().document().is_some_and(|it| it.query_selector(css).is_ok_and(|found| found.is_some()))
+/// Whether a menu or a dialog is open, or the user types in a panel. This runs in every frame, and
+/// a list of selectors would be matched against each element of the page.
+fn waits_for_user(Props { session, scene, .. }: &Props) -> bool {
+    let Some(document) = window().document() else { return false };
+    let is_present = |css: &str| document.query_selector(css).is_ok_and(|found| found.is_some());
+    let is_typed_in = |it: Element| it.matches(".opened .text:focus").unwrap_or_default();
+    // The ring of cards has a menu for partitions, which needs no selection.
+    let may_have_menu = session.selected.is_some() || scene.is_none();
+    document.active_element().is_some_and(is_typed_in)
+        || may_have_menu && is_present(".free .picked")
+        || is_present("dialog[open]")
 }

@@ -3,6 +3,7 @@
 
 use super::clock::Clock;
 use super::motion::Motion;
+use super::slide::use_slide;
 use crate::stage::choices::Effect;
 use crate::stage::clicks::{Acting, use_listeners};
 use crate::stage::effects::{acting, clicks_in};
@@ -73,16 +74,16 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
         })
     };
     let options = TopologyOptions::default();
-    let gestures = Gestures {
-        pick: pick.clone(),
-        hover: Callback::noop(),
-        drag: on_drag(session.trace.clone(), options, fitted.clone(), None, line.setter()),
-        pinch: Callback::noop(),
-    };
+    let clicks = scene.as_ref().map(|it| clicks_in(&session.trace, session.cursor, it));
+    let clicks = clicks.unwrap_or_default();
+    let cut = on_drag(session.trace.clone(), options, fitted.clone(), None, line.setter());
+    let (grab, drag) = use_slide(&panel, fitted.clone(), &clicks, cut);
+    let gestures =
+        Gestures { pick: pick.clone(), hover: Callback::noop(), drag, pinch: Callback::noop() };
     let handlers = use_handlers(&root, frame.width, gestures);
     let effect = Effect::InPlace;
     let Acting { handles, act } = match &scene {
-        Some(it) => acting(&panel, effect, it, clicks_in(&session.trace, session.cursor, it)),
+        Some(it) => acting(&panel, effect, it, clicks),
         None => Acting { handles: Rc::default(), act: Callback::from(|_| false) },
     };
     let listeners = use_listeners(&handlers, &pick, &act);
@@ -108,7 +109,8 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
                 <Stage ..run.clone() />
             }
             <section class={classes!("stage", scene.is_none().then_some("unused"))} ref={container}
-                aria-label="Scene" data-test={scene.is_some().then_some("stage")} tabindex="-1">
+                aria-label="Scene" data-test={scene.is_some().then_some("stage")} tabindex="-1"
+                onpointerdown={grab}>
                 <svg ref={root} class="scene" role="group" viewBox={view_box}
                     aria-label={scene.as_ref().map(|scene| scene.summary.clone())}
                     onclick={listeners.click} onkeydown={listeners.key}

@@ -31,8 +31,15 @@ pub fn use_ticks(session: &Session) -> Vec<bool> {
     memory.shown.clone()
 }
 
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub titles: &'static [&'static str],
+    pub ticks: Vec<bool>,
+}
+
 /// The list of tasks.
-pub fn tasks(titles: &[&'static str], ticks: &[bool]) -> Html {
+#[component]
+pub fn Tasks(Props { titles, ticks }: &Props) -> Html {
     if titles.is_empty() {
         return html! {};
     }

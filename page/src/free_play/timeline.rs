@@ -110,18 +110,44 @@ fn scrubber(panel: &Panel, run: &LiveRun, clock: LiveClock) -> Html {
             event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or(0);
         Action::Seek(Time(start.0 + length * step / STEPS))
     });
-    let percent = |time: Time| number(step_of(time) as f64 * 100.0 / STEPS as f64);
-    let mark = |(time, style): (Time, Style)| {
-        let place = format!("left:{}%", percent(time));
-        html! { <i class={tone(style)} style={place}>{ glyph(style) }</i> }
-    };
     let marks = run.journal.marks(clock.present).rev().take(MARKS_MAX);
+    let marks: Vec<_> = marks.map(|(time, style)| (step_of(time), style)).collect();
+    let done = format!("--done:{}%", percent(step_of(clock.now)));
     html! {
         <div class="scrub">
-            <input type="range" style={format!("--done:{}%", percent(clock.now))} min="0" step="5"
+            <input type="range" style={done} min="0" step="5"
                 max={STEPS.to_string()} value={step_of(clock.now).to_string()} {oninput}
                 aria-label="Time" aria-valuetext={duration(Span(clock.now.0))} data-test="scrub" />
-            <div class="live-marks" aria-hidden="true">{ for marks.map(mark) }</div>
+            <Marks {marks} />
         </div>
     }
+}
+
+fn percent(step: u64) -> String {
+    number(step as f64 * 100.0 / STEPS as f64)
+}
+
+#[derive(Properties, PartialEq)]
+struct MarksProps {
+    /// The position and the look of each mark, newest first.
+    marks: Vec<(u64, Style)>,
+}
+
+#[component]
+fn Marks(MarksProps { marks }: &MarksProps) -> Html {
+    let mark = |(step, style): &(u64, Style)| html! { <Mark step={*step} look={*style} /> };
+    html! { <div class="live-marks" aria-hidden="true">{ for marks.iter().map(mark) }</div> }
+}
+
+#[derive(Properties, PartialEq)]
+struct MarkProps {
+    step: u64,
+    look: Style,
+}
+
+/// A mark. Late in a run, only a few of them move at a time.
+#[component]
+fn Mark(MarkProps { step, look }: &MarkProps) -> Html {
+    let place = format!("left:{}%", percent(*step));
+    html! { <i class={tone(*look)} style={place}>{ glyph(*look) }</i> }
 }

@@ -97,7 +97,7 @@ pub fn part_name(parent: &str, key: &str) -> String {
 }
 
 /// Returns the key of the top-level item on which `event` occurred, or the name of its acting part.
-fn item_key(event: &Event) -> Option<String> {
+pub fn item_key(event: &Event) -> Option<String> {
     let element = event.target()?.dyn_into::<Element>().ok()?;
     let parent = |item: &Element| item.parent_element().filter(|it| it.has_attribute("data-key"));
     let mut nested: Vec<Element> =

@@ -8,6 +8,7 @@ use super::clicks::{Acting, part_name};
 use super::scene::handles;
 use super::scene_patch::{Handle, Handled};
 use crate::app::derive;
+use crate::browser::window;
 use crate::chunks::when_loaded;
 use crate::panel::Panel;
 use patternscope::draw::{Item, Scene, Subject};
@@ -19,6 +20,8 @@ use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::Target;
 use std::cell::Cell;
 use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// A longer run gets no twin, so only its nodes and messages respond.
@@ -64,17 +67,21 @@ fn effects(twin: Trace) -> Effects {
             Click::Act(_, text) => session.offers(verb(text)),
             Click::Set(..) => session.exercise.is_none(),
             Click::Menu(_) => true,
+            // In a story, these parts of a node open its menu.
+            Click::Rewind(..) | Click::Cue(..) | Click::Rows(..) | Click::Slide(..) => false,
         });
         acting(&panel, effect, &scene, clicks)
     })
 }
 
 /// Returns the effects in `scene` after `event` of the live run `trace`: those of the top-level
-/// items, and those of the parts of nodes and of acting items.
+/// items, and those of the parts of nodes, of acting items and of the inset.
 pub fn clicks_in(trace: &Trace, event: u32, scene: &Scene) -> Vec<(String, Click)> {
     let mut clicks = trace.live_clicks(event, scene);
     let responds = |item: &&Item| {
-        matches!(item.subject, Some(Subject::Node(_))) || clicks.iter().any(|it| it.0 == item.key)
+        matches!(item.subject, Some(Subject::Node(_)))
+            || item.key == "inset"
+            || clicks.iter().any(|it| it.0 == item.key)
     };
     let mut parts = Scene::new(scene.room);
     for item in scene.items.iter().filter(responds) {
@@ -100,7 +107,8 @@ pub fn acting(
     Acting { handles, act }
 }
 
-fn apply(panel: &Panel, effect: Effect, click: &Click) {
+/// Carries out `click`.
+pub fn apply(panel: &Panel, effect: Effect, click: &Click) {
     let open_menu = |node| panel.send.emit(Action::Select(Some(Target::Node(node))));
     let session = &panel.session;
     match click {
@@ -121,6 +129,25 @@ fn apply(panel: &Panel, effect: Effect, click: &Click) {
             panel.send.emit(Action::SetParam(name, Some(value.to_string())));
         }
         Click::Menu(node) => open_menu(*node),
+        Click::Rewind(_, event) => {
+            panel.send.emit(Action::Select(None));
+            panel.send.emit(Action::Seek(session.trace.record(*event).time));
+        }
+        Click::Cue(_, cue) => panel.send.emit(Action::Cue(cue)),
+        Click::Rows(_, node, operator) => panel.send.emit(Action::ShowRows(*node, *operator)),
+        Click::Slide(_, setting) => focus_setting(setting),
+    }
+}
+
+/// Moves the focus to the slider of a setting above the scene, or else to its text field.
+fn focus_setting(name: &str) {
+    let shown = |css: String| {
+        let control = window().document()?.query_selector(&css).ok()??;
+        control.dyn_into::<HtmlElement>().ok().filter(|it| it.offset_width() > 0)
+    };
+    let slider = shown(format!(".key-setting:has(#key-{name}) .slider"));
+    if let Some(control) = slider.or_else(|| shown(format!("#key-{name}"))) {
+        let _ = control.focus();
     }
 }
 
@@ -147,10 +174,7 @@ fn without_role(session: &Session, intervention: &str) -> (Option<NodeId>, Strin
 fn all_handles(session: &Session, scene: &Scene, clicks: &[(String, Click)]) -> Rc<[Handle]> {
     let selectable = handles(session, scene);
     let acting = clicks.iter().map(|(key, click)| {
-        let label = match click {
-            Click::Act(label, _) | Click::Set(label, ..) => label.clone(),
-            Click::Menu(node) => session.trace.name(*node).to_string(),
-        };
+        let label = click.label(&session.trace).to_string();
         let own = match scene.item(key).and_then(|item| item.subject) {
             Some(Subject::Node(node)) => {
                 selectable.iter().find(|it| it.of == Handled::Target(Target::Node(node)))

@@ -18,6 +18,7 @@ pub mod effects;
 mod first_touch;
 pub mod key_settings;
 pub mod menu_box;
+mod operator_rows;
 pub mod partition_gesture;
 pub mod ring;
 pub mod scene;
@@ -36,7 +37,7 @@ use choices::Effect;
 use first_touch::{FirstTouch, use_first_touch};
 use key_settings::key_settings;
 use menu_box::Place;
-use partition_gesture::{CutLine, cut_menu, draw_line, on_drag};
+use partition_gesture::{CutLine, CutMenu, draw_line, on_drag};
 use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::ring::overlay::Side;
 use patternscope::view::{Target, TopologyOptions};
@@ -178,7 +179,8 @@ pub fn Stage(props: &Props) -> Html {
         </section>
         if let Some(cut_line) = &*line {
             if cut_line.done {
-                { cut_menu(&panel, effect, cut_line, side, line.setter()) }
+                <Lazy view={LazyView::CutMenu(Rc::new(CutMenu { panel, effect, side,
+                    line: cut_line.clone(), set: line.setter() }))} />
             }
         } else if let Some(target) = session.selected {
             <Lazy view={LazyView::SelectionMenu(selection_menu::Props { panel, target, effect,

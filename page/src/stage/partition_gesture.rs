@@ -64,6 +64,16 @@ pub fn draw_line(line: &CutLine, (width, height): (f64, f64)) -> Html {
     }
 }
 
+/// The arguments of [`cut_menu`], for a stage that loads the menu on demand.
+#[derive(PartialEq)]
+pub struct CutMenu {
+    pub panel: Panel,
+    pub effect: Effect,
+    pub line: CutLine,
+    pub side: Side,
+    pub set: UseStateSetter<Option<CutLine>>,
+}
+
 /// The menu that chooses which directions to cut.
 pub fn cut_menu(
     panel: &Panel,

@@ -6,7 +6,9 @@ use super::choices::{Choice, Effect, is_in_flight, message_choices, node_choices
 use super::clock_form::Clock;
 use super::command_form::{Command, Fields};
 use super::disk_form::Disk;
+use super::effects::apply;
 use super::menu_box::{MenuBox, Place};
+use super::operator_rows::operator_rows;
 use crate::browser::adopt_styles;
 use crate::chunks::{missing_chunk, when_loaded};
 use crate::free_play::icons::{glyph, tone};
@@ -14,7 +16,7 @@ use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::lesson::CommandSpec;
 use patternscope::link::Link;
-use patternscope::live::Style;
+use patternscope::live::{Click, Style};
 use patternscope::run::trace::{Actor, Message};
 use patternscope::session::target_text::message_name;
 use patternscope::session::{Action, NodeId, Session};
@@ -70,9 +72,12 @@ fn Menu(Props { panel, target, effect, place, side, inspect }: &Props) -> Html {
     };
     let (title, lines, more) = match *target {
         _ if *is_inspected => return html! {},
-        Target::Node(node) => {
-            (trace.name(node), node_lines(panel, node, &choose), forms(panel, node, &choose))
-        }
+        Target::Node(node) => match session.shown_operator {
+            Some(index) => (trace.name(node), Some(operator_rows(panel, node, index)), None),
+            None => {
+                (trace.name(node), node_lines(panel, node, &choose), forms(panel, node, &choose))
+            }
+        },
         Target::Letter(id) => match trace.letters.get(id as usize) {
             Some(it) => (trace.message_title(it), message_lines(session, id, it, &choose), None),
             None => return html! {},
@@ -122,6 +127,16 @@ fn line(choice: Choice, choose: &Callback<Action>) -> Html {
     }
 }
 
+/// A line that the pattern adds to a node's menu in free play.
+fn own_line(panel: &Panel, click: Click) -> Html {
+    let style = if matches!(click, Click::Act(..)) { Style::Request } else { Style::Read };
+    let (label, panel) = (click.label(&panel.session.trace).to_string(), panel.clone());
+    let onclick = move |_: MouseEvent| apply(&panel, Effect::InPlace, &click);
+    html! {
+        <button class="choice" data-test="own-choice" {onclick}>{ glyph(style) }{ label }</button>
+    }
+}
+
 /// Returns the commands that `actor` takes, and that the session allows.
 fn commands<'s>(session: &'s Session, actor: &'s Actor) -> impl Iterator<Item = &'s CommandSpec> {
     let is_accepted =
@@ -147,6 +162,8 @@ fn node_lines(panel: &Panel, node: NodeId, choose: &Callback<Action>) -> Option<
         None => (QUICK_COMMANDS, Fields::Values),
     };
     let faults = node_choices(session, node).into_iter().map(|choice| line(choice, choose));
+    let own = session.trace.live_menu(session.cursor, node);
+    let faults = faults.chain(own.into_iter().map(|click| own_line(panel, click)));
     let form = |spec: &CommandSpec| {
         html! {
             <Command key={spec.verb} spec={*spec} {fields} session={session.clone()}

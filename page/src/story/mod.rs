@@ -5,6 +5,7 @@ pub mod about;
 mod chapters;
 pub mod closing;
 mod current_part;
+pub mod definition;
 pub mod experiments;
 mod notes;
 pub mod notices;

@@ -2,12 +2,10 @@
 //! to an example. A word that names an item in the scene gets that item's color. Hovering over a
 //! node's name highlights the node.
 
+use crate::lazy::{Lazy, LazyView};
 use crate::panel::{Highlight, Panel};
 use patternscope::draw::Color;
-use patternscope::guide::pages::anchor;
-use patternscope::guide::reasons::explained_run;
 use patternscope::guide::terms::{Piece, Punctuated, Term, punctuated};
-use patternscope::guide::write::UrlContext;
 use patternscope::lesson::storyboard::Word;
 use patternscope::view::Target;
 use yew::prelude::*;
@@ -57,20 +55,10 @@ pub fn Paragraph(Props { text, panel }: &Props) -> Html {
         <>
             <p data-test="beat-text">{ body }</p>
             if let Some(term) = *open {
-                <p class="meaning" role="status" data-test="meaning">
-                    <b>{ term.name }</b>{ ": " }{ term.meaning }
-                    if !term.link.is_empty() {
-                        { " " }<a href={example(term)}>{ "See it happen" }</a>
-                    }
-                </p>
+                <Lazy view={LazyView::Definition(term.name)} />
             }
         </>
     }
-}
-
-/// Returns the URL of the run that demonstrates `term`.
-fn example(term: &Term) -> String {
-    UrlContext::Lab.run(&explained_run(&anchor(term.name), term.link))
 }
 
 /// A word in the color of the object it names. Hovering over a node's name highlights the node, and

@@ -59,10 +59,14 @@ pub fn set_word(element: &Element, name: &'static str, value: &str) {
     interned(name, |name| element.unchecked_ref::<Raw>().set_word(name, &value));
 }
 
-/// Sets an attribute to a length, rounded like [`patternscope::view::number`].
+/// Rounds a length like [`patternscope::view::number`].
+pub fn rounded(length: f64) -> f64 {
+    (length * 10.0).round() as i64 as f64 / 10.0
+}
+
+/// Sets an attribute to a length, which is [`rounded`].
 pub fn set_length(element: &Element, name: &'static str, value: f64) {
-    let rounded = (value * 10.0).round() as i64 as f64 / 10.0;
-    interned(name, |name| element.unchecked_ref::<Raw>().set_number(name, rounded));
+    interned(name, |name| element.unchecked_ref::<Raw>().set_number(name, rounded(value)));
 }
 
 /// Sets the text of an element that has no other content. It keeps the text node, because replacing

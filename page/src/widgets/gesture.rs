@@ -248,25 +248,6 @@ pub fn position_in(element: &Element, event: &MouseEvent) -> Point {
     }
 }
 
-/// Encodes a target for the `data-target` attribute.
-pub fn encode_target(target: Target) -> String {
-    match target {
-        Target::Node(node) => format!("n{}", node.0),
-        Target::Event(event) => format!("e{event}"),
-        Target::Letter(message) => format!("l{message}"),
-    }
-}
-
-/// Encodes a handle for the `data-grip` attribute.
-pub fn encode_grip(grip: Grip) -> String {
-    match grip {
-        Grip::Head(message) => format!("h{message}"),
-        Grip::Cut(node) => format!("c{}", node.0),
-        Grip::Line => "c".to_string(),
-        Grip::Playhead => "p".to_string(),
-    }
-}
-
 /// Returns the attribute `name` of the event's target or of its nearest ancestor that has it.
 fn closest_attribute(event: &web_sys::Event, name: &str) -> Option<String> {
     let element = event.target()?.dyn_into::<Element>().ok()?;

@@ -8,7 +8,7 @@ pub mod node_picker;
 pub mod gesture;
 pub mod icon;
 mod markup;
-mod patch;
+pub mod patch;
 pub mod player;
 pub mod progress_bar;
 pub mod scroll;

@@ -1,46 +1,70 @@
-//! Updates the SVG elements of a drawing, such as the diagram, to match a new list of shapes.
+//! Updates the SVG elements of a drawing, such as a scene or the diagram, to match its new parts.
 //!
-//! A diagram may have thousands of shapes, and stepping to the next event changes only a few. So
-//! each shape keeps its element, and only the attributes that differ are written.
+//! A diagram may have thousands of shapes, and a step or a frame changes only a few. So each shape
+//! keeps its element, and only the attributes that differ are written. That is several times
+//! cheaper than building and comparing Yew's virtual DOM.
 
 use crate::widgets::dom;
-use crate::widgets::markup::{InputMode, Markup, Value};
 use crate::widgets::player::{Animation, Mover};
 use patternscope::view::Shape;
-use patternscope::view::diff::{Origin, origins};
+use patternscope::view::diff::{Key, Origin, origins};
+use patternscope::view::svg::element::{self as svg, Value};
+use std::borrow::Cow;
 use web_sys::Element;
 
-/// The DOM elements of one shape: its own, its `<title>`, and those of its children.
+/// A part of a drawing that has its own SVG element.
+pub trait Drawn: Clone + PartialEq {
+    /// Settings that are the same for the whole drawing.
+    type Options: Copy;
+
+    /// Returns its identity. Parts with equal keys must have the same tag and attribute names.
+    fn key(&self) -> Key<'_>;
+
+    fn markup(&self, options: Self::Options) -> Markup<'_, Self>;
+}
+
+/// The element of a part, and its content.
+pub struct Markup<'s, T: Clone> {
+    pub element: svg::Element<'s>,
+    /// The `<title>` of a group, which is its tooltip and its accessible name. Text that is drawn
+    /// inside the group is not part of that name.
+    pub title: Option<&'s str>,
+    pub children: Cow<'s, [T]>,
+}
+
+impl<'s, T: Clone> Markup<'s, T> {
+    pub fn leaf(element: svg::Element<'s>) -> Self {
+        Markup { element, title: None, children: Cow::Borrowed(&[]) }
+    }
+}
+
+/// The DOM elements of one part: its own, its `<title>`, and those of its children.
 pub struct Node {
     element: Element,
     title: Option<Element>,
     children: Vec<Node>,
 }
 
-/// Updates `nodes`, which show the shapes in `old`, to show those in `new`. The nodes' elements
+/// Updates `nodes`, which show the parts in `old`, to show those in `new`. The nodes' elements
 /// must be the last children of `parent`.
-pub fn sync(
+pub fn sync<T: Drawn>(
     parent: &Element,
     nodes: &mut Vec<Node>,
-    old: &[Shape],
-    new: &[Shape],
-    input_mode: InputMode,
+    old: &[T],
+    new: &[T],
+    options: T::Options,
 ) {
-    let origins = origins(old, new);
+    let origins = origins(old, new, T::key);
     let mut unused: Vec<Option<Node>> = nodes.drain(..).map(Some).collect();
     // Go backward. An element is inserted before its next sibling, so that sibling must already be
     // in place.
-    for (shape, origin) in new.iter().zip(origins).rev() {
+    for (part, origin) in new.iter().zip(origins).rev() {
         let node = match origin {
-            Origin::New => Node::new(shape, input_mode),
+            Origin::New => Node::new(part, options),
             Origin::Kept(index) | Origin::Moved(index) => {
-                let mut node = unused[index].take().expect("an old shape is matched once");
-                if old[index] != *shape {
-                    node.write(
-                        Some(&Markup::of(&old[index], input_mode)),
-                        &Markup::of(shape, input_mode),
-                        input_mode,
-                    );
+                let mut node = unused[index].take().expect("an old part is matched once");
+                if old[index] != *part {
+                    node.write(Some(&old[index].markup(options)), &part.markup(options), options);
                 }
                 node
             }
@@ -76,29 +100,34 @@ pub fn collect_movers(nodes: &[Node], shapes: &[Shape], movers: &mut Vec<Mover>)
 }
 
 impl Node {
-    fn new(shape: &Shape, input_mode: InputMode) -> Node {
-        let markup = Markup::of(shape, input_mode);
-        let mut node = Node { element: dom::create(markup.tag), title: None, children: Vec::new() };
-        node.write(None, &markup, input_mode);
+    fn new<T: Drawn>(part: &T, options: T::Options) -> Node {
+        let markup = part.markup(options);
+        let element = dom::create(markup.element.tag);
+        let mut node = Node { element, title: None, children: Vec::new() };
+        node.write(None, &markup, options);
         node
     }
 
-    /// Writes the differences between two shapes of one kind, or all of `new` if there is no `old`.
-    fn write(&mut self, old: Option<&Markup>, new: &Markup, input_mode: InputMode) {
+    /// Writes the differences between two parts of one kind, or all of `new` if there is no `old`.
+    fn write<T: Drawn>(&mut self, old: Option<&Markup<T>>, new: &Markup<T>, options: T::Options) {
+        self.write_element(old.map(|old| &old.element), &new.element);
+        if new.title != old.and_then(|old| old.title) {
+            self.set_title(new.title);
+        }
+        let children = old.map_or(&[][..], |old| &old.children);
+        if *children != *new.children {
+            sync(&self.element, &mut self.children, children, &new.children, options);
+        }
+    }
+
+    fn write_element(&self, old: Option<&svg::Element>, new: &svg::Element) {
         for (index, (name, value)) in new.attributes.iter().enumerate() {
-            if value != old.map_or(&Value::Absent, |old| &old.attributes[index].1) {
+            if !looks_same(value, old.map_or(&Value::Absent, |old| &old.attributes[index].1)) {
                 set(&self.element, name, value);
             }
         }
         if new.text != old.and_then(|old| old.text) {
             dom::set_content(&self.element, new.text);
-        }
-        if new.title != old.and_then(|old| old.title) {
-            self.set_title(new.title);
-        }
-        let children = old.map_or(&[][..], |old| old.children);
-        if children != new.children {
-            sync(&self.element, &mut self.children, children, new.children, input_mode);
         }
     }
 
@@ -112,6 +141,16 @@ impl Node {
             title
         });
         dom::set_content(title, text);
+    }
+}
+
+/// Whether two values are written alike. Writing a value again would make the browser repaint.
+fn looks_same(one: &Value, other: &Value) -> bool {
+    match (one, other) {
+        (Value::Length(one), Value::Length(other)) if one != other => {
+            dom::rounded(*one) == dom::rounded(*other)
+        }
+        _ => one == other,
     }
 }
 

@@ -9,13 +9,13 @@ use yew::prelude::*;
 /// The inner width and height of `node` in CSS pixels; zero before it is on the page.
 #[hook]
 pub fn use_size(node: &NodeRef) -> (f64, f64) {
-    let size = use_state(|| (0.0, 0.0));
+    let size = use_state_eq(|| (0.0, 0.0));
     let setter = size.setter();
     let node = node.clone();
     use_effect_with((), move |()| {
         let watched = node.cast::<Element>().and_then(|element| {
             let measured = element.clone();
-            let measure = Closure::<dyn FnMut()>::new(move || {
+            let measure = move || {
                 // Ignore resizes while printing. In print, the element takes the size of the
                 // drawing inside it, and the drawing is sized to the element, so each would keep
                 // shrinking the other.
@@ -23,7 +23,10 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
                     let (width, height) = (measured.client_width(), measured.client_height());
                     setter.set((f64::from(width), f64::from(height)));
                 }
-            });
+            };
+            // The observer reports only in the next frame, which a busy page may delay for long.
+            measure();
+            let measure = Closure::<dyn FnMut()>::new(measure);
             let observer = ResizeObserver::new(measure.as_ref().unchecked_ref()).ok()?;
             observer.observe(&element);
             Some((observer, measure))

@@ -2,9 +2,10 @@
 //! as a static picture. The SVG files that the user saves come from `crates/view/src/svg/`.
 
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
-use crate::widgets::markup::{InputMode, Markup};
-use crate::widgets::patch::{Node, collect_movers, sync};
+use crate::widgets::markup::InputMode;
+use crate::widgets::patch::{Drawn, Markup, Node, collect_movers, sync};
 use crate::widgets::player::{Layer, Player};
+use patternscope::view::svg::element as svg;
 use patternscope::view::{Scene, Shape};
 use std::rc::Rc;
 use web_sys::Element;
@@ -87,7 +88,8 @@ fn still(scene: &Scene, role: &'static str, overlay: Html) -> Html {
 }
 
 fn draw(shape: &Shape) -> Html {
-    let Markup { tag, attributes, text, title, children } = Markup::of(shape, InputMode::Pointer);
+    let Markup { element, title, children } = shape.markup(InputMode::Pointer);
+    let svg::Element { tag, attributes, text } = element;
     let mut element = VTag::new(tag);
     for (name, value) in &attributes {
         if let Some(value) = value.text() {

@@ -24,7 +24,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use wasm_bindgen::prelude::*;
 use yew::Callback;
 
-pub use pool::max_workers;
+pub use pool::{max_test_workers, max_workers};
 
 /// The chunk's name in static/boot.js.
 const CHUNK: &str = "search";

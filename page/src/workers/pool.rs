@@ -17,13 +17,24 @@ const SLICE_MS: f64 = 10.0;
 
 /// Returns the maximum number of workers: one per core, leaving one core for the page.
 pub fn max_workers() -> usize {
-    (window().navigator().hardware_concurrency() as usize).saturating_sub(1).max(1)
+    cores().saturating_sub(1).max(1)
+}
+
+/// Returns the maximum number of workers for the test of a challenge. The learner waits for it, so
+/// it uses both cores of a machine with two.
+pub fn max_test_workers() -> usize {
+    max_workers().max(cores().min(2))
+}
+
+fn cores() -> usize {
+    window().navigator().hardware_concurrency() as usize
 }
 
 /// Starts `request` as job `number`.
 pub fn start(number: u32, request: Request, notify: OnProgress) {
     POOL.with_borrow_mut(|pool| {
-        let worker = pool.least_busy();
+        let is_test = matches!(request, Request::Test(_));
+        let worker = pool.least_busy(if is_test { max_test_workers() } else { max_workers() });
         pool.tasks.push(Task { number, request, notify, worker });
         pool.dispatch(number);
     });
@@ -69,15 +80,15 @@ thread_local! {
 }
 
 impl Pool {
-    /// Returns the index of the least busy worker. If all are busy and the limit allows it, spawns
-    /// a new one. Returns `None` if jobs must run on the main thread.
-    fn least_busy(&mut self) -> Option<usize> {
+    /// Returns the index of the least busy worker. If all are busy and `limit` allows it, spawns a
+    /// new one. Returns `None` if jobs must run on the main thread.
+    fn least_busy(&mut self, limit: usize) -> Option<usize> {
         let job_count =
             |at: usize| self.tasks.iter().filter(|task| task.worker == Some(at)).count();
-        let best = (0..self.workers.len()).min_by_key(|at| job_count(*at));
+        let best = (0..self.workers.len().min(limit)).min_by_key(|at| job_count(*at));
         if self.is_main_thread_only
             || best.is_some_and(|at| job_count(at) == 0)
-            || self.workers.len() >= max_workers()
+            || self.workers.len() >= limit
         {
             return best.filter(|_| !self.is_main_thread_only);
         }

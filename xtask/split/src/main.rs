@@ -1,5 +1,7 @@
 //! `split <program.wasm> <folder>`: splits a wasm binary into lazily loaded modules (chunks).
 //! Shared code either goes into a common chunk or is copied into each chunk that needs it.
+//! Code that only some patterns share is copied, so that a new pattern does not enlarge the first
+//! visit to the others.
 //!
 //! A split point marks a function whose code can be loaded later. The command writes these files to
 //! `<folder>`, where `<name>` is the name of a split point:

@@ -90,6 +90,17 @@ pub(crate) fn repair_all<L: Lesson>(cast: &[Actor], world: &World<L>) -> Vec<Str
     (!world.cuts().is_empty()).then(|| "heal".to_string()).into_iter().chain(nodes).collect()
 }
 
+/// Returns a sentence for each fault that a repair leaves.
+pub(crate) fn lasting_faults<L: Lesson, P: Play<L>>(
+    lesson: &L,
+    cast: &[Actor],
+    world: &World<L>,
+) -> Vec<String> {
+    let armed = cast.iter().zip(world.slots()).filter(|(_, slot)| slot.fuse.is_some());
+    let armed = armed.map(|(actor, _)| format!("{} will still crash while it sends.", actor.name));
+    armed.chain(P::lasting_faults(lesson, world)).collect()
+}
+
 /// An action of the link: its time, its index in the link, and its whole text.
 type Listed = (Time, u32, String);
 

@@ -67,6 +67,31 @@ pub enum Click {
     Set(String, &'static str, &'static str),
     /// Opens the menu of this node.
     Menu(NodeId),
+    /// Rewinds free play. The fields are the tooltip and the event.
+    Rewind(String, u32),
+    /// Gives the scene a cue until the next action. The fields are the tooltip and the cue.
+    Cue(String, &'static str),
+    /// Shows the rows of an operator. The fields are the tooltip, the node beside which they
+    /// appear, and the operator's index in the [`Tree`](crate::lesson::tree::Tree).
+    Rows(String, NodeId, usize),
+    /// Leads to a setting's slider, and a drag [sets it](super::Play::slide). The fields are the
+    /// tooltip and the setting's name.
+    Slide(String, &'static str),
+}
+
+impl Click {
+    /// Returns the tooltip, which is also the label in a menu. A menu is named after its node.
+    pub fn label<'a>(&'a self, trace: &'a Trace) -> &'a str {
+        match self {
+            Click::Act(label, _)
+            | Click::Set(label, ..)
+            | Click::Rewind(label, _)
+            | Click::Cue(label, _)
+            | Click::Rows(label, ..)
+            | Click::Slide(label, _) => label,
+            Click::Menu(node) => trace.name(*node),
+        }
+    }
 }
 
 /// Returns the nodes of one kind, with their ids.

@@ -17,7 +17,7 @@ mod run;
 mod scoreboard;
 mod wording;
 
-pub(crate) use action::{Action, Due, Schedule, Switch, repair_all};
+pub(crate) use action::{Action, Due, Schedule, Switch, lasting_faults, repair_all};
 pub use buttons::{Button, Click, Style, nodes_of_kind, split_off};
 pub use engine::{Engine, engine};
 pub use journal::{EntryId, FeedItem, Journal, Outcome, Source};
@@ -27,7 +27,7 @@ pub(crate) use run::Continue;
 pub use run::{LOOKAHEAD_S, LiveRun};
 pub use scoreboard::{Figure, Request, Score};
 pub use wording::duration;
-pub(crate) use wording::title;
+pub(crate) use wording::{repair_title, title};
 
 use crate::link::Link;
 use crate::sim::time::{Time, parse_us};

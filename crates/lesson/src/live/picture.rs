@@ -4,9 +4,9 @@
 
 use super::buttons::{Button, Click, Style};
 use super::play::Play;
-use super::{CUE, repair_all};
+use super::{CUE, lasting_faults, repair_all};
 use crate::draw::text::MIN_SIZE;
-use crate::draw::{Capsule, Color, Form, Item, Progress, Rect, Room, Scene, Shape};
+use crate::draw::{Capsule, Color, Form, Item, Point, Progress, Rect, Room, Scene, Shape};
 use crate::lesson::{Direction, Lesson};
 use crate::run::Trace;
 use crate::run::recorder::Replay;
@@ -25,22 +25,28 @@ const DRAWN_MAX: usize = 80;
 /// The start of the key of a label that repairs a node. The node's index follows.
 const REPAIR_KEY: &str = "repair-node-";
 
+/// The cue that the learner has [chosen](Click::Cue), if any.
+pub(super) type Cue = Option<&'static str>;
+
 /// The type-erased queries on a live run.
 pub(crate) trait Controls {
-    fn scene(&self, trace: &Trace, moment: (u32, Time), room: Room) -> Option<Scene>;
+    fn scene(&self, trace: &Trace, moment: (u32, Time), room: Room, cue: Cue) -> Option<Scene>;
     fn buttons(&self, trace: &Trace, event: u32) -> Vec<Button>;
     fn clicks(&self, trace: &Trace, event: u32, scene: &Scene) -> Vec<(String, Click)>;
+    fn menu(&self, trace: &Trace, event: u32, node: NodeId) -> Vec<Click>;
+    fn slide(&self, setting: &str, room: Room, to: Point) -> Option<String>;
 }
 
 /// The queries for the pattern `L`, whose free play is `P`.
 pub(crate) struct Typed<L: Lesson, P>(pub(crate) Rc<Replay<L>>, pub(crate) PhantomData<P>);
 
 impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
-    fn scene(&self, trace: &Trace, (event, now): (u32, Time), room: Room) -> Option<Scene> {
+    fn scene(&self, trace: &Trace, moment: (u32, Time), room: Room, cue: Cue) -> Option<Scene> {
         L::storyboard()?;
+        let ((event, now), cues) = (moment, [CUE].into_iter().chain(cue).collect());
         let faded = now.0.checked_sub(P::SETUP.screen_ms(LOSS_MS).0);
         let losses_after = Some(faded.map_or(0, |time| trace.event_at(Time(time))));
-        let direction = Direction { cues: vec![CUE], losses_after, ..Direction::default() };
+        let direction = Direction { cues, losses_after, ..Direction::default() };
         let mut scene = self.0.with_shot_at(trace, (event, now), &direction, |shot| {
             self.0.lesson.scene(shot, room)
         })?;
@@ -55,7 +61,8 @@ impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
             let mut repairs = repair_all(&trace.cast, shot.world);
             repairs.extend(P::repairs(lesson, shot.world));
             let mut buttons = P::buttons(lesson, shot);
-            buttons.push(repair_button(trace, &repairs));
+            let lasting = lasting_faults::<L, P>(lesson, &trace.cast, shot.world);
+            buttons.push(repair_button(trace, &repairs, &lasting));
             buttons
         })
     }
@@ -70,12 +77,22 @@ impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
             scene.items.iter().filter_map(click).collect()
         })
     }
+
+    fn menu(&self, trace: &Trace, event: u32, node: NodeId) -> Vec<Click> {
+        let lesson = &self.0.lesson;
+        self.0.with_shot(trace, event, &Direction::default(), |shot| P::menu(lesson, shot, node))
+    }
+
+    fn slide(&self, setting: &str, room: Room, to: Point) -> Option<String> {
+        P::slide(&self.0.lesson, setting, room, to)
+    }
 }
 
-fn repair_button(trace: &Trace, repairs: &[String]) -> Button {
+fn repair_button(trace: &Trace, repairs: &[String], lasting: &[String]) -> Button {
     let button = Button::new("repair", "Repair everything", Style::Repair);
     let detail = match repairs {
-        [] => return button.unavailable("nothing is broken"),
+        [] if lasting.is_empty() => return button.unavailable("nothing is broken"),
+        [] => "see what remains".to_string(),
         [only] if only == "heal" => "heal the network".to_string(),
         [only] => match only.split_once('.').and_then(|(verb, to)| Some((verb, trace.node(to)?))) {
             Some((verb @ ("restart" | "resume"), node)) => format!("{verb} {}", trace.name(node)),

@@ -3,6 +3,7 @@
 
 use super::buttons::{Button, Click, Style};
 use super::journal::Journal;
+use crate::draw::{Point, Room};
 use crate::lesson::story::Moment;
 use crate::lesson::{ArgKind, CommandSpec, Lesson, Shot};
 use crate::run::recorder::cast;
@@ -65,6 +66,17 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
         None
     }
 
+    /// Returns further lines for the menu of `node`. A part of a node is no tab stop, so this is
+    /// how the keyboard reaches its effect.
+    fn menu(_lesson: &L, _shot: &Shot<'_, L>, _node: NodeId) -> Vec<Click> {
+        Vec::new()
+    }
+
+    /// Returns the value of `setting` when its [mark](Click::Slide) is dragged to the point `to`.
+    fn slide(_lesson: &L, _setting: &str, _room: Room, _to: Point) -> Option<String> {
+        None
+    }
+
     /// Returns the node that has `role`, such as "leader".
     fn role(_lesson: &L, _world: &World<L>, _role: &str) -> Option<NodeId> {
         None
@@ -74,6 +86,16 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
     /// restarting, resuming and healing.
     fn repairs(_lesson: &L, _world: &World<L>) -> Vec<String> {
         Vec::new()
+    }
+
+    /// Returns a sentence for each of the pattern's own faults that **Repair everything** leaves.
+    fn lasting_faults(_lesson: &L, _world: &World<L>) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// Returns the look of a command in the feed.
+    fn style(_command: &L::Command) -> Style {
+        Style::Request
     }
 
     /// Returns the feed's title for an intervention that is about to happen in `world`, without

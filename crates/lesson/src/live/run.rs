@@ -2,12 +2,14 @@
 
 use super::buttons::{Button, Click};
 use super::journal::Journal;
-use super::picture::Controls;
+use super::picture::{Controls, Cue};
 use super::play::Setup;
-use crate::draw::{Room, Scene};
+use crate::draw::{Point, Room, Scene};
 use crate::link::Link;
 use crate::run::Trace;
-use crate::sim::time::Time;
+use crate::run::past::Past;
+use crate::sim::time::{NodeId, Time};
+use std::cell::Cell;
 use std::rc::Rc;
 
 /// A live trace reaches this many screen seconds beyond the time shown and the last action.
@@ -16,7 +18,7 @@ pub const LOOKAHEAD_S: u64 = 10;
 /// A recorder that stands at some time of its run, and can go on from there.
 pub(crate) trait Continue {
     /// Returns the trace of `link`, or `None` if its past differs from the recorded one.
-    fn trace(self: Rc<Self>, link: &Link) -> Option<Trace>;
+    fn trace(self: Rc<Self>, link: &Link, past: Past) -> Option<Trace>;
 }
 
 /// The data of a live trace.
@@ -33,6 +35,11 @@ pub struct LiveRun {
     pub is_full: bool,
     pub(crate) controls: Box<dyn Controls>,
     pub(crate) recorder: Option<Rc<dyn Continue>>,
+    /// The numbers of events and of messages that no later action can replace.
+    pub(crate) past_events: usize,
+    pub(crate) past_messages: usize,
+    /// The trace that was shown before this one, until its memory is reused.
+    pub(crate) replaced: Cell<Option<Rc<Trace>>>,
 }
 
 impl Trace {
@@ -46,13 +53,31 @@ impl Trace {
     /// again. Returns `None` if `link` has another past, or if this run is not live.
     #[doc(hidden)]
     pub fn continued(&self, link: &Link) -> Option<Trace> {
-        self.live()?.recorder.clone()?.trace(link)
+        self.live()?.recorder.clone()?.trace(link, Past::for_successor_of(self))
     }
 
     /// Returns the scene of a live run at `now`, which is not before `event`.
     #[doc(hidden)]
     pub fn live_scene(&self, event: u32, now: Time, room: Room) -> Option<Scene> {
-        self.live()?.controls.scene(self, (event, now), room)
+        self.cued_live_scene((event, now), room, None)
+    }
+
+    /// Returns that scene with the cue that the learner has chosen.
+    #[doc(hidden)]
+    pub fn cued_live_scene(&self, moment: (u32, Time), room: Room, cue: Cue) -> Option<Scene> {
+        self.live()?.controls.scene(self, moment, room, cue)
+    }
+
+    /// Returns the pattern's own lines for the menu of `node` after `event` of a live run.
+    #[doc(hidden)]
+    pub fn live_menu(&self, event: u32, node: NodeId) -> Vec<Click> {
+        self.live().map_or_else(Vec::new, |live| live.controls.menu(self, event, node))
+    }
+
+    /// Returns the value of `setting` when its mark in the scene is dragged to the point `to`.
+    #[doc(hidden)]
+    pub fn live_slide(&self, setting: &str, room: Room, to: Point) -> Option<String> {
+        self.live()?.controls.slide(setting, room, to)
     }
 
     /// Returns the action bar of a live run after `event`.

@@ -2,11 +2,12 @@
 //! pattern does not word itself.
 
 use super::buttons::Style;
+use super::play::Play;
 use crate::kit::words::listed;
+use crate::lesson::Lesson;
 use crate::run::trace::Actor;
 use crate::sim::fault::{Fault, Intervention, MessageFault};
-use crate::sim::protocol::Protocol;
-use crate::sim::time::{NodeId, Span};
+use crate::sim::time::{NodeId, Span, TRUE_RATE_PPM};
 
 /// Formats a duration for prose, with at most three digits: "57 ms", "1.05 s", "12.4 s".
 pub fn duration(Span(us): Span) -> String {
@@ -25,14 +26,14 @@ pub fn duration(Span(us): Span) -> String {
 }
 
 /// Returns the look of an intervention, and its title without a subject: "crashed Node C".
-pub(crate) fn title<P: Protocol>(
-    intervention: &Intervention<P>,
+pub(crate) fn title<L: Lesson, P: Play<L>>(
+    intervention: &Intervention<L>,
     cast: &[Actor],
 ) -> (Style, String) {
     let name = |node: NodeId| &cast[node.index()].name;
     match intervention {
         Intervention::Command(node, command) => {
-            (Style::Request, format!("gave {} a command: {command}", name(*node)))
+            (P::style(command), format!("gave {} a command: {command}", name(*node)))
         }
         Intervention::Fault(fault) => fault_title(fault, cast),
         Intervention::Fate(message, fate) => {
@@ -49,6 +50,11 @@ pub(crate) fn title<P: Protocol>(
     }
 }
 
+/// Returns the title of **Repair everything**, which leaves the faults `lasting`.
+pub(crate) fn repair_title(lasting: &[String]) -> &'static str {
+    if lasting.is_empty() { "repaired everything" } else { "repaired what can be repaired" }
+}
+
 fn fault_title(fault: &Fault, cast: &[Actor]) -> (Style, String) {
     let name = fault.node().map_or("", |node| &cast[node.index()].name);
     match fault {
@@ -58,7 +64,9 @@ fn fault_title(fault: &Fault, cast: &[Actor]) -> (Style, String) {
         Fault::Pause(_) => (Style::Pause, format!("paused {name}")),
         Fault::Resume(_) => (Style::Repair, format!("resumed {name}")),
         Fault::Heal => (Style::Repair, "healed the network".to_string()),
+        Fault::Clock(_, 0, TRUE_RATE_PPM) => (Style::Repair, format!("reset the clock of {name}")),
         Fault::Clock(..) => (Style::Pause, format!("changed the clock of {name}")),
+        Fault::Disk(_, None) => (Style::Repair, format!("restored the disk speed of {name}")),
         Fault::Disk(..) => (Style::Pause, format!("changed the disk speed of {name}")),
         Fault::Cut(pairs) => (Style::Split, cut_title(pairs, cast)),
     }

@@ -6,6 +6,7 @@
 
 use super::trace::Trace;
 use crate::sim::time::{NodeId, Time};
+use std::rc::Rc;
 
 /// An armed timer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,7 +38,7 @@ impl Countdown {
 
 /// The changes of each node's displayed timer, as pairs of an event and the new timer.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct CountdownHistory(Vec<Vec<(u32, Option<Countdown>)>>);
+pub(crate) struct CountdownHistory(Vec<Vec<(u32, Option<Rc<Countdown>>)>>);
 
 impl CountdownHistory {
     /// Creates an empty history for the given number of nodes.
@@ -48,9 +49,10 @@ impl CountdownHistory {
     /// Records the displayed timer of `node` after event `at`.
     pub(crate) fn update(&mut self, countdown: Option<Countdown>, node: NodeId, at: u32) {
         let all = &mut self.0[node.index()];
-        if all.last().and_then(|(_, last_countdown)| last_countdown.as_ref()) != countdown.as_ref()
+        if all.last().and_then(|(_, last_countdown)| last_countdown.as_deref())
+            != countdown.as_ref()
         {
-            all.push((at, countdown));
+            all.push((at, countdown.map(Rc::new)));
         }
     }
 }
@@ -60,7 +62,7 @@ impl Trace {
     pub fn countdown(&self, node: NodeId, at: u32) -> Option<&Countdown> {
         let all = &self.countdowns.0[node.index()];
         let after = all.partition_point(|(from, _)| *from <= at);
-        all.get(after.checked_sub(1)?)?.1.as_ref()
+        all.get(after.checked_sub(1)?)?.1.as_deref()
     }
 
     /// Whether `node` has a displayed timer at any point in the run.

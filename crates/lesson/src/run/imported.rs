@@ -8,6 +8,7 @@ use super::cache::Cache;
 use super::clocks::ClockHistory;
 use super::countdowns::CountdownHistory;
 use super::lane_labels::abbreviations;
+use super::titles::Titles;
 use super::trace::{Actor, Message, Record, Stage, Stretch, Trace};
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::{Chart, Distribution, Walk};
@@ -88,7 +89,7 @@ impl ImportedRun {
             links: Vec::new(),
             records: self.records,
             letters: self.letters,
-            titles: Vec::new(),
+            titles: Titles::none(),
             stretches: self.stretches,
             dials: ClockHistory::default(),
             bars: Vec::new(),

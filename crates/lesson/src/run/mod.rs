@@ -15,10 +15,12 @@ pub mod intervals;
 mod lane_labels;
 mod legend;
 pub mod limits;
+pub(crate) mod past;
 #[doc(hidden)]
 pub mod recorder;
 mod stage;
 pub mod statistics;
+mod titles;
 pub mod trace;
 #[doc(hidden)]
 pub mod trial;

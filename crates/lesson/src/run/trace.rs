@@ -7,6 +7,7 @@ use super::countdowns::CountdownHistory;
 use super::imported::ImportedData;
 pub use super::intervals::Bar;
 pub use super::stage::Stage;
+use super::titles::Titles;
 pub use super::verdict::{PropertyStatus, Verdict};
 pub use crate::lesson::MessageRole;
 use crate::lesson::algorithm::Algorithm;
@@ -297,9 +298,8 @@ pub struct Trace {
     /// For each node in id order, the first event at which the story needs it. The main view hides
     /// the node until then.
     pub(crate) entrances: Vec<u32>,
-    /// The titles that the pattern gives to messages, sorted by `MessageName`. Messages without a
-    /// title are left out.
-    pub(crate) titles: Vec<(MessageName, String)>,
+    /// The titles that the pattern gives to messages.
+    pub(crate) titles: Titles,
     /// The places where earlier releases produced a different run.
     pub(crate) corrections: super::digest::Corrections,
     /// The symbols that the run's badges and flags use.
@@ -361,13 +361,6 @@ impl Trace {
     /// Returns the pattern's plain-language statements about its guarantees and metrics.
     pub fn statements(&self) -> Statements {
         self.statements
-    }
-
-    /// Returns the text that the page shows for a message of this run: the
-    /// [title](crate::lesson::Lesson::message_title) that the pattern gives it, or else its label.
-    pub fn message_title<'t>(&'t self, message: &'t Message) -> &'t str {
-        let found = self.titles.binary_search_by_key(&message.name, |(name, _)| *name);
-        found.map_or(&message.label, |at| &self.titles[at].1)
     }
 
     /// Returns the time at which a message arrived or was lost, or its due time if it is still in

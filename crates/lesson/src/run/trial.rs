@@ -14,6 +14,10 @@ pub trait Trial {
     /// Whether the protocol reads the time of day on the clock of `node`.
     fn keeps_time(&self, node: NodeId) -> bool;
 
+    /// Allows the next runs to check no more than these guarantees, because some checks cost far
+    /// more than the simulation. A new trial checks all of them.
+    fn watch(&mut self, _guarantees: &[&str]) {}
+
     /// Starts a new run with the interventions and the script of `link`.
     fn restart(&mut self, link: &Link);
 

@@ -2,6 +2,7 @@
 
 use crate::link::Link;
 use crate::patterns::catalog;
+use crate::run::Trace;
 use crate::{Action, Session, Time};
 
 fn open(pattern: &str) -> Session {
@@ -53,6 +54,25 @@ fn a_continued_run_equals_the_run_of_its_link() {
     assert_eq!((opened.live, opened.cursor), (played.live, played.cursor));
     let chain = |session: &Session| session.trace.record(session.cursor).chain;
     assert_eq!(chain(&opened), chain(&played));
+}
+
+#[test]
+fn a_trace_that_reuses_an_earlier_one_equals_a_fresh_trace() {
+    let catalog = catalog();
+    let mut session = apply(&open("quorum"), [Action::SetParam("w", Some("1".to_string()))]);
+    let actions = ["traffic.on", "chaos.on", "pause.B", "crash.A", "repair", "crash.C", "repair"];
+    for (step, action) in (1..).zip(actions) {
+        // Each session is dropped, so its trace is free to be reused.
+        session = session.update(&catalog, until(step * 150));
+        session = session.update(&catalog, act(action));
+        let fresh = catalog.run(&session.link).expect("a known pattern");
+        let contents = |trace: &Trace| {
+            let titles: Vec<_> = trace.letters.iter().map(|it| trace.message_title(it)).collect();
+            format!("{:?} {:?} {titles:?}", trace.records, trace.letters)
+        };
+        assert_eq!(contents(&session.trace), contents(&fresh), "after {action}");
+    }
+    assert!(session.trace.letters.len() > 20);
 }
 
 #[test]

@@ -3,74 +3,66 @@
 
 use crate::draw::{Color, Dash, Geometry, Item, Point, Scene, Shape};
 use crate::number;
-use crate::svg::{Escaped, anchor_word};
+use crate::svg::element::{Element, Escaped, Value, anchor_word};
 use std::fmt::Write;
 
 /// The font stack of a scene. `draw::text` uses the metrics of the first font, and
 /// `static/scene.css` has the same list.
 const FONTS: &str = "'Noto Sans', 'Segoe UI', Roboto, Helvetica, Arial, sans-serif";
 
-/// An SVG element.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// Converts `shape` to an SVG element.
 #[doc(hidden)]
-pub struct Element<'s> {
-    /// Its tag name.
-    pub tag: &'static str,
-    /// Its attributes, not yet escaped.
-    pub attributes: Vec<(&'static str, String)>,
-    /// Its text, not yet escaped.
-    pub text: Option<&'s str>,
-}
-
-/// Converts `shape` to an SVG element. `paint` converts a color to its attribute value.
-#[doc(hidden)]
-pub fn element<'s>(shape: &'s Shape, paint: &dyn Fn(Color) -> String) -> Element<'s> {
-    let fill = ("fill", shape.fill.map_or_else(|| "none".to_string(), paint));
-    let mut element = Element { tag: "path", attributes: vec![fill], text: None };
-    let mut set = |name: &'static str, value: String| element.attributes.push((name, value));
+pub fn element(shape: &Shape) -> Element<'_> {
+    let filled =
+        |tag| Element::new(tag).with("fill", shape.fill.map_or(Value::Word("none"), Value::Color));
     let mut inverse_scale = 1.0;
-    match &shape.geometry {
-        Geometry::Rect(rect, radius) => {
-            element.tag = "rect";
-            let lengths = [rect.x, rect.y, rect.width.max(0.0), rect.height.max(0.0), *radius];
-            for (name, length) in ["x", "y", "width", "height", "rx"].into_iter().zip(lengths) {
-                set(name, number(length));
-            }
-        }
+    let element = match &shape.geometry {
+        Geometry::Rect(rect, radius) => filled("rect").with_lengths(&[
+            ("x", rect.x),
+            ("y", rect.y),
+            ("width", rect.width.max(0.0)),
+            ("height", rect.height.max(0.0)),
+            ("rx", *radius),
+        ]),
         Geometry::Path { d, at, scale, degrees } => {
             // The transform also scales the stroke's width and dashes, so cancel that out.
             inverse_scale = 1.0 / scale;
             let (x, y) = (number(at.x), number(at.y));
-            let mut transform = format!("translate({x} {y}) scale({})", hundredths(*scale));
+            let mut transform =
+                ["translate(", &x, " ", &y, ") scale(", &hundredths(*scale), ")"].concat();
             if *degrees != 0.0 {
-                transform += &format!(" rotate({})", number(*degrees));
+                transform.extend([" rotate(", &number(*degrees), ")"]);
             }
-            set("d", d.to_string());
-            set("transform", transform);
+            filled("path")
+                .with("d", Value::Text((&**d).into()))
+                .with("transform", Value::Text(transform.into()))
         }
-        Geometry::Arc { center, radius, degrees } => set("d", arc(*center, *radius, *degrees)),
-        Geometry::Text(text) => {
-            (element.tag, element.text) = ("text", Some(text.content.as_str()));
-            set("x", number(text.at.x));
-            set("y", number(text.at.y));
-            set("font-size", number(text.size));
-            set("font-weight", if text.bold { "700" } else { "400" }.to_string());
-            set("text-anchor", anchor_word(text.anchor).to_string());
+        Geometry::Arc { center, radius, degrees } => {
+            filled("path").with("d", Value::Text(arc(*center, *radius, *degrees).into()))
         }
-    }
-    if let Some(stroke) = shape.stroke {
-        set("stroke", paint(stroke));
-        set("stroke-width", number(shape.stroke_width * inverse_scale));
-        let pattern = match shape.dash {
-            Dash::Solid => None,
-            Dash::Dashed => Some([4.0, 4.0]),
-            Dash::Dotted => Some([1.0, 7.0]),
-        };
-        if let Some(pattern) = pattern {
-            set("stroke-dasharray", pattern.map(|length| number(length * inverse_scale)).join(" "));
-        }
-    }
+        Geometry::Text(text) => Element { text: Some(&text.content), ..filled("text") }
+            .with_lengths(&[("x", text.at.x), ("y", text.at.y), ("font-size", text.size)])
+            .with("font-weight", Value::Word(if text.bold { "700" } else { "400" }))
+            .with("text-anchor", Value::Word(anchor_word(text.anchor))),
+    };
+    let pattern = shape.stroke.and(match shape.dash {
+        Dash::Solid => None,
+        Dash::Dashed => Some([4.0, 4.0]),
+        Dash::Dotted => Some([1.0, 7.0]),
+    });
+    let dashes = pattern.map(|it| it.map(|length| number(length * inverse_scale)).join(" "));
+    let width = shape.stroke.map(|_| shape.stroke_width * inverse_scale);
     element
+        .with("stroke", shape.stroke.map_or(Value::Absent, Value::Color))
+        .with("stroke-width", width.map_or(Value::Absent, Value::Length))
+        .with("stroke-dasharray", dashes.map_or(Value::Absent, |it| Value::Text(it.into())))
+}
+
+/// Returns the `<g>` element of `item`, with its key and opacity.
+#[doc(hidden)]
+pub fn group_element(item: &Item) -> Element<'_> {
+    let opacity = opacity_attribute(item).map_or(Value::Absent, |it| Value::Text(it.into()));
+    Element::new("g").with("data-key", Value::Text((&*item.key).into())).with("opacity", opacity)
 }
 
 /// Returns the path data of an arc, in two halves because one SVG arc cannot be a full circle.
@@ -123,21 +115,15 @@ pub fn to_svg(scene: &Scene, css: &str) -> String {
 
 fn write_item(out: &mut String, item: &Item, paint: &dyn Fn(Color) -> String) {
     // Writing to a `String` cannot fail.
-    let _ = write!(out, "<g data-key=\"{}\"", Escaped(&item.key));
-    if let Some(opacity) = opacity_attribute(item) {
-        let _ = write!(out, " opacity=\"{opacity}\"");
-    }
-    out.push_str(">\n");
+    let _ = writeln!(out, "{}", group_element(item).start_tag());
     for shape in &item.shapes {
-        let Element { tag, attributes, text } = element(shape, paint);
-        let _ = write!(out, "<{tag}");
-        for (name, value) in attributes {
-            let _ = write!(out, " {name}=\"{}\"", Escaped(&value));
+        let mut element = element(shape);
+        for (_, value) in &mut element.attributes {
+            if let Value::Color(color) = *value {
+                *value = Value::Text(paint(color).into());
+            }
         }
-        let _ = match text {
-            Some(text) => writeln!(out, ">{}</{tag}>", Escaped(text)),
-            None => writeln!(out, "/>"),
-        };
+        let _ = writeln!(out, "{element}");
     }
     for child in &item.children {
         write_item(out, child, paint);

@@ -10,9 +10,9 @@ mod motion;
 mod partition_text;
 mod placement;
 
+pub use markup::to_svg;
 #[doc(hidden)]
-pub use markup::opacity_attribute;
-pub use markup::{Element, element, to_svg};
+pub use markup::{element, group_element, opacity_attribute};
 pub use motion::frame;
 pub use partition_text::describe_cuts;
 #[doc(hidden)]

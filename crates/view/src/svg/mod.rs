@@ -19,6 +19,8 @@
 //! or font fallbacks. For the same reason, a text's outline is a second text element behind it.
 
 mod cascade;
+#[doc(hidden)]
+pub mod element;
 mod palette;
 pub(super) mod path;
 #[doc(hidden)]
@@ -27,11 +29,12 @@ mod writer;
 
 use crate::shapes::Scene;
 use cascade::{Cascade, simplify_selectors};
+use element::{Element, Value};
 use palette::resolve_variables;
-use std::fmt::Write;
-use writer::{Number, Style, SvgWriter};
+use path::number;
+use writer::{SvgWriter, styled};
 
-pub use writer::{Escaped, anchor_word};
+pub use element::{Escaped, anchor_word};
 
 /// The kind of drawing, which selects its top-level class in `static/drawing.css`.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -54,23 +57,27 @@ impl Sheet {
 
 /// Returns `scene` as an SVG file, styled by `css`, which is the text of `static/drawing.css`.
 pub fn svg(scene: &Scene, sheet: Sheet, css: &str) -> String {
-    let (width, height) = (Number(scene.width), Number(scene.height));
+    let size = [("width", scene.width), ("height", scene.height)];
+    let view_box = format!("0 0 {} {}", number(scene.width), number(scene.height));
     let css = simplify_selectors(&resolve_variables(css));
     let mut writer = SvgWriter { cascade: Cascade::new(&css), out: String::new() };
     let root = writer.cascade.intern(None, "svg", "drawing");
     let sheet_group = writer.cascade.intern(Some(root), "g", sheet.word());
     let paper = writer.cascade.intern(Some(sheet_group), "rect", "paper");
-    let [root, style, paper] =
-        [root, sheet_group, paper].map(|at| Style(&writer.cascade.style(at).attributes));
-    // Writing to a String cannot fail.
-    let _ = write!(
-        writer.out,
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"drawing\" width=\"{width}\" \
-         height=\"{height}\" viewBox=\"0 0 {width} {height}\" role=\"img\"{root}>\n\
-         <title>{}</title>\n<g class=\"{}\"{style}>\n\
-         <rect class=\"paper\" width=\"{width}\" height=\"{height}\"{paper}/>\n",
+    let element = |tag, class| Element::new(tag).with("class", Value::Word(class));
+    let style = |at| &writer.cascade.style(at).attributes;
+    let root_element = Element::new("svg")
+        .with("xmlns", Value::Word("http://www.w3.org/2000/svg"))
+        .with("class", Value::Word("drawing"))
+        .with_lengths(&size)
+        .with("viewBox", Value::Text(view_box.into()))
+        .with("role", Value::Word("img"));
+    writer.out = format!(
+        "{}\n<title>{}</title>\n{}\n{}\n",
+        styled(root_element, style(root)).start_tag(),
         Escaped(&scene.label),
-        sheet.word(),
+        styled(element("g", sheet.word()), style(sheet_group)).start_tag(),
+        styled(element("rect", "paper").with_lengths(&size), style(paper)),
     );
     scene.shapes.iter().for_each(|shape| writer.draw(shape, sheet_group));
     writer.out.push_str("</g>\n</svg>\n");

@@ -139,6 +139,9 @@ impl Component for Surveys {
                     <ul class="checks">{ for declared.iter().enumerate().map(item) }</ul>
                     <h3>{ "The experiment at hand" }</h3>
                 }
+                if session.live.is_some() {
+                    <p class="hint">{ IN_FREE_PLAY }</p>
+                }
                 <div class="row">
                     { self.metrics(ctx, session) }
                     { self.parameters(ctx, session) }
@@ -154,6 +157,9 @@ impl Component for Surveys {
         }
     }
 }
+
+const IN_FREE_PLAY: &str = "Each run repeats your actions, including Traffic, and goes on for two \
+    more minutes. Its counts cover all requests, but the scoreboard’s rates cover the last 20.";
 
 impl Surveys {
     fn lesson(&self) -> Option<&dyn AnyLesson> {

@@ -1,6 +1,6 @@
-//! The worksheet builder's "Add an item" panel, for a chapter, a built-in exercise, a pasted link
-//! or a new question. If a built-in exercise has variants, each student gets their own variant by
-//! default. A practice-only exercise is worth no points by default.
+//! The worksheet builder's "Add an item" panel, for a chapter, a built-in exercise, a challenge, a
+//! pasted link or a new question. If a built-in exercise has variants, each student gets their own
+//! variant by default. A practice-only exercise is worth no points by default.
 
 use crate::browser::href;
 use crate::chunks::when_loaded;
@@ -8,8 +8,11 @@ use crate::context::AppContext;
 use crate::widgets::icon::icon;
 use crate::worksheet::controls::{sentence, text_field};
 use crate::worksheet::storage::Slot;
+use challenges::PATTERN as CHALLENGES;
+use challenges::texts::{CARDS, Card};
 use patternscope::exercise::assignment::{is_practice_only, variant_count};
 use patternscope::exercise::{Exercise, declared};
+use patternscope::guide::challenges::link as challenge_link;
 use patternscope::guide::home::entries;
 use patternscope::lesson::storyboard::Chapter;
 use patternscope::lesson::{Catalog, CatalogEntry};
@@ -69,6 +72,7 @@ impl Component for AddPanel {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let (Props { context, add, .. }, scope) = (ctx.props(), ctx.link().clone());
         match msg {
+            Msg::Choose(pattern) if pattern == CHALLENGES => self.pattern = pattern,
             Msg::Choose(pattern) => {
                 (self.pattern, self.chapters) = (pattern.clone(), None);
                 when_loaded(&self.pattern, move |ok| {
@@ -122,8 +126,9 @@ impl Component for AddPanel {
                 <fieldset class="stack" disabled={ctx.props().is_full}>
                     { self.pattern_select(ctx) }
                     if let Some(listed) = chosen { { self.lists(ctx, listed) } }
+                    if self.pattern == CHALLENGES { { challenge_list(ctx) } }
                     <form class="with-button" {onsubmit}>
-                        { text_field("A run, a challenge or your own exercise: paste its link",
+                        { text_field("A run or your own exercise: paste its link",
                             "item-link", &self.typed, &link.callback(Msg::Type)) }
                         <button class="button" data-test="add-link">{ "Add link" }</button>
                     </form>
@@ -154,6 +159,17 @@ fn button(ctx: &Context<AddPanel>, label: &str, name: &'static str, item: Item) 
     }
 }
 
+fn challenge_list(ctx: &Context<AddPanel>) -> Html {
+    let challenge = |card: &Card| {
+        let kind = Kind::Exercise(Link::parse(&challenge_link(card)));
+        button(ctx, card.title, "add-challenge", Item::new(card.title, kind))
+    };
+    html! {
+        <p class="actions" role="group" aria-label="Challenges">
+            { for CARDS.iter().map(challenge) }</p>
+    }
+}
+
 impl AddPanel {
     fn pattern_select(&self, ctx: &Context<Self>) -> Html {
         let onchange = ctx.link().callback(|event: Event| {
@@ -166,11 +182,13 @@ impl AddPanel {
             })
         };
         html! {
-            <label class="labeled">{ "A chapter or a built-in exercise" }
+            <label class="labeled">{ "A chapter, a built-in exercise or a challenge" }
                 <select data-test="pattern" {onchange}>
                     <option value="" selected={self.pattern.is_empty()}>{ "Choose a pattern" }
                     </option>
                     { for entries().iter().filter_map(|entry| option(entry.pattern)) }
+                    <option value={CHALLENGES} selected={self.pattern == CHALLENGES}>
+                        { "Write it yourself" }</option>
                 </select>
             </label>
         }

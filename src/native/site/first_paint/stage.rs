@@ -7,7 +7,7 @@ use crate::draw::{Color, Item, Scene, Subject};
 use crate::lesson::text::capitalize;
 use crate::lesson::{Choice, Kind, Param, Switch, Value};
 use crate::session::Session;
-use crate::view::stage::{Element, element, opacity_attribute};
+use crate::view::stage::{element, opacity_attribute};
 use maud::{Markup, PreEscaped, html};
 
 /// Maximum range of a number setting that gets − and + buttons.
@@ -32,22 +32,11 @@ fn group(item: &Item) -> Markup {
         Subject::Node(node) | Subject::PartOf(node) => format!(".scene [data-target=n{}]", node.0),
         Subject::Message(id) => format!(".scene [data-target=l{id}]"),
     });
-    let paint = |color: Color| format!("var({})", color.variable());
     html! {
         g opacity=[opacity_attribute(item)] data-live=[counterpart] {
-            @for shape in &item.shapes { (tag(&element(shape, &paint))) }
+            @for shape in &item.shapes { (PreEscaped(element(shape).to_string())) }
             @for child in &item.children { (group(child)) }
         }
-    }
-}
-
-fn tag(Element { tag, attributes, text }: &Element) -> Markup {
-    html! {
-        (PreEscaped("<")) (tag)
-        @for (name, value) in attributes {
-            " " (name) (PreEscaped("=\"")) (value) (PreEscaped("\""))
-        }
-        (PreEscaped(">")) (text.unwrap_or_default()) (PreEscaped(format!("</{tag}>")))
     }
 }
 

@@ -44,3 +44,16 @@ fn a_proof_for_other_settings_says_so_in_its_headline() {
     page.wait_text("[data-test=proved] b", "Not your settings.");
     assert_eq!(page.count("[data-test=proved].good"), 0);
 }
+
+#[test]
+fn a_link_with_unsafe_settings_or_a_rule_off_offers_the_search() {
+    let page = Page::open("#/quorum?w=1&r=1&at=22");
+    page.wait_text("[data-test=risk]", "not safe");
+    page.visit("#/quorum?at=22");
+    page.wait_gone(CARD);
+    page.visit("#/two-phase-commit?off=check-money");
+    page.wait_text("[data-test=risk]", "A rule is switched off. It protects this:");
+    page.click("[data-test=risk] [data-test=break-it]");
+    page.wait_text("[data-test=found]", "overdrawn");
+    page.assert_no_console_errors();
+}

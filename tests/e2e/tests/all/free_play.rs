@@ -217,3 +217,37 @@ fn a_part_of_a_node_has_its_own_click() {
     page.click("[data-key=bank-1] > .acts");
     page.wait_text(FEED, "You sent $1,000 from A");
 }
+
+#[test]
+fn an_operator_shows_its_rows_to_the_pointer_and_to_the_keyboard() {
+    let page = Page::open("#/federated-query?live=on&skip=all&do=0.ask.M&at=1s");
+    page.click("[data-key=engine] > .acts[data-key=scan-1]");
+    page.wait_text("[data-test=selected] [data-test=detail]", "SELECT");
+    page.press(Key::Escape);
+    page.wait_gone("[data-test=selected]");
+    page.exec("document.querySelector('[data-key=engine]').focus()");
+    page.press(Key::Enter);
+    page.click("[data-test=own-choice]");
+    page.wait_for("[data-test=selected] [data-test=detail] tbody tr");
+    page.wait_until("the root", "!document.querySelector('.picked select').selectedIndex");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_click_on_a_parcel_rewinds_to_its_shipment() {
+    let page = Page::open("#/idempotency?live=on&skip=all&do=0.pay.Ana~5s.pay.Ana&at=9s");
+    page.click("[data-key=warehouse] > .acts[data-key=parcel-0]");
+    page.wait_for("[data-test=back-to-live]");
+    page.wait_count("[data-key=warehouse] > .acts", 1);
+}
+
+#[test]
+fn the_monitor_shows_a_chosen_service_and_its_thresholds_can_be_dragged() {
+    let page = Page::open("#/failure-detector?live=on&workload=empty&at=12s");
+    page.click("[data-key=client-3]");
+    page.wait_text("[data-key=inset]", "Service 3");
+    page.drag(".acts[data-key=failover] > .halo", ".acts[data-key=alert] > .halo");
+    page.wait_until("a threshold near 3", "/phi=[23]/.test(location.hash)");
+    page.wait_text("[data-key=inset]", "Service 3");
+    page.assert_no_console_errors();
+}

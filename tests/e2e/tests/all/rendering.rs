@@ -83,27 +83,49 @@ fn an_event_touches_only_its_own_shapes_in_a_large_diagram() {
     assert!((1..elements / 10).contains(&touched), "{touched} of {elements} elements");
 }
 
+/// Returns the tags, attributes and texts of the element `css` and its descendants.
+fn markup(page: &Page, css: &str) -> serde_json::Value {
+    page.exec(&format!(
+        "const markup = (element) => [
+           element.tagName,
+           [...element.attributes].map((it) => it.name + '=' + it.value).sort().join(' '),
+           element.children.length ? [...element.children].map(markup) : element.textContent,
+         ];
+         return markup(document.querySelector({css:?}))"
+    ))
+}
+
 #[test]
 fn a_patched_diagram_equals_one_that_is_drawn_afresh() {
-    const MARKUP: &str = "const markup = (element) => [
-          element.tagName,
-          [...element.attributes].map(({ name, value }) => `${name}=${value}`).sort().join(' '),
-          element.children.length ? [...element.children].map(markup) : element.textContent,
-        ];
-        return markup(document.querySelector('[data-test=diagram] .drawing'))";
+    const DRAWING: &str = "[data-test=diagram] .drawing";
     let link = "#/quorum?do=1ms.hold.A-B.1~12ms.crash.C";
     let page = Page::open_animated(&format!("{link}&at=9"));
     page.wait_for("[data-test=diagram] .event.now[data-target=e9]");
     page.press('0');
-    page.wait_still("[data-test=diagram] .drawing");
-    let fresh = page.exec(MARKUP);
+    page.wait_still(DRAWING);
+    let fresh = markup(&page, DRAWING);
     for event in [20, 3, 14, 0, 12] {
         jump(&page, event);
         page.press('+');
     }
     page.press('0');
     jump(&page, 9);
-    assert_eq!(page.exec(MARKUP), fresh);
+    assert_eq!(markup(&page, DRAWING), fresh);
+}
+
+#[test]
+fn a_patched_scene_equals_one_that_is_drawn_afresh() {
+    const ITEMS: &str = "svg.scene > g";
+    let page = Page::open("#/quorum?do=1ms.hold.A-B.1~12ms.crash.C&at=9");
+    page.wait_for("svg.scene [data-target=n0] > .halo");
+    page.wait_still(ITEMS);
+    let fresh = markup(&page, ITEMS);
+    for event in [20, 3, 14, 0, 12] {
+        jump(&page, event);
+        assert_ne!(markup(&page, ITEMS), fresh, "at {event}");
+    }
+    jump(&page, 9);
+    assert_eq!(markup(&page, ITEMS), fresh);
 }
 
 /// See the comment at the top of static/scene.css.

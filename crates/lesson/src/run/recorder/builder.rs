@@ -20,11 +20,12 @@ use crate::run::clocks::ClockHistory;
 use crate::run::countdowns::CountdownHistory;
 use crate::run::digest::{Corrections, extend_chain};
 use crate::run::limits::ACTS_MAX;
+use crate::run::titles::Titles;
 use crate::run::trace::{
     Actor, Announcement, Ending, Message, NarratedPart, PlannedIntervention, PropertyStatus,
     Record, RecordKind, Source, Stage, Stretch, Trace, Verdict,
 };
-use crate::sim::fault::{Fault, MessageName};
+use crate::sim::fault::Fault;
 use crate::sim::simulation::End;
 use crate::sim::sorted::{SortedSet, sort_by_key};
 use crate::sim::time::{NodeId, Time};
@@ -80,7 +81,7 @@ impl StepDetails {
 pub(super) struct FinalDetails {
     pub(super) pattern: &'static str,
     pub(super) messages: Vec<Message>,
-    pub(super) titles: Vec<(MessageName, String)>,
+    pub(super) titles: Titles,
     pub(super) allowed_connections: Vec<(NodeId, NodeId)>,
     /// One verdict for each property.
     pub(super) verdicts: Vec<Verdict>,
@@ -117,6 +118,15 @@ impl TraceBuilder {
             badges: vec![String::new(); cast.len()],
             cast,
         }
+    }
+
+    /// Returns a copy, which reuses `past`: copies of the first records.
+    pub(super) fn fork(&mut self, mut past: Vec<Record>) -> TraceBuilder {
+        past.extend_from_slice(&self.records[past.len()..]);
+        let records = std::mem::take(&mut self.records);
+        let copy = TraceBuilder { records: past, ..self.clone() };
+        self.records = records;
+        copy
     }
 
     /// Adds an intervention and returns its index.

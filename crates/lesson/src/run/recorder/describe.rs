@@ -3,19 +3,19 @@
 //! messages it had sent, and rewords notes about the others. `step_summary.rs` chooses the default
 //! captions.
 
-use super::Recorder;
 use super::builder::StepDetails;
 use super::step_summary::StepSummary;
+use super::{Recorder, Replay};
 use crate::lesson::Lesson;
 use crate::lesson::story::Moment;
 use crate::lesson::text;
+use crate::run::titles::Titles;
 use crate::run::trace::{Announcement, Ending, Message};
-use crate::sim::fault::MessageName;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::simulation::{DeliveryStatus, Envelope};
-use crate::sim::sorted::sort_by_key;
 use crate::sim::time::NodeId;
 use crate::sim::world::{Event, Outcome, World};
+use std::rc::Rc;
 
 impl<L: Lesson> Recorder<'_, L> {
     /// Returns the details of a step. Must be idempotent: if the pattern's code takes too long,
@@ -71,20 +71,30 @@ impl<L: Lesson> Recorder<'_, L> {
     }
 }
 
-/// Returns the titles that the pattern gives to messages, sorted by `MessageName`. Messages without
-/// a title are left out.
+/// Returns the titles that the pattern gives to messages. `world` is the run's last state.
 pub(super) fn titles<L: Lesson>(
-    lesson: &L,
-    world: &World<L>,
-    envelopes: &[Envelope<L>],
-) -> Vec<(MessageName, String)> {
-    let title = |it: &Envelope<L>| Some((it.name, lesson.message_title(world, &it.message)?));
-    let mut titles: Vec<(MessageName, String)> = envelopes.iter().filter_map(title).collect();
-    sort_by_key(&mut titles, |(name, _)| *name);
-    titles
+    replay: Rc<Replay<L>>,
+    world: World<L>,
+    envelopes: Vec<Envelope<L>>,
+) -> Titles {
+    let count = envelopes.len();
+    let write = move |id: usize| replay.lesson.message_title(&world, &envelopes[id].message);
+    Titles::new(count, Box::new(write))
 }
 
-pub(super) fn to_message<L: Lesson>(envelope: Envelope<L>) -> Message {
+/// Returns the message of each envelope. Reuses `past`, which holds the first ones.
+pub(super) fn messages<L: Lesson>(
+    envelopes: &[Envelope<L>],
+    mut past: Vec<Message>,
+) -> Vec<Message> {
+    for (message, envelope) in past.iter_mut().zip(envelopes) {
+        (message.held, message.ending) = (envelope.held, ending(envelope.journey));
+    }
+    past.extend(envelopes[past.len()..].iter().map(to_message));
+    past
+}
+
+fn to_message<L: Lesson>(envelope: &Envelope<L>) -> Message {
     Message {
         name: envelope.name,
         label: envelope.message.to_string(),
@@ -94,11 +104,15 @@ pub(super) fn to_message<L: Lesson>(envelope: Envelope<L>) -> Message {
         sent: envelope.sent,
         held: envelope.held,
         copy_of: envelope.copy_of,
-        ending: match envelope.journey {
-            DeliveryStatus::Arrived(event) => Ending::Arrived(event),
-            DeliveryStatus::Lost(event, loss) => Ending::Lost(event, loss),
-            DeliveryStatus::Due(due) => Ending::Open(Some(due)),
-            DeliveryStatus::Held | DeliveryStatus::Waiting => Ending::Open(None),
-        },
+        ending: ending(envelope.journey),
+    }
+}
+
+fn ending(status: DeliveryStatus) -> Ending {
+    match status {
+        DeliveryStatus::Arrived(event) => Ending::Arrived(event),
+        DeliveryStatus::Lost(event, loss) => Ending::Lost(event, loss),
+        DeliveryStatus::Due(due) => Ending::Open(Some(due)),
+        DeliveryStatus::Held | DeliveryStatus::Waiting => Ending::Open(None),
     }
 }

@@ -11,6 +11,7 @@ use crate::link::Link;
 use crate::live::{self, Continue, LOOKAHEAD_S, LiveRun, Play, Typed};
 use crate::run::incremental::{IncrementalRun, SharedProgress, retry_until_complete, yield_now};
 use crate::run::limits::ACTS_MAX;
+use crate::run::past::Past;
 use crate::run::trace::{Source, Trace};
 use crate::sim::simulation::End;
 use crate::sim::time::Time;
@@ -25,7 +26,7 @@ pub(crate) const MEASURED_S: u64 = 120;
 
 #[derive(Default)]
 struct Mailbox {
-    request: Cell<Option<Link>>,
+    request: Cell<Option<(Link, Past)>>,
     /// The reply. Its inner value is `None` if the link has another past.
     reply: Cell<Option<Option<Trace>>>,
     progress: SharedProgress,
@@ -44,7 +45,7 @@ pub fn derive_live<L: Lesson, P: Play<L>>(link: &Link, events: u32) -> Increment
 }
 
 fn first_trace(server: Rc<Server>, link: &Link) -> IncrementalRun {
-    server.mailbox.request.set(Some(link.clone()));
+    server.mailbox.request.set(Some((link.clone(), Past::default())));
     let progress = server.mailbox.progress.clone();
     let run = async move {
         loop {
@@ -70,8 +71,8 @@ impl Server {
 }
 
 impl Continue for Server {
-    fn trace(self: Rc<Self>, link: &Link) -> Option<Trace> {
-        self.mailbox.request.set(Some(link.clone()));
+    fn trace(self: Rc<Self>, link: &Link, past: Past) -> Option<Trace> {
+        self.mailbox.request.set(Some((link.clone(), past)));
         loop {
             if let Some(reply) = self.poll() {
                 return reply;
@@ -89,10 +90,10 @@ async fn serve<L: Lesson, P: Play<L>>(first: Link, events: u32, mailbox: Rc<Mail
     recorder.plan_script(&first, &mut simulation);
     let mut present = Cursor::<L, P>::new(recorder, simulation, values.number(SEED).unsigned_abs());
     loop {
-        if let Some(link) = mailbox.request.take() {
+        if let Some((link, past)) = mailbox.request.take() {
             let is_same = link.params == first.params && link.skips == first.skips;
             let trace = if is_same && present.adopt(&link) {
-                Some(run_ahead(&mut present, &link, &mailbox.progress).await)
+                Some(run_ahead(&mut present, &link, past, &mailbox.progress).await)
             } else {
                 None
             };
@@ -106,6 +107,7 @@ async fn serve<L: Lesson, P: Play<L>>(first: Link, events: u32, mailbox: Rc<Mail
 async fn run_ahead<L: Lesson, P: Play<L>>(
     present: &mut Cursor<'_, L, P>,
     link: &Link,
+    past: Past,
     progress: &SharedProgress,
 ) -> Trace {
     let shown = live::shown_time(link).unwrap_or(P::SETUP.opens_at).max(present.now);
@@ -113,13 +115,13 @@ async fn run_ahead<L: Lesson, P: Play<L>>(
     let horizon = shown.max(last_action).after(P::SETUP.screen_ms(LOOKAHEAD_S * 1_000));
     let report = |now: Time| progress.set(now.0 as f64 / horizon.0 as f64);
     present.advance(shown, &report).await;
-    let mut ahead = present.fork();
+    let mut ahead = present.fork(past.records);
     ahead.advance(horizon, &report).await;
     let Cursor { mut recorder, simulation, journal, now, limit, .. } = ahead;
     recorder.report_untimed(link);
     let end = limit.unwrap_or(End::Time);
     recorder.monitor.close(simulation.world(), end, recorder.builder.records.len() as u32 - 1);
-    let (mut trace, replay) = recorder.finish_shared(simulation, end);
+    let (mut trace, replay) = recorder.finish_shared(simulation, end, past.messages);
     trace.live = Some(Box::new(LiveRun {
         setup: P::SETUP,
         journal,
@@ -128,6 +130,9 @@ async fn run_ahead<L: Lesson, P: Play<L>>(
         is_full: limit.is_some(),
         controls: Box::new(Typed::<L, P>(replay, PhantomData)),
         recorder: None,
+        past_events: present.recorder.builder.records.len(),
+        past_messages: present.simulation.flights().len(),
+        replaced: Cell::new(None),
     }));
     trace
 }

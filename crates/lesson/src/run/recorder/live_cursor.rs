@@ -11,7 +11,7 @@ use crate::live::{
     self, Action, Dice, Due, EntryId, Journal, Play, Schedule, Source, Style, Switch,
 };
 use crate::run::incremental::{retry_until_complete, yield_now};
-use crate::run::trace::{self, PropertyStatus};
+use crate::run::trace::{self, PropertyStatus, Record};
 use crate::sim::fault::Intervention;
 use crate::sim::simulation::{End, Priority, Simulation, Step};
 use crate::sim::time::{Span, Time};
@@ -58,9 +58,10 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         }
     }
 
-    pub(super) fn fork(&self) -> Self {
+    /// Returns an independent copy, which reuses the records `past`.
+    pub(super) fn fork(&mut self, past: Vec<Record>) -> Self {
         Cursor {
-            recorder: self.recorder.fork(),
+            recorder: self.recorder.fork(past),
             simulation: self.simulation.fork(),
             schedule: self.schedule.clone(),
             journal: self.journal.clone(),
@@ -188,7 +189,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         let cast = &self.recorder.builder.cast;
         match Action::read::<P>(lesson, cast, world, text)? {
             Action::One(intervention) => {
-                let (style, general) = live::title(&intervention, cast);
+                let (style, general) = live::title::<L, P>(&intervention, cast);
                 let title = P::title(lesson, world, &intervention).unwrap_or(general);
                 let description = describe_intervention(&intervention, cast);
                 let paused = match &intervention {
@@ -207,7 +208,9 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                 Ok(description)
             }
             Action::Repair(all) => {
-                let entry = self.add_entry(by, Style::Repair, "repaired everything");
+                let lasting = live::lasting_faults::<L, P>(lesson, cast, world);
+                let entry = self.add_entry(by, Style::Repair, live::repair_title(&lasting));
+                lasting.iter().for_each(|fault| self.journal.tell(entry, fault));
                 all.into_iter().for_each(|intervention| self.post(intervention, listed, entry));
                 Ok("Everything is repaired".to_string())
             }

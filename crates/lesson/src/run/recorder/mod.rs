@@ -30,7 +30,7 @@ mod trial;
 
 use super::countdowns::Countdown;
 use super::incremental::{IncrementalRun, SharedProgress, retry_until_complete, yield_now};
-use super::trace::{Actor, Stretch, StretchKind, Trace};
+use super::trace::{Actor, Message, Record, Stretch, StretchKind, Trace};
 use crate::lesson::story::{Beat, Moment};
 use crate::lesson::{Lesson, Run};
 use crate::link::Link;
@@ -41,7 +41,7 @@ use crate::sim::simulation::{End, Simulation, Step};
 use crate::sim::time::{Clock, NodeId, Time};
 use builder::{FinalDetails, TraceBuilder};
 use costs::CostCounter;
-use describe::{titles, to_message};
+use describe::{messages, titles};
 use interventions::{PendingCue, take_triggered};
 use measure::SeedRunner;
 use properties::PropertyMonitor;
@@ -115,7 +115,7 @@ async fn record_run<L: Lesson>(link: Link, events: u32, progress: SharedProgress
             .test_excuses(seed, &monitor.suspects, &monitor.excused, &mut monitor.verdicts)
             .await;
     }
-    recorder.finish_shared(simulation, end).0
+    recorder.finish_shared(simulation, end, Vec::new()).0
 }
 
 /// Creates a simulation that is limited to the given number of events.
@@ -219,11 +219,11 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         self.schedule_triggered(due, &step, simulation);
     }
 
-    /// Returns an independent copy of a recorder that narrates no story.
-    fn fork(&self) -> Self {
+    /// Returns an independent copy of a recorder that narrates no story. It reuses `past`.
+    fn fork(&mut self, past: Vec<Record>) -> Self {
         Recorder {
             lesson: self.lesson,
-            builder: self.builder.clone(),
+            builder: self.builder.fork(past),
             monitor: self.monitor.fork(),
             cost_counter: self.cost_counter.clone(),
             waiting: self.waiting.clone(),
@@ -232,8 +232,13 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         }
     }
 
-    /// Returns the trace, and the typed states that it holds.
-    fn finish_shared(mut self, simulation: Simulation<'_, L>, end: End) -> (Trace, Rc<Replay<L>>) {
+    /// Returns the trace, and the typed states that it holds. The trace reuses `past`.
+    fn finish_shared(
+        mut self,
+        simulation: Simulation<'_, L>,
+        end: End,
+        past: Vec<Message>,
+    ) -> (Trace, Rc<Replay<L>>) {
         let world = simulation.world();
         for part in &mut self.builder.parts {
             // Drop a question that the run never answers: playing on would not reveal anything.
@@ -250,8 +255,9 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         let vector_clock_nodes =
             ids().filter(|id| self.lesson.clock(world, *id).is_some()).collect();
         let joins_later = ids().map(|id| self.lesson.joins_later(id)).collect();
-        let titles = titles(self.lesson, world, simulation.flights());
-        let messages = simulation.into_flights().into_iter().map(to_message::<L>).collect();
+        let messages = messages(simulation.flights(), past);
+        let replay = Rc::new(self.replay);
+        let titles = titles(replay.clone(), world.clone(), simulation.into_flights());
         let allowed = topology::allowed(self.lesson, self.builder.cast.len());
         let (tree, estimated) = (self.lesson.tree_name(), self.lesson.estimated());
         let (pattern, charts) = (L::about().name, self.lesson.charts());
@@ -275,7 +281,6 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             opens_with_story: self.lesson.opens_with_story(),
             statements: L::statements(),
         };
-        let replay = Rc::new(self.replay);
         (self.builder.build(details, replay.clone()), replay)
     }
 }

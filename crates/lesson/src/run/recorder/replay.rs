@@ -22,6 +22,7 @@ use crate::sim::time::{LocalTime, NodeId, Span, Time};
 use crate::sim::world::{Event, Outcome, Status, World};
 use std::any::Any;
 use std::cell::RefCell;
+use std::rc::Rc;
 
 /// Minimum number of events between key frames.
 const KEY_FRAME_INTERVAL_MIN: usize = 128;
@@ -29,12 +30,25 @@ const KEY_FRAME_INTERVAL_MIN: usize = 128;
 /// less often.
 const KEY_FRAME_INTERVAL_PER_NODE: usize = 5;
 
+/// An event, with its time and its random draws.
+type Logged<L> = (Option<Event<L>>, Time, Vec<u32>);
+
+/// The events from one key frame to the next.
+#[derive(Clone)]
+struct Segment<L: Lesson> {
+    /// The state after the first of the events.
+    key_frame: Rc<World<L>>,
+    log: Vec<Logged<L>>,
+}
+
 /// The data for replay: key frames, and every event with its time and its random draws.
 #[derive(Clone)]
 pub(crate) struct Replay<L: Lesson> {
     pub(crate) lesson: L,
-    key_frames: Vec<World<L>>,
-    log: Vec<(Option<Event<L>>, Time, Vec<u32>)>,
+    /// The traces of a live run share these.
+    segments: Vec<Rc<Segment<L>>>,
+    /// Number of events.
+    length: usize,
     /// Every message fault with its event.
     disturbances: Vec<(u32, Disturbance)>,
     /// Every note with its event and node. Recorded only if the pattern draws scenes.
@@ -43,14 +57,14 @@ pub(crate) struct Replay<L: Lesson> {
     payloads: Vec<L::Message>,
     /// Up to two recently used states, each with the index of the last event applied to it. The
     /// most recently used one is last.
-    recent: RefCell<Vec<(usize, World<L>)>>,
+    recent: RefCell<Vec<(usize, Rc<World<L>>)>>,
 }
 
 impl<L: Lesson> Replay<L> {
     pub(super) fn new(lesson: L) -> Replay<L> {
         let (notes, payloads, recent) = (Vec::new(), Vec::new(), RefCell::default());
-        let (key_frames, log, disturbances) = (Vec::new(), Vec::new(), Vec::new());
-        Replay { lesson, key_frames, log, disturbances, notes, payloads, recent }
+        let (segments, disturbances) = (Vec::new(), Vec::new());
+        Replay { lesson, segments, length: 0, disturbances, notes, payloads, recent }
     }
 
     /// Records a step. `disturbances` holds all message faults up to and including that step.
@@ -63,25 +77,41 @@ impl<L: Lesson> Replay<L> {
             self.payloads.extend(sent.iter().map(|envelope| envelope.message.clone()));
         }
         let event = step.event.clone().filter(|_| step.may_have_changed_world());
-        if self.log.len().is_multiple_of(key_frame_interval(after)) {
-            self.key_frames.push(after.clone());
+        let interval = key_frame_interval(after);
+        if self.length.is_multiple_of(interval) {
+            let key_frame = Rc::new(after.clone());
+            self.segments.push(Rc::new(Segment { key_frame, log: Vec::new() }));
         }
-        self.log.push((event, step.time, step.applied.rolls.clone()));
+        let segment = Rc::make_mut(&mut self.segments[self.length / interval]);
+        segment.log.push((event, step.time, step.applied.rolls.clone()));
+        self.length += 1;
+    }
+
+    /// Returns the segment of event `at`, and the event's index in it.
+    fn locate(&self, at: usize) -> (&Segment<L>, usize) {
+        let interval = key_frame_interval(&self.segments[0].key_frame);
+        (&self.segments[at / interval], at % interval)
+    }
+
+    fn logged(&self, at: usize) -> &Logged<L> {
+        let (segment, index) = self.locate(at);
+        &segment.log[index]
     }
 
     /// Calls `read` with the state after event `at`.
     fn after<T>(&self, at: u32, read: impl FnOnce(&World<L>) -> T) -> T {
-        let mut recent = self.recent.borrow_mut();
-        self.seek(&mut recent, at as usize);
-        read(&recent[recent.len() - 1].1)
+        read(&self.state(at))
     }
 
-    /// Moves the state after event `at` to the end of `recent`, computing it by replay if
-    /// necessary.
-    fn seek(&self, recent: &mut Vec<(usize, World<L>)>, at: usize) {
-        let at = at.min(self.log.len() - 1);
-        let frame = at / key_frame_interval(&self.key_frames[0]);
-        let key_frame_event = frame * key_frame_interval(&self.key_frames[0]);
+    /// Returns the state after event `at`, computing it by replay if necessary.
+    fn state(&self, at: u32) -> Rc<World<L>> {
+        let at = (at as usize).min(self.length - 1);
+        let (segment, index) = self.locate(at);
+        // A key frame stays out of the cache, so that reading the start does not evict a state.
+        if index == 0 {
+            return segment.key_frame.clone();
+        }
+        let (key_frame_event, mut recent) = (at - index, self.recent.borrow_mut());
         let found = recent.iter().position(|(event, _)| *event == at);
         // If a cached state lies between the key frame and `at`, start from that state. It leaves
         // fewer events to replay.
@@ -92,19 +122,20 @@ impl<L: Lesson> Replay<L> {
                 if recent.len() > 1 {
                     recent.remove(0);
                 }
-                (key_frame_event, self.key_frames[frame].clone())
+                (key_frame_event, segment.key_frame.clone())
             }
         };
         while event < at {
             event += 1;
-            self.apply(&mut world, event);
+            self.apply(Rc::make_mut(&mut world), event);
         }
-        recent.push((event, world));
+        recent.push((event, world.clone()));
+        world
     }
 
     /// Applies event `at` to `world`, and returns whether it took effect.
     fn apply(&self, world: &mut World<L>, at: usize) -> bool {
-        let (event, time, rolls) = &self.log[at];
+        let (event, time, rolls) = self.logged(at);
         let has_effect = event.as_ref().is_some_and(|event| {
             let mut random = Random::Recorded(rolls.clone().into_iter());
             world.apply(&self.lesson, event, *time, &mut random).outcome == Outcome::Done
@@ -116,7 +147,7 @@ impl<L: Lesson> Replay<L> {
     }
 
     fn time(&self, at: u32) -> Time {
-        self.log[(at as usize).min(self.log.len() - 1)].1
+        self.logged((at as usize).min(self.length - 1)).1
     }
 
     /// Calls `draw` with the `Shot` of event `at`, which has the states before and after that
@@ -139,10 +170,7 @@ impl<L: Lesson> Replay<L> {
         direction: &Direction,
         draw: impl FnOnce(&Shot<'_, L>) -> T,
     ) -> T {
-        // Clone the states out of the cache, because a scene may query other events while it is
-        // drawn.
-        let before = &self.after(at.saturating_sub(1), World::clone);
-        let world = &self.after(at, World::clone);
+        let (before, world) = (&*self.state(at.saturating_sub(1)), &*self.state(at));
         let (notes, payloads) = (self.notes.as_slice(), self.payloads.as_slice());
         draw(&Shot { event: at, now, world, before, trace, direction, notes, payloads })
     }
@@ -183,13 +211,14 @@ struct Walker<'p, L: Lesson> {
 impl<L: Lesson> Walker<'_, L> {
     /// Returns the next event, if it affects the world.
     fn next(&self) -> Option<&Event<L>> {
-        self.replay.log.get(self.at + 1)?.0.as_ref()
+        let next = Some(self.at + 1).filter(|next| *next < self.replay.length)?;
+        self.replay.logged(next).0.as_ref()
     }
 }
 
 impl<L: Lesson> Walk for Walker<'_, L> {
     fn step(&mut self) -> bool {
-        if self.at + 1 == self.replay.log.len() {
+        if self.at + 1 == self.replay.length {
             return false;
         }
         self.at += 1;
@@ -296,6 +325,6 @@ impl<L: Lesson> Stage for Replay<L> {
 
     fn walk(&self, at: u32) -> Box<dyn Walk + '_> {
         let world = self.after(at, World::clone);
-        Box::new(Walker { replay: self, world, at: (at as usize).min(self.log.len() - 1) })
+        Box::new(Walker { replay: self, world, at: (at as usize).min(self.length - 1) })
     }
 }

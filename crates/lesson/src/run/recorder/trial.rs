@@ -29,6 +29,7 @@ pub fn with_trial<L: Lesson>(link: &Link, events: u32, visit: &mut dyn FnMut(&mu
         seed: values.number(SEED).unsigned_abs(),
         initial_world: simulation.world().clone(),
         initial_verdicts: monitor.verdicts.clone(),
+        ignored: Vec::new(),
         simulation,
         monitor,
         waiting: Vec::new(),
@@ -43,6 +44,8 @@ struct TypedTrial<'l, L: Lesson> {
     seed: u64,
     initial_world: World<L>,
     initial_verdicts: Vec<Verdict>,
+    /// The indexes of the properties that are not checked during a run.
+    ignored: Vec<usize>,
     simulation: Simulation<'l, L>,
     monitor: PropertyMonitor<'l, L>,
     /// The script lines that wait for a trigger.
@@ -61,10 +64,18 @@ impl<L: Lesson> Trial for TypedTrial<'_, L> {
         self.lesson.keeps_time(node)
     }
 
+    fn watch(&mut self, guarantees: &[&str]) {
+        let is_ignored = |at: &usize| !guarantees.contains(&self.initial_verdicts[*at].name);
+        self.ignored = (0..self.initial_verdicts.len()).filter(is_ignored).collect();
+    }
+
     fn restart(&mut self, link: &Link) {
         self.simulation.restart(&self.initial_world, self.seed);
         self.waiting = Plan::new(self.lesson, link).schedule(&mut self.simulation);
         self.monitor.restart(&self.initial_verdicts);
+        for at in &self.ignored {
+            self.monitor.verdicts[*at].standing = PropertyStatus::Unjudged(String::new());
+        }
         self.kinds.clear();
         self.breaches.clear();
     }

@@ -13,11 +13,12 @@ use crate::table::{Row, Table, catch_panic};
 
 const LINK: &str = "#/raft?workload=idle&delay=20ms&latency=constant&heartbeat=60ms&live=on\
                     &do=400ms.traffic.on~400ms.chaos.on";
-/// The names and the simulated times of the moments that are measured. The run has about 200 events
-/// per simulated second, which takes half a minute on the screen.
-const EARLY: (&str, &str) = ("1,000 events", "5s");
-const LATE: (&str, &str) = ("15,000 events", "75s");
+/// The names and the simulated times of the moments that are measured. The run has about 300 events
+/// per simulated second, which takes half a minute on the screen. It reaches its limit after 66 s.
+const EARLY: (&str, &str) = ("1,000 events", "3600ms");
+const LATE: (&str, &str) = ("15,000 events", "50300ms");
 const FRAMES: [(&str, &str); 2] = [("1st minute", "1s"), ("30th minute", "59s")];
+const SLOWED: &str = "5s";
 const CLICKS: usize = 20;
 const WINDOW: Duration = Duration::from_secs(10);
 
@@ -54,7 +55,7 @@ fn script_time(page: &Page, (name, time): (&str, &str)) -> Row {
 
 fn missed_frames(page: &Page) -> Row {
     let throttle = |rate: u8| page.cdp("Emulation.setCPUThrottlingRate", json!({ "rate": rate }));
-    open(page, EARLY.1);
+    open(page, SLOWED);
     page.exec("watch.keepPlaying(100)");
     throttle(2);
     let missed = percent_missed(&numbers(&page.exec("return watch.gaps(10000)")));

@@ -68,13 +68,25 @@ window.watch = (() => {
   // A task queued from an animation frame callback runs after that frame is painted.
   const painted = () => new Promise((done) => request(() => setTimeout(done)));
 
-  // Clicks a button `times` times. Returns the time until each result is painted.
+  const latestAction = () => {
+    const titles = [...document.querySelectorAll("[data-test=feed] li > b")];
+    return titles.find((title) => title.textContent.startsWith("You "));
+  };
+
+  // Clicks a button of free play `times` times. Returns the time until a frame with each click's
+  // entry in the feed is painted.
   watch.press = async (name, times) => {
     const spent = [];
     for (let time = 0; time < times; time += 1) {
+      const before = latestAction();
       const begin = performance.now();
       find(name).click();
-      await painted();
+      for (let isShown = false; !isShown; ) {
+        if (performance.now() > begin + 5000) throw new Error(`${name} has no effect`);
+        await new Promise(request);
+        isShown = latestAction() !== before;
+        await new Promise((done) => setTimeout(done));
+      }
       spent.push(performance.now() - begin);
       await new Promise((done) => setTimeout(done, 200));
     }

@@ -40,6 +40,8 @@ struct Entry {
     title: Rc<str>,
     /// Each change with its event. `None` ends a pending state without a sentence.
     changes: Vec<(u32, Option<Outcome>)>,
+    /// Whether the timeline has a mark for it.
+    is_marked: bool,
 }
 
 /// An entry of the feed at one moment.
@@ -97,7 +99,7 @@ impl Journal {
 
     pub(crate) fn add(&mut self, time: Time, style: Style, title: &str) -> EntryId {
         let (event, title) = (self.event, title.into());
-        self.entries.push(Entry { event, time, style, title, changes: Vec::new() });
+        self.entries.push(Entry { event, time, style, title, changes: Vec::new(), is_marked: true });
         EntryId(self.entries.len() as u32 - 1)
     }
 
@@ -138,6 +140,13 @@ impl Journal {
         }
     }
 
+    /// Adds an entry for a step of the protocol. It gets no mark on the timeline.
+    pub fn step(&mut self, style: Style, title: &str) -> EntryId {
+        let entry = self.add(self.time, style, title);
+        self.entries[entry.0 as usize].is_marked = false;
+        entry
+    }
+
     /// Adds an entry for something that went wrong. Incidents with the same title are counted.
     pub fn incident(&mut self, title: &str, reason: &str) {
         let entry = self.add(self.time, Style::Incident, title);
@@ -170,7 +179,7 @@ impl Journal {
     /// Returns the time and the look of every entry up to `until`, for the timeline.
     pub fn marks(&self, until: Time) -> impl DoubleEndedIterator<Item = (Time, Style)> {
         let shown = self.entries.iter().skip(1).filter(move |entry| entry.time <= until);
-        shown.map(|entry| (entry.time, entry.style))
+        shown.filter(|entry| entry.is_marked).map(|entry| (entry.time, entry.style))
     }
 
     /// Returns at most `most` entries of the feed after `event` and at `now`, newest first.

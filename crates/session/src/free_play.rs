@@ -4,13 +4,12 @@
 //! continued when the clock gets near its end. An action happens at the time on the screen, and
 //! discards the actions after that time.
 
-use super::interventions::clock_text;
 use super::{Action, Session};
 use crate::link::intervention::split_time;
 use crate::link::{Complaint, Link};
 use crate::live::{self, LOOKAHEAD_S, LiveRun};
 use crate::run::Trace;
-use crate::sim::time::{NodeId, Time};
+use crate::sim::time::Time;
 use course::catalog::Catalog;
 use std::rc::Rc;
 
@@ -96,30 +95,8 @@ impl Session {
     pub(super) fn with_live_action(&self, clock: LiveClock, intervention: &str) -> Link {
         let mut link = Link { at: Some(time_text(clock.now)), run: None, ..self.link.clone() };
         link.acts.retain(|text| split_time(text).is_none_or(|(time, _)| time <= clock.now));
-        let resets = if intervention == "repair" { self.hardware_resets() } else { Vec::new() };
-        for text in resets.iter().map(String::as_str).chain([intervention]) {
-            link.acts.push(format!("{}.{text}", clock.now.exact()));
-        }
+        link.acts.push(format!("{}.{intervention}", clock.now.exact()));
         link
-    }
-
-    /// Returns the interventions that set every changed clock and disk as it was at the start.
-    /// **Repair everything** makes them too.
-    #[doc(hidden)]
-    pub fn hardware_resets(&self) -> Vec<String> {
-        let (trace, mut resets) = (&self.trace, Vec::new());
-        let [first_disks, disks] = [0, self.cursor].map(|at| trace.stage().disks(at));
-        for (node, actor) in (0..).map(NodeId).zip(&trace.cast) {
-            let [first, clock] = [0, self.cursor].map(|at| trace.dials.after(node, at));
-            let (offset_us, rate_ppm) = (first.offset_us(), first.rate_ppm());
-            if (clock.offset_us(), clock.rate_ppm()) != (offset_us, rate_ppm) {
-                resets.push(format!("clock.{}.{}", actor.code, clock_text(offset_us, rate_ppm)));
-            }
-            if first_disks[node.index()].is_none() && disks[node.index()].is_some() {
-                resets.push(format!("disk.{}.normal", actor.code));
-            }
-        }
-        resets
     }
 
     fn acted(&self, catalog: &Catalog, clock: LiveClock, intervention: &str) -> Session {

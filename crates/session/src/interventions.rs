@@ -136,7 +136,7 @@ impl Session {
 }
 
 /// Formats a clock's offset and rate as in an intervention: `-5ms,120%`.
-pub(super) fn clock_text(offset_us: i64, rate_ppm: u32) -> String {
+fn clock_text(offset_us: i64, rate_ppm: u32) -> String {
     let sign = if offset_us < 0 { "-" } else { "" };
     let offset = Span(offset_us.unsigned_abs()).exact();
     format!("{sign}{offset},{}%", f64::from(rate_ppm) / 10_000.0)

@@ -37,11 +37,6 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
     let (session, [traffic, chaos]) = (&panel.session, *switches);
     let Some(run) = session.trace.live() else { return html! {} };
     let mut buttons = session.trace.live_buttons(session.cursor);
-    if let Some(repair) = buttons.last_mut().filter(|repair| repair.action.is_none())
-        && !session.hardware_resets().is_empty()
-    {
-        *repair = repair.clone().does("repair", "reset clocks and disks");
-    }
     let is_challenge = session.link.pattern == code::PATTERN;
     // Traffic does nothing in a challenge without requests.
     let has_clients = !is_challenge || buttons.iter().any(|it| it.style == Style::Request);

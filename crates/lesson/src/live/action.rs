@@ -8,11 +8,12 @@ use super::play::Play;
 use crate::lesson::{Lesson, intervention};
 use crate::link::Link;
 use crate::link::intervention::split_time;
+use crate::run::clocks::ClockHistory;
 use crate::run::limits::ACTS_MAX;
 use crate::run::trace::Actor;
-use crate::sim::fault::Intervention;
+use crate::sim::fault::{Fault, Intervention};
 use crate::sim::sorted::sort_by_key;
-use crate::sim::time::Time;
+use crate::sim::time::{NodeId, Time};
 use crate::sim::world::{Status, World};
 
 /// A generator that the learner can switch on.
@@ -88,6 +89,22 @@ pub(crate) fn repair_all<L: Lesson>(cast: &[Actor], world: &World<L>) -> Vec<Str
         Status::Paused => Some(format!("resume.{}", actor.code)),
     });
     (!world.cuts().is_empty()).then(|| "heal".to_string()).into_iter().chain(nodes).collect()
+}
+
+/// Returns the faults that set every changed clock and disk as it was at the start of the run.
+pub(crate) fn hardware_resets<L: Lesson>(world: &World<L>, clocks: &ClockHistory) -> Vec<Fault> {
+    let mut resets = Vec::new();
+    for (node, slot) in (0..).map(NodeId).zip(world.slots()) {
+        let first = clocks.after(node, 0);
+        let (offset_us, rate_ppm) = (first.offset_us(), first.rate_ppm());
+        if (slot.clock.offset_us(), slot.clock.rate_ppm()) != (offset_us, rate_ppm) {
+            resets.push(Fault::Clock(node, offset_us, rate_ppm));
+        }
+        if slot.disk.is_some() {
+            resets.push(Fault::Disk(node, None));
+        }
+    }
+    resets
 }
 
 /// Returns a sentence for each fault that a repair leaves.

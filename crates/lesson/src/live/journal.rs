@@ -99,7 +99,14 @@ impl Journal {
 
     pub(crate) fn add(&mut self, time: Time, style: Style, title: &str) -> EntryId {
         let (event, title) = (self.event, title.into());
-        self.entries.push(Entry { event, time, style, title, changes: Vec::new(), is_marked: true });
+        self.entries.push(Entry {
+            event,
+            time,
+            style,
+            title,
+            changes: Vec::new(),
+            is_marked: true,
+        });
         EntryId(self.entries.len() as u32 - 1)
     }
 

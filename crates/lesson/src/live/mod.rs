@@ -17,7 +17,9 @@ mod run;
 mod scoreboard;
 mod wording;
 
-pub(crate) use action::{Action, Due, Schedule, Switch, lasting_faults, repair_all};
+pub(crate) use action::{
+    Action, Due, Schedule, Switch, hardware_resets, lasting_faults, repair_all,
+};
 pub use buttons::{Button, Click, Style, nodes_of_kind, split_off};
 pub use engine::{Engine, engine};
 pub use journal::{EntryId, FeedItem, Journal, Outcome, Source};

@@ -4,7 +4,7 @@
 
 use super::buttons::{Button, Click, Style};
 use super::play::Play;
-use super::{CUE, lasting_faults, repair_all};
+use super::{CUE, hardware_resets, lasting_faults, repair_all};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Capsule, Color, Form, Item, Point, Progress, Rect, Room, Scene, Shape};
 use crate::lesson::{Direction, Lesson};
@@ -62,7 +62,8 @@ impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
             repairs.extend(P::repairs(lesson, shot.world));
             let mut buttons = P::buttons(lesson, shot);
             let lasting = lasting_faults::<L, P>(lesson, &trace.cast, shot.world);
-            buttons.push(repair_button(trace, &repairs, &lasting));
+            let resets = hardware_resets(shot.world, &trace.dials).len();
+            buttons.push(repair_button(trace, &repairs, resets, &lasting));
             buttons
         })
     }
@@ -88,9 +89,12 @@ impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
     }
 }
 
-fn repair_button(trace: &Trace, repairs: &[String], lasting: &[String]) -> Button {
+/// Returns **Repair everything**. `resets` is the number of changed clocks and disks.
+fn repair_button(trace: &Trace, repairs: &[String], resets: usize, lasting: &[String]) -> Button {
     let button = Button::new("repair", "Repair everything", Style::Repair);
     let detail = match repairs {
+        [] if resets > 0 => "reset clocks and disks".to_string(),
+        all if resets > 0 => format!("undo {} faults", all.len() + resets),
         [] if lasting.is_empty() => return button.unavailable("nothing is broken"),
         [] => "see what remains".to_string(),
         [only] if only == "heal" => "heal the network".to_string(),

@@ -55,10 +55,17 @@ fn the_feed_of_a_reopened_branch_credits_the_learner_with_one_action() {
 
 #[test]
 fn repairing_everything_resets_clocks_and_disks() {
-    let link = "two-phase-commit?live=on&skip=all&do=1ms.clock.N1.5ms,120%~2ms.disk.N2.1s&at=3ms";
-    assert_eq!(open(link).hardware_resets(), ["clock.N1.0,100%", "disk.N2.normal"]);
-    let repaired = after(link, &[Action::AddAct("repair".to_string())]);
-    assert_eq!((repaired.hardware_resets().len(), repaired.complaints().count()), (0, 0));
+    let link = "two-phase-commit?live=on&skip=all&at=3ms&do=1ms.clock.N1.5ms,120%~2ms.disk.N2.1s";
+    let is_changed = |Session { trace, cursor, .. }: &Session| {
+        let has_button = trace.live_buttons(*cursor).last().is_some_and(|it| it.action.is_some());
+        let has_offset = trace.dials.after(NodeId(1), *cursor).offset_us() != 0;
+        [has_button, has_offset, trace.stage().disks(*cursor)[2].is_some()]
+    };
+    assert_eq!(is_changed(&open(link)), [true; 3]);
+    let pressed = after(link, &[Action::AddAct("repair".to_string())]);
+    for repaired in [pressed, open(&format!("{link}~3ms.repair"))] {
+        assert_eq!((is_changed(&repaired), repaired.complaints().count()), ([false; 3], 0));
+    }
 }
 
 #[test]

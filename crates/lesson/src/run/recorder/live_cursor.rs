@@ -209,9 +209,11 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
             }
             Action::Repair(all) => {
                 let lasting = live::lasting_faults::<L, P>(lesson, cast, world);
+                let resets = live::hardware_resets(world, &self.recorder.builder.clock_history);
+                let all = resets.into_iter().map(Intervention::Fault).chain(all);
                 let entry = self.add_entry(by, Style::Repair, live::repair_title(&lasting));
                 lasting.iter().for_each(|fault| self.journal.tell(entry, fault));
-                all.into_iter().for_each(|intervention| self.post(intervention, listed, entry));
+                all.for_each(|intervention| self.post(intervention, listed, entry));
                 Ok("Everything is repaired".to_string())
             }
             Action::Switch(switch, is_on) => Ok(self.set_switch(switch, is_on)),

@@ -346,7 +346,7 @@ const SHOWN_AT_PARTS: &[(&str, &[&str])] = &[
     ("newest-wins", &["Newest of 3 replies: v2", "Allergic to penicillin!"]),
     ("quorums-overlap", &["3 + 3 > 5", "must overlap"]),
     ("read-repairs", &["v2, repaired", "Read repair", "late reply: v1"]),
-    ("choose-quorums", &["W = 3, R = 3", "W = 5, R = 1", "W = 1, R = 1"]),
+    ("choose-quorums", &["R = 3, W = 3", "R = 1, W = 5", "R = 1, W = 1"]),
     ("not-undone", &["Failed write", "Was it saved?", "Has 2 ACKs", "Needed 3"]),
     ("finds-allergy", &["Allergic to penicillin!"]),
     ("disappears-again", &["now no allergies?", "First read", "Next read"]),

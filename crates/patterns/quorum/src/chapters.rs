@@ -10,7 +10,7 @@ use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
 pub(super) static STORYBOARD: Storyboard = Storyboard {
     chapters: &[PROBLEM, PATTERN, LIMIT],
-    settings: &[("n", "N"), ("w", "W"), ("r", "R")],
+    settings: &[("n", "N"), ("r", "R"), ("w", "W")],
     value_names: &[],
     words: &[
         Word::new("Doctor 1", Color::Id(0)),
@@ -97,8 +97,8 @@ const PATTERN: Chapter = Chapter {
              reply fills a circle.",
         )
         .with_detail(
-            "The settings use the usual letters. N is the number of copies, W the number of ACKs \
-             that a write needs, and R the number of replies that a read needs.",
+            "The settings use the usual letters. N is the number of copies, R the number of \
+             replies that a read needs, and W the number of ACKs that a write needs.",
         )
         .with_cues(&[SETUP]),
         Part::new(
@@ -176,8 +176,8 @@ const PATTERN: Chapter = Chapter {
         Part::new(
             "choose-quorums",
             26,
-            "Choosing W and R",
-            "W\u{a0}=\u{a0}3 and R\u{a0}=\u{a0}3 is the usual choice, because it survives two \
+            "Choosing R and W",
+            "R\u{a0}=\u{a0}3 and W\u{a0}=\u{a0}3 is the usual choice, because it survives two \
              crashes. Reading one clinic is faster, but safe only if all five store every write. \
              Then one crash stops all writes.",
         )

@@ -267,10 +267,10 @@ fn score_reads(journal: &mut Journal) {
 fn fault_outcome(moment: &Moment<'_, Quorum>, fault: &Fault) -> String {
     let (quorum, world) = (moment.protocol, moment.world);
     let reachable = |kind| {
-        let Some(from) = workplace(quorum, world, kind) else { return 0 };
+        let from = whereabouts(quorum, world, kind);
         let answers =
             |to: &NodeId| world.is_up(*to) && world.reaches(from, *to) && world.reaches(*to, from);
-        quorum.replicas().filter(answers).count() as u16
+        (from, quorum.replicas().filter(answers).count() as u16)
     };
     match fault {
         Fault::Restart(node) | Fault::Resume(node) => feed::running_again(quorum, world, *node),
@@ -294,6 +294,15 @@ fn home(quorum: &Quorum, kind: OpKind) -> NodeId {
 fn workplace(quorum: &Quorum, world: &World<Quorum>, kind: OpKind) -> Option<NodeId> {
     let first = home(quorum, kind).0;
     (0..quorum.n).map(|step| NodeId((first + step) % quorum.n)).find(|id| world.is_up(*id))
+}
+
+/// Returns the clinic of a doctor's latest request, where the scene shows her. If there is none, or
+/// it is not running, returns the clinic of her next request.
+fn whereabouts(quorum: &Quorum, world: &World<Quorum>, kind: OpKind) -> NodeId {
+    let requests = world.history().entries.iter().filter(|(_, it)| it.ask == kind);
+    let latest = requests.max_by_key(|(_, it)| it.began).map(|(op, _)| op.at);
+    let running = latest.filter(|id| world.is_up(*id)).or_else(|| workplace(quorum, world, kind));
+    running.unwrap_or_else(|| home(quorum, kind))
 }
 
 /// Returns the first running clinic. The doctors' usual clinics come last.

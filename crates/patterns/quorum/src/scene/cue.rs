@@ -14,7 +14,7 @@ pub(crate) const REPAIR: &str = "repair";
 /// Show the last two reads as they would have gone with write-back, in which a read stores its
 /// result at W clinics before it answers.
 pub(crate) const WRITE_BACK: &str = "write-back";
-/// Compare three choices of W and R, in place of the messages.
+/// Compare three choices of R and W, in place of the messages.
 pub(crate) const CHOICES: &str = "choices";
 /// Show an example of two concurrent writes, in place of the run's requests.
 pub(crate) const TWO_WRITERS: &str = "two-writers";

@@ -15,24 +15,24 @@ const QUORUM_SIZES: [Line; 3] = [
         Sign::Check,
         Color::Answer,
         [
-            "W = 3, R = 3: reads and writes still work with two clinics down",
-            "W = 3, R = 3: survives two crashes",
+            "R = 3, W = 3: reads and writes still work with two clinics down",
+            "R = 3, W = 3: survives two crashes",
         ],
     ),
     (
         Sign::Alert,
         Color::Warn,
         [
-            "W = 5, R = 1: reads are fast, but one crash stops all writes",
-            "W = 5, R = 1: one crash stops writes",
+            "R = 1, W = 5: reads are fast, but one crash stops all writes",
+            "R = 1, W = 5: one crash stops writes",
         ],
     ),
     (
         Sign::Cross,
         Color::Bad,
         [
-            "W = 1, R = 1: fastest, but a read can miss a confirmed write",
-            "W = 1, R = 1: a read can miss a write",
+            "R = 1, W = 1: fastest, but a read can miss a confirmed write",
+            "R = 1, W = 1: a read can miss a write",
         ],
     ),
 ];

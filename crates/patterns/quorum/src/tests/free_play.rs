@@ -100,3 +100,11 @@ fn the_share_of_outdated_reads_agrees_with_many_runs() {
         assert!(outdated == 0.0 && reads >= 45.0, "{outdated} of {reads}");
     }
 }
+
+#[test]
+fn the_feed_counts_the_clinics_that_a_doctor_reaches_from_where_she_is() {
+    let mut game = Game::open(lesson(), "");
+    let feed = game.act("write.E.aspirin").wait(0.1).act("split.B,E").feed().join(" ");
+    assert!(feed.contains("From Clinic E, Doctor 1 reaches 2 clinics"), "{feed}");
+    assert!(feed.contains("From Clinic D, Doctor 2 reaches 3 clinics"), "{feed}");
+}

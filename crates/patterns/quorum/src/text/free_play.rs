@@ -95,23 +95,28 @@ pub(crate) fn not_running(coordinator: NodeId) -> String {
     format!("{} is not running, so the request is lost.", clinic(coordinator))
 }
 
-/// Says whether each doctor can reach enough clinics for a quorum.
-pub(crate) fn reach(quorum: &Quorum, from_writer: u16, from_reader: u16) -> String {
+/// Says whether each doctor can reach enough clinics for a quorum. A pair holds the doctor's clinic
+/// and the number of clinics that it reaches.
+pub(crate) fn reach(quorum: &Quorum, writer: (NodeId, u16), reader: (NodeId, u16)) -> String {
     // With write-back, every request has a read phase and a write phase.
     let (w, r) = (quorum.acks_needed(), quorum.replies_needed());
     let (w, r) = if quorum.write_back { (w.max(r), w.max(r)) } else { (w, r) };
-    let sentence = |doctor: u16, reached: u16, request: &str, needs: u16| {
-        let start = format!("Doctor {doctor} reaches {}", pluralize(reached, "clinic"));
+    let sentence = |doctor: u16, (at, reached): (NodeId, u16), request: &str, needs: u16| {
+        let start = format!(
+            "From {}, Doctor {doctor} reaches {}",
+            clinic(at),
+            pluralize(reached, "clinic")
+        );
         if reached >= needs.max(1) {
             format!("{start}, enough for a {request}.")
         } else {
             format!("{start}, but a {request} needs {}.", needs.max(1))
         }
     };
-    let has_fallback = quorum.handoff == Handoff::Sloppy && (1..w).contains(&from_writer);
+    let has_fallback = quorum.handoff == Handoff::Sloppy && (1..w).contains(&writer.1);
     let fallback = if has_fallback { " Fallback nodes may stand in." } else { "" };
-    let writer = sentence(1, from_writer, "write", w);
-    format!("{writer}{fallback} {}", sentence(2, from_reader, "read", r))
+    let writer = sentence(1, writer, "write", w);
+    format!("{writer}{fallback} {}", sentence(2, reader, "read", r))
 }
 
 pub(crate) fn running_again(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> String {

@@ -319,7 +319,7 @@ fn explain_fresh_read(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
     let both = r + w - n;
     format!(
         "That is up to date. The last confirmed write has reached W = {}, and R = {} answered. \
-         {w} + {r} is more than N = {n}, so at least {} {} in both groups.",
+         {r} + {w} is more than N = {n}, so at least {} {} in both groups.",
         pluralize(w, "clinic"),
         pluralize(r, "clinic"),
         pluralize(both, "clinic"),

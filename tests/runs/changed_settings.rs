@@ -81,6 +81,48 @@ fn every_setting_above_the_scene_keeps_the_place_and_says_what_it_changed() {
 }
 
 #[test]
+fn a_change_at_a_question_does_not_answer_it() {
+    for lesson in catalog().iter() {
+        let (pattern, storyboard) = (lesson.about().name, lesson.storyboard().unwrap());
+        for start in [Link::of(pattern), Link::parse(&format!("{pattern}?seed=2"))].map(open) {
+            let asked = start.trace.beats.iter().filter(|part| part.predict.is_some());
+            let Some(event) = asked.filter_map(|part| part.at).min() else { continue };
+            let session = start.update(&catalog(), Action::Go(event));
+            let (params, values) = (&session.declared.params, &session.declared.values);
+            for (name, _) in storyboard.settings.iter().filter(|_| session.has_open_question()) {
+                let param = params.get(name).filter(|it| it.applies(values));
+                let Some(text) = param.and_then(|it| neighbor(it, values)) else { continue };
+                let next = set(&session, name, &text);
+                let Some(change) = next.change().filter(|_| next.cursor < next.trace.last()) else {
+                    continue;
+                };
+                assert!(change.facts.is_err(), "{}", next.link);
+                assert_eq!(next.until(), Some(next.cursor), "{}", next.link);
+                assert!(!next.update(&catalog(), Action::End).withholds_outcome());
+            }
+        }
+    }
+}
+
+#[test]
+fn a_change_keeps_the_part_although_its_time_moves() {
+    let part = |session: &Session| session.beat_now().map(|part| part.name);
+    let start = open(Link::parse("quorum?seed=2"));
+    for name in ["confirmed", "read", "answer"] {
+        let event = start.trace.beats.iter().find(|part| part.name == name).unwrap().at.unwrap();
+        let session = start.update(&catalog(), Action::Go(event));
+        for (setting, text) in [("r", "1"), ("r", "5"), ("w", "4"), ("w", "2")] {
+            let next = set(&session, setting, text);
+            let mut here = next.trace.beats.iter().filter(|part| part.at == Some(next.cursor));
+            assert!(here.any(|part| part.name == name), "{}: {:?}", next.link, part(&next));
+        }
+    }
+    let from_chapter = set(&open(Link::parse("quorum?at=19")), "r", "1");
+    assert_eq!(part(&from_chapter), Some("read"));
+    assert!(from_chapter.question().is_none() && !from_chapter.withholds_outcome());
+}
+
+#[test]
 fn quick_changes_are_compared_with_the_run_before_the_first() {
     let session = set(&set(&open(Link::parse("quorum?at=19")), "w", "2"), "r", "2");
     let change = session.change().unwrap();
@@ -102,6 +144,7 @@ fn a_found_run_is_explained_and_holds_with_its_remedy() {
     let session = open(Search::new(quorum, &link, &[], RUNS).finish().found.unwrap().link);
     assert!(session.is_at_finding() && session.complaints().next().is_none());
     assert!(session.found_run(quorum).unwrap().text.ends_with("saw an outdated chart."));
+    assert!(session.feed(30).iter().any(|item| item.title.starts_with("A user recorded")));
     let (settings, remedy) = session.remedy(quorum).unwrap();
     assert_eq!(settings, "W = 3");
     assert_eq!(open(remedy).found_run(quorum).unwrap().title, "Now it holds");

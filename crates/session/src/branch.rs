@@ -79,7 +79,7 @@ impl Session {
         let Some(run) = self.trace.live() else { return Vec::new() };
         let feed = |most| run.journal.feed_at(self.cursor, self.act_time(), most);
         if self.found_verdict().is_some() {
-            return self.credit_search(feed(most));
+            return self.credit_others(feed(most));
         }
         let Some(inherited) = self.inherited else { return feed(most) };
         let mut items = feed(usize::MAX);

@@ -1,6 +1,8 @@
 //! "Before and now": names the settings that the learner changed, and compares the run with the one
 //! before that change. A story is compared by its verdicts and metrics, and free play by its
-//! scoreboard.
+//! scoreboard. The comparison waits while it could answer one of the story's questions.
+
+mod place;
 
 use super::Session;
 use crate::kit::words::listed;
@@ -11,6 +13,7 @@ use crate::link::Link;
 use crate::live::{Figure, Score, duration};
 use crate::run::trace::{PropertyStatus, Trace, Verdict};
 use crate::sim::time::{Span, Time};
+use course::catalog::Catalog;
 use std::rc::Rc;
 
 /// Maximum number of facts in a comparison.
@@ -25,6 +28,8 @@ pub(super) struct Before {
     trace: Rc<Trace>,
     /// The time on the screen right after the latest change.
     changed_at: Time,
+    /// The event right after the latest change, if that change interrupted a question.
+    interrupted_at: Option<u32>,
 }
 
 /// The effect of changed settings.
@@ -32,8 +37,10 @@ pub(super) struct Before {
 pub struct Change {
     /// A sentence that names the change, and one about the settings that moved with it.
     pub title: String,
+    /// A sentence about what the changed setting controls. Empty if several were changed.
+    pub meaning: String,
     /// One or two sentences about the run before and about the run now, or else a sentence that
-    /// says that nothing changed.
+    /// says why there are none.
     pub facts: Result<(String, String), &'static str>,
     /// The link to the run before.
     pub undo: Link,
@@ -45,10 +52,13 @@ type Fact = (String, String);
 impl Session {
     /// Returns this session, which resulted from changing a setting in `earlier`. Changes in quick
     /// succession, as when a slider is dragged, are all compared with the run before the first.
-    pub(super) fn with_change_from(mut self, earlier: &Session) -> Session {
+    pub(super) fn with_change_from(mut self, catalog: &Catalog, earlier: &Session) -> Session {
         if self.declared.values == earlier.declared.values || self.exercise.is_some() {
             return self;
         }
+        self = self.with_place_of(catalog, earlier);
+        let is_interrupted = earlier.is_asking() || earlier.withholds_outcome();
+        let interrupted_at = is_interrupted.then_some(self.cursor);
         let slack = self.trace.live().map_or(Span(0), |run| run.setup.screen_ms(SAME_CHANGE_MS));
         let first = earlier.before().filter(|before| {
             let is_recent =
@@ -59,7 +69,8 @@ impl Session {
             Some(first) => (first.link.clone(), first.values.clone(), first.trace.clone()),
             None => (earlier.link.clone(), earlier.declared.values.clone(), earlier.trace.clone()),
         };
-        self.before = Some(Rc::new(Before { link, values, trace, changed_at: self.act_time() }));
+        let changed_at = self.act_time();
+        self.before = Some(Rc::new(Before { link, values, trace, changed_at, interrupted_at }));
         self
     }
 
@@ -70,6 +81,15 @@ impl Session {
     /// Whether the latest edit of the run was a change of settings.
     pub fn has_changed_setting(&self) -> bool {
         self.before().is_some()
+    }
+
+    /// Whether the outcome of the run must not be told yet, because it could answer a question that
+    /// is pending, or that was pending at this event when a setting changed.
+    #[doc(hidden)]
+    pub fn withholds_outcome(&self) -> bool {
+        let interrupted_at = self.before().and_then(|before| before.interrupted_at);
+        self.cursor < self.trace.last()
+            && (self.is_asking() || interrupted_at.is_some_and(|at| self.cursor <= at))
     }
 
     /// Returns the effect of the latest change of settings.
@@ -85,8 +105,12 @@ impl Session {
         let sentence = |fact: &String| format!("{}.", capitalize(fact));
         let (then, now): (Vec<_>, Vec<_>) =
             facts.iter().map(|(then, now)| (sentence(then), sentence(now))).unzip();
-        let facts = if !facts.is_empty() {
+        let facts = if self.withholds_outcome() {
+            Err("Play on to see what it changed. Saying it now would give away an answer.")
+        } else if !facts.is_empty() {
             Ok((then.join(" "), now.join(" ")))
+        } else if self.live.is_some() && self.link.acts.is_empty() {
+            Err("Nothing has changed yet. Press a button under the scene to try it.")
         } else if self.live.is_some() {
             Err("The lab replayed your actions with the new setting. The scoreboard is the same.")
         } else if before.trace.digest() == self.trace.digest() {
@@ -95,7 +119,12 @@ impl Session {
             Err("The details differ, but the outcome of this run is the same.")
         };
         let undo = Link { run: None, ..before.link.clone() };
-        Some(Change { title: self.change_title(before), facts, undo })
+        let (typed, moved) = self.changed_settings(before);
+        let meaning = match typed[..] {
+            [param] => self.meaning(param),
+            _ => String::new(),
+        };
+        Some(Change { title: self.change_title(before, &typed, &moved), meaning, facts, undo })
     }
 
     /// Returns the figures on the scoreboard of the run before, if they differed at the time of
@@ -110,9 +139,16 @@ impl Session {
         pairs.map(was).collect()
     }
 
-    /// Whether this run lacks a promise that the default settings make.
+    /// Whether this run lacks a promise that the default settings make, or that the settings before
+    /// the latest change made.
     pub fn lacks_promise(&self) -> bool {
-        self.lacks_promise
+        let earlier = self.before().map_or(&[][..], |before| &before.trace.verdicts[..]);
+        let is_lost = |now: &Verdict| {
+            now.promised.is_err()
+                && now.when != "sometimes"
+                && earlier.iter().any(|then| then.name == now.name && then.promised.is_ok())
+        };
+        self.lacks_promise || self.trace.verdicts.iter().any(is_lost)
     }
 
     /// Names the settings in which the link query `query` differs from this run, as in "N = 3".
@@ -132,28 +168,44 @@ impl Session {
         (!all.is_empty()).then(|| listed(&all))
     }
 
-    fn change_title(&self, before: &Before) -> String {
+    /// Returns the settings that the learner changed, and those that moved with them.
+    fn changed_settings(&self, before: &Before) -> (Vec<&Param>, Vec<&Param>) {
         let values = &self.declared.values;
         let differs = |it: &&Param| before.values.get(it.name) != values.get(it.name);
         let changed = self.declared.params.iter().filter(differs);
         let changed = changed.filter(|it| it.applies(values) && it.applies(&before.values));
-        let (typed, moved): (Vec<&Param>, Vec<&Param>) = changed.partition(|it| {
+        changed.partition(|it| {
             let (then, now) = (before.link.param(it.name), self.link.param(it.name));
             // The link also drops a value that has become the default, or is out of range.
             then != now && now.is_none_or(|text| text == it.text(values.get(it.name)))
-        });
+        })
+    }
+
+    /// Turns the help of a setting into a sentence: "R sets how many answers a read waits for."
+    fn meaning(&self, param: &Param) -> String {
+        let (label, about) = (self.setting_label(param), param.about.trim_end_matches('.'));
+        match about.split_once(' ') {
+            Some((word @ ("How" | "Whether" | "What" | "Which" | "When" | "Where"), rest)) => {
+                format!("{label} sets {} {rest}.", word.to_ascii_lowercase())
+            }
+            _ if about.is_empty() => String::new(),
+            _ => format!("{about}."),
+        }
+    }
+
+    fn change_title(&self, before: &Before, typed: &[&Param], moved: &[&Param]) -> String {
         let moves = |params: &[&Param]| self.moves(params, &before.values);
         match (typed.is_empty(), moved.is_empty()) {
             (true, true) => "You changed a setting.".to_string(),
-            (true, false) => format!("You changed {}.", moves(&moved)),
-            (false, true) => format!("You changed {}.", moves(&typed)),
+            (true, false) => format!("You changed {}.", moves(moved)),
+            (false, true) => format!("You changed {}.", moves(typed)),
             (false, false) => {
-                format!("You changed {}. That moved {}.", moves(&typed), moves(&moved))
+                format!("You changed {}. That moved {}.", moves(typed), moves(moved))
             }
         }
     }
 
-    /// Lists changes, as in "W and R from 3 to 1".
+    /// Lists changes, as in "R and W from 3 to 1".
     fn moves(&self, params: &[&Param], before: &Values) -> String {
         let mut groups: Vec<(Vec<&str>, String)> = Vec::new();
         for param in params {

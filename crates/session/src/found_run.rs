@@ -7,7 +7,7 @@ use crate::lesson::text::capitalize;
 use crate::lesson::{AnyLesson, Group, Param};
 use crate::link::Link;
 use crate::link::intervention::split_time;
-use crate::live::{FaultName, FeedItem};
+use crate::live::{FaultName, FeedItem, Style};
 use crate::run::trace::{PropertyStatus, Verdict};
 use crate::sim::time::Time;
 use fault_search::{FOUND, faults_of, promised_by};
@@ -45,11 +45,14 @@ impl Session {
         both.is_some_and(|(clock, time)| clock.now == time.max(Time(1)))
     }
 
-    /// Names the search, and not the learner, as the author of the actions before the violation.
-    pub(super) fn credit_search(&self, mut items: Vec<FeedItem>) -> Vec<FeedItem> {
+    /// Takes the actions before the violation off the learner: a user made the requests, and the
+    /// lab made the faults.
+    pub(super) fn credit_others(&self, mut items: Vec<FeedItem>) -> Vec<FeedItem> {
         let Some(end) = self.found_time() else { return items };
         for item in items.iter_mut().filter(|it| it.time <= end && it.title.starts_with("You ")) {
-            item.title = item.title.replacen("You", "The search", 1).into();
+            let is_request = matches!(item.style, Style::Request | Style::Read);
+            let author = if is_request { "A user" } else { "The lab" };
+            item.title = item.title.replacen("You", author, 1).into();
         }
         items
     }

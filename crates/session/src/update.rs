@@ -94,7 +94,7 @@ impl Session {
             Action::Reset if self.exercise.is_some() => self.restarted(catalog),
             Action::SetParam(name, text) => {
                 let link = self.with_setting(name, text.as_deref());
-                self.rerun(catalog, link).with_change_from(self)
+                self.rerun(catalog, link).with_change_from(catalog, self)
             }
             Action::Switch(..)
             | Action::Insert(_)

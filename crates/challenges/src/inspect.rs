@@ -4,11 +4,17 @@
 use crate::challenge::Challenge;
 use crate::history::Violation;
 use crate::json;
+use crate::lesson::Shot;
 use crate::protocol::{Handled, Message, Note, Scripted, Trigger};
 use crate::run::Trace;
 use crate::run::trace::{PropertyStatus, RecordKind};
+use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Span, Time};
+use crate::texts::phrases::clock;
 use script::{Action, Error, ErrorKind};
+
+/// Maximum number of conflicting answers that are marked in the code.
+const ANSWERS_MAX: usize = 3;
 
 /// One call of a handler. Its texts may quote the learner's data, so show them as plain text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,22 +63,105 @@ pub fn handled(trace: &Trace, event: u32) -> Option<HandlerStep> {
     })?
 }
 
-/// Returns the first violation in `trace`. In a live run, it may lie ahead of the time shown.
-pub fn failure(trace: &Trace) -> Option<Failure> {
+/// Returns the first violation in `trace`, with its event.
+pub(crate) fn first_violation(trace: &Trace) -> Option<(u32, Violation)> {
+    let event = breaking_event(trace)?;
+    trace.with_shot::<Scripted, _>(event, |_, shot| {
+        Some((event, shot.world.history().violations.first()?.clone()))
+    })?
+}
+
+/// Returns the first event that breaks a guarantee.
+pub(crate) fn breaking_event(trace: &Trace) -> Option<u32> {
     let events = trace.verdicts.iter().filter_map(|verdict| match verdict.standing {
         PropertyStatus::Broken(event, _) => Some(event),
         _ => None,
     });
-    let event = events.min()?;
-    let (challenge, violation) = trace.with_shot::<Scripted, _>(event, |protocol, shot| {
-        Some((protocol.challenge, shot.world.history().violations.first()?.clone()))
-    })??;
+    events.min()
+}
+
+/// Returns the first violation in `trace`. In a live run, it may lie ahead of the time shown.
+pub fn failure(trace: &Trace) -> Option<Failure> {
+    let (event, violation) = first_violation(trace)?;
+    let challenge = trace.with_shot::<Scripted, _>(event, |protocol, _| protocol.challenge)?;
     let record = trace.record(event);
     let is_received = record.kind == RecordKind::Deliver
         && record.node.is_some_and(|node| !challenge.is_server(node));
     let decisive_event = record.cause.filter(|_| is_received).unwrap_or(event);
     let decisive_time = trace.record(decisive_event).time;
     Some(Failure { violation, event, decisive_event, decisive_time })
+}
+
+/// Returns the call that the verdict of `failure` is about, with its event. Its effects include the
+/// other answers in the verdict, each with its server and its time.
+pub fn blamed_step(trace: &Trace, failure: &Failure) -> Option<(u32, HandlerStep)> {
+    let (event, answers) = trace.with_shot::<Scripted, _>(failure.event, |protocol, shot| {
+        let answers = sent_answers(protocol.challenge, shot, &failure.violation);
+        (blamed_event(shot, failure, answers.last().map(|(event, ..)| *event)), answers)
+    })?;
+    let (event, mut step) = (event?, handled(trace, event?)?);
+    if answers.len() > 1 {
+        step.effects.retain(|(_, text)| answers.iter().all(|it| !it.2.starts_with(text)));
+        let skipped = answers.len().saturating_sub(ANSWERS_MAX);
+        step.effects.extend(answers.into_iter().skip(skipped).map(|(_, line, text)| (line, text)));
+    }
+    Some((event, step))
+}
+
+/// Chooses the call that sent the last of the conflicting answers. If no message broke the
+/// guarantee, it is the latest call at the blamed server, or for the unanswered request.
+fn blamed_event(shot: &Shot<'_, Scripted>, failure: &Failure, answer: Option<u32>) -> Option<u32> {
+    let (violation, trace) = (&failure.violation, shot.trace);
+    let mut calls = shot.notes().iter().rev().filter_map(|(event, node, note)| match note {
+        Note::Handled(call) => Some((*event, *node, call)),
+        _ => None,
+    });
+    if let Some(blamed) = violation.node {
+        return calls.find(|(_, node, call)| *node == blamed && !call.is_idle()).map(|it| it.0);
+    }
+    if trace.record(failure.event).message.is_some() {
+        return answer.max(sending_event(trace, failure.event));
+    }
+    let request = violation.exhibits.last()?.request?;
+    let is_request = |note: &Note| matches!(note, Note::Asked { id, .. } if *id == request);
+    let (asked, ..) = shot.notes().iter().find(|(.., note)| is_request(note))?;
+    let mut caused = vec![*asked];
+    for event in asked + 1..failure.event {
+        if trace.record(event).cause.is_some_and(|cause| caused.binary_search(&cause).is_ok()) {
+            caused.push(event);
+        }
+    }
+    calls.map(|(event, ..)| event).find(|event| caused.binary_search(event).is_ok())
+}
+
+/// Returns the event that first sent the message that arrives at `event`.
+fn sending_event(trace: &Trace, event: u32) -> Option<u32> {
+    let letter = &trace.letters[trace.record(event).message? as usize];
+    Some(letter.copy_of.map_or(letter, |original| &trace.letters[original as usize]).sent_by)
+}
+
+/// Returns the event, the line and the text of each answer in `violation`, in the order of sending.
+fn sent_answers(
+    challenge: Challenge,
+    shot: &Shot<'_, Scripted>,
+    violation: &Violation,
+) -> Vec<(u32, u32, String)> {
+    let (trace, notes) = (shot.trace, shot.notes());
+    let origin = |(arrival, client, note): &(u32, NodeId, Note)| {
+        let (Note::Answered { id, message } | Note::AnsweredAgain { id, message }) = note else {
+            return None;
+        };
+        let event = sending_event(trace, *arrival).filter(|_| violation.involves(*id))?;
+        let step = handled(trace, event)?;
+        let text = format!("Sent {message} to {}", challenge.name_of(*client));
+        let (line, _) = step.effects.iter().find(|(_, effect)| *effect == text)?;
+        let time = clock(trace.record(event).time);
+        Some((event, *line, format!("{text} ({}, at {time})", step.name)))
+    };
+    let mut answers: Vec<_> = notes.iter().filter_map(origin).collect();
+    sort_by_key(&mut answers, |(event, ..)| *event);
+    answers.dedup();
+    answers
 }
 
 /// Runs the top level of `source` on the first server, and returns its error.

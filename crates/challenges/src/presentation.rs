@@ -12,6 +12,7 @@ use crate::lesson::{
 use crate::protocol::{Command, HOP, Message, Node, Note, PATIENCE, Scripted, Trigger};
 use crate::requests::RequestKind;
 use crate::sim::{Delay, Event, Fault, Network, NodeId, Span, World};
+use crate::texts::phrases;
 use crate::{guarantees, json, links, scene};
 
 static STORYBOARD: Storyboard =
@@ -126,6 +127,10 @@ impl Lesson for Scripted {
             }
             _ => None,
         }
+    }
+
+    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
+        Some(phrases::message_title(self.challenge, message))
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

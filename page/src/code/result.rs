@@ -1,4 +1,4 @@
-//! The tab "What happened": the verdict, the tally of a test, and the run's requests and faults.
+//! The tab "What happened": the verdict, the tally of a test, and the run's events in order.
 
 use super::icons::{BOOK, HOURGLASS, outline};
 use super::outcome::{Finding, Outcome, Tried};
@@ -9,15 +9,16 @@ use crate::browser::window;
 use crate::free_play::icons::{glyph, tone};
 use crate::story::notices::notices;
 use crate::widgets::icon::icon;
+use crate::widgets::scroll::scroll_into_view;
 use challenges::check::{Cost, RUNS};
 use challenges::texts::card;
-use patternscope::lesson::with_thousands_separators;
-use patternscope::live::{self, FeedItem, duration};
+use patternscope::lesson::{sort_by_key, with_thousands_separators};
+use patternscope::live::{self, FeedItem, Style, duration};
 use patternscope::session::{Action, Span};
 use yew::prelude::*;
 
 /// Maximum number of entries in the feed.
-const ENTRIES_MAX: usize = 40;
+const ENTRIES_MAX: usize = 120;
 
 pub fn count(number: u32) -> String {
     with_thousands_separators(number as usize)
@@ -173,7 +174,7 @@ fn cost_table(costs: &[Cost]) -> Html {
     }
 }
 
-/// The requests and faults, newest first. A case lists them all, even while it replays.
+/// The events, oldest first. A case lists them all, even while it replays.
 fn feed(view: &View) -> Html {
     let session = &view.panel.session;
     let (Some(run), Some(clock)) = (session.trace.live(), session.live) else { return html! {} };
@@ -188,7 +189,13 @@ fn feed(view: &View) -> Html {
     };
     let mut items = run.journal.feed_at(session.trace.event_at(end), end, ENTRIES_MAX);
     items.retain(|item| !is_case || item.id > 0);
-    let current = items.iter().find(|item| is_case && item.time <= clock.now).map(|item| item.id);
+    items.reverse();
+    if is_case {
+        // A test sets up the fault of a message just before the step that sends it.
+        let rank = |style| [Style::Split, Style::Incident].iter().position(|it| *it == style);
+        sort_by_key(&mut items, |item| (item.time, rank(item.style)));
+    }
+    let current = items.iter().rfind(|item| item.time <= clock.now).map(|item| item.id);
     let entry = |item: &FeedItem| {
         let title = match item.title.strip_prefix("You ").filter(|_| is_case) {
             Some(rest) => format!("The test {rest}"),
@@ -212,15 +219,31 @@ fn feed(view: &View) -> Html {
         }
     };
     html! {
-        <div>
+        <div class="write-feed">
             if let Outcome::Failed(Finding { size: Some((requests, faults)), .. }) = view.outcome {
                 <h3>{ "The run, shortened" }<span>
                     { format!("{}, {}", counted(requests, "request"), counted(faults, "fault")) }
                 </span></h3>
             }
             <ol class="live-feed" data-test="feed">{ for items.iter().map(entry) }</ol>
+            <Follow {current} count={items.len()} />
         </div>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct FollowProps {
+    current: Option<u32>,
+    count: usize,
+}
+
+/// Keeps the feed's current entry in view, with room for the next one.
+#[component]
+fn Follow(FollowProps { current, count }: &FollowProps) -> Html {
+    use_effect_with((*current, *count), |_| {
+        scroll_into_view(".write-feed [aria-current]", (0.0, 90.0));
+    });
+    html! {}
 }
 
 fn counted(number: u32, noun: &str) -> String {

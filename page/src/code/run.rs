@@ -14,7 +14,7 @@ use crate::stage::scene::Fitted;
 use crate::widgets::icon::icon;
 use challenges::guarantees::NO_ERROR;
 use challenges::scene::{frame, show_server};
-use challenges::{HandlerStep, challenge_of, handled};
+use challenges::{Failure, HandlerStep, blamed_step, challenge_of, handled};
 use patternscope::draw::{Rect, Room, Scene};
 use patternscope::live::{Style, duration};
 use patternscope::run::Trace;
@@ -48,11 +48,16 @@ pub struct Step {
     pub call: HandlerStep,
 }
 
-/// Returns the latest call at or before the cursor.
+/// Returns the latest call at or before the cursor. At a failure, returns the call that its verdict
+/// is about.
 #[hook]
-pub fn use_step(session: &Session) -> Rc<Option<Step>> {
-    use_memo((ByAddress(session.trace.clone()), session.cursor), |(_, cursor)| {
-        first_step(session, (0..=*cursor).rev())
+pub fn use_step(session: &Session, failure: &Rc<Option<Failure>>) -> Rc<Option<Step>> {
+    use_memo((ByAddress(session.trace.clone()), session.cursor), |(trace, cursor)| {
+        let shown =
+            (**failure).as_ref().filter(|it| [it.decisive_event, it.event].contains(cursor));
+        let blamed = shown.and_then(|failure| blamed_step(&trace.0, failure));
+        let blamed = blamed.map(|(event, call)| Step { event, call });
+        blamed.or_else(|| first_step(session, (0..=*cursor).rev()))
     })
 }
 
@@ -134,6 +139,7 @@ pub fn RunColumn(Props { view, run, clock }: &Props) -> Html {
 fn status(view: &View) -> Html {
     let session = &view.panel.session;
     let at_failure = view.failure.as_ref().filter(|it| it.decisive_event == session.cursor);
+    let pause = at_failure.map(pause_text).unwrap_or_default();
     let (class, mark, text) = match at_failure.filter(|_| !session.playing) {
         _ if view.is_edited() => {
             ("tone-warn", Some("pencil"), "This run used your code before the edit.")
@@ -141,10 +147,7 @@ fn status(view: &View) -> Html {
         Some(it) if it.violation.guarantee == NO_ERROR => {
             ("tone-bad", Some("cross"), "The run stopped at the error.")
         }
-        Some(it) if it.decisive_event != it.event => {
-            ("tone-bad", Some("cross"), "Paused at the step that gave the wrong answer")
-        }
-        Some(_) => ("tone-bad", Some("cross"), "Paused where the guarantee broke"),
+        Some(_) => ("tone-bad", Some("cross"), pause.as_str()),
         None if view.outcome == Outcome::CasePasses => {
             ("tone-good", Some("check"), "No guarantee broke in this run")
         }
@@ -156,12 +159,24 @@ fn status(view: &View) -> Html {
     html! { <p {class} data-test="run-status">{ for mark.map(icon) }<span>{ text }</span></p> }
 }
 
+/// Relates the time on the clock to the time in the verdict.
+fn pause_text(failure: &Failure) -> String {
+    let [now, found] =
+        [failure.decisive_time, failure.violation.time].map(|it| duration(Span(it.0)));
+    if failure.decisive_event == failure.event {
+        format!("Paused at {now}, when the guarantee broke")
+    } else {
+        format!("Paused at {now}. The red message arrives at {found}.")
+    }
+}
+
 /// The strip with the latest call, and the buttons that go to the previous and the next one.
 fn strip(view: &View) -> Html {
     let (session, step) = (&view.panel.session, (*view.step).as_ref());
     let earlier = step.map_or(0, |step| step.event + u32::from(step.event < session.cursor));
     let back = go_to_step(view, (0..earlier).rev());
     let on = go_to_step(view, session.cursor + 1..=session.trace.last());
+    let time = step.map(|it| duration(Span(session.trace.record(it.event).time.0)));
     let has_error = step.is_some_and(|step| step.call.error.is_some());
     html! {
         <div class={classes!("write-step", if has_error { "is-incident" } else { "is-request" })}
@@ -171,7 +186,7 @@ fn strip(view: &View) -> Html {
                 { step.map_or_else(|| html! { <p class="soft">{ "No handler has run yet." }</p> },
                     |step| describe(view, &step.call)) }
             </div>
-            <time>{ step.map(|it| duration(Span(session.trace.record(it.event).time.0))) }</time>
+            <time>{ time.map(|time| format!("ran at {time}")) }</time>
             <button class="button square" aria-label="Previous handler" data-test="step-back"
                 aria-disabled={(earlier == 0).to_string()} onclick={back}>{ outline(LEFT) }</button>
             <button class="button square" aria-label="Next handler" data-test="step-on"

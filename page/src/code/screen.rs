@@ -154,7 +154,7 @@ pub fn Screen(run: &Run) -> Html {
     let (side, tab, target) =
         (use_state_eq(|| Tab::Task), use_state_eq(|| Tab::Task), use_state(|| None));
     let (draft, tester) = (use_draft(challenge, &running), use_tester());
-    let (playback, step) = (use_playback(run, &failure), use_step(session));
+    let (playback, step) = (use_playback(run, &failure), use_step(session, &failure));
     let controls = Controls {
         side: side.setter(),
         tab: tab.setter(),

@@ -1,21 +1,19 @@
-//! Writes the feed of a challenge. It lists only requests and faults: each request with its answer,
-//! and each fault with the messages that it affected.
+//! Writes the feed of a challenge. Each request, retry, answer, fault and lost message gets an entry
+//! at its own time. `calls.rs` adds the calls of the learner's code.
 
+use super::calls::Calls;
 use crate::challenge::Challenge;
-use crate::history::Request;
 use crate::kit::words::listed;
 use crate::lesson::Moment;
-use crate::live::{EntryId, Journal, duration};
+use crate::live::{EntryId, Journal, Style, duration};
 use crate::protocol::{Message, Note, Scripted};
-use crate::scene::values::cut;
+use crate::scene::values::{cut, shortened};
 use crate::sim::simulation::Envelope;
-use crate::sim::{
-    Event, Fault, Intervention, MessageFault, MessageName, NodeId, Outcome, Span, Status,
-};
-use crate::texts::phrases::{fill, phrases};
+use crate::sim::{Event, Fault, Intervention, MessageFault, MessageName, NodeId, Outcome, Status};
+use crate::texts::phrases::{answer, clock, fill, phrases};
 
-/// Maximum number of lost messages that are listed under one fault.
-const LOSSES_MAX: u8 = 2;
+/// Maximum number of lost messages that are listed for one fault after each action.
+const LOSSES_MAX: usize = 2;
 /// Maximum number of characters of a message in a sentence.
 const MESSAGE_MAX: usize = 60;
 
@@ -24,12 +22,15 @@ const MESSAGE_MAX: usize = 60;
 pub(super) struct Feed {
     /// The unanswered requests, by id. Traffic's requests have no entries.
     requests: Vec<(u32, EntryId)>,
+    /// The ids of all requests that have an entry.
+    listed: Vec<u32>,
+    calls: Calls,
     /// The faults of messages that have not been sent yet.
-    awaited: Vec<(MessageName, EntryId)>,
+    awaited: Vec<(MessageName, (EntryId, MessageFault))>,
     /// The servers that will crash while they send.
     doomed: Vec<(NodeId, EntryId)>,
-    /// The latest crash of each server and the latest split (`None`), with their listed losses.
-    outages: Vec<(Option<NodeId>, EntryId, u8)>,
+    /// The cause of each loss that was listed since the last action: a crashed server, or a split.
+    losses: Vec<Option<NodeId>>,
     /// Number of violations that have been reported.
     violations: usize,
     is_unjudged: bool,
@@ -60,7 +61,7 @@ fn brief(message: &Message) -> String {
 }
 
 /// Removes the entry with this key from `entries`, and returns it.
-fn take<K: PartialEq>(entries: &mut Vec<(K, EntryId)>, key: &K) -> Option<EntryId> {
+fn take<K: PartialEq, V>(entries: &mut Vec<(K, V)>, key: &K) -> Option<V> {
     let index = entries.iter().position(|(other, _)| other == key)?;
     Some(entries.remove(index).1)
 }
@@ -69,22 +70,26 @@ impl Feed {
     pub(super) fn observe(&mut self, moment: &Moment<'_, Scripted>, journal: &mut Journal) {
         let step = moment.step;
         let flight = step.flight.map(|index| &moment.flights[index as usize]);
+        if journal.action().is_some() {
+            self.losses.clear();
+            self.calls.on_action();
+        }
         match (&step.event, step.fate, step.applied.outcome) {
             (Some(Event::Fault(fault)), _, Outcome::Done) => self.on_fault(fault, journal),
             (_, Some((_, fate)), Outcome::Done | Outcome::Lost(_)) if flight.is_some() => {
                 let sentence = flight.map(|flight| describe_fate(&flight.message, fate));
                 journal.tell(journal.action(), &sentence.unwrap_or_default());
             }
-            (_, Some((name, _)), Outcome::Done) => {
-                self.awaited.extend(journal.action().map(|entry| (name, entry)));
+            (_, Some((name, fate)), Outcome::Done) => {
+                self.awaited.extend(journal.action().map(|entry| (name, (entry, fate))));
                 journal.pend(journal.action(), "Not sent");
             }
             (_, None, Outcome::Lost(_)) => self.on_loss(moment, flight, journal),
             _ => {}
         }
         for sent in step.sent.iter().map(|index| &moment.flights[*index as usize]) {
-            while let Some(entry) = take(&mut self.awaited, &sent.name) {
-                journal.tell(entry, &format!("It was {}.", brief(&sent.message)));
+            while let Some((entry, fate)) = take(&mut self.awaited, &sent.name) {
+                journal.tell(entry, &describe_fate(&sent.message, fate));
             }
         }
         for (node, note) in moment.notes() {
@@ -110,17 +115,9 @@ impl Feed {
             Fault::Disk(..) => "Nothing changes, because a disk write takes no time here.",
         };
         journal.tell(entry, sentence);
-        if matches!(fault, Fault::Crash(_) | Fault::Cut(_)) {
-            self.begin_outage(fault.node(), entry);
-        }
     }
 
-    fn begin_outage(&mut self, node: Option<NodeId>, entry: EntryId) {
-        self.outages.retain(|(other, ..)| *other != node);
-        self.outages.push((node, entry, 0));
-    }
-
-    /// Lists a lost message under the crash or the split that caused the loss.
+    /// Lists a message that a crash or a split has cost.
     fn on_loss(
         &mut self,
         moment: &Moment<'_, Scripted>,
@@ -133,11 +130,12 @@ impl Feed {
             _ if !moment.world.reaches(name.from, name.to) => None,
             _ => return,
         };
-        let mut outages = self.outages.iter_mut();
-        if let Some((_, entry, losses)) = outages.find(|it| it.0 == cause && it.2 < LOSSES_MAX) {
-            *losses += 1;
+        if self.losses.iter().filter(|other| **other == cause).count() < LOSSES_MAX {
+            self.losses.push(cause);
             let [from, to] = [name.from, name.to].map(|it| moment.protocol.challenge.name_of(it));
-            journal.tell(*entry, &format!("{to} missed {} from {from}.", message.kind));
+            let title = format!("{to} missed {} from {from}.", message.kind);
+            let entry = journal.step(Style::Split, &title);
+            journal.tell(entry, cause.map_or("The network was split.", |_| "It was down."));
         }
     }
 
@@ -147,35 +145,50 @@ impl Feed {
         (node, note): (NodeId, &Note),
         journal: &mut Journal,
     ) {
-        let history = moment.world.history();
+        let (challenge, now) = (moment.protocol.challenge, clock(moment.step.time));
+        let name = challenge.name_of(node);
         match note {
+            Note::Booted { .. } => self.calls.on_boot(moment.protocol, node),
             Note::Asked { id, .. } => {
                 self.requests.extend(journal.action().map(|entry| (*id, entry)));
+                self.listed.extend(journal.action().map(|_| *id));
                 journal.pend(journal.action(), "No answer");
             }
-            Note::Retried(id) => {
-                let entry = self.requests.iter().find(|(other, _)| other == id).map(|it| it.1);
-                journal.tell(entry, "No answer came, so the phone sent it again.");
-                journal.pend(entry, "No answer");
+            Note::Retried(id) if self.listed.contains(id) => {
+                journal.step(Style::Request, &format!("{name} had no answer, and retried."));
             }
-            Note::Answered { id, message } => {
-                let wait = |request: &Request| moment.step.time.since(request.began);
-                let wait = duration(history.request(*id).map_or(Span(0), wait));
-                let sentence = if message.is_refusal() {
-                    format!("It was refused after {wait}.")
-                } else {
-                    format!("The answer was {}, after {wait}.", brief(message))
-                };
-                journal.tell(take(&mut self.requests, id), &sentence);
+            Note::Answered { id, message } | Note::AnsweredAgain { id, message }
+                if self.listed.contains(id) =>
+            {
+                journal.tell(take(&mut self.requests, id), &format!("Answered at {now}."));
+                let verb = if matches!(note, Note::Answered { .. }) { "got" } else { "also got" };
+                let title = format!("{name} {verb} {}.", answer(challenge, message));
+                let entry = journal.step(Style::Read, &title);
+                if let Some(index) = moment.step.flight {
+                    let Envelope { name, sent, .. } = &moment.flights[index as usize];
+                    let server = challenge.name_of(name.from);
+                    journal.tell(entry, &format!("{server} sent it at {}.", clock(*sent)));
+                }
             }
-            Note::TimedOut(id) => {
-                let sentence = "No answer came within 1\u{a0}s, so the outcome is unknown.";
-                journal.tell(take(&mut self.requests, id), sentence);
+            Note::TimedOut(id) if self.listed.contains(id) => {
+                journal.tell(take(&mut self.requests, id), "It was not answered in time.");
+                let entry = journal.step(Style::Request, &format!("{name} stopped waiting."));
+                journal.tell(entry, "No answer came within 1\u{a0}s, so the outcome is unknown.");
             }
-            Note::Handled(_) if moment.world.slot(node).status == Status::Down => {
-                let Some(entry) = take(&mut self.doomed, &node) else { return };
-                journal.tell(entry, "It saved its disk, and crashed before it could send more.");
-                self.begin_outage(Some(node), entry);
+            Note::Stored { by, prices } if !journal.switches_at(moment.step.time)[0] => {
+                let title = format!("The store accepted a write from {}.", challenge.name_of(*by));
+                let entry = journal.step(Style::Notice, &title);
+                journal.tell(entry, &format!("Prices: {}.", shortened(prices, MESSAGE_MAX)));
+            }
+            Note::Handled(call) => {
+                self.calls.on_call(moment, (node, call), &self.listed, journal);
+                if moment.world.slot(node).status == Status::Down
+                    && let Some(entry) = take(&mut self.doomed, &node)
+                {
+                    journal.tell(entry, &format!("It crashed at {now}."));
+                    let entry = journal.step(Style::Crash, &format!("{name} crashed."));
+                    journal.tell(entry, "It saved its disk, but could not send more.");
+                }
             }
             _ => {}
         }
@@ -199,7 +212,7 @@ impl Feed {
 fn describe_fate(message: &Message, fate: MessageFault) -> String {
     match fate {
         MessageFault::Delay(wait) => {
-            format!("{} arrives {} later.", brief(message), duration(wait))
+            format!("It was {}, and arrives {} late.", brief(message), duration(wait))
         }
         _ => format!("It was {}.", brief(message)),
     }

@@ -2,6 +2,7 @@
 //! the feed in `feed.rs`. Every fault that they make lies within the challenge's assumptions.
 
 mod buttons;
+mod calls;
 mod feed;
 #[cfg(test)]
 pub(crate) mod tests;

@@ -78,8 +78,12 @@ fn the_buttons_make_the_starter_charge_twice() {
     let mut game = Game::with_starter(Challenge::ChargeOnce);
     let feed = game.press("lose").press("pay").wait(300).press("total").wait(30).feed();
     let has = |text: &str| feed.iter().flatten().any(|line| line.contains(text));
-    assert!(has("It was pay_ok {receipt: 1}") && has("total_ok {total: 80}"), "{feed:#?}");
+    assert!(has("It was pay_ok {receipt: 1}") && has("got total $80"), "{feed:#?}");
     assert!(crate::failure(&game.trace).is_some());
+    let lines: Vec<&String> = feed.iter().rev().flatten().collect();
+    let steps = ["total 0 → 40", "retried", "again", "total 40 → 80", "got receipt 2", "got total"];
+    let places = steps.map(|text| lines.iter().position(|line| line.contains(text)));
+    assert!(places[0].is_some() && places.is_sorted(), "{lines:#?}");
 }
 
 #[test]
@@ -87,7 +91,8 @@ fn a_crash_and_a_split_list_the_messages_that_they_cost() {
     for fault in ["crash.C", "split.C"] {
         let feed =
             Game::with_starter(Challenge::LikeCounter).act(fault).press("like").wait(40).feed();
-        assert!(feed[1].contains(&"Server C missed liked from Server A.".to_string()), "{feed:#?}");
+        let is_loss = |lines: &Vec<String>| lines[0] == "Server C missed liked from Server A.";
+        assert!(feed.iter().any(is_loss), "{feed:#?}");
     }
 }
 

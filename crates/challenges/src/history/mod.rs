@@ -166,7 +166,7 @@ impl History {
     }
 }
 
-fn outcome_of(answer: &Message) -> Outcome {
+pub(crate) fn outcome_of(answer: &Message) -> Outcome {
     if answer.is_refusal() {
         Outcome::Refused
     } else {

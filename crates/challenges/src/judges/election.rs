@@ -5,6 +5,7 @@ use crate::challenge::Challenge::Election;
 use crate::guarantees::{ELECTS, ONE_LEADER, TERMS_GROW};
 use crate::history::{Exhibit, History, Violation};
 use crate::sim::{NodeId, SortedMap, Span, Status, Time};
+use crate::texts::phrases::clock;
 
 /// How long all controllers must have named the leader by the end of the grace period.
 const STABLE: Span = Span::ms(500);
@@ -30,7 +31,7 @@ impl Terms {
             && before > term
         {
             let shown =
-                |(term, time): (i64, Time)| exhibit(time, node, "had term", term.to_string());
+                |(term, time): (i64, Time)| exhibit(time, node, "had", format!("term {term}"));
             let text = "A controller that goes back to an old term can vote in it again.";
             let violation = Violation::new(TERMS_GROW, "A term fell", text);
             return Err(violation.showing([(before, then), (term, now)].map(shown)).at(node));
@@ -74,10 +75,12 @@ pub(super) fn agreement(history: &History) -> Ruling {
 }
 
 fn naming(time: Time, node: NodeId, leader: Option<NodeId>) -> Exhibit {
-    let value = leader.map_or("null".to_string(), |it| format!("\"{}\"", Election.code(it)));
+    let value =
+        leader.map_or("no leader".to_string(), |it| format!("leader {}", Election.code(it)));
     exhibit(time, node, "named", value)
 }
 
 fn exhibit(time: Time, node: NodeId, verb: &str, value: String) -> Exhibit {
-    Exhibit { label: format!("At {time}, {} {verb}", Election.name_of(node)), value, request: None }
+    let label = format!("At {}, {} {verb}", clock(time), Election.name_of(node));
+    Exhibit { label, value, request: None }
 }

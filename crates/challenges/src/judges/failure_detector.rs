@@ -4,8 +4,9 @@
 use super::Ruling;
 use crate::guarantees::{ACCURATE, COMPLETE};
 use crate::history::{Exhibit, History, Violation};
-use crate::json::show;
+use crate::kit::words::listed;
 use crate::sim::{NodeId, Status, Time};
+use crate::texts::phrases::clock;
 
 pub(super) fn suspicions(history: &History) -> Ruling {
     let (challenge, faults) = (history.challenge, &history.faults);
@@ -38,7 +39,7 @@ pub(super) fn suspicions(history: &History) -> Ruling {
 }
 
 fn status_of(history: &History, server: NodeId) -> Exhibit {
-    let since = history.faults.changed(server).map_or("the start".to_string(), |it| it.to_string());
+    let since = history.faults.changed(server).map_or("the start".to_string(), clock);
     let label = format!("Since {since}, {} was", history.challenge.name_of(server));
     let value = if history.faults.status(server) == Status::Up { "running" } else { "down" };
     Exhibit { label, value: value.to_string(), request: None }
@@ -46,7 +47,8 @@ fn status_of(history: &History, server: NodeId) -> Exhibit {
 
 fn list_of(history: &History, observer: NodeId, suspects: &[NodeId]) -> Exhibit {
     let challenge = history.challenge;
-    let label = format!("At {}, {} suspected", history.now, challenge.name_of(observer));
-    let value = show(&suspects.iter().map(|node| challenge.code(*node)).collect());
+    let label = format!("At {}, {} suspected", clock(history.now), challenge.name_of(observer));
+    let names: Vec<&str> = suspects.iter().map(|node| challenge.name_of(*node)).collect();
+    let value = if names.is_empty() { "no server".to_string() } else { listed(&names) };
     Exhibit { label, value, request: None }
 }

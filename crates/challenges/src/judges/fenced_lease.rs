@@ -5,6 +5,7 @@ use crate::guarantees::{ONLY_GROWS, PRICE_KEPT, PRICED_ONCE};
 use crate::history::{Exhibit, History, Outcome, Request, Violation};
 use crate::json::show;
 use crate::sim::NodeId;
+use crate::texts::phrases::clock;
 use serde_json::Value;
 
 /// Judges a write that is about to replace the store's prices.
@@ -18,7 +19,7 @@ pub(crate) fn stored(history: &History, worker: NodeId, written: &Value) -> Ruli
         let text = format!("The history that {worker} wrote does not begin with the stored one.");
         Violation::new(ONLY_GROWS, "A write erased a price", &text)
     } else if let Some(price) = first_repeat(prices) {
-        let text = format!("The price {} was sent only once.", show(price));
+        let text = format!("The price ${} was sent only once.", show(price));
         Violation::new(PRICED_ONCE, "A price was added twice", &text)
     } else if let Some(price) = prices.iter().find(|price| !is_real(price)) {
         let text = format!("No accepted request has the price {}.", show(price));
@@ -26,7 +27,7 @@ pub(crate) fn stored(history: &History, worker: NodeId, written: &Value) -> Ruli
     } else {
         return Ok(());
     };
-    let label = format!("At {}, {worker} wrote", history.now);
+    let label = format!("At {}, {worker} wrote the prices", clock(history.now));
     Err(violation
         .showing([in_store(history), Exhibit { label, value: show(written), request: None }]))
 }
@@ -60,5 +61,9 @@ fn is_stored(history: &History, record: &Request) -> bool {
 }
 
 fn in_store(history: &History) -> Exhibit {
-    Exhibit { label: "The store held".to_string(), value: show(&history.prices), request: None }
+    Exhibit {
+        label: "The store held the prices".to_string(),
+        value: show(&history.prices),
+        request: None,
+    }
 }

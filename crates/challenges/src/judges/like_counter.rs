@@ -13,9 +13,7 @@ pub(super) fn safety(history: &History, request: &Request) -> Ruling {
     if count > sent.into() {
         let text = format!("{server} shows more likes than there are.");
         let violation = Violation::new(NO_EXTRA, "A count is too high", &text);
-        return Err(
-            violation.showing([tally("Sent by then, unless refused", sent), shown(request)])
-        );
+        return Err(violation.showing([tally("The clients had sent", sent), shown(request)]));
     }
     let is_own = |it: &Request| it.server == request.server && it.precedes(request);
     let is_higher = |it: &Request| it.answer("count").and_then(Value::as_i64) > Some(count);

@@ -26,6 +26,7 @@ use crate::challenge::Challenge;
 use crate::guarantees::WELL_FORMED;
 use crate::history::{Exhibit, History, Outcome, Request, Violation};
 use crate::json;
+use crate::texts::phrases::{clock, quantity};
 use serde_json::Value;
 
 pub(crate) type Ruling = Result<(), Violation>;
@@ -182,15 +183,16 @@ fn server_of(history: &History, request: &Request) -> &'static str {
 }
 
 fn label(history: &History, request: &Request, verb: &str) -> String {
-    let time = request.ended.unwrap_or(request.began);
+    let time = clock(request.ended.unwrap_or(request.began));
     format!("At {time}, {} {verb}", history.challenge.name_of(request.client))
 }
 
 /// Returns the exhibit of a field of an answer.
 fn got(history: &History, request: &Request, name: &str) -> Exhibit {
-    let value = match request.outcome {
-        Outcome::Refused => "a refusal".to_string(),
-        _ => request.answer(name).map_or_else(|| format!("no {name}"), json::show),
+    let value = match (&request.outcome, request.answer(name)) {
+        (Outcome::Refused, _) => "a refusal".to_string(),
+        (_, Some(value)) => quantity(history.challenge, name, value),
+        (_, None) => format!("no {name}"),
     };
     Exhibit { label: label(history, request, "got"), value, request: Some(request.id) }
 }
@@ -202,7 +204,7 @@ fn asked(history: &History, request: &Request) -> Exhibit {
         fields => format!("{} {fields}", request.kind),
     };
     let client = history.challenge.name_of(request.client);
-    let label = format!("At {}, {client} sent", request.began);
+    let label = format!("At {}, {client} sent", clock(request.began));
     Exhibit { label, value, request: Some(request.id) }
 }
 

@@ -1,11 +1,12 @@
 //! Decides whether a request that was refused or not answered had to succeed.
 
-use super::{Ruling, asked, label, server_of, transfer};
+use super::{Ruling, asked, got, server_of, transfer};
 use crate::challenge::Challenge;
 use crate::guarantees::ANSWERS;
 use crate::history::{Exhibit, History, Outcome, Request, Violation};
 use crate::protocol::{PATIENCE, PROMPT};
 use crate::sim::{Span, Status};
+use crate::texts::phrases::clock;
 
 /// A request is alone if no other is sent within this time of it.
 const ALONE: Span = Span::ms(250);
@@ -72,12 +73,13 @@ fn is_easy(history: &History, request: &Request) -> bool {
 
 fn violation(history: &History, request: &Request, text: &str, deadline: Span) -> Violation {
     let server = server_of(history, request);
-    let (title, label, value) = if request.outcome == Outcome::Refused {
-        (format!("{server} refused a request"), label(history, request, "got"), "a refusal")
+    let (title, outcome) = if request.outcome == Outcome::Refused {
+        (format!("{server} refused a request"), got(history, request, ""))
     } else {
         let client = history.challenge.name_of(request.client);
-        (format!("{server} did not answer"), format!("After {deadline}, {client} had"), "no answer")
+        let label = format!("At {}, {client} had", clock(history.now));
+        let value = format!("no answer after {deadline}");
+        (format!("{server} did not answer"), Exhibit { label, value, request: Some(request.id) })
     };
-    let outcome = Exhibit { label, value: value.to_string(), request: Some(request.id) };
     Violation::new(ANSWERS, &title, text).showing([asked(history, request), outcome])
 }

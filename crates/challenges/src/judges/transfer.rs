@@ -125,7 +125,8 @@ fn explain(history: &History, mut proof: Vec<&Request>) -> Violation {
     };
     let exhibit = |request: &Request| match (is_transfer(request), request.is_confirmed()) {
         (false, _) => {
-            let label = label(history, request, &format!("saw at {}", server_of(history, request)));
+            let label =
+                label(history, request, &format!("got from {}", server_of(history, request)));
             Exhibit { label, ..got(history, request, "balance") }
         }
         (true, true) => confirmed(history, request),

@@ -7,6 +7,7 @@ use crate::guarantees::WELL_FORMED;
 use crate::history::{Exhibit, Violation};
 use crate::json;
 use crate::sim::{NodeId, SortedMap, Time};
+use crate::texts::phrases::clock;
 use script::Step;
 use serde_json::Value;
 
@@ -39,8 +40,9 @@ impl Watch {
         let memory = json::parse(&step.memory);
         let node = |code: &Value| challenge.servers().find(|it| *code == challenge.code(*it));
         let malformed = |path: &str, value: Option<&Value>, form: &str| {
-            let label = format!("At {now}, {} had", challenge.name_of(server));
-            let value = value.map_or_else(|| format!("no {path}"), json::show);
+            let label = format!("At {}, {} had", clock(now), challenge.name_of(server));
+            let value = value
+                .map_or_else(|| format!("no {path}"), |it| format!("{path} = {}", json::show(it)));
             let text = format!("The lab watches {path}, which must be {form}.");
             let violation =
                 Violation::new(WELL_FORMED, "A watched value has the wrong form", &text);

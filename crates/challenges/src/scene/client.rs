@@ -1,4 +1,5 @@
-//! Draws a client as a person, with a speech bubble about the latest request.
+//! Draws a client as a person, with a speech bubble about the latest request. At a failure,
+//! the bubble has the answers that the verdict names.
 
 use super::SceneContext;
 use super::layout::Place;
@@ -6,7 +7,8 @@ use super::values::cut_to_width;
 use crate::challenge::Challenge;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Rect, Sign, text};
-use crate::history::{Outcome, Request};
+use crate::history::{Outcome, Request, outcome_of};
+use crate::protocol::Note;
 use crate::sim::NodeId;
 use crate::texts::phrases::{fill, phrases};
 
@@ -25,10 +27,32 @@ pub(super) fn requests<'c>(
 ) -> impl Iterator<Item = &'c Request> + use<'c> {
     let history = ctx.shot.world.history();
     let own = history.requests.iter().rev().filter(move |request| request.client == id);
-    // The run may go on after the violation, and so do the bubbles.
-    let violation = history.violations.first().filter(|it| it.time == history.now);
-    let involved = own.clone().position(|it| violation.is_some_and(|found| found.involves(it.id)));
+    let involved = own.clone().position(|request| is_involved(ctx, request));
     own.skip(involved.unwrap_or(0))
+}
+
+fn is_involved(ctx: &SceneContext<'_>, request: &Request) -> bool {
+    ctx.violation.as_ref().is_some_and(|violation| violation.involves(request.id))
+}
+
+/// Returns the request that a bubble is about, and an earlier one to compare it with.
+fn topics(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Request, Option<Request>)> {
+    let mut own = requests(ctx, id);
+    let latest = own.next()?;
+    if !is_involved(ctx, latest) {
+        let previous = own.next().filter(|it| it.is_confirmed() && latest.outcome == Outcome::Open);
+        return Some((latest.clone(), previous.cloned()));
+    }
+    let again = ctx.shot.notes().iter().rev().find_map(|(.., note)| match note {
+        Note::AnsweredAgain { id, message } if *id == latest.id => {
+            Some(outcome_of(message)).filter(|outcome| *outcome != latest.outcome)
+        }
+        _ => None,
+    });
+    Some(match again {
+        Some(outcome) => (Request { outcome, ..latest.clone() }, Some(latest.clone())),
+        None => (latest.clone(), own.find(|it| is_involved(ctx, it)).cloned()),
+    })
 }
 
 fn words(request: &Request, columns: usize) -> String {
@@ -44,7 +68,9 @@ fn words(request: &Request, columns: usize) -> String {
 
 /// Returns a sentence with the client's words, if it has made a request.
 pub(super) fn summary(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
-    let words = words(requests(ctx, id).next()?, VALUE_MAX).replace('\n', " ");
+    let (latest, earlier) = topics(ctx, id)?;
+    let all: Vec<_> = earlier.iter().chain([&latest]).map(|it| words(it, VALUE_MAX)).collect();
+    let words = all.join(" ").replace('\n', " ");
     Some(format!("{} says: {words}", ctx.challenge.name_of(id)))
 }
 
@@ -70,12 +96,12 @@ pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
         person.opacity = 0.4;
     }
     let (key, space) = (format!("speech-{index}"), ctx.layout.speech(index));
-    let speech = latest.map(|latest| {
+    let speech = topics(ctx, id).map(|(latest, earlier)| {
         if space.width < BUBBLE_MIN {
             let badge = Rect::around(feet.offset(36.0, -38.0), 20.0, 20.0);
             return Item::new(key, badge).shape(sign.shape(badge.center(), color, 1.0));
         }
-        let lines = lines(latest, requests(ctx, id).nth(1), space.width - 14.0);
+        let lines = lines(&latest, earlier.as_ref(), space.width - 14.0);
         let widest = lines.iter().map(|line| text::width(line, SIZE)).fold(0.0, f64::max);
         let width = (widest + 24.0).min(space.width);
         let (x, tail) = if ctx.layout.faces_left(index) {
@@ -88,15 +114,14 @@ pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
     [person].into_iter().chain(speech.map(|speech| speech.part_of(id))).collect()
 }
 
-/// Returns the lines of a bubble. While a request is open, the previous answer stays if it fits.
+/// Returns the lines of a bubble. The words about the `previous` request come first if they fit.
 fn lines(latest: &Request, previous: Option<&Request>, width: f64) -> Vec<String> {
     let wrapped = |request| {
         let columns = ((width / 8.0) as usize).min(VALUE_MAX);
         text::wrap(&words(request, columns), SIZE, width)
     };
     let own = wrapped(latest);
-    let previous = previous.filter(|it| it.is_confirmed() && latest.outcome == Outcome::Open);
-    let earlier = previous.map(wrapped).filter(|earlier| earlier.len() + own.len() == 2);
+    let earlier = previous.map(wrapped).filter(|earlier| earlier.len() + own.len() <= 3);
     let all = earlier.into_iter().flatten().chain(own).take(3);
     all.map(|line| cut_to_width(&line, SIZE, width)).collect()
 }

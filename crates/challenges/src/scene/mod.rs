@@ -16,8 +16,10 @@ pub(crate) mod values;
 use crate::challenge::Challenge;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Item, Rect, Room, Scene, Shape, things};
+use crate::history::Violation;
+use crate::inspect::{breaking_event, first_violation};
 use crate::lesson::Shot;
-use crate::protocol::{Node, Note, Scripted};
+use crate::protocol::{HOP, Node, Note, Scripted};
 use crate::run::Trace;
 use crate::sim::{NodeId, Status};
 use layout::{Layout, Place};
@@ -34,6 +36,8 @@ struct SceneContext<'s> {
     challenge: Challenge,
     shot: &'s Shot<'s, Scripted>,
     layout: Layout,
+    /// The violation that this moment shows.
+    violation: Option<Violation>,
 }
 
 pub(crate) fn draw(protocol: &Scripted, shot: &Shot<'_, Scripted>, room: Room) -> Option<Scene> {
@@ -83,12 +87,26 @@ pub fn show_server(scene: &mut Scene, trace: &Trace, event: u32, node: NodeId) {
     });
 }
 
+/// Returns the run's violation at its own moment, and while the message that causes it makes its
+/// last hop. Playback pauses at one of the two.
+fn shown_violation(shot: &Shot<'_, Scripted>) -> Option<Violation> {
+    let history = shot.world.history();
+    if let Some(violation) = history.violations.first() {
+        // The run may go on after the violation, and so does the picture.
+        return (violation.time == history.now).then(|| violation.clone());
+    }
+    let record = shot.trace.record(breaking_event(shot.trace)?);
+    let is_sent = record.message.is_some() && record.cause.is_some_and(|it| it <= shot.event);
+    let is_near = record.time <= shot.now().after(HOP);
+    (is_sent && is_near).then(|| first_violation(shot.trace))?.map(|(_, violation)| violation)
+}
+
 impl<'s> SceneContext<'s> {
     fn new(protocol: &'s Scripted, shot: &'s Shot<'s, Scripted>, room: Room) -> Self {
         let (challenge, spec) = (protocol.challenge, protocol.challenge.spec());
         let (servers, clients) = (spec.servers.len(), spec.clients.len());
         let layout = Layout { room, servers, clients, has_store: challenge.store().is_some() };
-        SceneContext { protocol, challenge, shot, layout }
+        SceneContext { protocol, challenge, shot, layout, violation: shown_violation(shot) }
     }
 
     fn key(&self, node: NodeId) -> String {

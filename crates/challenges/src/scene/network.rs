@@ -95,11 +95,19 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
 fn content(message: &Message, max_width: f64) -> CapsuleContent {
     let kind = cut_to_width(&message.kind, MIN_SIZE, max_width);
     let first = members(&message.fields).into_iter().find(|field| field.path != "id");
-    let wordings = first.into_iter().flat_map(|field| {
-        let (long, brief) = (shortened(field.json, 16), shortened(field.json, 9));
-        [format!("{}: {long}", field.path), format!("{}: {brief}", field.path), long, brief]
+    let mut labels = first.into_iter().flat_map(|field| {
+        let values = [16, 9].map(|columns| shortened(field.json, columns));
+        let named = values.clone().map(|value| format!("{}: {value}", field.path));
+        // A number means nothing without its name. An answer can do without its type instead.
+        let is_number = field.json.parse::<f64>().is_ok();
+        let short = if is_number {
+            message.is_answer().then(|| named[0].clone()).into_iter().collect()
+        } else {
+            values.map(|it| format!("{kind} {it}")).to_vec()
+        };
+        named.map(|it| format!("{kind} {it}")).into_iter().chain(short)
     });
-    let mut labels = wordings.map(|field| format!("{kind} {field}"));
-    let label = labels.find(|label| text::width(label, MIN_SIZE) <= max_width).unwrap_or(kind);
+    let fitting = labels.find(|label| text::width(label, MIN_SIZE) <= max_width);
+    let label = fitting.unwrap_or_else(|| kind.clone());
     CapsuleContent::new(label.clone(), label)
 }

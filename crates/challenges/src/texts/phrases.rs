@@ -1,7 +1,20 @@
-//! The words for each type of request, in speech bubbles and in the feed. In a template, `{name}`
-//! stands for the value of that field.
+//! The words for requests, answers and times, which the verdict, the feed, the speech bubbles and
+//! the diagram share. In a template, `{name}` stands for the value of that field.
 
-use crate::scene::values::{member, shortened};
+use crate::challenge::Challenge;
+use crate::json;
+use crate::kit::words::dollars;
+use crate::lesson::pluralize;
+use crate::live::duration;
+use crate::protocol::Message;
+use crate::scene::values::{cut, member, shortened};
+use crate::sim::{Span, Time};
+use serde_json::Value;
+
+/// A message's title takes further fields only up to this number of characters.
+const TITLE_MAX: usize = 26;
+/// Maximum number of characters of an answer in a sentence.
+const ANSWER_MAX: usize = 60;
 
 /// The templates for one type of request.
 pub(crate) struct Phrases {
@@ -22,7 +35,7 @@ pub(crate) fn phrases(kind: &str) -> Phrases {
         "order" => ("order {item}", "Ordering {item}", "I ordered {item}."),
         "shipped" => ("list the parcels", "Checking", "Shipped: {items}"),
         "like" => ("like the post", "Liking", "I liked it."),
-        "count" => ("count the likes", "Counting", "I count {count}."),
+        "count" => ("count the likes", "Counting", "Likes: {count}"),
         "post" => ("post {text}", "Posting {text}", "I posted {text}."),
         "save" => ("save {address}", "Saving {address}", "I saved {address}."),
         "load" => ("load the address", "Loading", "I see {address}."),
@@ -31,7 +44,7 @@ pub(crate) fn phrases(kind: &str) -> Phrases {
         "transfer" => {
             ("move ${amount} from {payer} to {payee}", "Moving ${amount}", "I moved ${amount}.")
         }
-        "balance" => ("ask for the balance", "Checking", "I see ${balance}."),
+        "balance" => ("ask for the balance", "Checking", "Balance: ${balance}"),
         "append" => ("append {entry}", "Adding {entry}", "The log is {log}."),
         // Gossip answers a read with `texts`, and the register with `value`.
         _ => ("read", "Reading", "I read {value|texts}."),
@@ -51,4 +64,72 @@ pub(crate) fn fill(template: &str, objects: &[&str], columns: usize) -> String {
         text += after;
     }
     text
+}
+
+/// Formats a time as the page's clock does.
+pub(crate) fn clock(time: Time) -> String {
+    duration(Span(time.0))
+}
+
+/// Formats the value of a field with its name or its unit: "receipt 2", "total $80", "3 likes".
+pub(crate) fn quantity(challenge: Challenge, name: &str, value: &Value) -> String {
+    match (challenge, name, value.as_i64()) {
+        (Challenge::ChargeOnce | Challenge::Transfer, "amount", Some(sum))
+        | (Challenge::FencedLease, "price", Some(sum)) => dollars(sum),
+        (Challenge::ChargeOnce, "total", Some(sum))
+        | (Challenge::Transfer, "balance", Some(sum)) => format!("{name} {}", dollars(sum)),
+        (Challenge::LikeCounter, "count", Some(likes @ 0..)) => {
+            pluralize(likes.unsigned_abs(), "like")
+        }
+        _ => format!("{} {}", name.escape_debug(), json::show(value)),
+    }
+}
+
+fn quantities(challenge: Challenge, message: &Message) -> impl Iterator<Item = String> {
+    let fields = json::fields(&message.fields).into_iter().filter(|(name, _)| name != "id");
+    fields.map(move |(name, value)| quantity(challenge, &name, &value))
+}
+
+/// Describes an answer to a client, to follow "Ana got".
+pub(crate) fn answer(challenge: Challenge, message: &Message) -> String {
+    let fields: Vec<String> = quantities(challenge, message).collect();
+    if message.is_refusal() {
+        "a refusal".to_string()
+    } else if fields.is_empty() {
+        "a confirmation".to_string()
+    } else {
+        cut(&fields.join(", "), ANSWER_MAX)
+    }
+}
+
+/// Returns the label of a message in the diagram, such as "reply: receipt 2". A field that does not
+/// fit is left out whole.
+pub(crate) fn message_title(challenge: Challenge, message: &Message) -> String {
+    let request = message.kind.strip_suffix("_ok");
+    let bare = request.map_or(&*message.kind, |_| "reply");
+    let mut title = bare.to_string();
+    for field in quantities(challenge, message) {
+        let longer = format!("{title}{} {field}", if title == bare { ':' } else { ',' });
+        if longer.chars().count() <= TITLE_MAX {
+            title = longer;
+        }
+    }
+    request.filter(|_| title == bare).map_or(title, |request| format!("reply to {request}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_title_has_only_whole_fields_with_their_names_or_units() {
+        for (kind, fields, expected) in [
+            ("pay", r#"{"key":"k1","amount":40,"id":1}"#, r#"pay: key "k1", $40"#),
+            ("total_ok", r#"{"total":80,"id":1}"#, "reply: total $80"),
+            ("query_ok", r#"{"copy":{"value":"sulfa","number":1}}"#, "reply to query"),
+        ] {
+            let message = Message { kind: kind.into(), fields: fields.into() };
+            assert_eq!(message_title(Challenge::ChargeOnce, &message), expected);
+        }
+    }
 }

@@ -103,7 +103,12 @@ fn wrong_solutions_fail(challenge: Challenge) {
 fn assert_replays(failed: &Failed) {
     let trace = challenges::lesson().run(&Link::parse(&failed.link.address()));
     assert_eq!(trace.complaints, []);
-    let violation = challenges::failure(&trace).expect("the link fails").violation;
+    let failure = challenges::failure(&trace).expect("the link fails");
+    let violation = &failure.violation;
+    if violation.exhibits.iter().any(|it| it.request.is_some()) {
+        assert!(challenges::blamed_step(&trace, &failure).is_some(), "{failed}");
+    }
+    assert!(violation.exhibits.iter().all(|it| it.value.parse::<f64>().is_err()), "{failed}");
     assert_eq!((violation.guarantee, &violation.text), (failed.guarantee.as_str(), &failed.text));
     assert_eq!(violation.exhibits, failed.exhibits);
     assert_eq!(Some(violation.time), lesson::live::shown_time(&failed.link));

@@ -35,6 +35,7 @@ impl Session {
         };
         Session {
             storyboard: None,
+            part_lines: &[],
             chapter: None,
             before: None,
             lacks_promise: false,

@@ -189,6 +189,8 @@ pub struct Session {
     complaints: Vec<Complaint>,
     pace: Pace,
     storyboard: Option<&'static Storyboard>,
+    /// The pseudocode lines that story parts are about, by part id.
+    part_lines: &'static [(&'static str, &'static str)],
     /// The index of the chapter that this run belongs to.
     chapter: Option<usize>,
     /// The index of the chapter that the reader left by changing its run, such as by adding a

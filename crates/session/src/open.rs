@@ -100,6 +100,7 @@ impl Session {
             complaints: Vec::new(),
             pace,
             storyboard,
+            part_lines: lesson.part_lines(),
             chapter,
             before: None,
             lacks_promise,

@@ -1,9 +1,9 @@
-//! The state of the pseudocode at the current event: the lines that have run, and the running
-//! handler with its heading ("The coordinator runs this"). Also rewrites the link's `off=` when the
-//! user switches a line on or off.
+//! The state of the pseudocode at the current event: the lines that have run, and the handler in
+//! the code box with its heading ("The coordinator runs this"). Also rewrites the link's `off=`
+//! when the user switches a line on or off.
 
 use super::Session;
-use crate::lesson::algorithm::{Highlights, Line, Row};
+use crate::lesson::algorithm::{Highlights, Line, Part, Row};
 use crate::link::Link;
 use crate::sim::lines::Lines;
 
@@ -28,33 +28,52 @@ impl Session {
         self.trace.algorithm.current(self.trace.record(self.cursor).lines)
     }
 
-    /// Returns the lines of the handler that holds the [current line](Session::line_now).
-    pub fn running_handler(&self) -> Vec<&Line> {
-        let lines: Vec<&Line> = self.trace.algorithm.all_lines().collect();
-        let now = self.line_now();
-        let mut handlers = lines.chunk_by(|_, next| next.depth > 0);
-        let is_now = |line: &&Line| now.is_some_and(|now| std::ptr::eq(now, *line));
-        handlers.find(|handler| handler.iter().any(is_now)).unwrap_or_default().to_vec()
+    /// Returns the line whose handler the code box shows. At the event of a story part, this is the
+    /// line that the part [declares](crate::lesson::Lesson::part_lines), if it does. Otherwise it
+    /// is the [current line](Session::line_now).
+    #[doc(hidden)]
+    pub fn shown_line(&self) -> Option<&Line> {
+        let here = self.trace.beats.iter().filter(|beat| beat.at == Some(self.cursor));
+        let part = self.part().filter(|part| here.clone().any(|beat| beat.name == part.id));
+        let declared = part.and_then(|part| self.part_lines.iter().find(|(id, _)| *id == part.id));
+        let Some((_, name)) = declared else { return self.line_now() };
+        let has_name = |line: &&Line| {
+            line.id == *name || matches!(&line.parts[..], [Part::Text(text)] if text == name)
+        };
+        self.trace.algorithm.all_lines().find(has_name).filter(|_| !name.is_empty())
     }
 
-    /// Returns the heading of the [running handler](Session::running_handler), such as "The
+    /// Returns the lines of the handler that holds the [shown line](Session::shown_line).
+    #[doc(hidden)]
+    pub fn shown_handler(&self) -> Vec<&Line> {
+        let lines: Vec<&Line> = self.trace.algorithm.all_lines().collect();
+        let shown = self.shown_line();
+        let mut handlers = lines.chunk_by(|_, next| next.depth > 0);
+        let is_shown = |line: &&Line| shown.is_some_and(|shown| std::ptr::eq(shown, *line));
+        handlers.find(|handler| handler.iter().any(is_shown)).unwrap_or_default().to_vec()
+    }
+
+    /// Returns the heading of the [shown handler](Session::shown_handler), such as "The
     /// coordinator runs this".
     ///
     /// The role comes from the `Row::Role` above the line. If every line has an id, those rows may
     /// be mere section titles, such as "Sync". The heading then names the node: "Clinic A runs
     /// this".
-    pub fn running_heading(&self) -> Option<String> {
-        let (algorithm, now) = (&self.trace.algorithm, self.line_now()?);
+    #[doc(hidden)]
+    pub fn handler_heading(&self) -> Option<String> {
+        let (algorithm, shown) = (&self.trace.algorithm, self.shown_line()?);
         if !algorithm.is_pseudocode() {
             let node = self.trace.record(self.cursor).node?;
             return Some(format!("{} runs this", self.trace.name(node)));
         }
-        let is_now = |row: &Row| matches!(row, Row::Line(line) if std::ptr::eq(line, now));
-        let above = &algorithm.rows[..algorithm.rows.iter().position(is_now)?];
-        above.iter().rev().find_map(|row| match row {
-            Row::Role(role, _) => Some(format!("The {} runs this", role.to_ascii_lowercase())),
+        let is_shown = |row: &Row| matches!(row, Row::Line(line) if std::ptr::eq(line, shown));
+        let above = &algorithm.rows[..algorithm.rows.iter().position(is_shown)?];
+        let role = above.iter().rev().find_map(|row| match row {
+            Row::Role(role, _) => Some(role.to_ascii_lowercase()),
             Row::Line(_) => None,
-        })
+        })?;
+        let verb = if role.contains(" and ") { "run" } else { "runs" };
+        Some(format!("The {role} {verb} this"))
     }
 
     /// Returns whether the link switches a rule of the algorithm off.
@@ -141,12 +160,13 @@ mod tests {
     /// Returns the heading, the handler's first line and the current line at each event.
     fn running(link: &str) -> Vec<[String; 3]> {
         let mut session = Session::open(&catalog(), Link::parse(link)).expect("a known pattern");
+        session.part_lines = &[];
         let at = |event: u32| {
             session.cursor = event;
             let declared = &session.declared;
             let words = |line: &super::Line| line.text(&declared.params, &declared.values);
-            let first = words(session.running_handler().first()?);
-            Some([session.running_heading()?, first, words(session.line_now()?)])
+            let first = words(session.shown_handler().first()?);
+            Some([session.handler_heading()?, first, words(session.line_now()?)])
         };
         (0..20).filter_map(at).collect()
     }
@@ -175,11 +195,46 @@ mod tests {
     }
 
     #[test]
+    fn a_part_shows_the_handler_that_its_text_is_about() {
+        let handler = |link: &str| {
+            let session = Session::open(&catalog(), Link::parse(link)).expect("a known pattern");
+            session.shown_handler().first().map(|line| line.id)
+        };
+        assert_eq!(handler("raft?at=312"), Some("on-vote"), "the rule for voting");
+        assert_ne!(handler("raft?at=313"), Some("on-vote"), "stepping on follows the run");
+        assert_eq!(handler("raft?at=90"), None, "the part is about a crash");
+    }
+
+    #[test]
+    fn every_declared_line_belongs_to_a_part_and_is_in_its_listing() {
+        let catalog = catalog();
+        for lesson in catalog.iter() {
+            let pattern = lesson.about().name;
+            let chapters = lesson.storyboard().map_or(&[][..], |storyboard| storyboard.chapters);
+            for (id, name) in lesson.part_lines() {
+                let mut parts = chapters.iter().flat_map(|chapter| {
+                    chapter.parts.iter().map(move |part| (chapter.link(pattern), part))
+                });
+                let Some((link, part)) = parts.find(|(_, part)| part.id == *id) else {
+                    panic!("{pattern} has no part {id}");
+                };
+                let link = Link { at: Some(part.event.to_string()), ..link };
+                let mut session = Session::open(&catalog, link).expect("a known pattern");
+                if let Some(link) = session.link_to_part(id) {
+                    session = Session::open(&catalog, link).expect("a known pattern");
+                }
+                assert_eq!(session.part().map(|part| part.id), Some(*id), "{pattern}");
+                assert_eq!(session.shown_line().is_none(), name.is_empty(), "{pattern}: {id}");
+            }
+        }
+    }
+
+    #[test]
     fn a_numbered_listing_names_the_node_that_runs() {
         let link = Link::parse("quorum?at=2");
         let mut session = Session::open(&catalog(), link).expect("a known pattern");
         let trace = std::rc::Rc::get_mut(&mut session.trace).expect("the only owner");
         trace.algorithm.rows.retain(|row| !matches!(row, super::Row::Line(it) if !it.is_named()));
-        assert_eq!(session.running_heading().as_deref(), Some("Clinic A runs this"));
+        assert_eq!(session.handler_heading().as_deref(), Some("Clinic A runs this"));
     }
 }

@@ -15,27 +15,31 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The current line, the running handler and the lines that have run so far. They are computed once
-/// per render and shared by all lines.
+/// The current line, the handler in the code box and the lines that have run so far. They are
+/// computed once per render and shared by all lines.
 pub struct Progress<'s> {
     now: Option<&'s Line>,
+    shown: Option<&'s Line>,
     handler: Vec<&'s Line>,
     ran: Highlights,
 }
 
 impl<'s> Progress<'s> {
     pub fn of(session: &'s Session) -> Progress<'s> {
-        let (now, handler) = (session.line_now(), session.running_handler());
-        Progress { now, handler, ran: session.executed_lines() }
+        let (now, shown) = (session.line_now(), session.shown_line());
+        Progress { now, shown, handler: session.shown_handler(), ran: session.executed_lines() }
     }
 
     /// Returns the aspects of a line's appearance that depend on the current event.
     pub fn appearance(&self, session: &Session, line: &Line) -> Appearance {
         let owner = session.trace.algorithm.owner(line).unwrap_or(line);
+        let is_this = |other: &Line| std::ptr::eq(other, line);
+        let is_subject = self.shown.is_some_and(is_this) && !self.now.is_some_and(is_this);
         Appearance {
             state: self.state(session, line, owner),
-            is_running: self.handler.iter().any(|it| std::ptr::eq(*it, line)),
-            is_optional: is_hidden(session, owner),
+            is_in_handler: self.handler.iter().copied().any(is_this),
+            is_subject,
+            is_optional: is_hidden(session, owner) && !is_subject,
         }
     }
 
@@ -70,8 +74,10 @@ impl<'s> Progress<'s> {
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub struct Appearance {
     state: [&'static str; 3],
-    /// Whether the line belongs to the running handler.
-    is_running: bool,
+    /// Whether the line belongs to the handler in the code box.
+    is_in_handler: bool,
+    /// Whether the story's part is about this line, although it is not the current line.
+    is_subject: bool,
     /// Whether the line belongs to an optional rule that is still off. An optional rule is one that
     /// is off by default.
     is_optional: bool,
@@ -119,7 +125,8 @@ pub fn ListingLine(props: &Props) -> Html {
         "line",
         state,
         props.is_explained.then_some("asked"),
-        props.appearance.is_running.then_some("running"),
+        props.appearance.is_in_handler.then_some("in-handler"),
+        props.appearance.is_subject.then_some("subject"),
         (line.depth == 0).then_some("first"),
         (line.depth == 0 && body_is_off && algorithm.is_pseudocode()).then_some("opens"),
     );

@@ -16,7 +16,7 @@ use crate::panel::Panel;
 use gloo_timers::callback::Timeout;
 use line::{ListingLine, Progress};
 use optional_rules::is_hidden;
-use patternscope::lesson::algorithm::Row;
+use patternscope::lesson::algorithm::{Line, Row};
 use scrolling::roles;
 use yew::prelude::*;
 
@@ -28,7 +28,7 @@ pub struct Props {
     /// Whether the listing is visible. Never read, but a change triggers a render, so that a
     /// listing that was hidden can scroll to the running line.
     pub shown: bool,
-    /// Whether the whole algorithm is shown, or only the running handler.
+    /// Whether the whole algorithm is shown, or only one handler.
     #[prop_or(true)]
     pub is_whole: bool,
     /// Asks the parent to change `is_whole`. If `None`, the listing has no button for that.
@@ -85,16 +85,16 @@ impl Component for Code {
             }
             Msg::Reveal => {
                 self.reveal_timer = None;
-                self.reveal(ctx.props().panel.session.line_now());
+                self.reveal(main_line(&ctx.props().panel));
                 return false;
             }
         }
         true
     }
 
-    /// Scrolls only when another line starts running, so that the user can scroll away in between.
+    /// Scrolls only when the main line changes, so that the user can scroll away in between.
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        let now = ctx.props().panel.session.line_now().map(|line| &line.number);
+        let now = main_line(&ctx.props().panel).map(|line| &line.number);
         if now != self.revealed_line.as_ref() && self.reveal_timer.is_none() {
             // Wait for layout: reading a position now would force a second reflow.
             let notify = ctx.link().callback(|()| Msg::Reveal);
@@ -115,8 +115,9 @@ impl Component for Code {
             more => html! { <span class="tone-bad">{ format!("{more} rules are off") }</span> },
         };
         let progress = Progress::of(&panel.session);
-        let heading = panel.session.running_heading();
-        let class = classes!("algorithm", panel.session.line_now().is_none().then_some("at-rest"));
+        let heading = panel.session.handler_heading();
+        let is_at_rest = panel.session.shown_line().is_none();
+        let class = classes!("algorithm", is_at_rest.then_some("at-rest"));
         let explain = ctx.link().callback(Msg::Explain);
         let row = |(at, row): (usize, &Row)| match row {
             Row::Role(role, nodes) => html! {
@@ -190,10 +191,15 @@ fn whole_button(Props { is_whole, set_whole: choose, .. }: &Props) -> Html {
     }
 }
 
-/// Explains the line that the user clicked, or else the running line.
+/// Returns the line to scroll to: the one that the story's part is about, or else the running line.
+fn main_line(panel: &Panel) -> Option<&Line> {
+    panel.session.shown_line().or(panel.session.line_now())
+}
+
+/// Explains the line that the user clicked, or else the main line.
 fn remark(panel: &Panel, explained: Option<&'static str>) -> Html {
     let algorithm = &panel.session.trace.algorithm;
-    let now = explained.and_then(|id| algorithm.line(id)).or(panel.session.line_now());
+    let now = explained.and_then(|id| algorithm.line(id)).or(main_line(panel));
     let Some((line, rule)) = now.and_then(|line| Some((line, line.rule?))) else {
         let ending = match panel.session.exercise {
             Some(_) => ".",

@@ -46,12 +46,13 @@ impl Code {
         }
     }
 
-    /// Scrolls to the running line, unless it is already in view or the list is hidden.
-    pub(super) fn reveal(&mut self, running: Option<&Line>) {
+    /// Scrolls to the main line, unless it is already in view or the list is hidden.
+    pub(super) fn reveal(&mut self, main: Option<&Line>) {
         let list = self.list.cast::<HtmlElement>().filter(|list| list.client_height() > 0);
         let Some(list) = list else { return };
-        self.revealed_line = running.map(|line| line.number.clone());
-        let line = list.query_selector(".line.now").ok().flatten();
+        self.revealed_line = main.map(|line| line.number.clone());
+        let find = |selector| list.query_selector(selector).ok().flatten();
+        let line = find(".line.subject").or_else(|| find(".line.now"));
         if let Some(line) = line.and_then(|line| line.dyn_into::<HtmlElement>().ok()) {
             let (top, height) = (line.offset_top() - list.offset_top(), list.client_height());
             let visible = list.scroll_top()..=list.scroll_top() + height - line.offset_height();

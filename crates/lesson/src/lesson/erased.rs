@@ -50,6 +50,11 @@ pub trait AnyLesson: Sync {
     fn storyboard(&self) -> Option<&'static Storyboard> {
         None
     }
+    /// Returns the [lines that story parts are about](Lesson::part_lines).
+    #[doc(hidden)]
+    fn part_lines(&self) -> &'static [(&'static str, &'static str)] {
+        &[]
+    }
     /// Returns the experiment with this id.
     fn experiment(&self, id: &str) -> Option<&'static Preset> {
         let phrase = find(id, self.phrases().experiments)?;
@@ -226,6 +231,10 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn storyboard(&self) -> Option<&'static Storyboard> {
         L::storyboard()
+    }
+
+    fn part_lines(&self) -> &'static [(&'static str, &'static str)] {
+        L::part_lines()
     }
 
     fn topics(&self) -> &'static [Phrase] {

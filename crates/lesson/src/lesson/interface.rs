@@ -390,6 +390,15 @@ pub trait Lesson: Protocol {
         Algorithm::default()
     }
 
+    /// Returns (part id, line) pairs for the [storyboard](Self::storyboard). At a listed part, the
+    /// code box shows that line's handler, not the one that the part's event runs.
+    ///
+    /// A line is named by its id, or by its text if it has no id. `""` shows no code.
+    #[doc(hidden)]
+    fn part_lines() -> &'static [(&'static str, &'static str)] {
+        &[]
+    }
+
     // Exercises
 
     /// Returns the text of the pattern's `exercises.txt`, in the format that

@@ -214,6 +214,10 @@ impl Lesson for FailureDetector {
         pseudocode::algorithm(self)
     }
 
+    fn part_lines() -> &'static [(&'static str, &'static str)] {
+        pseudocode::PART_LINES
+    }
+
     fn script(&self) -> Vec<Cue<Self>> {
         match self.detector {
             Detector::Phi => script::script(self),

@@ -240,3 +240,24 @@ fn with_action(mut code: Code, detector: &FailureDetector) -> Code {
     code.append(ORCHESTRATOR);
     code
 }
+
+/// The line that each story part is about, by part id. `""` means that the part is about no code.
+pub(super) const PART_LINES: &[(&str, &str)] = &[
+    ("still-alive", "limit"),
+    ("slow-network", ""),
+    ("declared-dead", "limit"),
+    ("needless-restart", "limit"),
+    ("learn-normal", "learn-gap"),
+    ("suspicion-number", "phi = -log10(p)"),
+    ("slow-again", ""),
+    ("suspicious", "alert"),
+    ("adapts", "learn-gap"),
+    ("real-crash", "while-silent"),
+    ("sure-enough", "fail-over"),
+    ("standby-serves", "ready-first"),
+    ("back-to-normal", "fail-back"),
+    ("crash-and-pause", "send-heartbeat"),
+    ("same-silence", "suspect"),
+    ("no-right-threshold", "suspect"),
+    ("plan-for-false-alarms", ""),
+];

@@ -250,6 +250,10 @@ impl Lesson for Federation {
         pseudocode::listing(self)
     }
 
+    fn part_lines() -> &'static [(&'static str, &'static str)] {
+        pseudocode::PART_LINES
+    }
+
     /// The page opens at the first story part, to skip the price updates that precede the first
     /// query.
     fn opens_with_story(&self) -> bool {

@@ -169,3 +169,21 @@ fn remove_unless(code: &mut Pseudocode<Line>, lines: &[(bool, Line)]) {
         code.remove(*line);
     }
 }
+
+/// The line that each story part is about, by part id. `""` means that the part is about no code.
+pub(super) const PART_LINES: &[(&str, &str)] = &[
+    ("data-stays", ""),
+    ("four-sub-queries", "send-query"),
+    ("pushdown", "push-down"),
+    ("rows-return", "when all subs have rows or are missing:"),
+    ("slowest", "for sub in subs, in parallel:"),
+    ("join-and-sum", "join-rows"),
+    ("falls-behind", ""),
+    ("stale-result", "age-of-data"),
+    ("set-bound", ""),
+    ("behind-again", ""),
+    ("too-old", "reject-old"),
+    ("from-primary", "time-at-source"),
+    ("primary-down", "when all subs have rows or are missing:"),
+    ("partial-result", "say-missing"),
+];

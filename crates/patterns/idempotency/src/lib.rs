@@ -180,6 +180,10 @@ impl Lesson for Idempotency {
         pseudocode::algorithm(self)
     }
 
+    fn part_lines() -> &'static [(&'static str, &'static str)] {
+        pseudocode::PART_LINES
+    }
+
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
     }

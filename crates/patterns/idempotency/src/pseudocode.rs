@@ -84,3 +84,17 @@ pub(super) fn algorithm(settings: &Idempotency) -> Algorithm {
     }
     code.finish(Lines::from(Line::Reply).with(Line::SendAck.into()))
 }
+
+/// The line that each story part is about, by part id. `""` means that the part is about no code.
+pub(super) const PART_LINES: &[(&str, &str)] = &[
+    ("gets-key", "new-key"),
+    ("claims-key", "start"),
+    ("one-transaction", "atomic"),
+    ("lost-again", "backoff"),
+    ("same-answer", "replay"),
+    ("one-charge", "replay"),
+    ("crash-between", "charge"),
+    ("never-shipped", "replay"),
+    ("save-the-message", "relay"),
+    ("keys-expire", "expire"),
+];

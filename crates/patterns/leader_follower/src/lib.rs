@@ -160,6 +160,10 @@ impl Lesson for LeaderFollower {
         pseudocode::listing(self)
     }
 
+    fn part_lines() -> &'static [(&'static str, &'static str)] {
+        pseudocode::PART_LINES
+    }
+
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
     }

@@ -94,3 +94,19 @@ pub(super) fn listing(config: &LeaderFollower) -> Algorithm {
     }
     code.finish(Line::SendAck.into())
 }
+
+/// The line that each story part is about, by part id. `""` means that the part is about no code.
+pub(super) const PART_LINES: &[(&str, &str)] = &[
+    ("remembers-position", "remember-write"),
+    ("falls-behind", "confirm"),
+    ("read-waits-for-write", "wait-for-position"),
+    ("reading-moves-session", "remember-read"),
+    ("both-see-elm", "wait-for-position"),
+    ("fails-too-soon", "confirm"),
+    ("follower-takes-over", "promote-newest"),
+    ("saved-change-is-gone", "wait-for-position"),
+    ("old-leader-returns", ""),
+    ("old-leader-forgets", "step-down"),
+    ("second-copy", "wait-for-acks"),
+    ("consistent-or-available", ""),
+];

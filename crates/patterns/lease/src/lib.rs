@@ -211,6 +211,10 @@ impl Lesson for Lease {
         pseudocode::listing(self)
     }
 
+    fn part_lines() -> &'static [(&'static str, &'static str)] {
+        pseudocode::PART_LINES
+    }
+
     fn script(&self) -> Vec<Cue<Self>> {
         script::script(self)
     }

@@ -214,3 +214,24 @@ on GetPrice:
 on Write(new_price):
   price = new_price                       # take-price
   reply OK                                # +take-price";
+
+/// The line that each story part is about, by part id. `""` means that the part is about no code.
+pub(super) const PART_LINES: &[(&str, &str)] = &[
+    ("price-drops", "change-copy"),
+    ("first-trader", "show-own-copy"),
+    ("second-trader", "show-own-copy"),
+    ("gets-key", "growing-token"),
+    ("stops-first", "margin"),
+    ("holder-writes", "reject-lower"),
+    ("same-price", "show-copy"),
+    ("renews", "renew"),
+    ("no-write", "check-first"),
+    ("holder-crashes", ""),
+    ("next-holder", "expire"),
+    ("updates-continue", "send-write"),
+    ("worst-pause", "check-first"),
+    ("others-move-on", "growing-token"),
+    ("old-holder", "send-write"),
+    ("late-write-arrives", "reject-lower"),
+    ("both-ask", "reject-lower"),
+];

@@ -5,7 +5,7 @@
 //! The record has N replicas, one at each clinic. The clinic that receives a doctor's request
 //! coordinates it and sends it to all N replicas. A write then waits for only W replies (a write
 //! quorum), and a read for only R replies (a read quorum). In this example, the clinics are A to E,
-//! so N = 5, and both W and R are 3:
+//! so N = 5, and both R and W are 3:
 //!
 //! 1. A doctor writes at clinic A, which sends `Write` to all five replicas, including its own.
 //! 2. A, B and C reply with `Ack`. The third reply confirms the write, although E has missed it.
@@ -177,6 +177,10 @@ impl Lesson for Quorum {
 
     fn algorithm(&self) -> Algorithm {
         pseudocode::listing(self)
+    }
+
+    fn part_lines() -> &'static [(&'static str, &'static str)] {
+        pseudocode::PART_LINES
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

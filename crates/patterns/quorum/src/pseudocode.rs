@@ -115,3 +115,24 @@ fn hinted_handoff(quorum: &Quorum) -> String {
         quorum.hint_interval().exact()
     )
 }
+
+/// The line that each story part is about, by part id. `""` means that the part is about no code.
+pub(super) const PART_LINES: &[(&str, &str)] = &[
+    ("records-allergy", "wait-for-w"),
+    ("another-clinic", "send-read"),
+    ("dangerous-answer", "wait-for-r"),
+    ("to-every-clinic", "send-write"),
+    ("three-acks", "wait-for-w"),
+    ("asks-every-clinic", "send-read"),
+    ("replies-disagree", "wait-for-r"),
+    ("newest-wins", "newest-copy"),
+    ("quorums-overlap", "wait-for-r"),
+    ("read-repairs", "read-repair"),
+    ("choose-quorums", "wait-for-w"),
+    ("three-down", "wait-for-w"),
+    ("not-undone", "give-up"),
+    ("finds-allergy", "newest-copy"),
+    ("disappears-again", "newest-copy"),
+    ("write-back-first", "write-back"),
+    ("two-writers", "keep-newest"),
+];

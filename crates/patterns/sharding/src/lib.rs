@@ -211,6 +211,10 @@ impl Lesson for Sharding {
         pseudocode::algorithm(&self.settings)
     }
 
+    fn part_lines() -> &'static [(&'static str, &'static str)] {
+        pseudocode::PART_LINES
+    }
+
     fn checks() -> &'static [Check] {
         model_checks::CHECKS
     }

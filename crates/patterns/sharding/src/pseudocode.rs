@@ -86,3 +86,17 @@ pub(super) fn algorithm(settings: &Settings) -> Algorithm {
     let asides = [Line::Reply, Line::SendAck, Line::Done];
     code.finish(asides.into_iter().fold(Lines::NONE, |all, line| all.with(line.into())))
 }
+
+/// The line that each story part is about, by part id. `""` means that the part is about no code.
+pub(super) const PART_LINES: &[(&str, &str)] = &[
+    ("virtual-nodes", "owner"),
+    ("three-arcs", "send-map"),
+    ("hand-off", "hand-off"),
+    ("old-map", "route"),
+    ("moved", "check-owner"),
+    ("new-owner-waits", "wait-for-cart"),
+    ("nothing-is-lost", "one-at-a-time"),
+    ("hot-key", "owner"),
+    ("another-node", "owner"),
+    ("copy-or-split", ""),
+];

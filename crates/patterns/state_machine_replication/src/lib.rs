@@ -230,6 +230,10 @@ impl Lesson for Raft {
         pseudocode::algorithm(self)
     }
 
+    fn part_lines() -> &'static [(&'static str, &'static str)] {
+        pseudocode::PART_LINES
+    }
+
     fn storyboard() -> Option<&'static Storyboard> {
         Some(&chapters::STORYBOARD)
     }

@@ -170,3 +170,24 @@ pub(super) fn algorithm(raft: &Raft) -> Algorithm {
         [Line::OnAppend, Line::DiskFirst, Line::HoldLease, Line::LeaseStart, Line::LeaseMargin];
     code.finish(line_set(asides))
 }
+
+/// The line that each story part is about, by part id. `""` means that the part is about no code.
+pub(super) const PART_LINES: &[(&str, &str)] = &[
+    ("candidate", "stand"),
+    ("elected", "win"),
+    ("through-the-log", "own-term"),
+    ("follower-crashes", ""),
+    ("replicates", "on-request"),
+    ("majority-commits", "own-term"),
+    ("same-state", "committed-only"),
+    ("leader-fails", "random-timeout"),
+    ("new-leader", "compare-logs"),
+    ("all-is-well", "own-term"),
+    ("partition", "send-heartbeat"),
+    ("minority-stuck", "n = highest index on a majority"),
+    ("two-leaders", "win"),
+    ("gives-up", "quorum-check"),
+    ("heals", "cut-on-conflict"),
+    ("retry", "on-request"),
+    ("consistency-first", "apply-once"),
+];

@@ -203,6 +203,10 @@ impl Lesson for TwoPhaseCommit {
         pseudocode::listing(self)
     }
 
+    fn part_lines() -> &'static [(&'static str, &'static str)] {
+        pseudocode::PART_LINES
+    }
+
     fn storyboard() -> Option<&'static Storyboard> {
         Some(&chapters::STORYBOARD)
     }

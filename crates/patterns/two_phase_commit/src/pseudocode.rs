@@ -364,3 +364,21 @@ on Release:                                 # on-release
   clear pending  // it can be spent         # +on-release
   log.append(RELEASED); log.fsync()         # +on-release
   send Done";
+
+/// The line that each story part is about, by part id. `""` means that the part is about no code.
+pub(super) const PART_LINES: &[(&str, &str)] = &[
+    ("debit", "send-debit"),
+    ("disappears", "send-credit"),
+    ("audit", ""),
+    ("ask-first", "send-prepare"),
+    ("check-and-lock", "lock"),
+    ("promise", "send-yes"),
+    ("every-vote", "write-decision"),
+    ("point-of-commit", "commit-point"),
+    ("commit", "carry-out"),
+    ("both-or-neither", "log.append(END)"),
+    ("crash-after-votes", "send-yes"),
+    ("blocking", "never-guess"),
+    ("abort", "read-log"),
+    ("remedies", ""),
+];

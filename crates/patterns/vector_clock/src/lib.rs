@@ -156,6 +156,10 @@ impl Lesson for VectorClocks {
         pseudocode::listing(self)
     }
 
+    fn part_lines() -> &'static [(&'static str, &'static str)] {
+        pseudocode::PART_LINES
+    }
+
     fn storyboard() -> Option<&'static Storyboard> {
         Some(&chapters::STORYBOARD)
     }

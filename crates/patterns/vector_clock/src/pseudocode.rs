@@ -176,3 +176,18 @@ pub(super) fn listing(lesson: &VectorClocks) -> Algorithm {
         .fold(Lines::from(Line::SendAck), |all, line| all.with(line.into()));
     code.finish(asides)
 }
+
+/// The line that each story part is about, by part id. `""` means that the part is about no code.
+pub(super) const PART_LINES: &[(&str, &str)] = &[
+    ("own-entry", "add-one"),
+    ("other-entry", "add-one"),
+    ("travels", "on-sync"),
+    ("compare", "if ahead and behind: return CONCURRENT"),
+    ("maximum", "keep-larger"),
+    ("catch-up", "if ahead: return NEWER"),
+    ("repeat", "return EQUAL"),
+    ("shared-like", "keep-larger"),
+    ("two-more", "add-one"),
+    ("counted-twice", "keep-larger"),
+    ("safe-merge", ""),
+];

@@ -173,6 +173,10 @@ impl Lesson for VersionVectors {
         pseudocode::listing(self)
     }
 
+    fn part_lines() -> &'static [(&'static str, &'static str)] {
+        pseudocode::PART_LINES
+    }
+
     /// Clerks talk to warehouses, not to each other.
     fn linked(&self, a: NodeId, b: NodeId) -> bool {
         a.0 < self.warehouses || b.0 < self.warehouses

@@ -186,3 +186,20 @@ fn resolution(line: Line) -> &'static str {
         }
     }
 }
+
+/// The line that each story part is about, by part id. `""` means that the part is about no code.
+pub(super) const PART_LINES: &[(&str, &str)] = &[
+    ("own-entry", "count-write"),
+    ("fork", "count-write"),
+    ("descends", "replace-what-was-read"),
+    ("sends-record", "on-sync"),
+    ("compared", "keep-both"),
+    ("join", "movements-once"),
+    ("spreads", "send-merged"),
+    ("next-write", "replace-what-was-read"),
+    ("partition", ""),
+    ("first-sale", "check-stock"),
+    ("second-sale", "check-stock"),
+    ("too-late", "movements-once"),
+    ("coordinate", ""),
+];

@@ -94,9 +94,9 @@ fn algorithm(session: &Session) -> Markup {
     let off = session.link.param("off").map_or(0, |rules| rules.split('~').count());
     html! {
         div.side.base {
-            section.algorithm.at-rest[session.line_now().is_none()] {
+            section.algorithm.at-rest[session.shown_line().is_none()] {
                 div.title {
-                    h2 { (session.running_heading().unwrap_or_else(|| "The algorithm".into())) }
+                    h2 { (session.handler_heading().unwrap_or_else(|| "The algorithm".into())) }
                     @match off {
                         0 => {}
                         1 => span.tone-bad { "1 rule is off" },

@@ -1,11 +1,12 @@
 //! Lays out the space-time diagram with its chart and toolbar. Each node has a lane, but a large
 //! cluster shows only as many as fit at the minimum lane height. `crates/view/src/diagram/fold.rs`
-//! picks the nodes that keep their lanes.
+//! picks the nodes that keep their lanes. In a chapter, a crowded diagram shows only the messages of
+//! the current part, until the user chooses "All messages" or takes control of the viewport.
 
 use super::Render;
 use super::chart::RunChart;
 use super::chart_legend::ChartLegend;
-use super::viewport::Viewport;
+use super::viewport::{Viewport, is_studied};
 use crate::shortcuts::use_keys;
 use crate::stage::Props;
 use crate::widgets::player::Layer;
@@ -13,15 +14,17 @@ use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
 use crate::widgets::wheel::use_wheel;
 use patternscope::session::{NodeId, Session, Time};
-use patternscope::view::diagram::fold;
-use patternscope::view::diagram::with_labels;
-use patternscope::view::{Ghost, SpacetimeOptions, Target, lane_height};
+use patternscope::view::diagram::part::messages_to_draw;
+use patternscope::view::diagram::{fold, with_labels};
+use patternscope::view::{Ghost, SpacetimeOptions, Target};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// Minimum lane height when a cluster is too large to give every node a lane. This height
 /// determines how many lanes are shown.
 const LANE_HEIGHT_MIN: f64 = 24.0;
+/// The height that five lanes and the band of folded nodes need.
+const FIVE_LANES_HEIGHT: f64 = 150.0;
 
 #[component]
 pub(super) fn Lanes(props: &Props) -> Html {
@@ -42,14 +45,11 @@ pub(super) fn Lanes(props: &Props) -> Html {
     viewport.mark_shown();
     let ghost = session.previous.as_ref().filter(|_| session.ghost);
     let show_all = use_state(|| false);
-    let (lanes, lane_count) = match trace.cast.len() {
-        few if few <= fold::LANES_MAX || *show_all => (None, few),
-        _ => {
-            let max_lanes =
-                ((height - fold::BAND - 60.0) / LANE_HEIGHT_MIN).clamp(4.0, 12.0) as usize;
-            (Some(max_lanes), max_lanes)
-        }
-    };
+    // The finding about an event takes height away. Scroll then, or the event's lane could vanish.
+    let lanes_height = if is_studied(session) { height.max(FIVE_LANES_HEIGHT) } else { height };
+    let max_lanes = max_lanes(session, lanes_height);
+    let lanes = max_lanes.filter(|_| !*show_all);
+    let lane_count = lanes.unwrap_or(trace.cast.len());
     let chosen = match session.selected {
         Some(Target::Node(node)) => Some(node),
         _ => None,
@@ -65,18 +65,19 @@ pub(super) fn Lanes(props: &Props) -> Html {
         },
     );
     let active_lanes =
-        use_memo((Rc::as_ptr(trace), viewport.part(), chosen, height), |(_, part, ..)| {
-            fold::active_nodes_within(trace, (*part)?, chosen, height).map(Rc::<[NodeId]>::from)
+        use_memo((Rc::as_ptr(trace), viewport.part(), chosen, lanes_height), |(_, part, ..)| {
+            fold::active_nodes_within(trace, (*part)?, chosen, lanes_height)
+                .map(Rc::<[NodeId]>::from)
         });
-    let active_lanes = (*active_lanes).clone().filter(|_| lanes.is_none());
-    let can_fold = active_lanes.is_some() || trace.cast.len() > fold::LANES_MAX;
+    let active_lanes = (*active_lanes).clone().filter(|_| trace.cast.len() <= fold::LANES_MAX);
+    let can_fold = active_lanes.is_some() || max_lanes.is_some();
     let requested = props.lanes.clone().or(active_lanes.filter(|_| !*show_all));
     let lane_count = requested.as_ref().map_or(lane_count, |lanes| lanes.len());
     let lanes = requested.or_else(|| Some(with_current_node((*top_lanes).clone()?, session)));
     let band = if lanes.is_some() { fold::BAND } else { 0.0 };
-    let options = SpacetimeOptions {
+    let mut options = SpacetimeOptions {
         width,
-        lane_height: lane_height(lane_count, height - band),
+        lane_height: fold::lane_height_within(lane_count, height - band),
         lanes,
         axis: viewport.axis,
         from: viewport.from,
@@ -93,6 +94,16 @@ pub(super) fn Lanes(props: &Props) -> Html {
         dragged: *dragged,
         differs: session.previous.as_ref().and_then(|(_, differs)| *differs),
     };
+    let part = session.part_range();
+    let all_messages = use_state(|| false);
+    let follows_part = session.part().is_some() && !viewport.is_pinned() && !is_studied(session);
+    let part_messages = part
+        .filter(|_| follows_part && height > 0.0)
+        .and_then(|part| messages_to_draw(trace, &options, part));
+    let only = part_messages.as_ref().filter(|_| !*all_messages);
+    let first = only.and_then(|ids| Some(trace.letters[*ids.first()? as usize].sent_by));
+    let viewport = first.map_or(viewport, |first| viewport.starting_at(trace, first));
+    (options.from, options.to) = (viewport.from, viewport.to);
     let set_viewport = Callback::from(move |next: Viewport| {
         *stored_viewport.borrow_mut() = next.pinned();
         update.force_update();
@@ -105,12 +116,14 @@ pub(super) fn Lanes(props: &Props) -> Html {
     let charts = trace.charts.len();
     let (chart_index, has_chart) = ((*shown).min(charts.max(1) - 1), charts > 0);
     let shown = shown.setter();
-    let part = session.part_range();
-    let scene = || Rc::new(with_labels(trace, session.cursor, &render.options, part));
+    let scene = || Rc::new(with_labels(trace, session.cursor, &render.options, part, only));
     html! {
         <section class={classes!("diagram", has_chart.then_some("charted"))}
             aria-label="Space-time diagram" data-test="diagram">
             <div class="room" ref={container}>
+                if part_messages.is_some() {
+                    { all_messages_button(&all_messages) }
+                }
                 if height > 0.0 {
                     <Drawing scene={scene()} layer={Layer::Diagram} player={props.player.clone()}
                         gestures={render.gestures()} />
@@ -129,6 +142,27 @@ pub(super) fn Lanes(props: &Props) -> Html {
             }
             { render.toolbar(can_fold.then_some(&show_all)) }
         </section>
+    }
+}
+
+/// Returns the number of nodes that get a lane, or `None` if all do. The few hosts of an imported
+/// log and the lanes of a cut scroll instead, because the user needs all of them.
+fn max_lanes(session: &Session, height: f64) -> Option<usize> {
+    let nodes = session.trace.cast.len();
+    let limit = fold::lanes_within(nodes, height);
+    if nodes > fold::LANES_MAX {
+        let roomy = ((height - fold::BAND - 60.0) / LANE_HEIGHT_MIN).clamp(4.0, 12.0) as usize;
+        return Some(limit.map_or(roomy, |limit| limit.min(roomy)));
+    }
+    limit.filter(|_| !session.trace.is_imported() && session.cut.is_none())
+}
+
+fn all_messages_button(is_on: &UseStateHandle<bool>) -> Html {
+    let (is_on, setter) = (**is_on, is_on.setter());
+    html! {
+        <button class="all-messages" data-test="all-messages" aria-pressed={is_on.to_string()}
+            title="Show every message, or only those of this part"
+            onclick={move |_: MouseEvent| setter.set(!is_on)}>{ "All messages" }</button>
     }
 }
 

@@ -120,10 +120,22 @@ impl Viewport {
         Viewport { from, to: from + width, part: Some((first, last)), ..self }
     }
 
+    /// Returns the viewport zoomed in on the rest of its story part, from event `first`. It stays
+    /// the same until the playhead has reached that event.
+    pub(super) fn starting_at(self, trace: &Trace, first: u32) -> Viewport {
+        let part = self.part.filter(|(from, _)| *from < first && first <= self.cursor);
+        part.map_or(self, |(_, to)| Viewport { part, ..self.fitted_to(trace, (first, to)) })
+    }
+
     /// Returns the viewport marked as user-controlled, so that it no longer zooms to each story
     /// part.
     pub fn pinned(self) -> Viewport {
         Viewport { is_pinned: true, ..self }
+    }
+
+    /// Whether the user has taken control of the viewport.
+    pub(super) fn is_pinned(&self) -> bool {
+        self.is_pinned
     }
 
     /// Returns the first and last event of the story part that the viewport is fitted to, if any.
@@ -175,9 +187,14 @@ impl Viewport {
 /// values.
 fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
     let has_begun = session.cursor > session.trace.opening;
-    let is_studied = session.cut.is_some() || matches!(session.selected, Some(Target::Event(_)));
-    session.until().filter(|_| has_begun && !is_studied && session.trace.charts.is_empty())?;
+    let can_zoom = has_begun && !is_studied(session) && session.trace.charts.is_empty();
+    session.until().filter(|_| can_zoom)?;
     session.part_range()
+}
+
+/// Whether the user studies an event or a cut across the lanes.
+pub(super) fn is_studied(session: &Session) -> bool {
+    session.cut.is_some() || matches!(session.selected, Some(Target::Event(_)))
 }
 
 /// Returns the default viewport width as a fraction of the axis.

@@ -3,6 +3,7 @@
 //! diagram has many lanes and little height, only the latest few messages get a label.
 
 use super::layout::Plot;
+use super::part;
 use super::routes::{self, clip, route};
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{Face, look_class, text_width};
@@ -12,9 +13,6 @@ use std::ops::RangeInclusive;
 const TEXT_SIZE: f64 = 12.0;
 /// Candidate label positions, as fractions of the arrow's length, best first.
 const POSITIONS: [f64; 5] = [0.5, 0.7, 0.3, 0.85, 0.15];
-/// A diagram is crowded if it has at least this many lanes, and they are too close together for a
-/// row of chips (the tags above events).
-const CROWDED_LANES: usize = 5;
 /// Maximum number of labels in a crowded diagram.
 const CROWDED_LABELS_MAX: usize = 3;
 
@@ -26,10 +24,11 @@ const CROWDED_LABELS_MAX: usize = 3;
 pub fn labels(plot: &Plot<'_>, events: RangeInclusive<u32>, placer: &mut Placer) -> Vec<Shape> {
     let mut labeled: Vec<(u32, &str)> = Vec::new();
     let mut shapes = Vec::new();
-    let near = routes::near_window(plot).map(|id| &plot.trace.letters[id as usize]);
+    let near = routes::near_window(plot).filter(|id| part::has_message(plot, *id));
+    let near = near.map(|id| &plot.trace.letters[id as usize]);
     let sent = near.filter(|message| events.contains(&message.sent_by));
     let mut sent: Vec<_> = sent.filter(|message| message.sent_by <= plot.cursor).collect();
-    let is_crowded = plot.chip_rows == 0 && plot.lanes.shown >= CROWDED_LANES;
+    let is_crowded = plot.is_crowded();
     let (mut right, mut padding) = (plot.scale.right, (4.0, 2.0));
     if is_crowded {
         sent.reverse();

@@ -8,7 +8,7 @@
 use super::arrows::{self, ArrowDetail};
 use super::events::{self, FaultTransitions};
 use super::layout::Plot;
-use super::{bars, dense, event_labels, fold, local_clock, overlaps, routes};
+use super::{bars, dense, event_labels, fold, local_clock, overlaps, part, routes};
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels;
 use crate::run::trace::Message;
@@ -57,19 +57,19 @@ impl Visible {
             .scale
             .events(trace)
             .filter(|at| *at <= plot.last_revealed && fold::is_drawn_individually(plot, *at));
+        let all = all.filter(|at| part::has_event(plot, *at));
         let (above, mut events): (Vec<u32>, Vec<u32>) =
             all.partition(|at| dense::is_emphasized(plot, *at));
         events.extend(above);
-        let is_in_window = |message: &Message| {
-            let (begin, end) = routes::span(plot, message);
-            begin <= plot.scale.right && end >= plot.scale.left
-        };
         let is_shown = |id: u32, message: &Message| {
-            fold::is_message_shown(plot, message) || plot.focus.is_highlighted(Target::Letter(id))
+            fold::is_message_shown(plot, message) && part::has_message(plot, id)
+                || plot.focus.is_highlighted(Target::Letter(id))
         };
         let messages = routes::near_window(plot).map(|id| (id, &trace.letters[id as usize]));
         let messages = messages.filter(|(id, message)| {
-            message.sent_by <= plot.last_revealed && is_shown(*id, message) && is_in_window(message)
+            message.sent_by <= plot.last_revealed
+                && is_shown(*id, message)
+                && routes::is_in_window(plot, message)
         });
         let messages: Vec<u32> = messages.map(|(id, _)| id).collect();
         let tagged = |event: &&u32| {

@@ -15,7 +15,7 @@
 //! ```
 
 use super::dense;
-use super::layout::{Plot, lane_height};
+use super::layout::{GAP_MIN, MARGINS, Plot, lane_height};
 use super::{SpacetimeOptions, scale_of};
 use crate::run::trace::{Message, RecordKind, Trace};
 use crate::shapes::{Anchor, Group, Point, Shape};
@@ -27,8 +27,10 @@ pub use crate::compat::renamed::view_diagram_fold::*;
 
 /// Maximum number of lanes that are shown without folding.
 pub const LANES_MAX: usize = 24;
-/// A diagram with up to this many lanes is never folded to save room, however little height it has.
+/// A cluster of up to this many nodes is never folded to save room, however little height there is.
 const LANES_MIN: usize = 5;
+/// Minimum number of lanes above the band.
+const LANES_ABOVE_BAND_MIN: usize = 3;
 /// Minimum lane spacing at which a label fits between two lanes.
 const READABLE_GAP: f64 = 22.0;
 /// The height of the band.
@@ -81,6 +83,24 @@ impl Lanes {
         let fraction = f64::from(node.0) / self.rows.len().max(2) as f64;
         BAND_PADDING + (BAND - 2.0 * BAND_PADDING) * fraction
     }
+}
+
+/// Returns the number of lanes that fit into `height` at the minimum spacing.
+fn capacity(height: f64) -> usize {
+    ((height - MARGINS) / GAP_MIN) as usize + 1
+}
+
+/// Returns the number of lanes to keep above the band so that none is cut off, or `None` if all
+/// `nodes` can have a lane.
+pub fn lanes_within(nodes: usize, height: f64) -> Option<usize> {
+    let needs_band = nodes > capacity(height).max(LANES_MIN);
+    needs_band.then(|| capacity(height - BAND).max(LANES_ABOVE_BAND_MIN))
+}
+
+/// Like [`lane_height`], but moves the lanes closer together if they then fit into `height`.
+pub fn lane_height_within(lanes: usize, height: f64) -> f64 {
+    let (usual, tight) = (lane_height(lanes, height), (height - MARGINS) / (lanes as f64 - 1.0));
+    if tight >= GAP_MIN { usual.min(tight) } else { usual }
 }
 
 /// Picks up to `max` nodes to get a lane, based on the events in the visible window. Returns them
@@ -153,8 +173,10 @@ pub fn active_nodes_within(
     focus: Option<NodeId>,
     height: f64,
 ) -> Option<Vec<NodeId>> {
+    let limit = lanes_within(trace.cast.len(), height);
     let fits = |lanes: usize, height: f64| {
-        lanes <= LANES_MIN || lane_height(lanes, height) >= READABLE_GAP
+        let is_readable = lanes <= LANES_MIN || lane_height(lanes, height) >= READABLE_GAP;
+        is_readable && limit.is_none_or(|limit| lanes <= limit)
     };
     let active = active_nodes(trace, (from, to), focus);
     let mut nodes = match &active {
@@ -250,6 +272,27 @@ mod tests {
             active_nodes_within(&trace, part, None, 600.0),
             active_nodes(&trace, part, None)
         );
+    }
+
+    #[test]
+    fn no_lane_is_cut_off() {
+        for nodes in 1..=9 {
+            let trace = catalog().run(&Link::parse(&format!("quorum?n={nodes}"))).expect("a run");
+            for height in (122..=400).map(f64::from) {
+                let first = |lanes| (0..).map(NodeId).take(lanes).collect();
+                let part = active_nodes_within(&trace, (0, 12), None, height);
+                for lanes in [part, lanes_within(nodes, height).map(first)] {
+                    let lane_height = match &lanes {
+                        Some(lanes) => lane_height_within(lanes.len(), height - BAND),
+                        None => lane_height_within(nodes, height),
+                    };
+                    let lanes = lanes.map(Into::into);
+                    let options = SpacetimeOptions { lanes, lane_height, ..Default::default() };
+                    let drawn = Plot::new(&trace, 0, &options).height();
+                    assert!(drawn <= height + 0.01, "{nodes} nodes in {height}: {drawn}");
+                }
+            }
+        }
     }
 
     #[test]

@@ -15,6 +15,7 @@ use crate::labels::{Face, fit, text_width};
 use crate::run::trace::{Ending, Message, RecordKind, Relation, Trace};
 use crate::shapes::{Point, Target};
 use crate::sim::simulation::Loss;
+use crate::sim::sorted::SortedSet;
 use crate::sim::time::{NodeId, Span};
 
 /// The y-coordinate of the rail.
@@ -39,6 +40,12 @@ const BOTTOM_MARGIN_MIN: f64 = 12.0;
 const PADDING_BOTTOM: f64 = 4.0;
 /// Below this available height, as in an iframe, lanes may be closer together.
 const LOW_HEIGHT: f64 = 150.0;
+/// Minimum lane spacing, at which the lanes' names still have room.
+pub const GAP_MIN: f64 = 15.0;
+/// The height of everything above the first lane and below the last one, if there are no chips.
+pub const MARGINS: f64 = RAIL + 12.0 + BOTTOM_MARGIN_MIN + HANDLE_HEIGHT + PADDING_BOTTOM;
+/// Minimum number of lanes in a [crowded](Plot::is_crowded) diagram.
+const CROWDED_LANES: usize = 5;
 const NAME_SIZE: f64 = 12.0;
 const NAME_GAP: f64 = 11.0;
 const MARGIN_RIGHT: f64 = 12.0;
@@ -72,6 +79,8 @@ pub struct Plot<'t> {
     pub mean_latency: Span,
     /// The assignment of nodes to lanes.
     pub lanes: Lanes,
+    /// The ids of the messages to draw, or `None` for all. See `part.rs`.
+    pub only: Option<&'t SortedSet<u32>>,
     first_lane: f64,
 }
 
@@ -111,7 +120,13 @@ impl<'t> Plot<'t> {
             focus: Focus::new(trace, options),
             mean_latency: trace.mean_latency(),
             lanes: Lanes::new(trace, options),
+            only: None,
         }
+    }
+
+    /// Whether there are many lanes, and they are too close together for a row of chips.
+    pub fn is_crowded(&self) -> bool {
+        self.chip_rows == 0 && self.lanes.shown >= CROWDED_LANES
     }
 
     /// Whether the whole run is revealed.
@@ -306,7 +321,7 @@ pub fn lane_height(lanes: usize, height: f64) -> f64 {
     let gaps = lanes.max(1) as f64 - 1.0;
     let free = height - (RAIL + 12.0 + HANDLE_HEIGHT + 2.0 + PADDING_BOTTOM);
     let fit = |rows: f64| (free - rows * CHIP_ROW_HEIGHT) / (gaps + BOTTOM_MARGIN);
-    let min_gap = if height < LOW_HEIGHT { 15.0 } else { 19.0 };
+    let min_gap = if height < LOW_HEIGHT { GAP_MIN } else { 19.0 };
     match (fit(2.0), fit(1.0)) {
         (two, _) if two >= TWO_ROWS_GAP => two.min(GAP_MAX),
         (_, one) if one >= ONE_ROW_GAP => one.min(TWO_ROWS_GAP - 0.1),

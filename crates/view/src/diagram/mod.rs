@@ -31,6 +31,8 @@ pub(super) mod layout;
 mod local_clock;
 mod options;
 mod overlaps;
+#[doc(hidden)]
+pub mod part;
 mod partitions;
 pub(super) mod playhead;
 mod pointer;
@@ -42,6 +44,7 @@ pub(super) mod x_axis;
 use crate::label_placement::Placer;
 use crate::run::trace::Trace;
 use crate::shapes::{Scene, Shape};
+use crate::sim::sorted::SortedSet;
 use dense::draw_dense;
 use detail::{Detail, Visible, draw_clocks, draw_full, draw_plain};
 use layout::Plot;
@@ -54,18 +57,21 @@ pub use pointer::event_near;
 
 /// Draws the run as a space-time diagram, with the playhead at event `cursor`.
 pub fn spacetime(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scene {
-    with_labels(trace, cursor, options, None)
+    with_labels(trace, cursor, options, None, None)
 }
 
-/// Like [`spacetime`], but also labels the messages sent in an inclusive range of events.
+/// Like [`spacetime`], but also labels the messages sent in an inclusive range of events. With
+/// `only`, it leaves out the messages that are not in that set.
 #[doc(hidden)]
 pub fn with_labels(
     trace: &Trace,
     cursor: u32,
     options: &SpacetimeOptions,
     labeled: Option<(u32, u32)>,
+    only: Option<&SortedSet<u32>>,
 ) -> Scene {
-    let plot = Plot::new(trace, cursor, options);
+    let mut plot = Plot::new(trace, cursor, options);
+    plot.only = only;
     let mut shapes = axis_labels::axis(&plot);
     let ghost = options.ghost.as_ref().and_then(|other| ghosts::ghost(&plot, other));
     shapes.extend(ghost.map(Shape::Group));

@@ -71,6 +71,12 @@ pub fn near_window<'p>(plot: &'p Plot<'_>) -> impl Iterator<Item = u32> + 'p {
     blocks.flat_map(|block| block.ids.clone())
 }
 
+/// Whether any part of a message's arrow is within the window.
+pub fn is_in_window(plot: &Plot<'_>, message: &Message) -> bool {
+    let (begin, end) = span(plot, message);
+    begin <= plot.scale.right && end >= plot.scale.left
+}
+
 /// The part of an arc to draw.
 #[derive(Copy, Clone)]
 pub(super) enum Extent {

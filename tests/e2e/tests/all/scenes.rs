@@ -142,7 +142,7 @@ fn only_the_running_handler_is_shown_until_the_whole_algorithm_is_opened() {
 
 #[test]
 fn the_code_gives_way_to_the_story_and_has_a_heading_only_above_code() {
-    let problems = "const [column, title, line] = ['.column', '.algorithm h2', '.line.now']
+    let problems = "const [column, title, line] = ['.column', '.algorithm h2', '.in-handler']
             .map((css) => document.querySelector(css));
         const hasCode = Boolean(line?.checkVisibility());
         return Object.entries({
@@ -189,6 +189,20 @@ fn the_diagram_zooms_in_on_the_part_and_labels_its_arrows() {
     let (_, _, width, _) = page.rect("[data-test=diagram] .lane-line");
     let [from, to] = [1, 3].map(|n| page.center(&format!(".diagram .event[data-target=e{n}]")).0);
     assert!(to - from >= width / 2.0, "the part is {} of {width} px wide", to - from);
+}
+
+#[test]
+fn a_low_diagram_shows_the_messages_of_the_part_and_cuts_off_no_lane() {
+    let is_whole = "(({ scrollHeight, clientHeight }) => scrollHeight == clientHeight)
+        (document.querySelector('[data-test=diagram] .room'))";
+    let page = Page::open_sized("#/raft?at=85", 1440, 790);
+    page.wait_for("[data-test=all-messages]");
+    let of_part = page.count("[data-test=diagram] .letter");
+    page.click("[data-test=all-messages]");
+    page.wait_at_least("[data-test=diagram] .letter", 2 * of_part);
+    page.visit("#/raft");
+    page.wait_for("[data-test=diagram] .event.now[data-target=e0]");
+    page.wait_until("every lane in sight", is_whole);
 }
 
 #[test]

@@ -20,6 +20,7 @@
 //! screen always shows the stage and the playback controls, with one other region between them.
 
 use super::algorithm::Listing;
+use super::break_it::change_card;
 use super::code;
 use super::deferred_redraw::{Deferred, Region};
 use super::diagram::Diagram;
@@ -180,6 +181,8 @@ pub fn Page(props: &Props) -> Html {
         has_chart.then_some(("chart", "Chart")),
         Some(("more", "More")),
     ];
+    let has_panel = open.is_some_and(|tool| tool != Tool::Algorithm);
+    let is_in_other_tab = !has_panel && !matches!(*active_tab, "story" | "more");
     let opened = open.map(|open| open.label_and_id().1);
     html! {
         <div class={lab} data-room={*active_tab} data-panel={opened} style={lanes_style(session)}
@@ -191,7 +194,7 @@ pub fn Page(props: &Props) -> Html {
                     None if *is_editing => html! {
                         <Lazy view={LazyView::Editor(panel.clone(), close_editor)} />
                     },
-                    None => html! { <Column ..panel.clone() /> },
+                    None => html! { <Column panel={panel.clone()} is_covered={has_panel || is_in_other_tab} /> },
                 } }
                 if has_listing {
                     <div class="side base" hidden={!shows_story && *active_tab != "code"}>
@@ -208,6 +211,7 @@ pub fn Page(props: &Props) -> Html {
             <Deferred panel={panel.clone()} region={Region::Story} view={panels} />
             { lazy(LazyView::Print, &panel) }
             <Memo panel={panel.clone()} view={node_lists as fn(&Panel) -> Html} />
+            if is_in_other_tab { { change_card(&panel) } }
             { running_line(&panel, &active_tab) }
             <nav class="tabs" aria-label="Rooms">{ for tabs.into_iter().flatten().map(tab) }</nav>
             { playback_controls(&panel) }

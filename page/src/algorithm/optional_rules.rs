@@ -3,7 +3,7 @@
 //! A *disabled* rule is one that the user has switched off. An *optional* rule is off by default.
 //! It stays hidden until the user switches it on or clicks "Show optional rules" (see `mod.rs`).
 
-use patternscope::lesson::algorithm::{Line, Rule};
+use patternscope::lesson::algorithm::Line;
 use patternscope::session::Session;
 
 /// Returns the lines that are switched off. A rule that is off by default is included only if the
@@ -13,10 +13,17 @@ pub fn disabled_lines(session: &Session) -> Vec<&Line> {
     lines.filter(|line| !session.is_on(line) && !is_optional(session, line)).collect()
 }
 
-/// Returns the rules that the link's `off` parameter switches off.
-pub fn rules_off(session: &Session) -> impl Iterator<Item = &'static Rule> {
-    let lines = disabled_lines(session).into_iter();
-    lines.filter(|line| is_explicitly_off(session, line)).filter_map(|line| line.rule)
+/// Returns the lines of the rules that the link switches off, by `off` or by another setting.
+pub fn rules_off(session: &Session) -> Vec<&Line> {
+    let mut lines = disabled_lines(session);
+    lines.retain(|line| is_explicitly_off(session, line) || off_setting(session, line).is_some());
+    lines
+}
+
+/// Returns the name of the link's setting that can switch a line off, such as `read_repair`.
+pub fn off_setting(session: &Session, line: &Line) -> Option<&'static str> {
+    let (name, _) = line.rule?.off?;
+    session.link.param(name).map(|_| name)
 }
 
 /// Whether a line is off by default and not explicitly switched off.
@@ -25,7 +32,7 @@ pub(super) fn is_optional(session: &Session, line: &Line) -> bool {
 }
 
 /// Whether the link's `off` parameter names the line.
-pub(super) fn is_explicitly_off(session: &Session, line: &Line) -> bool {
+pub fn is_explicitly_off(session: &Session, line: &Line) -> bool {
     session.link.param("off").unwrap_or_default().split('~').any(|name| name == line.id)
 }
 

@@ -3,14 +3,16 @@
 
 use super::search::{BreakIt, Start};
 use super::trade_offs::TradeOffs;
-use crate::algorithm::optional_rules::rules_off;
+use crate::algorithm::optional_rules::{is_explicitly_off, off_setting, rules_off};
 use crate::browser::href;
 use crate::panel::Panel;
-use crate::text::prose;
+use crate::text::{capitalize, prose};
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::icon::icon;
 use crate::widgets::scroll::scroll_into_view;
 use patternscope::fault_search::given_up;
+use patternscope::lesson::Group;
+use patternscope::lesson::algorithm::Line;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::trace::PropertyStatus;
@@ -23,7 +25,9 @@ use yew::prelude::*;
 struct Risk {
     /// The guarantees that are given up. If there are none, a rule is off.
     names: Vec<String>,
-    /// The most important of them, as a sentence.
+    /// The sentence that names the rules that are off, if no guarantee is given up.
+    rules: String,
+    /// The most important guarantee at risk, and the reason if the settings give it up.
     text: String,
 }
 
@@ -33,13 +37,14 @@ pub fn Card(panel: &Panel) -> Html {
     super::add_styles();
     let session = &panel.session;
     let experiment = use_experiment(&session.link);
-    let facts = use_memo((experiment, session.has_changed_setting()), |_| {
+    let is_withheld = session.has_changed_setting() && session.withholds_outcome();
+    let facts = use_memo((experiment, session.has_changed_setting(), is_withheld), |_| {
         let change = session.change();
         (risk(session, change.as_ref()).or_else(|| rule_risk(session)), change)
     });
     let (risk, change) = &*facts;
-    use_effect_with(change.as_ref().map(|it| it.title.clone()), |title| {
-        if title.is_some() {
+    use_effect_with(change.as_ref().map(|it| (it.title.clone(), is_withheld)), |shown| {
+        if shown.is_some() {
             scroll_into_view(".effect", (0.0, 48.0));
         }
     });
@@ -53,7 +58,7 @@ pub fn Card(panel: &Panel) -> Html {
             <div role="status">{ for change.as_ref().map(|it| comparison(panel, it)) }</div>
             if let Some(risk) = risk {
                 <div class="effect-risk" data-test="risk">
-                    <p><b>{ warning(session, risk) }</b>{ " " }{ &risk.text }</p>
+                    <p><b>{ headline(session, risk) }</b>{ " " }{ prose(&risk.text) }</p>
                     <BreakIt key={key.clone()} link={settings.clone()}
                         guarantees={risk.names.clone()} start={Start::Urged} />
                 </div>
@@ -74,6 +79,9 @@ fn comparison(panel: &Panel, change: &Change) -> Html {
             <a href={href(&change.undo)} data-test="undo-change">{ "Undo" }</a>
             <button class="button square small bare" aria-label="Dismiss"
                 onclick={panel.on(Action::Settle)}>{ icon("cross") }</button>
+            if !change.meaning.is_empty() {
+                <p class="soft" data-test="meaning">{ &change.meaning }</p>
+            }
             { match &change.facts {
                 Ok((before, now)) => html! {
                     <dl>
@@ -95,33 +103,53 @@ fn risk(session: &Session, change: Option<&Change>) -> Option<Risk> {
     let earlier = [&default].into_iter().chain(change.map(|it| &it.undo));
     let lost: Vec<_> = earlier.flat_map(|link| given_up(lesson, link, &session.link)).collect();
     let first = lesson.statements().most_important(lost.iter())?;
-    let text = format!("They do not promise this: “{}”.", first.title.trim_end_matches('.'));
-    Some(Risk { names: lost.iter().map(|verdict| verdict.name.to_string()).collect(), text })
+    let why = capitalize(first.promised.as_ref().err()?.trim_end_matches('.'));
+    let text = format!("{why}. They do not promise this: “{}”.", first.title.trim_end_matches('.'));
+    let names = lost.iter().map(|verdict| verdict.name.to_string()).collect();
+    Some(Risk { names, rules: String::new(), text })
 }
 
 /// Finds the guarantee that a switched-off rule protects. It stays promised, so that its violation
 /// is blamed on the rule.
 fn rule_risk(session: &Session) -> Option<Risk> {
-    let protected: Vec<&str> = rules_off(session).map(|rule| rule.breaks).collect();
+    let lines = rules_off(session);
+    let protected: Vec<&str> = lines.iter().filter_map(|line| Some(line.rule?.breaks)).collect();
     protected.first()?;
     let verdicts = session.trace.verdicts.iter().filter(|it| protected.contains(&it.name));
+    let subject = if lines.len() == 1 { "It protects" } else { "They protect" };
     let text = match session.trace.statements().most_important(verdicts) {
-        Some(first) => format!("It protects this: “{}”.", first.title.trim_end_matches('.')),
+        Some(first) => format!("{subject} this: “{}”.", first.title.trim_end_matches('.')),
         None => String::new(),
     };
-    Some(Risk { names: Vec::new(), text })
+    let mut names: Vec<String> = lines.iter().map(|line| rule_name(session, line)).collect();
+    names.dedup();
+    let start = if lines.len() == 1 { "A rule is" } else { "Rules are" };
+    Some(Risk { names: Vec::new(), rules: format!("{start} off: {}.", names.join("; ")), text })
 }
 
-fn warning(session: &Session, risk: &Risk) -> &'static str {
+/// Names a rule by the setting that switches it off, or else quotes its line.
+fn rule_name(session: &Session, line: &Line) -> String {
+    let (params, values) = (&session.declared.params, &session.declared.values);
+    let setting = off_setting(session, line).filter(|_| !is_explicitly_off(session, line));
+    match setting.and_then(|name| params.get(name)).filter(|it| it.group != Group::Mistake) {
+        Some(param) => match param.text(values.get(param.name)).as_str() {
+            "off" => param.label.to_string(),
+            value => format!("{} is set to {value}", param.label),
+        },
+        None => format!("“{}”", line.text(params, values).trim().trim_end_matches(':')),
+    }
+}
+
+fn headline<'r>(session: &Session, risk: &'r Risk) -> &'r str {
     if risk.names.is_empty() {
-        return "A rule is switched off.";
+        return &risk.rules;
     }
     let mut verdicts = session.trace.verdicts.iter();
     let is_broken = verdicts.any(|verdict| {
         matches!(verdict.standing, PropertyStatus::Broken(..))
             && risk.names.iter().any(|name| name == verdict.name)
     });
-    if is_broken || session.live.is_some() {
+    if is_broken || session.live.is_some() || session.withholds_outcome() {
         "These settings are not safe."
     } else {
         "This run is fine, but the settings are not safe."

@@ -6,24 +6,52 @@ pub mod found;
 pub mod search;
 mod trade_offs;
 
+use crate::algorithm::optional_rules::rules_off;
 use crate::browser::adopt_styles;
 use crate::lazy::{LazyView, lazy};
 use crate::panel::Panel;
+use patternscope::session::Session;
 use std::sync::Once;
 use yew::prelude::*;
 
 /// The card about the settings, if one has just changed, or if they give up a guarantee or switch a
-/// rule off. A chapter explains its own settings.
-pub fn settings_card(panel: &Panel) -> Html {
+/// rule off. While the column `is_covered`, it leaves a change to `change_card`.
+pub fn settings_card(panel: &Panel, is_covered: bool) -> Html {
     let session = &panel.session;
-    let is_unsafe = session.lacks_promise() || session.link.param("off").is_some();
-    let is_unsafe = is_unsafe && session.found_verdict().is_none() && session.chapter().is_none();
-    let is_free = session.exercise.is_none() && !session.embedded();
-    html! {
-        if is_free && (session.has_changed_setting() || is_unsafe) {
-            { lazy(LazyView::Change, panel) }
-        }
+    if session.has_changed_setting() {
+        return html! { if !is_covered { { change_card(panel) } } };
     }
+    let is_told = session.found_verdict().is_some() || session.hides_story();
+    html! { if !is_told && warning(session).is_some() { { lazy(LazyView::Change, panel) } } }
+}
+
+/// The card about the settings, if one has just changed.
+pub fn change_card(panel: &Panel) -> Html {
+    let session = &panel.session;
+    html! {
+        if session.has_changed_setting() && !session.embedded() { { lazy(LazyView::Change, panel) } }
+    }
+}
+
+/// A reason why settings are not safe.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub enum Warning {
+    LacksPromise,
+    RuleOff,
+}
+
+/// Returns why the settings are not safe. The card and all status labels follow this, so that they
+/// agree. A chapter explains its own settings, and an experiment those that switch a rule off.
+pub fn warning(session: &Session) -> Option<Warning> {
+    let is_own = session.has_changed_setting();
+    if session.exercise.is_some() || session.embedded() || session.chapter().is_some() && !is_own {
+        return None;
+    }
+    if session.lacks_promise() {
+        return Some(Warning::LacksPromise);
+    }
+    let counts = is_own || session.experiment().is_none() || session.link.param("off").is_some();
+    (counts && !rules_off(session).is_empty()).then_some(Warning::RuleOff)
 }
 
 /// The explanation of a run that the search found.

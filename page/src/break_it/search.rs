@@ -17,6 +17,7 @@ use yew::prelude::*;
 const PAUSE_MS: u32 = 700;
 /// Number of runs of such a search.
 const RUNS_UNASKED: u32 = 2_000;
+const TESTING: &str = "Testing these settings with random faults";
 
 /// The way in which the search starts.
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -107,7 +108,7 @@ impl Component for BreakIt {
                         None => none_found(&props.link, searched),
                     }) }
                     if self.has_failed {
-                        <p>{ "The search could not be loaded. Check your connection." }</p>
+                        <p>{ "The test could not be loaded. Check your connection." }</p>
                     }
                 </div>
             </div>
@@ -123,9 +124,11 @@ impl BreakIt {
         let size = if start == Start::Urged && !is_running { "danger" } else { "small" };
         let about = match &self.searched {
             _ if !is_running => "Finds a run that fails with these settings.".to_string(),
-            Some(Searched { found: Some(_), .. }) => "Found one. Shortening it…".to_string(),
-            Some(searched) => format!("Trying runs with faults: {}", count(searched.runs)),
-            None => "Trying runs with faults…".to_string(),
+            Some(Searched { found: Some(_), .. }) if start != Start::ByItself => {
+                "A run failed. Removing the faults that it does not need…".to_string()
+            }
+            Some(searched) => format!("{TESTING}: {} runs", count(searched.runs)),
+            None => format!("{TESTING}…"),
         };
         html! {
             <div class="break-controls">

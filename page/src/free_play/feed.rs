@@ -20,7 +20,7 @@ const HINT: &str =
     "Press a button under the scene, or click anything in it. What you do appears here.";
 
 /// The tasks and the feed.
-pub fn feed(panel: &Panel, ticks: &[bool]) -> Html {
+pub fn feed(panel: &Panel, ticks: &[bool], is_covered: bool) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
     let (items, now) = (session.feed(ENTRIES_MAX), session.act_time());
@@ -51,7 +51,7 @@ pub fn feed(panel: &Panel, ticks: &[bool]) -> Html {
             if session.found_verdict().is_none() {
                 <Tasks titles={run.setup.tasks} ticks={ticks.to_vec()} />
             }
-            { settings_card(panel) }
+            { settings_card(panel, is_covered) }
             <Entries {items} {now} send={panel.send.clone()} />
             if is_fresh {
                 <p class="live-hint">{ HINT }</p>

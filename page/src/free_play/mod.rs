@@ -27,6 +27,7 @@ mod timeline;
 mod way_back;
 
 use crate::algorithm::Listing;
+use crate::break_it::change_card;
 use crate::browser::{adopt_styles, href};
 use crate::deferred_redraw::{Deferred, Region};
 use crate::diagram::Diagram;
@@ -153,9 +154,10 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
                     (None, "code") => html! {
                         <div class="live-room code">
                             <Listing panel={panel.clone()} shown=true />
+                            if open.is_none() { { change_card(&panel) } }
                         </div>
                     },
-                    (None, _) => feed::feed(&panel, &ticks),
+                    (None, _) => feed::feed(&panel, &ticks, open.is_some()),
                 } }
                 <Foot ..panel.clone() />
             </aside>

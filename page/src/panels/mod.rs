@@ -19,6 +19,7 @@ mod settings;
 mod survey;
 mod tool_menu;
 
+use crate::break_it::change_card;
 use crate::lazy::{LazyView, lazy};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
@@ -136,6 +137,7 @@ pub fn Panels(props: &Props) -> Html {
                 if *was_measure_opened.borrow() {
                     { sheet(Tool::Measure, lazy(LazyView::Measure, panel)) }
                 }
+                if !closed { { change_card(panel) } }
             </div>
             { tool_menu(props, base) }
         </aside>

@@ -2,6 +2,7 @@
 //! order. The Guarantees button carries a check mark or a cross.
 
 use super::{DefaultView, Props, Tool};
+use crate::break_it::warning;
 use crate::widgets::icon::icon;
 use patternscope::run::trace::Verdict;
 use patternscope::session::Session;
@@ -31,7 +32,7 @@ pub(super) fn tool_menu(Props { panel, open, show, .. }: &Props, base: DefaultVi
     html! { <nav class="menu" aria-label="Tools">{ for all.map(button) }</nav> }
 }
 
-/// An icon that shows whether any guarantee is broken so far, or is no longer promised.
+/// An icon that shows whether any guarantee is broken so far, or is at risk.
 fn status_icon(session: &Session) -> Html {
     let broken = |verdict: &Verdict| session.guarantee_status(verdict).sign == Sign::Broken;
     let is_broken = session.trace.verdicts.iter().any(broken);
@@ -39,6 +40,8 @@ fn status_icon(session: &Session) -> Html {
         ("tone-bad", "cross", "one is broken")
     } else if session.lacks_promise() {
         ("tone-warn", "bar", "some are not promised here")
+    } else if warning(session).is_some() {
+        ("tone-warn", "bar", "a rule is off")
     } else {
         ("tone-good", "check", "none is broken")
     };

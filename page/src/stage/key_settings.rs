@@ -2,6 +2,7 @@
 //! up their effect. A number gets − and + buttons, a slider or a text field, depending on its
 //! range. An exercise hides the settings, and a narrow window shortens the verdict.
 
+use crate::break_it::{Warning, warning};
 use crate::panel::Panel;
 use crate::widgets::field::{Editor, STOPS_MAX, choice, off_switch, slider, switch};
 use crate::widgets::icon::icon;
@@ -22,6 +23,16 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
     // Hide these settings during an exercise, which has its own list of changeable settings.
     let shown = all.iter().filter(|(name, _)| session.exercise.is_none() && !hidden.contains(name));
     let shown: Vec<_> = shown.copied().collect();
+    // A green verdict covers only one aspect, so it must not contradict a warning about another.
+    let verdict = verdict.map(|(text, color)| match (*color, warning(session)) {
+        (Color::Answer, Some(Warning::RuleOff)) => {
+            (format!("{text}, but a rule is off"), Color::Warn)
+        }
+        (Color::Answer, Some(Warning::LacksPromise)) => {
+            (format!("{text}, but not safe"), Color::Warn)
+        }
+        _ => (text.clone(), *color),
+    });
     html! {
         <div class="key-settings" data-test="key-settings">
             <Settings panel={panel.clone()} {shown} />
@@ -32,7 +43,7 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
                         Color::Bad => icon("cross"),
                         _ => html! {},
                     } }
-                    { clauses(text) }
+                    { clauses(&text) }
                 </strong>
             }
         </div>

@@ -35,15 +35,22 @@ pub use try_it_yourself::end;
 /// text.
 const PROGRESS_HEIGHT: f64 = 64.0;
 
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub panel: Panel,
+    /// Whether a panel or another tab takes some or all of the column's place.
+    pub is_covered: bool,
+}
+
 /// The story column.
 #[component]
-pub fn Column(panel: &Panel) -> Html {
+pub fn Column(Props { panel, is_covered }: &Props) -> Html {
     let session = use_deferred(&panel.session, Region::Story);
-    html! { <Story {session} ..panel.clone() /> }
+    html! { <Story panel={Panel { session, ..panel.clone() }} is_covered={*is_covered} /> }
 }
 
 #[component]
-fn Story(panel: &Panel) -> Html {
+fn Story(Props { panel, is_covered }: &Props) -> Html {
     let session = &panel.session;
     let page = session.page();
     // In a chapter, do not scroll to the graded answers. That could hide the explanation above
@@ -88,10 +95,11 @@ fn Story(panel: &Panel) -> Html {
                     { lazy(LazyView::Reason, panel) }
                 } else if session.hides_story() {
                     { current_part(panel, &page) }
+                    { settings_card(panel, *is_covered) }
                 } else {
                     { progress(panel, &page) }
                     { current_part(panel, &page) }
-                    { settings_card(panel) }
+                    { settings_card(panel, *is_covered) }
                     { question::earlier_answers(panel, &page.earlier) }
                     if session.cursor == session.trace.last() && session.chapter().is_none() {
                         { lazy(LazyView::End, panel) }

@@ -52,8 +52,27 @@ fn a_link_with_unsafe_settings_or_a_rule_off_offers_the_search() {
     page.visit("#/quorum?at=22");
     page.wait_gone(CARD);
     page.visit("#/two-phase-commit?off=check-money");
-    page.wait_text("[data-test=risk]", "A rule is switched off. It protects this:");
+    page.wait_text("[data-test=risk]", "A rule is off: “");
     page.click("[data-test=risk] [data-test=break-it]");
     page.wait_text("[data-test=found]", "overdrawn");
     page.assert_no_console_errors();
+}
+
+#[test]
+fn a_rule_that_a_setting_switches_off_is_named_and_no_label_is_green() {
+    let page = Page::open("#/quorum?w=1&read_repair=off&seed=2&r=5&at=12");
+    page.wait_text("[data-test=risk]", "A rule is off: Read repair.");
+    page.wait_text("[data-test=live-verdict]", "but a rule is off");
+    page.wait_for("[data-test=panel-guarantees] .tone-warn");
+}
+
+#[test]
+fn an_open_panel_shows_the_effect_of_a_setting() {
+    for link in ["#/quorum?at=19", "#/quorum?workload=empty&live=on"] {
+        let page = Page::open(link);
+        page.click("[data-test=panel-settings]");
+        page.click("[data-test=key-w-1]");
+        page.wait_text(".opened > [data-test=change]", "You changed W from 3 to 2.");
+        assert_eq!(page.count(CARD), 1);
+    }
 }

@@ -133,6 +133,22 @@ impl Lesson for Scripted {
         Some(phrases::message_title(self.challenge, message))
     }
 
+    /// Labels each client's lane in the diagram with its requests and their outcomes.
+    fn flag(&self, note: &Note) -> Option<String> {
+        match note {
+            Note::Asked { command, .. } => {
+                let request = Message { kind: command.kind.into(), fields: command.fields.clone() };
+                Some(phrases::message_title(self.challenge, &request))
+            }
+            Note::Retried(_) => Some("retry".to_string()),
+            Note::Answered { message, .. } | Note::AnsweredAgain { message, .. } => {
+                Some(phrases::message_title(self.challenge, message))
+            }
+            Note::TimedOut(_) => Some("no answer".to_string()),
+            _ => None,
+        }
+    }
+
     fn storyboard() -> Option<&'static Storyboard> {
         Some(&STORYBOARD)
     }

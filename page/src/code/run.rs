@@ -226,7 +226,7 @@ fn describe(view: &View, call: &HandlerStep) -> Html {
                 { call.from.as_ref().map(|(sender, _)| format!(" from {sender}")) }{ "." }</b></p>
             <p>{ for line }{ match (&call.error, &call.from) {
                 (Some(error), _) => html! { <code>{ &error.message }</code> },
-                (None, Some((_, fields))) if !fields.is_empty() => html! {
+                (None, Some((_, fields))) if fields != "{}" => html! {
                     <>{ "It got " }<code>{ fields }</code></>
                 },
                 _ => html! {},

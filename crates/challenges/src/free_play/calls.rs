@@ -107,7 +107,7 @@ fn title(challenge: Challenge, server: NodeId, trigger: &Trigger) -> String {
         Trigger::Timer(timer) => format!("{name} ran the timer “{timer}”"),
         Trigger::Message { from, message } => {
             let sender = if *from == server { "itself" } else { challenge.name_of(*from) };
-            format!("{name} handled {} from {sender}", message.kind)
+            format!("{name} handled “{}” from {sender}", message.kind)
         }
     }
 }
@@ -141,7 +141,7 @@ fn describe_sends(challenge: Challenge, sent: &[(NodeId, &Message)]) -> Option<S
             return format!("{} to {}", answer(challenge, message), challenge.name_of(first));
         }
         let codes: Vec<&str> = group.iter().map(|(to, _)| challenge.code(*to)).collect();
-        format!("{} to {}", message.kind, cut(&listed(&codes), VALUE_MAX))
+        format!("“{}” to {}", message.kind, cut(&listed(&codes), VALUE_MAX))
     };
     let is_broadcast = |one: &(NodeId, &Message), next: &(NodeId, &Message)| {
         one.1.kind == next.1.kind && challenge.is_server(one.0) && challenge.is_server(next.0)

@@ -5,11 +5,13 @@ use super::calls::Calls;
 use crate::challenge::Challenge;
 use crate::kit::words::listed;
 use crate::lesson::Moment;
-use crate::live::{EntryId, Journal, Style, duration};
+use crate::live::{EntryId, Journal, Style};
 use crate::protocol::{Message, Note, Scripted};
 use crate::scene::values::{cut, shortened};
 use crate::sim::simulation::Envelope;
-use crate::sim::{Event, Fault, Intervention, MessageFault, MessageName, NodeId, Outcome, Status};
+use crate::sim::{
+    Event, Fault, Intervention, MessageFault, MessageName, NodeId, Outcome, Status, Time,
+};
 use crate::texts::phrases::{answer, clock, fill, phrases};
 
 /// Maximum number of lost messages that are listed for one fault after each action.
@@ -77,7 +79,7 @@ impl Feed {
         match (&step.event, step.fate, step.applied.outcome) {
             (Some(Event::Fault(fault)), _, Outcome::Done) => self.on_fault(fault, journal),
             (_, Some((_, fate)), Outcome::Done | Outcome::Lost(_)) if flight.is_some() => {
-                let sentence = flight.map(|flight| describe_fate(&flight.message, fate));
+                let sentence = flight.map(|flight| describe_fate(&flight.message, fate, step.time));
                 journal.tell(journal.action(), &sentence.unwrap_or_default());
             }
             (_, Some((name, fate)), Outcome::Done) => {
@@ -89,7 +91,7 @@ impl Feed {
         }
         for sent in step.sent.iter().map(|index| &moment.flights[*index as usize]) {
             while let Some((entry, fate)) = take(&mut self.awaited, &sent.name) {
-                journal.tell(entry, &describe_fate(&sent.message, fate));
+                journal.tell(entry, &describe_fate(&sent.message, fate, step.time));
             }
         }
         for (node, note) in moment.notes() {
@@ -133,7 +135,7 @@ impl Feed {
         if self.losses.iter().filter(|other| **other == cause).count() < LOSSES_MAX {
             self.losses.push(cause);
             let [from, to] = [name.from, name.to].map(|it| moment.protocol.challenge.name_of(it));
-            let title = format!("{to} missed {} from {from}.", message.kind);
+            let title = format!("{to} missed “{}” from {from}.", message.kind);
             let entry = journal.step(Style::Split, &title);
             journal.tell(entry, cause.map_or("The network was split.", |_| "It was down."));
         }
@@ -209,10 +211,10 @@ impl Feed {
     }
 }
 
-fn describe_fate(message: &Message, fate: MessageFault) -> String {
+fn describe_fate(message: &Message, fate: MessageFault, now: Time) -> String {
     match fate {
         MessageFault::Delay(wait) => {
-            format!("It was {}, and arrives {} late.", brief(message), duration(wait))
+            format!("It was {}, now due at {}.", brief(message), clock(now.after(wait)))
         }
         _ => format!("It was {}.", brief(message)),
     }

@@ -91,7 +91,7 @@ fn a_crash_and_a_split_list_the_messages_that_they_cost() {
     for fault in ["crash.C", "split.C"] {
         let feed =
             Game::with_starter(Challenge::LikeCounter).act(fault).press("like").wait(40).feed();
-        let is_loss = |lines: &Vec<String>| lines[0] == "Server C missed liked from Server A.";
+        let is_loss = |lines: &Vec<String>| lines[0] == "Server C missed “liked” from Server A.";
         assert!(feed.iter().any(is_loss), "{feed:#?}");
     }
 }

@@ -44,9 +44,14 @@ pub fn Card(panel: &Panel) -> Html {
     });
     let (risk, change) = &*facts;
     use_effect_with(change.as_ref().map(|it| (it.title.clone(), is_withheld)), |shown| {
-        if shown.is_some() {
-            scroll_into_view(".effect", (0.0, 48.0));
+        match shown {
+            // The question above the card must stay in view.
+            Some((_, true)) => scroll_into_view(".column .effect-facts", (0.0, 12.0)),
+            Some(_) => scroll_into_view(":is(.column, .live-room) > .effect", (0.0, 48.0)),
+            None => return,
         }
+        // At the foot of a panel, the card may have taken the place of the control in use.
+        scroll_into_view(":is(.sheet-of-panel, .listing) :is(input, select):focus", (8.0, 8.0));
     });
     if risk.is_none() && change.is_none() {
         return html! {};
@@ -104,7 +109,7 @@ fn risk(session: &Session, change: Option<&Change>) -> Option<Risk> {
     let lost: Vec<_> = earlier.flat_map(|link| given_up(lesson, link, &session.link)).collect();
     let first = lesson.statements().most_important(lost.iter())?;
     let why = capitalize(first.promised.as_ref().err()?.trim_end_matches('.'));
-    let text = format!("{why}. They do not promise this: “{}”.", first.title.trim_end_matches('.'));
+    let text = format!("{why}. So this is not promised: “{}”.", first.title.trim_end_matches('.'));
     let names = lost.iter().map(|verdict| verdict.name.to_string()).collect();
     Some(Risk { names, rules: String::new(), text })
 }

@@ -136,13 +136,10 @@ impl Lesson for Scripted {
     /// Labels each client's lane in the diagram with its requests and their outcomes.
     fn flag(&self, note: &Note) -> Option<String> {
         match note {
-            Note::Asked { command, .. } => {
-                let request = Message { kind: command.kind.into(), fields: command.fields.clone() };
-                Some(phrases::message_title(self.challenge, &request))
-            }
+            Note::Asked { command, .. } => Some(command.kind.to_string()),
             Note::Retried(_) => Some("retry".to_string()),
             Note::Answered { message, .. } | Note::AnsweredAgain { message, .. } => {
-                Some(phrases::message_title(self.challenge, message))
+                Some(phrases::answer_flag(self.challenge, message))
             }
             Note::TimedOut(_) => Some("no answer".to_string()),
             _ => None,

@@ -13,6 +13,8 @@ use serde_json::Value;
 
 /// A message's title takes further fields only up to this number of characters.
 const TITLE_MAX: usize = 26;
+/// Number of characters that a flag in the diagram shows without a cut.
+const FLAG_MAX: usize = 15;
 /// Maximum number of characters of an answer in a sentence.
 const ANSWER_MAX: usize = 60;
 
@@ -102,7 +104,17 @@ pub(crate) fn answer(challenge: Challenge, message: &Message) -> String {
     }
 }
 
-/// Returns the label of a message in the diagram, such as "reply: receipt 2". A field that does not
+/// Returns the diagram's flag for an answer to a client: its first field, with its name if it fits.
+pub(crate) fn answer_flag(challenge: Challenge, message: &Message) -> String {
+    let fields = json::fields(&message.fields);
+    let Some((name, value)) = fields.iter().find(|(name, _)| name != "id") else {
+        return if message.is_refusal() { "refused" } else { "confirmed" }.to_string();
+    };
+    let named = quantity(challenge, name, value);
+    if named.chars().count() <= FLAG_MAX { named } else { shortened(&value.to_string(), FLAG_MAX) }
+}
+
+/// Returns the title of a message, such as "reply: receipt 2". A field that does not
 /// fit is left out whole.
 pub(crate) fn message_title(challenge: Challenge, message: &Message) -> String {
     let request = message.kind.strip_suffix("_ok");

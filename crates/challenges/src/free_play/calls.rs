@@ -1,5 +1,5 @@
-//! Writes the feed's entries for calls of the learner's code: the trigger, the changes of state, and
-//! the messages that left.
+//! Writes the feed's entries for calls of the learner's code: the trigger, the changes of state,
+//! and the messages that left.
 
 use crate::challenge::Challenge;
 use crate::kit::words::listed;

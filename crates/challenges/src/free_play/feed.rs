@@ -1,5 +1,5 @@
-//! Writes the feed of a challenge. Each request, retry, answer, fault and lost message gets an entry
-//! at its own time. `calls.rs` adds the calls of the learner's code.
+//! Writes the feed of a challenge. Each request, retry, answer, fault and lost message gets an
+//! entry at its own time. `calls.rs` adds the calls of the learner's code.
 
 use super::calls::Calls;
 use crate::challenge::Challenge;

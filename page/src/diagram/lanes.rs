@@ -1,7 +1,7 @@
 //! Lays out the space-time diagram with its chart and toolbar. Each node has a lane, but a large
 //! cluster shows only as many as fit at the minimum lane height. `crates/view/src/diagram/fold.rs`
-//! picks the nodes that keep their lanes. In a chapter, a crowded diagram shows only the messages of
-//! the current part, until the user chooses "All messages" or takes control of the viewport.
+//! picks the nodes that keep their lanes. In a chapter, a crowded diagram shows only the messages
+//! of the current part, until the user chooses "All messages" or takes control of the viewport.
 
 use super::Render;
 use super::chart::RunChart;

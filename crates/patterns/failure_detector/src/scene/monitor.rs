@@ -7,7 +7,7 @@
 
 use super::fleet::Fleet;
 use super::labels::{caption, label, seconds};
-use super::layout::Layout;
+use super::layout::{Framing, Layout};
 use super::row::{MonitorView, Row, monitor_status};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
@@ -173,7 +173,8 @@ fn gauge_extent(layout: &Layout) -> (f64, f64) {
 
 /// Returns the value of φ whose mark lies at the point `at`. The narrow layout has only labels.
 pub(crate) fn phi_at(detector: &FailureDetector, room: Room, at: Point) -> Option<f64> {
-    let layout = Layout::new(detector.services, room).filter(|it| !it.is_narrow())?;
+    let layout = Layout::new(detector.services, room, Framing::Overview);
+    let layout = layout.filter(|it| !it.is_narrow())?;
     let (x, width) = gauge_extent(&layout);
     Some((at.x - x - GAUGE_THICKNESS) / (width - GAUGE_THICKNESS) * PHI_MAX)
 }

@@ -55,18 +55,10 @@ fn recap(pattern: &str, chapter: &Chapter, line: Option<&Item<'static>>) -> Opti
     Some(Recap { link: part_link(pattern, chapter, index), chapter: chapter.title, title, text })
 }
 
-/// Returns the link to the part of `chapter` with this index.
+/// Returns the link to the picture of the part of `chapter` with this index.
 pub(super) fn part_link(pattern: &str, chapter: &Chapter, index: usize) -> Link {
-    let (parts, part) = (chapter.parts, &chapter.parts[index]);
-    // Several story parts can share an event, and `at=12` selects the last of them. To select an
-    // earlier part, append its 1-based position among those parts, as in `at=12.1`.
-    let at = if parts.get(index + 1).is_some_and(|next| next.event == part.event) {
-        let number = parts[..=index].iter().filter(|other| other.event == part.event).count();
-        format!("{}.{number}", part.event)
-    } else {
-        part.event.to_string()
-    };
-    Link { at: Some(at), ..chapter.link(pattern) }
+    let further = chapter.parts[index].further_run(pattern);
+    further.map_or_else(|| chapter.part_link(pattern, index), |(link, _)| link)
 }
 
 /// Renders a card for each chapter of `pattern`. A card shows the scene of one story part, and

@@ -1,6 +1,6 @@
 //! Checks that every run linked from the guide shows what the accompanying sentence claims.
 
-mod facts;
+pub(crate) mod facts;
 mod previews;
 mod worksheets;
 

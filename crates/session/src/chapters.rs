@@ -52,8 +52,12 @@ impl Session {
     pub fn before_chapter(&self) -> Option<Link> {
         let (index, _) = self.chapter().filter(|_| self.follows() && self.parts_shown() == 1)?;
         let previous = self.storyboard?.chapters[index.checked_sub(1)?];
-        let at = Some(previous.parts.last()?.event.to_string());
-        Some(Link { at, embed: self.link.embed.clone(), ..previous.link(&self.link.pattern) })
+        let pattern = &self.link.pattern;
+        let link = match previous.parts.last()?.further_run(pattern) {
+            Some((link, _)) => link,
+            None => previous.part_link(pattern, previous.parts.len() - 1),
+        };
+        Some(Link { embed: self.link.embed.clone(), ..link })
     }
 
     /// Returns the chapter's current part.
@@ -72,6 +76,9 @@ impl Session {
     /// Returns whether the last part of a chapter is showing.
     pub fn ends_chapter(&self) -> bool {
         let is_last = |(_, chapter): (usize, &Chapter)| self.parts_shown() == chapter.parts.len();
+        if self.further.is_some_and(|run| self.cursor < run.event) {
+            return false;
+        }
         // Going to the next chapter opens another link, which drops the notes that a teacher
         // attached to this one. So the chapter does not end until all notes have been shown.
         self.follows() && self.chapter().is_some_and(is_last) && self.next_note().is_none()
@@ -83,10 +90,14 @@ impl Session {
     }
 
     /// Returns a link such as `at=4.1` to the part with this id, if there is one. Returns `None`
-    /// for an event's last part, since `at=4` already selects it.
+    /// for an event's last part, since `at=4` already selects it. A part that is shown in another
+    /// run always has a link.
     pub fn link_to_part(&self, id: &str) -> Option<Link> {
         let parts = self.chapter()?.1.parts;
         let index = parts.iter().position(|part| part.id == id)?;
+        if let Some(link) = self.link_to_other_run(index) {
+            return Some(link);
+        }
         let event = parts[index].event;
         parts.get(index + 1).filter(|next| next.event == event)?;
         let number = parts[..=index].iter().filter(|part| part.event == event).count();
@@ -104,7 +115,10 @@ impl Session {
     /// the latest earlier part.
     pub fn direction_at(&self, event: u32, part: &str) -> Direction {
         match (self.storyboard, self.chapter().filter(|_| self.follows())) {
-            (Some(storyboard), Some((_, chapter))) => storyboard.direction(chapter, event, part),
+            (Some(storyboard), Some((_, chapter))) => match self.further {
+                Some(run) => run.direction(storyboard, event),
+                None => storyboard.direction(chapter, event, part),
+            },
             _ => Direction::default(),
         }
     }
@@ -147,8 +161,8 @@ impl Session {
 
     /// Returns the number of the chapter's parts at this event.
     pub(super) fn parts_at(&self, event: u32) -> usize {
-        let chapter = self.chapter().filter(|_| self.follows());
-        chapter.map_or(0, |(_, it)| it.parts.iter().filter(|part| part.event == event).count())
+        let here = self.trace.beats.iter().filter(|part| part.at == Some(event));
+        if self.chapter.is_some() && self.follows() { here.count() } else { 0 }
     }
 
     /// Shows the first of the parts at the current event.
@@ -171,12 +185,16 @@ impl Session {
     /// that come after the selected one.
     pub(super) fn parse_part(&self, text: &str) -> Option<(u32, usize)> {
         let (event, number) = split_part(text)?;
-        let (_, chapter) = self.chapter()?;
-        let exists = chapter.parts.iter().filter(|part| part.event == event).count() >= number;
+        let here = self.trace.beats.iter().filter(|part| part.at == Some(event));
+        let exists = self.chapter.is_some() && here.count() >= number;
         exists.then(|| (event, self.parts_at(event).saturating_sub(number)))
     }
 
-    fn parts_shown(&self) -> usize {
+    /// Returns the number of the chapter's parts up to and including the current one.
+    pub(super) fn parts_shown(&self) -> usize {
+        if let Some(run) = self.further {
+            return run.part + 1;
+        }
         let parts = self.chapter().map_or(&[][..], |(_, chapter)| chapter.parts);
         parts.iter().filter(|part| part.event <= self.cursor).count() - self.pending_parts
     }

@@ -36,6 +36,7 @@ impl Session {
         Session {
             storyboard: None,
             chapter: None,
+            further: None,
             before: None,
             lacks_promise: false,
             cue: None,

@@ -37,6 +37,7 @@ mod exercise_setup;
 mod experiments;
 pub mod found_run;
 mod free_play;
+mod further_run;
 mod hint;
 mod interventions;
 #[doc(hidden)]
@@ -79,6 +80,7 @@ use crate::run::digest::{self, DigestMatch};
 use crate::sim::sorted::SortedMap;
 use course::exercise::Exercise;
 use exercise_progress::Authorship;
+use further_run::FurtherRun;
 use notes::Note;
 use pace::Pace;
 use std::rc::Rc;
@@ -191,6 +193,8 @@ pub struct Session {
     storyboard: Option<&'static Storyboard>,
     /// The index of the chapter that this run belongs to.
     chapter: Option<usize>,
+    /// Set if this run is the further run of one of the chapter's parts.
+    further: Option<FurtherRun>,
     /// The index of the chapter that the reader left by changing its run, such as by adding a
     /// fault.
     left_chapter: Option<usize>,

@@ -3,6 +3,7 @@
 //! interventions reveals them all at once.
 
 use super::exercise_progress::Authorship;
+use super::further_run::FurtherRun;
 use super::pace::Pace;
 use super::{Declarations, LiveClock, Session, canonical_link, experiments, notes};
 use crate::link::{Complaint, Link};
@@ -53,8 +54,11 @@ impl Session {
         let link = canonical_link(&params, &commands, &trace, link);
         let (storyboard, exercise) = (lesson.storyboard(), catalog.exercise(&link).map(Rc::new));
         let chapter = storyboard.and_then(|storyboard| storyboard.chapter_of(&link));
+        let further = FurtherRun::find(lesson, &link, &trace);
+        let chapter = chapter.or(further.map(|run| run.chapter));
         if let Some((storyboard, index)) = storyboard.zip(chapter) {
-            trace.beats = storyboard.chapters[index].narrated();
+            let chapter = &storyboard.chapters[index];
+            trace.beats = further.map_or_else(|| chapter.narrated(), |run| run.narrated(chapter));
         }
         let experiment = experiments::find(lesson, &link).filter(|_| chapter.is_none());
         if experiment.is_some() && storyboard.is_some() {
@@ -101,6 +105,7 @@ impl Session {
             pace,
             storyboard,
             chapter,
+            further,
             before: None,
             lacks_promise,
             cue: None,

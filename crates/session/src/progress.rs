@@ -175,7 +175,11 @@ impl Progress {
             // Advance the bookmark only to the next unread part or to the first part of a chapter.
             // Following a link into the middle of a chapter does not count as reading up to there.
             if part > known && (part == known + 1 || page.number == 1) {
-                let link = Link { at: session.link.at.clone(), ..session.link.experiment() };
+                // The home page knows a chapter only by the link of its own run.
+                let link = match session.further.zip(session.chapter()) {
+                    Some((run, (_, chapter))) => chapter.part_link(pattern, run.part),
+                    None => Link { at: session.link.at.clone(), ..session.link.experiment() },
+                };
                 self.bookmarks.retain(|bookmark| bookmark.pattern != pattern);
                 let (pattern, link) = (pattern.to_string(), link.to_string());
                 self.bookmarks.push(Bookmark { pattern, part: part as u32, of: of as u32, link });

@@ -51,7 +51,8 @@ impl Session {
                 (None, None) if self.live.is_some() => self.story_link(),
                 (None, None) => return None,
             },
-            Action::Onward => self.link_after_chapter()?,
+            Action::Onward => self.part_elsewhere(action).or_else(|| self.link_after_chapter())?,
+            Action::Beat(_) => self.part_elsewhere(action)?,
             Action::Open(link) if !link.same_experiment(&self.link) => (**link).clone(),
             _ => return None,
         })
@@ -151,11 +152,10 @@ impl Session {
         fresh.map_or_else(
             || self.clone(),
             |fresh| {
-                // Switching to another exercise or chapter is not an edit, so there is no previous
-                // run to compare with.
-                if self.chapter.is_some()
-                    && fresh.chapter.is_some_and(|it| Some(it) != self.chapter)
-                {
+                // Switching to another exercise or another run of the story is not an edit, so
+                // there is no previous run to compare with.
+                let is_other = (fresh.chapter, fresh.further) != (self.chapter, self.further);
+                if self.chapter.is_some() && fresh.chapter.is_some() && is_other {
                     Session {
                         previous: None,
                         furthest_seen: fresh.furthest_seen,

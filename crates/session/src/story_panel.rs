@@ -48,9 +48,9 @@ pub struct Page<'s> {
 impl Session {
     /// Returns the current content of the story panel.
     pub fn page(&self) -> Page<'_> {
-        let stops = self.stops();
-        let number =
-            stops.iter().take_while(|stop| stop.at <= self.cursor).count() - self.pending_parts;
+        let stops = self.listed_stops();
+        let reached = stops.iter().take_while(|stop| stop.at <= self.cursor).count();
+        let number = self.further.map_or(reached - self.pending_parts, |run| run.part + 1);
         let here = number.checked_sub(1).map(|at| &stops[at]);
         let since = here.map_or(0, |stop| stop.at);
         let mut page = Page {

@@ -59,6 +59,14 @@ impl Session {
         stops
     }
 
+    /// Returns the stops that the story's progress bar shows. In a further run, these include the
+    /// chapter's other parts, which [`Session::link_to_part`] leads to.
+    #[doc(hidden)]
+    pub fn listed_stops(&self) -> Vec<Stop<'_>> {
+        let Some(run) = self.further else { return self.stops() };
+        self.trace.beats.iter().map(|part| Stop { at: run.event, parts: vec![part] }).collect()
+    }
+
     /// Whether playback stops at this event, for a note, a story part or a graded answer.
     pub(super) fn stops_at(&self, at: u32) -> bool {
         self.has_stopping_note(at)
@@ -94,7 +102,8 @@ impl Session {
         let from = stops.clone().filter(|event| *event < asked_at.unwrap_or(self.cursor)).max();
         let next = stops.filter(|event| *event >= self.cursor).min();
         let to = asked_at.map(|_| self.cursor).or(next);
-        let (from, to) = (from.unwrap_or(0), to.unwrap_or(self.trace.last()));
+        let start = self.further.map_or(0, |run| run.start.min(self.cursor));
+        let (from, to) = (from.unwrap_or(start), to.unwrap_or(self.trace.last()));
         let arrival = (from..=to).rev().find_map(|event| self.trace.record(event).message);
         let sent = arrival.map_or(from, |id| self.trace.letters[id as usize].sent_by);
         Some((from.min(sent), to))

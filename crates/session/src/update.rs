@@ -21,6 +21,9 @@ impl Session {
         if let Some(next) = self.update_live(catalog, &action) {
             return next;
         }
+        if let Some(next) = self.update_further_run(catalog, &action) {
+            return next;
+        }
         // Several story parts can share one event. The first two arms step through them without
         // moving the cursor. `pending_parts` counts those that have not been shown yet.
         match action {

@@ -3,10 +3,12 @@
 
 use super::run;
 use crate::draw::{Room, Scene};
+use crate::lesson::storyboard::{Chapter, Part};
 use crate::lesson::{Direction, Lesson};
 use view::stage;
 
 /// Returns the id and the scene of every chapter part, in order. The scenes use the wide layout.
+/// A part with a further run has the scene of that run.
 #[track_caller]
 pub fn part_scenes<L: Lesson>() -> Vec<(&'static str, Scene)> {
     let mut all = Vec::new();
@@ -15,11 +17,20 @@ pub fn part_scenes<L: Lesson>() -> Vec<(&'static str, Scene)> {
         for part in chapter.parts {
             let cues = [chapter.cues, part.cues].concat();
             let direction = Direction { cues, ..Direction::default() };
-            let scene = stage::scene(&trace, part.event, Room::Wide, &direction);
+            let (query, event) = moment(chapter, part);
+            let further = (query != chapter.query).then(|| run::<L>(query));
+            let shown = further.as_ref().unwrap_or(&trace);
+            let scene = stage::scene(shown, event, Room::Wide, &direction);
             all.push((part.id, scene.expect("a scene")));
         }
     }
     all
+}
+
+/// Returns the query of the run and the event that `part` shows, in its further run if it has one.
+pub fn moment(chapter: &Chapter, part: &Part) -> (&'static str, u32) {
+    let further = part.further_run("").map(|(_, event)| (part.runs[0].1, event));
+    further.unwrap_or((chapter.query, part.event))
 }
 
 /// Returns every text that `scene` shows.

@@ -132,9 +132,8 @@ pub fn part_range(session: &Session) -> (u32, u32) {
 /// which the page opens. In a chapter, it ends at the event of the last part. Elsewhere, it ends at
 /// the run's last event.
 pub fn whole_range(session: &Session) -> (u32, u32) {
-    let chapter = session.part().and(session.chapter());
-    if let Some(last) = chapter.and_then(|(_, chapter)| chapter.parts.last()) {
-        return (session.trace.opening, last.event);
+    if let Some(last) = session.part().and(session.stops().last().map(|stop| stop.at)) {
+        return (session.trace.opening, last);
     }
     (session.trace.opening, session.trace.last())
 }

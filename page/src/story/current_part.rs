@@ -76,6 +76,7 @@ fn extras(panel: &Panel, part: &Part) -> Html {
         let link = Link::parse(&format!("{}?{query}", panel.session.link.pattern));
         html! { <a class="button" data-test="offered-run" href={href(&link)}>{ *label }</a> }
     };
+    let runs = panel.session.offered_runs(part);
     html! {
         <>
             if !part.detail.is_empty() {
@@ -84,8 +85,8 @@ fn extras(panel: &Panel, part: &Part) -> Html {
                     <p>{ part.detail }</p>
                 </details>
             }
-            if !part.runs.is_empty() {
-                <div class="offered">{ for part.runs.iter().map(run) }</div>
+            if !runs.is_empty() {
+                <div class="offered">{ for runs.iter().map(run) }</div>
             }
         </>
     }

@@ -16,7 +16,7 @@ use yew::prelude::*;
 /// each stop, which is an event at which story parts are shown.
 pub fn progress(panel: &Panel, page: &Page) -> Html {
     let session = &panel.session;
-    let stops = session.stops();
+    let stops = session.listed_stops();
     let bar = |(number, stop): (usize, &Stop)| {
         let class = match number.cmp(&page.number) {
             std::cmp::Ordering::Less => "bar done",
@@ -73,7 +73,7 @@ fn Parts(panel: &Panel) -> Html {
         });
     }
     let session = &panel.session;
-    let stops = session.stops();
+    let stops = session.listed_stops();
     let reached: Vec<&Stop> = stops.iter().take(session.page().number).collect();
     let item = |(stop, part): (&Stop, &&NarratedPart)| {
         let (list, send, action) = (list.clone(), panel.send.clone(), go_to_stop(panel, stop));

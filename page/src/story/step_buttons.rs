@@ -33,6 +33,7 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
         None if session.next_chapter().is_some() => "Next chapter",
         None if session.ends_chapter() => "What you have seen",
         None if session.has_another_part_here() => "Next part",
+        None if session.has_next_part_elsewhere() => "Next part",
         None if is_at_end && session.hides_story() => "Play again",
         None if is_at_end => "What you have seen",
         None if session.guide_reason().is_some_and(|it| it.event == next) => "See it happen",

@@ -95,6 +95,9 @@ pub struct Part {
     /// The text behind "More detail", or `""`.
     pub detail: &'static str,
     /// Other runs that the part offers as buttons: (label, link without the pattern's name).
+    ///
+    /// If the first link has `at=` with an event number, it is the part's further run: **Next
+    /// part** plays that run up to that event, in place of the chapter's run.
     pub runs: &'static [(&'static str, &'static str)],
 }
 
@@ -164,6 +167,14 @@ impl Part {
         Part { runs, ..self }
     }
 
+    /// Returns the link of the part's [further run](Part::runs), and the event that it shows.
+    #[doc(hidden)]
+    pub fn further_run(&self, pattern: &str) -> Option<(Link, u32)> {
+        let link = Link::parse(&format!("{pattern}?{}", self.runs.first()?.1));
+        let event = link.at.as_ref()?.parse().ok()?;
+        Some((link, event))
+    }
+
     /// Splits the text into pieces, each with whether it is a marked word.
     pub fn pieces(&self) -> impl Iterator<Item = (&'static str, bool)> + use<> {
         let pieces = self.text.split("[[").flat_map(|piece| match piece.split_once("]]") {
@@ -178,12 +189,8 @@ impl Storyboard {
     /// Returns the index of the chapter that has the same run as `link`. The order of the link's
     /// parameters does not matter.
     pub fn chapter_of(&self, link: &Link) -> Option<usize> {
-        self.chapters.iter().position(|chapter| {
-            let own = chapter.link(&link.pattern);
-            let same_params = own.params.len() == link.params.len()
-                && own.params.iter().all(|param| link.params.contains(param));
-            same_params && Link { params: link.params.clone(), ..own }.same_experiment(link)
-        })
+        let is_same = |chapter: &Chapter| chapter.link(&link.pattern).same_run_in_any_order(link);
+        self.chapters.iter().position(is_same)
     }
 
     /// Returns the scene's display options at `event` of `chapter`. If several parts share that
@@ -224,6 +231,21 @@ impl Chapter {
     /// Returns the chapter's link.
     pub fn link(&self, pattern: &str) -> Link {
         Link::parse(&format!("{pattern}?{}", self.query))
+    }
+
+    /// Returns the link to the part with this index, in the chapter's own run.
+    #[doc(hidden)]
+    pub fn part_link(&self, pattern: &str, index: usize) -> Link {
+        let (parts, event) = (self.parts, self.parts[index].event);
+        // Several story parts can share an event, and `at=12` selects the last of them. To select
+        // an earlier part, append its 1-based position among those parts, as in `at=12.1`.
+        let at = if parts.get(index + 1).is_some_and(|next| next.event == event) {
+            let number = parts[..=index].iter().filter(|other| other.event == event).count();
+            format!("{event}.{number}")
+        } else {
+            event.to_string()
+        };
+        Link { at: Some(at), ..self.link(pattern) }
     }
 
     /// Converts the chapter's parts to `NarratedPart`s, the type in which a trace stores its story.

@@ -144,6 +144,14 @@ impl Link {
             && self.acts == other.acts
             && self.skips == other.skips
     }
+
+    /// Whether both links describe the same run, whatever the order of their parameters.
+    #[doc(hidden)]
+    pub fn same_run_in_any_order(&self, other: &Link) -> bool {
+        self.params.len() == other.params.len()
+            && self.params.iter().all(|param| other.params.contains(param))
+            && Link { params: other.params.clone(), ..self.experiment() }.same_experiment(other)
+    }
 }
 
 /// Serializes the link in its URL-safe form.

@@ -1,0 +1,127 @@
+//! Plays a part's further run, such as the remedy for the problem that its chapter has shown.
+//! Decides when **Next part** and **Back** change between that run and the chapter's own.
+//!
+//! A further run is an ordinary link. A session that opens it belongs to the chapter, and shows the
+//! one part at every event. In the chapter's own run, the same part offers the run as a button.
+
+use super::{Action, Session, first_difference};
+use crate::lesson::storyboard::{Chapter, Part, Storyboard};
+use crate::lesson::{AnyLesson, Direction};
+use crate::link::Link;
+use crate::run::Trace;
+use crate::run::trace::NarratedPart;
+use course::catalog::Catalog;
+
+/// The largest number of events that are played before the part's picture.
+const PLAYED_EVENTS_MAX: u32 = 30;
+
+/// The place of a further run in its story.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) struct FurtherRun {
+    /// The index of the chapter.
+    pub chapter: usize,
+    /// The index of the part in the chapter.
+    pub part: usize,
+    /// The event at which playback starts.
+    pub start: u32,
+    /// The event that shows the part's picture.
+    pub event: u32,
+}
+
+impl FurtherRun {
+    /// Finds the part whose further run is `link`. `trace` is the run of `link`.
+    pub fn find(lesson: &dyn AnyLesson, link: &Link, trace: &Trace) -> Option<FurtherRun> {
+        let mut chapters = lesson.storyboard()?.chapters.iter().enumerate();
+        chapters.find_map(|(index, chapter)| {
+            let (part, event) = chapter.parts.iter().enumerate().find_map(|(place, part)| {
+                let (own, event) = part.further_run(&link.pattern)?;
+                own.same_run_in_any_order(link).then_some((place, event))
+            })?;
+            let differs = first_difference(&lesson.run(&chapter.link(&link.pattern)), trace);
+            let shared = differs.filter(|first| *first <= event).unwrap_or(0).saturating_sub(1);
+            let start = shared.max(event.saturating_sub(PLAYED_EVENTS_MAX)).max(trace.opening);
+            Some(FurtherRun { chapter: index, part, start, event })
+        })
+    }
+
+    /// Returns the chapter's parts. Only the run's own part has an event.
+    pub fn narrated(self, chapter: &Chapter) -> Vec<NarratedPart> {
+        let place = |part: NarratedPart| {
+            let at = (part.place as usize == self.part).then_some(self.event);
+            NarratedPart { at, predict: None, ..part }
+        };
+        chapter.narrated().into_iter().map(place).collect()
+    }
+
+    /// Returns the scene's display options at `event`.
+    pub fn direction(self, storyboard: &Storyboard, event: u32) -> Direction {
+        let chapter = &storyboard.chapters[self.chapter];
+        let part = &chapter.parts[self.part];
+        let own = storyboard.direction(chapter, part.event, part.id);
+        let has_cues = event == self.event || part.is_lasting;
+        let cues = if has_cues { own.cues.clone() } else { chapter.cues.to_vec() };
+        Direction { cues, losses_after: Some(self.start), ..own }
+    }
+}
+
+impl Session {
+    /// Returns whether **Next part** opens another run of this chapter.
+    #[doc(hidden)]
+    pub fn has_next_part_elsewhere(&self) -> bool {
+        self.part_elsewhere(&Action::Onward).is_some()
+    }
+
+    /// Returns the runs that `part` offers as buttons, without the one that is open.
+    #[doc(hidden)]
+    pub fn offered_runs(&self, part: &Part) -> &'static [(&'static str, &'static str)] {
+        part.runs.get(usize::from(self.further.is_some())..).unwrap_or_default()
+    }
+
+    /// Returns the link to the part that `action` leads to, if that part is in another run of this
+    /// chapter.
+    pub(super) fn part_elsewhere(&self, action: &Action) -> Option<Link> {
+        // Another link would drop the notes that a teacher attached to this one.
+        let (_, chapter) = self.chapter().filter(|_| self.follows() && self.notes.is_empty())?;
+        let current = self.parts_shown().checked_sub(1)?;
+        let event = self.further.map_or(chapter.parts[current].event, |run| run.event);
+        let index = match action {
+            Action::Onward if self.playing => return None,
+            Action::Onward | Action::Beat(1..) if self.cursor >= event => current + 1,
+            Action::Beat(..=-1) if self.cursor <= event => current.checked_sub(1)?,
+            _ => return None,
+        };
+        self.link_to_other_run(index)
+    }
+
+    /// Returns the link to the chapter's part with this index, if it is shown in another run.
+    pub(super) fn link_to_other_run(&self, index: usize) -> Option<Link> {
+        let (chapter, pattern) = (self.chapter()?.1, &self.link.pattern);
+        let link = match (chapter.parts.get(index)?.further_run(pattern), self.further) {
+            (Some((link, _)), _) => link,
+            (None, Some(_)) => chapter.part_link(pattern, index),
+            (None, None) => return None,
+        };
+        Some(Link { embed: self.link.embed.clone(), ..link })
+    }
+
+    /// Applies `action` if it opens another run of this chapter. **Next part** and the part's own
+    /// button play a further run from its start. Other actions go straight to its picture.
+    pub(super) fn update_further_run(&self, catalog: &Catalog, action: &Action) -> Option<Session> {
+        let (link, plays) = match action {
+            Action::Open(link) => {
+                let (own, _) = self.part()?.further_run(&self.link.pattern)?;
+                let is_button = self.further.is_none() && own == **link;
+                (is_button.then_some(own)?, true)
+            }
+            _ => (self.part_elsewhere(action)?, matches!(action, Action::Onward)),
+        };
+        let next = self.opened(catalog, link);
+        Some(match next.further.filter(|run| plays && run.start < run.event) {
+            Some(FurtherRun { start, .. }) => {
+                let rewound = next.with_cursor(start);
+                Session { playing: true, previous_cursor: start, furthest_seen: start, ..rewound }
+            }
+            None => next,
+        })
+    }
+}

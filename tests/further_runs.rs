@@ -1,0 +1,129 @@
+//! Checks the further runs of story parts: that each shows what its part claims, and that the story
+//! leads into it and out of it.
+
+use crate::guide::facts::false_facts;
+use patternscope::draw::Room;
+use patternscope::lesson::storyboard::Chapter;
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::session::progress::Progress;
+use patternscope::session::{Action, Session};
+
+/// For each part with a further run: its id, the [facts](crate::guide::facts) that are true at the
+/// event of its picture, and the texts that the picture shows.
+const CLAIMS: &[(&str, &str, &[&str])] = &[];
+
+/// A part that has a further run.
+struct Case {
+    chapter: &'static Chapter,
+    index: usize,
+    link: Link,
+    event: u32,
+}
+
+impl Case {
+    fn id(&self) -> &'static str {
+        self.chapter.parts[self.index].id
+    }
+
+    /// Opens the chapter's own run at the part with this index.
+    fn own_run_at(&self, index: usize) -> Session {
+        open(self.chapter.part_link(&self.link.pattern, index))
+    }
+}
+
+fn cases() -> Vec<Case> {
+    let mut all = Vec::new();
+    for lesson in catalog().iter() {
+        for chapter in lesson.storyboard().iter().flat_map(|storyboard| storyboard.chapters) {
+            all.extend(chapter.parts.iter().enumerate().filter_map(|(index, part)| {
+                let (link, event) = part.further_run(lesson.about().name)?;
+                Some(Case { chapter, index, link, event })
+            }));
+        }
+    }
+    all
+}
+
+fn open(link: Link) -> Session {
+    Session::open(&catalog(), link).expect("a known pattern")
+}
+
+fn part_id(session: &Session) -> Option<&'static str> {
+    session.part().map(|part| part.id)
+}
+
+#[test]
+fn every_further_run_shows_what_its_part_claims() {
+    let (cases, mut faults) = (cases(), Vec::new());
+    for case in &cases {
+        let (id, session) = (case.id(), open(case.link.clone()));
+        assert_eq!((part_id(&session), session.cursor), (Some(id), case.event), "{}", session.link);
+        assert_eq!(session.complaints().count(), 0, "{id}");
+        let (_, facts, texts) = CLAIMS.iter().find(|claim| claim.0 == id).expect(id);
+        assert!(!facts.is_empty(), "{id}");
+        let mut found = false_facts(&session.trace, case.event, facts);
+        let shown = testing::scenes::texts(&session.scene(Room::Wide).expect("a scene")).join(" ");
+        let missing = texts.iter().filter(|text| !shown.contains(**text));
+        found.extend(missing.map(|text| format!("“{text}” is not in “{shown}”")));
+        faults.extend(found.iter().map(|fault| format!("{id}: {fault}")));
+    }
+    assert!(faults.is_empty(), "\n{}", faults.join("\n"));
+    assert_eq!(cases.len(), CLAIMS.len());
+}
+
+#[test]
+fn a_further_run_is_no_chapter_or_experiment_and_answers_no_question() {
+    let catalog = catalog();
+    for case in cases() {
+        let (id, pattern) = (case.id(), &case.link.pattern);
+        let lesson = catalog.get(pattern).expect("a known pattern");
+        assert_eq!(lesson.storyboard().and_then(|it| it.chapter_of(&case.link)), None, "{id}");
+        let mut experiments = lesson.presets().iter().map(|preset| preset.opening(pattern));
+        assert!(!experiments.any(|link| link.same_run_in_any_order(&case.link)), "{id}");
+        let parts = &case.chapter.parts[case.index - 1..=case.index];
+        assert!(parts.iter().all(|part| part.quiz.is_none()), "{id}");
+    }
+}
+
+#[test]
+fn next_and_the_button_play_a_further_run_inside_its_chapter() {
+    let catalog = catalog();
+    for case in cases() {
+        let (id, old_link) = (case.id(), case.own_run_at(case.index));
+        assert_eq!(part_id(&old_link), Some(id));
+        let part = &case.chapter.parts[case.index];
+        assert_eq!(old_link.offered_runs(part), part.runs);
+        let by_next = case.own_run_at(case.index - 1).update(&catalog, Action::Onward);
+        let by_button = old_link.update(&catalog, Action::Open(Box::new(case.link.clone())));
+        assert_eq!(by_next.link, by_button.link);
+        let mut session = by_next;
+        assert!(session.playing && session.previous.is_none(), "{id}");
+        assert_eq!(session.offered_runs(part), &part.runs[1..]);
+        while session.playing {
+            assert_eq!(session.place_in_story(), old_link.place_in_story(), "{id}");
+            assert_eq!(session.page().parts[0].name, id);
+            assert_eq!(session.listed_stops().len(), case.chapter.parts.len());
+            for room in Room::ALL {
+                let problems = session.scene(room).expect("a scene").layout_problems();
+                assert_eq!(problems, [""; 0], "{} ({room:?})", session.link);
+            }
+            session = session.update(&catalog, Action::Tick);
+        }
+        assert_eq!(session.cursor, case.event, "{id}");
+        let first = session.link_to_part(case.chapter.parts[0].id).expect("a link");
+        let first = session.update(&catalog, Action::Open(Box::new(first)));
+        assert_eq!(part_id(&first), Some(case.chapter.parts[0].id));
+    }
+}
+
+#[test]
+fn reading_a_further_run_bookmarks_its_part_in_the_chapter() {
+    for case in cases() {
+        let mut progress = Progress::default();
+        (0..case.index).for_each(|index| progress.record_position(&case.own_run_at(index)));
+        progress.record_position(&open(case.link.clone()));
+        let link = &progress.bookmark(&case.link.pattern).expect("a bookmark").link;
+        assert_eq!(*link, case.chapter.part_link(&case.link.pattern, case.index).to_string());
+    }
+}

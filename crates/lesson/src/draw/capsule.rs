@@ -1,6 +1,7 @@
 //! Draws a message in a scene as a capsule or a dot, and finds a free spot for it along its path. A
 //! capsule is a rounded label with an arrowhead. Requests, replies, held and lost messages each
-//! look different. `scene.rs` limits how many messages are drawn and labeled.
+//! look different, and a message that has arrived is a labeled arrow that reaches its receiver.
+//! `scene.rs` limits how many messages are drawn and labeled.
 
 use super::color::Color;
 use super::geometry::{Anchor, Point, Rect};
@@ -15,8 +16,12 @@ const DOT: f64 = 12.0;
 const CELL: f64 = 20.0;
 /// Room for the key icon that precedes `CapsuleContent::key`.
 const KEY_ICON: f64 = 29.0;
-/// Room for the arrowhead or the cross in front of a capsule.
-const TIP: f64 = 17.0;
+/// Width and height of the tip: the arrowhead or the sign in front of a capsule.
+const TIP: f64 = 12.0;
+/// Distance from a capsule's outline to the center of its tip.
+const TIP_DISTANCE: f64 = 8.5;
+/// Maximum number of steps along the track when searching for the position of a tip.
+const TIP_STEPS: u32 = 40;
 /// Number of equal steps into which a track is divided when searching for a free position.
 const SEARCH_STEPS: u32 = 24;
 
@@ -153,7 +158,7 @@ impl Capsule {
             for fraction in fractions.clone() {
                 self.fraction = fraction;
                 let body = Rect::around(self.track.at(fraction), size.width, size.height);
-                if is_free(body) && is_free(self.with_tip(body)) {
+                if is_free(body) && !self.hides_tip(body) && is_free(self.with_tip(body)) {
                     return true;
                 }
             }
@@ -163,23 +168,41 @@ impl Capsule {
     }
 
     /// Returns the bounding box of the capsule, including its tip: the arrowhead or sign in front
-    /// of it.
+    /// of it. The arrowhead of a message that has arrived is part of its [trail](Capsule::trail).
     pub fn bounds(&self) -> Rect {
         self.with_tip(self.body())
     }
 
     fn with_tip(&self, body: Rect) -> Rect {
-        match self.form {
-            Form::Dot => body,
-            Form::Full | Form::Short => body.union(Rect::around(self.tip(body), 12.0, 12.0)),
+        if self.form == Form::Dot || self.has_arrived() {
+            return body;
         }
+        body.union(Rect::around(self.tip(body).0, TIP, TIP))
+    }
+
+    /// Returns the box around the tip. A dot has none.
+    #[doc(hidden)]
+    pub fn tip_bounds(&self) -> Option<Rect> {
+        (self.form != Form::Dot).then(|| Rect::around(self.tip(self.body()).0, TIP, TIP))
+    }
+
+    /// Returns whether `body` would cover the arrowhead at the end of the track.
+    fn hides_tip(&self, body: Rect) -> bool {
+        self.has_arrived() && body.overlaps(Rect::around(self.tip(body).0, TIP, TIP))
+    }
+
+    fn has_arrived(&self) -> bool {
+        self.flight.progress == Progress::Arrived
     }
 
     /// Returns the part of the track that the message has traveled.
     pub fn trail(&self) -> Item {
         let key = format!("trail-{}", self.flight.id);
-        let trail =
-            Item::new(key, self.body()).shape(self.track.trail(self.fraction, self.color()));
+        let is_arrow = self.has_arrived() && self.form != Form::Dot;
+        let end = if is_arrow { 1.0 - TIP / 2.0 / self.track.length() } else { self.fraction };
+        let trail = Item::new(key, self.body())
+            .shape(self.track.trail(end, self.color()))
+            .shapes(is_arrow.then(|| self.tip_shape()));
         let strength = if self.form == Form::Dot { 0.3 } else { 1.0 };
         Item { opacity: self.opacity * strength, ..trail.backdrop() }
     }
@@ -198,7 +221,8 @@ impl Capsule {
             Item::new(format!("message-{}", self.flight.id), self.bounds()).shape(outline);
         if self.form != Form::Dot {
             let ink = if is_filled { Color::On } else { color };
-            item = item.shape(self.tip_shape()).shapes(self.content_shapes(body, ink));
+            let tip = (!self.has_arrived()).then(|| self.tip_shape());
+            item = item.shapes(tip).shapes(self.content_shapes(body, ink));
         }
         Item { subject: Some(Subject::Message(self.flight.id)), opacity: self.opacity, ..item }
     }
@@ -235,7 +259,9 @@ impl Capsule {
         if self.form == Form::Full { 12.0 } else { 8.0 }
     }
 
-    fn body(&self) -> Rect {
+    /// Returns the box around the label or the dot, without the tip.
+    #[doc(hidden)]
+    pub fn body(&self) -> Rect {
         let center = self.track.at(self.fraction);
         if self.form == Form::Dot {
             return Rect::around(center, DOT, DOT);
@@ -276,17 +302,34 @@ impl Capsule {
         shapes
     }
 
-    /// Returns the center of the tip, just outside the body in the direction of travel.
-    fn tip(&self, body: Rect) -> Point {
-        let along = self.track.direction(self.fraction);
-        let to_edge = |half: f64, step: f64| half / step.abs().max(1e-6);
-        let reach = to_edge(body.width / 2.0, along.x).min(to_edge(body.height / 2.0, along.y));
-        body.center().offset(along.x * (reach + TIP / 2.0), along.y * (reach + TIP / 2.0))
+    /// Returns the center of the tip and its direction. The tip lies on the track, at the first
+    /// point that is clear of the rounded body. After the arrival, it is at the end of the track.
+    fn tip(&self, body: Rect) -> (Point, Point) {
+        let length = self.track.length();
+        let at = |distance: f64| {
+            let (fraction, beyond) = ((distance / length).min(1.0), (distance - length).max(0.0));
+            let along = self.track.direction(fraction);
+            (self.track.at(fraction).offset(along.x * beyond, along.y * beyond), along)
+        };
+        if self.has_arrived() {
+            return at(length - TIP / 2.0);
+        }
+        let radius = body.height / 2.0;
+        let mut distance = self.fraction * length + radius + TIP_DISTANCE;
+        for _ in 0..TIP_STEPS {
+            let point = at(distance).0;
+            let x = point.x.max(body.x + radius).min(body.right() - radius);
+            let missing = radius + TIP_DISTANCE - point.distance(Point::new(x, body.center().y));
+            if missing < 0.25 {
+                break;
+            }
+            distance += missing;
+        }
+        at(distance)
     }
 
     fn tip_shape(&self) -> Shape {
-        let (tip, along, color) =
-            (self.tip(self.body()), self.track.direction(self.fraction), self.color());
+        let ((tip, along), color) = (self.tip(self.body()), self.color());
         let corner = |ahead: f64, aside: f64| {
             tip.offset(along.x * ahead - along.y * aside, along.y * ahead + along.x * aside)
         };
@@ -294,7 +337,11 @@ impl Capsule {
             Progress::Lost => Sign::Cross.shape(tip.offset(along.x, along.y), color, 0.9),
             Progress::Held => Sign::Pause.shape(tip, color, 0.8),
             Progress::Waiting => Sign::Wait.shape(tip, color, 0.8),
-            Progress::Moving(_) | Progress::Arrived => {
+            Progress::Arrived => {
+                let corners = [corner(5.0, 0.0), corner(-6.0, 7.0), corner(-6.0, -7.0)];
+                Shape::polygon(&corners).solid(color)
+            }
+            Progress::Moving(_) => {
                 let corners = [corner(5.0, 0.0), corner(-4.0, 6.0), corner(-4.0, -6.0)];
                 Shape::polygon(&corners).solid(color)
             }

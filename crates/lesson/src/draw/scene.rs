@@ -21,6 +21,9 @@ const LABELED_MAX: usize = 16;
 /// Only this many messages are drawn at all.
 const CAPSULES_MAX: usize = 80;
 
+/// Width of a halo around its item, where there is room for it.
+const HALO: f64 = 6.0;
+
 /// Minimum size of text on the screen, in CSS pixels. A `Room` is not used if scaling would shrink
 /// its smallest text below this size. `Room::Narrow` is exempt.
 const LEGIBLE_PX: f64 = 9.0;
@@ -148,17 +151,35 @@ impl Scene {
     }
 
     /// Draws a halo behind the item with this key: red if the item is outlined in red, else blue. A
-    /// backdrop gets no halo, because it already stands out.
+    /// backdrop gets no halo, because it already stands out. The halo is thinner near the edge of
+    /// the scene and near other items.
     pub fn highlight(&mut self, key: &str) {
         let Some(item) = self.item(key).filter(|item| !item.is_backdrop) else { return };
         let is_alarming = |shape: &Shape| {
             matches!(shape.geometry, Geometry::Rect(..)) && shape.stroke == Some(Color::Bad)
         };
         let color = if item.shapes.iter().any(is_alarming) { Color::Bad } else { Color::Request };
-        let halo = item.bounds.grown(6.0);
+        let halo = self.halo_around(item);
         let spot = Item::new(format!("focus-{key}"), halo).backdrop();
-        let spot = spot.shape(Shape::rect(halo, 16.0).solid(color));
+        let spot = spot.shape(Shape::rect(halo, 14.0).solid(color));
         self.items.insert(0, Item { opacity: 0.15, ..spot });
+    }
+
+    /// Returns the box of a halo. On each side, it takes less than half of the gap to the next item
+    /// or to the edge, so two halos never merge.
+    fn halo_around(&self, item: &Item) -> Rect {
+        let (own, area) = (item.bounds, self.room.area());
+        // Left, top, right and bottom.
+        let mut gaps = [own.x, own.y, area.right() - own.right(), area.bottom() - own.bottom()];
+        for other in self.items.iter().filter(|it| !it.is_backdrop && it.key != item.key) {
+            let it = other.bounds;
+            let to_other =
+                [own.x - it.right(), own.y - it.bottom(), it.x - own.right(), it.y - own.bottom()];
+            let side = (0..4).fold(0, |a, b| if to_other[b] > to_other[a] { b } else { a });
+            gaps[side] = gaps[side].min(to_other[side]);
+        }
+        let [left, top, right, bottom] = gaps.map(|gap| (0.4 * gap).clamp(0.0, HALO));
+        own.part(-left, -top, own.width + left + right, own.height + top + bottom)
     }
 
     /// Moves every message to a place on its track where it covers no item and no other message. If

@@ -3,12 +3,16 @@
 //! pattern's poster shows on the home page.
 //!
 //! Each pattern draws its scenes. This module adds what all patterns share: highlighting, message
-//! placement, animation and SVG output.
+//! placement, signs, animation and SVG output.
 
 mod markup;
 mod motion;
+#[doc(hidden)]
+pub mod obstacles;
 mod partition_text;
 mod placement;
+mod signs;
+mod spacing;
 
 pub use markup::to_svg;
 #[doc(hidden)]
@@ -17,6 +21,8 @@ pub use motion::frame;
 pub use partition_text::describe_cuts;
 #[doc(hidden)]
 pub use placement::{menu_position, sides_of_line};
+#[doc(hidden)]
+pub use signs::NEW_RUN;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::{AnyLesson, Direction};
@@ -29,6 +35,8 @@ pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Op
     let event = event.min(trace.last());
     let mut scene = trace.stage().scene(trace, event, room, direction)?;
     scene.place_capsules();
+    spacing::spread_messages(&mut scene);
+    signs::add(&mut scene, trace, event, direction);
     for key in direction.focus {
         scene.highlight(key);
     }

@@ -1,6 +1,7 @@
 //! Geometry for clicks and drags on a scene. Places the menu of a clicked node or message where it
 //! hides the least. When the user draws a line to split the network, finds the nodes on each side.
 
+use super::obstacles::distance;
 use crate::draw::{Capsule, Item, Point, Rect, Scene, Subject};
 use crate::sim::NodeId;
 use crate::sim::sorted::sort_by_key;
@@ -78,16 +79,6 @@ fn cost(scene: &Scene, messages: &[Rect], subject: Rect, menu: Rect) -> f64 {
         + 200.0 * distance(menu, subject)
         + 8.0 * menu.center().distance(subject.center())
         + 100.0 * menu.height
-}
-
-/// Returns the distance between the nearest edges of two rectangles, or zero if they overlap.
-fn distance(a: Rect, b: Rect) -> f64 {
-    let both = a.union(b);
-    let gap = Point::new(
-        (both.width - a.width - b.width).max(0.0),
-        (both.height - a.height - b.height).max(0.0),
-    );
-    gap.distance(Point::default())
 }
 
 #[cfg(test)]

@@ -1,0 +1,156 @@
+//! The signs that all patterns' scenes share: "arrived" beside the message of the current event,
+//! "restarted" beside a node, and "New run" when a story starts over. Each takes a free place, and
+//! is left out if there is none.
+
+use super::obstacles::{Obstacles, crosses, vertices};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Color, Form, Item, Point, Progress, Rect, Scene, Shape, things};
+use crate::lesson::Direction;
+use crate::run::Trace;
+use crate::run::trace::StretchKind;
+use crate::sim::{NodeId, Status};
+
+/// The cue of a story part that does not continue the run of the part before it.
+pub const NEW_RUN: &str = "new-run";
+
+/// The gap between a sign and anything else.
+const GAP: f64 = 3.0;
+/// Distance between the positions that are tried for the "New run" sign.
+const GRID: f64 = 4.0;
+/// Width and height of the icon of a restart.
+const ICON: f64 = 18.0;
+/// An arrow that turns in a circle.
+const CIRCULAR_ARROW: &str = "M5 2A5.5 5.5 0 1 1 4.5-3M5.5-7v4.5h-4.5";
+
+/// Adds the signs for `event`.
+pub(super) fn add(scene: &mut Scene, trace: &Trace, event: u32, direction: &Direction) {
+    if direction.cues.contains(&NEW_RUN) {
+        add_new_run(scene);
+    }
+    let nodes = restarted(trace, event, direction);
+    if !nodes.is_empty() && !says_restarted(scene) {
+        for node in nodes {
+            add_restart(scene, node);
+        }
+    }
+    if let Some(id) = trace.record(event).message {
+        add_arrival(scene, id);
+    }
+}
+
+/// Returns the running nodes that have restarted since the previous story part. Outside a chapter,
+/// only a restart at `event` counts.
+fn restarted(trace: &Trace, event: u32, direction: &Direction) -> Vec<NodeId> {
+    let recent = direction.losses_after.unwrap_or(event.saturating_sub(1)) + 1..=event;
+    let mut nodes = Vec::new();
+    for stretch in trace.stretches.iter().filter(|it| it.to.is_some_and(|to| recent.contains(&to))) {
+        if let StretchKind::Down(node) = stretch.kind
+            && !nodes.contains(&node)
+            && trace.stage().statuses(event)[node.index()] == Status::Up
+        {
+            nodes.push(node);
+        }
+    }
+    nodes
+}
+
+fn says_restarted(scene: &Scene) -> bool {
+    scene.items.iter().flat_map(Item::texts).any(|text| text.content.contains("restarted"))
+}
+
+fn add_new_run(scene: &mut Scene) {
+    const LABEL: &str = "New run";
+    let (space, area) = (FreeSpace::of(scene), scene.room.area());
+    let steps = |length: f64| (0..(length / GRID) as u32).map(|step| f64::from(step) * GRID);
+    let place = |x, y| Rect::new(x, y, chip_width(LABEL), things::CHIP_HEIGHT);
+    let places = steps(area.height).flat_map(|y| steps(area.width).map(move |x| place(x, y)));
+    let sign = space.first(places).map(|it| restart_chip(NEW_RUN, it, LABEL, Color::Request));
+    scene.items.extend(sign);
+}
+
+/// Puts a chip beside `node`, or only its icon if the chip does not fit.
+fn add_restart(scene: &mut Scene, node: NodeId) {
+    const LABEL: &str = "restarted";
+    let Some(frame) = scene.node(node).map(|item| item.bounds) else { return };
+    let (space, key) = (FreeSpace::of(scene), format!("restarted-{}", node.0));
+    let chip = space.first(places_around(frame, chip_width(LABEL), things::CHIP_HEIGHT));
+    let icon = || {
+        let place = space.first(places_around(frame, ICON, ICON))?;
+        Some(Item::new(&key, place).shapes([
+            Shape::circle(place.center(), ICON / 2.0).tinted(Color::Answer),
+            circular_arrow(place.center(), Color::Answer).scaled(0.8),
+        ]))
+    };
+    let sign = chip.map(|place| restart_chip(&key, place, LABEL, Color::Answer)).or_else(icon);
+    scene.items.extend(sign);
+}
+
+fn add_arrival(scene: &mut Scene, id: u32) {
+    const LABEL: &str = "arrived";
+    let capsule = scene.visible_capsules().find(|it| it.flight.id == id && it.form != Form::Dot);
+    let Some(capsule) = capsule.filter(|it| it.flight.progress == Progress::Arrived) else { return };
+    let places = places_around(capsule.body(), text::width(LABEL, MIN_SIZE), MIN_SIZE);
+    if let Some(place) = FreeSpace::of(scene).first(places) {
+        let label = Shape::label(place.center(), LABEL, MIN_SIZE).fill(Color::Soft);
+        scene.add(Item::of_text(format!("arrived-{id}"), label));
+    }
+}
+
+fn chip_width(label: &str) -> f64 {
+    things::chip_width(label, None) + ICON
+}
+
+fn restart_chip(key: &str, frame: Rect, label: &str, color: Color) -> Item {
+    Item::new(key, frame).shapes([
+        Shape::rect(frame, 7.0).tinted(color).stroke(color, 1.0),
+        circular_arrow(frame.at(14.0, frame.height / 2.0), color),
+        Shape::label(frame.center().offset(ICON / 2.0, 0.0), label, MIN_SIZE).fill(color),
+    ])
+}
+
+fn circular_arrow(center: Point, color: Color) -> Shape {
+    Shape::path(center, CIRCULAR_ARROW).stroke(color, 1.7)
+}
+
+/// Returns places of this size above, below, right and left of `frame`, the centered ones first.
+fn places_around(frame: Rect, width: f64, height: f64) -> impl Iterator<Item = Rect> {
+    let outer = frame.grown(GAP);
+    [0.5, 1.0, 0.0, 0.75, 0.25].into_iter().flat_map(move |share| {
+        let along = frame.at(share * (frame.width - width), share * (frame.height - height));
+        let corners = [
+            (along.x, outer.y - height),
+            (along.x, outer.bottom()),
+            (outer.right(), along.y),
+            (outer.x - width, along.y),
+        ];
+        corners.map(|(x, y)| Rect::new(x, y, width, height))
+    })
+}
+
+/// The part of a scene that is free of items, messages and lines.
+struct FreeSpace {
+    area: Rect,
+    obstacles: Obstacles,
+}
+
+impl FreeSpace {
+    fn of(scene: &Scene) -> FreeSpace {
+        let mut obstacles = Obstacles::of(scene);
+        for capsule in scene.visible_capsules() {
+            obstacles.boxes.extend([capsule.bounds()].into_iter().chain(capsule.tip_bounds()));
+            obstacles.lines.extend(capsule.trail().shapes.iter().filter_map(vertices));
+        }
+        FreeSpace { area: scene.room.area(), obstacles }
+    }
+
+    /// Returns the first of `places` that is free.
+    fn first(&self, mut places: impl Iterator<Item = Rect>) -> Option<Rect> {
+        let Obstacles { boxes, marks, lines } = &self.obstacles;
+        places.find(|place| {
+            let needed = place.grown(GAP);
+            self.area.contains(needed)
+                && !boxes.iter().chain(marks).any(|it| it.overlaps(needed))
+                && !lines.iter().any(|line| crosses(line, needed))
+        })
+    }
+}

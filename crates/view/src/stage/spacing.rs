@@ -1,0 +1,83 @@
+//! Slides the placed messages of a scene along their tracks, to leave a gap around each and to
+//! uncover labels, crosses, arrowheads and other tracks. A message keeps its label.
+
+use super::obstacles::{Obstacles, crosses, distance};
+use crate::draw::{Capsule, Form, Progress, Rect, Scene};
+
+/// The desired gap between a message and a box or another message.
+const GAP: f64 = 8.0;
+/// Distance between the positions that are tried.
+const STEP: f64 = 3.0;
+/// With more messages than this, the scene is crowded wherever they are.
+const MESSAGES_MAX: usize = 16;
+
+// A cost is the distance that a message would move to avoid the fault.
+const COVERS_BOX: f64 = 1_000.0;
+const COVERS_MARK: f64 = 150.0;
+const COVERS_LINE: f64 = 30.0;
+const PER_UNIT_OF_MISSING_GAP: f64 = 6.0;
+
+/// Moves each message in turn to the position with the lowest cost, including the distance moved.
+pub(super) fn spread_messages(scene: &mut Scene) {
+    if !(1..=MESSAGES_MAX).contains(&scene.visible_capsules().count()) {
+        return;
+    }
+    let (obstacles, area) = (Obstacles::of(scene), scene.room.area());
+    for index in 0..scene.capsules.len() {
+        let mut capsule = scene.capsules[index].clone();
+        if capsule.is_hidden() {
+            continue;
+        }
+        let others = scene.capsules.iter().enumerate().filter(|(other, _)| *other != index);
+        let others = others.filter(|(_, it)| !it.is_hidden()).map(|(_, it)| it.bounds());
+        let boxes: Vec<Rect> = others.chain(obstacles.boxes.iter().copied()).collect();
+        let arrived = scene.visible_capsules().filter(|it| it.flight.progress == Progress::Arrived);
+        let arrowheads: Vec<Rect> = arrived.filter_map(Capsule::tip_bounds).collect();
+        let surroundings = Surroundings { area, boxes, arrowheads, obstacles: &obstacles };
+
+        let (start, length) = (capsule.fraction, capsule.track.length());
+        let (mut best, mut moved) = ((surroundings.cost(&capsule), start), STEP);
+        while moved < best.0.min(length) {
+            for fraction in [start - moved / length, start + moved / length] {
+                if (0.0..=1.0).contains(&fraction) {
+                    capsule.fraction = fraction;
+                    let cost = moved + surroundings.cost(&capsule);
+                    best = if cost < best.0 { (cost, fraction) } else { best };
+                }
+            }
+            moved += STEP;
+        }
+        scene.capsules[index].fraction = best.1;
+    }
+}
+
+/// The things around one message.
+struct Surroundings<'s> {
+    area: Rect,
+    /// The bounds of the items and of the other messages.
+    boxes: Vec<Rect>,
+    /// The arrowheads of the messages that have arrived.
+    arrowheads: Vec<Rect>,
+    obstacles: &'s Obstacles,
+}
+
+impl Surroundings<'_> {
+    fn cost(&self, capsule: &Capsule) -> f64 {
+        let (bounds, body) = (capsule.bounds(), capsule.body());
+        if !self.area.contains(bounds) || self.boxes.iter().any(|it| it.overlaps(bounds)) {
+            return COVERS_BOX;
+        }
+        let covered = self.obstacles.marks.iter().chain(&self.arrowheads);
+        let cost = COVERS_MARK * covered.filter(|it| it.overlaps(bounds)).count() as f64;
+        if capsule.form == Form::Dot {
+            return cost;
+        }
+        let near = self.boxes.iter().chain(&self.arrowheads).chain(&self.obstacles.marks);
+        let gap = near.map(|it| distance(*it, bounds)).fold(GAP, f64::min);
+        // A line through the center is the message's own track.
+        let center = Rect::around(body.center(), 3.0, 3.0);
+        let lines = self.obstacles.lines.iter();
+        let lines = lines.filter(|line| crosses(line, body) && !crosses(line, center));
+        cost + PER_UNIT_OF_MISSING_GAP * (GAP - gap) + COVERS_LINE * lines.count().min(2) as f64
+    }
+}

@@ -36,6 +36,11 @@ pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Op
     let mut scene = trace.stage().scene(trace, event, room, direction)?;
     scene.place_capsules();
     spacing::spread_messages(&mut scene);
+    // Only a story leaves things out. Elsewhere, the reader may want to click any message.
+    if direction.losses_after.is_some() {
+        spacing::hide_stray_dots(&mut scene);
+        spacing::remove_covered_crosses(&mut scene);
+    }
     signs::add(&mut scene, trace, event, direction);
     for key in direction.focus {
         scene.highlight(key);

@@ -1,10 +1,10 @@
 //! The signs that all patterns' scenes share: "arrived" beside the message of the current event,
-//! "restarted" beside a node, and "New run" when a story starts over. Each takes a free place, and
-//! is left out if there is none.
+//! "restarted" beside a node, and "New run" when a story starts over. Each takes a free place. If
+//! space is short, it shrinks to a word or an icon, or is left out.
 
 use super::obstacles::{Obstacles, crosses, vertices};
 use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Form, Item, Point, Progress, Rect, Scene, Shape, things};
+use crate::draw::{Color, Form, Item, Point, Progress, Rect, Scene, Shape, Subject, things};
 use crate::lesson::Direction;
 use crate::run::Trace;
 use crate::run::trace::StretchKind;
@@ -43,7 +43,8 @@ pub(super) fn add(scene: &mut Scene, trace: &Trace, event: u32, direction: &Dire
 fn restarted(trace: &Trace, event: u32, direction: &Direction) -> Vec<NodeId> {
     let recent = direction.losses_after.unwrap_or(event.saturating_sub(1)) + 1..=event;
     let mut nodes = Vec::new();
-    for stretch in trace.stretches.iter().filter(|it| it.to.is_some_and(|to| recent.contains(&to))) {
+    for stretch in trace.stretches.iter().filter(|it| it.to.is_some_and(|to| recent.contains(&to)))
+    {
         if let StretchKind::Down(node) = stretch.kind
             && !nodes.contains(&node)
             && trace.stage().statuses(event)[node.index()] == Status::Up
@@ -60,36 +61,49 @@ fn says_restarted(scene: &Scene) -> bool {
 
 fn add_new_run(scene: &mut Scene) {
     const LABEL: &str = "New run";
-    let (space, area) = (FreeSpace::of(scene), scene.room.area());
+    let (space, area, color) = (FreeSpace::of(scene), scene.room.area(), Color::Request);
     let steps = |length: f64| (0..(length / GRID) as u32).map(|step| f64::from(step) * GRID);
-    let place = |x, y| Rect::new(x, y, chip_width(LABEL), things::CHIP_HEIGHT);
-    let places = steps(area.height).flat_map(|y| steps(area.width).map(move |x| place(x, y)));
-    let sign = space.first(places).map(|it| restart_chip(NEW_RUN, it, LABEL, Color::Request));
-    scene.items.extend(sign);
+    let anywhere = |width: f64, height: f64| {
+        let row = |y| steps(area.width).map(move |x| Rect::new(x, y, width, height));
+        space.first(steps(area.height).flat_map(row))
+    };
+    let word = || {
+        let place = anywhere(text::width(LABEL, MIN_SIZE), MIN_SIZE)?;
+        Some(Item::of_text(NEW_RUN, Shape::label(place.center(), LABEL, MIN_SIZE).fill(color)))
+    };
+    let chip = anywhere(chip_width(LABEL), things::CHIP_HEIGHT);
+    let sign = chip.map(|place| restart_chip(NEW_RUN, place, LABEL, color)).or_else(word);
+    scene.items.extend(sign.or_else(|| Some(restart_icon(NEW_RUN, anywhere(ICON, ICON)?, color))));
 }
 
-/// Puts a chip beside `node`, or only its icon if the chip does not fit.
+/// Puts a chip beside `node`. If none fits, puts an icon beside the node or on one of its corners.
 fn add_restart(scene: &mut Scene, node: NodeId) {
     const LABEL: &str = "restarted";
-    let Some(frame) = scene.node(node).map(|item| item.bounds) else { return };
-    let (space, key) = (FreeSpace::of(scene), format!("restarted-{}", node.0));
-    let chip = space.first(places_around(frame, chip_width(LABEL), things::CHIP_HEIGHT));
-    let icon = || {
-        let place = space.first(places_around(frame, ICON, ICON))?;
-        Some(Item::new(&key, place).shapes([
-            Shape::circle(place.center(), ICON / 2.0).tinted(Color::Answer),
-            circular_arrow(place.center(), Color::Answer).scaled(0.8),
-        ]))
-    };
-    let sign = chip.map(|place| restart_chip(&key, place, LABEL, Color::Answer)).or_else(icon);
-    scene.items.extend(sign);
+    let (space, key, color) =
+        (FreeSpace::of(scene), format!("restarted-{}", node.0), Color::Answer);
+    let is_node = |item: &&mut Item| item.subject == Some(Subject::Node(node));
+    let Some(item) = scene.items.iter_mut().find(is_node) else { return };
+    let frame = item.bounds;
+    if let Some(place) = space.first(places_around(frame, chip_width(LABEL), things::CHIP_HEIGHT)) {
+        scene.add(restart_chip(&key, place, LABEL, color));
+    } else if let Some(place) = space.first(places_around(frame, ICON, ICON)) {
+        scene.add(restart_icon(&key, place, color));
+    } else {
+        let (right, bottom) = (frame.width - ICON, frame.height - ICON);
+        let corners = [(right, 0.0), (0.0, 0.0), (right, bottom), (0.0, bottom)];
+        let is_blank = |place: &Rect| !item.texts().iter().any(|it| it.bounds().overlaps(*place));
+        let place = corners.into_iter().map(|(x, y)| frame.part(x, y, ICON, ICON)).find(is_blank);
+        item.children.extend(place.map(|place| restart_icon(&key, place, color).backdrop()));
+    }
 }
 
 fn add_arrival(scene: &mut Scene, id: u32) {
     const LABEL: &str = "arrived";
     let capsule = scene.visible_capsules().find(|it| it.flight.id == id && it.form != Form::Dot);
-    let Some(capsule) = capsule.filter(|it| it.flight.progress == Progress::Arrived) else { return };
-    let places = places_around(capsule.body(), text::width(LABEL, MIN_SIZE), MIN_SIZE);
+    let Some(capsule) = capsule.filter(|it| it.flight.progress == Progress::Arrived) else {
+        return;
+    };
+    let places = places_around(capsule.body(), text::width(LABEL, MIN_SIZE) + 2.0 * GAP, MIN_SIZE);
     if let Some(place) = FreeSpace::of(scene).first(places) {
         let label = Shape::label(place.center(), LABEL, MIN_SIZE).fill(Color::Soft);
         scene.add(Item::of_text(format!("arrived-{id}"), label));
@@ -105,6 +119,13 @@ fn restart_chip(key: &str, frame: Rect, label: &str, color: Color) -> Item {
         Shape::rect(frame, 7.0).tinted(color).stroke(color, 1.0),
         circular_arrow(frame.at(14.0, frame.height / 2.0), color),
         Shape::label(frame.center().offset(ICON / 2.0, 0.0), label, MIN_SIZE).fill(color),
+    ])
+}
+
+fn restart_icon(key: &str, frame: Rect, color: Color) -> Item {
+    Item::new(key, frame).shapes([
+        Shape::circle(frame.center(), ICON / 2.0).tinted(color),
+        circular_arrow(frame.center(), color).scaled(0.8),
     ])
 }
 

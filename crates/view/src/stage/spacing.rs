@@ -1,8 +1,9 @@
 //! Slides the placed messages of a scene along their tracks, to leave a gap around each and to
-//! uncover labels, crosses, arrowheads and other tracks. A message keeps its label.
+//! uncover labels, crosses, arrowheads and other tracks. Also removes the dots and crosses for
+//! which there is no room.
 
-use super::obstacles::{Obstacles, crosses, distance};
-use crate::draw::{Capsule, Form, Progress, Rect, Scene};
+use super::obstacles::{Obstacles, cross_bounds, crosses, distance};
+use crate::draw::{Capsule, Form, Geometry, Progress, Rect, Scene};
 
 /// The desired gap between a message and a box or another message.
 const GAP: f64 = 8.0;
@@ -24,7 +25,7 @@ pub(super) fn spread_messages(scene: &mut Scene) {
     }
     let (obstacles, area) = (Obstacles::of(scene), scene.room.area());
     for index in 0..scene.capsules.len() {
-        let mut capsule = scene.capsules[index].clone();
+        let capsule = &scene.capsules[index];
         if capsule.is_hidden() {
             continue;
         }
@@ -35,19 +36,43 @@ pub(super) fn spread_messages(scene: &mut Scene) {
         let arrowheads: Vec<Rect> = arrived.filter_map(Capsule::tip_bounds).collect();
         let surroundings = Surroundings { area, boxes, arrowheads, obstacles: &obstacles };
 
-        let (start, length) = (capsule.fraction, capsule.track.length());
-        let (mut best, mut moved) = ((surroundings.cost(&capsule), start), STEP);
-        while moved < best.0.min(length) {
-            for fraction in [start - moved / length, start + moved / length] {
-                if (0.0..=1.0).contains(&fraction) {
-                    capsule.fraction = fraction;
-                    let cost = moved + surroundings.cost(&capsule);
-                    best = if cost < best.0 { (cost, fraction) } else { best };
-                }
-            }
-            moved += STEP;
+        let (cost, mut best) = surroundings.best_position(capsule.clone());
+        // A lost message has to end before the cut, which may leave room only for its short label.
+        if cost >= COVERS_MARK && (best.form, best.flight.progress) == (Form::Full, Progress::Lost)
+        {
+            let short = surroundings.best_position(Capsule { form: Form::Short, ..best.clone() });
+            best = if short.0 < COVERS_MARK { short.1 } else { best };
         }
-        scene.capsules[index].fraction = best.1;
+        scene.capsules[index] = best;
+    }
+}
+
+/// Hides each dot that lies on a box or on another message.
+pub(super) fn hide_stray_dots(scene: &mut Scene) {
+    let mut taken = Obstacles::of(scene).boxes;
+    let labeled = scene.visible_capsules().filter(|it| it.form != Form::Dot);
+    taken.extend(labeled.flat_map(|it| it.tip_bounds().into_iter().chain([it.body()])));
+    for dot in scene.capsules.iter_mut().filter(|it| it.form == Form::Dot && !it.is_hidden()) {
+        if taken.iter().any(|it| it.overlaps(dot.body())) {
+            dot.opacity = 0.0;
+        } else {
+            taken.push(dot.body());
+        }
+    }
+}
+
+/// Removes the cross of each cut connection that lies under a message or another cross. The
+/// connection's dashed red line remains.
+pub(super) fn remove_covered_crosses(scene: &mut Scene) {
+    let mut taken: Vec<Rect> = scene.visible_capsules().map(Capsule::bounds).collect();
+    for cut in scene.items.iter_mut().filter(|item| item.key.starts_with("cut-")) {
+        let Some(cross) = cut.shapes.iter().find_map(cross_bounds) else { continue };
+        if taken.iter().any(|it| it.overlaps(cross)) {
+            let is_ring = |geometry: &Geometry| matches!(geometry, Geometry::Rect(..));
+            cut.shapes.retain(|it| !is_ring(&it.geometry) && cross_bounds(it).is_none());
+        } else {
+            taken.push(cross);
+        }
     }
 }
 
@@ -62,6 +87,23 @@ struct Surroundings<'s> {
 }
 
 impl Surroundings<'_> {
+    /// Returns the lowest cost, and the message at the position that has it.
+    fn best_position(&self, mut capsule: Capsule) -> (f64, Capsule) {
+        let (start, length) = (capsule.fraction, capsule.track.length());
+        let (mut best, mut moved) = ((self.cost(&capsule), start), STEP);
+        while moved < best.0.min(length) {
+            for fraction in [start - moved / length, start + moved / length] {
+                if (0.0..=1.0).contains(&fraction) {
+                    capsule.fraction = fraction;
+                    let cost = moved + self.cost(&capsule);
+                    best = if cost < best.0 { (cost, fraction) } else { best };
+                }
+            }
+            moved += STEP;
+        }
+        (best.0, Capsule { fraction: best.1, ..capsule })
+    }
+
     fn cost(&self, capsule: &Capsule) -> f64 {
         let (bounds, body) = (capsule.bounds(), capsule.body());
         if !self.area.contains(bounds) || self.boxes.iter().any(|it| it.overlaps(bounds)) {

@@ -3,8 +3,8 @@
 //! above the scene, the colors of the words marked `[[like this]]`, and the suggested experiments.
 
 use super::scene::{
-    ANA_COLOR, BACKOFF, CHOICES, EXPIRY, LOOKUP, ONLY_CHARGES, REMEDY, STORAGE, TRANSACTION,
-    TWO_WRITES, UNKNOWNS,
+    ANA_COLOR, BACKOFF, CHOICES, EXPIRY, LOOKUP, ONCE, ONLY_CHARGES, OUTBOX, SAME_KEY, STORAGE,
+    TRANSACTION, TWO_WRITES, UNKNOWNS,
 };
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
@@ -130,6 +130,7 @@ const PATTERN: Chapter = Chapter {
              purchase gets a new one.",
         )
         .with_focus(&["phone"])
+        .with_cues(&[SAME_KEY])
         .with_detail(
             "Real keys are long random values, such as UUIDs. Keys are stored for each customer \
              separately. A real service should reject a known key with a different amount.",
@@ -201,7 +202,8 @@ const PATTERN: Chapter = Chapter {
             "An operation that is safe to repeat is called idempotent. The request arrived twice, \
              but it took effect once. That is what “exactly once” means in practice.",
         )
-        .with_focus(&["inset"]),
+        .with_focus(&["inset"])
+        .with_cues(&[ONCE]),
     ],
 };
 
@@ -261,29 +263,29 @@ const LIMIT: Chapter = Chapter {
              warehouse can skip a repeat.",
         )
         .with_focus(&["service"])
-        .with_cues(&[REMEDY])
+        .with_cues(&[OUTBOX, TRANSACTION])
         .with_detail(
             "This pattern is called the transactional outbox, and the code that resends is the \
-             relay. The warehouse must record the ID and the parcel in one transaction. It is \
-             then an idempotent consumer: a repeated message ships nothing.",
+             relay. In the run with an outbox, the first ACK is lost, so OrderPaid arrives twice. \
+             The warehouse must record the ID and the parcel in one transaction. It is then an \
+             idempotent consumer: a repeated message ships nothing.",
         )
         .with_runs(&[(
             "See the same crash with an outbox",
-            "skip=all&do=100ms.pay.Ana~200ms.crash.S.0~800ms.restart.S",
+            "skip=all&do=0.drop.W-S.1~100ms.pay.Ana~200ms.crash.S.0~800ms.restart.S&at=11",
         )]),
         Part::new(
             "keys-expire",
             9,
             "Keys do not last forever",
-            "The service deletes old keys to save space. In this example, a paused [[phone]] \
-             retries after its [[key]] is gone, so the card is charged again. Keys must outlast \
-             every retry.",
+            "The service deletes old keys to save space. If a paused [[phone]] retries after its \
+             [[key]] is gone, the card is charged again. Keys must outlast every retry.",
         )
         .with_focus(&["inset"])
         .with_cues(&[EXPIRY])
         .with_runs(&[(
             "See a retry after its key has expired",
-            "skip=all&do=0.drop.S-Ana.1~100ms.pay.Ana~600ms.pause.Ana~90s.resume.Ana",
+            "skip=all&do=0.drop.S-Ana.1~100ms.pay.Ana~700ms.pause.Ana~90s.resume.Ana&at=16",
         )]),
     ],
 };

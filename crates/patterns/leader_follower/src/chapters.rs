@@ -6,9 +6,10 @@
 //! a chapter's run, use `patternscope LINK`.
 
 use super::cast::{ANA, BEN};
-use super::experiments::{SAFE_FAILOVER, STAY_AVAILABLE, STAY_CONSISTENT};
+use super::experiments::{STAY_AVAILABLE, STAY_CONSISTENT};
 use super::scene::{
-    CAP_CHOICE, ELM, FENCING, LOSS_AFTER_RELOAD, NO_POSITIONS, OAK, SECOND_COPY, user_color,
+    CAP_CHOICE, DISCARDS, ELM, EPOCH_FIRST, FENCING, LOSS_AFTER_RELOAD, NO_POSITIONS, NO_WAIT, OAK,
+    POSITIONS, ROLES, SECOND_COPY, user_color,
 };
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
@@ -57,7 +58,8 @@ const PROBLEM: Chapter = Chapter {
              takes every change. Two followers copy it and share the reads. A [[failover manager]] \
              can replace a failed leader.",
         )
-        .with_focus(NODES),
+        .with_focus(NODES)
+        .with_cues(&[ROLES]),
         Part::new(
             "ana-moves",
             4,
@@ -108,7 +110,8 @@ const PATTERN: Chapter = Chapter {
              position. Each app remembers the highest position that its user wrote or saw. That \
              position is the user’s session.",
         )
-        .with_focus(NODES),
+        .with_focus(&["inset"])
+        .with_cues(&[POSITIONS]),
         Part::new(
             "remembers-position",
             4,
@@ -190,7 +193,8 @@ const LIMIT: Chapter = Chapter {
             "Every node has [[Oak St]] again, and [[Ana]] is about to save her new address. \
              Sessions are on, and the leader still confirms without waiting for a follower.",
         )
-        .with_focus(&["node-A"]),
+        .with_focus(&["node-A"])
+        .with_cues(&[NO_WAIT]),
         Part::new(
             "fails-too-soon",
             7,
@@ -229,7 +233,8 @@ const LIMIT: Chapter = Chapter {
              replaces all older logs, so it answers at once with [[Oak St]]. Changing leaders \
              (failover) has lost her saved change.",
         )
-        .with_focus(&["phone-Ana", "node-A"])
+        .with_focus(&["phone-Ana", "inset"])
+        .with_cues(&[EPOCH_FIRST])
         .with_detail(
             "A follower compares epochs first, and positions only within the same epoch. Waiting \
              would not help, because the new leader never had Elm St. Ana’s session moves up to \
@@ -251,14 +256,15 @@ const LIMIT: Chapter = Chapter {
             "The new leader’s log reaches [[Node A]], which learns of epoch 2 and becomes a \
              follower. It takes that log and discards the last copy of [[Elm St]].",
         )
-        .with_focus(&["node-A"]),
+        .with_focus(&["node-A"])
+        .with_cues(&[DISCARDS]),
         Part::new(
             "second-copy",
             27,
             "Wait for a second copy",
-            "What if “Saved” had waited until one follower, say [[Follower C]], had a copy? With \
-             this semi-synchronous replication, [[Elm St]] would survive. Synchronous replication \
-             waits for every follower, so a slow one delays every save.",
+            "With semi-synchronous replication, “Saved” waits until one follower has a copy, so \
+             [[Elm St]] survives the failover. Synchronous replication waits for every follower, \
+             so a slow one delays every save.",
         )
         .with_focus(&["node-C", "inset"])
         .with_cues(&[SECOND_COPY])
@@ -267,26 +273,35 @@ const LIMIT: Chapter = Chapter {
              crashes. In a failover, the manager promotes the follower with the highest position, \
              which has every saved change.",
         )
-        .with_runs(&[("See a failover that loses nothing", SAFE_FAILOVER)]),
+        .with_runs(&[(
+            "See a failover that loses nothing",
+            "replication=semi&latency=constant&skip=all&do=0.drop.A-B.1~100ms.save.Ana.elm~\
+             350ms.crash.A~400ms.failover.M~750ms.reload.Ana.B&at=23",
+        )]),
         Part::new(
             "consistent-or-available",
             27,
             "A leader that is cut off",
-            "Suppose a network split, or partition, cuts off [[Leader B]]. The CAP theorem says \
-             that the nodes then cannot both answer every request (availability) and act like one \
-             copy (consistency).",
+            "If a network split (partition) cuts off the leader, followers answer with old data \
+             or not at all. Nodes cannot both answer every request (availability) and act like \
+             one copy (consistency): the CAP theorem.",
         )
-        .with_focus(&["callout"])
+        .with_focus(&["inset"])
         .with_cues(&[CAP_CHOICE])
         .with_detail(
             "Consistent here means linearizable: no read returns an older address than the last \
-             confirmed one. That is more than losing no saved change. A system that stays \
-             consistent in a partition is called CP, and one that stays available is called AP, \
-             like an asynchronous leader. A semi-synchronous leader that is cut off stops \
-             confirming, but followers can still give stale reads. So many real systems are \
-             neither AP nor CP.",
+             confirmed one. That is more than losing no saved change. A session makes only its own \
+             user wait, so it is not enough. A system that stays consistent in a partition is \
+             called CP, and one that stays available is called AP, like an asynchronous leader. A \
+             semi-synchronous leader that is cut off stops confirming, but followers can still \
+             give stale reads. So many real systems are neither AP nor CP.",
         )
         .with_runs(&[
+            (
+                "See a stale answer and a missing one",
+                "latency=constant&skip=all&do=50ms.cut.A-B,C~100ms.save.Ana.elm~\
+                 200ms.reload.Ana.C~250ms.reload.Ben.B&at=16",
+            ),
             ("See it stay available", STAY_AVAILABLE),
             ("See it stop confirming", STAY_CONSISTENT),
         ]),

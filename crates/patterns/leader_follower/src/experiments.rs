@@ -31,7 +31,12 @@ pub(super) const PRESETS: &[Preset] = &[
         "replication=semi&latency=constant&skip=all&\
          do=0.delay.A-C.1.500ms~100ms.save.Ana.elm~400ms.reload.Ben.C",
     ),
-    EXPERIMENTS.claim(3, "safe-failover", SAFE_FAILOVER),
+    EXPERIMENTS.claim(
+        3,
+        "safe-failover",
+        "replication=semi&latency=constant&skip=all&\
+         do=0.drop.A-B.1~100ms.save.Ana.elm~350ms.crash.A~400ms.failover.M~700ms.reload.Ana.B",
+    ),
     EXPERIMENTS.claim(4, "stay-available", STAY_AVAILABLE),
     EXPERIMENTS.claim(4, "stay-consistent", STAY_CONSISTENT),
     EXPERIMENTS.broken(
@@ -46,10 +51,8 @@ pub(super) const PRESETS: &[Preset] = &[
     ),
 ];
 
-// These three experiment queries have names because the story's last chapter also links to them.
+// These two experiment queries have names because the story's last chapter also links to them.
 
-pub(super) const SAFE_FAILOVER: &str = "replication=semi&latency=constant&skip=all&\
-    do=0.drop.A-B.1~100ms.save.Ana.elm~350ms.crash.A~400ms.failover.M~700ms.reload.Ana.B";
 pub(super) const STAY_AVAILABLE: &str = "latency=constant&skip=all&\
     do=50ms.split.A,Ana~100ms.failover.M~200ms.save.Ana.elm~200ms.save.Ben.pine~600ms.heal";
 pub(super) const STAY_CONSISTENT: &str = "replication=semi&latency=constant&skip=all&\

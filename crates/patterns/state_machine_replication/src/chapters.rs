@@ -244,10 +244,11 @@ const PATTERN: Chapter = Chapter {
             279,
             "The leader crashes",
             "A leader sends regular heartbeats, which reset the election timers. Now [[Node C]] \
-             crashes, so the heartbeats stop and a reading is lost. After 233\u{a0}ms, the timer \
-             of [[Node A]] runs out.",
+             crashes, so the heartbeats stop and a reading is lost. The timer of [[Node A]] runs \
+             out 237\u{a0}ms after its last heartbeat.",
         )
         .with_focus(&["node-C", "node-A"])
+        .with_cues(&[TIMER, cue::SILENCE])
         .with_detail(
             "A follower cannot tell a crashed leader from a slow one, so it relies on its timer. \
              Here a heartbeat is sent every 50\u{a0}ms, and a timer runs for 150 to 300\u{a0}ms, \
@@ -389,7 +390,7 @@ const LIMIT: Chapter = Chapter {
              applied only once.",
         )
         .with_focus(&["sensor-1"])
-        .with_cues(&[cue::RECAP])
+        .with_cues(&[cue::SAME_ID])
         .with_detail(
             "Without IDs, a request whose reply was lost would be applied twice. The minority \
              gives no answer rather than a wrong one. This choice is called consistency over \
@@ -397,13 +398,14 @@ const LIMIT: Chapter = Chapter {
         )
         .with_runs(&[
             (
+                "See a retry applied once",
+                "latency=constant&skip=all&do=0.drop.D-S1.2~320ms.reading.S1.temperature.71~\
+                 400ms.split.B,C.A,D,E,S1,S2,ES,DB,OP~420ms.alert.S1&at=268",
+            ),
+            (
                 "Let the sensor reach the majority",
                 "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~\
                  400ms.split.B,C.A,D,E,S1,S2,ES,DB,OP~420ms.alert.S1~1.3s.heal",
-            ),
-            (
-                "See a retry applied once",
-                "latency=constant&skip=all&do=320ms.alert.S1~0.drop.C-S1.1",
             ),
         ]),
     ],

@@ -19,7 +19,7 @@ pub(super) fn click(shot: &Now<'_>, key: &str) -> Option<Click> {
         ("inset", "Charges") => of_purchase(shot, charges(shot)).map(to_charge),
         ("inset", "Parcels") => of_purchase(shot, parcels(shot)).map(to_parcel),
         ("service", _) if shot.world.is_up(SERVICE) => {
-            // A row is named after its heading and its text: "Charge 2", or "3 charges" for all.
+            // A row is named after its heading and its text: "Charge 2", or "× 3" for all.
             let (heading, text) = part.split_once(": ")?;
             match text.strip_prefix("Charge ").and_then(|id| id.parse::<ChargeId>().ok()) {
                 Some(id) => charges(shot).rfind(|it| it.1 == id).map(to_charge),

@@ -142,7 +142,11 @@ fn card(view: &View<'_>, frame: Rect) -> Item {
     let is_overcharged = view.is_overcharged();
     let (ink, fill) =
         if is_overcharged { (Color::Bad, Color::Bad) } else { (Color::Ink, ANA_COLOR) };
-    let amount = dollars(-i64::from(PRICE) * view.service.charges.len() as i64);
+    // "$0" would read as the card's balance.
+    let (amount, size) = match view.service.charges.len() as i64 {
+        0 => ("no charge".to_string(), 16.0),
+        count => (dollars(-i64::from(PRICE) * count), 28.0),
+    };
     let (chip, name, amount) = if frame.height < 40.0 {
         let name = Shape::text(frame.at(38.0, 19.0), "Ana’s card", MIN_SIZE);
         let amount = Shape::text(frame.at(frame.width - 8.0, 20.5), amount, 18.0).fit(80.0);
@@ -150,7 +154,7 @@ fn card(view: &View<'_>, frame: Rect) -> Item {
     } else {
         let right = |y: f64| frame.at(frame.width - 10.0, y);
         let name = Shape::text(right(25.0), "Ana’s card", MIN_SIZE).anchor(Anchor::End);
-        let amount = Shape::text(right(frame.height - 13.0), amount, 28.0).fit(frame.width - 24.0);
+        let amount = Shape::text(right(frame.height - 13.0), amount, size).fit(frame.width - 24.0);
         (frame.part(11.0, 11.0, 24.0, 18.0), name, amount)
     };
     Item::new("card", frame).part_of(ANA).shapes([

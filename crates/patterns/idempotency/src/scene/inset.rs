@@ -4,9 +4,10 @@
 //!
 //! A chapter can replace either with a table from `tables.rs`.
 
-use super::{View, icons, tables};
+use super::{ONCE, View, icons, tables};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
+use crate::lesson::pluralize;
 use crate::message::Message;
 use crate::phone::Phase;
 use crate::sim::Span;
@@ -14,6 +15,8 @@ use crate::sim::Span;
 pub(super) fn item(view: &View<'_>) -> Item {
     if let Some(comparison) = tables::item(view) {
         comparison
+    } else if view.shot.has_cue(ONCE) {
+        funnel(view)
     } else if view.settings.has_crowd() {
         load_chart(view)
     } else {
@@ -22,8 +25,12 @@ pub(super) fn item(view: &View<'_>) -> Item {
 }
 
 /// Returns the empty inset, and the area below its title.
-pub(super) fn panel(view: &View<'_>, title: &str, border: Color) -> (Item, Rect) {
-    let frame = view.layout.inset;
+fn panel(view: &View<'_>, title: &str, border: Color) -> (Item, Rect) {
+    panel_in(view, view.layout.inset, title, border)
+}
+
+/// Like [`panel`], in any frame.
+pub(super) fn panel_in(view: &View<'_>, frame: Rect, title: &str, border: Color) -> (Item, Rect) {
     let (top, bottom) = if view.layout.is_narrow() { (26.0, 3.0) } else { (36.0, 10.0) };
     let body = frame.part(12.0, top, frame.width - 24.0, frame.height - top - bottom);
     (things::inset("inset", frame, title, border), body)
@@ -128,6 +135,39 @@ impl Count {
             .children((0..self.value.min(capacity)).map(icon))
             .children(missing)
     }
+}
+
+/// Draws the requests on the left, each with a line to the charge on the right.
+fn funnel(view: &View<'_>) -> Item {
+    let (panel, body) = panel(view, "Idempotent: safe to repeat", Color::Answer);
+    let (requests, charges) = (view.exchanges.len() as u32, view.charges().len() as u32);
+    let [left, right] = [0.24, 0.78].map(|share| body.width * share);
+    let caption = |x: f64, text: String| {
+        let y = if view.layout.is_narrow() { body.height / 2.0 } else { body.height - 12.0 };
+        Shape::label(body.at(x, y), text, 16.0).fit(body.width * 0.44)
+    };
+    let item = Item::new("funnel", body).shapes([
+        caption(left, pluralize(requests, "request")).fill(Color::Request),
+        caption(right, pluralize(charges, "charge")).fill(Color::Answer),
+    ]);
+    if view.layout.is_narrow() {
+        return panel.child(item);
+    }
+    let height = body.height - 28.0;
+    let bill = body.at(right, height / 2.0);
+    let request = |(index, exchange): (u32, &super::Exchange)| {
+        let center = body.at(left, height * (f64::from(index) + 0.5) / f64::from(requests));
+        let key = Shape::label(center.offset(13.0, 0.0), exchange.request.key.to_string(), 15.0);
+        [
+            Shape::line(&[center.offset(44.0, 0.0), bill]).stroke(Color::Request, 2.5),
+            Shape::rect(Rect::around(center, 88.0, 30.0), 15.0).tinted(Color::Request),
+            Sign::Key.shape(center.offset(-21.0, 0.0), Color::Ink, 0.9),
+            key.fill(Color::Request),
+        ]
+    };
+    let ring = Shape::circle(bill, 32.0).tinted(Color::Answer);
+    let item = item.shapes((0..).zip(&view.exchanges).flat_map(request));
+    panel.child(item.shape(ring).shapes(icons::bill(bill, Color::Ink)))
 }
 
 /// Draws the requests so far as a histogram over time. The width of a bin doubles whenever the run

@@ -72,6 +72,12 @@ impl Layout {
         self.room == Room::Narrow
     }
 
+    /// Returns the free area between the phone and the service while there is no retry.
+    pub fn below_first_lane(&self) -> Rect {
+        let (x, y) = (self.phone.right() + 14.0, self.lanes[0].1 + 32.0);
+        Rect::new(x, y, self.service.x - 14.0 - x, self.service.bottom() - y)
+    }
+
     pub fn lane(&self, index: usize) -> TrackPair {
         let (request, reply) = self.lanes[index];
         horizontal_tracks(self.phone.right(), self.service.x, [request, reply])

@@ -95,10 +95,11 @@ fn capsule_content(message: &Message) -> CapsuleContent {
         Message::OrderPaid(_) => "Order",
         _ => message.title(),
     };
+    let label = if matches!(message, Message::Ack(_)) { "ACK: got it" } else { message.title() };
     let is_rejection = matches!(message, Message::Reply(_, Answer::InProgress | Answer::Busy));
     CapsuleContent {
         color: is_rejection.then_some(Color::Warn),
-        ..CapsuleContent::new(message.title(), short)
+        ..CapsuleContent::new(label, short)
     }
 }
 
@@ -155,9 +156,9 @@ fn heading(view: &View<'_>, lane: usize, exchange: &Exchange) -> Item {
         1 => ", same key",
         _ => ", new key",
     };
-    let candidates = match view.late_retry.filter(|_| attempt > 1) {
+    let candidates = match view.retry_delay().filter(|_| attempt > 1) {
         _ if exchange.is_copy => ["Duplicated by the network", "Duplicate"].map(String::from),
-        Some(delay) => [format!("Example: retry after {delay}"), format!("Retry after {delay}")],
+        Some(delay) => [format!("Retry, {delay} later"), format!("{delay} later")],
         None => [format!("{name}{key}"), name],
     };
     let track = &view.layout.lane(lane)[0];
@@ -179,12 +180,7 @@ fn add_outcome(view: &View<'_>, scene: &mut Scene, lane: usize, exchange: &Excha
         // If the network duplicated the reply, prefer a copy that arrived to a lost one.
         let arrived = ended.iter().find(|it| it.1 == Progress::Arrived);
         let Some(&(id, progress)) = arrived.or(ended.first()) else { continue };
-        let message = match view.shot.payloads[id as usize] {
-            Message::Reply(request, Answer::Stored(charge)) if view.late_retry.is_some() => {
-                Message::Reply(request, Answer::Paid(charge + 1))
-            }
-            message => message,
-        };
+        let message = view.shot.payloads[id as usize];
         // An arrived request gets the outline style of a reply, so that it stands out less.
         let is_reply = progress == Progress::Arrived || matches!(message, Message::Reply(..));
         let count = ended.iter().filter(|it| it.1 == progress).count();

@@ -1,6 +1,5 @@
 //! Assembles the scene of a card payment, and its description for screen readers. Decides when a
 //! parcel counts as missing. Also defines the flags (cues) with which a chapter changes the scene.
-//! For example, one cue shows a late retry with an expired key.
 //!
 //! The scene shows the customer Ana with her phone and card, the payment service with its database,
 //! and the warehouse. A panel shows the tally: the numbers of requests, charges and parcels for her
@@ -28,7 +27,6 @@ use crate::lesson::{Shot, pluralize};
 use crate::sim::{NodeId, Span, Status};
 use exchanges::Exchange;
 use layout::Layout;
-use std::borrow::Cow;
 
 pub(super) use warehouse::PARCELS_MAX;
 
@@ -38,21 +36,24 @@ pub(super) const ONLY_CHARGES: &str = "only-charges";
 pub(super) const UNKNOWNS: &str = "unknowns";
 /// Cue: compare at-most-once with at-least-once delivery, in place of the tally.
 pub(super) const CHOICES: &str = "choices";
-/// Cue: compare what a crash does to the database and to the memory, in place of the tally.
+/// Cue: show how a key identifies a retry, in place of the tally, and label what a crash erases.
 pub(super) const STORAGE: &str = "storage";
+/// Cue: show which requests share a key, in place of the tally.
+pub(super) const SAME_KEY: &str = "same-key";
+/// Cue: join the requests to their one charge, in place of the tally.
+pub(super) const ONCE: &str = "once";
 /// Cue: compare the responses to a new key and to a key in progress, in place of the tally.
 pub(super) const LOOKUP: &str = "lookup";
-/// Cue: show how the wait grows with each retry, in place of the tally.
+/// Cue: show how the wait grows with each retry, and why it is random.
 pub(super) const BACKOFF: &str = "backoff";
 /// Cue: show that the message to the warehouse is outside the charge's transaction. Replaces the
 /// tally.
 pub(super) const TWO_WRITES: &str = "two-writes";
 /// Cue: draw a frame around the rows that one transaction saves.
 pub(super) const TRANSACTION: &str = "transaction";
-/// Cue: draw the outbox that this run lacks, and list its benefits in place of the tally.
-pub(super) const REMEDY: &str = "remedy";
-/// Cue: show what would happen if Ana's retry arrived after its key had expired. This does not
-/// happen in the run, so the scene labels it as an example.
+/// Cue: list what has happened to the message in the outbox, in place of the tally.
+pub(super) const OUTBOX: &str = "outbox";
+/// Cue: compare the key's lifetime with the delay of Ana's retry, in place of the tally.
 pub(super) const EXPIRY: &str = "expiry";
 
 /// The color of Ana and her things.
@@ -63,7 +64,7 @@ struct View<'s> {
     settings: &'s Idempotency,
     shot: &'s Shot<'s, Idempotency>,
     layout: Layout,
-    service: Cow<'s, Service>,
+    service: &'s Service,
     /// Ana's latest purchase.
     purchase: Option<Purchase>,
     /// The charges that will never ship, because a crash erased their OrderPaid message to the
@@ -71,9 +72,6 @@ struct View<'s> {
     lost_orders: Vec<ChargeId>,
     /// The requests for Ana's latest purchase, with their replies.
     exchanges: Vec<Exchange>,
-    /// The delay of the late retry in the example that the cue [`EXPIRY`] draws. `None` while that
-    /// example is not shown.
-    late_retry: Option<Span>,
 }
 
 pub(super) fn draw(settings: &Idempotency, shot: &Shot<'_, Idempotency>, room: Room) -> Scene {
@@ -81,6 +79,7 @@ pub(super) fn draw(settings: &Idempotency, shot: &Shot<'_, Idempotency>, room: R
     let mut scene = Scene::new(room);
     scene.items.extend(customer::items(&view));
     scene.items.extend([service::item(&view), warehouse::item(&view), inset::item(&view)]);
+    scene.items.extend(tables::backoff_table(&view));
     messages::add(&view, &mut scene);
     scene.summary = view.summary();
     scene.verdict = (!shot.has_cue(ONLY_CHARGES)).then(|| status_line::verdict(&view));
@@ -97,17 +96,13 @@ impl<'s> View<'s> {
             settings,
             shot,
             layout: Layout::new(settings, room),
-            service: Cow::Borrowed(protocol::service(shot.world)),
+            service: protocol::service(shot.world),
             purchase: protocol::phone(shot.world, ANA).purchases.last().copied(),
             lost_orders: Vec::new(),
             exchanges: Vec::new(),
-            late_retry: None,
         };
         view.exchanges = exchanges::all(&view);
-        if let Some(lifetime) = settings.key_ttl.filter(|_| shot.has_cue(EXPIRY)) {
-            view.late_retry = Some(Span(lifetime.0 * 3 / 2));
-            view.service.to_mut().charges.extend(view.purchase.map(|it| it.request.key));
-        } else if !settings.is_on(Line::Outbox) {
+        if !settings.is_on(Line::Outbox) {
             let flights = shot.flights();
             let is_in_flight = |charge: ChargeId| {
                 let mut all = flights.iter().filter(|(flight, _)| flight.is_in_transit());
@@ -131,14 +126,21 @@ impl<'s> View<'s> {
 
     /// Returns the number of parcels for all customers.
     fn shipped(&self) -> u32 {
-        match self.late_retry {
-            Some(_) => self.service.charges.len() as u32,
-            None => protocol::warehouse(self.shot.world).shipped(),
-        }
+        protocol::warehouse(self.shot.world).shipped()
     }
 
     fn is_overcharged(&self) -> bool {
-        self.late_retry.is_some() || self.shot.world.history().charged_twice.is_some()
+        self.shot.world.history().charged_twice.is_some()
+    }
+
+    /// Returns the time from Ana's first attempt to her latest retry, in whole seconds, if the
+    /// story part is about that delay and a key has expired.
+    fn retry_delay(&self) -> Option<Span> {
+        let [first, .., last] = &self.exchanges[..] else { return None };
+        let sent = |exchange: &Exchange| self.shot.trace.letters[exchange.id as usize].sent;
+        let seconds = sent(last).since(sent(first)).0 / Span::seconds(1).0;
+        let has_expired = !self.shot.world.history().expired.is_empty();
+        (self.shot.has_cue(EXPIRY) && has_expired).then(|| Span::seconds(seconds))
     }
 
     /// Returns the charges for Ana's latest purchase.
@@ -167,9 +169,6 @@ impl<'s> View<'s> {
         if let copies @ 1.. = self.exchanges.iter().filter(|it| it.is_copy).count() {
             summary +=
                 &format!(" The network has added {}.", pluralize(copies as u64, "duplicate"));
-        }
-        if let Some(delay) = self.late_retry {
-            summary = format!("An example in which the retry comes after {delay}. {summary}");
         }
         for node in [ANA, SERVICE, WAREHOUSE] {
             if let Some((word, ..)) = things::outage(self.shot.status(node)) {

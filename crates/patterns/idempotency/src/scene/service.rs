@@ -3,7 +3,7 @@
 //! workers, or the orders that were "lost in the crash".
 
 use super::icons::{Entry, Icon};
-use super::{ONLY_CHARGES, REMEDY, TRANSACTION, View};
+use super::{ONLY_CHARGES, STORAGE, TRANSACTION, View};
 use crate::algorithm::Line;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
@@ -52,13 +52,15 @@ pub(super) fn item(view: &View<'_>) -> Item {
         Some((word, ..)) => capitalize(word),
         None => "Service".to_string(),
     };
-    let shows_transaction = view.shot.has_cue(TRANSACTION);
+    let shows_transaction = view.shot.has_cue(TRANSACTION) && view.settings.is_on(Line::Outbox);
     let (title, ink, edge) = if shows_transaction {
         let title = if is_narrow { "Transaction" } else { "One transaction" };
         (title, Color::Request, Shape::rect(database, 10.0).tinted(Color::Request))
     } else {
         let wall = Shape::rect(database, 10.0).fill(Color::WALL);
-        ("Database", Color::Soft, wall.stroke(Color::Edge, 1.0))
+        let is_explained = view.shot.has_cue(STORAGE) && !is_narrow;
+        let title = if is_explained { "Database: survives a crash" } else { "Database" };
+        (title, Color::Soft, wall.stroke(Color::Edge, 1.0))
     };
     let heading = database.at(if is_narrow { 10.0 } else { 20.0 }, (slots[0].y - database.y) / 2.0);
     let title = Shape::label(heading.offset(11.0, 0.0), title, MIN_SIZE).anchor(Anchor::Start);
@@ -70,10 +72,11 @@ pub(super) fn item(view: &View<'_>) -> Item {
     rows.extend(charges.map(|(row, entry)| (if row == 0 { "Charges" } else { "" }, row, entry)));
     rows.extend(view.settings.keys.then(|| ("Keys", 1, keys(view))));
     if !view.shot.has_cue(ONLY_CHARGES) {
-        if view.settings.is_on(Line::Outbox) || view.shot.has_cue(REMEDY) {
+        if view.settings.is_on(Line::Outbox) {
             rows.extend(outbox(view).map(|entry| ("Outbox", 2, entry)));
-        } else if view.late_retry.is_none() {
-            rows.push(("", 2, Entry::new(Icon::Blank, &["no outbox"], Color::Warn).dashed()));
+        } else {
+            let label = if is_narrow { "no outbox" } else { "none this time" };
+            rows.push(("Outbox", 2, Entry::new(Icon::Blank, &[label], Color::Warn).dashed()));
         }
         match memory(view) {
             Some(entry) => rows.push(("Memory", MEMORY_ROW, entry)),
@@ -114,11 +117,7 @@ fn charges(view: &View<'_>, slots: usize) -> Vec<Entry> {
         return vec![Entry::empty(&["no charge yet"])];
     }
     if count > slots {
-        return vec![Entry::new(
-            Icon::Bill,
-            &[&format!("{count} charges"), &format!("× {count}")],
-            color,
-        )];
+        return vec![Entry::new(Icon::Bill, &[&format!("× {count}")], color)];
     }
     let entry = |id: usize| {
         Entry::new(Icon::Bill, &[&format!("Charge {id}")], if id == 1 { Color::Ink } else { color })
@@ -136,9 +135,8 @@ fn keys(view: &View<'_>) -> Entry {
     };
     let stored: Vec<&Key> = view.service.replies.keys().collect();
     match (replayed, &stored[..]) {
-        (_, [key]) if view.late_retry.is_some() => {
-            let long = format!("{key} expired\nbefore the retry");
-            Entry::new(Icon::Key, &[&long, "expired"], Color::Warn).dashed()
+        (_, []) if view.shot.has_cue(STORAGE) => {
+            Entry::new(Icon::Key, &["IDs of\npurchases", "keys"], Color::Warn)
         }
         (Some(key), _) => reply(key, Color::Answer),
         (None, [key]) => reply(key, Color::Ink),
@@ -156,10 +154,6 @@ fn orders(count: usize) -> String {
 
 /// Returns the outbox row, which appears with the first charge.
 fn outbox(view: &View<'_>) -> Option<Entry> {
-    if view.shot.has_cue(REMEDY) {
-        let wordings = ["OrderPaid\nwould be safe here", "Outbox: 1 order"];
-        return Some(Entry::new(Icon::Blank, &wordings, Color::Request).dashed());
-    }
     if view.service.charges.is_empty() {
         return None;
     }
@@ -170,7 +164,10 @@ fn outbox(view: &View<'_>) -> Option<Entry> {
                 .map(|it| format!("Outbox: {it}"));
             Entry::new(Icon::Blank, &[&wordings[0], &wordings[1]], Color::Ink)
         }
-        count => Entry::new(Icon::Sign(Sign::Wait), &[&orders(count)], Color::Ink),
+        count => {
+            let long = format!("{}\nuntil delivered", orders(count));
+            Entry::new(Icon::Sign(Sign::Wait), &[&long, &orders(count)], Color::Ink)
+        }
     })
 }
 
@@ -197,6 +194,7 @@ fn memory(view: &View<'_>) -> Option<Entry> {
             Entry::new(Icon::Sign(Sign::Wait), &[&long, &orders], Color::Warn).dashed()
         }
         _ if view.settings.has_crowd() => return None,
+        [] if view.shot.has_cue(STORAGE) => Entry::empty(&["a crash erases it"]),
         [] => Entry::empty(&["nothing running"]),
         [job] if view.settings.keys => {
             let key = job.request.key;

@@ -10,9 +10,7 @@ use crate::draw::Color;
 pub(super) fn verdict(view: &View<'_>) -> (String, Color) {
     let settings = view.settings;
     let key_rules = [Line::SameKey, Line::Replay, Line::InProgress, Line::Atomic];
-    let (text, color) = if view.late_retry.is_some() {
-        ("Example: a late retry charges again", Color::Bad)
-    } else if settings.attempts == 1 || !settings.is_on(Line::Retry) {
+    let (text, color) = if settings.attempts == 1 || !settings.is_on(Line::Retry) {
         ("A lost request is never charged", Color::Warn)
     } else if !settings.keys || !key_rules.into_iter().all(|rule| settings.is_on(rule)) {
         ("A purchase can be charged twice", Color::Bad)

@@ -1,10 +1,16 @@
 //! The small tables that some story parts show in the scene's detail panel, with their text.
-//! Examples are "The phone cannot tell", "At most once" versus "At least once", and the bars for
-//! backoff and key expiry.
+//! Examples are "The phone cannot tell", "At most once" versus "At least once", the bars for
+//! backoff and key expiry, and the history of the message in the outbox.
 
-use super::{BACKOFF, CHOICES, EXPIRY, LOOKUP, REMEDY, STORAGE, TWO_WRITES, UNKNOWNS, View, inset};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Anchor, Color, Item, Rect, Shape};
+use super::{
+    BACKOFF, CHOICES, EXPIRY, LOOKUP, OUTBOX, SAME_KEY, STORAGE, TWO_WRITES, UNKNOWNS, View, inset,
+};
+use crate::algorithm::Line;
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Anchor, Color, Item, Rect, Shape, Sign};
+use crate::message::Note;
+use crate::protocol::SERVICE;
+use crate::run::trace::StretchKind;
 
 /// A table row: its name, the detail below the name, its value, and the value's color.
 type Row<'a> = (&'a str, Detail, &'a str, Color);
@@ -16,11 +22,15 @@ enum Detail {
     Text(&'static str),
     /// A bar, with its length as a fraction of the row's width.
     Bar(f64),
+    /// A time axis with a dot at each of these fractions of its length. Equal dots pile up.
+    Dots(&'static [f64]),
+    /// No second line, but a key in the value's color before the value.
+    Key,
 }
 
 /// Returns the table that the current story part asks for, if any.
 pub(super) fn item(view: &View<'_>) -> Option<Item> {
-    use Detail::{Blank, Text};
+    use Detail::{Blank, Dots, Key, Text};
     let has = |cue| view.shot.has_cue(cue);
     Some(if has(UNKNOWNS) {
         let rows = [
@@ -37,10 +47,18 @@ pub(super) fn item(view: &View<'_>) -> Option<Item> {
         table(view, "Charges for one purchase", &rows)
     } else if has(STORAGE) {
         let rows = [
-            ("Database", Text("charges and keys"), "kept", Color::Answer),
-            ("Memory", Text("work that is running"), "erased", Color::Bad),
+            ("Unknown key", Text("not in the database"), "new purchase", Color::Answer),
+            ("Known key", Text("in the database"), "a retry", Color::Warn),
         ];
-        table(view, "If the service crashes", &rows)
+        table(view, "A key identifies a retry", &rows)
+    } else if has(SAME_KEY) {
+        let key = view.purchase?.request.key.to_string();
+        let rows = [
+            ("First attempt", Key, &*key, Color::Warn),
+            ("Every retry", Key, &*key, Color::Warn),
+            ("Next purchase", Key, "new key", Color::Request),
+        ];
+        table(view, "One key for each purchase", &rows)
     } else if has(LOOKUP) {
         let rows = [
             ("New", Text("the first request"), "start the charge", Color::Answer),
@@ -48,20 +66,19 @@ pub(super) fn item(view: &View<'_>) -> Option<Item> {
         ];
         table(view, "If a request’s key is", &rows)
     } else if has(BACKOFF) {
-        backoff_table(view)
+        let rows = [
+            ("Equal waits", Dots(&[0.5; 5]), "overload", Color::Bad),
+            ("Random waits", Dots(&[0.08, 0.3, 0.42, 0.68, 0.9]), "spread out", Color::Answer),
+        ];
+        table(view, "When many phones retry", &rows)
     } else if has(TWO_WRITES) {
         let rows = [
             ("Save the charge", Text("in the database"), "yes", Color::Answer),
             ("Tell the warehouse", Text("over the network"), "no", Color::Bad),
         ];
         table(view, "Part of the transaction?", &rows)
-    } else if has(REMEDY) {
-        let rows = [
-            ("Crash?", Blank, "message kept", Color::Answer),
-            ("No ACK?", Blank, "sent again", Color::Answer),
-            ("Arrives twice?", Blank, "one parcel", Color::Answer),
-        ];
-        table(view, "With an outbox", &rows)
+    } else if has(OUTBOX) && view.settings.is_on(Line::Outbox) {
+        outbox_table(view)?
     } else if has(EXPIRY) {
         expiry_table(view)?
     } else {
@@ -69,35 +86,67 @@ pub(super) fn item(view: &View<'_>) -> Option<Item> {
     })
 }
 
-/// Draws the range of the wait before each of the first three retries.
-fn backoff_table(view: &View<'_>) -> Item {
+/// Draws the range of the wait before each of the first three retries, beside the phone. The narrow
+/// layout has no space for it.
+pub(super) fn backoff_table(view: &View<'_>) -> Option<Item> {
+    if !view.shot.has_cue(BACKOFF) || view.layout.is_narrow() {
+        return None;
+    }
     let limits = [1, 2, 3].map(|attempt| view.settings.backoff.limit(attempt));
     let ranges = limits.map(|limit| format!("0 to {limit}"));
     let row = |index: usize, name| {
         let share = limits[index].0 as f64 / limits[2].0.max(1) as f64;
         (name, Detail::Bar(share), &*ranges[index], Color::Warn)
     };
-    let rows = [row(0, "Before retry 1"), row(1, "Before retry 2"), row(2, "Before retry 3")];
-    table(view, "A random wait", &rows)
+    let rows = [row(0, "Retry 1"), row(1, "Retry 2"), row(2, "Retry 3")];
+    let table = table_in(view, view.layout.below_first_lane(), "Random, longer waits", &rows);
+    Some(Item { key: "backoff".to_string(), ..table })
 }
 
-/// Draws three durations for comparison: how long the usual retries take, how long a key is kept,
-/// and how late the retry from a paused phone arrives.
+/// Lists what has happened to the first order so far.
+fn outbox_table(view: &View<'_>) -> Option<Item> {
+    let (shot, id) = (view.shot, *view.charges().first()?);
+    let row = |name, value, color| (name, Detail::Blank, value, color);
+    let crashes = shot.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(SERVICE));
+    let crashes = crashes.map(|it| (it.from, row("Crash", "still in outbox", Color::Answer)));
+    let steps = shot.notes().iter().filter_map(|(event, _, note)| {
+        let row = match *note {
+            Note::Charges(_, it) if it == id => row("Saved", "with the charge", Color::Request),
+            Note::Ships(it) if it == id => row("Sent", "shipped", Color::Answer),
+            Note::Skips(it) if it == id => row("Resent", "same ID: skipped", Color::Answer),
+            _ => return None,
+        };
+        Some((*event, row))
+    });
+    let mut steps: Vec<_> = steps.chain(crashes).filter(|it| it.0 <= shot.event).collect();
+    crate::sim::sorted::sort_by_key(&mut steps, |it| it.0);
+    if view.layout.is_narrow() {
+        // There is space for only three rows.
+        steps.retain(|(_, row)| row.0 != "Crash");
+    }
+    let rows: Vec<Row<'_>> = steps.into_iter().map(|it| it.1).collect();
+    Some(table(view, &format!("OrderPaid, ID {id}"), &rows))
+}
+
+/// Compares how long a key is kept with how late Ana's retry came.
 fn expiry_table(view: &View<'_>) -> Option<Item> {
-    let spans = [view.settings.retry_window(), view.settings.key_ttl?, view.late_retry?];
-    let longest = spans[0].0.max(spans[2].0) as f64;
+    let spans = [view.settings.key_ttl?, view.retry_delay()?];
+    let longest = spans[0].0.max(spans[1].0) as f64;
     let bars = spans.map(|span| Detail::Bar(span.0 as f64 / longest));
     let values = spans.map(|span| span.to_string());
     let rows = [
-        ("Usual retries take", bars[0], &*values[0], Color::Request),
-        ("Key is kept for", bars[1], &*values[1], Color::Answer),
-        ("This retry comes at", bars[2], &*values[2], Color::Bad),
+        ("Key deleted after", bars[0], &*values[0], Color::Warn),
+        ("Retry came after", bars[1], &*values[1], Color::Bad),
     ];
-    Some(table(view, "Example: a paused phone", &rows))
+    Some(table(view, "Keys must outlast retries", &rows))
 }
 
 fn table(view: &View<'_>, title: &str, rows: &[Row<'_>]) -> Item {
-    let (panel, body) = inset::panel(view, title, Color::Request);
+    table_in(view, view.layout.inset, title, rows)
+}
+
+fn table_in(view: &View<'_>, frame: Rect, title: &str, rows: &[Row<'_>]) -> Item {
+    let (panel, body) = inset::panel_in(view, frame, title, Color::Request);
     let pitch = body.height / rows.len() as f64;
     let frame = |index: u32| body.part(0.0, pitch * f64::from(index), body.width, pitch);
     panel.children((0..).zip(rows).map(|(index, it)| row(view, frame(index), *it)))
@@ -108,18 +157,36 @@ fn row(view: &View<'_>, frame: Rect, (name, detail, value, color): Row<'_>) -> I
         if view.layout.is_narrow() { (MIN_SIZE, Detail::Blank) } else { (16.0, detail) };
     let middle = frame.height / 2.0;
     let (y, below) = match detail {
-        Detail::Blank => (middle, None),
+        Detail::Blank => (middle, Vec::new()),
+        Detail::Key => {
+            let at = frame.at(frame.width - text::width(value, size) - 20.0, middle);
+            (
+                middle,
+                vec![Sign::Key.shape(at, Color::Ink, 1.0).fill(color.tint()).stroke(color, 1.6)],
+            )
+        }
         Detail::Text(text) => {
             let remark = Shape::text(frame.at(0.0, middle + 16.0), text, MIN_SIZE);
-            (middle - 9.0, Some(remark.fill(Color::Soft)))
+            (middle - 9.0, vec![remark.fill(Color::Soft)])
         }
         Detail::Bar(share) => {
             let bar = frame.part(0.0, middle + 6.0, frame.width * share, 9.0);
-            (middle - 7.0, Some(Shape::rect(bar, 3.0).solid(color)))
+            (middle - 7.0, vec![Shape::rect(bar, 3.0).solid(color)])
         }
+        Detail::Dots(shares) => (middle - 12.0, dots(frame, shares, color)),
     };
     Item::new(name, frame).shapes(below).shapes([
         Shape::text(frame.at(0.0, y + 0.36 * size), name, size),
         Shape::label(frame.at(frame.width, y), value, size).anchor(Anchor::End).fill(color),
     ])
+}
+
+fn dots(frame: Rect, shares: &[f64], color: Color) -> Vec<Shape> {
+    let floor = frame.height - 6.0;
+    let dot = |(index, share): (usize, &f64)| {
+        let below = shares[..index].iter().filter(|other| *other == share).count() as f64;
+        Shape::circle(frame.at(frame.width * share, floor - 6.0 - 10.0 * below), 4.6).solid(color)
+    };
+    let axis = Shape::line(&[frame.at(0.0, floor), frame.at(frame.width, floor)]);
+    shares.iter().enumerate().map(dot).chain([axis.stroke(Color::Edge, 1.5)]).collect()
 }

@@ -1,4 +1,4 @@
-//! Draws the warehouse with its status, such as "No order yet" or "Already shipped", and up to
+//! Draws the warehouse with its status, such as "No order yet" or "Repeat skipped", and up to
 //! three shipped parcels.
 
 use super::{View, icons};
@@ -58,7 +58,10 @@ fn caption(view: &View<'_>) -> (Vec<String>, Color) {
     let (label, color) = match things::outage(view.shot.status(WAREHOUSE)) {
         Some((word, color, _)) => (word, color),
         None if view.shot.notes().last().is_some_and(is_repeat) => {
-            ("Already shipped", Color::Answer)
+            return (
+                ["Known ID: skipped", "Repeat skipped"].map(String::from).into(),
+                Color::Answer,
+            );
         }
         None if shipped == 0 && view.is_parcel_missing() => ("Nothing shipped", Color::Bad),
         None if shipped == 0 => ("No order yet", Color::Soft),

@@ -2,9 +2,9 @@
 //! shows one finding: the most important fact at this moment, such as "stale read", "split brain"
 //! or a follower's lag.
 
+use super::View;
 use super::icons::{self, coin_width};
 use super::timeline::timeline;
-use super::{FENCING, SECOND_COPY, View};
 use crate::algorithm::Line;
 use crate::cast::{USERS, letter, name};
 use crate::draw::text::{self, MIN_SIZE};
@@ -13,6 +13,7 @@ use crate::kit::words::{listed, pluralize};
 use crate::live::duration;
 use crate::message::Message;
 use crate::note::Note;
+use crate::position::Position;
 use crate::protocol::replicas;
 use crate::replica::Replica;
 use crate::sim::{NodeId, Span, Status};
@@ -34,8 +35,7 @@ impl Finding {
 
 /// Returns the first finding that applies, from the most to the least important.
 fn finding(view: &View<'_>) -> Finding {
-    let candidates =
-        [second_copy, fencing, newer_epoch, two_leaders, lost_save, waiting_read, waiting_save];
+    let candidates = [newer_epoch, two_leaders, lost_save, waiting_read, waiting_save];
     candidates.iter().find_map(|candidate| candidate(view)).unwrap_or_else(|| lag(view))
 }
 
@@ -48,20 +48,10 @@ fn street(view: &View<'_>) -> String {
     icons::label(view.leader().1.newest(), 52.0)
 }
 
-fn second_copy(view: &View<'_>) -> Option<Finding> {
-    let chip = ("C would keep it", Color::Answer, Sign::Check);
-    view.shot.has_cue(SECOND_COPY).then(|| Finding::new("With a second copy at C", chip))
-}
-
-fn fencing(view: &View<'_>) -> Option<Finding> {
-    let chip = ("fencing", Color::Answer, Sign::Check);
-    view.shot.has_cue(FENCING).then(|| Finding::new("B and C reject epoch 1", chip))
-}
-
-/// Explains why a replica answered a read although its log was too short. A position in a newer
-/// epoch outranks any length in an older one.
-fn newer_epoch(view: &View<'_>) -> Option<Finding> {
-    let fact = view.shot.flights().into_iter().find_map(|(_, reply)| {
+/// Finds a read that is being answered although the replica's log is shorter than the session's.
+/// Returns the replica, its position and the session's position.
+pub(super) fn outranked_read(view: &View<'_>) -> Option<(NodeId, Position, Position)> {
+    view.shot.flights().into_iter().find_map(|(_, reply)| {
         let Message::Value { request: number, position: has, .. } = reply.message else {
             return None;
         };
@@ -71,21 +61,16 @@ fn newer_epoch(view: &View<'_>) -> Option<Finding> {
             }
             _ => None,
         })?;
-        (has.epoch > needs.epoch && has.length < needs.length).then(|| {
-            vec![
-                (format!("epoch {}", has.epoch), Some(has.length)),
-                (format!("> epoch {}", needs.epoch), Some(needs.length)),
-            ]
-        })
-    })?;
-    // Large numbers leave no room for the coins.
-    let fact = if line_width(&fact) > view.layout.inset().width - 4.0 {
-        vec![(format!("{} {}", fact[0].0, fact[1].0), None)]
-    } else {
-        fact
-    };
+        (has.epoch > needs.epoch && has.length < needs.length).then_some((reply.from, *has, *needs))
+    })
+}
+
+/// Explains why a replica answered a read although its log was too short. A position in a newer
+/// epoch outranks any length in an older one.
+fn newer_epoch(view: &View<'_>) -> Option<Finding> {
+    outranked_read(view)?;
     let answered = ("newer epoch wins", Color::Warn, Sign::Alert);
-    Some(Finding { fact, chip: lost_save(view).map_or(answered, |loss| loss.chip) })
+    Some(Finding::new("Newer epoch, no wait", lost_save(view).map_or(answered, |loss| loss.chip)))
 }
 
 fn lost_save(view: &View<'_>) -> Option<Finding> {

@@ -83,12 +83,6 @@ impl Layout {
         }
     }
 
-    /// Returns the frame of the sketch that compares availability with consistency. In the narrow
-    /// layout, it covers the users' tracks.
-    pub(super) fn callout(&self) -> Rect {
-        if self.is_narrow() { Rect::new(2.0, 98.0, 356.0, 48.0) } else { self.inset() }
-    }
-
     /// Returns the path of a message. Both directions between two nodes share one path.
     pub(super) fn track(&self, from: NodeId, to: NodeId) -> Track {
         // Ids are ordered by role: users, replicas, manager.

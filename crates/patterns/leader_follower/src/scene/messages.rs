@@ -2,7 +2,7 @@
 //! such as "You lead", and its color, such as red for a stale reply. A read that cannot be answered
 //! yet is drawn waiting at its replica. The paths are in `layout.rs`.
 
-use super::{CAP_CHOICE, FENCING, View, icons};
+use super::{CAP_CHOICE, FENCING, LOSS_AFTER_RELOAD, ROLES, SECOND_COPY, View, icons};
 use crate::LeaderFollower;
 use crate::cast::{ANA, USERS, letter};
 use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene};
@@ -27,8 +27,12 @@ pub(super) fn add_tracks(view: &View<'_>, scene: &mut Scene) {
         for other in others {
             let key = format!("track-{}-{}", other.0, replica.0);
             let is_stream = is_replica(other) && (leads(other) || leads(replica));
-            if shot.is_cut(other, replica) || (is_stream && shot.has_cue(CAP_CHOICE)) {
+            if shot.is_cut(other, replica) {
                 scene.add_cut(&key, &view.layout.track(other, replica));
+            } else if shot.has_cue(ROLES) && (is_stream || other == active_user) {
+                let color =
+                    if leads(other) || leads(replica) { Color::Request } else { Color::Answer };
+                scene.add(view.layout.track(other, replica).used(key, color));
             } else if is_stream || other == active_user {
                 scene.add(view.layout.track(other, replica).idle(key));
             }
@@ -42,10 +46,18 @@ pub(super) fn add_capsules(view: &View<'_>, scene: &mut Scene) {
     let moving: Vec<_> = view.shot.flights().into_iter().filter(|it| !is_held(&it.0)).collect();
     let has_held_read = !held.is_empty();
     for (delivery, sent) in moving.into_iter().chain(held) {
-        // While the story explains fencing, hide the new leader's `Replicate` messages. One of them
-        // is lost on its way to the crashed node, and the learner could mistake that loss for
-        // fencing.
-        if view.shot.has_cue(FENCING) && matches!(sent.message, Message::Replicate { .. }) {
+        // Hide the leader's `Replicate` messages while the story explains fencing, which a lost one
+        // could be mistaken for, and behind a cut, where its resends would pile up.
+        let hides_copies = view.shot.has_cue(FENCING) || view.shot.has_cue(CAP_CHOICE);
+        if hides_copies && matches!(sent.message, Message::Replicate { .. }) {
+            continue;
+        }
+        // The part about the second copy shows the outcome, long after the messages were lost.
+        if view.shot.has_cue(SECOND_COPY) && delivery.progress == Progress::Lost {
+            continue;
+        }
+        // The chapter about the failover never mentions ACKs, so their dots would be unexplained.
+        if view.shot.has_cue(LOSS_AFTER_RELOAD) && matches!(sent.message, Message::Ack { .. }) {
             continue;
         }
         // In the narrow layout, hide a `NewEpoch` message that was lost at an earlier event.

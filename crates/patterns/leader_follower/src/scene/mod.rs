@@ -2,19 +2,17 @@
 //! a detail panel (the inset). This file assembles it and describes it for screen readers.
 //!
 //! A chapter changes the scene with flags called cues. A cue can hide the log positions, hide the
-//! loss of a change, or replace the inset with a sketch.
+//! loss of a change, or replace the inset with an explanation.
 
-mod cap_choice;
+mod explanation;
 mod icons;
 mod inset;
 mod layout;
 mod messages;
-mod replication_modes;
 mod nodes;
 mod status_line;
 mod timeline;
 mod users;
-mod what_if;
 
 use super::LeaderFollower;
 use super::cast::{USERS, name};
@@ -32,13 +30,21 @@ pub(super) use users::{color as user_color, poster};
 pub(super) const NO_POSITIONS: &str = "no-positions";
 /// Cue: do not mark a lost change until a reload has revealed the loss.
 pub(super) const LOSS_AFTER_RELOAD: &str = "loss-after-reload";
-/// Cue: point out that the new epoch shuts out the old leader.
+/// Cue: label the job of each node, and hide the inset.
+pub(super) const ROLES: &str = "roles";
+/// Cue: explain positions and sessions.
+pub(super) const POSITIONS: &str = "positions";
+/// Cue: point out that the leader confirms without waiting for a follower.
+pub(super) const NO_WAIT: &str = "no-wait";
+/// Cue: show how the new leader was chosen, and that its epoch shuts out the old leader.
 pub(super) const FENCING: &str = "fencing";
-/// Cue: compare the kinds of replication, and sketch the follower's copy that would have kept a
-/// change from being lost in the failover.
+/// Cue: compare a read's position with the position of the replica that answered it.
+pub(super) const EPOCH_FIRST: &str = "epoch-first";
+/// Cue: name the address that a replica has discarded.
+pub(super) const DISCARDS: &str = "discards";
+/// Cue: show which copies the save waited for, and that the new leader has the change.
 pub(super) const SECOND_COPY: &str = "second-copy";
-/// Cue: draw the leader as cut off from its followers, and show its choice between consistency and
-/// availability (the CAP theorem).
+/// Cue: contrast a stale answer with a missing one during a partition (the CAP theorem).
 pub(super) const CAP_CHOICE: &str = "cap-choice";
 
 /// The inputs for drawing one moment.
@@ -60,12 +66,9 @@ pub(super) fn draw(config: &LeaderFollower, shot: &Shot<'_, LeaderFollower>, roo
             Node::Manager(manager) => scene.add(nodes::manager(&view, id, manager)),
         }
     }
-    scene.items.extend(what_if::items(&view));
-    if shot.has_cue(CAP_CHOICE) {
-        scene.add(cap_choice::callout(view.layout.callout()));
-    } else if shot.has_cue(SECOND_COPY) && !view.layout.is_narrow() {
-        scene.add(replication_modes::inset(view.layout.inset()));
-    } else {
+    if let Some(explanation) = explanation::of(&view) {
+        scene.add(explanation.item(&view));
+    } else if !shot.has_cue(ROLES) {
         scene.add(inset::inset(&view));
     }
     scene.summary = view.summary();
@@ -122,13 +125,7 @@ impl<'s> View<'s> {
         };
         let sentences = replicas(self.shot.world).map(node);
         let sentences = sentences.chain(USERS.map(|id| users::summary(self, id)));
-        let inset = if self.shot.has_cue(CAP_CHOICE) {
-            cap_choice::summary()
-        } else if self.shot.has_cue(SECOND_COPY) {
-            replication_modes::summary()
-        } else {
-            inset::summary(self)
-        };
-        sentences.chain(what_if::question(self)).chain([inset]).collect::<Vec<_>>().join(" ")
+        let inset = explanation::of(self).map_or_else(|| inset::summary(self), |it| it.summary());
+        sentences.chain([inset]).collect::<Vec<_>>().join(" ")
     }
 }

@@ -3,7 +3,7 @@
 //! text of the manager's progress is in `../cards.rs`.
 
 use super::icons::{self, BUILDING_HEIGHT};
-use super::{SECOND_COPY, View};
+use super::{ROLES, View, explanation, users};
 use crate::address::Address;
 use crate::cards::manager_status;
 use crate::cast::letter;
@@ -67,19 +67,15 @@ fn title(view: &View<'_>, id: NodeId, replica: &Replica) -> String {
 /// Returns the last entries of the log, and a placeholder if the replica lacks the next one.
 fn log(view: &View<'_>, id: NodeId, replica: &Replica) -> Vec<Item> {
     let slots = slots(view.layout.replica(id));
-    let is_sketched = view.shot.has_cue(SECOND_COPY) && id == view.config.last_replica();
-    let sketch = view.lost_save().filter(|_| is_sketched);
-    let has_gap = slots.len() > 1 && (sketch.is_some() || view.is_behind(replica));
+    let has_gap = slots.len() > 1 && view.is_behind(replica);
     let first = replica.log.len().saturating_sub(slots.len() - usize::from(has_gap));
     let entries = (first..replica.log.len()).zip(&slots);
     let mut items: Vec<Item> = entries.map(|(at, slot)| entry(view, replica, at, *slot)).collect();
     if has_gap {
-        let slot = slots[items.len()];
-        items.push(match sketch {
-            Some(save) => card("second-copy", slot, &save.address, Color::Warn, Dash::Dashed),
-            None => placeholder(replica, slot),
-        });
+        items.push(placeholder(replica, slots[items.len()]));
     }
+    let note = explanation::note(view, id, replica).zip(slots.get(items.len()));
+    items.extend(note.map(|((text, color), slot)| explanation::note_item(*slot, &text, color)));
     items
 }
 
@@ -111,9 +107,13 @@ fn entry(view: &View<'_>, replica: &Replica, index: usize, slot: Rect) -> Item {
     let coin_at = if slot.height < TALL_SLOT { slot.height / 2.0 } else { 13.0 };
     let coin = view.shows_positions().then(|| icons::coin(slot.at(2.0, coin_at), length));
     let cross = Sign::Cross.shape(slot.at(slot.width - 9.0, 9.0), Color::Bad, 0.8);
-    card(&format!("entry-{length}-{}", icons::label(address, 40.0)), slot, address, border, dash)
-        .shapes(coin.into_iter().flatten())
-        .shapes(is_lost.then_some(cross))
+    let key = format!("entry-{length}-{}", icons::label(address, 40.0));
+    let mut card = card(&key, slot, address, border, dash);
+    if length < replica.visible.length && !is_lost {
+        // Fade an address that a later one has replaced, or the node would seem to have two.
+        users::dim(&mut card);
+    }
+    card.shapes(coin.into_iter().flatten()).shapes(is_lost.then_some(cross))
 }
 
 /// Returns a card with the building and name of an address. Its top left corner is left free for
@@ -177,7 +177,11 @@ pub(super) fn manager(view: &View<'_>, id: NodeId, manager: &Manager) -> Item {
             .shape(Shape::label(frame.center(), title, 14.0))
             .node(id);
     }
-    let status_text = outage.map_or_else(|| manager_status(view.config, manager), str::to_string);
+    let status_text = match outage {
+        Some(word) => word.to_string(),
+        None if view.shot.has_cue(ROLES) => "replaces a failed leader".to_string(),
+        None => manager_status(view.config, manager),
+    };
     let center = frame.center().offset(0.0, TITLE_HEIGHT / 2.0);
     things::server("manager", frame, "Failover manager", color, status)
         .child(Item::of_text("progress", Shape::label(center, status_text, MIN_SIZE).fill(color)))

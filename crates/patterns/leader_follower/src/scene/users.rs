@@ -5,11 +5,11 @@
 //! A session is the highest log position that the user has written or seen.
 
 use super::icons::{self, coin_width};
-use super::{CAP_CHOICE, SECOND_COPY, View};
+use super::{CAP_CHOICE, View};
 use crate::LeaderFollower;
 use crate::address::Address;
 use crate::cast::{ANA, BEN, name};
-use crate::draw::text::MIN_SIZE;
+use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
 use crate::history::PageLoad;
@@ -59,14 +59,14 @@ fn notes<'s>(view: &View<'s>, id: NodeId) -> impl Iterator<Item = &'s Note> {
 /// Returns the page that the user has just loaded, unless they have done something else since.
 fn page(view: &View<'_>, id: NodeId) -> Option<PageLoad> {
     let is_showing = matches!(notes(view, id).next(), Some(Note::Shown { .. }));
-    // With `CAP_CHOICE`, the scene asks what a cut-off leader should do with a future save. The
-    // last reload is irrelevant to that, so hide it.
     let page = view.shot.world.history().last_page(id);
-    page.filter(|_| is_showing && !view.shot.has_cue(CAP_CHOICE)).map(|page| view.judged(page))
+    page.filter(|_| is_showing).map(|page| view.judged(page))
 }
 
-fn is_wrong(page: &PageLoad) -> bool {
-    page.missed_own.is_some() || page.went_back_from.is_some()
+fn is_wrong(view: &View<'_>, page: &PageLoad) -> bool {
+    // Consistency in the sense of the CAP theorem also rules out missing another user's change.
+    let is_inconsistent = view.shot.has_cue(CAP_CHOICE) && page.missed.is_some();
+    page.missed_own.is_some() || page.went_back_from.is_some() || is_inconsistent
 }
 
 fn screen<'s>(view: &View<'s>, id: NodeId, user: &'s User) -> Screen<'s> {
@@ -76,7 +76,7 @@ fn screen<'s>(view: &View<'s>, id: NodeId, user: &'s User) -> Screen<'s> {
         Screen::Notice("Loading", Color::Warn, Sign::Wait)
     } else if matches!(notes(view, id).next(), Some(Note::ReloadTimedOut)) {
         Screen::Notice("No answer", Color::Bad, Sign::Cross)
-    } else if page(view, id).as_ref().is_some_and(is_wrong) {
+    } else if page(view, id).is_some_and(|page| is_wrong(view, &page)) {
         Screen::WrongAddress(&user.address)
     } else {
         Screen::Address(&user.address)
@@ -86,9 +86,6 @@ fn screen<'s>(view: &View<'s>, id: NodeId, user: &'s User) -> Screen<'s> {
 /// Returns the line at the top of a phone's screen: the state of the user's latest save, or else
 /// what the previous reload showed.
 fn banner(view: &View<'_>, id: NodeId, user: &User) -> Option<(String, Color)> {
-    if view.shot.has_cue(CAP_CHOICE) {
-        return None;
-    }
     latest_save(view, id, user).or_else(|| previous_page(view, id, user))
 }
 
@@ -122,8 +119,6 @@ fn latest_save(view: &View<'_>, id: NodeId, user: &User) -> Option<(String, Colo
 fn speech(view: &View<'_>, id: NodeId) -> Option<(String, Mood)> {
     let street = |address: &Address| icons::label(address, NAME_WIDTH);
     Some(match notes(view, id).next()? {
-        _ if view.shot.has_cue(SECOND_COPY) => ("I needed a second copy!".to_string(), Mood::Sad),
-        _ if view.shot.has_cue(CAP_CHOICE) => ("Can I still save?".to_string(), Mood::Plain),
         Note::Saving { address, .. } => (format!("I moved to {}.", street(address)), Mood::Plain),
         Note::Saved { .. } => {
             let save = view.shot.world.history().saves.iter().rfind(|save| save.user == id)?;
@@ -183,7 +178,7 @@ fn is_idle(view: &View<'_>, id: NodeId) -> bool {
 }
 
 /// Repaints `item` in pale colors. Lowering its opacity would leave its text too little contrast.
-fn dim(item: &mut Item) {
+pub(super) fn dim(item: &mut Item) {
     for shape in &mut item.shapes {
         let is_text = shape.as_text().is_some();
         shape.stroke = shape.stroke.map(|_| Color::Edge);
@@ -260,7 +255,10 @@ fn session_row(row: Rect, SessionRow { length, epoch }: SessionRow) -> Item {
         let label = Shape::label(row.at(12.0, row.height / 2.0 + shift), text, MIN_SIZE);
         label.anchor(Anchor::Start)
     };
-    let title = label("Session".to_string(), if epoch.is_some() { -8.0 } else { 0.0 });
+    // Without "at", the coin would read as the number of the session.
+    let max_width = row.width - 26.0 - coin_width(length);
+    let title = text::first_fitting(&["Session at", "Session"], MIN_SIZE, max_width);
+    let title = label(title.to_string(), if epoch.is_some() { -8.0 } else { 0.0 });
     let left = row.at(row.width - 12.0 - coin_width(length), row.height / 2.0);
     // Give the item a different key in each epoch. Otherwise, when the session moves to a lower
     // number in a newer epoch, that number would be animated as counting down.

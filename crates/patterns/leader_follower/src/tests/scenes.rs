@@ -2,12 +2,10 @@
 //! other layout sizes and at other moments.
 
 use super::run;
-use crate::LeaderFollower;
 use crate::cast::{ANA, BEN};
 use crate::draw::{Color, Form, Progress, Room, Scene};
 use crate::lesson::Direction;
 use crate::scene::{ELM, OAK};
-use testing::scenes;
 use view::stage;
 
 fn scene(query: &str, event: u32, room: Room) -> Scene {
@@ -53,11 +51,14 @@ fn on_a_phone_the_copies_name_their_receivers_and_stay_apart() {
 }
 
 #[test]
-fn only_the_two_sketches_are_marked_as_what_if() {
-    let parts = scenes::part_scenes::<LeaderFollower>().into_iter();
-    let marked = parts.filter(|(_, it)| it.items.iter().any(|it| it.key.starts_with("what-if")));
-    let marked: Vec<_> = marked.map(|(id, _)| id).collect();
-    assert_eq!(marked, ["second-copy", "consistent-or-available"]);
+fn a_panel_about_a_remedy_stays_away_from_a_run_without_that_remedy() {
+    let chapter = &crate::chapters::STORYBOARD.chapters[2];
+    for part in chapter.parts.iter().filter(|part| part.further_run("").is_some()) {
+        let direction = Direction { cues: part.cues.to_vec(), ..Direction::default() };
+        let cued = stage::scene(&run(chapter.query), part.event, Room::Wide, &direction);
+        let plain = scene(chapter.query, part.event, Room::Wide);
+        assert_eq!(cued.expect("a scene").item("inset"), plain.item("inset"), "{}", part.id);
+    }
 }
 
 #[test]

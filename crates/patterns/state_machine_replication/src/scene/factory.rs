@@ -2,8 +2,8 @@
 //! sensor shows its last request and the number of tries. An hourglass means that it is waiting for
 //! the reply.
 
-use super::SceneContext;
 use super::factory_state::{Condition, FactoryState};
+use super::{GUIDED, SceneContext};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use crate::machine::{Action, Quantity};
@@ -139,7 +139,9 @@ fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     let is_pending = ctx.shot.world.node(id).client().is_some_and(|client| client.open.is_some());
     let hourglass = Sign::Wait.shape(frame.at(frame.width - 12.0, 11.0), Color::Warn, 0.85);
     let waiting = Item::new("waiting", frame).shape(hourglass).backdrop();
-    item.children((is_pending && !ctx.is_down(id)).then_some(waiting))
+    // The first chapter does not speak of replies to sensors.
+    let is_explained = ctx.is_replicated() || !ctx.shot.has_cue(GUIDED);
+    item.children((is_pending && is_explained && !ctx.is_down(id)).then_some(waiting))
 }
 
 /// Returns the icon for the quantity that a sensor measured last.

@@ -4,7 +4,7 @@
 //! them.
 
 use super::SceneContext;
-use super::cue::OVERWRITTEN;
+use super::cue::{ODD_SIZE, OVERWRITTEN, ROUTINE};
 use crate::draw::{Color, Sign};
 use crate::kit::words::listed;
 use crate::log::{Entry, Payload};
@@ -140,7 +140,13 @@ pub(super) fn lines(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Vec<Stat
     }
     lines.extend(membership(ctx));
     lines.extend(failures(ctx));
-    lines.extend(settled);
+    if ctx.shot.has_cue(ROUTINE) {
+        let style = (Color::Soft, Sign::Heart);
+        lines.push(line("dots", "dots".to_string(), ["heartbeats and replies"], style));
+    } else if !ctx.shot.has_cue(ODD_SIZE) {
+        // Those two parts count nodes in another way, which "5 of 5" would seem to contradict.
+        lines.extend(settled);
+    }
     lines
 }
 

@@ -68,11 +68,11 @@ impl Layout {
         let (machine, machine_scale, machine_label) = match room {
             Room::Wide => (Point::new(76.0, 220.0), 1.0, Rect::new(8.0, 264.0, 148.0, 32.0)),
             Room::Presenting => (Point::new(62.0, 180.0), 0.75, Rect::new(4.0, 213.0, 128.0, 28.0)),
-            Room::Narrow => (Point::new(38.0, 98.0), 0.56, Rect::new(0.0, 123.0, 85.0, 22.0)),
+            Room::Narrow => (Point::new(38.0, 98.0), 0.56, Rect::new(1.0, 123.0, 87.5, 22.0)),
         };
         let observers = match room {
             Room::Wide => [(870.0, 394.0), (1000.0, 394.0), (690.0, 394.0)],
-            Room::Presenting => [(739.0, 310.0), (831.0, 310.0), (579.0, 310.0)],
+            Room::Presenting => [(739.0, 310.0), (831.0, 310.0), (579.0, 307.0)],
             Room::Narrow => [(322.0, 247.0), (322.0, 290.0), (322.0, 201.0)],
         };
         Some(Layout {
@@ -220,7 +220,7 @@ fn grid(raft: &Raft, room: Room) -> Grid {
             (Rect::new(552.0, 3.0, 308.0, 260.0), Rect::new(596.0, 43.0, 220.0, 172.0), 4)
         }
         Room::Narrow => {
-            (Rect::new(1.0, 186.0, 281.0, 133.0), Rect::new(35.0, 204.0, 208.0, 94.0), 4)
+            (Rect::new(1.0, 186.0, 281.0, 133.0), Rect::new(35.0, 204.0, 213.0, 94.0), 4)
         }
     };
     let rows = f64::from(raft.nodes);

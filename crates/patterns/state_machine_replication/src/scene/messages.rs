@@ -2,6 +2,7 @@
 //! dots. The labels, the messages that a chapter hides, and how long a lost message stays in view
 //! are chosen here.
 
+use super::factory_state::Condition;
 use super::footer_lines::{self, ReplicaCount};
 use super::network::PartitionLine;
 use super::{GUIDED, SceneContext, cue, observers, term_color};
@@ -9,6 +10,7 @@ use crate::Raft;
 use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene, Track};
 use crate::lesson::SentMessage;
 use crate::log::Entry;
+use crate::machine::Action;
 use crate::message::Message;
 use crate::rules::{Answer, Round};
 use crate::run::trace::RecordKind;
@@ -30,12 +32,13 @@ pub(super) fn add_messages(
     let mut all: Vec<_> =
         flights.map(|it| (capsule_content(ctx, counts, &it.1), it.0, it.1)).collect();
     // Hide unlabeled (routine) messages where they would distract from a chapter's text: while a
-    // labeled message is shown, and in the parts about stepping down and overwritten logs.
+    // labeled message is shown, and in the parts about stepping down, overwritten logs and IDs.
     let is_labeled = |content: &CapsuleContent, flight: &Flight| {
         !content.label.is_empty() && flight.progress != Progress::Arrived
     };
     let has_labeled = all.iter().any(|(content, flight, _)| is_labeled(content, flight));
-    let hides_dots = ctx.shot.has_cue(cue::STEPS_DOWN) || ctx.shot.has_cue(cue::OVERWRITTEN);
+    let hides_dots =
+        [cue::STEPS_DOWN, cue::OVERWRITTEN, cue::SAME_ID].iter().any(|cue| ctx.shot.has_cue(cue));
     if hides_dots || (ctx.shot.has_cue(GUIDED) && has_labeled) {
         all.retain(|(content, ..)| !content.label.is_empty());
     }
@@ -49,6 +52,11 @@ pub(super) fn add_messages(
             // Do not draw a dot (a routine message) that is lost at the partition. The cross on the
             // cut track already shows where it ends.
             Some(_) if is_lost && is_dot => {}
+            // In a chapter, the same goes for a capsule that does not fit before the partition.
+            Some(share)
+                if is_lost
+                    && ctx.shot.has_cue(GUIDED)
+                    && share * track.length() < ctx.layout.min_track_length() => {}
             Some(share) if is_lost => scene.send(flight, shortened(ctx, &track, share), content),
             Some(share) if is_dot && flight.is_in_transit() => {
                 let rest = ((1.0 - share) * track.length() + 16.0).min(track.length());
@@ -169,8 +177,17 @@ fn capsule_content(
         }
         Message::Rejected { .. } => CapsuleContent::new("Log mismatch", "No").colored(Color::Warn),
         Message::Install { .. } => CapsuleContent::new(kind, "Snapshot"),
+        Message::Request { ask: ask @ Action::Alert, .. } => {
+            plain(names::request(*ask)).colored(Color::Bad)
+        }
         Message::Request { ask, .. } => plain(names::request(*ask)),
-        Message::Reply { view, .. } => plain(view.status.to_string()),
+        // "shut down" on its way to a sensor would look like a command.
+        Message::Reply { .. } if ctx.shot.has_cue(GUIDED) && sent.to < ctx.raft.stream() => {
+            plain("done")
+        }
+        Message::Reply { view, .. } => {
+            plain(view.status.to_string()).colored(Condition::from(view.status).color())
+        }
         Message::Redirect { leader: Some(leader), .. } => plain(format!("Ask {}", letter(*leader))),
         Message::Publish { transitions, .. } => {
             transitions.last().map(|last| plain(last.status.to_string())).unwrap_or_default()

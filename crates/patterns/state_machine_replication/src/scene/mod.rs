@@ -15,8 +15,10 @@ mod remarks;
 mod row;
 mod status_line;
 mod table;
+mod tally;
 #[cfg(test)]
 mod tests;
+mod timer_chart;
 
 use super::log::Log;
 use super::state::{Role, Server};

@@ -3,18 +3,15 @@
 //! whose sides are labeled as majority and minority.
 
 use super::footer_lines::ReplicaCount;
-use super::{BACKGROUND, SceneContext, cue, observers};
-use crate::draw::{Color, Dash, Item, Point, Rect, Room, Scene, Shape, Sign, Track, things};
+use super::{BACKGROUND, GUIDED, SceneContext, observers};
+use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape, Sign, Track, things};
 use crate::kit::words::pluralize;
-use crate::message::Note;
 use crate::sim::NodeId;
 use crate::state::Role;
 
 /// A line across the ring that separates the two sides of a partition.
 pub(super) struct PartitionLine {
     ends: [Point; 2],
-    /// Whether the partition has healed, and is drawn only for a chapter's recap.
-    is_past: bool,
 }
 
 impl PartitionLine {
@@ -22,15 +19,7 @@ impl PartitionLine {
     /// the ring can separate.
     pub fn of(ctx: &SceneContext<'_>) -> Option<PartitionLine> {
         let (raft, world, nodes) = (ctx.raft, ctx.shot.world, &ctx.layout.nodes);
-        let is_past = ctx.shot.has_cue(cue::RECAP);
-        // In a recap the partition has healed, so no cut connection tells the sides apart.
-        // Recognize the minority by its truncated logs: the majority's leader overwrote them.
-        let was_overwritten = |id: NodeId| {
-            ctx.shot.notes().iter().any(|it| it.1 == id && matches!(it.2, Note::Cut { .. }))
-        };
-        let is_far = |id: NodeId| {
-            if is_past { was_overwritten(id) } else { id.0 > 0 && ctx.shot.is_cut(NodeId(0), id) }
-        };
+        let is_far = |id: NodeId| id.0 > 0 && ctx.shot.is_cut(NodeId(0), id);
         let is_split = raft
             .servers()
             .all(|a| raft.others(a).all(|b| world.reaches(a, b) == (is_far(a) == is_far(b))));
@@ -39,7 +28,7 @@ impl PartitionLine {
             (is_far(id) != is_far(next)).then(|| nodes[id.index()].toward(nodes[next.index()], 0.5))
         });
         let ends: [Point; 2] = gaps.collect::<Vec<_>>().try_into().ok()?;
-        ((is_split || is_past) && raft.nodes > 2).then_some(PartitionLine { ends, is_past })
+        (is_split && raft.nodes > 2).then_some(PartitionLine { ends })
     }
 
     fn is_left(&self, point: Point) -> bool {
@@ -79,11 +68,8 @@ impl PartitionLine {
         };
         let corners: Vec<Point> =
             tail(a, b).into_iter().rev().chain([a, b]).chain(tail(b, a)).collect();
-        let (item, line) = (Item::new("crack", ring).backdrop(), jagged(&corners));
-        if self.is_past {
-            return item.shape(line.stroke(Color::Soft, 2.0).dash(Dash::Dashed));
-        }
-        item.shape(line).shapes(sensor_fences(ctx, &corners))
+        let item = Item::new("crack", ring).backdrop();
+        item.shape(jagged(&corners)).shapes(sensor_fences(ctx, &corners))
     }
 
     /// Labels each side of the partition as the majority, the minority or half. Each label goes in
@@ -96,20 +82,17 @@ impl PartitionLine {
             let is_here = |id: &NodeId| self.is_left(ctx.layout.nodes[id.index()]) == side;
             let members = || ctx.voters.iter().filter(is_here);
             // A stopped node cannot vote or store entries, so it does not count toward a majority.
-            let count = members().filter(|id| self.is_past || ctx.is_working(*id)).count();
+            let count = members().filter(|id| ctx.is_working(*id)).count();
             let (name, color) = match 2 * count {
                 _ if count >= ctx.voters.majority() => ("majority", Color::Answer),
                 double if double == ctx.voters.count() => ("half", Color::Warn),
                 _ => ("minority", Color::Warn),
             };
             let has_non_voters = ctx.voters.count() < ctx.layout.nodes.len();
-            let detail = match (self.is_past, count >= ctx.voters.majority()) {
-                (true, true) => "commits".to_string(),
-                (true, false) => "waits".to_string(),
-                (false, _) if count < members().count() => format!("{count} up"),
-                (false, _) => {
-                    pluralize(count as u64, if has_non_voters { "voter" } else { "node" })
-                }
+            let detail = if count < members().count() {
+                format!("{count} up")
+            } else {
+                pluralize(count as u64, if has_non_voters { "voter" } else { "node" })
             };
             let label = format!("{name}: {detail}");
             let chip = |at: Point| things::chip(&format!("side-{side}"), at, &label, color, None);
@@ -222,8 +205,9 @@ pub(super) fn add_tracks(
                 .any(|(from, to)| count.leader == *to && count.stored.contains(from))
         });
         if ctx.shot.is_cut(a, b) {
-            let crossing =
-                partition.filter(|_| b.0 < ctx.raft.nodes).and_then(|it| it.crossing(&track));
+            // Outside the chapters, a client may stand on the wrong side of the partition line.
+            let is_on_its_side = b.0 < ctx.raft.nodes || ctx.shot.has_cue(GUIDED);
+            let crossing = partition.filter(|_| is_on_its_side).and_then(|it| it.crossing(&track));
             match crossing.map(|share| track.at(share)) {
                 Some(at) => scene.add(track.idle(format!("cut-{key}")).shapes([
                     Shape::circle(at, 8.0).solid(BACKGROUND),

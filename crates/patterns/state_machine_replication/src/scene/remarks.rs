@@ -1,13 +1,17 @@
-//! A chapter's remarks below the table of logs, such as "Same log, same state", and the tags
-//! "restarted" and "steps down" under a node.
+//! A chapter's remarks below the table of logs, such as "Same log, same state", the tags
+//! under a node, such as "steps down", and the notes beside a log's last entry.
 //!
 //! Each part of a chapter selects its remark with a cue, which is a named instruction to the scene.
 
-use super::SceneContext;
 use super::consistency_check::Check;
+use super::factory_state::Condition;
+use super::tally::Tally;
+use super::{GUIDED, SceneContext, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Item, Rect, Shape};
+use crate::log::{Entry, Payload};
 use crate::sim::NodeId;
+use crate::state::Server;
 use crate::text::letter;
 
 /// The cues that select a remark. Some also change the rest of the scene.
@@ -20,20 +24,21 @@ pub(crate) mod cue {
     pub const FRESH_START: &str = "fresh-start";
     /// States that equal logs lead to equal states.
     pub const SAME_LOG: &str = "same-log";
-    /// States that each node votes once per term, and that “Vote?” is a RequestVote message.
+    /// Charts the election timers, and explains a term and “Vote?”.
     pub const VOTING: &str = "voting";
-    /// Explains a no-op.
+    /// Counts the votes for the leader, and explains a no-op.
     pub const NO_OP: &str = "no-op";
-    /// Explains a committed entry, and the dots that stand for routine messages.
+    /// Counts the copies that committed an entry, and explains the dots of routine messages.
     pub const ROUTINE: &str = "routine";
-    /// States that a dashed log entry is not committed yet, and that “5 mm/s” is a vibration
-    /// reading.
+    /// States that no node acts on an uncommitted entry, and that “5 mm/s” is a vibration reading.
     pub const APPENDING: &str = "appending";
     /// States that a check mark on a log entry means "reported as stored", and that “5 mm/s” is a
     /// vibration reading.
     pub const CONFIRMED: &str = "confirmed";
     /// Marks the node that has restarted.
     pub const RESTARTED: &str = "restarted";
+    /// Charts the last heartbeats of a crashed leader, and the election timers after them.
+    pub const SILENCE: &str = "silence";
     /// States that the leader's log is up to date, and that voters reject an older log.
     pub const UP_TO_DATE: &str = "up-to-date";
     /// Marks the leader that steps down, and hides routine traffic.
@@ -43,12 +48,15 @@ pub(crate) mod cue {
     pub const OVERWRITTEN: &str = "overwritten";
     /// States how often the sensor had to send its alert, and for how long the machine overheated.
     pub const TRIES: &str = "tries";
-    /// Shows where the partition was, and what each side could do.
-    pub const RECAP: &str = "recap";
+    /// Counts the tries of a request, which all have the same ID.
+    pub const SAME_ID: &str = "same-id";
 }
 
+const VIBRATION: &str = "5 mm/s: a vibration reading";
+
 /// Builds a remark from its lines, the main one first, and a short form for the narrow layout. If
-/// the short form is empty, the narrow layout shows no remark.
+/// the short form is empty, the narrow layout shows no remark. A remark without lines leaves its
+/// card to a [`Tally`].
 fn remark(lines: &[&str], short: &str) -> Option<(Vec<String>, String)> {
     Some((lines.iter().map(|line| line.to_string()).collect(), short.to_string()))
 }
@@ -67,20 +75,28 @@ fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
         ];
         remark(&lines, "")
     } else if has(cue::ODD_SIZE) {
-        remark(&["5 nodes survive 2 crashes", "6 nodes also survive only 2"], "")
+        remark(&["5 nodes need 3, so 2 may crash", "6 nodes need 4, so still only 2"], "")
     } else if has(cue::FRESH_START) {
         remark(&["The same nodes, from the start", "This time the network will fail"], "")
     } else if has(cue::VOTING) {
-        remark(&["One vote per node in each term", "“Vote?” is a RequestVote message"], "")
+        let lines =
+            ["Each election opens a new term", "A term is a period with at most one leader"];
+        remark(&[lines[0], lines[1], "“Vote?” is a RequestVote message"], "new election, new term")
     } else if has(cue::NO_OP) {
-        remark(&["no-op: an entry that does nothing"], "no-op: does nothing")
+        remark(&[], "one vote each, so only one winner")
     } else if has(cue::ROUTINE) {
-        remark(&["Committed entries are final", "Dots: routine “still alive” messages"], "")
+        remark(&[], &format!("{} copies commit an entry", ctx.voters.majority()))
     } else if has(cue::APPENDING) {
-        let lines = ["Dashed entry: not committed yet", "5 mm/s: a vibration reading"];
-        remark(&lines, "dashed: not final yet")
+        let lines =
+            ["No node acts before the commit", "Dashed entry: not committed yet", VIBRATION];
+        remark(&lines, "no node acts before the commit")
     } else if has(cue::CONFIRMED) {
-        remark(&["Check mark: reported as stored", "5 mm/s: a vibration reading"], "")
+        let lines =
+            ["Check mark: reported as stored", "The followers apply it once told", VIBRATION];
+        remark(&lines, "")
+    } else if has(cue::SILENCE) {
+        let lines = ["Each heartbeat resets a timer", "A timer that runs out reveals the crash"];
+        remark(&lines, "a heart\nresets\na timer")
     } else if has(cue::UP_TO_DATE) {
         let main = format!("{}'s log is up to date", letter(ctx.leaders().next()?.0));
         remark(&[&main, "Voters reject an older log"], &main)
@@ -89,7 +105,10 @@ fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
         let heard = ctx.voters.iter().filter(|it| *it == id || !ctx.shot.is_cut(id, *it)).count();
         let (share, name) = (format!("{heard} of {}", ctx.voters.count()), letter(id));
         let main = format!("{name} has only {share} and steps down");
-        remark(&[&main], &format!("only\n{share}:\n{name} steps down"))
+        remark(
+            &[&main, "This rule is called CheckQuorum"],
+            &format!("only\n{share}:\n{name} steps down"),
+        )
     } else if has(cue::OVERWRITTEN) {
         let ([question, answer], short) = Check::of(ctx)?.dialogue();
         remark(&[&question, &answer, "The sensor resent the alert: see entry 5"], &short)
@@ -98,10 +117,8 @@ fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
         let main = format!("The ALERT got through on try {tries}");
         let cost = format!("The machine overheated for {ms} ms");
         remark(&[&main, &cost], &format!("{tries} tries,\ntoo hot for\n{ms} ms"))
-    } else if has(cue::RECAP) {
-        let once = format!("{tries} tries, but the ALERT is applied once");
-        let short = "minority waits, majority commits";
-        remark(&["In a split, only a majority commits", &once], short)
+    } else if has(cue::SAME_ID) {
+        remark(&[], &format!("{tries} tries, same ID, applied once"))
     } else {
         None
     }
@@ -113,9 +130,17 @@ fn steps_down(ctx: &SceneContext<'_>, id: NodeId) -> bool {
     led && ctx.leaders().all(|it| it.0 != id)
 }
 
-/// Returns "restarted" or "steps down" if the current chapter part marks node `id` that way. The
-/// tag replaces the node's role.
+/// Returns the tag with which the current story part replaces the role of node `id`, if any.
 pub(super) fn tag(ctx: &SceneContext<'_>, id: NodeId) -> Option<(&'static str, Color)> {
+    if ctx.shot.has_cue(GUIDED) && !ctx.is_replicated() && !ctx.layout.is_narrow() {
+        // A bare "shut down" would seem to describe the node instead of the machine.
+        let condition = Condition::from(ctx.shot.world.node(id).server()?.machine.view.status);
+        return match condition {
+            Condition::Running => Some(("says “running”", condition.color())),
+            Condition::ShutDown => Some(("says “shut down”", condition.color())),
+            Condition::Slowed | Condition::Overheating => None,
+        };
+    }
     let restarts = |event: u32| {
         let record = ctx.shot.trace.record(event);
         record.node == Some(id) && record.notes.iter().any(|it| it.fact == "restarts")
@@ -125,6 +150,24 @@ pub(super) fn tag(ctx: &SceneContext<'_>, id: NodeId) -> Option<(&'static str, C
     }
     let is_marked = ctx.shot.has_cue(cue::STEPS_DOWN) && steps_down(ctx, id);
     (is_marked && !ctx.layout.is_narrow()).then_some(("steps down", Color::Warn))
+}
+
+/// Returns the wordings and color of the note beside the last entry of a node's log, if the current
+/// story part has one.
+pub(super) fn entry_note(ctx: &SceneContext<'_>, server: &Server) -> Option<(Vec<String>, Color)> {
+    let last = server.log.last().index;
+    match server.log.get(last)? {
+        Entry { term, what: Payload::Noop } if ctx.shot.has_cue(cue::NO_OP) => {
+            server.lead()?;
+            let marks = format!("marks term {term}");
+            let wordings = vec![format!("empty entry, {marks}"), format!("empty, {marks}"), marks];
+            Some((wordings, term_color(*term)))
+        }
+        _ if ctx.shot.has_cue(cue::APPENDING) && last > server.commit => {
+            Some((["not acting yet", "waits"].map(String::from).into(), Color::Warn))
+        }
+        _ => None,
+    }
 }
 
 /// Draws the remark. It takes the place of the operator, the event stream and the database, which
@@ -138,7 +181,9 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     } else {
         (lines, 21.0, Rect { y: table.bottom() + 9.0, ..table })
     };
-    let frame = Rect { height: 12.0 + pitch * lines.len() as f64, ..frame };
+    let tally = Tally::of(ctx).filter(|_| !is_narrow);
+    let rows = if tally.is_some() { 3 } else { lines.len() };
+    let frame = Rect { height: 12.0 + pitch * rows as f64, ..frame };
     let labels = lines.iter().enumerate().map(|(at, line)| {
         let center = frame.at(frame.width / 2.0, 6.0 + pitch * (at as f64 + 0.5));
         match at {
@@ -148,5 +193,6 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
         }
     });
     let card = Shape::rect(frame, 8.0).tinted(Color::Request).stroke(Color::Request, 1.0);
-    Some(Item::new("remark", frame).shape(card).shapes(labels))
+    let tiles = tally.into_iter().flat_map(|tally| tally.shapes(frame));
+    (rows > 0).then(|| Item::new("remark", frame).shape(card).shapes(labels).shapes(tiles))
 }

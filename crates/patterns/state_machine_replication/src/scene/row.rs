@@ -6,7 +6,7 @@ use super::cue::OVERWRITTEN;
 use super::factory_state::Condition;
 use super::footer_lines::ReplicaCount;
 use super::node::CROWN;
-use super::{SceneContext, factory, term_color};
+use super::{SceneContext, factory, remarks, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 use crate::log::{Entry, Log, Payload};
@@ -157,6 +157,9 @@ fn tiles(
         let is_visible = window.indexes().contains(&next);
         tiles.extend(is_visible.then(|| remark(span(next, end), &wordings, Color::Bad)));
     }
+    let note = remarks::entry_note(ctx, server).filter(|_| window.indexes().contains(&(last + 1)));
+    let rest = || span(last + 1, window.indexes().end - 1);
+    tiles.extend(note.map(|(wordings, color)| remark(rest(), &wordings, color)));
     tiles
 }
 
@@ -212,12 +215,13 @@ fn tile(key: String, cell: Rect, entry: &Entry, entry_state: EntryState) -> Item
         let at = cell.center().offset(0.0, 4.8 + shift);
         Shape::text(at, label, MIN_SIZE).anchor(Anchor::Middle).fill(color)
     };
-    let first = line(first, if has_second { -7.0 } else { 0.0 });
+    let spread = if cell.height > 40.0 { 8.0 } else { 6.8 };
+    let first = line(first, if has_second { -spread } else { 0.0 });
     let is_alert = matches!(entry.what, Payload::Apply(request) if request.ask == Action::Alert);
     let stroke = [cell.at(5.0, cell.height - 5.0), cell.at(cell.width - 5.0, 5.0)];
     Item::new(key, cell)
         .shapes([outline, if is_alert { first.bold() } else { first }])
-        .shapes(has_second.then(|| line(&second, 6.6)))
+        .shapes(has_second.then(|| line(&second, spread)))
         .shapes(
             (entry_state == EntryState::Removed).then(|| Shape::line(&stroke).stroke(color, 1.6)),
         )

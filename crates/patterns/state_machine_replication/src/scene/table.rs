@@ -7,11 +7,14 @@ use super::cue::OVERWRITTEN;
 use super::factory_state::OperatorUpdate;
 use super::footer_lines::{self, ReplicaCount, StatusLine};
 use super::row::{self, Window};
-use super::{BACKGROUND, SceneContext};
+use super::{BACKGROUND, SceneContext, timer_chart};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, things};
 
 pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
+    if let Some(chart) = timer_chart::item(ctx) {
+        return chart.children(footer(ctx, counts));
+    }
     let (frame, window) = (ctx.layout.grid.frame, Window::of(ctx));
     let title = match (ctx.is_replicated(), window.is_dense) {
         _ if ctx.layout.is_narrow() => "",

@@ -14,7 +14,9 @@ fn part(id: &str, room: Room) -> Scene {
         STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
     let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
-    stage::scene(&run::<Raft>(chapter.query), part.event, room, &direction).expect("a scene")
+    let further = part.further_run("").map(|(_, event)| (part.runs[0].1, event));
+    let (query, event) = further.unwrap_or((chapter.query, part.event));
+    stage::scene(&run::<Raft>(query), event, room, &direction).expect("a scene")
 }
 
 fn scene_at(trace: &Trace, event: u32) -> Scene {
@@ -37,7 +39,8 @@ fn text_of(item: &Item) -> String {
 
 /// Returns the text of a top-level item, or of a row of the table.
 fn item_text(scene: &Scene, key: &str) -> String {
-    let mut rows = scene.item("logs").expect("the table").children.iter();
+    let table = scene.item("logs").or(scene.item("timers"));
+    let mut rows = table.expect("the table").children.iter();
     text_of(scene.item(key).or_else(|| rows.find(|row| row.key == key)).expect(key))
 }
 
@@ -83,7 +86,12 @@ fn every_part_shows_the_machine_and_the_roles_that_its_text_states_in_every_room
         ("new-leader", "shut down", "remark", "A's log is up to date"),
         ("gives-up", "overheating", "remark", "2 of 5"),
         ("retry", "shut down", "remark", "945 ms"),
-        ("consistency-first", "shut down", "remark", "majority commits"),
+        ("consistency-first", "shut down", "remark", "same ID"),
+        ("candidate", "running", "timer-C", "206 ms: runs out"),
+        ("elected", "running", "row-C", "marks term 1"),
+        ("replicates", "overheating", "remark", "commit"),
+        ("leader-fails", "shut down", "timer-A", "237 ms"),
+        ("leader-fails", "shut down", "timer-C", "heartbeats stop"),
     ] {
         for room in Room::ALL {
             let scene = part(id, room);
@@ -116,11 +124,13 @@ fn the_larger_rooms_spell_out_counts_and_retries() {
         ("heals", "remark", "see entry 5"),
         ("heals", "logs", "old ALERT was never committed"),
         ("two-nodes", "remark", "the other takes over"),
-        ("follower-crashes", "remark", "5 nodes survive 2 crashes"),
+        ("follower-crashes", "remark", "5 nodes need 3, so 2 may crash"),
+        ("elected", "remark", "C A E 3 votes for C B D 2 cannot elect a rival"),
+        ("through-the-log", "remark", "C A E first 3 copies: committed B D"),
         ("replicates", "logs", "1 of 5 known to have ALERT"),
         ("retry", "sensor-1", "ALERT try 4"),
         ("retry", "logs", "5 of 5 stored ALERT: committed"),
-        ("consistency-first", "remark", "4 tries, but the ALERT is applied once"),
+        ("consistency-first", "remark", "applied once ID 2 repeat: skipped"),
     ] {
         for room in [Room::Wide, Room::Presenting] {
             let text = item_text(&part(id, room), key);
@@ -145,17 +155,17 @@ fn the_durations_in_the_texts_are_those_of_the_runs() {
         let trace = run::<Raft>(STORYBOARD.chapters[chapter].query);
         trace.record(to).time.since(trace.record(from).time).0 / 1_000
     };
-    assert_eq!((ms(1, 271, 279), ms(2, 88, 343)), (233, 945));
+    assert_eq!((ms(1, 268, 279), ms(2, 88, 343)), (237, 945));
 }
 
 #[test]
 fn the_offered_runs_commit_the_alert_during_the_partition_and_only_once() {
     let runs = STORYBOARD.chapters[2].parts.last().expect("a part").runs;
-    let scene = first_scene_with(runs[0].1, "machine-stops");
+    let scene = first_scene_with(runs[1].1, "machine-stops");
     assert!(scene.item("crack").is_some() && item_text(&scene, "machine") == "shut down");
-    let trace = run::<Raft>(runs[1].1);
+    let trace = run::<Raft>(runs[0].1);
     assert_eq!(events(&trace, "answers-again").count(), 1);
-    assert_eq!(item_text(&scene_at(&trace, trace.last()), "row-C").matches("ALERT").count(), 1);
+    assert_eq!(item_text(&scene_at(&trace, trace.last()), "row-D").matches("ALERT").count(), 1);
 }
 
 #[test]

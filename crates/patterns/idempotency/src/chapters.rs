@@ -278,8 +278,9 @@ const LIMIT: Chapter = Chapter {
             "keys-expire",
             9,
             "Keys do not last forever",
-            "The service deletes old keys to save space. If a paused [[phone]] retries after its \
-             [[key]] is gone, the card is charged again. Keys must outlast every retry.",
+            "The service deletes old keys to save space. If a paused [[phone]] sends its retry \
+             only after the [[key]] is gone, the card is charged again. So keys must outlast every \
+             possible retry.",
         )
         .with_focus(&["inset"])
         .with_cues(&[EXPIRY])

@@ -61,7 +61,7 @@ impl Layout {
                 (SMALL, Rect::new(122.0, 28.0, 96.0, 104.0))
             }
             (Room::Narrow, ..=5) if raft.sensors <= 2 => {
-                (SMALL, Rect::new(123.5, 28.0, 198.5, 118.0))
+                (SMALL, Rect::new(127.0, 28.0, 195.0, 118.0))
             }
             (Room::Narrow, _) => return None,
         };

@@ -76,7 +76,8 @@ fn headings(ctx: &SceneContext<'_>, window: &Window) -> Vec<Item> {
         let text = Shape::text(Point::new(x, cells.y - 4.0), title.clone(), MIN_SIZE);
         Item::of_text(format!("heading-{title}"), text.anchor(Anchor::Middle).fill(Color::Soft))
     };
-    let state = heading("State".to_string(), (cells.right() + frame.right()) / 2.0);
+    let middle = (cells.right() + frame.right()) / 2.0;
+    let state = heading("State".to_string(), middle.min(frame.right() - 20.0));
     if !ctx.is_replicated() {
         return vec![state, heading("Inputs".to_string(), cells.x + 24.0)];
     }

@@ -11,7 +11,50 @@ use patternscope::session::{Action, Session};
 
 /// For each part with a further run: its id, the [facts](crate::guide::facts) that are true at the
 /// event of its picture, and the texts that the picture shows.
-const CLAIMS: &[(&str, &str, &[&str])] = &[];
+const CLAIMS: &[(&str, &str, &[&str])] = &[
+    ("choose-quorums", "E is down; says the write fails; before answered", &["Only 4 of 5"]),
+    (
+        "write-back-first",
+        "answered at D; C version = v2A; holds linearizable",
+        &["stored v2", "still see penicillin"],
+    ),
+    (
+        "two-writers",
+        "before confirmed at A; before confirmed at D; A version = v2D; E version = v2D",
+        &["Penicillin allergy is saved.", "Latex allergy is saved.", "lost", "kept"],
+    ),
+    ("copy-or-split", "cache-hit at R; unanswered = 0", &["The cache answers the fans"]),
+    ("safe-merge", "finds-concurrent at S2; S2 likes = 3; holds no_more", &["D counts once"]),
+    (
+        "no-right-threshold",
+        "S3 process = running; S3 instance = 1; before orders-failover; false_alarms = 0",
+        &["back in time", "dead after"],
+    ),
+    ("plan-for-false-alarms", "refutes at M3; false_deaths = 0", &["Objects: I am alive"]),
+    ("remedies", "C is down; before aborts at N1; aborts at N2", &["A backup decides"]),
+    ("coordinate", "at A; A stock = 0; holds not_oversold", &["leader: sold out"]),
+    (
+        "save-the-message",
+        "skips at W; before ships at W",
+        &["One transaction", "still in outbox", "same ID: skipped"],
+    ),
+    ("keys-expire", "confirmed at Ana; before expires at S", &["Retry came after", "−$80"]),
+    (
+        "second-copy",
+        "shown at Ana; A is down; before leads at C; lost_writes = 0",
+        &["Semi-synchronous", "C has Elm St"],
+    ),
+    (
+        "consistent-or-available",
+        "reload-times-out at Ana; before confirmed at Ana; before shown at Ben",
+        &["stale Oak St", "no answer"],
+    ),
+    (
+        "consistency-first",
+        "alert-answered at S1; before answers-again at D",
+        &["majority: 3 nodes", "applied once ID 2 repeat: skipped"],
+    ),
+];
 
 /// A part that has a further run.
 struct Case {

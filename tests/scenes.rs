@@ -3,7 +3,7 @@
 use testing::support;
 
 use patternscope::draw::{POSTER, Room, Scene, Subject, layout_problems};
-use patternscope::lesson::storyboard::{Chapter, Storyboard};
+use patternscope::lesson::storyboard::{Chapter, Part, Storyboard};
 use patternscope::lesson::{AnyLesson, Direction, SortedMap};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
@@ -87,6 +87,14 @@ fn stops(pattern: &str, chapter: &Chapter) -> Vec<Session> {
     stops
 }
 
+/// Whether `session` is at the run and the event that `part` is about.
+fn shows_picture(session: &Session, part: &Part) -> bool {
+    match part.further_run(&session.link.pattern) {
+        Some((link, event)) => link.same_run_in_any_order(&session.link) && event == session.cursor,
+        None => part.event == session.cursor,
+    }
+}
+
 #[test]
 fn every_moment_of_every_chapter_is_laid_out_and_draws_what_its_part_names() {
     let (catalog, mut problems) = (catalog(), Problems::default());
@@ -100,7 +108,7 @@ fn every_moment_of_every_chapter_is_laid_out_and_draws_what_its_part_names() {
                     let scene = session.scene(room).expect("a scene");
                     problems.check(&scene, &session.trace, &session.link.to_string());
                     // After a part's own event, the items that it highlights may disappear.
-                    let part = session.part().filter(|part| part.event == session.cursor);
+                    let part = session.part().filter(|part| shows_picture(&session, part));
                     let mut named = part.into_iter().flat_map(|part| part.focus);
                     let absent = named.find(|key| scene.item(key).is_none());
                     assert_eq!(absent, None, "{} ({room:?})", session.link);
@@ -247,7 +255,8 @@ fn next_shows_every_part_once_and_leads_through_the_chapters_to_the_closing_page
         for (index, chapter) in storyboard.chapters.iter().enumerate() {
             let stops = stops(pattern, chapter);
             for (number, (stop, part)) in (1..).zip(stops.iter().zip(chapter.parts)) {
-                assert_eq!((stop.part().map(|it| it.id), stop.cursor), (Some(part.id), part.event));
+                assert_eq!(stop.part().map(|it| it.id), Some(part.id));
+                assert!(shows_picture(stop, part), "{}", stop.link);
                 let page = stop.page();
                 assert_eq!(
                     (page.number, page.parts.len(), page.parts[0].name),
@@ -335,7 +344,7 @@ const SHOWN_AT_PARTS: &[(&str, &[&str])] = &[
     ("commit", &["$1,500", "$3,500", "Phase 2"]),
     ("both-or-neither", &["END", "$5,000, as before"]),
     ("crash-after-votes", &["crashed", "YES", "in doubt"]),
-    ("blocking", &["crashed", "account locked?"]),
+    ("blocking", &["crashed", "account locked?", "might disagree"]),
     ("abort", &["No decision on disk: ABORT", "$2,500", "for 430"]),
     ("records-allergy", &["is saved.", "crashed", "write is slow"]),
     ("another-clinic", &["Trusts the first reply", "at Clinic D", "slow write to D"]),
@@ -346,12 +355,13 @@ const SHOWN_AT_PARTS: &[(&str, &[&str])] = &[
     ("newest-wins", &["Newest of 3 replies: v2", "Allergic to penicillin!"]),
     ("quorums-overlap", &["3 + 3 > 5", "must overlap"]),
     ("read-repairs", &["v2, repaired", "Read repair", "late reply: v1"]),
-    ("choose-quorums", &["W = 3, R = 3", "W = 5, R = 1", "W = 1, R = 1"]),
-    ("not-undone", &["Failed write", "Was it saved?", "Has 2 ACKs", "Needed 3"]),
+    ("choose-quorums", &["Has 4 ACKs, needs 5", "cannot answer"]),
+    ("three-down", &["cannot answer", "2 up, needs 3"]),
+    ("not-undone", &["Failed write", "Was it saved?", "Has 2 ACKs", "Only 2 of 3"]),
     ("finds-allergy", &["Allergic to penicillin!"]),
-    ("disappears-again", &["now no allergies?", "First read", "Next read"]),
-    ("write-back-first", &["Replay with write-back", "2. Write-back"]),
-    ("two-writers", &["Latex allergy is saved.", "Has 3 ACKs", "Earlier write", "overwrites"]),
+    ("disappears-again", &["now no allergies?", "First read", "Next read", "v2 missed"]),
+    ("write-back-first", &["Write-back", "Next read"]),
+    ("two-writers", &["Latex allergy is saved.", "Has 3 ACKs", "Earlier write", "lost"]),
 ];
 
 #[test]

@@ -13,7 +13,7 @@ use crate::run::trace::NarratedPart;
 use course::catalog::Catalog;
 
 /// The largest number of events that are played before the part's picture.
-const PLAYED_EVENTS_MAX: u32 = 30;
+const PLAYED_EVENTS_MAX: u32 = 32;
 
 /// The place of a further run in its story.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

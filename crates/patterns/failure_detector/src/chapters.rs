@@ -7,8 +7,8 @@
 //! threshold for φ can tell a pause from a crash.
 
 use super::scene::cue::{
-    CLOSE_UP, LEARNING, LONG_TIMEOUT, OUTAGE, PAIR, PREVIEW, REMEDIES, ROLES, SCALE, SERVICE_2,
-    THRESHOLDS, TIMELINE, TRAFFIC, WIDENED,
+    CLOSE_UP, LEARNING, LONG_TIMEOUT, OBJECTION, OUTAGE, PAIR, PREVIEW, ROLES, SCALE, SERVICE_2,
+    SPARED, TIMELINE, TRAFFIC, WIDENED,
 };
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
@@ -305,12 +305,12 @@ const LIMIT: Chapter = Chapter {
             "no-right-threshold",
             55,
             "Would another threshold help?",
-            "The next heartbeat of [[Service 3]] would have come after 2.08\u{a0}s of silence. A \
-             threshold of 16 allows 2.30\u{a0}s, which avoids this false alarm. But the clients of \
-             [[Service 2]] would wait longer.",
+            "With a threshold of 16, the monitor allows 2.30\u{a0}s of silence. [[Service 3]] is \
+             back after 2.08\u{a0}s, so there is no false alarm. But the clients of \
+             [[Service 2]] wait longer for the failover.",
         )
         .with_focus(MONITOR)
-        .with_cues(&[THRESHOLDS])
+        .with_cues(&[SPARED])
         .lasting()
         .with_detail(
             "Every threshold trades false alarms against waiting time. Start with φ = 8, a common \
@@ -320,18 +320,18 @@ const LIMIT: Chapter = Chapter {
         )
         .with_runs(&[(
             "Play it with a threshold of 16",
-            "phi=16&latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000",
+            "phi=16&latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000&at=47",
         )]),
         Part::new(
             "plan-for-false-alarms",
             64,
             "Plan for false alarms",
-            "No detector can tell slow from dead, so expect false alarms. Before replacing a \
-             silent service, ask whether it is alive. The old copy may still wake up, so block \
-             its writes (fencing).",
+            "No detector can tell slow from dead, so expect false alarms. The SWIM protocol \
+             first only suspects a silent node, which may object. A replaced node can still wake \
+             up, so block its writes (fencing).",
         )
-        .with_focus(MONITOR)
-        .with_cues(&[REMEDIES])
+        .with_focus(&["member-3", "inset"])
+        .with_cues(&[OBJECTION])
         .lasting()
         .with_detail(
             "In SWIM, a protocol for hundreds of nodes, a silent node gets time to say that it is \
@@ -343,7 +343,10 @@ const LIMIT: Chapter = Chapter {
              its fencing token. The database rejects writes with an older token.",
         )
         .with_runs(&[
-            ("See SWIM survive a pause", "detector=swim&skip=all&do=2s.pause.M3~5s.resume.M3"),
+            (
+                "See SWIM survive a pause",
+                "detector=swim&members=5&skip=all&do=1s.pause.M3~3.5s.resume.M3&at=54",
+            ),
             ("See SWIM find a crash", "detector=swim"),
         ]),
     ],

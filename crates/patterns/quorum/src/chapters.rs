@@ -3,7 +3,7 @@
 //! suggested experiments and the settings above the scene.
 
 use super::scene::cue::{
-    CHOICES, NO_OVERLAP, NO_QUORUMS, NO_REPAIR, REPAIR, SETUP, TWO_WRITERS, WRITE_BACK,
+    NO_OVERLAP, NO_QUORUMS, NO_REPAIR, REPAIR, SETUP, TWO_WRITERS, WRITE_BACK,
 };
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
@@ -178,12 +178,16 @@ const PATTERN: Chapter = Chapter {
             26,
             "Choosing W and R",
             "W\u{a0}=\u{a0}3 and R\u{a0}=\u{a0}3 is the usual choice, because it survives two \
-             crashes. Reading one clinic is faster, but safe only if all five store every write. \
-             Then one crash stops all writes.",
+             crashes. Reading one clinic (R\u{a0}=\u{a0}1) is faster, but safe only with \
+             W\u{a0}=\u{a0}5. Then one [[crashed]] clinic stops all writes.",
         )
-        .with_focus(&["callout"])
-        .with_cues(&[CHOICES, NO_REPAIR])
-        .with_runs(&[("See a write fail with W = 5", "r=1&w=5")]),
+        .with_focus(&["writer", "clinic-E"])
+        .with_cues(&[NO_OVERLAP])
+        .lasting()
+        .with_runs(&[(
+            "Play it with R = 1 and W = 5",
+            "r=1&w=5&skip=all&do=1ms.read.D~16ms.crash.E~20ms.write.A.penicillin&at=23",
+        )]),
     ],
 };
 
@@ -268,13 +272,14 @@ const LIMIT: Chapter = Chapter {
              Both rules together are the ABD algorithm, and the Write-back setting turns on \
              both.",
         )
-        .with_focus(&["write-row"])
+        .with_focus(&["reader"])
         .with_cues(&[WRITE_BACK])
+        .lasting()
         .with_runs(&[(
-            "See reads that write back",
-            "read_repair=off&write_back=on&latency=constant&skip=all&do=0.drop.A-C.2~0.drop.A-D.2~\
-             0.drop.A-E.2~0.delay.A-D.3.30ms~0.delay.C-D.1.20ms~6ms.write.A.penicillin~\
-             130ms.read.D~180ms.read.D",
+            "Play it with write-back",
+            "read_repair=off&write_back=on&latency=constant&skip=all&do=0.drop.A-C.2~\
+             0.drop.A-D.2~0.drop.A-E.2~0.delay.A-D.3.30ms~0.delay.C-D.1.20ms~0.delay.A-D.5.7ms~\
+             0.delay.B-D.3.7ms~6ms.write.A.penicillin~130ms.read.D~180ms.read.D&at=66",
         )]),
         Part::new(
             "two-writers",
@@ -290,11 +295,14 @@ const LIMIT: Chapter = Chapter {
              even the later write can lose. If all writes must take effect in one order, let one \
              machine order them, as in the lesson on Raft.",
         )
-        .with_focus(&["write-row"])
+        .with_focus(&["writer", "write-row"])
         .with_cues(&[TWO_WRITERS])
         .lasting()
         .with_runs(&[
-            ("See the last writer win", "do=6ms.write.B.latex"),
+            (
+                "Play the two writes",
+                "latency=constant&skip=all&do=6ms.write.A.penicillin~7ms.write.D.latex&at=22",
+            ),
             ("See both writes kept", "conflict=siblings&do=6ms.write.B.latex"),
         ]),
     ],

@@ -42,6 +42,8 @@ lines! {
         Resend = "resend",
         FetchMap = "fetch-map",
         OnGetMap = "on-get-map",
+        FromCache = "from-cache",
+        FillCache = "fill-cache",
     }
 }
 

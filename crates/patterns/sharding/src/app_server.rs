@@ -1,6 +1,7 @@
 //! The app server, which routes each request for a cart to a storage node and gives up after a
 //! timeout. It also generates the requests of the "Traffic" setting, for a fixed time. A share of
-//! them goes to one popular cart, the hot cart.
+//! them goes to one popular cart, the hot cart. With the "Cache" setting, the server answers that
+//! share itself once it has seen the cart.
 //!
 //! A map assigns each cart to the node that owns it. The server has its own copy of the map, which
 //! may be stale. A node that no longer owns a cart replies `Moved` with a newer map, and the server
@@ -8,7 +9,7 @@
 //! request time out and is slow again, the server asks the coordinator for the map.
 
 use super::algorithm::Line;
-use super::message::{Command, Message, Note, Origin, Request, Timer};
+use super::message::{Command, Items, Message, Note, Origin, Request, Timer};
 use super::placement::{COORDINATOR, Key, Map, NodeSet};
 use super::{Io, Sharding};
 use crate::sim::{Input, SortedMap, Span};
@@ -29,16 +30,18 @@ pub struct AppServer {
     /// The nodes that have sent nothing since a request for one of their carts timed out. Lost in a
     /// crash.
     silent: NodeSet,
+    /// The cached copy of the hot cart. Lost in a crash.
+    pub(super) cache: Option<Items>,
 }
 
 impl AppServer {
     pub(super) fn new(map: Map) -> AppServer {
         let (open, silent) = (SortedMap::new(), NodeSet::default());
-        AppServer { map, last_request_id: 0, traffic_generated: 0, open, silent }
+        AppServer { map, last_request_id: 0, traffic_generated: 0, open, silent, cache: None }
     }
 
     pub(super) fn restarted(&self) -> AppServer {
-        AppServer { open: SortedMap::new(), silent: NodeSet::default(), ..*self }
+        AppServer { open: SortedMap::new(), silent: NodeSet::default(), cache: None, ..*self }
     }
 
     pub(super) fn step(&mut self, store: &Sharding, input: Input<Sharding>, io: &mut Io<'_>) {
@@ -57,7 +60,14 @@ impl AppServer {
                 let key = store.traffic_key(self.traffic_generated);
                 self.traffic_generated += 1;
                 self.schedule_traffic(store, io);
-                self.send_request(store, key, None, Origin::Traffic, io);
+                match self.cache.clone().filter(|_| key == store.hashing.hot_cart) {
+                    Some(items) => {
+                        io.line(Line::OnRequest);
+                        io.line(Line::FromCache);
+                        io.note(Note::Cached { key, items });
+                    }
+                    None => self.send_request(store, key, None, Origin::Traffic, io),
+                }
             }
             Input::Timer(Timer::GiveUp(id)) => {
                 io.line(Line::GiveUp);
@@ -74,6 +84,9 @@ impl AppServer {
                 if self.open.remove(&request.id).is_some() {
                     io.disarm(Timer::GiveUp(request.id));
                     io.disarm(Timer::FetchMap(request.id));
+                    if store.settings.cache && request.key == store.hashing.hot_cart {
+                        self.fill_cache(&items, io);
+                    }
                     io.note(Note::Answered { request, by: from, items });
                 }
             }
@@ -111,6 +124,14 @@ impl AppServer {
         }
         io.note(Note::Asked { request: request.clone(), to });
         io.send(to, Message::Ask { request, version: self.map.version });
+    }
+
+    /// Adds `items` to the cached cart. Carts only grow, so a reply that a newer one has overtaken
+    /// removes nothing. Every Add is confirmed here, so the cache lacks no confirmed item.
+    fn fill_cache(&mut self, items: &Items, io: &mut Io<'_>) {
+        io.line(Line::FillCache);
+        let known = self.cache.iter().flat_map(|cached| cached.iter());
+        self.cache = Some(Items::new(known.chain(items.iter()).cloned().collect()));
     }
 
     /// Asks for the map, and keeps asking while request `id` waits for a silent node.

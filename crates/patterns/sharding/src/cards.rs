@@ -26,7 +26,11 @@ pub(super) fn badge(world: &World<Sharding>, node: NodeId) -> (String, Tone) {
 
 pub(super) fn card(world: &World<Sharding>, node: NodeId) -> Card {
     let (map, mut rows) = match world.node(node) {
-        Node::App(app) => (app.map, vec![Row::volatile("open requests", app.open.len())]),
+        Node::App(app) => {
+            let cache = app.cache.as_ref().map(|items| Row::volatile("cache", contents(items)));
+            let open = Row::volatile("open requests", app.open.len());
+            (app.map, [open].into_iter().chain(cache).collect())
+        }
         Node::Coordinator(it) => {
             let changes = list(it.changes.iter().map(ToString::to_string));
             let pending = Row::durable("pending", letters(it.pending));

@@ -8,7 +8,7 @@
 //! carts move when a node joins. The third chapter shows a hot key: one cart that gets a large
 //! share of the requests.
 
-use super::scene::{CACHE, COMPARE_POINTS, EVEN, MISPLACED, NO_MOVE, SHOW_ANSWER, TRACE_KEY};
+use super::scene::{COMPARE_POINTS, EVEN, MISPLACED, NO_MOVE, ONE_SERVER, SHOW_ANSWER, TRACE_KEY};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -141,6 +141,7 @@ const PATTERN: Chapter = Chapter {
              the [[app server]].",
         )
         .with_focus(&["node-D"])
+        .with_cues(&[ONE_SERVER])
         .with_detail(
             "The old owner resends the handoff until it gets an acknowledgment (ACK), so a crash \
              or a lost message loses no cart. The new owner ignores a repeated handoff, which \
@@ -177,7 +178,8 @@ const PATTERN: Chapter = Chapter {
             "The [[app server]] now asks [[Node D]], which holds the request until the cart \
              arrives. [[Ana]] waits a moment, but two nodes never serve her cart at the same time.",
         )
-        .with_focus(&["node-D"])
+        .with_focus(&["node-C", "node-D"])
+        .with_cues(&[ONE_SERVER])
         .with_runs(&[("See a node that does not wait", "off=wait-for-cart")]),
         Part::new(
             "nothing-is-lost",
@@ -241,18 +243,20 @@ const LIMIT: Chapter = Chapter {
             "copy-or-split",
             180,
             "Cache the hot cart",
-            "The [[app server]] could answer the fans from a cache, a copy that may be slightly \
-             out of date. That helps only reads. Data with many writes is stored in pieces, on \
-             several nodes.",
+            "With a cache, its own copy of the cart, the [[app server]] answers the fans itself. \
+             That helps only reads. Data with many writes is stored in pieces, on several nodes.",
         )
-        .with_focus(&["app"])
-        .with_cues(&[CACHE])
+        .with_focus(&["app", "inset"])
         .with_detail(
-            "The parts of a split key go to different nodes, and a read combines them. Copies of a \
-             hot key on several nodes (replicas) can share its reads, as a cache does. Sharding \
-             alone does not protect against crashes: each cart is on one node, so real systems \
-             also replicate every shard.",
+            "With several app servers, a cache may be out of date, because it misses the writes \
+             that go through the others. The parts of a split key go to different nodes, and a \
+             read combines them. Copies of a hot key on several nodes (replicas) can share its \
+             reads, as a cache does. Sharding alone does not protect against crashes: each cart is \
+             on one node, so real systems also replicate every shard.",
         )
-        .with_runs(&[("See the same traffic without a hot key", "nodes=4&traffic=24")]),
+        .with_runs(&[
+            ("Play it with a cache", "nodes=4&traffic=24&hot=50%&latency=constant&cache=on&at=38"),
+            ("See the same traffic without a hot key", "nodes=4&traffic=24"),
+        ]),
     ],
 };

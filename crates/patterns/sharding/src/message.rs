@@ -170,6 +170,11 @@ pub enum Note {
     },
     Imported(Vec<Key>),
     Deleted(Vec<Key>),
+    /// The app server answers a view from its cache.
+    Cached {
+        key: Key,
+        items: Items,
+    },
 }
 
 impl Note {
@@ -193,6 +198,7 @@ impl Note {
             Note::HandedOff { .. } => "hands-off",
             Note::Imported(_) => "imports",
             Note::Deleted(_) => "deletes",
+            Note::Cached { .. } => "cache-hit",
         }
     }
 

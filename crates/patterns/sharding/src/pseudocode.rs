@@ -9,6 +9,8 @@ use crate::sim::Lines;
 const LISTING: &str = "
 ## App server
 on View(key) or Add(key, item):             # on-request
+  if a fan views the cached hot cart:       # from-cache
+    show the cached items; return           # +from-cache
   node = owner(map, key)                    # +route
   send it with map.version to node          # route
 
@@ -17,6 +19,7 @@ owner(map, key):
 
 on Cart(items):
   show items to the shopper                 # on-cart
+  if hot cart: add items to the cache       # fill-cache
 
 on Moved(m) or NewMap(m):                   # on-moved
   if m.version > map.version: map = m       # update-map
@@ -81,6 +84,10 @@ pub(super) fn algorithm(settings: &Settings) -> Algorithm {
     let mut code = Pseudocode::<Line>::parse(&listing, &RULES, settings.off);
     if settings.placement == Placement::Mod {
         code.reword(Line::Owner, "return nodes[hash(key) mod nodes.size]");
+    }
+    if !settings.cache {
+        code.remove(Line::FromCache);
+        code.remove(Line::FillCache);
     }
     // The page highlights one of these minor lines only if a step ran no other line.
     let asides = [Line::Reply, Line::SendAck, Line::Done];

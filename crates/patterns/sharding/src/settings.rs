@@ -47,6 +47,8 @@ settings! {
         timeout: Span = timeout_param(), |it: &Values| it.span("timeout");
         /// The interval at which an unacknowledged map or handoff is sent again.
         resend: Span = resend_param(), |it: &Values| it.span("resend");
+        /// Whether the app server answers the traffic's views of the hot cart from a cache.
+        cache: bool = cache_param(), |it: &Values| has_traffic(it) && it.is_on("cache");
     }
 }
 
@@ -76,6 +78,13 @@ fn hot_param() -> Param {
         .group(Group::More)
         .range(|_| (0, 100))
         .default(|_| Value::Number(0))
+        .when(has_traffic)
+}
+
+fn cache_param() -> Param {
+    Param::switch("cache", "Cache")
+        .about("Whether the app server answers the traffic for the hot cart from its own copy")
+        .group(Group::More)
         .when(has_traffic)
 }
 

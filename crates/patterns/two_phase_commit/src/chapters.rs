@@ -3,9 +3,9 @@
 //! the settings above the scene, the colors of words in the story, and the suggested experiments.
 
 use super::scene::step_card::{
-    ALL_VOTES, CHECK, COMMIT_POINT, LOCK_TIME, PHASE_ONE, PHASE_TWO, PROMISE,
+    ALL_VOTES, BLOCKED, CHECK, COMMIT_POINT, LOCK_TIME, PHASE_ONE, PHASE_TWO, PROMISE, TAKEOVER,
 };
-use super::scene::{DEPENDS, GOAL, REMEDIES};
+use super::scene::{DEPENDS, GOAL};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -243,6 +243,8 @@ const LIMIT: Chapter = Chapter {
              would be wrong. So they keep their locks and wait for the coordinator. This is \
              called blocking.",
         )
+        .with_cues(&[BLOCKED])
+        .lasting()
         .with_focus(BANKS),
         Part::new(
             "abort",
@@ -270,11 +272,11 @@ const LIMIT: Chapter = Chapter {
              tells every node that all voted yes, so they can finish without the coordinator. But \
              if the network splits, one side can commit while the other aborts.",
         )
-        .with_focus(&["remedies"])
-        .with_cues(&[REMEDIES])
+        .with_focus(BANKS)
+        .with_cues(&[TAKEOVER])
         .lasting()
         .with_runs(&[
-            ("Replicate the coordinator", "coordinators=3&latency=constant&do=30ms.crash.C"),
+            ("Play it with two backups", "coordinators=3&latency=constant&do=31ms.crash.C&at=34"),
             ("Use a saga", "protocol=saga&latency=constant&do=30ms.crash.C~400ms.restart.C"),
         ]),
     ],

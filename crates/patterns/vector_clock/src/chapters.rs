@@ -253,8 +253,8 @@ const LIMIT: Chapter = Chapter {
             7,
             "A safe merge counts each like once",
             "Vector clocks detect concurrent copies, but the merge rule decides the count. Taking \
-             the maximum of each entry would count D’s like only once. That would give [[3 \
-             likes]] instead of 4.",
+             the maximum of each entry counts D’s like only once. That gives [[3 likes]] \
+             instead of 4.",
         )
         .with_detail(
             "Concurrent copies of the same data are also called a conflict. Some data can be \
@@ -266,7 +266,7 @@ const LIMIT: Chapter = Chapter {
         .with_runs(&[(
             "Play it with the safe merge",
             "users=4&gossip=off&skip=all&do=10ms.like.S1.D~20ms.sync.S1~40ms.like.S1.B~\
-             42ms.like.S2.C~60ms.sync.S1~80ms.sync.S2",
+             42ms.like.S2.C~60ms.sync.S1~80ms.sync.S2&at=7",
         )]),
     ],
 };

@@ -287,8 +287,9 @@ const LIMIT: Chapter = Chapter {
              twice, send every order to one warehouse, the leader. The drawback is that orders \
              fail while the leader cannot be reached.",
         )
-        .with_focus(INSET)
+        .with_focus(A)
         .with_cues(&[LEADER, NO_ACKS, ABSORBED])
+        .lasting()
         .with_detail(
             "A leader can be chosen with a lease or with Raft, which have their own lessons. \
              Another way, called escrow, gives each warehouse its own share of the stock to sell. \
@@ -296,7 +297,7 @@ const LIMIT: Chapter = Chapter {
         )
         .with_runs(&[(
             "Send both orders to Warehouse A",
-            "opening=1&sync=off&skip=all&do=10ms.ship.A.1~12ms.sync.A~30ms.ship.A.1",
+            "opening=1&sync=off&skip=all&do=10ms.ship.A.1~12ms.sync.A~30ms.ship.A.1&at=5",
         )]),
     ],
 };

@@ -69,10 +69,10 @@ pub(super) mod cue {
     pub(crate) const OUTAGE: &str = "outage";
     /// Announces that Service 2 will crash and that Service 3 will pause.
     pub(crate) const PREVIEW: &str = "preview";
-    /// Compares two failover thresholds for a paused and a crashed service.
-    pub(crate) const THRESHOLDS: &str = "thresholds";
-    /// Shows how systems limit the harm of false alarms.
-    pub(crate) const REMEDIES: &str = "remedies";
+    /// Shows the long silence that a heartbeat has just ended in time.
+    pub(crate) const SPARED: &str = "spared";
+    /// Words a SWIM member's refutation plainly, because the story has not introduced incarnations.
+    pub(crate) const OBJECTION: &str = "objection";
 }
 
 /// The item key of the inset (the detail panel). All kinds of inset use the same key.

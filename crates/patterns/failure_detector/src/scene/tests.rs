@@ -23,7 +23,8 @@ fn scene_of_part(id: &str, room: Room) -> Scene {
         STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
     let direction = STORYBOARD.direction(chapter, part.event, id);
-    stage::scene(&run(chapter.query), part.event, room, &direction).expect("a scene")
+    let (query, event) = testing::scenes::moment(chapter, part);
+    stage::scene(&run(query), event, room, &direction).expect("a scene")
 }
 
 fn scene_at(trace: &Trace, event: u32) -> Scene {
@@ -70,8 +71,8 @@ fn every_part_shows_the_words_and_figures_of_its_text() {
         ("same-monitor", &["will crash", "will only pause"]),
         ("crash-and-pause", &["Service 2 crashed", "Service 3 paused", "no heartbeats"]),
         ("same-silence", &["both count as dead", "dead after 1.89 s"]),
-        ("no-right-threshold", &["after 2.08 s", "2.30 s φ = 16 spared", "wait 1.64 s", "2.06 s"]),
-        ("plan-for-false-alarms", &["Are you alive?", "late write", "rejected"]),
+        ("no-right-threshold", &["in time, after 2.08 s", "dead after 2.30 s", "No false alarm"]),
+        ("plan-for-false-alarms", &["Objects: I am alive", "suspect"]),
     ];
     let count: usize = STORYBOARD.chapters.iter().map(|it| it.parts.len()).sum();
     assert_eq!(parts.len(), count);

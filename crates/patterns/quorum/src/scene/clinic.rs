@@ -83,14 +83,13 @@ fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
     let hints = [format!("hint for {hints}"), format!("for {hints}"), "hint".to_string()];
     let hints = if clinic.hints.is_empty() { &[][..] } else { &hints };
     let read = ctx.requests.read.as_ref().filter(|_| ctx.shot.has_cue(NO_QUORUMS));
-    // `later_write` is the winning copy in the story's example of two writers. Elsewhere it is
-    // unset.
+    let second_write = ctx.requests.read.as_ref().and_then(|request| request.version);
     let color = match copy {
         _ if read.is_some_and(|it| it.has_reply_from(id) && it.is_stale(ctx.lesson, ctx.shot)) => {
             Color::Bad
         }
         _ if !ctx.lesson.is_replica(id) && !hints.is_empty() => Color::Warn,
-        _ if ctx.later_write.is_some() => READ,
+        _ if second_write == Some(copy.newest()) => READ,
         copy if is_current(ctx, copy) => WRITE,
         _ => Color::Soft,
     };

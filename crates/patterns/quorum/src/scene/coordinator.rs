@@ -34,10 +34,9 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>, side: OpKind, key: &str) -> It
             (Item::new(key, frame).shape(panel), frame)
         }
     };
-    let note = match (request.map(|request| &request.state), side) {
-        (_, OpKind::Read) if ctx.write_back.is_some() => Some("Writes back, then answers"),
-        (Some(State::Lost), _) => Some("A crash lost the request"),
-        (Some(State::Querying), _) => Some("Reads the versions first"),
+    let note = match request.map(|request| &request.state) {
+        Some(State::Lost) => Some("A crash lost the request"),
+        Some(State::Querying) => Some("Reads the versions first"),
         _ => None,
     };
     let item = item.children(match note {

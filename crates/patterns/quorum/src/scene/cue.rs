@@ -11,10 +11,7 @@ pub(crate) const SETUP: &str = "setup";
 pub(crate) const NO_REPAIR: &str = "no-repair";
 /// Show the paths of read repair in place of the messages.
 pub(crate) const REPAIR: &str = "repair";
-/// Show the last two reads as they would have gone with write-back, in which a read stores its
-/// result at W clinics before it answers.
+/// Show the first read's write-back in place of the write, once that write-back has begun.
 pub(crate) const WRITE_BACK: &str = "write-back";
-/// Compare three choices of W and R, in place of the messages.
-pub(crate) const CHOICES: &str = "choices";
-/// Show an example of two concurrent writes, in place of the run's requests.
+/// Let Doctor 2 make the second write, in a run without reads.
 pub(crate) const TWO_WRITERS: &str = "two-writers";

@@ -2,6 +2,7 @@
 //! speech bubbles.
 
 use super::coordinator::coordinator;
+use super::cue::WRITE_BACK;
 use super::labels::{allergies, capitalized, is_blank, version};
 use super::requests::{Request, State};
 use super::{SceneContext, color};
@@ -92,7 +93,7 @@ pub(super) fn speech(ctx: &SceneContext<'_>, side: OpKind) -> Option<Speech> {
         Some(Speech { wordings: wordings.iter().map(ToString::to_string).collect(), mood, color })
     };
     let allergy = format!("{} allergy", capitalized(&request.value));
-    match (&request.state, side) {
+    match (&request.state, ctx.kind(side)) {
         (State::Saved, _) => say(
             &[&format!("{allergy}\nis saved."), &format!("{allergy} is saved."), "It is saved."],
             Mood::Glad,
@@ -127,12 +128,12 @@ fn answer_speech(ctx: &SceneContext<'_>, read: &Request, copy: &Copy) -> Speech 
     let plain =
         if is_blank(copy) { "No allergies.".into() } else { format!("Allergic to {seen}!") };
     let mut wordings = vec![plain, format!("The chart has {}.", version(copy))];
-    if ctx.write_back.is_some() {
-        wordings.insert(0, format!("With write-back,\nI still see {seen}."));
-        wordings.insert(1, format!("Still {seen}."));
-    } else if let Some(earlier) = undone {
+    if let Some(earlier) = undone {
         wordings.insert(0, format!("First {},\nnow {seen}?", allergies(earlier)));
         wordings.insert(1, format!("Now {seen}?"));
+    } else if ctx.shot.has_cue(WRITE_BACK) && earlier == Some(copy) {
+        wordings.insert(0, format!("This time I\nstill see {seen}."));
+        wordings.insert(1, format!("Still {seen}."));
     } else if let Some(write) = missed {
         wordings.insert(0, format!("No allergies. I can\ngive {}.", write.value));
     }

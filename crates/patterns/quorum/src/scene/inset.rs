@@ -6,16 +6,16 @@
 //! clinic. A clinic that is in both the write quorum and the read quorum gets a frame.
 
 use super::clinic::is_current;
-use super::cue::{NO_OVERLAP, NO_QUORUMS};
+use super::cue::{NO_OVERLAP, NO_QUORUMS, WRITE_BACK};
 use super::labels::{self, first_fitting};
-use super::requests::Request;
+use super::requests::{Request, State};
 use super::{READ, SceneContext, WRITE, repair};
-use crate::Quorum;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::message::{Message, OpKind};
 use crate::record::{Copy, letter};
-use crate::sim::NodeId;
+use crate::sim::{NodeId, Status};
+use crate::{Handoff, Quorum};
 
 /// One quorum's row in the inset.
 struct Row<'s> {
@@ -38,17 +38,64 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     items
 }
 
+/// Returns the first read, if the story shows its write-back and that write-back has begun.
+fn written_back<'s>(ctx: &'s SceneContext<'_>) -> Option<&'s Request> {
+    let first = ctx.requests.earlier_read.as_ref().or(ctx.requests.read.as_ref())?;
+    let has_begun = first.state == State::WritingBack || !first.written_back.is_empty();
+    (has_begun && ctx.shot.has_cue(WRITE_BACK)).then_some(first)
+}
+
+fn is_write_back(ctx: &SceneContext<'_>, row: &Row<'_>) -> bool {
+    row.color == WRITE && written_back(ctx).is_some()
+}
+
+/// Returns whether clinic `id` is in the quorum of `row`.
+fn is_member(ctx: &SceneContext<'_>, row: &Row<'_>, id: NodeId) -> bool {
+    row.request.is_some_and(|request| {
+        if is_write_back(ctx, row) {
+            request.written_back.contains(&id)
+        } else {
+            request.has_reply_from(id)
+        }
+    })
+}
+
+/// Returns the number of running clinics, if `request` is waiting and they are too few for it.
+fn too_few(ctx: &SceneContext<'_>, request: &Request) -> Option<usize> {
+    let can_reply =
+        |id: &NodeId| ctx.shot.status(*id) != Status::Down || request.has_reply_from(*id);
+    let count = ctx.nodes().filter(can_reply).count();
+    let is_waiting = request.state == State::Waiting && ctx.lesson.handoff != Handoff::Sloppy;
+    (is_waiting && count < usize::from(request.needs)).then_some(count)
+}
+
+/// Returns the labels of a clinic whose absence from a quorum decides the outcome: it is down while
+/// too few clinics are up, or it has the write that a read has missed.
+fn gap_labels(ctx: &SceneContext<'_>, row: &Row<'_>, id: NodeId) -> Vec<String> {
+    let Some(request) = row.request else { return Vec::new() };
+    let is_needed = too_few(ctx, request).is_some() || request.state == State::TimedOut;
+    if is_needed && ctx.shot.status(id) == Status::Down {
+        return ["cannot answer", "down", "×"].map(String::from).into();
+    }
+    let write = ctx.requests.write.as_ref().filter(|write| write.has_reply_from(id));
+    let has_missed =
+        row.key == "second-read-row" && request.answer().is_some_and(|copy| !is_current(ctx, copy));
+    match write.and_then(|write| write.version).filter(|_| has_missed) {
+        Some(version) => vec![format!("v{} missed", version.counter), "missed".into(), "×".into()],
+        None => Vec::new(),
+    }
+}
+
 fn rows<'s>(ctx: &'s SceneContext<'_>) -> Vec<Row<'s>> {
     let (write, read) = (ctx.requests.write.as_ref(), ctx.requests.read.as_ref());
-    if ctx.write_back.is_some() {
-        let earlier = ctx.requests.earlier_read.as_ref();
+    if let Some(first) = written_back(ctx) {
+        let title = if ctx.requests.earlier_read.is_some() { "Next read" } else { "First read" };
         return vec![
-            Row { key: "read-row", title: "1. First read", color: READ, request: earlier },
-            Row { key: "write-row", title: "2. Write-back", color: WRITE, request: earlier },
-            Row { key: "second-read-row", title: "3. Next read", color: READ, request: read },
+            Row { key: "write-row", title: "Write-back", color: WRITE, request: Some(first) },
+            Row { key: "read-row", title, color: READ, request: read },
         ];
     }
-    if ctx.later_write.is_some() {
+    if ctx.requests.has_two_writers {
         return vec![
             Row { key: "write-row", title: "Earlier write", color: WRITE, request: write },
             Row { key: "read-row", title: "Later write", color: READ, request: read },
@@ -73,16 +120,18 @@ fn row(ctx: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
     let cell = |id: NodeId| {
         let frame = ctx.layout.cell(id, index);
         let counted = row.request.and_then(|it| it.counted.iter().find(|(from, _)| *from == id));
-        let outline = Shape::rect(frame, 6.0);
+        let (outline, gap) = (Shape::rect(frame, 6.0), gap_labels(ctx, row, id));
         let (state, outline, wordings, ink) = match counted {
-            Some(_) if row.color == WRITE && ctx.write_back.is_some() => {
+            _ if is_write_back(ctx, row) && is_member(ctx, row, id) => {
                 let version = labels::short_version(ctx.copy(id));
-                let wordings =
-                    vec![format!("stores {version}"), format!("gets {version}"), version];
+                let wordings = vec![format!("stored {version}"), version];
                 ("written", outline.solid(row.color), wordings, Color::On)
             }
-            Some((_, copy)) => {
+            Some((_, copy)) if !is_write_back(ctx, row) => {
                 ("counted", outline.solid(row.color), reply_labels(copy.as_ref()), Color::On)
+            }
+            _ if !gap.is_empty() => {
+                ("gap", outline.tinted(Color::Bad).dash(Dash::Dashed), gap, Color::Bad)
             }
             _ => {
                 let outline = outline.hollow().stroke(Color::Edge, 1.2).dash(Dash::Dashed);
@@ -119,28 +168,22 @@ fn reply_labels(copy: Option<&Copy>) -> Vec<String> {
 /// Returns a frame around each clinic that both acknowledged the write and replied to the read. If
 /// two reads are shown, the frames refer to the read in the row directly below the write.
 fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
-    let (is_hidden, write_row) =
-        (ctx.shot.has_cue(NO_OVERLAP), usize::from(ctx.write_back.is_some()));
-    let (Some(write), Some(read), false) =
-        (rows[write_row].request, rows[write_row + 1].request, is_hidden)
-    else {
+    let is_answered = rows[1].request.is_some_and(|read| read.answer().is_some());
+    if !is_answered || ctx.shot.has_cue(NO_OVERLAP) {
         return Vec::new();
-    };
+    }
     // In free play, the read is often older than the write, so their overlap means nothing.
     if ctx.shot.has_cue(crate::live::CUE) && ctx.requests.active() == OpKind::Write {
         return Vec::new();
     }
     let frame = |id: NodeId| {
-        let top =
-            if rows.len() == 2 { ctx.layout.clinic(id) } else { ctx.layout.cell(id, write_row) };
+        let top = if rows.len() == 2 { ctx.layout.clinic(id) } else { ctx.layout.cell(id, 0) };
         let margin = if ctx.layout.room == Room::Wide && rows.len() == 2 { 4.0 } else { 2.5 };
-        let bounds = top.union(ctx.layout.cell(id, write_row + 1)).grown(margin);
+        let bounds = top.union(ctx.layout.cell(id, 1)).grown(margin);
         let shape = Shape::rect(bounds, 9.0).tinted(Color::Answer).stroke(Color::Answer, 2.2);
         Item::new(format!("overlap-{}", letter(id.0)), bounds).shape(shape).backdrop()
     };
-    let in_both = |id: &NodeId| {
-        read.answer().is_some() && write.has_reply_from(*id) && read.has_reply_from(*id)
-    };
+    let in_both = |id: &NodeId| rows[..2].iter().all(|row| is_member(ctx, row, *id));
     ctx.nodes().filter(in_both).map(frame).collect()
 }
 
@@ -158,8 +201,19 @@ fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
             text.anchor(Anchor::Start).fit(MAX_WIDTH).fill(color),
         )
     };
-    if ctx.later_write.is_some() && ctx.layout.is_wide() {
-        return vec![line(0, "lost".into(), Color::Bad), line(1, "kept".into(), READ)];
+    if ctx.requests.has_two_writers {
+        let fate = |(index, row): (usize, &Row<'_>)| {
+            let version = row.request.filter(|write| write.state == State::Saved)?.version?;
+            let holds = |id| ctx.copy(id).items().iter().any(|item| item.version == version);
+            let is_kept = ctx.lesson.replicas().any(holds);
+            let (label, color) = if is_kept { ("kept", row.color) } else { ("lost", Color::Bad) };
+            ctx.layout.is_wide().then(|| line(index, label.into(), color))
+        };
+        return rows.iter().enumerate().filter_map(fate).collect();
+    }
+    let blocked = rows[0].request.and_then(|write| Some((too_few(ctx, write)?, write.needs)));
+    if let Some((count, needs)) = blocked.filter(|_| ctx.layout.is_wide()) {
+        return vec![line(0, format!("{count} up, needs {needs}"), Color::Bad)];
     }
     let failed = rows[0].request.filter(|write| write.has_failed());
     if rows.len() == 2 && failed.is_none() {
@@ -185,7 +239,9 @@ fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     if !ctx.layout.is_wide() {
         return Vec::new();
     }
-    let shortfall = failed.map(|write| line(0, format!("Needed {}", write.needs), Color::Warn));
+    let shortfall = failed.map(|write| {
+        line(0, format!("Only {} of {}", write.counted.len(), write.needs), Color::Warn)
+    });
     let earlier = ctx.requests.earlier_read.as_ref().and_then(Request::answer);
     let has_seen_write = earlier.is_some_and(|copy| is_current(ctx, copy));
     let answers = rows.iter().enumerate().filter_map(|(index, row)| {

@@ -91,6 +91,12 @@ fn is_obsolete(ctx: &SceneContext<'_>, delivery: Flight, message: &Message) -> b
     is_irrelevant && matches!(delivery.progress, Progress::Moving(_))
 }
 
+/// Returns the side on which the request `op` of this `kind` is drawn.
+fn side_of(ctx: &SceneContext<'_>, op: OpId, kind: OpKind) -> OpKind {
+    let is_second = ctx.requests.read.as_ref().is_some_and(|request| request.op == op);
+    if is_second && ctx.requests.has_two_writers { OpKind::Read } else { kind }
+}
+
 /// Returns a message's track. If the coordinator of the message's request is drawn, the track runs
 /// between that coordinator and a clinic. Otherwise it runs from clinic to clinic.
 fn track(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Track {
@@ -100,7 +106,7 @@ fn track(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Track {
     };
     let shown_kind = |op: &OpId| {
         let entry = ctx.shot.world.history().entries.get(op);
-        entry.map(|entry| entry.ask).filter(|side| is_coordinated_by(*side, op.at))
+        entry.map(|entry| side_of(ctx, *op, entry.ask)).filter(|it| is_coordinated_by(*it, op.at))
     };
     let write = ctx.requests.write.as_ref().filter(|_| !is_shown(OpKind::Write));
     let track = match sent.message {
@@ -128,14 +134,18 @@ fn capsule_content(ctx: &SceneContext<'_>, message: &Message) -> CapsuleContent 
         )
     };
     match message {
-        Message::Write { copy, .. } => {
-            CapsuleContent::new(format!("Write {}", version(copy)), short_version(copy))
-                .colored(WRITE)
+        Message::Write { op, copy, .. } => {
+            let is_read = ctx.lesson.write_back
+                && ctx.requests.read.as_ref().is_some_and(|read| read.op == *op);
+            let verb = if is_read { "Write back" } else { "Write" };
+            CapsuleContent::new(format!("{verb} {}", version(copy)), short_version(copy))
+                .colored(color(side_of(ctx, *op, OpKind::Write)))
         }
         Message::Hint { copy, owner, .. } => carrying(&format!("For {}", letter(owner.0)), copy),
-        Message::Ack { .. } | Message::Replayed { .. } => {
-            CapsuleContent::new("ACK", "ACK").colored(WRITE)
+        Message::Ack { op, .. } => {
+            CapsuleContent::new("ACK", "ACK").colored(color(side_of(ctx, *op, OpKind::Write)))
         }
+        Message::Replayed { .. } => CapsuleContent::new("ACK", "ACK").colored(WRITE),
         Message::Read { .. } => CapsuleContent::new("Read", "Read").colored(color(OpKind::Read)),
         Message::Has { copy, .. } => {
             let is_harmful = ctx.shot.has_cue(NO_QUORUMS) && !is_current(ctx, copy);

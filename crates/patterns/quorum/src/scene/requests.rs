@@ -5,6 +5,7 @@
 //! from node state. This file rebuilds them from the delivered messages and from what the nodes
 //! reported (their notes).
 
+use super::cue::TWO_WRITERS;
 use crate::Quorum;
 use crate::algorithm::Line;
 use crate::lesson::Shot;
@@ -41,6 +42,8 @@ pub(super) struct Request {
     /// The clinics whose replies were counted, in order of arrival. For a read, each comes with the
     /// copy that it sent.
     pub(super) counted: Vec<(NodeId, Option<Copy>)>,
+    /// The clinics that have acknowledged a read's write-back in time.
+    pub(super) written_back: Vec<NodeId>,
     began: u32,
     /// The last event at which a reply could count.
     closed_at: u32,
@@ -48,7 +51,9 @@ pub(super) struct Request {
 
 pub(super) struct Requests {
     pub(super) write: Option<Request>,
+    /// The request of Doctor 2: the latest read, or the latest write if both doctors write.
     pub(super) read: Option<Request>,
+    pub(super) has_two_writers: bool,
     /// The second-to-last read, if it has been answered and started later than `write`.
     pub(super) earlier_read: Option<Request>,
     /// The clinics that read repair has reached since the latest write began.
@@ -58,7 +63,7 @@ pub(super) struct Requests {
 impl Requests {
     pub(super) fn of(lesson: &Quorum, shot: &Shot<'_, Quorum>) -> Requests {
         let newest_first = || shot.notes().iter().rev().map(|(.., note)| note);
-        let write = newest_first().find_map(|note| match note {
+        let mut writes = newest_first().filter_map(|note| match note {
             Note::Asking { op, .. } => Some(*op),
             Note::Writing { op, .. } if !lesson.is_enabled(Line::AskFirst) => Some(*op),
             _ => None,
@@ -68,7 +73,12 @@ impl Requests {
             _ => None,
         });
         let rebuild = |op: Option<OpId>, kind| Some(Request::of(lesson, shot, op?, kind));
-        let (write, read) = (rebuild(write, OpKind::Write), rebuild(reads.next(), OpKind::Read));
+        let mut write = rebuild(writes.next(), OpKind::Write);
+        let mut read = rebuild(reads.next(), OpKind::Read);
+        let has_two_writers = shot.has_cue(TWO_WRITERS) && read.is_none();
+        if has_two_writers && let Some(earlier) = rebuild(writes.next(), OpKind::Write) {
+            read = write.replace(earlier);
+        }
         let earlier_read = rebuild(reads.next(), OpKind::Read).filter(|earlier| {
             earlier.answer().is_some() && write.as_ref().is_none_or(|it| it.began < earlier.began)
         });
@@ -76,7 +86,7 @@ impl Requests {
         let recent = shot.deliveries().rev().take_while(|(event, _)| *event >= since);
         let repairs = recent.filter(|(_, sent)| matches!(sent.message, Message::Repair { .. }));
         let repaired = repairs.map(|(_, sent)| sent.to).collect();
-        Requests { write, read, earlier_read, repaired }
+        Requests { write, read, has_two_writers, earlier_read, repaired }
     }
 
     pub(super) fn latest(&self, kind: OpKind) -> Option<&Request> {
@@ -107,6 +117,7 @@ impl Request {
                 lesson.replies_needed()
             },
             counted: Vec::new(),
+            written_back: Vec::new(),
             began: u32::MAX,
             closed_at: shot.event,
         };
@@ -119,6 +130,9 @@ impl Request {
             (request.state, request.closed_at) = (State::Lost, request.closed_at.min(crash));
         }
         request.count_replies(lesson, shot, kind);
+        if kind == OpKind::Read && lesson.write_back {
+            request.count_write_back(lesson, shot);
+        }
         request
     }
 
@@ -166,6 +180,18 @@ impl Request {
                 self.counted.push(reply);
             }
         }
+    }
+
+    fn count_write_back(&mut self, lesson: &Quorum, shot: &Shot<'_, Quorum>) {
+        let recent = shot.deliveries().rev().take_while(|(event, _)| *event >= self.began);
+        let acks = recent.filter_map(|(_, sent)| match sent.message {
+            Message::Ack { op, .. } if *op == self.op => Some(sent.from),
+            _ => None,
+        });
+        let mut clinics: Vec<NodeId> = acks.collect();
+        clinics.reverse();
+        clinics.truncate(lesson.acks_needed().into());
+        self.written_back = clinics;
     }
 
     pub(super) fn is_open(&self) -> bool {

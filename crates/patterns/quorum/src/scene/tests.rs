@@ -1,11 +1,11 @@
 //! Tests individual scenes of the quorum chapters, and the example runs that the chapters link to.
-//! The tested scenes show the rules panel, the write-back example, and the label on a slow write.
+//! The tested scenes show the rules panel, the write-back, and the label on a slow write.
 
 use crate::Quorum;
 use crate::chapters::STORYBOARD;
 use crate::draw::{Form, Item, Room, Scene};
 use crate::lesson::Direction;
-use testing::{metric, run};
+use testing::{metric, run, scenes};
 use view::stage;
 
 /// Returns the scene that is shown with the story part `id`.
@@ -14,7 +14,8 @@ fn part(id: &str, room: Room) -> Scene {
         STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
     let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
-    stage::scene(&run::<Quorum>(chapter.query), part.event, room, &direction).expect("a scene")
+    let (query, event) = scenes::moment(chapter, part);
+    stage::scene(&run::<Quorum>(query), event, room, &direction).expect("a scene")
 }
 
 fn texts<'s>(scene: &'s Scene, key: &str) -> Vec<&'s str> {
@@ -35,10 +36,10 @@ fn with_write_back_the_second_read_finds_the_allergy() {
     let (real, remedy) =
         (part("disappears-again", Room::Wide), part("write-back-first", Room::Wide));
     assert_eq!(texts(&real, "result-2"), ["No allergies"]);
-    assert_eq!(texts(&remedy, "result-2"), ["Penicillin"]);
-    let written = (0..5).filter(|id| remedy.item(&format!("write-back-{id}")).is_some());
-    assert_eq!(written.collect::<Vec<_>>(), [1, 3, 4]);
-    assert!(remedy.item("overlap-D").is_some() && remedy.item("overlap-E").is_some());
+    assert_eq!(texts(&real, "second-read-row")[..2], ["v2 missed"; 2]);
+    assert_eq!(texts(&remedy, "write-row"), ["stored v2", "stored v2", "stored v2", "Write-back"]);
+    assert!(texts(&remedy, "read-row").contains(&"replied v2"));
+    assert!(remedy.item("overlap-D").is_some());
 }
 
 #[test]

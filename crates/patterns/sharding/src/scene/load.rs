@@ -2,7 +2,7 @@
 //! chart says "Every node keeps up", or reports the overloaded nodes.
 
 use super::cart::{Cart, Size, Style, flame};
-use super::{CACHE, EVEN, View, color, fitting_label};
+use super::{EVEN, View, color, fitting_label};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use crate::placement::{letter, name};
@@ -11,6 +11,8 @@ use crate::shard::CAPACITY;
 use crate::sim::NodeId;
 
 const LIMIT: f64 = CAPACITY as f64;
+/// The width of the cache's column in the chart.
+const CACHE_WIDTH: f64 = 62.0;
 
 /// The requests per second that the app server routes to a node, according to its shard map.
 #[derive(Copy, Clone, Default)]
@@ -19,8 +21,6 @@ pub(super) struct Load {
     base: f64,
     /// The extra requests for the hot cart (the one very popular key) that reach the node.
     hot: f64,
-    /// The extra requests for the hot cart that a cache would answer.
-    cached: f64,
 }
 
 impl Load {
@@ -33,11 +33,10 @@ impl Load {
         if view.shot.has_cue(EVEN) {
             return Load { base: all / f64::from(nodes.len()), ..Load::default() };
         }
-        let fans = all * f64::from(settings.hot) / 100.0;
         let share = hashing.owned(nodes, node).count() as f64 / f64::from(settings.carts);
-        let extra = if hashing.owner(nodes, hashing.hot_cart) == node { fans } else { 0.0 };
-        let cached = if view.shot.has_cue(CACHE) { extra } else { 0.0 };
-        Load { base: (all - fans) * share, hot: extra - cached, cached }
+        let is_owner = hashing.owner(nodes, hashing.hot_cart) == node;
+        let hot = if is_owner { fans(view) - cached(view) } else { 0.0 };
+        Load { base: (all - fans(view)) * share, hot }
     }
 
     pub(super) fn served(self) -> f64 {
@@ -47,10 +46,16 @@ impl Load {
     pub(super) fn is_overloaded(self) -> bool {
         self.served() > LIMIT + 0.05
     }
+}
 
-    fn demand(self) -> f64 {
-        self.served() + self.cached
-    }
+/// Returns the extra requests per second for the hot cart.
+fn fans(view: &View<'_>) -> f64 {
+    f64::from(view.store.settings.traffic * view.store.settings.hot) / 100.0
+}
+
+/// Returns the requests per second of the fans that the app server answers from its cache.
+fn cached(view: &View<'_>) -> f64 {
+    if app(view.shot.world).cache.is_some() { fans(view) } else { 0.0 }
 }
 
 pub(super) fn inset(view: &View<'_>) -> (Item, String) {
@@ -59,7 +64,7 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     let overloaded: Vec<_> = loads.iter().filter(|(_, load)| load.is_overloaded()).collect();
     let (conclusion, ink) = match overloaded[..] {
         [] if view.shot.has_cue(EVEN) => ("If requests spread evenly".to_string(), Color::Soft),
-        [] if view.shot.has_cue(CACHE) => ("If a cache served the fans".to_string(), Color::Answer),
+        [] if cached(view) > 0.0 => ("The cache answers the fans".to_string(), Color::Answer),
         [] => ("Every node keeps up".to_string(), Color::Answer),
         [(id, load)] if load.hot > LIMIT => {
             (format!("A hot key overloads {}", name(*id)), Color::Bad)
@@ -74,8 +79,13 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     } else {
         frame.part(12.0, 78.0, frame.width - 24.0, frame.height - 148.0)
     };
-    let unit =
-        plot.height / loads.iter().map(|(_, load)| load.demand()).fold(1.5 * LIMIT, f64::max);
+    let highest = loads.iter().map(|(_, load)| load.served()).fold(cached(view), f64::max);
+    let unit = plot.height / highest.max(1.5 * LIMIT);
+    // The cache is no node, so its bar stands beyond the end of the limit line.
+    let cache_width = if view.store.settings.cache { CACHE_WIDTH } else { 0.0 };
+    let cache_column = plot.part(plot.width - cache_width, 0.0, cache_width, plot.height);
+    let cache = view.store.settings.cache.then(|| cache_bar(view, cache_column, unit));
+    let plot = plot.part(0.0, 0.0, plot.width - cache_width, plot.height);
     let step = plot.width / loads.len() as f64;
     let members = app(view.shot.world).map.nodes;
     let bars = loads.iter().enumerate().filter(|(_, (id, _))| members.contains(*id)).map(
@@ -85,11 +95,11 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
         },
     );
     // A bar is tall if the number above it would reach the limit line.
-    let is_tall = |(_, load): &(NodeId, Load)| (LIMIT - load.demand()) * unit < 26.0;
+    let is_tall = |(_, load): &(NodeId, Load)| (LIMIT - load.served()) * unit < 26.0;
     let tall_columns = loads.iter().rposition(is_tall).map_or(0, |index| index + 1);
     let label_space = plot.width - step * tall_columns as f64;
     let limit = limit_line(view, plot, plot.bottom() - LIMIT * unit, label_space);
-    (panel.children(bars).child(limit), conclusion)
+    (panel.children(bars).children(cache).child(limit), conclusion)
 }
 
 /// Returns the dashed line that marks a node's limit. Its label sits on the line if it fits into
@@ -105,7 +115,7 @@ fn limit_line(view: &View<'_>, plot: Rect, y: f64, label_space: f64) -> Item {
     let text = format!("a node’s limit: {CAPACITY}");
     let width = text::width(&text, MIN_SIZE);
     let shapes = if view.layout.is_narrow() {
-        let at = plot.at(plot.width + 4.0, 10.0);
+        let at = Point::new(view.layout.inset.right() - 62.0, plot.y + 10.0);
         vec![
             legend(at, format!("limit: {CAPACITY}")),
             legend(at.offset(0.0, 16.0), "a second".into()),
@@ -119,6 +129,27 @@ fn limit_line(view: &View<'_>, plot: Rect, y: f64, label_space: f64) -> Item {
     item.shapes(shapes).backdrop()
 }
 
+/// Returns the bar of the views that the app server's cache answers.
+fn cache_bar(view: &View<'_>, column: Rect, unit: f64) -> Item {
+    let (rate, middle) = (cached(view), column.width / 2.0);
+    let frame = column.part(8.0, column.height - rate * unit, column.width - 16.0, rate * unit);
+    let label = |at: Point, text: &str, size| Shape::label(at, text, size).fill(Color::Answer);
+    let (value, foot) =
+        ((rate.round() as u32).to_string(), column.at(middle, column.height + 10.0));
+    let item = Item::new("bar-cache", view.layout.inset).backdrop();
+    let item = item.shapes((rate > 0.0).then(|| Shape::rect(frame, 4.0).tinted(Color::Answer)));
+    if view.layout.is_narrow() {
+        let wordings = [format!("cache {value}"), "cache".to_string()];
+        return item.shape(fitting_label(foot, &wordings, column.width, Color::Answer));
+    }
+    let lines = [(-8.0, "reads"), (8.0, "only")].into_iter().filter(|_| frame.height >= 44.0);
+    item.shapes(lines.map(|(dy, text)| label(frame.center().offset(0.0, dy), text, MIN_SIZE)))
+        .shapes([
+            label(foot.offset(0.0, 4.0), "Cache", 15.0),
+            label(frame.at(frame.width / 2.0, -12.0), &value, 15.0),
+        ])
+}
+
 /// Returns a node's bar in `column`. `unit` is the height of one request per second.
 fn bar(view: &View<'_>, id: NodeId, load: Load, column: Rect, unit: f64) -> Item {
     let segment = |from: f64, to: f64| {
@@ -129,17 +160,15 @@ fn bar(view: &View<'_>, id: NodeId, load: Load, column: Rect, unit: f64) -> Item
             (to - from) * unit,
         )
     };
-    let (base, extra) = (segment(0.0, load.base), segment(load.base, load.demand()));
+    let (base, extra) = (segment(0.0, load.base), segment(load.base, load.served()));
     let dash = if view.shot.has_cue(EVEN) { Dash::Dashed } else { Dash::Solid };
     let mut item = Item::new(format!("bar-{}", letter(id)), view.layout.inset).backdrop();
     if load.base > 0.0 {
         item = item.shape(Shape::rect(base, 4.0).tinted(color(id)).dash(dash));
     }
-    let shape = Shape::rect(extra, 4.0).tinted(Color::Bad);
-    let outline = shape.clone().hollow().stroke(Color::Soft, 1.5).dash(Dash::Dashed);
-    let hot = Item::new("hot", extra).shape(if load.cached > 0.0 { outline } else { shape });
+    let hot = Item::new("hot", extra).shape(Shape::rect(extra, 4.0).tinted(Color::Bad));
     // An empty segment is kept, though invisible, so that it grows when the hot requests come.
-    let opacity = if load.demand() > load.base { 1.0 } else { 0.0 };
+    let opacity = if load.hot > 0.0 { 1.0 } else { 0.0 };
     item = item.child(Item { opacity, ..hot.backdrop() });
     let (value, middle) = (load.served().round() as u32, column.width / 2.0);
     let ink = if load.is_overloaded() { Color::Bad } else { Color::Ink };
@@ -153,11 +182,6 @@ fn bar(view: &View<'_>, id: NodeId, load: Load, column: Rect, unit: f64) -> Item
         let center = extra.at(extra.width / 2.0, extra.height - 38.0);
         let cart = cart.item(center.offset(-1.0, 15.0), Size::Full);
         item = item.children([flame(center.offset(0.0, -16.0)), cart]);
-    }
-    if load.cached > 0.0 {
-        let text = format!("{} from the cache", load.cached.round() as u32);
-        let label = Shape::label(extra.at(extra.width / 2.0, -12.0), text, MIN_SIZE);
-        item = item.shape(label.fill(Color::Answer));
     }
     let top = column.at(middle, column.height - load.served() * unit - 12.0);
     item.shape(Shape::label(foot.offset(0.0, 4.0), letter(id), 15.0).fill(color(id))).child(

@@ -2,7 +2,7 @@
 //! (tracks), and where they pause on the way. The track to an overloaded node is thick and red.
 
 use super::load::Load;
-use super::{CACHE, EVEN, NO_MOVE, SHOW_ANSWER, View};
+use super::{EVEN, NO_MOVE, SHOW_ANSWER, View};
 use crate::Sharding;
 use crate::draw::{CapsuleContent, Color, Progress, Scene};
 use crate::kit::words::capitalize;
@@ -14,9 +14,6 @@ use crate::sim::NodeId;
 
 pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
     add_tracks(view, scene);
-    if view.shot.has_cue(CACHE) {
-        return;
-    }
     for (flight, sent) in view.shot.flights() {
         if matches!(sent.message, Message::Done { .. }) && view.shot.has_cue(NO_MOVE) {
             continue;

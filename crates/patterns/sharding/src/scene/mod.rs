@@ -42,8 +42,8 @@ pub(super) const COMPARE_POINTS: &str = "compare-points";
 pub(super) const TRACE_KEY: &str = "trace-key";
 /// Cue: show the load as it would be if requests were spread evenly.
 pub(super) const EVEN: &str = "even";
-/// Cue: show the load as it would be with the hot cart in a cache.
-pub(super) const CACHE: &str = "cache";
+/// Cue: say on each node what it does with a cart that is moving.
+pub(super) const ONE_SERVER: &str = "one-server";
 
 /// The inputs for drawing one moment.
 struct View<'s> {

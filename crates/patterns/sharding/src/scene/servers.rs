@@ -4,7 +4,7 @@
 
 use super::cart::{Cart, Size, Style, arrange_in_grid};
 use super::shopper::Outcome;
-use super::{CACHE, EVEN, MISPLACED, NO_MOVE, View, color, fitting_label, load};
+use super::{EVEN, MISPLACED, NO_MOVE, ONE_SERVER, View, color, fitting_label, load};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, TITLE_HEIGHT};
 use crate::draw::{Color, Dash, Item, Rect, Shape, Sign};
@@ -90,8 +90,11 @@ fn dimmed(mut server: Item) -> Item {
 /// according to the app server's own map.
 fn routing(view: &View<'_>) -> StatusLine {
     let (store, app) = (view.store, app(view.shot.world));
-    if view.shot.has_cue(CACHE) {
-        return (vec![format!("cache: cart {}", store.hashing.hot_cart)], Color::Answer);
+    if app.cache.is_some() && view.shows_crowd() {
+        return (
+            vec![format!("cache: cart {}", store.hashing.hot_cart), "cache".into()],
+            Color::Answer,
+        );
     }
     let Some(key) = view.highlighted_cart().filter(|_| !view.shows_crowd()) else {
         let rate = store.settings.traffic;
@@ -242,6 +245,13 @@ pub(super) fn status_line(view: &View<'_>, id: NodeId, shard: &Shard) -> StatusL
         outage
     } else if !incoming.is_empty() {
         (moving("waiting for", "awaits", &incoming), Color::Warn)
+    } else if let [key] = outgoing[..]
+        && view.shot.has_cue(ONE_SERVER)
+    {
+        (
+            vec![format!("stopped serving {key}"), format!("stopped {key}"), "stopped".into()],
+            Color::Warn,
+        )
     } else if !outgoing.is_empty() {
         (moving("handing off", "sends", &outgoing), Color::Soft)
     } else if let Some(key) = missing_cart(view, id, shard) {
@@ -291,7 +301,7 @@ fn held_requests_chip(view: &View<'_>, id: NodeId, shard: &Shard) -> Option<Item
 /// request that is being served.
 fn queue(view: &View<'_>, id: NodeId, shard: &Shard) -> Option<Item> {
     let waiting = shard.queue.len().saturating_sub(1);
-    if waiting == 0 || view.shot.has_cue(CACHE) {
+    if waiting == 0 {
         return None;
     }
     let node = view.layout.node(id);

@@ -2,7 +2,7 @@
 //! status such as "Cart is empty". The crowd complains in a speech bubble once a queue grows long.
 //! The pattern's picture for the home page is here too.
 
-use super::{CACHE, View, fitting_label};
+use super::{View, fitting_label};
 use crate::Sharding;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Track};
@@ -226,7 +226,7 @@ fn basket(latest: Option<&ShopperRequest<'_>>, center: Point, scale: f64) -> Ite
 /// has built up.
 fn crowd(view: &View<'_>) -> Item {
     let longest = shards(view.shot.world).map(|(_, shard)| shard.queue.len()).max();
-    let is_slow = longest > Some(3) && !view.shot.has_cue(CACHE);
+    let is_slow = longest > Some(3);
     let (mood, color) = if is_slow { (Mood::Sad, Color::Bad) } else { (Mood::Glad, Color::Ink) };
     let (name, long, short) = match (view.highlighted_cart(), is_slow) {
         (Some(key), false) => {

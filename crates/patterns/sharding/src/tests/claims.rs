@@ -76,6 +76,25 @@ fn only_a_hot_key_builds_a_queue() {
 }
 
 #[test]
+fn a_cache_relieves_the_hot_node_and_shows_confirmed_items() {
+    let traffic = "nodes=4&traffic=24&hot=50%&latency=constant";
+    let slowest = |query: &str| metric(&run::<Sharding>(query), "slowest_ms").expect("an answer");
+    assert!(2.0 * slowest(&format!("{traffic}&cache=on")) < slowest(traffic));
+    let (mut is_confirmed, mut later_hits) = (false, 0);
+    for (.., note) in notes::<Sharding>(&format!("{traffic}&cache=on&do=600ms.add.R.55.tea")) {
+        match note {
+            Note::Answered { request, .. } => is_confirmed |= request.item.is_some(),
+            Note::Cached { items, .. } if is_confirmed => {
+                assert!(items.iter().any(|item| item == "tea"));
+                later_hits += 1;
+            }
+            _ => {}
+        }
+    }
+    assert!(later_hits > 0);
+}
+
+#[test]
 fn each_broken_rule_loses_what_its_experiment_says() {
     let stale = run_experiment("stale-map");
     assert_violated(&stale, FRESH);

@@ -17,15 +17,15 @@ const SHOWN: [&[&str]; 16] = [
     &["The next point after cart 63 is C", "Node C owns cart 63"],
     &["1 point each | A: 9 carts", "3 points each | A: 4 carts"],
     &["3 of 12 carts move", "New map", "adding Node D"],
-    &["handing off 13", "handing off 38", "handing off 63", "old map: 63 is on C"],
+    &["stopped serving 13", "stopped serving 38", "stopped serving 63", "old map: 63 is on C"],
     &["Add tea", "waiting for 63", "old map: 63 is on C"],
     &["Moved: ask D"],
-    &["Add tea: held", "cart 63 is on Node D", "Handoff: cart 63"],
+    &["Add tea: held", "cart 63 is on Node D", "Handoff: cart 63", "stopped serving 63"],
     &["Book, tea", "4 nodes, all Done"],
     &["24 requests a second", "a node’s limit: 10", "If requests spread evenly"],
     &["overloaded", "| 15 |", "in the queue", "A hot key overloads Node B"],
     &["overloaded", "| 14 |", "5 nodes"],
-    &["cache: cart 55", "12 from the cache", "If a cache served the fans"],
+    &["cache: cart 55", "Cache | 12", "The cache answers the fans"],
 ];
 
 #[test]

@@ -81,6 +81,9 @@ impl Display for Note {
                 let quoted: Vec<String> = items.iter().map(|item| format!("“{item}”")).collect();
                 format!("The shopper sees {}.", listed(&quoted))
             }
+            Note::Cached { key, items } => {
+                format!("It shows cart {key} from its cache: {}.", contents(items))
+            }
             Note::GaveUp(request) => {
                 format!("The shopper gets no answer for cart {}.", request.key)
             }

@@ -54,9 +54,12 @@ impl Layout {
     }
 
     /// Returns the frame of the card that names the protocol's current step. The card is between
-    /// the two banks. In the narrow room, it takes the place of the customer's speech bubble.
+    /// the two banks. Unless they are drawn at full size, it takes the place of the customer's
+    /// speech bubble.
     pub(super) fn step_card(&self) -> Rect {
         match self.room {
+            Room::Wide if !self.is_spacious() => Rect::new(104.0, 34.0, 250.0, 52.0),
+            Room::Presenting if !self.is_spacious() => Rect::new(84.0, 32.0, 196.0, 52.0),
             Room::Wide => Rect::new(390.0, 368.0, 260.0, 52.0),
             Room::Presenting => Rect::new(314.0, 292.0, 236.0, 52.0),
             Room::Narrow => Rect::new(80.0, 2.0, 150.0, 52.0),

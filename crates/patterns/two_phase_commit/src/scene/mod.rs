@@ -1,6 +1,6 @@
 //! Two-phase commit's picture of one moment in a run, and its summary for screen readers. It shows
 //! the customer, the coordinator, the banks and the lines between them. A small panel, the inset,
-//! normally adds up all the money.
+//! adds up all the money.
 
 mod bank;
 mod coordinator;
@@ -9,7 +9,6 @@ mod layout;
 mod log;
 mod messages;
 mod poster;
-mod remedies;
 mod status_line;
 pub(super) mod step_card;
 mod total;
@@ -19,7 +18,7 @@ use super::message::Note;
 use super::nodes::COORDINATOR;
 use super::record::{Tx, account, money, node};
 use super::{TwoPhaseCommit, Variant, transit};
-use crate::draw::{Color, Room, Scene, things};
+use crate::draw::{Color, Progress, Room, Scene, things};
 use crate::lesson::Shot;
 use crate::sim::NodeId;
 use layout::Layout;
@@ -29,8 +28,6 @@ pub(super) use poster::poster;
 pub(super) const GOAL: &str = "goal";
 /// Cue: highlight that the banks all depend on a single coordinator.
 pub(super) const DEPENDS: &str = "depends";
-/// Cue: replace the inset that adds up the money with one that shows two ways to avoid blocking.
-pub(super) const REMEDIES: &str = "remedies";
 
 /// The inputs for drawing one moment: the run's state and the layout.
 struct SceneContext<'s> {
@@ -56,16 +53,21 @@ pub(super) fn draw(
     ctx.add_tracks(&mut scene);
     scene.items.extend(customer::items(&ctx));
     if let Some(card) = step_card::card(&ctx) {
-        scene.items.retain(|item| room != Room::Narrow || item.key != "speech");
+        scene.items.retain(|item| ctx.layout.is_spacious() || item.key != "speech");
         scene.add(card);
     }
     scene.add(coordinator::coordinator(&ctx));
-    scene.add(if shot.has_cue(REMEDIES) { remedies::inset(&ctx) } else { total::inset(&ctx) });
+    scene.add(total::inset(&ctx));
     scene.items.extend(lesson.banks().map(|id| bank::bank(&ctx, id)));
     scene.items.extend(lesson.backups().map(|id| coordinator::backup(&ctx, id)));
     scene.items.extend(coordinator::missing_credit(&ctx));
     scene.items.extend(shot.has_cue(DEPENDS).then(|| coordinator::dependence(&ctx)));
+    // After a takeover, the messages that the crashed coordinator misses no longer matter.
+    let hides_losses = shot.has_cue(step_card::TAKEOVER) && ctx.has_takeover();
     for (flight, sent) in flights {
+        if hides_losses && flight.progress == Progress::Lost {
+            continue;
+        }
         scene.send(
             flight,
             ctx.layout.track(sent.from, sent.to),
@@ -88,6 +90,11 @@ impl SceneContext<'_> {
     fn has_asked(&self, node: NodeId, about: Tx) -> bool {
         let mut notes = self.shot.notes().iter().rev().filter(|(_, who, _)| *who == node);
         notes.any(|(.., note)| matches!(note, Note::InDoubt { tx, .. } if *tx == about))
+    }
+
+    /// Returns whether a node has taken over from the coordinator.
+    fn has_takeover(&self) -> bool {
+        self.shot.notes().iter().any(|(.., note)| matches!(note, Note::TakesOver { .. }))
     }
 
     fn add_tracks(&self, scene: &mut Scene) {

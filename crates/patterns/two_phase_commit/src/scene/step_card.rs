@@ -23,6 +23,10 @@ pub(crate) const COMMIT_POINT: &str = "commit-point";
 pub(crate) const PHASE_TWO: &str = "phase-two";
 /// Cue: say how long the accounts were locked.
 pub(crate) const LOCK_TIME: &str = "lock-time";
+/// Cue: say why a node in doubt may not decide.
+pub(crate) const BLOCKED: &str = "blocked";
+/// Cue: say that a backup has taken over, once one has.
+pub(crate) const TAKEOVER: &str = "takeover";
 
 pub(super) fn card(ctx: &SceneContext<'_>) -> Option<Item> {
     let (heading, wordings, color) = content(ctx)?;
@@ -69,6 +73,12 @@ fn content(ctx: &SceneContext<'_>) -> Option<(String, Vec<String>, Color)> {
         let (event, ..) = notes.find(|(.., note)| matches!(note, Note::Preparing { .. }))?;
         let span = shot.now().since(shot.trace.record(*event).time);
         say("Both were locked", &[&format!("for {span}")], Color::Warn)
+    } else if shot.has_cue(BLOCKED) {
+        let wordings = ["Alone, they might disagree", "They might disagree"];
+        say("Neither decides", &wordings, Color::Warn)
+    } else if shot.has_cue(TAKEOVER) && ctx.has_takeover() {
+        let wordings = ["No wait for the coordinator", "No need to wait"];
+        say("A backup decides", &wordings, Color::Answer)
     } else {
         None
     }

@@ -3,7 +3,7 @@
 //! explanatory panel). `merge.rs` draws the lower half.
 
 use super::cells::{Columns, caption, divider, slots};
-use super::{Accuracy, INSET, SceneContext, color, cue, merge};
+use super::{Accuracy, INSET, SceneContext, color, merge};
 use crate::Merge;
 use crate::algorithm::Line;
 use crate::draw::text::{self, MIN_SIZE};
@@ -41,7 +41,7 @@ pub(super) fn verdict(found: VersionOrder) -> (&'static str, Color) {
 
 pub(super) fn inset(ctx: &SceneContext<'_>, id: NodeId, comparison: &Comparison) -> Item {
     let panel = ComparisonPanel::new(ctx, id, comparison);
-    let is_wrong = ctx.accuracy(id) == Accuracy::Wrong && !ctx.shot.has_cue(cue::SAFE_MERGE);
+    let is_wrong = ctx.accuracy(id) == Accuracy::Wrong;
     let border = if is_wrong { Color::Bad } else { Color::Edge };
     things::inset(INSET, panel.frame, &panel.title(), border)
         .children(panel.clocks())
@@ -71,9 +71,7 @@ impl<'a, 's> ComparisonPanel<'a, 's> {
         let name = slot::server(self.id);
         let has_updates =
             matches!(self.comparison.found, VersionOrder::Newer | VersionOrder::Concurrent);
-        if self.ctx.shot.has_cue(cue::SAFE_MERGE) {
-            "What a safe merge would give".to_string()
-        } else if !(self.is_short && self.ctx.layout.is_wide()) {
+        if !(self.is_short && self.ctx.layout.is_wide()) {
             format!("{name} compares")
         } else if has_updates && self.comparison.merges == MergeAction::By(Merge::Add) {
             format!("{name} compares, then adds the totals")

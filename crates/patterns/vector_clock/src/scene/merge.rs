@@ -21,7 +21,6 @@ pub(super) fn items(panel: &ComparisonPanel<'_, '_>) -> Vec<Item> {
     let Comparison { found, merges, count, .. } = *panel.comparison;
     match (found, merges) {
         _ if panel.ctx.shot.has_cue(cue::COMPARE) => panel.differences(),
-        _ if panel.ctx.shot.has_cue(cue::SAFE_MERGE) => panel.safe_merge(),
         (VersionOrder::Same | VersionOrder::Older, _) if panel.is_misjudged() => {
             panel.sentence(&["Compared by their sums, so it is ignored", "Ignored by its sum"])
         }
@@ -32,7 +31,9 @@ pub(super) fn items(panel: &ComparisonPanel<'_, '_>) -> Vec<Item> {
         (_, MergeAction::By(Merge::LastWriterWins)) => panel.later_write(),
         (_, MergeAction::By(Merge::Add)) => panel.addition(),
         (_, MergeAction::By(Merge::PerSlotMax | Merge::SetOfUsers)) => {
-            panel.maximum(count, panel.count_color())
+            let mut items = panel.maximum(count, panel.count_color());
+            items.extend(panel.shared_like_note());
+            items
         }
     }
 }
@@ -176,18 +177,12 @@ impl<'s> ComparisonPanel<'_, 's> {
         items
     }
 
-    /// Shows the result that an entrywise maximum would give instead of the run's own merge rule.
-    /// In the animation, the second heart of a like that was counted twice slides onto the first.
-    fn safe_merge(&self) -> Vec<Item> {
-        let count = self.merged().iter().map(|click| if click.is_like { 1 } else { -1 }).sum();
-        let mut items = self.maximum(count, Color::Answer);
-        for click in self.own() {
-            let first = items.iter().find(|item| item.key == click.key()).cloned();
-            items.extend(first.map(|first| hidden(Item { key: second_key(click), ..first })));
-        }
-        let (text, shown) = (self.ctx.layout.pick("instead of", "not"), self.comparison.count);
-        items.push(self.footnote(format!("{text} {}", fit_number(shown, 30.0))));
-        items
+    /// Returns a remark on the first like that both copies contain, if the story asks for it.
+    fn shared_like_note(&self) -> Option<Item> {
+        let (received, own) = (self.received(), self.own());
+        let user = own.iter().find(|click| is_among(click, &received))?.user;
+        let text = self.ctx.layout.pick(format!("{user} counts once"), format!("{user} once"));
+        self.ctx.shot.has_cue(cue::SAFE_MERGE).then(|| self.footnote(text))
     }
 
     /// Shows the first of `wordings` that fits, as a sentence about the server's action, and the

@@ -50,8 +50,7 @@ pub(super) mod cue {
     pub(crate) const SEEN: &str = "seen";
     /// Shows the upcoming likes and the rule that will merge them.
     pub(crate) const SETUP: &str = "setup";
-    /// Shows the result that an entrywise maximum would give, instead of the result of the run's
-    /// merge rule.
+    /// Points out that an entrywise maximum counts a like only once if both copies contain it.
     pub(crate) const SAFE_MERGE: &str = "safe-merge";
 }
 

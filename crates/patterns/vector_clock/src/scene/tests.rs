@@ -6,7 +6,7 @@ use crate::draw::{Color, Item, Room, Scene};
 use crate::lesson::Direction;
 use crate::message::Note;
 use crate::sim::{NodeId, VectorClock};
-use testing::{notes, run};
+use testing::{notes, run, scenes};
 use view::stage;
 
 /// Returns the scene that is shown with the story part `id`.
@@ -15,8 +15,8 @@ fn part(id: &str, room: Room) -> Scene {
         STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
     let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
-    stage::scene(&run::<VectorClocks>(chapter.query), part.event, room, &direction)
-        .expect("a scene")
+    let (query, event) = scenes::moment(chapter, part);
+    stage::scene(&run::<VectorClocks>(query), event, room, &direction).expect("a scene")
 }
 
 fn last(query: &str) -> Scene {
@@ -60,7 +60,7 @@ fn every_part_shows_the_counts_clocks_and_verdict_that_its_text_states() {
         ("shared-like", ["1", "1"], ["1 0", "1 0"], ""),
         ("two-more", ["2", "2"], ["2 0", "1 1"], ""),
         ("counted-twice", ["2", "4"], ["2 0", "2 1"], "concurrent"),
-        ("safe-merge", ["2", "4"], ["2 0", "2 1"], "concurrent"),
+        ("safe-merge", ["2", "3"], ["2 0", "2 1"], "concurrent"),
     ] {
         for room in Room::ALL {
             let scene = part(id, room);

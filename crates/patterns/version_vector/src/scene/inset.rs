@@ -9,7 +9,7 @@ use super::history_graph::{Graph, PlacedCard, edge, tag_frame, with_stock};
 use super::labels::{self, caption, cells, letters};
 use super::layout::Arrangement;
 use super::magnify::magnified;
-use super::{Accuracy, INSET, SceneContext, color, cue, inset_notes, leader, versions};
+use super::{Accuracy, INSET, SceneContext, color, cue, inset_notes, versions};
 use crate::draw::things::{self, chip};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign};
 use crate::record::Tag;
@@ -42,9 +42,6 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let frame = ctx.layout.inset;
     let is_large = ctx.layout.arrangement == Arrangement::Column;
     let scale = if ctx.layout.room == Room::Wide && !is_large { 1.0 } else { 0.83 };
-    if ctx.shot.has_cue(cue::LEADER) {
-        return leader::inset(frame);
-    }
     let (id, finding) = finding::latest(ctx);
     let rows = match finding {
         Finding::SiblingsReplaced(_) if ctx.shot.has_cue(cue::MERGED) => 5,

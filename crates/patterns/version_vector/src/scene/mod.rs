@@ -14,7 +14,6 @@ mod status_line;
 mod warehouse;
 mod inset;
 mod layout;
-mod leader;
 mod magnify;
 mod network;
 mod people;
@@ -65,7 +64,7 @@ pub(super) mod cue {
     pub(crate) const HISTORY: &str = "history";
     /// Shows customers in place of workers.
     pub(crate) const CUSTOMERS: &str = "customers";
-    /// Shows in the inset how one leader prevents overselling.
+    /// Calls a warehouse the leader if it has received every order so far.
     pub(crate) const LEADER: &str = "leader";
 }
 
@@ -216,6 +215,14 @@ impl<'s> SceneContext<'s> {
         let mut notes = self.shot.notes().iter().rev().map(|(_, id, note)| (*id, note));
         notes
             .find(|(_, it)| matches!(it, Note::Booked(_) | Note::Compared(_) | Note::Pushed { .. }))
+    }
+
+    /// Returns the warehouse that has received every order, if the story calls it the leader.
+    fn leader(&self) -> Option<NodeId> {
+        let notes = self.shot.notes().iter().filter(|_| self.shot.has_cue(cue::LEADER));
+        let orders = notes.filter(|(.., it)| matches!(it, Note::Booked(_) | Note::TooFew { .. }));
+        let mut places = orders.map(|(_, at, _)| *at);
+        places.next().filter(|first| places.all(|other| other == *first))
     }
 
     /// Returns whether the current event rejects a shipment at `id`.

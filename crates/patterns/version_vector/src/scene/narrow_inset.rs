@@ -16,9 +16,8 @@ const HISTORY_HEIGHT: f64 = 100.0;
 
 pub(super) fn strip(ctx: &SceneContext<'_>) -> Item {
     let (frame, (id, finding)) = (ctx.layout.inset, finding::latest(ctx));
-    let (max_width, shows_leader) = (frame.width - 12.0, ctx.shot.has_cue(cue::LEADER));
+    let max_width = frame.width - 12.0;
     let (border, width) = match ctx.stock(id).accuracy {
-        _ if shows_leader => (Color::Answer, 2.0),
         Accuracy::Wrong => (Color::Bad, 2.0),
         _ => (Color::Edge, 1.0),
     };
@@ -27,17 +26,6 @@ pub(super) fn strip(ctx: &SceneContext<'_>) -> Item {
         let fits = labels::width(&spans, MIN_SIZE) <= max_width;
         fits.then(|| labels::line(key, frame.at(frame.width / 2.0, y), &spans, 14.0, max_width))
     };
-    if shows_leader {
-        let lines = [
-            ("limit", 16.0, "Conflicts are detected, but not prevented.", Color::Ink),
-            ("title", 40.0, "With one leader for all sales:", Color::Soft),
-            ("first", 59.0, "Customer 1: sold", Color::Answer),
-            ("second", 78.0, "Customer 2: sold out", Color::Warn),
-            ("price", 98.0, "Orders fail while the leader is unreachable.", Color::Soft),
-        ];
-        let lines = lines.map(|(key, y, words, ink)| (key, y, vec![(words.to_string(), ink)]));
-        return strip.children(lines.into_iter().filter_map(line));
-    }
     let [first, second] = lines(ctx, id, &finding, max_width);
     let lines = [("finding", 14.0, first), ("result", frame.height - 14.0, second)];
     let strip = strip.children(lines.into_iter().filter_map(line));

@@ -107,6 +107,9 @@ fn person(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
 }
 
 fn customer_speech(ctx: &SceneContext<'_>, id: NodeId) -> (String, Color, Mood) {
+    if let Some(leader) = ctx.leader().filter(|leader| *leader != id && ctx.rejects(*leader)) {
+        return (format!("I asked {}.\nIt is sold out.", letter(leader)), Color::Warn, Mood::Plain);
+    }
     let (text, color, mood) = match ctx.stock(id).movement() {
         None => ("I want the last one.", Color::Ink, Mood::Plain),
         Some(_) if has_oversold(ctx, id) => ("But I paid for it!", Color::Bad, Mood::Sad),

@@ -7,7 +7,7 @@ use crate::lesson::{AnyLesson, ArgKind, Direction, Entry};
 use crate::link::Link;
 use course::catalog::{Catalog, CatalogEntry};
 use session::{Action, NodeId, Session};
-use testing::{experiment, metric, run};
+use testing::{experiment, metric, run, scenes};
 use view::stage;
 
 const WAREHOUSES: [&str; 3] = ["warehouse-A", "warehouse-B", "warehouse-C"];
@@ -17,8 +17,8 @@ fn part(id: &str, room: Room) -> Scene {
         STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
     let direction = STORYBOARD.direction(chapter, part.event, id);
-    stage::scene(&run::<VersionVectors>(chapter.query), part.event, room, &direction)
-        .expect("a scene")
+    let (query, event) = scenes::moment(chapter, part);
+    stage::scene(&run::<VersionVectors>(query), event, room, &direction).expect("a scene")
 }
 
 fn at(query: &str, event: u32) -> Scene {
@@ -70,7 +70,7 @@ fn every_part_shows_the_stocks_and_vectors_that_its_text_states() {
         ("first-sale", ["0", "1", "1"], ["1 0 0", "0 0 0", "0 0 0"]),
         ("second-sale", ["0", "0", "1"], ["1 0 0", "0 1 0", "0 0 0"]),
         ("too-late", ["0", "−1", "0"], ["1 0 0", "1 1 0", "1 0 0"]),
-        ("coordinate", ["−1"; 3], ["1 1 0"; 3]),
+        ("coordinate", ["0"; 3], ["1 0 0"; 3]),
     ] {
         for room in Room::ALL {
             let scene = part(id, room);
@@ -109,7 +109,7 @@ fn every_room_shows_the_point_of_a_part_and_not_before_its_question() {
         ("partition", "partition", "last-item"),
         ("too-late", "1 item too many was sold", "second-sale"),
         ("too-late", "from A", "second-sale"),
-        ("coordinate", "prevent", "too-late"),
+        ("coordinate", "no orders", "too-late"),
         ("coordinate", "sold out", "too-late"),
     ] {
         for room in Room::ALL {

@@ -122,6 +122,20 @@ fn status_label(
     if let Some((word, color, sign)) = things::outage(ctx.shot.status(id)) {
         return Some((word.to_string(), color, Some(sign)));
     }
+    match ctx.leader() {
+        Some(leader) if leader != id => {
+            return Some((fitting(&["takes no orders", "no orders"]), Color::Soft, None));
+        }
+        Some(_) if ctx.rejects(id) => {
+            return Some((
+                fitting(&["leader: sold out", "sold out"]),
+                Color::Warn,
+                Some(Sign::Cross),
+            ));
+        }
+        Some(_) => return Some(("leader".to_string(), color(id), None)),
+        None => {}
+    }
     if ctx.rejects(id) {
         return Some((fitting(&["order rejected", "rejected"]), Color::Warn, Some(Sign::Cross)));
     }

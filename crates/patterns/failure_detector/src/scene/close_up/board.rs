@@ -1,7 +1,7 @@
 //! Draws the monitor of the story's scene, and chooses its board: a headline above one picture.
 //! Holds the board of the first part, which says what the monitor is for.
 
-use super::{bell, silence, what_if};
+use super::{bell, silence};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::message::{MONITOR, name};
@@ -93,10 +93,6 @@ pub(super) fn monitor(fleet: &Fleet<'_>, subject: &Row<'_>, followed: &[&Row<'_>
     let canvas = Canvas { area, size };
     let board = if has(cue::ROLES) {
         Some(roles(fleet, canvas))
-    } else if has(cue::THRESHOLDS) {
-        what_if::thresholds(fleet, canvas)
-    } else if has(cue::REMEDIES) {
-        Some(what_if::remedies(canvas))
     } else if has(cue::TIMELINE) {
         Some(silence::board(fleet, followed, canvas))
     } else {

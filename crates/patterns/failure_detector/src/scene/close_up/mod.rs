@@ -7,7 +7,6 @@
 mod bell;
 mod board;
 mod silence;
-mod what_if;
 
 use super::fleet::Fleet;
 use super::labels::{label, seconds};

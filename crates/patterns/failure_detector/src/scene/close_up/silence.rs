@@ -5,7 +5,7 @@
 use super::board::{Board, Canvas, arrow};
 use crate::draw::text;
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
-use crate::message::name;
+use crate::message::{MONITOR, name};
 use crate::scene::cue;
 use crate::scene::fleet::Fleet;
 use crate::scene::labels::seconds;
@@ -48,6 +48,17 @@ fn limit(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Span {
     fleet.detector.crossing(&view.watch.gaps, fleet.detector.threshold())
 }
 
+/// Returns the long silence that this event's heartbeat has ended in time, and the limit that
+/// applied to it. Returns `None` unless the story points it out.
+fn spared(fleet: &Fleet<'_>, row: &Row<'_>) -> Option<(Span, Span)> {
+    let (detector, shot) = (fleet.detector, fleet.shot);
+    let view = row.view.as_ref().filter(|it| it.silence == Span(0) && !it.was_late)?;
+    let before = shot.before.node(MONITOR).monitor()?.watches.get(&row.id)?;
+    let (gap, limit) = (view.gap?, detector.crossing(&before.gaps, detector.threshold()));
+    let is_long = gap.0 as f64 > PAST * detector.heartbeat.0 as f64;
+    (shot.has_cue(cue::SPARED) && is_long && gap < limit).then_some((gap, limit))
+}
+
 fn headline(fleet: &Fleet<'_>, row: &Row<'_>) -> (String, Color) {
     let Some(view) = &row.view else { return (String::new(), Color::Soft) };
     let (service, limit) = (name(row.id), limit(fleet, view));
@@ -76,6 +87,10 @@ fn headline(fleet: &Fleet<'_>, row: &Row<'_>) -> (String, Color) {
 fn comparison(fleet: &Fleet<'_>, rows: &[&Row<'_>]) -> (String, Color) {
     let (text, color) = if fleet.shot.has_cue(cue::PREVIEW) {
         ("Can it tell a crash from a pause?", Color::Ink)
+    } else if rows.iter().any(|row| spared(fleet, row).is_some()) {
+        ("No false alarm, but a later failover", Color::Ink)
+    } else if fleet.shot.has_cue(cue::SPARED) && rows.iter().all(|row| row.outage.is_none()) {
+        ("Can it tell a crash from a pause?", Color::Ink)
     } else if rows.iter().all(|row| row.alarm() == Some(Color::Bad)) {
         ("The same silence, so both count as dead", Color::Bad)
     } else {
@@ -86,7 +101,8 @@ fn comparison(fleet: &Fleet<'_>, rows: &[&Row<'_>]) -> (String, Color) {
 
 fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Canvas) -> Item {
     let (area, line) = (canvas.area, canvas.line());
-    let (period, limit) = (fleet.detector.heartbeat.0 as f64, limit(fleet, view));
+    let (period, spared) = (fleet.detector.heartbeat.0 as f64, spared(fleet, row));
+    let limit = spared.map_or_else(|| limit(fleet, view), |(_, limit)| limit);
     let end = (FUTURE * period).max(limit.0 as f64 + 0.5 * period);
     let body = area.part(0.0, line + 2.0, area.width, area.height - line - 2.0);
     let (axis, thickness) = (0.36 * body.height, (0.3 * body.height).clamp(20.0, 46.0));
@@ -96,9 +112,14 @@ fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Ca
         let shape = Sign::Heart.shape(at, Color::Request, thickness / 20.0);
         Item::new(key, area).shape(shape).backdrop()
     };
-    // A heartbeat that missed the deadline is drawn at the end of the silence that it broke.
-    let late = view.gap.filter(|_| view.was_late);
+    // A late heartbeat is drawn at the end of the silence that it broke.
+    let late = view.gap.filter(|_| view.was_late).or(spared.map(|(gap, _)| gap));
     let (length, color, wordings) = match (late, view.alarm()) {
+        (Some(gap), _) if !view.was_late => {
+            let time = seconds(gap);
+            let long = format!("back in time, after {time}");
+            (gap, Color::Answer, vec![long, format!("back after {time}"), time])
+        }
         (Some(gap), _) => (gap, Color::Bad, vec![format!("gap {}", seconds(gap))]),
         (None, Some(Color::Bad)) => {
             let time = seconds(limit);

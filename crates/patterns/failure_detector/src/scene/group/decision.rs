@@ -3,6 +3,7 @@
 
 use super::{Group, add_chip, swim_note};
 use crate::draw::{Color, Room, Scene, Sign, things};
+use crate::scene::cue;
 use crate::sim::{NodeId, Span};
 use crate::swim::member_status::State;
 use crate::swim::text::{member, member_number};
@@ -15,7 +16,8 @@ const LIVE_DECISION_SPAN: Span = Span::ms(600);
 type Decision = (String, Color, Sign);
 
 /// Returns the chip for a note that reports a member's own decision.
-fn decision(note: &Note, room: Room) -> Option<Decision> {
+fn decision(group: &Group<'_>, note: &Note) -> Option<Decision> {
+    let room = group.ring.room;
     let member_name =
         |id| if room == Room::Narrow { member_number(id).to_string() } else { member(id) };
     let dead = |about| (format!("Declares {} dead", member_name(about)), Color::Bad, Sign::Cross);
@@ -29,6 +31,9 @@ fn decision(note: &Note, room: Room) -> Option<Decision> {
         }
         Note::Misses { about, .. } => dead(*about),
         Note::Confirmed { .. } => ("Suspicion confirmed".to_string(), Color::Warn, Sign::Alert),
+        Note::Refutes { .. } if group.shot.has_cue(cue::OBJECTION) => {
+            ("Objects: I am alive".to_string(), Color::Answer, Sign::Check)
+        }
         Note::Refutes { of } => {
             (format!("Refutes: incarnation {}", of.number), Color::Answer, Sign::Check)
         }
@@ -50,8 +55,8 @@ impl Group<'_> {
             }
         };
         let latest = shot.notes().iter().rev().take_while(|it| is_latest(it.0));
-        let decided = latest
-            .filter_map(|(_, id, note)| Some((*id, decision(swim_note(note)?, self.ring.room)?)));
+        let decided =
+            latest.filter_map(|(_, id, note)| Some((*id, decision(self, swim_note(note)?)?)));
         decided.last()
     }
 

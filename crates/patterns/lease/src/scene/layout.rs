@@ -278,8 +278,8 @@ fn left_trader(room: Room, arrangement: Arrangement) -> TraderLayout {
         (Room::Presenting, Arrangement::Row) => {
             ((34.0, 328.0), (70.0, 266.0, 88.0, 50.0), Some((70.0, 322.0)))
         }
-        (Room::Narrow, Arrangement::Pair) => ((29.0, 243.0), (59.0, 212.0, 60.0, 42.0), None),
-        (Room::Narrow, Arrangement::Row) => ((29.0, 297.0), (59.0, 268.0, 60.0, 42.0), None),
+        (Room::Narrow, Arrangement::Pair) => ((29.5, 243.0), (59.0, 212.0, 60.0, 42.0), None),
+        (Room::Narrow, Arrangement::Row) => ((29.5, 297.0), (59.0, 268.0, 60.0, 42.0), None),
     };
     TraderLayout {
         feet: Point::new(x, y),

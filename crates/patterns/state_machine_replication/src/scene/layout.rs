@@ -61,14 +61,14 @@ impl Layout {
                 (SMALL, Rect::new(122.0, 28.0, 96.0, 104.0))
             }
             (Room::Narrow, ..=5) if raft.sensors <= 2 => {
-                (SMALL, Rect::new(127.0, 28.0, 195.0, 118.0))
+                (SMALL, Rect::new(123.5, 28.0, 198.5, 118.0))
             }
             (Room::Narrow, _) => return None,
         };
         let (machine, machine_scale, machine_label) = match room {
             Room::Wide => (Point::new(76.0, 220.0), 1.0, Rect::new(8.0, 264.0, 148.0, 32.0)),
             Room::Presenting => (Point::new(62.0, 180.0), 0.75, Rect::new(4.0, 213.0, 128.0, 28.0)),
-            Room::Narrow => (Point::new(38.0, 98.0), 0.56, Rect::new(1.0, 123.0, 87.5, 22.0)),
+            Room::Narrow => (Point::new(38.0, 98.0), 0.56, Rect::new(0.0, 123.0, 85.0, 22.0)),
         };
         let observers = match room {
             Room::Wide => [(870.0, 394.0), (1000.0, 394.0), (690.0, 394.0)],

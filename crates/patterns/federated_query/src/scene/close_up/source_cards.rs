@@ -2,7 +2,7 @@
 //! an enlarged source shows its data, and the sources beside it are plain outlines.
 
 use super::CloseUp;
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
+use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, text, things};
 use crate::queries::Question;
 use crate::relation::Tables;
 use crate::scene::shapes::{self, CylinderStyle, Line, plain};
@@ -104,7 +104,9 @@ fn machine(view: &CloseUp<'_, '_>, source: u8, number: u16) -> Item {
     };
     if !view.follows(source) {
         let frame = Rect::around(frame.center(), frame.width, frame.height.min(26.0));
-        let name = if number == 0 { &name } else { role };
+        let names = [name, ctx.lesson.short_source_name(source)];
+        let name = text::first_fitting(&names, text::MIN_SIZE, frame.width - 4.0);
+        let name = if number == 0 { name } else { role };
         let outline = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
         let name = plain(frame.center(), name, Anchor::Middle, Color::Soft);
         return Item::new(key, frame).shapes([outline, name]).node(node);

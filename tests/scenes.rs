@@ -1,5 +1,7 @@
 //! Checks the scenes and chapters of every pattern that has them.
 
+mod clutter;
+
 use testing::support;
 
 use patternscope::draw::{POSTER, Room, Scene, Subject, layout_problems};

@@ -3,6 +3,7 @@
 use ::lesson::*;
 
 pub mod checker;
+pub mod clutter;
 pub mod free_play;
 pub mod listing;
 pub mod rules;

@@ -1,0 +1,189 @@
+//! Finds faults in a story's pictures that `Scene::layout_problems` allows: covered marks, cramped
+//! text, clipped highlights, leftover marks, early effects and restarts without a sign.
+//!
+//! These rules are for the parts of a story. Other runs may be too crowded to follow them.
+
+use crate::draw::{Form, Geometry, Item, Progress, Rect, Scene, Shape, Subject, Text};
+use crate::run::Trace;
+use crate::run::trace::{Ending, StretchKind};
+use crate::sim::NodeId;
+use view::stage::NEW_RUN;
+use view::stage::obstacles::{cross_bounds, distance};
+
+/// Minimum distance between a text and the left and right sides of its border. Above and below,
+/// the text's bounds already include some space.
+const PADDING: f64 = 2.0;
+/// Minimum distance between a highlight and the edge of the scene.
+const HALO_MARGIN: f64 = 1.0;
+
+/// The place of a story part in its run.
+#[derive(Copy, Clone)]
+pub struct PartMoment<'t> {
+    /// The run.
+    pub trace: &'t Trace,
+    /// The event at which the part is shown.
+    pub event: u32,
+    /// The last earlier event at which a part is shown, or 0.
+    pub since: u32,
+    /// Whether the part before this one showed another run.
+    pub is_new_run: bool,
+}
+
+/// Returns a sentence for every fault in the scene of a story part.
+pub fn problems(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
+    [
+        covered_marks(scene),
+        cramped_texts(scene),
+        clipped_highlights(scene),
+        leftovers(scene, moment),
+        early_effects(scene, moment),
+        unmarked_restarts(scene, moment),
+    ]
+    .concat()
+}
+
+/// Finds a message, an arrowhead or a cross that lies on a box, a label or another of these.
+pub fn covered_marks(scene: &Scene) -> Vec<String> {
+    // Each mark has its owner's key, because a message may touch its own tip.
+    let mut marks: Vec<(String, String, Rect)> = Vec::new();
+    for capsule in scene.visible_capsules() {
+        let (key, name) = (capsule.item().key, format!("message “{}”", capsule.content.label));
+        // The arrowhead of a message that has arrived belongs at its receiver.
+        let is_node = |item: &&Item| matches!(item.subject, Some(Subject::Node(_)));
+        let end = Rect::around(capsule.track.at(1.0), 2.0, 2.0);
+        let has_landed = capsule.flight.progress == Progress::Arrived
+            && scene.items.iter().filter(is_node).any(|node| node.bounds.overlaps(end));
+        let tip = capsule.tip_bounds().filter(|_| !has_landed);
+        marks.extend(tip.map(|it| (key.clone(), format!("tip of {name}"), it)));
+        marks.push((key, name, capsule.body()));
+    }
+    let mut fixed: Vec<(String, String, Rect)> = Vec::new();
+    for item in &scene.items {
+        if !item.is_backdrop {
+            fixed.push((item.key.clone(), item.key.clone(), item.bounds));
+            continue;
+        }
+        let label = |it: &Text| (item.key.clone(), it.content.clone(), it.bounds());
+        fixed.extend(item.texts().into_iter().map(label));
+        let cross = |it: Rect| (item.key.clone(), format!("cross of {}", item.key), it.grown(-4.0));
+        marks.extend(shapes(item).into_iter().filter_map(cross_bounds).map(cross));
+    }
+    let mut problems = Vec::new();
+    for (index, (key, name, bounds)) in marks.iter().enumerate() {
+        let others = marks[index + 1..].iter().chain(&fixed);
+        let covered = others.filter(|other| other.0 != *key && other.2.overlaps(*bounds));
+        problems.extend(covered.map(|other| format!("{name} lies on {}", other.1)));
+    }
+    problems
+}
+
+/// Finds a text that touches the outline of a rectangle around it.
+pub fn cramped_texts(scene: &Scene) -> Vec<String> {
+    let mut problems = Vec::new();
+    for item in scene.layers() {
+        let border = |shape: &Shape| match shape.geometry {
+            Geometry::Rect(rect, _) if shape.stroke.is_some() => Some(rect),
+            _ => None,
+        };
+        let borders: Vec<Rect> = shapes(&item).into_iter().filter_map(border).collect();
+        for text in item.texts().into_iter().filter(|text| !text.content.is_empty()) {
+            let it = text.bounds();
+            let padded = it.part(-PADDING, 0.0, it.width + 2.0 * PADDING, it.height);
+            let center = Rect::around(it.center(), 2.0, 2.0);
+            if borders.iter().any(|border| border.contains(center) && !border.contains(padded)) {
+                problems.push(format!("“{}” touches its border in {}", text.content, item.key));
+            }
+        }
+    }
+    problems
+}
+
+/// Finds a highlight that reaches the edge of the scene or another highlight.
+pub fn clipped_highlights(scene: &Scene) -> Vec<String> {
+    let halos: Vec<&Item> = scene.items.iter().filter(|it| it.key.starts_with("focus-")).collect();
+    let mut problems = Vec::new();
+    for (index, halo) in halos.iter().enumerate() {
+        if !scene.room.area().contains(halo.bounds.grown(HALO_MARGIN)) {
+            problems.push(format!("{} is cut off at the edge", halo.key));
+        }
+        let merged = halos[index + 1..].iter().filter(|it| it.bounds.overlaps(halo.bounds));
+        problems.extend(merged.map(|other| format!("{} merges with {}", halo.key, other.key)));
+    }
+    problems
+}
+
+/// Finds the marks of things that were over by the previous part: a message, a cut or a restart.
+pub fn leftovers(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
+    let PartMoment { trace, event, since, .. } = moment;
+    let mut problems = Vec::new();
+    for capsule in scene.visible_capsules().filter(|it| it.flight.progress != Progress::Waiting) {
+        if let Ending::Arrived(end) | Ending::Lost(end, _) =
+            trace.letters[capsule.flight.id as usize].ending
+            && end <= since
+        {
+            problems.push(format!("message “{}” is left over", capsule.content.label));
+        }
+    }
+    let mut faults =
+        trace.stretches.iter().filter(|it| it.from <= event && it.to.is_none_or(|to| to > event));
+    let is_cut = faults.any(|it| matches!(it.kind, StretchKind::Cut(_)));
+    let has_restart = !restarts(moment).is_empty();
+    let is_stale = |key: &str| {
+        (key.starts_with("cut-") && !is_cut) || (key.starts_with("restarted-") && !has_restart)
+    };
+    let stale = scene.items.iter().filter(|item| is_stale(&item.key));
+    problems.extend(stale.map(|item| format!("{} is left over", item.key)));
+    problems
+}
+
+/// Finds a message that seems to be on its way although its receiver has handled it, or that is
+/// drawn as delivered too early.
+pub fn early_effects(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
+    let mut problems = Vec::new();
+    for capsule in scene.visible_capsules() {
+        let ending = &moment.trace.letters[capsule.flight.id as usize].ending;
+        let has_arrived = matches!(ending, Ending::Arrived(end) if *end <= moment.event);
+        let end = Rect::around(capsule.track.at(1.0), 0.0, 0.0);
+        let tip = capsule.tip_bounds().unwrap_or_else(|| capsule.body());
+        let fault = match capsule.flight.progress {
+            // These also stand for a message that its receiver has rejected or put off.
+            Progress::Lost | Progress::Waiting => continue,
+            Progress::Arrived if !has_arrived => "is drawn as delivered too early",
+            Progress::Arrived if capsule.form == Form::Dot || distance(tip, end) < 1.0 => continue,
+            _ if has_arrived => "has taken effect, but is drawn on its way",
+            _ => continue,
+        };
+        problems.push(format!("message “{}” {fault}", capsule.content.label));
+    }
+    problems
+}
+
+/// Finds a node or a story that has started again since the previous part, without a sign.
+pub fn unmarked_restarts(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
+    let has_word =
+        scene.items.iter().flat_map(Item::texts).any(|text| text.content.contains("restarted"));
+    let has_icon = |node: &NodeId| {
+        let key = format!("restarted-{}", node.0);
+        let inside = scene.node(*node).into_iter().flat_map(|item| &item.children);
+        scene.items.iter().chain(inside).any(|item| item.key == key)
+    };
+    let unmarked = restarts(moment).into_iter().filter(|node| !has_word && !has_icon(node));
+    let names = unmarked.map(|node| moment.trace.name(node));
+    let story = (moment.is_new_run && scene.item(NEW_RUN).is_none()).then_some("the story");
+    names.chain(story).map(|name| format!("{name} has restarted without a sign")).collect()
+}
+
+/// Returns the nodes whose latest crash has ended since the previous part.
+fn restarts(PartMoment { trace, event, since, .. }: PartMoment<'_>) -> Vec<NodeId> {
+    let restart = |node: &NodeId| {
+        let crashes = trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(*node));
+        let latest = crashes.filter(|it| it.from <= event).max_by_key(|it| it.from);
+        latest.and_then(|it| it.to).is_some_and(|to| since < to && to <= event)
+    };
+    (0..).map(NodeId).take(trace.cast.len()).filter(restart).collect()
+}
+
+/// Returns the shapes of `item` and of its descendants.
+fn shapes(item: &Item) -> Vec<&Shape> {
+    item.shapes.iter().chain(item.children.iter().flat_map(shapes)).collect()
+}

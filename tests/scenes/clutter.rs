@@ -1,0 +1,147 @@
+//! Applies `testing::clutter` to every story part, and shows that each of its checks finds a fault.
+
+use super::{open, stops, storyboards};
+use patternscope::draw::{
+    CapsuleContent, Flight, Item, Point, Progress, Rect, Room, Scene, Shape, Track,
+};
+use patternscope::link::Link;
+use patternscope::session::Session;
+use testing::clutter::{self, PartMoment};
+
+/// Messages that stay on purpose, so that the scene shows every attempt at one payment.
+const KEPT_MESSAGES: &[&str] =
+    &["message “Charge $40” is left over", "message “Paid” is left over"];
+
+/// Known faults in the narrow room, which has no space to avoid them.
+const KNOWN_IN_NARROW: &[(&str, &str)] = &[
+    ("failure-detector", "tip of message “Fail back” lies on gateway"),
+    ("failure-detector", "tip of message “Ack + “3 is suspect”” lies on decision"),
+    ("leader-follower", "“No answer” touches its border in phone-Ana"),
+    ("state-machine-replication", "“overheating” touches its border in machine"),
+    ("state-machine-replication", "focus-machine is cut off at the edge"),
+];
+
+fn is_accepted(pattern: &str, room: Room, problem: &str) -> bool {
+    (pattern == "idempotency" && KEPT_MESSAGES.contains(&problem))
+        || (room == Room::Narrow && KNOWN_IN_NARROW.contains(&(pattern, problem)))
+}
+
+#[test]
+fn no_story_part_is_cluttered() {
+    let mut problems = Vec::new();
+    for (lesson, storyboard) in storyboards() {
+        let pattern = lesson.about().name;
+        let all: Vec<_> = storyboard.chapters.iter().flat_map(|it| stops(pattern, it)).collect();
+        for (index, stop) in all.iter().enumerate() {
+            let is_seen = |earlier: &Session| earlier.link.same_experiment(&stop.link);
+            let is_new_run = index > 0 && !all[..index].iter().any(is_seen);
+            let since = stop.direction().losses_after.expect("a story part");
+            let moment = PartMoment { is_new_run, since, ..moment(stop) };
+            for room in Room::ALL {
+                let mut found = clutter::problems(&stop.scene(room).expect("a scene"), moment);
+                found.retain(|problem| !is_accepted(pattern, room, problem));
+                let place = format!("{pattern}, part {} ({room:?})", index + 1);
+                problems.extend(found.iter().map(|problem| format!("{place}: {problem}")));
+            }
+        }
+    }
+    assert!(problems.is_empty(), "\n{}", problems.join("\n"));
+}
+
+fn moment(session: &Session) -> PartMoment<'_> {
+    PartMoment { trace: &session.trace, event: session.cursor, since: 0, is_new_run: false }
+}
+
+/// Returns the session and the scene of a moment of the first chapter of two-phase commit.
+fn transfer(event: u32) -> (Session, Scene) {
+    let run = "protocol=none&latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C";
+    let session = open(Link::parse(&format!("two-phase-commit?{run}&at={event}")));
+    let scene = session.scene(Room::Wide).expect("a scene");
+    (session, scene)
+}
+
+fn track() -> Track {
+    Track::from(Point::new(100.0, 50.0)).line_to(Point::new(500.0, 50.0))
+}
+
+#[test]
+fn a_message_an_arrowhead_or_a_cross_on_a_box_is_found() {
+    let mut scene = Scene::new(Room::Wide);
+    let flight = Flight { id: 0, is_reply: false, progress: Progress::Moving(1.0) };
+    scene.send(flight, track(), CapsuleContent::new("PAY", "PAY"));
+    scene.add_cut("wire", &track());
+    assert_eq!(clutter::covered_marks(&scene), [""; 0]);
+    let message = &scene.capsules[0];
+    for (center, expected) in [
+        (message.body().center(), "message “PAY” lies on box"),
+        (message.tip_bounds().expect("a tip").center(), "tip of message “PAY” lies on box"),
+        (track().at(0.5), "cross of cut-wire lies on box"),
+    ] {
+        let mut faulty = scene.clone();
+        faulty.add(Item::new("box", Rect::around(center, 4.0, 4.0)));
+        assert_eq!(clutter::covered_marks(&faulty), [expected]);
+    }
+    scene.capsules[0].fraction = 0.5;
+    assert_eq!(clutter::covered_marks(&scene), ["message “PAY” lies on cross of cut-wire"]);
+}
+
+#[test]
+fn text_that_touches_its_border_is_found() {
+    let problems = |indent: f64| {
+        let (mut scene, frame) = (Scene::new(Room::Wide), Rect::new(50.0, 50.0, 100.0, 30.0));
+        let text = Shape::text(frame.at(indent, 20.0), "Total", 14.0);
+        scene.add(Item::new("card", frame).shapes([Shape::rect(frame, 4.0), text]));
+        clutter::cramped_texts(&scene).len()
+    };
+    assert_eq!((problems(1.0), problems(8.0)), (1, 0));
+}
+
+#[test]
+fn highlights_stay_inside_the_scene_and_apart_and_a_clipped_one_is_found() {
+    let mut scene = Scene::new(Room::Wide);
+    for (key, x) in [("a", 3.0), ("b", 107.0)] {
+        scene.add(Item::new(key, Rect::new(x, 3.0, 100.0, 100.0)));
+    }
+    scene.highlight("a");
+    scene.highlight("b");
+    assert_eq!(clutter::clipped_highlights(&scene), [""; 0]);
+    scene.items[0].bounds = scene.items[0].bounds.grown(4.0);
+    let expected = ["focus-b is cut off at the edge", "focus-b merges with focus-a"];
+    assert_eq!(clutter::clipped_highlights(&scene), expected);
+}
+
+#[test]
+fn a_message_or_a_cut_from_an_earlier_part_is_found() {
+    let ((_, mut scene), (later, _)) = (transfer(2), transfer(5));
+    scene.capsules.retain(|it| it.flight.progress == Progress::Arrived);
+    assert_eq!(clutter::leftovers(&scene, moment(&later)), [""; 0]);
+    scene.add_cut("wire", &track());
+    assert_eq!(clutter::leftovers(&scene, PartMoment { since: 2, ..moment(&later) }).len(), 2);
+}
+
+#[test]
+fn an_effect_whose_message_is_still_drawn_on_its_way_is_found() {
+    let (session, mut scene) = transfer(2);
+    assert_eq!(clutter::early_effects(&scene, moment(&session)), [""; 0]);
+    assert!(testing::scenes::texts(&scene).contains(&"arrived".to_string()));
+    assert_eq!(
+        clutter::early_effects(&scene, PartMoment { event: 1, ..moment(&session) }).len(),
+        1
+    );
+    for capsule in &mut scene.capsules {
+        capsule.flight.progress = Progress::Moving(0.5);
+    }
+    assert_eq!(clutter::early_effects(&scene, moment(&session)).len(), 1);
+}
+
+#[test]
+fn a_restart_without_a_sign_is_found() {
+    let (session, mut scene) = transfer(13);
+    assert_eq!(clutter::unmarked_restarts(&scene, moment(&session)), [""; 0]);
+    scene.items.retain(|item| !item.key.starts_with("restarted-"));
+    let problems =
+        clutter::unmarked_restarts(&scene, PartMoment { is_new_run: true, ..moment(&session) });
+    let expected =
+        ["Coordinator", "the story"].map(|it| format!("{it} has restarted without a sign"));
+    assert_eq!(problems, expected);
+}

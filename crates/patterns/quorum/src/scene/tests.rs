@@ -39,7 +39,7 @@ fn with_write_back_the_second_read_finds_the_allergy() {
     assert_eq!(texts(&real, "second-read-row")[..2], ["v2 missed"; 2]);
     assert_eq!(texts(&remedy, "write-row"), ["stored v2", "stored v2", "stored v2", "Write-back"]);
     assert!(texts(&remedy, "read-row").contains(&"replied v2"));
-    assert!(remedy.item("overlap-D").is_some());
+    assert!(remedy.item("overlap-C").is_some());
 }
 
 #[test]

@@ -45,11 +45,16 @@ fn the_checker_finds_the_shortest_run_without_each_rule() {
 
 #[test]
 fn every_line_is_listed_fits_and_runs() {
+    const CACHED: &str = "traffic=8&hot=50%&cache=on";
     for query in ["", "placement=mod", "off=keep-until-ack"] {
-        rules::assert_every_line_listed::<Sharding, Line>(query);
+        let cached = format!("{CACHED}&{query}");
+        rules::assert_every_line_listed::<Sharding, Line>(&cached);
+        let [all, plain] = [&*cached, query].map(|it| run::<Sharding>(it).algorithm);
+        let extra = all.lines().map(|line| line.id).filter(|id| plain.line(id).is_none());
+        assert_eq!(extra.collect::<Vec<_>>(), ["from-cache", "fill-cache"]);
     }
     let late_map = "skip=all&do=0.delay.K-D.1.90ms~1ms.join.K.D~2ms.leave.K.A~30ms.view.R.63";
-    rules::every_line_runs::<Sharding>("", &[late_map, recovery::STALE_MAP]);
+    rules::every_line_runs::<Sharding>(CACHED, &[late_map, recovery::STALE_MAP, CACHED]);
 }
 
 /// Returns the link of a small store with random joins, leaves and requests. All of them happen

@@ -13,7 +13,7 @@ const STEP: f64 = 3.0;
 const MESSAGES_MAX: usize = 16;
 
 // A cost is the distance that a message would move to avoid the fault.
-const COVERS_BOX: f64 = 1_000.0;
+const COVERS_BOX: f64 = f64::INFINITY;
 const COVERS_MARK: f64 = 150.0;
 const COVERS_LINE: f64 = 30.0;
 const PER_UNIT_OF_MISSING_GAP: f64 = 6.0;

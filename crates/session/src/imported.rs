@@ -37,6 +37,7 @@ impl Session {
             storyboard: None,
             part_lines: &[],
             chapter: None,
+            further: None,
             before: None,
             lacks_promise: false,
             cue: None,

@@ -72,7 +72,7 @@ impl Layout {
         };
         let observers = match room {
             Room::Wide => [(870.0, 394.0), (1000.0, 394.0), (690.0, 394.0)],
-            Room::Presenting => [(739.0, 310.0), (831.0, 310.0), (579.0, 310.0)],
+            Room::Presenting => [(739.0, 310.0), (831.0, 310.0), (579.0, 307.0)],
             Room::Narrow => [(322.0, 247.0), (322.0, 290.0), (322.0, 201.0)],
         };
         Some(Layout {
@@ -220,7 +220,7 @@ fn grid(raft: &Raft, room: Room) -> Grid {
             (Rect::new(552.0, 3.0, 308.0, 260.0), Rect::new(596.0, 43.0, 220.0, 172.0), 4)
         }
         Room::Narrow => {
-            (Rect::new(1.0, 186.0, 281.0, 133.0), Rect::new(35.0, 204.0, 208.0, 94.0), 4)
+            (Rect::new(1.0, 186.0, 281.0, 133.0), Rect::new(35.0, 204.0, 213.0, 94.0), 4)
         }
     };
     let rows = f64::from(raft.nodes);

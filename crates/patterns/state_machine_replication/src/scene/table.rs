@@ -7,11 +7,14 @@ use super::cue::OVERWRITTEN;
 use super::factory_state::OperatorUpdate;
 use super::footer_lines::{self, ReplicaCount, StatusLine};
 use super::row::{self, Window};
-use super::{BACKGROUND, SceneContext};
+use super::{BACKGROUND, SceneContext, timer_chart};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, things};
 
 pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
+    if let Some(chart) = timer_chart::item(ctx) {
+        return chart.children(footer(ctx, counts));
+    }
     let (frame, window) = (ctx.layout.grid.frame, Window::of(ctx));
     let title = match (ctx.is_replicated(), window.is_dense) {
         _ if ctx.layout.is_narrow() => "",
@@ -73,7 +76,8 @@ fn headings(ctx: &SceneContext<'_>, window: &Window) -> Vec<Item> {
         let text = Shape::text(Point::new(x, cells.y - 4.0), title.clone(), MIN_SIZE);
         Item::of_text(format!("heading-{title}"), text.anchor(Anchor::Middle).fill(Color::Soft))
     };
-    let state = heading("State".to_string(), (cells.right() + frame.right()) / 2.0);
+    let middle = (cells.right() + frame.right()) / 2.0;
+    let state = heading("State".to_string(), middle.min(frame.right() - 20.0));
     if !ctx.is_replicated() {
         return vec![state, heading("Inputs".to_string(), cells.x + 24.0)];
     }

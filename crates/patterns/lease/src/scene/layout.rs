@@ -141,7 +141,10 @@ impl Layout {
         let port = coordinator.at(coordinator.width / 2.0, coordinator.height);
         let top = node.at(node.width / 2.0, 0.0);
         if self.is_pair && self.coordinators.len() == 1 {
-            self.elbow(node, 0.3, port.offset(self.side(node.center()) * self.spread() * 1.4, 0.0))
+            // In the narrow room, start lower to leave space for an arrowhead below the callout.
+            let share = if self.room == Room::Narrow { 0.4 } else { 0.3 };
+            let port = port.offset(self.side(node.center()) * self.spread() * 1.4, 0.0);
+            self.elbow(node, share, port)
         } else if self.timeline.is_some_and(|inset| inset.y < top.y && node.x > inset.x - 40.0) {
             // This node is below the timeline inset. Route the track through the gap between the
             // inset and the nodes, so that the mark of a cut connection stays visible.

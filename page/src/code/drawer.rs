@@ -15,6 +15,15 @@ pub enum Drawer {
     Hint(usize),
 }
 
+/// Returns the entries that every challenge needs, and the others that `starter` uses.
+fn basics(starter: &'static str) -> impl Iterator<Item = &'static ApiEntry> {
+    let code = starter.lines().flat_map(|line| line.split("//").next());
+    let words = code.flat_map(|line| line.split(|it: char| !it.is_alphanumeric()));
+    let (always, others) = API.split_at(API_BASICS);
+    let is_used = move |entry: &&ApiEntry| words.clone().any(|word| word == entry.name);
+    always.iter().chain(others.iter().filter(is_used))
+}
+
 pub fn drawer(challenge: Challenge, state: &UseStateHandle<Drawer>) -> Html {
     let hints = &task_of(challenge).hints;
     let (title, (label, next), body) = match **state {
@@ -22,7 +31,7 @@ pub fn drawer(challenge: Challenge, state: &UseStateHandle<Drawer>) -> Html {
         Drawer::ApiBasics => (
             "API".to_string(),
             ("Show all", Drawer::WholeApi),
-            html! { <dl>{ for API[..API_BASICS].iter().map(brief) }</dl> },
+            html! { <dl>{ for basics(task_of(challenge).starter).map(brief) }</dl> },
         ),
         Drawer::WholeApi => (
             "API".to_string(),

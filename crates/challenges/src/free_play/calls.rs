@@ -91,7 +91,9 @@ impl Calls {
         let ending = if is_repeat || is_copy { " again" } else { "" };
         let title = format!("{}{ending}.", title(challenge, server, &call.trigger));
         let entry = journal.step(Style::Notice, &title);
-        let delay = late.map(|it| format!("The message was sent at {}.", clock(it.sent)));
+        let from_crashed = arrived.filter(|it| !moment.world.is_up(it.name.from));
+        let delay = late.or(from_crashed);
+        let delay = delay.map(|it| format!("The message was sent at {}.", clock(it.sent)));
         let tables = ["Disk", "Memory"].into_iter().zip(before.iter().zip(&after));
         let changes = tables.filter_map(|(name, (old, new))| sentence(name, changes("", old, new)));
         for text in delay.into_iter().chain(changes).chain(describe_sends(challenge, &sent)) {

@@ -39,8 +39,7 @@ pub(super) fn convergence(history: &History, request: &Request) -> Ruling {
         return Ok(());
     }
     let server = server_of(history, request);
-    let text =
-        format!("No fault had been in effect for {grace}, so {server} had to show all of them.");
+    let text = format!("Everything had worked for {grace}, so {server} had to show all of them.");
     let confirmed = tally(&format!("Confirmed at least {grace} earlier"), old);
     let violation = Violation::new(CONVERGES, &format!("{server} still lacks a like"), &text);
     Err(violation.showing([confirmed, got(history, request, "count")]))

@@ -30,8 +30,7 @@ pub(super) fn convergence(history: &History, load: &Request) -> Ruling {
         return Ok(());
     };
     let server = server_of(history, load);
-    let text =
-        format!("No fault had been in effect for {grace}, so {server} had to be up to date.");
+    let text = format!("Everything had worked for {grace}, so {server} had to be up to date.");
     let violation = Violation::new(CATCHES_UP, &format!("{server} is still stale"), &text);
     Err(violation.showing([exhibit(history, save), exhibit(history, load)]))
 }

@@ -34,7 +34,7 @@ pub(super) fn convergence(history: &History, shipped: &Request) -> Ruling {
     let Some(order) = orders[covered..].iter().find(|it| it.precedes_by(grace, shipped)) else {
         return Ok(());
     };
-    let text = format!("No fault had been in effect for {grace}, so the order had to be shipped.");
+    let text = format!("Everything had worked for {grace}, so the order had to be shipped.");
     let violation = Violation::new(SHIPS, "A confirmed order was not shipped", &text);
     Err(violation.showing([confirmed(history, order), got(history, shipped, "items")]))
 }

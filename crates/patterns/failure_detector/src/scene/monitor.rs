@@ -192,7 +192,7 @@ fn mark_items(
         return vec![Item::new(name, fleet.layout.monitor).shapes(shapes).backdrop()];
     }
     let line = line.map(|(grip, shapes)| Item::new(name, grip).shapes(shapes));
-    let texts = (1..).zip(texts).map(|(at, text)| Item::of_text(&format!("{name}-{at}"), text));
+    let texts = (1..).zip(texts).map(|(at, text)| Item::of_text(format!("{name}-{at}"), text));
     line.into_iter().chain(texts).map(Item::backdrop).collect()
 }
 

@@ -152,7 +152,7 @@ fn headline<'r>(session: &Session, risk: &'r Risk) -> &'r str {
     let mut verdicts = session.trace.verdicts.iter();
     let is_broken = verdicts.any(|verdict| {
         matches!(verdict.standing, PropertyStatus::Broken(..))
-            && risk.names.iter().any(|name| name == verdict.name)
+            && (verdict.promised.is_ok() || risk.names.iter().any(|name| name == verdict.name))
     });
     if is_broken || session.live.is_some() || session.withholds_outcome() {
         "These settings are not safe."

@@ -72,7 +72,9 @@ impl Play<Lease> for FreePlay {
     fn click(lease: &Lease, shot: &Shot<'_, Lease>, key: &str) -> Option<Click> {
         let fencing = |tooltip: &str, value| Click::Set(tooltip.to_string(), "fencing", value);
         let buy = |number: u16| {
-            let nearest = NodeId((number - 1) * (lease.nodes - 1));
+            let own = NodeId((number - 1) * (lease.nodes - 1));
+            let running = lease.clients().filter(|id| shot.world.is_up(*id));
+            let nearest = running.min_by_key(|id| id.0.abs_diff(own.0)).unwrap_or(own);
             let action = format!("read.T{number}.{}", shot.trace.cast[nearest.index()].code);
             Click::Act(format!("Buy shares at {}", node(nearest)), action)
         };

@@ -96,7 +96,12 @@ impl Requests {
         journal: &mut Journal,
     ) {
         let op = match *note {
-            Note::Asked { op, .. } => {
+            Note::Asked { op, at } => {
+                if moment.world.slot(at).status == Status::Down {
+                    let (at, patience) = (node(at), duration(moment.protocol.reply_timeout()));
+                    let text = format!("{at} is down. The trader will give up after {patience}.");
+                    journal.tell(journal.action(), &text);
+                }
                 journal.pend(journal.action(), "Waiting");
                 return self.begin(op, Progress::Reading, moment, journal);
             }

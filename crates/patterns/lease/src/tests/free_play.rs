@@ -23,6 +23,15 @@ fn chaos_breaks_no_guarantee() {
 }
 
 #[test]
+fn a_trader_avoids_a_crashed_node_unless_sent_there() {
+    let mut game = Game::open(lesson(), "");
+    game.act("crash.A").wait(0.5).click("trader-1").wait(5.0);
+    assert!(game.link.to_string().contains("read.T1.B"), "{}", game.link);
+    game.act("read.T1.A").wait(0.5);
+    assert!(game.feed().concat().contains("Node A is down. The trader will give up"));
+}
+
+#[test]
 fn fencing_rejects_the_late_write_of_the_script() {
     let mut game = Game::open(lesson(), "");
     game.play(SCRIPT).set("fencing", "on");

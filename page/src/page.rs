@@ -194,7 +194,9 @@ pub fn Page(props: &Props) -> Html {
                     None if *is_editing => html! {
                         <Lazy view={LazyView::Editor(panel.clone(), close_editor)} />
                     },
-                    None => html! { <Column panel={panel.clone()} is_covered={has_panel || is_in_other_tab} /> },
+                    None => html! {
+                        <Column panel={panel.clone()} is_covered={has_panel || is_in_other_tab} />
+                    },
                 } }
                 if has_listing {
                     <div class="side base" hidden={!shows_story && *active_tab != "code"}>

@@ -29,7 +29,9 @@ pub fn settings_card(panel: &Panel, is_covered: bool) -> Html {
 pub fn change_card(panel: &Panel) -> Html {
     let session = &panel.session;
     html! {
-        if session.has_changed_setting() && !session.embedded() { { lazy(LazyView::Change, panel) } }
+        if session.has_changed_setting() && !session.embedded() {
+            { lazy(LazyView::Change, panel) }
+        }
     }
 }
 

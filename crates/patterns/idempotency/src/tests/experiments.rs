@@ -61,11 +61,15 @@ fn experiments_name_the_right_times() {
 }
 
 #[test]
-fn every_button_of_a_part_opens_an_experiment() {
+fn every_button_of_a_part_opens_its_further_run_or_an_experiment() {
     let parts =
         Idempotency::storyboard().expect("chapters").chapters.iter().flat_map(|it| it.parts);
-    for (label, query) in parts.flat_map(|part| part.runs) {
-        assert!(Idempotency::presets().iter().any(|preset| preset.link == *query), "{label}");
+    for part in parts {
+        for (index, (label, query)) in part.runs.iter().enumerate() {
+            let is_further_run = index == 0 && part.further_run("idempotency").is_some();
+            let is_experiment = Idempotency::presets().iter().any(|preset| preset.link == *query);
+            assert!(is_further_run || is_experiment, "{label}");
+        }
     }
 }
 

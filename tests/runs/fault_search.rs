@@ -63,10 +63,11 @@ fn a_read_is_outdated_exactly_when_the_quorums_need_not_overlap() {
 
 #[test]
 fn default_settings_break_no_promise() {
-    for lesson in catalog().iter() {
-        let link = Link::of(lesson.about().name);
-        assert_eq!(search(&link, effort::by_level(40, 400, 20_000)), None);
-    }
+    let runs = effort::by_level(40, 400, 20_000);
+    let catalog = catalog();
+    let links = catalog.iter().map(|lesson| Link::of(lesson.about().name));
+    let found: Vec<_> = links.filter_map(|link| search(&link, runs)).collect();
+    assert_eq!(found, []);
 }
 
 #[test]

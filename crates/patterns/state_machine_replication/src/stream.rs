@@ -34,7 +34,7 @@ impl Raft {
                 Message::Report { number } => {
                     if stream.reports.get(&from).is_none_or(|last| *last < number) {
                         stream.reports.insert(from, number);
-                        self.add(stream, Item::Unreadable(from), io);
+                        self.add(stream, [Item::Unreadable(from)], io);
                     }
                     io.send(from, Message::Reported { number });
                 }
@@ -72,28 +72,35 @@ impl Raft {
         transitions: &[Transition],
         io: &mut Context<'_, Self>,
     ) {
+        let mut items = Vec::new();
         for (number, transition) in (first..).zip(transitions) {
             if number == stream.transitions + 1 {
                 stream.transitions = number;
-                self.add(stream, Item::Transition(*transition), io);
+                items.push(Item::Transition(*transition));
             }
         }
+        self.add(stream, items, io);
     }
 
-    fn add(&self, stream: &mut Stream, item: Item, io: &mut Context<'_, Self>) {
-        stream.items.push(item);
-        let number = stream.items.len() as u32;
-        io.note(Note::Published { number, item });
-        // Send the event only to subscribers that have acknowledged all earlier ones. A subscriber
+    /// Publishes all `items` before it sends any. A crash between two sends keeps the stored items,
+    /// but drops the notes that follow.
+    fn add(
+        &self,
+        stream: &mut Stream,
+        items: impl IntoIterator<Item = Item>,
+        io: &mut Context<'_, Self>,
+    ) {
+        let first = stream.items.len() as u32 + 1;
+        for (number, item) in (first..).zip(items) {
+            stream.items.push(item);
+            io.note(Note::Published { number, item });
+        }
+        // Send an event only to subscribers that have acknowledged all earlier ones. A subscriber
         // that is behind gets it after it acknowledges the previous event.
-        let ready: Vec<NodeId> = stream
-            .subscribers
-            .iter()
-            .filter(|(_, next)| **next == number)
-            .map(|(who, _)| *who)
-            .collect();
-        for who in ready {
-            self.deliver(stream, who, io);
+        for number in first..=stream.items.len() as u32 {
+            for (who, _) in stream.subscribers.iter().filter(|(_, next)| **next == number) {
+                self.deliver(stream, *who, io);
+            }
         }
     }
 

@@ -1,9 +1,10 @@
-//! Tests that the operators' subscription survives a crash and a late message. The digests are
-//! those of release 0.3.0, in which it did not.
+//! Tests that subscriptions and published events survive a crash and a late message. The digests
+//! are those of runs in which they did not.
 
 use super::run;
 use crate::run::Trace;
 use crate::run::digest::{DigestMatch, compare};
+use crate::run::trace::PropertyStatus;
 
 fn resubscribed(faults: &str) -> Trace {
     let commands = "400ms.unsubscribe.OP~500ms.subscribe.OP~1s.alert.S1";
@@ -40,4 +41,16 @@ fn a_late_unsubscribe_does_not_cancel_a_newer_subscription() {
     assert_eq!(sent_and_consumed(&trace), (4, 1));
     let old = "f151-P_eTls1rol-k2_ptvrM-V7-zwQfh3JG3G71ym_M-H9VtujDLoq_dJ9DNNJgYNaqmyXmd";
     assert_eq!(compare(old, &trace), DigestMatch::Earlier(151));
+}
+
+#[test]
+fn events_stay_published_if_the_stream_crashes_while_sending_the_first() {
+    let commands = "384ms.alert.S1~384ms.reading.S2.energy.85";
+    let trace = run(&format!("skip=all&do={commands}~449.519ms.crash.ES.1~523ms.restart.ES"));
+    assert_eq!(sent_and_consumed(&trace).1, 2);
+    for verdict in &trace.verdicts {
+        assert!(!matches!(verdict.standing, PropertyStatus::Broken(..)), "{}", verdict.name);
+    }
+    let old = "f205-K_p46tNLj38ye9HqdAts8cbiZzxpOHgj3ev2nSQERU5GKYaHdc3vplRvvfggJPEZAOmz";
+    assert_eq!(compare(old, &trace), DigestMatch::Yes);
 }

@@ -35,8 +35,11 @@ pub fn provide(toolbox: &mut Toolbox, product: &Product) -> Result<PathBuf> {
     let cache = root.join(CACHE);
     let file = cache.join(product.name);
     fs::create_dir_all(&cache).map_err(io_error(&cache))?;
-    // Several test programs can ask at the same time.
-    let lock = File::create(file.with_extension("lock")).map_err(io_error(&cache))?;
+    // Several test programs can ask at the same time. Truncating the lock file would count as an
+    // edit, and `trunk serve` would rebuild endlessly if cargo's target folder is elsewhere.
+    let lock =
+        File::options().create(true).append(true).read(true).open(file.with_extension("lock"));
+    let lock = lock.map_err(io_error(&cache))?;
     lock.lock().map_err(io_error(&cache))?;
     if !is_up_to_date(&file, &root, product.sources) {
         let work = file.with_extension("");

@@ -11,7 +11,7 @@ use crate::tools::{Tool, Toolbox, report};
 use crate::{cargo_install, chunks};
 
 /// Estimated CPU seconds for the first compilation of the page that `serve` shows.
-const FIRST_BUILD_SECONDS: u32 = 300;
+const FIRST_BUILD_SECONDS: u32 = 800;
 
 /// Folders in which an edit does not trigger a rebuild of the page.
 const UNWATCHED: [&str; 5] = ["benches", "crates/effort", "crates/testing", "tests", "xtask"];

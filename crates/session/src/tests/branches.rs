@@ -54,6 +54,30 @@ fn the_feed_of_a_reopened_branch_credits_the_learner_with_one_action() {
 }
 
 #[test]
+fn the_feed_lists_each_line_of_the_script_that_a_live_run_plays() {
+    let (catalog, mut listed) = (catalog(), 0);
+    for lesson in catalog.iter() {
+        let story = open(lesson.about().name);
+        let live = Session::open(&catalog, story.live_until(story.trace.last())).expect("a run");
+        let feed = live.feed(usize::MAX);
+        let told = feed.iter().filter(|item| item.title.starts_with("The story "));
+        let played = live.trace.acts.iter().filter_map(|act| act.event);
+        let mut played: Vec<Time> = played.map(|event| live.trace.record(event).time).collect();
+        played.sort();
+        assert_eq!(told.rev().map(|item| item.time).collect::<Vec<_>>(), played, "{}", live.link);
+        listed += played.len();
+    }
+    assert!(listed > 30, "{listed}");
+}
+
+#[test]
+fn a_line_of_the_script_has_its_outcome_in_the_feed() {
+    let feed = open("quorum?live=on&at=2s").feed(usize::MAX);
+    let write = feed.iter().rfind(|item| item.title.starts_with("The story recorded an allergy"));
+    assert!(write.is_some_and(|item| !item.outcomes.is_empty()), "{feed:#?}");
+}
+
+#[test]
 fn repairing_everything_resets_clocks_and_disks() {
     let link = "two-phase-commit?live=on&skip=all&at=3ms&do=1ms.clock.N1.5ms,120%~2ms.disk.N2.1s";
     let is_changed = |Session { trace, cursor, .. }: &Session| {

@@ -97,7 +97,10 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
     async fn record(&mut self, mut step: Step<L>) {
         self.now = step.time;
         let posted = step.act.and_then(|number| number.checked_sub(FIRST_POSTED));
-        let (listed, entry) = posted.map_or((step.act, None), |at| self.posted[at as usize]);
+        let (listed, entry) = match posted {
+            Some(index) => self.posted[index as usize],
+            None => (step.act, step.act.and_then(|_| self.add_script_entry(&step))),
+        };
         step.act = listed;
         self.journal.begin_step(step.index, step.time, entry);
         if matches!(step.event, Some(Event::Command { .. })) {
@@ -115,6 +118,25 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         let (event, outcome) = (step.index, step.applied.outcome);
         self.recorder.record_step(step, &mut self.simulation).await;
         self.complete_feed(event, outcome, entry);
+    }
+
+    /// Adds the feed's entry for a `step` that carries out a line of the story's script.
+    fn add_script_entry(&mut self, step: &Step<L>) -> Option<EntryId> {
+        let intervention = match (step.fate, &step.event) {
+            (Some((message, fate)), _) => Intervention::Fate(message, fate),
+            (_, Some(Event::Command { node, command })) => {
+                Intervention::Command(*node, command.clone())
+            }
+            (_, Some(Event::Fault(fault))) => Intervention::Fault(fault.clone()),
+            _ => return None,
+        };
+        let (style, general) = live::title::<L, P>(&intervention, &self.recorder.builder.cast);
+        // A pattern titles a fault by the node's role before it, and the step has already happened.
+        let specific = matches!(intervention, Intervention::Command(..))
+            .then(|| P::title(self.recorder.lesson, self.simulation.world(), &intervention));
+        let title = format!("The story {}.", specific.flatten().unwrap_or(general));
+        self.journal.begin_step(step.index, step.time, None);
+        Some(self.journal.add(step.time, style, &title))
     }
 
     /// Adds what the pattern's observer left unsaid about an action or a broken guarantee.

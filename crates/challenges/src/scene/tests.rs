@@ -85,7 +85,7 @@ fn a_late_answer_that_conflicts_is_shown_and_marked_with_the_other_one() {
     let mut game = Game::with_starter(Challenge::ChargeOnce);
     let scene = scene(game.act("delay.A-c1.1.300ms").press("pay").wait(320), Room::Wide);
     let bubble = texts(scene.item("speech-0").expect("a bubble"));
-    assert_eq!(bubble, ["I got receipt 2.", "I got receipt 1."]);
+    assert_eq!(bubble, ["I got receipt\u{a0}2.", "I got receipt\u{a0}1."]);
     let failure = crate::failure(&game.trace).expect("a failure");
     let (event, step) = crate::blamed_step(&game.trace, &failure).expect("a step");
     assert_eq!(game.trace.record(event).time, Time(212_000), "the second charge");
@@ -99,7 +99,7 @@ fn a_bubble_keeps_the_conflicting_answer_while_the_wrong_one_is_sent() {
     game.act("take.c1.A").wait(30).act("take.c1.A").wait(30);
     game.act("crash.A").wait(1).act("restart.A").wait(1);
     let scene = scene(game.act("take.c1.A").wait(10), Room::Wide);
-    assert!(scene.summary.contains("I got number 1."), "{}", scene.summary);
+    assert!(scene.summary.contains("I got number\u{a0}1."), "{}", scene.summary);
 }
 
 #[test]

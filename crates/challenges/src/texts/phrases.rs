@@ -31,8 +31,10 @@ pub(crate) struct Phrases {
 /// Returns the templates for requests of the type `kind`.
 pub(crate) fn phrases(kind: &str) -> Phrases {
     let (action, waiting, done) = match kind {
-        "take" => ("take a number", "Ordering", "I got number {number}."),
-        "pay" => ("pay ${amount} with key {key}", "Paying ${amount}", "I got receipt {receipt}."),
+        "take" => ("take a number", "Ordering", "I got number\u{a0}{number}."),
+        "pay" => {
+            ("pay ${amount} with key {key}", "Paying ${amount}", "I got receipt\u{a0}{receipt}.")
+        }
         "total" => ("ask for the total", "Checking", "The total is ${total}."),
         "order" => ("order {item}", "Ordering {item}", "I ordered {item}."),
         "shipped" => ("list the parcels", "Checking", "Shipped: {items}"),

@@ -243,11 +243,14 @@ fn a_click_on_a_parcel_rewinds_to_its_shipment() {
 
 #[test]
 fn the_monitor_shows_a_chosen_service_and_its_thresholds_can_be_dragged() {
-    let page = Page::open("#/failure-detector?live=on&workload=empty&at=12s");
-    page.click("[data-key=client-3]");
-    page.wait_text("[data-key=inset]", "Service 3");
-    page.drag(".acts[data-key=failover] > .halo", ".acts[data-key=alert] > .halo");
-    page.wait_until("a threshold near 3", "/phi=[23]/.test(location.hash)");
-    page.wait_text("[data-key=inset]", "Service 3");
-    page.assert_no_console_errors();
+    for (width, height) in [(1440, 790), (390, 750)] {
+        let page =
+            Page::open_sized("#/failure-detector?live=on&workload=empty&at=12s", width, height);
+        page.click("[data-key=client-3]");
+        page.wait_text("[data-key=inset]", "Service 3");
+        page.drag(".acts[data-key=failover] > .halo", ".acts[data-key=alert] > .halo");
+        page.wait_until("a threshold near 3", "/phi=[23]/.test(location.hash)");
+        page.wait_text("[data-key=inset]", "Service 3");
+        page.assert_no_console_errors();
+    }
 }

@@ -28,6 +28,9 @@ const TIMEOUT_FRACTION: f64 = 0.8;
 const PERIOD_LENGTH: (f64, f64) = (56.0, 34.0);
 /// The thickness of a gauge, which is also the length of an empty one.
 const GAUGE_THICKNESS: f64 = 12.0;
+/// The length of an upright gauge, and its distance from the monitor's top.
+const COLUMN_LENGTH: f64 = 78.0;
+const COLUMN_TOP: f64 = 8.0;
 
 /// A threshold on the gauges.
 struct ThresholdMark {
@@ -171,12 +174,16 @@ fn gauge_extent(layout: &Layout) -> (f64, f64) {
     (x, layout.monitor.right() - 58.0 - x)
 }
 
-/// Returns the value of φ whose mark lies at the point `at`. The narrow layout has only labels.
+/// Returns the value of φ whose mark lies at the point `at`.
 pub(crate) fn phi_at(detector: &FailureDetector, room: Room, at: Point) -> Option<f64> {
-    let layout = Layout::new(detector.services, room, Framing::Overview);
-    let layout = layout.filter(|it| !it.is_narrow())?;
-    let (x, width) = gauge_extent(&layout);
-    Some((at.x - x - GAUGE_THICKNESS) / (width - GAUGE_THICKNESS) * PHI_MAX)
+    let layout = Layout::new(detector.services, room, Framing::Overview)?;
+    let (along, length) = if layout.is_narrow() {
+        (layout.monitor.y + COLUMN_TOP + COLUMN_LENGTH - at.y, COLUMN_LENGTH)
+    } else {
+        let (x, width) = gauge_extent(&layout);
+        (at.x - x, width)
+    };
+    Some((along - GAUGE_THICKNESS) / (length - GAUGE_THICKNESS) * PHI_MAX)
 }
 
 /// Returns the items of a threshold. In free play they can be clicked, so each of its `texts` and
@@ -278,34 +285,30 @@ fn silence(
 }
 
 fn column_monitor(fleet: &Fleet<'_>) -> Item {
-    const LENGTH: f64 = 78.0;
     let frame = fleet.layout.monitor;
     let outage = things::outage(monitor_status(fleet.shot));
     let (ink, dash) = outage.map_or((Color::Ink, Dash::Solid), |it| (it.1, Dash::Dashed));
     let side = |y: f64| frame.at(frame.width - 37.0, y);
-    let along = |share: f64| GAUGE_THICKNESS + share * (LENGTH - GAUGE_THICKNESS);
+    let along = |share: f64| GAUGE_THICKNESS + share * (COLUMN_LENGTH - GAUGE_THICKNESS);
     let mut item = Item::new("monitor", frame)
         .shape(Shape::rect(frame, 12.0).tinted(ink).dash(dash))
         .shape(label(side(13.0), "Monitor", ink))
         .children(outage.map(|(word, ..)| Item::of_text(word, label(side(28.0), word, ink))));
     let marks = marks(fleet);
-    for (mark, y) in marks.iter().zip([46.0, 80.0]) {
-        let lines =
-            [label(side(y), mark.name, mark.color), label(side(y + 14.0), &mark.value, mark.color)];
-        item = item.children(mark_items(fleet, mark.name, None, lines.into()));
-    }
     for row in &fleet.rows {
         let Some(view) = &row.view else { continue };
         let x = fleet.layout.service(row.id).center().x;
         let bounds = Rect::new(x - 33.0, frame.y, 66.0, frame.height);
-        let (now, track) = (bounds.at(21.0, 14.0), bounds.part(39.0, 8.0, GAUGE_THICKNESS, LENGTH));
+        let (now, track) =
+            (bounds.at(21.0, 14.0), bounds.part(39.0, COLUMN_TOP, GAUGE_THICKNESS, COLUMN_LENGTH));
         let filled = along(gauge_fraction(fleet.detector, view.suspicion));
         let tick = |mark: &ThresholdMark| {
-            let at = track.at(-4.0, LENGTH - along(mark.share));
+            let at = track.at(-4.0, COLUMN_LENGTH - along(mark.share));
             Shape::path(at, "M0 0h20").stroke(mark.color, 2.0)
         };
         let silence = view.alarm().map(|color| {
-            let length = (periods(fleet, view.silence) * PERIOD_LENGTH.1 - 3.0).clamp(4.0, LENGTH);
+            let length =
+                (periods(fleet, view.silence) * PERIOD_LENGTH.1 - 3.0).clamp(4.0, COLUMN_LENGTH);
             let frame = Rect::new(now.x - 8.0, track.y, 16.0, length);
             Item::new("silence", frame).shape(Shape::rect(frame, 4.0).tinted(color))
         });
@@ -315,11 +318,29 @@ fn column_monitor(fleet: &Fleet<'_>) -> Item {
             .children(silence)
             .children(hearts(fleet, view, now, Point::new(0.0, PERIOD_LENGTH.1), 2.05))
             .child(
-                gauge(track, track.part(0.0, LENGTH - filled, GAUGE_THICKNESS, filled), view)
-                    .shapes(marks.iter().map(tick)),
+                gauge(
+                    track,
+                    track.part(0.0, COLUMN_LENGTH - filled, GAUGE_THICKNESS, filled),
+                    view,
+                )
+                .shapes(marks.iter().map(tick)),
             )
             .child(reading_at(fleet, view, bounds.at(33.0, 97.0), Anchor::Middle));
         item = item.child(column.backdrop());
+    }
+    // In free play, the last gauge has a handle for each threshold.
+    let last = fleet.rows.last().filter(|_| fleet.shot.has_cue(crate::live::CUE));
+    for (mark, y) in marks.iter().zip([46.0, 80.0]) {
+        let lines =
+            [label(side(y), mark.name, mark.color), label(side(y + 14.0), &mark.value, mark.color)];
+        let handle = last.map(|row| {
+            let x = fleet.layout.service(row.id).center().x + 22.0;
+            let tip = Point::new(x, frame.y + COLUMN_TOP + COLUMN_LENGTH - along(mark.share));
+            let tick = Shape::path(tip, "M0 0h-20").stroke(mark.color, 2.0);
+            let pointer = Shape::path(tip, "M-1 0l9-6v12z").solid(mark.color);
+            (Rect::new(x - 20.0, tip.y - 9.0, 30.0, 18.0), [tick, pointer])
+        });
+        item = item.children(mark_items(fleet, mark.name, handle, lines.into()));
     }
     item
 }

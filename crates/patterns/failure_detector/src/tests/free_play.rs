@@ -81,14 +81,14 @@ fn a_row_of_the_monitor_puts_its_service_into_the_inset() {
 #[test]
 fn a_dragged_threshold_takes_the_value_under_the_pointer() {
     let game = Game::open(lesson(), "");
-    for room in [Room::Wide, Room::Presenting] {
+    for room in Room::ALL {
         let scene = game.scene(room).expect("a scene");
         let parts = &scene.item("monitor").expect("a monitor").children;
         let mark = |key: &str| parts.iter().find(|it| it.key == key).expect(key).bounds.center();
         let value = |setting, to| game.trace.live_slide(setting, room, to)?.parse::<f64>().ok();
         assert_eq!(value("phi", mark("alert")), Some(3.0));
-        assert_eq!(value("phi", mark("failover").offset(900.0, 0.0)), Some(16.0));
-        assert_eq!(value("alert", mark("failover").offset(900.0, 0.0)), Some(8.0));
-        assert_eq!(value("alert", mark("alert").offset(-900.0, 0.0)), Some(0.5));
+        assert_eq!(value("phi", mark("failover").offset(900.0, -900.0)), Some(16.0));
+        assert_eq!(value("alert", mark("failover").offset(900.0, -900.0)), Some(8.0));
+        assert_eq!(value("alert", mark("alert").offset(-900.0, 900.0)), Some(0.5));
     }
 }

@@ -112,7 +112,7 @@ use crate::lesson::{
     MessageRole, Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study,
     Sweep, Theory, Tone, Values,
 };
-use crate::sim::{Delay, Network, NodeId, Span, World};
+use crate::sim::{Delay, Event, Network, NodeId, Span, World};
 use algorithm::Line;
 use experiments::PRESETS;
 use message::{Command, Message, Note, Timer};
@@ -205,6 +205,13 @@ impl Lesson for Lease {
     /// Only clients and coordinators measure lease durations on their own clocks.
     fn keeps_time(&self, node: NodeId) -> bool {
         self.is_leased() && node < self.store()
+    }
+
+    /// Earlier releases let a late grant replace a lease that had a higher token.
+    fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
+        let Some(Event::Deliver { to, message, .. }) = &moment.step.event else { return false };
+        let Message::Grant { token, .. } = message else { return false };
+        moment.world.node(*to).client().is_some_and(|client| client.has_newer_than(*token))
     }
 
     fn algorithm(&self) -> Algorithm {

@@ -127,6 +127,11 @@ impl Lease {
             }
             return;
         }
+        // A restarted coordinator has forgotten the request numbers, so it may have given an
+        // earlier request the higher token.
+        if client.has_newer_than(token) {
+            return;
+        }
         let tenure = if renews == Some(token) { Tenure::Renewed } else { Tenure::New };
         self.hold(client, Holding { token, window }, (sent, tenure), io);
     }

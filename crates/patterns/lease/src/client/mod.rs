@@ -140,6 +140,12 @@ impl Client {
         self.writing.values().any(|write| write.token == token)
     }
 
+    /// Whether the node holds a lease with a higher token than `token`, or has asked to renew one.
+    pub(super) fn has_newer_than(&self, token: u32) -> bool {
+        let renewals = self.asking.values().filter_map(|pending| pending.renews);
+        renewals.chain(self.holding.map(|held| held.token)).any(|known| known > token)
+    }
+
     /// Whether the node holds the lease with `token`.
     pub(super) fn holds_with(&self, token: u32) -> bool {
         self.holding.is_some_and(|held| held.token == token)

@@ -5,6 +5,7 @@
 use super::{observe, observe_experiment};
 use crate::message::{Note, Tenure};
 use crate::roles::{A, B};
+use crate::run::digest::{DigestMatch, compare};
 use crate::sim::Span;
 use testing::{assert_no_violations, metric};
 
@@ -112,4 +113,25 @@ fn a_holder_does_not_trust_its_copy_while_a_write_of_its_own_may_still_arrive() 
     assert_eq!(first!(observed, "S", Note::Accepted { price: 95, token: 33, .. }), 4_520_000);
     first!(observed, "T1", Note::Traded { at: A, price: 95, .. });
     assert_no_violations(&observed);
+}
+
+#[test]
+fn a_late_grant_does_not_replace_a_higher_token() {
+    // The coordinator restarts between two requests that arrive in the wrong order.
+    let reordered = "0.crash.B~0.delay.A-L.1.1s~600ms.crash.L~610ms.restart.L";
+    let lost: String = (3..=8).map(|number| format!("~700ms.drop.A-L.{number}")).collect();
+    // The grant of token 33 arrives while Node A uses token 34, and after that lease has expired.
+    for (delay, old_digest, events) in [
+        ("1s", "f44-98dLq_wT2mRxzjAdkhJAbe0oB-rKi9hWAIZlkhllX0-HMuTJ", 44),
+        ("3s", "f47-aJ6Cq_w5D8fWRN0x_Ut476zdpCKLws8n519R77Ow7LP0XdHd-qC", 47),
+    ] {
+        let faults = format!("{reordered}~0.delay.L-A.1.{delay}{lost}");
+        let observed =
+            observe(&format!("coordinator=durable&latency=constant&skip=all&do={faults}"));
+        assert!(first!(observed, "L", Note::Granted { token: 33, .. }) < 600_000);
+        assert_eq!(first!(observed, "A", Note::Holds { token: 34, .. }), 1_030_000);
+        assert_eq!(times!(observed, "A", Note::Holds { token: 33, .. }), [0_u64; 0]);
+        assert_no_violations(&observed);
+        assert_eq!(compare(old_digest, &observed), DigestMatch::Earlier(events));
+    }
 }

@@ -232,17 +232,19 @@ impl Quorum {
         let item = self.new_version(clinic, base, &op.value, io);
         let (version, value) = (item.version, item.value.clone());
         io.line(Line::SendWrite);
-        self.update(id, op, Copy::of(item), io);
+        op.asked = self.choose_replicas(self.w, io);
         let (to, needs) = (op.asked.len() as u16, self.acks_needed());
+        // Before the sends, because a crash between them drops the notes that follow.
         io.note(Note::Writing { op: id, version, value, to, needs });
+        self.update(id, op, Copy::of(item), io);
         if needs == 0 {
             self.confirm(id, op, io.me(), io);
         }
     }
 
+    /// Sends `copy` to the replicas in `op.asked`.
     fn update(&self, id: OpId, op: &mut Op, copy: Copy, io: &mut Context<'_, Self>) {
         op.phase = Phase::Update;
-        op.asked = self.choose_replicas(self.w, io);
         for to in &op.asked {
             let near = op.near == Some(*to);
             io.send(*to, Message::Write { op: id, copy: copy.clone(), near });
@@ -305,6 +307,7 @@ impl Quorum {
         } else if io.line(Line::WriteBack) {
             op.counted = 0;
             io.note(Note::WritingBack { op: id, copy: copy.clone(), needs: self.w });
+            op.asked = self.choose_replicas(self.w, io);
             self.update(id, op, copy, io);
         } else {
             op.phase = Phase::Over;

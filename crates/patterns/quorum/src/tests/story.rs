@@ -434,11 +434,13 @@ fn the_contact_setting_selects_the_recipients() {
 }
 
 /// `crash.A.0` crashes A in the middle of its next step, before it sends anything. That step starts
-/// the write, so neither a note nor a story part may mention the write.
+/// the write, so neither a note nor a story part may say that the write was sent.
 #[test]
 fn a_write_prevented_by_a_crash_is_not_narrated() {
-    let query = "skip=all&do=1ms.crash.A.0~5ms.write.A.latex";
-    let all = testing::notes::<Quorum>(query);
-    assert!(!all.iter().any(|(_, _, note)| matches!(note, Note::Writing { .. })), "{all:?}");
-    assert_eq!(part_text(&run(query), "write"), None);
+    let trace = run("skip=all&do=1ms.crash.A.0~5ms.write.A.latex");
+    let part = part_text(&trace, "write").expect("a part");
+    assert!(part.ends_with("before it sends anything."), "{part}");
+    for text in [&part, &trace.record(2).notes[0].text] {
+        assert!(text.contains("is about to send “latex”") && !text.contains("It sends"), "{text}");
+    }
 }

@@ -3,7 +3,8 @@
 use super::run;
 use crate::Quorum;
 use crate::algorithm::RULES;
-use crate::guarantees::{ANSWERED, CONVERGED, FRESH};
+use crate::guarantees::{ANSWERED, CONVERGED, FRESH, LINEARIZABLE};
+use crate::run::digest::{DigestMatch, compare};
 use testing::{assert_holds, assert_not_judged, excuse, rules};
 
 const THREE: &str = "n=3&r=2&w=2&latency=constant&skip=all";
@@ -38,4 +39,11 @@ fn the_excuse_names_the_clock_that_reordered_the_writes() {
 #[test]
 fn a_harmless_clock_excuses_no_broken_rule() {
     rules::no_rule_is_excused_by::<Quorum>(&RULES, "0.clock.A.1us,100%");
+}
+
+#[test]
+fn a_write_counts_if_its_clinic_crashes_while_sending_it() {
+    let trace = run("write_back=on&skip=all&do=2ms.write.B.latex~4ms.crash.B.3~18ms.read.E");
+    assert_holds(&trace, LINEARIZABLE);
+    assert_eq!(compare("f35-5W9do45QWhTqmkG5sOs1BId_Lnh4dygtgeTl0l5", &trace), DigestMatch::Yes);
 }

@@ -71,14 +71,15 @@ mod tests {
         }
     }
 
-    /// Crashes the node at every crash point of sampled events, and checks that it sends exactly as
-    /// many messages as the crash point's description says.
+    /// Crashes the node at every crash point of every event, and checks that it sends exactly as
+    /// many messages as the crash point's description says. The quick level samples the events.
     #[test]
     fn a_crash_happens_at_its_crash_point() {
         let catalog = catalog();
         for lesson in catalog.iter() {
             let session = open(lesson.about().name);
-            for event in effort::sample(40, 0..=session.trace.last()) {
+            let all = session.trace.records.len() as u64;
+            for event in effort::sample(effort::by_level(40, all, all), 0..=session.trace.last()) {
                 let record = session.trace.record(event);
                 let points = session.crash_points(event);
                 assert_eq!(points.is_empty(), !record.kind.is_a_step(), "event {event}");

@@ -103,7 +103,7 @@ fn long_run(lesson: &dyn AnyLesson, commands: usize) -> Trace {
 #[test]
 fn the_stage_at_every_event() {
     for (link, trace) in runs() {
-        for cursor in effort::sample(20, 0..=trace.last()) {
+        for cursor in effort::sample(effort::by_level(20, 60, 60), 0..=trace.last()) {
             for (width, height, compact) in
                 [(760.0, 380.0, false), (360.0, 300.0, true), (300.0, 520.0, false)]
             {
@@ -133,7 +133,7 @@ fn the_stage_at_every_event() {
 #[test]
 fn the_diagram_at_every_event() {
     for (link, trace) in runs() {
-        for cursor in effort::sample(10, 0..=trace.last()) {
+        for cursor in effort::sample(effort::by_level(10, 30, 30), 0..=trace.last()) {
             for (axis, from, to, lane_height, selected) in [
                 (Axis::Time, 0.0, 1.0, 42.0, None),
                 (Axis::Steps, 0.0, 1.0, 26.0, Some(Target::Event(cursor / 2))),
@@ -251,7 +251,7 @@ fn extreme_sizes_give_finite_coordinates() {
 #[test]
 fn the_stage_shows_stopped_nodes_and_messages_in_flight() {
     for (link, trace) in runs() {
-        for cursor in effort::sample(30, 0..=trace.last()) {
+        for cursor in effort::sample(effort::by_level(30, 40, 40), 0..=trace.last()) {
             let scene = topology(&trace, cursor, &TopologyOptions::default());
             let statuses = trace.stage().statuses(cursor);
             let mut messages = 0;
@@ -317,7 +317,7 @@ fn an_arrow_in_flight_is_solid_up_to_the_playhead_and_faint_after() {
 #[test]
 fn nothing_after_the_last_revealed_event_is_drawn() {
     for (link, trace) in runs() {
-        for revealed in effort::sample(10, 0..trace.last()) {
+        for revealed in effort::sample(effort::by_level(10, 20, 20), 0..trace.last()) {
             for (cursor, axis) in [(revealed, Axis::Time), (revealed / 2, Axis::Steps)] {
                 let until = Some(revealed);
                 let options = SpacetimeOptions { until, axis, ..SpacetimeOptions::default() };

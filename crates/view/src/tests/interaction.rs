@@ -38,7 +38,7 @@ fn a_drawing_with_everything_at_once_is_sound() {
             .iter()
             .next()
             .map(|lesson| Rc::new(lesson.run(&crate::link::Link::parse(other))));
-        for cursor in effort::sample(6, 0..=trace.last()) {
+        for cursor in effort::sample(effort::by_level(6, 12, 12), 0..=trace.last()) {
             let skewed = Cut::at(trace, cursor).with(NodeId(0), trace.last() - cursor);
             for (axis, from, to, lane_height) in [
                 (Axis::Time, 0.0, 1.0, 42.0),
@@ -201,7 +201,10 @@ fn hovering_highlights_linked_items() {
         let linked = |scene: &Scene, class: &str, target| {
             group_of(scene, class, target).is_some_and(|group| has(&group, "linked"))
         };
-        for (id, message) in effort::sample(10, (0..).zip(&trace.letters)) {
+        let all = trace.letters.len() as u64;
+        for (id, message) in
+            effort::sample(effort::by_level(10, all, all), (0..).zip(&trace.letters))
+        {
             let Ending::Arrived(end) = message.ending else { continue };
             let scene = drawn(Some(Target::Letter(id)));
             for event in [message.sent_by, end] {

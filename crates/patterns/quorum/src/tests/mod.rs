@@ -86,7 +86,7 @@ fn claim_2_a_write_times_out_but_may_still_take_effect() {
 
 #[test]
 fn claim_3_no_stale_read_when_quorums_overlap() {
-    for seed in 0..effort::cases(150) {
+    for seed in 0..effort::by_level(15, 300, 7_500) {
         for quorum in ["r=3&w=3", "r=1&w=5", "r=5&w=1", "r=2&w=4&write_back=on"] {
             let query = format!(
                 "workload=busy&clients=4&latency=exponential&timeout=2s&loss=3%&{quorum}&\

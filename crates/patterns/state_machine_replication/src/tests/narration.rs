@@ -297,7 +297,7 @@ fn the_story_uses_every_raft_term() {
 }
 
 /// Checks the sentences of every experiment. An experiment that sets neither `mistake` nor
-/// `replication` is also combined with a sample of the `settings`.
+/// `replication` is also combined with the `settings`, or at the quick level with a sample.
 #[test]
 fn every_sentence_of_an_experiment_is_true() {
     let (mut combined, mut failures) = (Vec::new(), Vec::new());
@@ -307,7 +307,8 @@ fn every_sentence_of_an_experiment_is_true() {
             combined.extend(settings().iter().map(|setting| format!("{setting}&{}", preset.link)));
         }
     }
-    for query in effort::sample(300, combined) {
+    let all = combined.len() as u64;
+    for query in effort::sample(effort::by_level(300, all, all), combined) {
         check_sentences(&query, &mut failures);
     }
     assert!(failures.is_empty(), "{}:\n{}", failures.len(), one_of_each_kind(&failures));

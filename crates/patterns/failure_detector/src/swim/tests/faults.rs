@@ -60,7 +60,7 @@ fn random_faults(seed: u64, loss: &[&str]) -> (String, u64) {
 #[test]
 fn guarantees_hold_under_random_faults() {
     let (mut checked, mut deaths) = (0, 0);
-    for number in 0..effort::cases(600) {
+    for number in 0..effort::by_level(60, 1_200, 30_000) {
         let (query, _) = random_faults(number, &["0", "0", "5", "30"]);
         let trace = run::<L>(&query);
         for verdict in trace.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
@@ -72,13 +72,14 @@ fn guarantees_hold_under_random_faults() {
         checked += u32::from(crashed && *property_status(&trace, LEARN) == PropertyStatus::Held);
         deaths += u32::from(count(&trace, "declares-dead") > 0);
     }
-    assert!(checked > effort::minimum(150) && deaths > effort::minimum(250), "{checked} {deaths}");
+    assert!(checked > effort::by_level(8, 300, 300), "{checked}");
+    assert!(deaths > effort::by_level(13, 500, 500), "{deaths}");
 }
 
 /// Once all faults are repaired and no messages are lost, all members list each other as alive.
 #[test]
 fn the_group_recovers_after_faults_are_repaired() {
-    for number in 0..effort::cases(100) {
+    for number in 0..effort::by_level(10, 300, 5_000) {
         let (mut query, members) = random_faults(number, &["0"]);
         for who in 1..=members {
             query.push_str(&format!(

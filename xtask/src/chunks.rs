@@ -29,7 +29,8 @@ pub const ENGINE: &str = "_bg.wasm";
 
 /// Arguments for wasm-opt. Inlining into a function's only caller is off, because it doubles the
 /// running time and saves nothing after compression. Sorting by name puts similar functions
-/// together, where they compress better.
+/// together, where they compress 6 KB better. `-Oz` is no smaller than `-O`, and assuming that
+/// nothing traps would save only 5 KB.
 pub const WASM_OPT: [&str; 4] =
     ["-O", "--one-caller-inline-max-function-size=0", "--reorder-functions-by-name", "--output"];
 

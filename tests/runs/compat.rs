@@ -1,11 +1,14 @@
 //! Tests backward compatibility: public items of the first release (e1bfe16) are available under
-//! their original paths. It covers the items that were missing in commit 158ba08.
+//! their original paths. It covers the items that were missing in commit 158ba08, and a struct
+//! literal of 0.3.0.
 #![allow(deprecated)]
 
 use patternscope::lesson::Lesson;
 use patternscope::link::Link;
+use patternscope::patterns::catalog;
 use patternscope::patterns::lease::protocol::Lease;
 use patternscope::patterns::lease::state::{Node, Registry, Shop};
+use patternscope::patterns::state_machine_replication::{Raft, state as raft};
 use patternscope::sim::{NodeId, World};
 
 /// These modules never exported an item, so all that a program can do is import them.
@@ -39,4 +42,30 @@ fn shops_and_registries_are_the_clients_and_coordinators() {
             assert_eq!(registry.is_some(), registries.contains(&id), "{link}: node {id}");
         }
     }
+}
+
+#[test]
+fn the_operators_of_raft_can_be_written_as_a_literal() {
+    let (values, _) = Raft::params().resolve(&[]);
+    let world = World::new(&Raft::new(&values));
+    let is_desk = |node: &&raft::Node| matches!(node, raft::Node::Desk(_));
+    let node = world.nodes().map(|(_, node)| node).find(is_desk).expect("the operators");
+    let client = node.client().expect("a client").clone();
+    let subscriber = node.subscriber().expect("a subscriber").clone();
+    assert_eq!(raft::Node::Desk(raft::Desk { client, subscriber }), *node);
+}
+
+/// The flag for an unacknowledged subscription shares the queue of the operators' requests.
+#[test]
+fn a_pending_subscription_adds_no_request_to_those_of_the_operators() {
+    let requests = |subscription: &str| {
+        let commands = format!("{subscription}401ms.reset.OP~402ms.reset.OP");
+        let link =
+            format!("state-machine-replication?nodes=3&latency=constant&skip=all&do={commands}");
+        let trace = catalog().run(&Link::parse(&link)).expect("a pattern of the catalog");
+        assert_eq!(trace.complaints, [], "{link}");
+        let own = trace.records.iter().filter(|record| record.node == trace.node("OP"));
+        own.flat_map(|record| &record.notes).filter(|note| note.fact == "sends-reset").count()
+    };
+    assert_eq!([requests(""), requests("400ms.unsubscribe.OP~")], [2, 2]);
 }

@@ -27,7 +27,6 @@ fingerprints! {
     struct Client { sequence, open, queue, leader, told }
     struct Stream { items, transitions, reports, subscribers }
     struct Subscriber { wants, next, last }
-    struct Operators { client, subscriber }
     struct Log { base, entries }
     struct Snapshot { last, machine }
     struct Disk { term, vote, log, snapshot, health, lost, reports }
@@ -81,6 +80,15 @@ fingerprints! {
     enum ProgressState { Probe(sent), Stream, Snapshot(index) }
     struct Learner { node, round, until, began, matched, since }
     enum ProbeSent { Yes, No }
+}
+
+// Digests do not cover `Operators::awaits_noted`, so its marker is left out of the queue.
+impl Fingerprint for Operators {
+    fn feed(&self, hasher: &mut FastHasher) {
+        let client = Client { queue: self.client.queued().to_vec(), ..self.client };
+        client.feed(hasher);
+        self.subscriber.feed(hasher);
+    }
 }
 
 // Fields of type `HashIfSet` were added after links with digests had been shared. They are hashed

@@ -69,7 +69,9 @@ impl Protocol for Raft {
             Some(Node::Server(server)) => Node::Server(Box::new(self.reboot(server))),
             Some(Node::Sensor(client)) => Node::Sensor(client.reboot()),
             Some(Node::Desk(operators)) => {
-                Node::Desk(Operators { client: operators.client.reboot(), ..operators.clone() })
+                let mut operators = operators.clone();
+                operators.update_client(|client| *client = client.reboot());
+                Node::Desk(operators)
             }
             Some(node @ (Node::Stream(_) | Node::Database(_))) => node.clone(),
             None => self.first_boot(me),
@@ -165,7 +167,7 @@ impl Raft {
                 ..Stream::default()
             }),
             _ if me == self.database() => Node::Database(subscriber),
-            _ => Node::Desk(Operators { client, subscriber, awaits_noted: false }),
+            _ => Node::Desk(Operators { client, subscriber }),
         }
     }
 }

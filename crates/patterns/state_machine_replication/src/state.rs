@@ -3,7 +3,7 @@
 
 use super::lease::Lease;
 use super::log::{Log, Position};
-use super::machine::{Action, Machine, Request, View};
+use super::machine::{Action, Machine, Quantity, Request, View};
 use super::message::{Item, Message, Snapshot};
 use super::rules::Answer;
 use super::voters::{Changes, HashIfSet};
@@ -217,7 +217,8 @@ pub struct Client {
     pub sequence: u32,
     /// The pending request.
     pub open: Option<PendingRequest>,
-    /// Operations waiting to be sent.
+    /// Operations waiting to be sent. While the operators' subscription is unacknowledged, their
+    /// queue ends with a marker: a temperature reading of `i32::MIN`, which is never sent.
     pub queue: Vec<Action>,
     /// The node that the client believes is the leader.
     pub leader: NodeId,
@@ -252,8 +253,49 @@ pub struct Operators {
     pub client: Client,
     /// Their state as a subscriber.
     pub subscriber: Subscriber,
+}
+
+/// The last item of the operators' queue while [`Operators::awaits_noted`] holds. It is not an
+/// operation: no command has this value, and it is never sent.
+///
+/// `Operators` and all its members are released types with only public fields, so none of them can
+/// gain a field for this flag.
+const AWAITS_NOTED: Action = Action::Reading(Quantity::Temperature, i32::MIN);
+
+impl Client {
+    /// Returns the operations waiting to be sent.
+    pub(super) fn queued(&self) -> &[Action] {
+        self.queue.strip_suffix(&[AWAITS_NOTED]).unwrap_or(&self.queue)
+    }
+}
+
+impl Operators {
     /// Whether the event stream has yet to acknowledge their subscription or its end. Durable.
-    pub(super) awaits_noted: bool,
+    pub(super) fn awaits_noted(&self) -> bool {
+        self.client.queue.last() == Some(&AWAITS_NOTED)
+    }
+
+    pub(super) fn await_noted(&mut self) {
+        if !self.awaits_noted() {
+            self.client.queue.push(AWAITS_NOTED);
+        }
+    }
+
+    pub(super) fn stop_awaiting_noted(&mut self) {
+        if self.awaits_noted() {
+            self.client.queue.pop();
+        }
+    }
+
+    /// Calls `update` with the client, whose queue then holds only operations.
+    pub(super) fn update_client(&mut self, update: impl FnOnce(&mut Client)) {
+        let awaits_noted = self.awaits_noted();
+        self.stop_awaiting_noted();
+        update(&mut self.client);
+        if awaits_noted {
+            self.await_noted();
+        }
+    }
 }
 
 /// The event stream, a node that notifies subscribers when the factory machine's status changes or

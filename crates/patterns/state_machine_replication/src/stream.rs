@@ -152,12 +152,12 @@ impl Raft {
             }
             Input::Timer(Timer::Subscribe) => self.send_subscription(operators, io),
             // A crash cancels the retry timer.
-            Input::Boot if operators.awaits_noted => self.send_subscription(operators, io),
+            Input::Boot if operators.awaits_noted() => self.send_subscription(operators, io),
             Input::Message { message: Message::Noted { wants }, .. } => {
                 if wants == operators.subscriber.wants {
-                    operators.awaits_noted = false;
+                    operators.stop_awaiting_noted();
                     io.disarm(Timer::Subscribe);
-                } else if wants == Subscription::Nothing && !operators.awaits_noted {
+                } else if wants == Subscription::Nothing && !operators.awaits_noted() {
                     // A late `Unsubscribe` may have canceled the newer subscription.
                     self.send_subscription(operators, io);
                 }
@@ -165,13 +165,13 @@ impl Raft {
             Input::Message { message: Message::Event { .. }, .. } => {
                 self.step_subscriber(&mut operators.subscriber, input, io);
             }
-            input => self.step_client(&mut operators.client, input, io),
+            input => operators.update_client(|client| self.step_client(client, input, io)),
         }
     }
 
     /// Sends `Subscribe` or `Unsubscribe` to the event stream, and retries until acknowledged.
     fn send_subscription(&self, operators: &mut Operators, io: &mut Context<'_, Self>) {
-        operators.awaits_noted = true;
+        operators.await_noted();
         let subscriber = &operators.subscriber;
         let message = match subscriber.wants {
             Subscription::Events => Message::Subscribe { next: subscriber.next },

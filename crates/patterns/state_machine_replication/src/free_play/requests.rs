@@ -37,7 +37,7 @@ impl Requests {
             && let Some(client) = world.node(at).client().filter(|_| world.is_up(at))
         {
             // A client numbers its requests in the order of its queue.
-            let op = OpId { at, number: client.sequence + client.queue.len() as u32 };
+            let op = OpId { at, number: client.sequence + client.queued().len() as u32 };
             self.open.push(OpenRequest { op, entry: journal.action(), since, tries: 1 });
             journal.pend(journal.action(), "No answer");
         }

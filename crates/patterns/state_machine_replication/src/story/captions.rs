@@ -59,7 +59,7 @@ fn alert_answered(now: &Now<'_>) -> Option<String> {
 fn forgotten<'n>(now: &Now<'n>, who: NodeId) -> Option<Forgotten<'n>> {
     let node = now.world.node(who);
     if let Some(client) = node.client() {
-        let (open, queued) = (client.open?.sequence, client.queue.len());
+        let (open, queued) = (client.open?.sequence, client.queued().len());
         return Some(Forgotten::Requests { open, queued });
     }
     let queue = &node.server()?.lead()?.changes.0.queue;

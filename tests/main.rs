@@ -15,7 +15,8 @@ mod scenes;
 mod tidy;
 mod worksheet;
 
-use std::fs;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::{fs, panic, thread};
 
 /// Joins the files called `name` in the `tests` folders of all patterns, with blank lines between.
 fn pattern_data(name: &str) -> String {
@@ -25,4 +26,23 @@ fn pattern_data(name: &str) -> String {
         fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
     };
     patternscope::patterns::catalog().iter().map(read).collect::<Vec<_>>().join("\n")
+}
+
+/// Ordered parallel map, for work that other tests wait for or that would run last on one core.
+fn parallel_map<T: Sync, R: Send>(items: &[T], map: impl Fn(&T) -> R + Sync) -> Vec<R> {
+    let next = AtomicUsize::new(0);
+    let work = || {
+        let indexes = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
+        indexes.map_while(|index| Some((index, map(items.get(index)?)))).collect::<Vec<_>>()
+    };
+    let threads = thread::available_parallelism().map_or(1, usize::from).min(items.len());
+    let mut results = Vec::new();
+    thread::scope(|scope| {
+        let workers: Vec<_> = (0..threads).map(|_| scope.spawn(work)).collect();
+        for worker in workers {
+            results.extend(worker.join().unwrap_or_else(|payload| panic::resume_unwind(payload)));
+        }
+    });
+    results.sort_by_key(|(index, _)| *index);
+    results.into_iter().map(|(_, result)| result).collect()
 }

@@ -186,17 +186,21 @@ fn every_moment_of_every_experiment_is_laid_out() {
 
 #[test]
 fn every_moment_of_random_runs_is_laid_out() {
-    let mut problems = Problems::default();
-    for (lesson, _) in storyboards() {
-        for number in 0..effort::cases(100) {
+    let patterns: Vec<_> = storyboards().iter().map(|(lesson, _)| lesson.about().name).collect();
+    // At full effort, a run has as many scenes checked as it may have events.
+    let per_room = u64::from(EVENTS).div_ceil(Room::ALL.len() as u64);
+    crate::parallel_map(&patterns, |pattern| {
+        let lesson = catalog().get(pattern).expect("a known pattern");
+        let mut problems = Problems::default();
+        for number in 0..effort::by_level(10, 200, 5_000) {
             let mut rng = support::seeded_rng(40, number);
             let base = support::random_link(lesson, Rules::MaybeOff, &mut rng);
             let trace = lesson.run_within(&base, EVENTS);
             let link = support::with_random_interventions(lesson, &base, &trace, 8, &mut rng);
-            problems.check_run(lesson, &link, 20);
+            problems.check_run(lesson, &link, effort::by_level(20, per_room, per_room));
         }
-    }
-    problems.assert_none();
+        problems.assert_none();
+    });
 }
 
 #[test]

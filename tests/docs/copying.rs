@@ -8,7 +8,7 @@ mod rule;
 
 use crate::docs::assert_no_problems;
 use crate::docs::reference::table;
-use class::Variant;
+use class::{Grader, Variant};
 use patternscope::exercise::assignment::is_practice_only;
 use patternscope::exercise::declared;
 use patternscope::guide::home::entries;
@@ -59,15 +59,21 @@ impl Measurement {
 }
 
 static MEASUREMENTS: LazyLock<Vec<Measurement>> = LazyLock::new(|| {
-    let (catalog, mut all) = (catalog(), Vec::new());
+    let mut all = Vec::new();
     for entry in entries().iter() {
-        let listed = catalog.listed().iter().find(|it| it.about.name == entry.pattern);
-        let listed = listed.expect("a pattern of the catalog");
-        let exercises = declared(entry.pattern, listed.exercises);
-        all.extend(exercises.into_iter().map(|exercise| measure(&catalog, listed, exercise.id)));
+        let exercises = declared(entry.pattern, catalog_entry(&catalog(), entry.pattern).exercises);
+        all.extend(exercises.into_iter().map(|exercise| (entry.pattern, exercise.id)));
     }
-    all
+    crate::parallel_map(&all, |(pattern, name)| {
+        let catalog = catalog();
+        measure(&catalog, catalog_entry(&catalog, pattern), name.clone())
+    })
 });
+
+fn catalog_entry<'c>(catalog: &'c Catalog, pattern: &str) -> &'c CatalogEntry {
+    let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
+    listed.expect("a pattern of the catalog")
+}
 
 /// Whether the rates are measured as the manual states them, and not only estimated.
 pub fn is_exact() -> bool {
@@ -88,7 +94,8 @@ fn measure(catalog: &Catalog, listed: &CatalogEntry, name: String) -> Measuremen
     } else {
         (SAMPLE, effort::sample(10 * SAMPLE as u64, links))
     };
-    let mut class: Vec<Variant> = links.iter().map(|link| Variant::new(catalog, link)).collect();
+    let mut grader = Grader::new(catalog, listed.about.name, &name);
+    let class: Vec<Variant> = links.iter().map(|link| Variant::new(catalog, link)).collect();
     let students = class.len();
     let mut random = Random::stream(1, Tag::Test, [0; 3]);
     let solutions: Vec<Link> = class.iter().map(Variant::solution).collect();
@@ -96,14 +103,15 @@ fn measure(catalog: &Catalog, listed: &CatalogEntry, name: String) -> Measuremen
     for _ in 0..pairs {
         // Both students may have the same variant, as in a real class.
         let [author, copier] = [(); 2].map(|()| below(&mut random, students as u64) as usize);
-        copies += usize::from(class[copier].grade(catalog, &solutions[author]).solved);
+        copies += usize::from(grader.grade(catalog, &class[copier], &solutions[author]).solved);
     }
     let mut solved_by = |line: &str| {
-        let solves = |variant: &mut Variant| {
+        let solves = |variant: &Variant| {
             let query = rule::apply(line, &variant.exercise().task);
-            variant.grade(catalog, &Link::parse(&format!("{}?{query}", listed.about.name))).solved
+            let work = Link::parse(&format!("{}?{query}", listed.about.name));
+            grader.grade(catalog, variant, &work).solved
         };
-        class.iter_mut().map(solves).filter(|it| *it).count()
+        class.iter().map(solves).filter(|it| *it).count()
     };
     let (rules, fixed): (Vec<&str>, Vec<&str>) =
         shortcuts(listed.about.name, &name).into_iter().partition(|line| line.contains('{'));

@@ -1,7 +1,7 @@
 //! Tests assignments: student IDs, the variants that the IDs select, and the notation that declares
 //! variants.
 
-use crate::exercises::class::{Variant, variants};
+use crate::exercises::class::{Grader, Variant, variants};
 use patternscope::exercise::assignment::{
     ID_LENGTH_MAX, assignment_id, base_name, is_assignment, normalize_id, student_of,
     variant_count, variant_id, variant_index,
@@ -20,6 +20,7 @@ fn is_solved(session: &Session) -> bool {
     session.attempt().expect("an exercise").is_solved()
 }
 
+/// The quick level takes three variants of each exercise.
 #[test]
 fn every_variant_is_solved_by_its_solution_and_not_by_doing_nothing() {
     let (catalog, mut exercises) = (catalog(), 0);
@@ -27,12 +28,14 @@ fn every_variant_is_solved_by_its_solution_and_not_by_doing_nothing() {
         for exercise in declared(listed.about.name, listed.exercises) {
             let links = variants(listed, &exercise.id);
             assert!(links.len() >= 24, "{} has {} variants", exercise.id, links.len());
-            for link in effort::sample(30, &links) {
-                let mut variant = Variant::new(&catalog, link);
-                let untouched = variant.grade(&catalog, link);
+            let mut grader = Grader::new(&catalog, listed.about.name, &exercise.id);
+            let all = links.len() as u64;
+            for link in effort::sample(effort::by_level(30, all, all), &links) {
+                let variant = Variant::new(&catalog, link);
+                let untouched = grader.grade(&catalog, &variant, link);
                 assert_eq!((untouched.solved, untouched.interventions), (false, Some(0)), "{link}");
                 let solution = variant.solution();
-                let row = variant.grade(&catalog, &solution);
+                let row = grader.grade(&catalog, &variant, &solution);
                 assert!(row.solved, "{solution}: {}", row.reason);
             }
             // The page judges a full trace, using a different code path from the grader.

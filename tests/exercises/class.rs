@@ -2,7 +2,7 @@
 
 use patternscope::exercise::Exercise;
 use patternscope::exercise::assignment::{
-    reference_solution, variant_count, variant_id, variant_index,
+    assignment_id, reference_solution, variant_count, variant_id, variant_index,
 };
 use patternscope::exercise::hand_in::{ExerciseGrader, Row};
 use patternscope::lesson::{Catalog, CatalogEntry};
@@ -23,32 +23,42 @@ pub fn variants(listed: &CatalogEntry, name: &str) -> Vec<Link> {
     links.into_iter().map(|link| link.expect("every variant is some student's")).collect()
 }
 
-/// The grader of one variant.
+/// One student's variant.
 pub struct Variant {
     link: Link,
-    grader: ExerciseGrader,
+    exercise: Exercise,
 }
 
 impl Variant {
     pub fn new(catalog: &Catalog, link: &Link) -> Variant {
-        let grader =
-            ExerciseGrader::new(catalog, link).unwrap_or_else(|why| panic!("{link}: {why}"));
-        Variant { link: link.clone(), grader }
+        let exercise = catalog.exercise(link).unwrap_or_else(|| panic!("{link} is no exercise"));
+        assert!(exercise.wrong.is_empty(), "{link}: {:?}", exercise.wrong);
+        Variant { link: link.clone(), exercise }
     }
 
     pub fn exercise(&self) -> &Exercise {
-        self.grader.exercise()
+        &self.exercise
     }
 
     /// Returns the reference solution.
     pub fn solution(&self) -> Link {
-        reference_solution(self.exercise()).expect("an `assign solution` line")
+        reference_solution(&self.exercise).expect("an `assign solution` line")
+    }
+}
+
+/// The grader of an assignment. All variants share it, because creating one starts 25 runs.
+pub struct Grader(ExerciseGrader);
+
+impl Grader {
+    pub fn new(catalog: &Catalog, pattern: &str, name: &str) -> Grader {
+        let link = Link { exercise: Some(assignment_id(name)), ..Link::of(pattern) };
+        Grader(ExerciseGrader::new(catalog, &link).unwrap_or_else(|why| panic!("{link}: {why}")))
     }
 
-    /// Grades the settings and interventions of `work` as this student's hand-in.
-    pub fn grade(&mut self, catalog: &Catalog, work: &Link) -> Row {
+    /// Grades the settings and interventions of `work` as the hand-in for `variant`.
+    pub fn grade(&mut self, catalog: &Catalog, variant: &Variant, work: &Link) -> Row {
         let hand_in =
-            Link { params: work.params.clone(), acts: work.acts.clone(), ..self.link.clone() };
-        self.grader.mark(catalog, 1, &format!("#{}", hand_in.address())).expect("a hand-in")
+            Link { params: work.params.clone(), acts: work.acts.clone(), ..variant.link.clone() };
+        self.0.mark(catalog, 1, &format!("#{}", hand_in.address())).expect("a hand-in")
     }
 }

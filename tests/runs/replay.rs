@@ -13,6 +13,8 @@ use patternscope::sim::random::{Random, Tag, below};
 use patternscope::sim::search::hash;
 use patternscope::sim::simulation::{Priority, Simulation};
 
+/// Event limit of most random runs at full effort. Faults are drawn from this part of a run.
+const EVENTS: u32 = 1_500;
 /// Interval between the random runs that get a higher event limit.
 const LONG_RUN_EVERY: u64 = 12;
 
@@ -20,9 +22,9 @@ const LONG_RUN_EVERY: u64 = 12;
 /// comparison hashes the whole state, which costs a thousand times as much for 200 nodes as for 5.
 fn event_limit(number: u64) -> u32 {
     if number.is_multiple_of(LONG_RUN_EVERY) {
-        effort::by_level(1_000, 4_000, EVENTS_MAX)
+        effort::by_level(1_000, EVENTS_MAX, EVENTS_MAX)
     } else {
-        effort::by_level(300, 1_000, 1_500)
+        effort::by_level(300, EVENTS, EVENTS)
     }
 }
 
@@ -57,7 +59,7 @@ fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
     })?;
     // Also jump forward and backward, which tests seeking from cached states. Only a
     // sample of the events is tried, because each jump replays from a key frame.
-    for at in effort::sample(100, 0..live_hashes.len()) {
+    for at in effort::sample(effort::by_level(100, 400, 400), 0..live_hashes.len()) {
         let target = at * 5 % live_hashes.len();
         for at in [target, at / 2, target.saturating_sub(1)] {
             if trace.stage().digest(at as u32) != live_hashes[at] {
@@ -137,7 +139,7 @@ fn random_link(lesson: &dyn AnyLesson, number: u64) -> Link {
     let values = params.draw(&mut rng);
     let name = lesson.about().name;
     let mut link = Link { params: params.differing(&values), ..Link::of(name) };
-    let trace = lesson.run_within(&link, event_limit(number));
+    let trace = lesson.run_within(&link, event_limit(number).min(EVENTS));
     for number in 0..below(&mut rng, 20) {
         let mut pick = |count: usize| below(&mut rng, count as u64) as usize;
         let time = trace.records[pick(trace.records.len())].time.0 + 1;
@@ -180,10 +182,10 @@ fn replay_matches_every_step_of_every_experiment() {
 
 #[test]
 fn replay_matches_every_step_of_random_runs() {
-    for (lesson, replays) in PATTERNS {
+    crate::parallel_map(PATTERNS, |(lesson, replays)| {
         let lesson = lesson();
-        for number in 0..effort::cases(30) {
+        for number in 0..effort::by_level(3, 60, 1_500) {
             replays(&random_link(lesson, number), event_limit(number)).unwrap();
         }
-    }
+    });
 }

@@ -69,7 +69,7 @@ fn reasons(challenge: Challenge) -> [Reason; 4] {
 
 fn reference_passes(challenge: Challenge) {
     install_engine();
-    let runs = effort::by_level(3, 20, RUNS);
+    let runs = effort::by_level(3, RUNS, RUNS);
     let test = Test::new(challenge, &solution(challenge, "reference")).with_seeds(1..=runs);
     let verdict = test.finish();
     let Verdict::Passed { runs: passed, costs } = &verdict else {

@@ -103,6 +103,18 @@ fn product() -> Vec<Source> {
     ["src", "crates", "page/src"].into_iter().flat_map(below).collect()
 }
 
+/// Returns the source of all patterns' `text` modules, with continued string literals joined.
+pub(crate) fn pattern_texts() -> String {
+    let mut all = String::new();
+    for source in sources("crates/patterns").iter().filter(|it| it.path.contains("/text/")) {
+        for (_, line) in source.code() {
+            let line = line.trim_start();
+            all.push_str(line.strip_suffix('\\').unwrap_or(line));
+        }
+    }
+    all
+}
+
 /// Whether `code` contains `word` other than as part of a longer name.
 fn contains_word(code: &str, word: &str) -> bool {
     let name = |c: char| c.is_alphanumeric() || c == '_';
@@ -130,6 +142,21 @@ fn no_folder_uses_its_forbidden_words() {
                     problems.push(format!("{}:{number} uses {word}: {line}", source.path));
                 }
             }
+        }
+    }
+    assert_no_problems(&problems);
+}
+
+#[test]
+fn every_exception_is_still_needed() {
+    let (product, mut problems) = (product(), Vec::new());
+    for (path, word) in EXCEPTIONS {
+        let mut rules = RULES.iter().filter(|(folder, _)| path.starts_with(folder));
+        let is_forbidden = rules.any(|(_, words)| words.concat().contains(word));
+        let source = product.iter().find(|source| source.path == *path && !source.is_test());
+        let is_used = source.is_some_and(|it| it.code().any(|(_, line)| contains_word(line, word)));
+        if !(is_forbidden && is_used) {
+            problems.push(format!("remove from EXCEPTIONS: {word} in {path}"));
         }
     }
     assert_no_problems(&problems);

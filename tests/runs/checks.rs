@@ -123,6 +123,13 @@ fn every_check_gives_its_declared_result() {
         let proved = lesson.checks().len() - broken;
         assert!(proved >= 2 && broken >= 2, "{} is hardly checked", lesson.about().name);
     }
+    for title in INEXACT_REPLAYS {
+        let is_listed =
+            |it: &Check| it.title == *title && matches!(it.expected, Expected::Breaks(_));
+        if !catalog().iter().any(|lesson| lesson.checks().iter().any(is_listed)) {
+            errors.push(format!("remove from INEXACT_REPLAYS: {title}"));
+        }
+    }
     assert!(errors.is_empty(), "{}", errors.join("\n\n"));
 }
 

@@ -1,5 +1,6 @@
 //! Tests **Break it**, the search for a short run that breaks a guarantee.
 
+use effort::Effort;
 use patternscope::fault_search::{Finding, RUNS, Search, faults_of, promised_by};
 use patternscope::lesson::algorithm::Rule;
 use patternscope::lesson::{AnyLesson, Group};
@@ -159,4 +160,20 @@ fn a_short_failing_run_is_found_for_nearly_every_rule() {
     assert!(MISSED.len() * 20 <= rules, "{} of {rules} are missed", MISSED.len());
     faults.sort_unstable();
     assert!(faults[faults.len() / 2] <= 3, "{faults:?}");
+}
+
+/// A search that finds nothing takes all its runs, so the quick level only checks the names.
+#[test]
+fn every_rule_that_is_listed_as_missed_is_still_missed() {
+    let stale = crate::parallel_map(MISSED, |name| {
+        let (pattern, line) = name.split_once('/').expect(name);
+        let lesson = catalog().get(pattern).expect(name);
+        let rules = without_each_rule(lesson);
+        let is_missed = rules.iter().filter(|(rule, _)| rule.line == line).any(|(rule, link)| {
+            effort::level() == Effort::Quick || search_without(lesson, rule, link, RUNS).is_none()
+        });
+        (!is_missed).then_some(*name)
+    });
+    let stale: Vec<&str> = stale.into_iter().flatten().collect();
+    assert!(stale.is_empty(), "remove from MISSED and docs/performance.md: {stale:?}");
 }

@@ -78,14 +78,9 @@ const CUT_SHORT: &str = "the run ended while a guarantee could still be repaired
 const BIND_COST: &str = "the cost of a bind join counted the side that supplies its keys twice";
 const MOVED_DEADLINE: &str = "a SWIM member took a deadline that moved into the past for a pause";
 
-/// Prefixes of the links whose runs were corrected between e1bfe16 and 158ba08. These runs may be
-/// shorter than their first digests say. They are pinned like all others.
-const CORRECTED_BEFORE_PINNING: &[&str] = &[
-    "/two-phase-commit?mistake=vote-early&latency=constant&force=30ms&",
-    "/two-phase-commit?mistake=forget-prepared&latency=constant&do=30ms.crash.N2~",
-    "/federated-query?query=limits",
-    "/federated-query?moment=common",
-];
+/// Prefixes of the links whose runs a correction between e1bfe16 and 158ba08 made shorter than
+/// their first digests say. They are pinned like all others.
+const CORRECTED_BEFORE_PINNING: &[&str] = &["/federated-query?moment=common"];
 
 /// The pinned facts of a run. It contains no prose, so captions can be reworded freely.
 #[derive(Clone, Deserialize)]
@@ -181,6 +176,11 @@ fn first_release() -> impl Iterator<Item = (&'static str, &'static str)> {
     lines.map(|line| line.split_once(' ').expect("a digest and a link"))
 }
 
+/// Returns the number of events that a digest of the first release covers.
+fn events_of(digest: &str) -> Option<u32> {
+    digest.split('-').next()?.parse().ok()
+}
+
 fn run(link: &str) -> Trace {
     catalog().run(&Link::parse(link)).expect("a pattern of the catalog")
 }
@@ -222,7 +222,7 @@ fn a_released_link_opens_the_run_that_was_shared() {
         }
         let may_be_shorter = CORRECTED_BEFORE_PINNING.iter().any(|start| link.starts_with(start));
         for (first, _) in first_release().filter(|(_, released)| *released == link) {
-            let events = first.split('-').next().and_then(|events| events.parse().ok());
+            let events = events_of(first);
             match compare(first, &trace) {
                 DigestMatch::Yes => same += 1,
                 // The first release's digests included captions, and many captions have since been
@@ -245,6 +245,13 @@ fn every_released_link_is_pinned_and_every_correction_has_a_reason() {
     for (link, reason) in CORRECTED {
         assert!(pinned.contains(link), "{link} is not a pinned link");
         assert!(!reason.trim().is_empty(), "{link} has no reason");
+    }
+    for start in CORRECTED_BEFORE_PINNING {
+        let mut listed = first_release().filter(|(_, link)| link.starts_with(start));
+        let is_shorter = listed.any(|(first, link)| {
+            pins.iter().any(|pin| pin.link == link && Some(pin.events) < events_of(first))
+        });
+        assert!(is_shorter, "remove from CORRECTED_BEFORE_PINNING: {start}");
     }
 }
 

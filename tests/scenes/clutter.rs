@@ -28,7 +28,7 @@ fn is_accepted(pattern: &str, room: Room, problem: &str) -> bool {
 
 #[test]
 fn no_story_part_is_cluttered() {
-    let mut problems = Vec::new();
+    let (mut problems, mut accepted) = (Vec::new(), Vec::new());
     for (lesson, storyboard) in storyboards() {
         let pattern = lesson.about().name;
         let all: Vec<_> = storyboard.chapters.iter().flat_map(|it| stops(pattern, it)).collect();
@@ -38,11 +38,21 @@ fn no_story_part_is_cluttered() {
             let since = stop.direction().losses_after.expect("a story part");
             let moment = PartMoment { is_new_run, since, ..moment(stop) };
             for room in Room::ALL {
-                let mut found = clutter::problems(&stop.scene(room).expect("a scene"), moment);
-                found.retain(|problem| !is_accepted(pattern, room, problem));
                 let place = format!("{pattern}, part {} ({room:?})", index + 1);
-                problems.extend(found.iter().map(|problem| format!("{place}: {problem}")));
+                for problem in clutter::problems(&stop.scene(room).expect("a scene"), moment) {
+                    if is_accepted(pattern, room, &problem) {
+                        accepted.push((pattern, problem));
+                    } else {
+                        problems.push(format!("{place}: {problem}"));
+                    }
+                }
             }
+        }
+    }
+    let kept = KEPT_MESSAGES.iter().map(|problem| ("idempotency", *problem));
+    for (pattern, problem) in kept.chain(KNOWN_IN_NARROW.iter().copied()) {
+        if !accepted.contains(&(pattern, problem.to_string())) {
+            problems.push(format!("{pattern}: remove the stale exception: {problem}"));
         }
     }
     assert!(problems.is_empty(), "\n{}", problems.join("\n"));

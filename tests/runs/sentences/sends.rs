@@ -135,3 +135,13 @@ fn was_sent(trace: &Trace, text: &Text<'_>, to: Option<NodeId>) -> bool {
         || delivered
             .is_some_and(|it| subject == Some(it.from) && subject != text.node && is_to(it.to))
 }
+
+/// Some of the passages are too rare to expect in a run, so this looks at the texts' source.
+#[test]
+fn every_exempt_passage_is_still_in_a_text() {
+    let texts = crate::tidy::pattern_texts();
+    // A final colon may come from the sentence that embeds the passage.
+    let is_stale = |passage: &&&str| !texts.contains(passage.trim_end_matches(": "));
+    let stale: Vec<_> = NOT_ABOUT_A_MESSAGE.iter().filter(is_stale).collect();
+    assert!(stale.is_empty(), "remove from NOT_ABOUT_A_MESSAGE: {stale:?}");
+}

@@ -36,7 +36,7 @@ fn parallel_map<T: Sync, R: Send>(items: &[T], map: impl Fn(&T) -> R + Sync) -> 
         indexes.map_while(|index| Some((index, map(items.get(index)?)))).collect::<Vec<_>>()
     };
     let threads = thread::available_parallelism().map_or(1, usize::from).min(items.len());
-    let mut results = Vec::new();
+    let mut results: Vec<(usize, R)> = Vec::new();
     thread::scope(|scope| {
         let workers: Vec<_> = (0..threads).map(|_| scope.spawn(work)).collect();
         for worker in workers {

@@ -96,13 +96,29 @@
     for (const promise of [engine(), bring(chunkOf(link)), program()]) promise.catch(() => {});
   }
 
-  const editor = once((failures) =>
-    import(new URL(`code-editor.js${failures ? `?${failures}` : ''}`, document.baseURI).href));
+  // The challenges' engine and editor have a hash in their names (xtask/src/code_files.rs). A build
+  // may lack them.
+  const codeFile = (name) => {
+    const tag = find(`meta[name=code-${name}]`);
+    return tag ? new URL(tag.content, document.baseURI).href : undefined;
+  };
+  // A newer version may have replaced the file. static/offline.js listens.
+  const reportMissing = () => dispatchEvent(new Event('codefilemissing'));
+
+  const editor = once(async (failures) => {
+    if (!codeFile('editor')) throw new Error('This build has no editor.');
+    try {
+      return await import(codeFile('editor') + (failures ? `?${failures}` : ''));
+    } catch (error) {
+      reportMissing();
+      throw error;
+    }
+  });
 
   // The files of a challenge, which the page would ask for one after the other.
   const challengeFiles = once(() => {
-    const preload = { rel: 'preload', as: 'fetch', crossOrigin: '', href: 'code-engine.wasm' };
-    document.head.append(Object.assign(document.createElement('link'), preload));
+    const preload = { rel: 'preload', as: 'fetch', crossOrigin: '', href: codeFile('engine') };
+    if (preload.href) document.head.append(Object.assign(document.createElement('link'), preload));
     const parts = ['write', 'write-live', 'free-play', 'write-page'];
     return Promise.allSettled([...parts.map(bring), editor()]);
   });
@@ -200,7 +216,7 @@
       lost();
     };
     const chunks = [...CHUNKS].map(([name, [url]]) => [name, new URL(url, document.baseURI).href]);
-    worker.postMessage({ program, engine, chunks });
+    worker.postMessage({ program, engine, chunks, codeEngine: codeFile('engine') });
     return (pattern, message) => {
       if (message === undefined) return worker.terminate();
       worker.postMessage({ pattern, message }, message.buffer ? [message.buffer] : []);
@@ -212,6 +228,8 @@
     has,
     hire,
     importEditor: editor,
+    codeEngine: codeFile('engine'),
+    reportMissing,
     bring: (pattern, told) =>
       bring(pattern).then(
         () => told(true),

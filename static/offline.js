@@ -8,6 +8,10 @@ if (registration) {
   if (registration.waiting) offer();
   watch();
   registration.addEventListener('updatefound', watch);
+  addEventListener('codefilemissing', () => {
+    if (registration.waiting) offer();
+    else registration.update().catch(() => {});
+  });
   document.addEventListener('visibilitychange', () => {
     if (document.visibilityState === 'visible' && navigator.onLine) {
       registration.update().catch(() => {});

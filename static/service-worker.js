@@ -29,7 +29,16 @@ async function keep() {
   const cache = await caches.open(CACHE);
   await Promise.all(FILES.map((name, at) => cache.put(name, responses[at])));
   // Challenges that worked offline in the previous version must go on working.
-  if (ON_DEMAND.length > 0 && (await caches.match(ON_DEMAND[0]))) await keepOnDemand();
+  if (await hasKeptCodeFiles()) await keepOnDemand();
+}
+
+// Their names change with their content, so only the start of a name is known.
+async function hasKeptCodeFiles() {
+  for (const name of (await caches.keys()).filter((name) => name.startsWith(OURS))) {
+    const requests = await (await caches.open(name)).keys();
+    if (requests.some(({ url }) => url.startsWith(`${SCOPE}code-`))) return true;
+  }
+  return false;
 }
 
 async function keepOnDemand() {

@@ -14,7 +14,8 @@ addEventListener('message', ({ data }) => {
   turn = turn.then(() => (data.program ? begin(data) : pass(data))).catch(fail);
 });
 
-async function begin({ program, engine, chunks }) {
+async function begin({ program, engine, chunks, codeEngine }) {
+  self.patternscope.codeEngine = codeEngine;
   parts = new Map(chunks);
   const { default: init } = await import(program);
   exports = await init({ module_or_path: engine });

@@ -3,6 +3,7 @@
 //! recorded. `app/mod.rs` turns off saving in an embedded run.
 
 use crate::browser::window;
+use crate::save::save_text;
 use patternscope::session::Session;
 use patternscope::session::progress::Progress;
 use std::rc::Rc;
@@ -19,6 +20,12 @@ pub fn progress() -> Progress {
 /// Returns the saved progress as text.
 pub fn saved_text() -> Option<String> {
     window().local_storage().ok()??.get_item(KEY).ok()?
+}
+
+/// Downloads the saved progress as a file, and returns a status message.
+pub(crate) fn save_file() -> String {
+    let text = saved_text().unwrap_or_else(|| Progress::default().text());
+    save_text("patternscope-progress.json", "application/json", &text)
 }
 
 /// Updates the saved progress. Does nothing if the saved text cannot be read, so that progress

@@ -1,18 +1,18 @@
-//! Implements `--challenge NAME FILE`, which tests a learner's code as **Test it** does. Also finds
-//! the JavaScript engine, and runs a test on all cores.
+//! Implements `--challenge NAME FILE`, which tests a learner's code as **Test it** does. Also runs
+//! a test on all cores.
 
-use super::serve::find_page;
+mod engine;
+
 use super::threads::cores;
 use crate::session::code_grading::{cost_sentence, sentences};
 use challenges::Challenge;
 use challenges::check::{Test, Verdict};
+pub(super) use engine::{install_chosen, install_engine};
 use script::limits::SOURCE_BYTES;
-use script::native::{FILE_NAME, install_file, install_from_checkout};
 use std::fs::File;
 use std::io::{self, Read, Write};
-use std::path::Path;
 use std::sync::{Condvar, Mutex};
-use std::{env, thread};
+use std::thread;
 
 /// Prints the verdict, with the costs or the link of a failing run. A failure is an error.
 pub(super) fn challenge(name: &str, file: &str, out: &mut impl Write) -> Result<(), String> {
@@ -46,20 +46,6 @@ fn read_source(file: &str) -> io::Result<String> {
     }
     let text = String::from_utf8(bytes).map_err(|_| io::Error::other("the file is not UTF-8"))?;
     Ok(text.trim_start_matches('\u{feff}').to_string())
-}
-
-/// Loads the engine of a release archive, of a clone, or else of the page that `--serve` uses.
-pub(super) fn install_engine() -> Result<(), String> {
-    let packaged = env::current_exe().map(|program| program.with_file_name("page").join(FILE_NAME));
-    if let Some(file) = packaged.ok().filter(|file| file.is_file()) {
-        return install_file(&file);
-    }
-    let sources = Path::new(env!("CARGO_MANIFEST_DIR"));
-    // Cargo marks its own checkouts, which must not be changed.
-    if sources.join("xtask").is_dir() && !sources.join(".cargo-ok").exists() {
-        return install_from_checkout();
-    }
-    install_file(&find_page()?.join(FILE_NAME))
 }
 
 /// Like [`Test::finish`], with one thread per core.

@@ -48,6 +48,12 @@ fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
     if cli.threads.is_some() && cli.check.is_none() {
         return Err("--threads needs --check".to_string());
     }
+    if let Some(path) = &cli.engine {
+        if cli.grade.is_none() && cli.challenge.is_none() {
+            return Err("--engine needs --grade or --challenge".to_string());
+        }
+        challenge::install_chosen(path)?;
+    }
     if let Some([folder, url @ ..]) = cli.pages.as_deref() {
         return site::write(Path::new(folder), url.first().map(String::as_str));
     }

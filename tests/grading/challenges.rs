@@ -108,3 +108,21 @@ fn a_passing_file_exits_with_status_0() {
     let (output, text) = command(&["--challenge", "order-numbers", &file]);
     assert!(output.status.success() && text.starts_with("Passed 1,000 runs"), "{text}");
 }
+
+#[test]
+fn the_engine_of_a_site_comes_before_that_of_the_sources() {
+    let site = [("dist/index.html", "<title>patternscope"), ("dist/code-engine-1f.wasm", "bad")];
+    let folder = crate::grading::command::folder("engine", &site);
+    let file = format!("{}/{SOLUTIONS}/wrong-3.js", env!("CARGO_MANIFEST_DIR"));
+    let error = |options: &[&str]| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_patternscope"));
+        command.args(["--challenge", "order-numbers", file.as_str()]).args(options);
+        String::from_utf8(command.current_dir(&folder).output().unwrap().stderr).unwrap()
+    };
+    assert!(error(&[]).contains("code-engine-1f.wasm"));
+    assert!(error(&["--engine", "dist"]).contains("code-engine-1f.wasm"));
+    assert!(error(&["--engine", "absent.wasm"]).contains("absent.wasm"));
+    script::native::install_from_checkout().unwrap();
+    let engine = concat!(env!("CARGO_MANIFEST_DIR"), "/target/code/code-engine.wasm");
+    assert!(error(&["--engine", engine]).contains("wrong-3.js failed"));
+}

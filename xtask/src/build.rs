@@ -7,9 +7,9 @@
 
 use std::process::{Child, Command, Stdio};
 
-use crate::seal;
 use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox};
+use crate::{code_files, seal};
 
 pub const BUILD_TOOLS: &[Tool] =
     &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmOpt, Tool::Esbuild, Tool::Trunk];
@@ -53,7 +53,10 @@ impl Drop for BackgroundBuild {
 }
 
 pub fn build(toolbox: &mut Toolbox) -> Result {
+    code_files::check_prerequisites(toolbox)?;
     toolbox.need(BUILD_TOOLS)?;
+    // A failed download should end the build now, and not after the page has compiled.
+    code_files::prepare(toolbox)?;
     let line = format!("build {}", RELEASE_OPTIONS.0);
     shell::run(trunk(toolbox, &line).env(seal::SPLIT, "true"))
 }

@@ -19,6 +19,8 @@ Environment:
   BENCH_MINUTES          Duration of the memory growth test in `bench` (default 5)
   AXE                    Path of axe-core's axe.min.js, instead of the copy from npm
   PATTERNSCOPE_SITE_URL  The default for `--site-url`
+  PATTERNSCOPE_WITHOUT_CHALLENGES
+                         If 1, the same as `--without-challenges`; also works with trunk
   XDG_CACHE_HOME         Parent of the tool cache folder patternscope (default ~/.cache)
 ";
 
@@ -33,11 +35,18 @@ pub enum Command {
         /// The site's public URL, for a sitemap and absolute og: tags
         #[arg(long, value_name = "URL", value_parser = site_url)]
         site_url: Option<String>,
+        /// Leave out the challenges' engine and editor, and so the need for a C compiler and npm
+        #[arg(long)]
+        without_challenges: bool,
     },
     /// Compile the challenges' JavaScript engine; the page and the tests do so when they need it
     Engine,
     /// Make one archive of the page and the native command that serves it
-    Package,
+    Package {
+        /// Leave out the challenges' engine and editor, and so the need for a C compiler and npm
+        #[arg(long)]
+        without_challenges: bool,
+    },
     /// Run the native tests; with --full, all checks; or only the named steps
     #[command(after_help = format!("Steps, always in this order:\n{}", test_steps::list()))]
     Test(TestOptions),
@@ -54,8 +63,22 @@ pub enum Command {
         /// Folders or files, relative to the repository's root, such as crates/view
         paths: Vec<PathBuf>,
     },
+    /// Check that the challenges can be built; trunk calls this, see Trunk.toml
+    Preflight,
     /// Make a built page work offline; trunk calls this, see Trunk.toml
     Seal,
+}
+
+impl Command {
+    /// Returns whether `--without-challenges` was given.
+    pub fn is_without_challenges(&self) -> bool {
+        matches!(
+            self,
+            Self::Serve(ServeOptions { without_challenges: true, .. })
+                | Self::Build { without_challenges: true, .. }
+                | Self::Package { without_challenges: true }
+        )
+    }
 }
 
 /// The flags of `cargo xtask serve`.
@@ -67,6 +90,9 @@ pub struct ServeOptions {
     /// Open the page in the default browser
     #[arg(long)]
     pub open: bool,
+    /// Leave out the challenges' engine and editor, and so the need for a C compiler and npm
+    #[arg(long)]
+    pub without_challenges: bool,
 }
 
 /// The arguments of `cargo xtask test`.
@@ -112,9 +138,15 @@ mod tests {
 
     #[test]
     fn build_takes_an_optional_site_url() {
-        assert_eq!(parse("build"), Ok(Command::Build { site_url: None }));
+        assert_eq!(
+            parse("build"),
+            Ok(Command::Build { site_url: None, without_challenges: false })
+        );
         let site_url = Some("https://a.org/b".to_owned());
-        assert_eq!(parse("build --site-url https://a.org/b"), Ok(Command::Build { site_url }));
+        assert_eq!(
+            parse("build --site-url https://a.org/b"),
+            Ok(Command::Build { site_url, without_challenges: false })
+        );
         for line in ["--site-url", "--site-url a.org", "--site-url https://a.org b", "--site"] {
             assert!(parse(&format!("build {line}")).is_err(), "{line}");
         }
@@ -122,9 +154,21 @@ mod tests {
 
     #[test]
     fn serve_takes_its_options_in_any_order() {
-        let serve = |port, open| Ok(Command::Serve(ServeOptions { port, open }));
+        let serve =
+            |port, open| Ok(Command::Serve(ServeOptions { port, open, without_challenges: false }));
         assert_eq!(parse("serve"), serve(8080, false));
         assert_eq!(parse("serve --open --port 9000"), serve(9000, true));
+    }
+
+    #[test]
+    fn every_command_that_builds_the_page_can_leave_out_the_challenges() {
+        for name in ["serve", "build", "package"] {
+            assert!(!parse(name).unwrap().is_without_challenges());
+            assert!(
+                parse(&format!("{name} --without-challenges")).unwrap().is_without_challenges()
+            );
+        }
+        assert!(super::AFTER_HELP.contains(crate::code_files::OPT_OUT));
     }
 
     #[test]

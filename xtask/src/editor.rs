@@ -7,13 +7,18 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::code_files::{Product, io_error, notice};
+use crate::code_files::{Product, io_error};
 use crate::install::install;
+use crate::licenses::{self, Notice};
 use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox, report};
 
-pub const EDITOR: Product =
-    Product { name: "code-editor.js", sources: &[SOURCES, "xtask/src/editor.rs"], build };
+pub const EDITOR: Product = Product {
+    name: "code-editor.js",
+    sources: &[SOURCES, "xtask/src/editor.rs"],
+    missing_tool: |toolbox| toolbox.shell.which("npm").is_none().then_some("npm"),
+    build,
+};
 
 const SOURCES: &str = "page/editor";
 const LOCK: &str = "package-lock.json";
@@ -34,7 +39,9 @@ fn build(toolbox: &mut Toolbox, _work: &Path, output: &Path) -> Result<String> {
     let lock: Value = serde_json::from_str(&lock).unwrap_or_default();
     let paths = lock["packages"].as_object().into_iter().flat_map(|packages| packages.keys());
     let named = paths.filter_map(|path| Some((path.strip_prefix("node_modules/")?, path)));
-    named.map(|(name, path)| notice(name, &packages.join(path).join("LICENSE"))).collect()
+    let notices =
+        named.map(|(name, path)| Notice::read(name, &packages.join(path).join("LICENSE")));
+    Ok(licenses::render(&notices.collect::<Result<Vec<_>>>()?))
 }
 
 /// Installs the packages of `lock` into the tool cache, and returns their folder.

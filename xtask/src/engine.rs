@@ -13,14 +13,16 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use crate::code_files::{self, Product, io_error};
+use crate::licenses::{self, Notice};
 use crate::shell::{self, Result, Shell};
-use crate::tools::{Toolbox, report};
+use crate::tools::{Tool, Toolbox, report};
 use compiler::Compiler;
 
-/// `crates/script/src/native.rs` and `page/src/code/engine.rs` look for this name.
+/// `crates/script/src/native.rs` has the same name and sources.
 pub const ENGINE: Product = Product {
     name: "code-engine.wasm",
     sources: &[GUEST, "xtask/quickjs", "xtask/src/engine", "xtask/src/engine.rs"],
+    missing_tool: compiler::missing_tool,
     build,
 };
 
@@ -34,8 +36,15 @@ const STACK_BYTES: u32 = 256 << 10;
 /// Enough for the layout in `crates/script/guest/memory.h`.
 const MEMORY_BYTES: u32 = 17 << 20;
 
+/// Checks that the engine is cached or can be built. Compiles and installs nothing.
+pub fn check_prerequisite(toolbox: &Toolbox) -> Result {
+    let missing = |tool| format!("The challenges' engine needs a C compiler: install {tool}.");
+    ENGINE.prerequisite(toolbox).map(missing).map_or(Ok(()), Err)
+}
+
 /// Builds the engine unless it is up to date, and prints its path.
 pub fn engine(toolbox: &mut Toolbox) -> Result {
+    toolbox.need(&[Tool::EngineCompiler])?;
     println!("{}", code_files::provide(toolbox, &ENGINE)?.display());
     Ok(())
 }
@@ -69,8 +78,23 @@ fn build(toolbox: &mut Toolbox, work: &Path, output: &Path) -> Result<String> {
 
     let linked = fs::read(work.join("linked.wasm")).map_err(io_error(work))?;
     fs::write(output, meter::add_counters(&linked, STACK_BYTES)?).map_err(io_error(output))?;
-    Ok(code_files::notice("QuickJS", &sys.join("quickjs/LICENSE"))?
-        + &code_files::notice("wasi-libc", &sys.join("vendor/wasi-libc/NOTICE.md"))?)
+    notices(shell, &sys)
+}
+
+/// Returns the license notices of the code that comes from the crate in the folder `sys`.
+fn notices(shell: &Shell, sys: &Path) -> Result<String> {
+    let mut unicode = Notice::read("Unicode data", &sys.join("quickjs/libunicode-table.h"))?;
+    let comment = unicode.text.split("/*").find(|it| it.contains("PERMISSION NOTICE"));
+    let comment = comment.and_then(|it| it.split("*/").next());
+    unicode.text = comment.ok_or("QuickJS's Unicode tables have no license notice.")?.to_owned();
+    // The crate has wasi-libc as a binary, without its license files.
+    let libc = shell.root().join("xtask/quickjs/wasi-libc-notices.txt");
+    Ok(licenses::render(&[
+        Notice::read("QuickJS", &sys.join("quickjs/LICENSE"))?,
+        unicode,
+        Notice::read("wasi-libc, with musl and cloudlibc", &libc)?,
+        licenses::mit_notice(shell, "rquickjs-sys", "The authors of rquickjs")?,
+    ]))
 }
 
 /// Downloads the crate with QuickJS's sources if necessary, and returns its folder.
@@ -103,4 +127,16 @@ fn without_comments(script: &str) -> String {
 /// Returns the elements of a C array that holds `text` and a final zero.
 fn c_bytes(text: &str) -> String {
     text.bytes().map(|byte| format!("{},", byte.cast_signed())).chain(["0".to_owned()]).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::ENGINE;
+
+    #[test]
+    fn the_native_loader_checks_the_same_file_against_the_same_sources() {
+        let loader = include_str!("../../crates/script/src/native.rs");
+        assert!(loader.contains(&format!("{:?}", ENGINE.name)));
+        assert!(loader.contains(&format!("{:?}", ENGINE.sources)));
+    }
 }

@@ -11,6 +11,7 @@ mod code_files;
 mod editor;
 mod engine;
 mod install;
+mod licenses;
 mod lints;
 mod map;
 mod package;
@@ -41,21 +42,25 @@ fn main() -> ExitCode {
 }
 
 fn run(command: Command) -> Result {
+    let toolbox = &mut Toolbox::open()?;
+    if command.is_without_challenges() {
+        toolbox.shell.set(code_files::OPT_OUT, "1");
+    }
     match command {
-        Command::Serve(options) => serve::serve(&mut Toolbox::open()?, &options),
-        Command::Build { site_url } => {
-            let mut toolbox = Toolbox::open()?;
+        Command::Serve(options) => serve::serve(toolbox, &options),
+        Command::Build { site_url, .. } => {
             if let Some(url) = &site_url {
                 toolbox.shell.set(seal::SITE_URL, url);
             }
-            build::build(&mut toolbox)
+            build::build(toolbox)
         }
-        Command::Engine => engine::engine(&mut Toolbox::open()?),
-        Command::Package => package::package(&mut Toolbox::open()?),
-        Command::Test(options) => test_run::run(&mut Toolbox::open()?, &options),
-        Command::Bench => bench::bench(&mut Toolbox::open()?),
-        Command::Screenshots { folder } => screenshots::screenshots(&mut Toolbox::open()?, folder),
-        Command::Map { paths } => map::map(Toolbox::open()?.shell.root(), &paths),
-        Command::Seal => seal::seal(),
+        Command::Engine => engine::engine(toolbox),
+        Command::Package { .. } => package::package(toolbox),
+        Command::Test(options) => test_run::run(toolbox, &options),
+        Command::Bench => bench::bench(toolbox),
+        Command::Screenshots { folder } => screenshots::screenshots(toolbox, folder),
+        Command::Map { paths } => map::map(toolbox.shell.root(), &paths),
+        Command::Preflight => seal::preflight(toolbox),
+        Command::Seal => seal::seal(toolbox),
     }
 }

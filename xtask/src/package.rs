@@ -8,6 +8,7 @@
 //!   patternscope-VERSION/patternscope    the native command: `./patternscope --serve`
 //!   patternscope-VERSION/page/           the built page, which it serves
 //!   patternscope-VERSION/LICENSE
+//!   patternscope-VERSION/licenses.txt    the notices for the command; the page has its own
 //!   patternscope-VERSION/README.txt
 //! ```
 
@@ -15,10 +16,10 @@ use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::fs;
 use std::path::Path;
 
-use crate::build;
 use crate::chunks::target_folder;
 use crate::shell::{self, Result};
 use crate::tools::{Toolbox, report};
+use crate::{build, licenses};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -34,12 +35,19 @@ and open the address that it prints. To serve the whole room, type
     ./patternscope --serve 0.0.0.0:8080
 
 Nothing has to be installed, and no network is needed.
+
+The licenses are in licenses.txt for the program, and in page/licenses.txt for the page.
 ";
+
+/// Cargo setting that links the C runtime statically on Windows, which comes without
+/// `VCRUNTIME140.dll`.
+const STATIC_CRT: &str = "target.'cfg(windows)'.rustflags=['-Ctarget-feature=+crt-static']";
 
 /// Builds the page and the native command, and packs them into an archive.
 pub fn package(toolbox: &mut Toolbox) -> Result {
     build::build(toolbox)?;
-    shell::run(&mut toolbox.shell.cargo("build --release --package patternscope"))?;
+    let mut compile = toolbox.shell.cargo("build --release --package patternscope");
+    shell::run(compile.args(["--config", STATIC_CRT]))?;
     let target = target_folder(&toolbox.shell)?;
     let (folder, name) = (target.join("package"), format!("patternscope-{VERSION}"));
     let inner = folder.join(&name);
@@ -52,7 +60,10 @@ pub fn package(toolbox: &mut Toolbox) -> Result {
     };
     put(&target.join("release").join(&program), &program)?;
     put(&toolbox.shell.root().join("LICENSE"), "LICENSE")?;
-    fs::write(inner.join("README.txt"), README).map_err(|error| error.to_string())?;
+    let notices = licenses::of_package(&toolbox.shell, "patternscope", "host-tuple")?;
+    for (name, text) in [("README.txt", README), ("licenses.txt", &notices)] {
+        fs::write(inner.join(name), text).map_err(|error| error.to_string())?;
+    }
     let archive = folder.join(format!("{name}-{OS}-{ARCH}.tar.gz"));
     let mut tar = toolbox.shell.command("tar", ["-czf"]);
     shell::run(tar.arg(&archive).arg("-C").arg(&folder).arg(&name))?;

@@ -2,9 +2,10 @@
 //! usable offline. They include writing the static pages, for the site address in
 //! `PATTERNSCOPE_SITE_URL`. Some steps are skipped under `trunk serve`.
 //!
-//! Trunk calls this command at the end of a build (see Trunk.toml). Under `cargo xtask build`, it
-//! first splits the wasm binary (see `chunks.rs`). Every build gets the challenges' engine and
-//! editor (see `code_files.rs`). The main steps after that are:
+//! Trunk calls this command at the end of a build (see Trunk.toml). Every build gets the
+//! challenges' engine and editor, and the license notices (see `code_files.rs`). Under
+//! `cargo xtask build`, the wasm binary is then split (see `chunks.rs`). The main steps after that
+//! are:
 //!
 //! 1. Join the scripts into one file and the style sheets into another, and minify both (see
 //!    `bundle` and `minify`).
@@ -55,19 +56,48 @@ pub const SITE_URL: &str = "PATTERNSCOPE_SITE_URL";
 /// these sources. Without it, `seal` compiles one.
 pub const COMMAND: &str = "PATTERNSCOPE_COMMAND";
 
-/// Seals the build that trunk has just finished. A development build only gets its service worker
-/// and the challenges' files.
-pub fn seal() -> Result {
+/// The kind of build that trunk is running.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Profile {
+    Development,
+    Release,
+}
+
+impl Profile {
+    fn of_this_build() -> Profile {
+        let is_release = env::var_os("TRUNK_PROFILE").is_some_and(|profile| profile == "release");
+        if is_release || env::var_os(SPLIT).is_some() { Self::Release } else { Self::Development }
+    }
+
+    /// Turns an error into a warning and `None`, except in a release build.
+    pub fn tolerate<T>(self, result: Result<T>) -> Result<Option<T>> {
+        match (result, self) {
+            (Err(why), Self::Development) => {
+                eprintln!("warning: {why}");
+                Ok(None)
+            }
+            (result, _) => result.map(Some),
+        }
+    }
+}
+
+/// Reports what `seal` will lack. Trunk calls this before it compiles the page.
+pub fn preflight(toolbox: &mut Toolbox) -> Result {
+    Profile::of_this_build().tolerate(code_files::check_prerequisites(toolbox)).map(drop)
+}
+
+/// Seals the build that trunk has just finished. A development build only gets its service worker,
+/// the challenges' files and the license notices.
+pub fn seal(toolbox: &mut Toolbox) -> Result {
     let folder = trunk_env("TRUNK_STAGING_DIR")?;
     let root = trunk_env("TRUNK_SOURCE_DIR")?;
-    let is_release = env::var_os("TRUNK_PROFILE").is_some_and(|profile| profile == "release");
-    let is_split = env::var_os(SPLIT).is_some();
-    if is_split {
-        chunks::split_engine(&folder)?;
-    }
-    code_files::add_to_page(&folder)?;
-    if !is_split && !is_release {
+    let profile = Profile::of_this_build();
+    code_files::add_to_page(toolbox, &folder, profile)?;
+    if profile == Profile::Development {
         return add_development_worker(&folder, &root.join("static"));
+    }
+    if env::var_os(SPLIT).is_some() {
+        chunks::split_engine(&folder)?;
     }
     bundle::bundle(&folder)?;
     if !is_served(&folder)? {

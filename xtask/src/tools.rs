@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 
 use crate::browser;
 use crate::cargo_install::Program;
+use crate::engine;
 use crate::install::install;
 use crate::shell::{Result, Shell};
 
@@ -29,6 +30,8 @@ pub enum Tool {
     Rustfmt,
     Clippy,
     WasmTarget,
+    /// A way to get the challenges' engine. Asking for it only checks, and installs nothing.
+    EngineCompiler,
     WasmBindgen,
     WasmOpt,
     Esbuild,
@@ -117,6 +120,7 @@ impl Toolbox {
             Tool::Rustfmt => self.component("fmt", "rustfmt")?,
             Tool::Clippy => self.component("clippy", "clippy")?,
             Tool::WasmTarget => self.wasm_target()?,
+            Tool::EngineCompiler => engine::check_prerequisite(self)?,
             Tool::Trunk => self.program(&trunk())?,
             Tool::WasmBindgen => self.program(&self.wasm_bindgen()?)?,
             Tool::WasmOpt => self.wasm_opt(),
@@ -128,13 +132,6 @@ impl Toolbox {
             Tool::Eslint => self.eslint()?,
         }
         Ok(())
-    }
-
-    /// Returns the estimated CPU seconds to compile the missing tools that `serve` needs.
-    pub fn serve_tools_build_seconds(&mut self) -> Result<u32> {
-        let programs = [trunk(), self.wasm_bindgen()?];
-        let missing = programs.iter().filter(|one| !one.is_available(&mut self.shell, &self.cache));
-        Ok(missing.map(|program| program.seconds).sum())
     }
 
     /// Describes the wasm-bindgen CLI, whose version must match the library's.

@@ -1,6 +1,9 @@
 //! Runs `cargo xtask` in an empty project, with shell scripts in place of cargo and rustc.
 #![cfg(unix)]
 
+#[path = "commands/code_files.rs"]
+mod code_files;
+
 use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Output};
@@ -30,6 +33,7 @@ impl Project {
         let log = r#"echo "$PATTERNSCOPE_EFFORT $*" >>log"#;
         project.add_program("cargo", &format!("{queries}\n{log}\n{cargo}"));
         project.add_program("rustc", &format!("[ $1 = --version ] && echo rustc {rust} || pwd"));
+        project.add_program("clang", "echo wasm32");
         project
     }
 
@@ -41,6 +45,12 @@ impl Project {
         assert!(
             sh.args(["-c", write, name, script]).current_dir(&self.0).status().unwrap().success()
         );
+    }
+
+    fn write(&self, name: &str, text: &str) {
+        let file = self.0.join(name);
+        fs::create_dir_all(file.parent().unwrap()).unwrap();
+        fs::write(file, text).unwrap();
     }
 
     fn xtask(&self, line: &str) -> Command {

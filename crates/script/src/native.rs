@@ -9,8 +9,12 @@ use wasmi::{Global, Instance, Memory, Module, Store, TypedFunc};
 
 use crate::{Engine, Exit, Operation};
 
-/// The engine's name in a built page.
+/// The engine's name. A built page adds a hash before the extension.
 pub const FILE_NAME: &str = "code-engine.wasm";
+
+/// The files and folders that the engine is built from, as in `xtask/src/engine.rs`.
+const SOURCES: [&str; 4] =
+    ["crates/script/guest", "xtask/quickjs", "xtask/src/engine", "xtask/src/engine.rs"];
 
 static MODULE: OnceLock<Module> = OnceLock::new();
 
@@ -26,14 +30,13 @@ pub fn install_file(file: &Path) -> Result<(), String> {
 }
 
 /// Makes all threads use the engine of the checkout that this program was compiled in. Runs
-/// `cargo xtask engine` if that engine is missing or older than its wrapper.
+/// `cargo xtask engine` if that engine is missing or older than its sources.
 pub fn install_from_checkout() -> Result<(), String> {
     static OUTCOME: OnceLock<Result<(), String>> = OnceLock::new();
     let install = || {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
-        let root = folder.join("../..");
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
         let file = root.join("target/code").join(FILE_NAME);
-        if !is_newer(&file, &folder.join("guest")) {
+        if !SOURCES.iter().all(|source| is_newer(&file, &root.join(source))) {
             build(&root)?;
         }
         install_file(&file)
@@ -41,11 +44,12 @@ pub fn install_from_checkout() -> Result<(), String> {
     OUTCOME.get_or_init(install).clone()
 }
 
-/// Returns whether `file` is at least as new as everything in `sources`.
-fn is_newer(file: &Path, sources: &Path) -> bool {
+/// Returns whether `file` is at least as new as `source` and everything in it.
+fn is_newer(file: &Path, source: &Path) -> bool {
     let modified = |path: &Path| fs::metadata(path).and_then(|metadata| metadata.modified()).ok();
-    let mut sources = fs::read_dir(sources).into_iter().flatten().flatten();
-    modified(file).is_some_and(|built| sources.all(|it| modified(&it.path()) <= Some(built)))
+    let mut entries = fs::read_dir(source).into_iter().flatten().flatten();
+    modified(file).is_some_and(|built| modified(source) <= Some(built))
+        && entries.all(|entry| is_newer(file, &entry.path()))
 }
 
 fn build(root: &Path) -> Result<(), String> {

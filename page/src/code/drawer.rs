@@ -38,8 +38,7 @@ pub fn drawer(challenge: Challenge, state: &UseStateHandle<Drawer>) -> Html {
             ("Show less", Drawer::ApiBasics),
             html! { <>
                 <dl class="write-api">{ for API.iter().map(full) }</dl>
-                <a href="code-licenses.txt" target="_blank">
-                    { "Licenses of the engine and editor" }</a>
+                <a href="licenses.txt" target="_blank">{ "Licenses of the lab's software" }</a>
             </> },
         ),
         Drawer::Hint(index) => (

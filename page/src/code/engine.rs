@@ -1,19 +1,18 @@
 //! Runs the challenges' JavaScript engine in the browser's WebAssembly, on the main thread or in a
 //! worker. `cargo xtask engine` builds the file.
 
-use js_sys::{Object, Promise, Reflect, Uint8Array, WebAssembly};
+use js_sys::{Function, Object, Promise, Reflect, Uint8Array, WebAssembly};
 use script::{Engine, Exit, Operation};
 use std::string::FromUtf8Error;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
-/// Relative to both the page and the workers' script.
-const FILE: &str = "code-engine.wasm";
-
 const UNREACHABLE: &str =
     "The JavaScript engine could not be loaded. Check your connection, and reload the page.";
+const MISSING: &str = "The JavaScript engine for this version of the lab is missing from the \
+                       server. Switch to the new version if one is offered, or reload the page.";
 const NOT_BUILT: &str = "This copy of the lab was built without its JavaScript engine. Install \
-                         clang, or Python with pip, and build the lab again.";
+                         Python with pip, or clang, and build the lab again with its challenges.";
 
 #[wasm_bindgen]
 extern "C" {
@@ -39,14 +38,22 @@ pub(crate) async fn load() -> Result<(), String> {
     if script::is_installed() {
         return Ok(());
     }
-    let response = JsFuture::from(fetch(FILE)).await.map_err(|_| UNREACHABLE)?;
+    // Set by `static/boot.js`, or in a worker by `static/worker.js`.
+    let host = property(&js_sys::global(), "patternscope");
+    let url = property(&host, "codeEngine").as_string().ok_or(NOT_BUILT)?;
+    let response = JsFuture::from(fetch(&url)).await.map_err(|_| UNREACHABLE)?;
     if property(&response, "status").as_f64().is_some_and(|status| status >= 500.0) {
         return Err(UNREACHABLE.to_string());
     }
     let bytes = response.unchecked_into::<Response>().array_buffer();
     let bytes = JsFuture::from(bytes).await.map_err(|_| UNREACHABLE)?;
     // Some hosts answer a request for a missing file with a page.
-    let module = JsFuture::from(WebAssembly::compile(&bytes)).await.map_err(|_| NOT_BUILT)?;
+    let Ok(module) = JsFuture::from(WebAssembly::compile(&bytes)).await else {
+        if let Ok(report) = property(&host, "reportMissing").dyn_into::<Function>() {
+            let _ = report.call0(&host);
+        }
+        return Err(MISSING.to_string());
+    };
     if !script::is_installed() {
         script::install(Box::new(Host { module: module.unchecked_into(), instance: None }));
         spawn_local(keep_for_offline_use());

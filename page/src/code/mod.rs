@@ -20,6 +20,7 @@ mod drafts;
 mod drawer;
 mod editor;
 pub(crate) mod engine;
+mod eviction;
 mod icons;
 mod marks;
 mod outcome;

@@ -3,6 +3,7 @@
 use super::drafts::Change;
 use super::drawer::{Drawer, drawer};
 use super::editor::Editor;
+use super::eviction::EvictionWarning;
 use super::icons::{BOOK, BULB, DOTS, outline};
 use super::marks::Marks;
 use super::screen::View;
@@ -11,6 +12,7 @@ use super::typos::use_typo;
 use super::{address_of, is_too_long, task_of};
 use crate::browser::window;
 use crate::save::save_text;
+use crate::saved_progress::save_file;
 use script::limits::SOURCE_BYTES;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -106,6 +108,7 @@ fn more(view: &View) -> Html {
         summary,
         html! { <>
             <button onclick={download(view)}>{ "Save as a file" }</button>
+            <button onclick={|_: MouseEvent| drop(save_file())}>{ "Save all progress" }</button>
             if !view.draft.is_foreign {
                 <button data-test="reset"
                     onclick={replace_with(view, task_of(view.challenge).starter)}>
@@ -137,6 +140,8 @@ fn notice(view: &View) -> Html {
                     draft." }</span>
                 <button class="button small" onclick={download(view)}>{ "Save as a file" }</button>
             </p>
+        } else {
+            <EvictionWarning />
         }
     }
 }

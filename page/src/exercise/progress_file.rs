@@ -3,8 +3,7 @@
 //! but loses no draft.
 
 use crate::browser::read_file;
-use crate::save::save_text;
-use crate::saved_progress::{replace, saved_text};
+use crate::saved_progress::{replace, save_file};
 use patternscope::session::progress::Progress;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -21,10 +20,7 @@ pub(super) fn ProgressFile(ProgressFileProps { on_import }: &ProgressFileProps) 
     let field = use_node_ref();
     let save = {
         let status = status.setter();
-        move |_: MouseEvent| {
-            let text = saved_text().unwrap_or_else(|| Progress::default().text());
-            status.set(save_text("patternscope-progress.json", "application/json", &text));
-        }
+        move |_: MouseEvent| status.set(save_file())
     };
     let choose = {
         let field = field.clone();

@@ -1,16 +1,21 @@
 //! Finds the built web app (the page) for `--serve`: beside the program, in `dist`, or in the
 //! cache. If there is none, builds it into the cache and tells the user how long that will take.
+//! `--challenge` and `--grade` get the JavaScript engine in the same way, without the rest.
 //!
 //! The build uses the sources that `cargo install` left behind. The cache has this layout:
 //!
 //! ```text
 //! <cache>/patternscope/
-//!   pages/<hash of this program>/   a finished page, moved here by a single rename
+//!   pages/<hash of this program>/   a complete page, moved here by a single rename
 //!   page-build.lock                 a lock that is held during a build
 //!   page-build/sources/             a copy of the sources, as Cargo's checkout must not be changed
 //!   page-build/target/              build output, kept after a failure so the next build resumes
+//!   incomplete-page/                a page without the challenges, built again at every start
+//!   engines/<hash of this program>/ an engine that was built without a page
+//!   engine-build.lock, engine-build/
 //! ```
 
+use script::native::FILE_NAME;
 use std::fs::{self, File, TryLockError};
 use std::hash::{DefaultHasher, Hasher};
 use std::path::{Path, PathBuf};
@@ -24,28 +29,58 @@ const SOURCES: &str = env!("CARGO_MANIFEST_DIR");
 const REQUIRED: [&str; 4] = ["Cargo.toml", "index.html", "page/Cargo.toml", "xtask/Cargo.toml"];
 /// Top-level entries of the sources that are not copied.
 const NOT_SOURCES: [&str; 4] = [".git", "dist", "node_modules", "target"];
+/// The name of the challenges' editor, without its hash.
+const EDITOR: &str = "code-editor.js";
 /// Minutes that one core needs to compile the tools and the page.
 const CPU_MINUTES: usize = 30;
 /// Number of cores beyond which a build gets no faster.
 const CORES_MAX: usize = 4;
 
-/// Returns the folder of the built page. Looks for `page` beside this program (the layout of a
-/// release archive), then for `dist` in the current directory (a clone), and then in the cache.
-/// Builds the page if none of them has it. Another project's `dist` is skipped.
+/// Returns the folder of the built page. Looks in [`local_folders`], and then in the cache. Builds
+/// the page if none of them has it.
 pub(in crate::native) fn find_or_build() -> Result<PathBuf, String> {
-    let program = env::current_exe();
-    let beside = program.iter().map(|program| program.with_file_name("page"));
-    let dist = Some(PathBuf::from("dist")).filter(|folder| is_lab(folder));
-    if let Some(folder) = beside.chain(dist).find(|folder| is_page(folder)) {
+    if let Some(folder) = local_folders().find(|folder| is_page(folder)) {
         return std::path::absolute(&folder).map_err(with_path(&folder));
     }
-    let program = program.map_err(|why| format!("cannot locate this executable: {why}"))?;
-    let installation = Installation {
-        sources: PathBuf::from(SOURCES),
-        cache: cache_folder()?,
-        version: content_hash(&program).map_err(with_path(&program))?,
-    };
-    installation.page(check_cargo, run_xtask)
+    Installation::of_this_program()?.page(check_cargo, |from, to| run_xtask("build", from, to))
+}
+
+/// Returns the engine in the cache, and builds it first if it is missing.
+pub(in crate::native) fn find_or_build_engine() -> Result<PathBuf, String> {
+    Installation::of_this_program()?.engine(check_cargo, |from, to| run_xtask("engine", from, to))
+}
+
+/// Returns `page` beside this program (the layout of a release archive), and `dist` in the current
+/// directory (a clone). Another project's `dist` is skipped.
+pub(in crate::native) fn local_folders() -> impl Iterator<Item = PathBuf> {
+    let beside = env::current_exe().map(|program| program.with_file_name("page"));
+    beside.into_iter().chain(Some(PathBuf::from("dist")).filter(|folder| is_lab(folder)))
+}
+
+/// Returns the engine in a site's `folder`.
+pub(in crate::native) fn engine_in(folder: &Path) -> Option<PathBuf> {
+    code_file(folder, FILE_NAME)
+}
+
+/// Returns the file `name` in `folder`, with or without a hash before its extension. An upload can
+/// leave several. Then it is the one that `index.html` names, or else the one without a hash.
+fn code_file(folder: &Path, name: &str) -> Option<PathBuf> {
+    let (stem, extension) = name.split_at(name.rfind('.')?);
+    let names: Vec<String> = fs::read_dir(folder)
+        .ok()?
+        .filter_map(|entry| entry.ok()?.file_name().into_string().ok())
+        .filter(|it| it.starts_with(stem) && it.ends_with(extension))
+        .collect();
+    let html = fs::read_to_string(folder.join("index.html")).unwrap_or_default();
+    let named = names.iter().find(|it| html.contains(it.as_str()));
+    let plain = names.iter().find(|it| it.as_str() == name);
+    let only = names.first().filter(|_| names.len() == 1);
+    named.or(plain).or(only).map(|it| folder.join(it))
+}
+
+/// Returns whether `folder` has a page with the challenges' engine and editor.
+fn is_complete(folder: &Path) -> bool {
+    is_page(folder) && [FILE_NAME, EDITOR].iter().all(|name| code_file(folder, name).is_some())
 }
 
 fn is_page(folder: &Path) -> bool {
@@ -90,7 +125,23 @@ struct Installation {
 }
 
 impl Installation {
-    /// Returns the folder of the cached page, and builds the page first if it is missing.
+    fn of_this_program() -> Result<Installation, String> {
+        let program =
+            env::current_exe().map_err(|why| format!("cannot locate this executable: {why}"))?;
+        Ok(Installation {
+            sources: PathBuf::from(SOURCES),
+            cache: cache_folder()?,
+            version: content_hash(&program).map_err(with_path(&program))?,
+        })
+    }
+
+    /// Returns this program's folder among the cached `pages` or `engines`.
+    fn folder(&self, kind: &str) -> PathBuf {
+        self.cache.join(kind).join(format!("{:016x}", self.version))
+    }
+
+    /// Returns the folder of the cached page, and builds the page first if it is missing or
+    /// incomplete.
     ///
     /// A build starts only if `check_tools` passes. `build` receives a copy of the sources and a
     /// target folder. It must write `dist` into that copy.
@@ -99,22 +150,53 @@ impl Installation {
         check_tools: impl FnOnce() -> Result<(), String>,
         build: impl FnOnce(&Path, &Path) -> Result<(), String>,
     ) -> Result<PathBuf, String> {
-        let pages = self.cache.join("pages");
-        let page = pages.join(format!("{:016x}", self.version));
-        if is_page(&page) {
+        let page = self.folder("pages");
+        if is_complete(&page) {
             return Ok(page);
         }
-        self.check_sources()?;
-        check_tools()?;
-        fs::create_dir_all(&pages).map_err(with_path(&pages))?;
-        let lock = self.cache.join("page-build.lock");
-        let _lock = acquire(&lock).map_err(with_path(&lock))?;
+        let _lock = self.begin("page-build.lock", check_tools)?;
         // Check again, because another process may have built this page while we waited for the
         // lock.
-        if !is_page(&page) {
-            self.build_into(&page, build)?;
+        if is_complete(&page) { Ok(page) } else { self.build_into(&page, build) }
+    }
+
+    /// Like [`Self::page`], for the engine alone. The cached page's engine comes first. `build`
+    /// must write the engine into `target/code` in the copy.
+    fn engine(
+        &self,
+        check_tools: impl FnOnce() -> Result<(), String>,
+        build: impl FnOnce(&Path, &Path) -> Result<(), String>,
+    ) -> Result<PathBuf, String> {
+        let folder = self.folder("engines");
+        if let Some(file) = engine_in(&self.folder("pages")).or_else(|| engine_in(&folder)) {
+            return Ok(file);
         }
-        Ok(page)
+        let _lock = self.begin("engine-build.lock", check_tools)?;
+        let (file, work) = (folder.join(FILE_NAME), self.cache.join("engine-build"));
+        if !file.is_file() {
+            eprintln!("Building the JavaScript engine. This happens once and needs the internet.");
+            let copy = self.fresh_copy(&work)?;
+            build(&copy, &work.join("target"))
+                .map_err(|why| format!("the engine was not built: {why}"))?;
+            let built = copy.join("target/code").join(FILE_NAME);
+            fs::create_dir_all(&folder).map_err(with_path(&folder))?;
+            fs::rename(&built, &file).map_err(with_path(&built))?;
+            clean_up(&work);
+        }
+        Ok(file)
+    }
+
+    /// Checks that a build can start, and takes the lock with this name.
+    fn begin(
+        &self,
+        lock: &str,
+        check_tools: impl FnOnce() -> Result<(), String>,
+    ) -> Result<File, String> {
+        self.check_sources()?;
+        check_tools()?;
+        fs::create_dir_all(&self.cache).map_err(with_path(&self.cache))?;
+        let lock = self.cache.join(lock);
+        acquire(&lock).map_err(with_path(&lock))
     }
 
     fn check_sources(&self) -> Result<(), String> {
@@ -129,11 +211,12 @@ impl Installation {
         ))
     }
 
+    /// Builds the page and returns its folder, which is `page` only if the page is complete.
     fn build_into(
         &self,
         page: &Path,
         build: impl FnOnce(&Path, &Path) -> Result<(), String>,
-    ) -> Result<(), String> {
+    ) -> Result<PathBuf, String> {
         let cores = thread::available_parallelism().map_or(1, usize::from).min(CORES_MAX);
         eprintln!(
             "Building the page into {}. This happens once, needs internet access and takes about \
@@ -142,9 +225,7 @@ impl Installation {
             CPU_MINUTES.div_ceil(cores)
         );
         let (started, work) = (Instant::now(), self.cache.join("page-build"));
-        let copy = work.join("sources");
-        remove(&copy)?;
-        self.copy_sources(&self.sources, &copy)?;
+        let copy = self.fresh_copy(&work)?;
         build(&copy, &work.join("target")).map_err(|why| {
             format!("the page was not built: {why}; the next start resumes in {}", work.display())
         })?;
@@ -152,16 +233,23 @@ impl Installation {
         if !is_page(&dist) {
             return Err(format!("the build left no page in {}", dist.display()));
         }
-        remove(page)?;
-        fs::rename(&dist, page).map_err(with_path(page))?;
-        // Delete the build folder to free disk space. A failure is only reported, because the page
-        // works anyway.
-        if let Err(why) = remove(&work) {
-            eprintln!("patternscope: {why}");
+        if !is_complete(&dist) {
+            eprintln!("This page lacks the challenges, so the next start builds it again.");
+            return move_folder(&dist, &self.cache.join("incomplete-page"));
         }
+        let page = move_folder(&dist, page)?;
+        clean_up(&work);
         let seconds = started.elapsed().as_secs();
         eprintln!("Built the page in {} min {} s.", seconds / 60, seconds % 60);
-        Ok(())
+        Ok(page)
+    }
+
+    /// Copies the sources into `work`, and returns the copy's folder.
+    fn fresh_copy(&self, work: &Path) -> Result<PathBuf, String> {
+        let copy = work.join("sources");
+        remove(&copy)?;
+        self.copy_sources(&self.sources, &copy)?;
+        Ok(copy)
     }
 
     fn copy_sources(&self, from: &Path, to: &Path) -> Result<(), String> {
@@ -193,12 +281,28 @@ fn acquire(path: &Path) -> io::Result<File> {
     match file.try_lock() {
         Ok(()) => {}
         Err(TryLockError::WouldBlock) => {
-            eprintln!("Waiting for another patternscope to finish building the page.");
+            eprintln!("Waiting for another patternscope to finish its build.");
             file.lock()?;
         }
         Err(TryLockError::Error(why)) => return Err(why),
     }
     Ok(file)
+}
+
+/// Replaces the folder `to` with `from`, and returns `to`.
+fn move_folder(from: &Path, to: &Path) -> Result<PathBuf, String> {
+    remove(to)?;
+    let parent = to.parent().map_or(Ok(()), fs::create_dir_all);
+    parent.and_then(|()| fs::rename(from, to)).map_err(with_path(to))?;
+    Ok(to.to_path_buf())
+}
+
+/// Deletes a build folder to free disk space. A failure is only reported, because the build's
+/// result works anyway.
+fn clean_up(work: &Path) {
+    if let Err(why) = remove(work) {
+        eprintln!("patternscope: {why}");
+    }
 }
 
 /// Removes a folder if it exists.
@@ -221,25 +325,25 @@ fn check_cargo() -> Result<(), String> {
     ))
 }
 
-/// Runs `cargo xtask build` in `sources`. It compiles into `CARGO_TARGET_DIR` if the user has set
+/// Runs `cargo xtask COMMAND` in `sources`. It compiles into `CARGO_TARGET_DIR` if the user has set
 /// that, and into `target` otherwise.
-fn run_xtask(sources: &Path, target: &Path) -> Result<(), String> {
+fn run_xtask(command: &str, sources: &Path, target: &Path) -> Result<(), String> {
     let chosen = env::var_os("CARGO_TARGET_DIR").filter(|folder| !folder.is_empty());
     let target = chosen.as_deref().map_or(target, Path::new);
     // A relative path refers to the current directory, but the build runs in another one.
     let target = std::path::absolute(target).map_err(with_path(target))?;
     let status = Command::new("cargo")
-        .args(["xtask", "build"])
+        .args(["xtask", command])
         .current_dir(sources)
         .env("CARGO_TARGET_DIR", target)
         .stdin(Stdio::null())
         // Send the build's output to standard error, because standard output is reserved for the
-        // server's URLs.
+        // server's URLs or the verdicts.
         .stdout(io::stderr())
         .status();
     match status {
         Ok(status) if status.success() => Ok(()),
-        Ok(status) => Err(format!("`cargo xtask build` failed ({status})")),
+        Ok(status) => Err(format!("`cargo xtask {command}` failed ({status})")),
         Err(why) => Err(format!("cargo did not start ({why})")),
     }
 }

@@ -13,6 +13,7 @@ const BUILD: &str = r#"
 test "$*" = "xtask build" -a -f .cargo/config.toml -a -f static/boot.js || exit 2
 echo "compiling http://not.the.page:1"
 mkdir dist
+touch dist/code-engine-1f.wasm dist/code-editor-2e.js
 printf '%s\n' "$(pwd -P)" "$CARGO_TARGET_DIR" > dist/index.html
 "#;
 

@@ -1,5 +1,6 @@
-//! Finds or installs a C compiler for wasm32: clang, or the clang inside Zig. pip installs Zig
-//! without root on every platform.
+//! Finds or installs a C compiler for wasm32. The engine's step counts depend on the compiler, so
+//! the first choice is the clang inside one pinned version of Zig, which pip installs without root
+//! on every platform. The system's clang is the fallback.
 
 use std::env::consts::EXE_SUFFIX;
 use std::path::{Path, PathBuf};
@@ -18,19 +19,19 @@ pub(super) enum Compiler {
 }
 
 impl Compiler {
-    pub(super) fn find_or_install(toolbox: &Toolbox) -> Result<Self> {
-        let shell = &toolbox.shell;
-        // Apple's clang has no WebAssembly target.
-        let targets = shell.try_output("clang", &["--print-targets"]).unwrap_or_default();
-        if targets.contains("wasm32") {
-            return Ok(Self::Clang);
+    pub(super) fn find_or_install(toolbox: &mut Toolbox) -> Result<Self> {
+        let why = match provide_zig(toolbox) {
+            Ok(package) => return Ok(Self::Zig(package)),
+            Err(why) => why,
+        };
+        if !has_clang(&toolbox.shell) {
+            return Err(format!("{why}\nInstall clang with its WebAssembly target instead."));
         }
-        let folder = toolbox.cache().join(format!("ziglang-{ZIG}"));
-        let package = folder.join("ziglang");
-        if !zig(&package).is_file() {
-            install_zig(shell, &folder)?;
-        }
-        Ok(Self::Zig(package))
+        toolbox.warn(format!(
+            "{why}\nThe engine is compiled with the system's clang instead. Near a limit, its \
+             verdicts may differ from those of other builds."
+        ));
+        Ok(Self::Clang)
     }
 
     pub(super) fn command(&self, shell: &Shell) -> Command {
@@ -45,18 +46,55 @@ impl Compiler {
     }
 }
 
+/// Returns what the user must install to get a compiler, if anything.
+pub(super) fn missing_tool(toolbox: &Toolbox) -> Option<&'static str> {
+    let (shell, package) = (&toolbox.shell, zig_package(toolbox));
+    if zig_runs(shell, &package) || has_clang(shell) {
+        None
+    } else if zig(&package).is_file() {
+        Some("clang (Zig does not run on this system)")
+    } else {
+        python_with_pip(shell).is_none().then_some("Python with pip or clang for WebAssembly")
+    }
+}
+
+/// Apple's clang has no WebAssembly target.
+fn has_clang(shell: &Shell) -> bool {
+    shell.try_output("clang", &["--print-targets"]).is_some_and(|it| it.contains("wasm32"))
+}
+
+fn python_with_pip(shell: &Shell) -> Option<&'static str> {
+    let has_pip = |python: &&str| shell.try_output(python, &["-m", "pip", "--version"]).is_some();
+    ["python3", "python", "py"].into_iter().find(has_pip)
+}
+
+fn zig_package(toolbox: &Toolbox) -> PathBuf {
+    toolbox.cache().join(format!("ziglang-{ZIG}")).join("ziglang")
+}
+
 fn zig(package: &Path) -> PathBuf {
     package.join(format!("zig{EXE_SUFFIX}"))
 }
 
-fn install_zig(shell: &Shell, folder: &Path) -> Result {
-    let has_pip = |python: &&str| shell.try_output(python, &["-m", "pip", "--version"]).is_some();
-    let python = ["python3", "python", "py"].into_iter().find(has_pip).ok_or(
-        "There is no C compiler for WebAssembly. Install clang, or Python with pip, which can then \
-         fetch one.",
-    )?;
-    report("There is no clang for WebAssembly. Installing Zig's with pip.");
-    let options = "-m pip install --quiet --no-deps --no-compile --only-binary :all: --upgrade";
-    let mut command = shell.command(python, options.split(' '));
-    install("Zig", command.arg(format!("ziglang=={ZIG}")).arg("--target").arg(folder))
+/// pip may install a Zig that needs a newer operating system.
+fn zig_runs(shell: &Shell, package: &Path) -> bool {
+    shell.try_output(&zig(package).to_string_lossy(), &["version"]).is_some()
+}
+
+/// Installs Zig if necessary, and returns its package's folder.
+fn provide_zig(toolbox: &Toolbox) -> Result<PathBuf> {
+    let (shell, package) = (&toolbox.shell, zig_package(toolbox));
+    if !zig(&package).is_file() {
+        let python = python_with_pip(shell).ok_or("Python with pip is missing, and so is Zig.")?;
+        report("Installing Zig's C compiler with pip: 100 MB to download, 400 MB on disk.");
+        let options = "-m pip install --retries 2 --no-deps --no-compile --only-binary :all:";
+        let mut command = shell.command(python, options.split(' '));
+        command.args([&format!("ziglang=={ZIG}"), "--upgrade", "--target"]);
+        install("Zig", command.arg(package.with_file_name("")))?;
+    }
+    if zig_runs(shell, &package) {
+        Ok(package)
+    } else {
+        Err(format!("{} does not run on this system.", zig(&package).display()))
+    }
 }

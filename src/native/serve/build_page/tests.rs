@@ -30,7 +30,7 @@ impl Fixture {
         self.start_with(|sources, target| {
             self.builds.fetch_add(1, Ordering::Relaxed);
             write(&target.join("compiled"), "");
-            write(&sources.join("dist/index.html"), &index(sources));
+            write_page(sources, &index(sources));
             Ok(())
         })
     }
@@ -56,6 +56,13 @@ impl Drop for Fixture {
 fn write(file: &Path, text: &str) {
     fs::create_dir_all(file.parent().unwrap()).unwrap();
     fs::write(file, text).unwrap();
+}
+
+/// Writes a complete page into `dist` in `sources`.
+fn write_page(sources: &Path, html: &str) {
+    for name in ["index.html", "code-engine-1f.wasm", "code-editor-2e.js"] {
+        write(&sources.join("dist").join(name), html);
+    }
 }
 
 fn index(folder: &Path) -> String {
@@ -91,7 +98,7 @@ fn the_build_gets_a_copy_without_history_or_compiled_files() {
         assert!(copy.join("src/target/mod.rs").is_file());
         assert!(!copy.join(".git").exists() && !copy.join("target").exists());
         write(&copy.join("index.html"), "edited");
-        write(&copy.join("dist/index.html"), "built");
+        write_page(copy, "built");
         Ok(())
     });
     assert_eq!(index(&page.unwrap()), "built");
@@ -112,7 +119,7 @@ fn another_version_builds_its_own_page() {
 fn a_failed_build_leaves_no_page_and_keeps_what_it_compiled() {
     let fixture = Fixture::new("failed");
     let failed = fixture.start_with(|copy, target| {
-        write(&copy.join("dist/index.html"), "half");
+        write_page(copy, "half");
         write(&target.join("compiled"), "");
         Err("disk full".to_string())
     });
@@ -134,10 +141,66 @@ fn a_second_start_waits_for_the_running_build() {
             second = Some(scope.spawn(|| fixture.start()));
             // Give the second server time to fail, which it would do if it did not wait.
             thread::sleep(Duration::from_millis(200));
-            write(&copy.join("dist/index.html"), "first");
+            write_page(copy, "first");
             Ok(())
         });
         assert_eq!(second.unwrap().join().unwrap(), Ok(first.unwrap()));
     });
     assert_eq!(fixture.builds(), 0);
+}
+
+#[test]
+fn an_incomplete_page_is_served_but_not_cached() {
+    let fixture = Fixture::new("incomplete");
+    let page = fixture.start_with(|copy, _| {
+        write(&copy.join("dist/index.html"), "no challenges");
+        Ok(())
+    });
+    assert_eq!(index(&page.unwrap()), "no challenges");
+    assert!(!fixture.installation.folder("pages").exists());
+    assert_eq!(index(&fixture.start().unwrap()), "index.html");
+}
+
+#[test]
+fn an_incomplete_page_in_the_cache_is_built_again() {
+    let fixture = Fixture::new("damaged");
+    for name in ["code-engine-1f.wasm", "code-editor-2e.js"] {
+        fs::remove_file(fixture.start().unwrap().join(name)).unwrap();
+    }
+    assert!(is_complete(&fixture.start().unwrap()));
+    assert_eq!(fixture.builds(), 3);
+}
+
+#[test]
+fn the_engine_is_built_alone_until_there_is_a_page() {
+    let fixture = Fixture::new("engine");
+    let installation = &fixture.installation;
+    let build = |copy: &Path, _: &Path| {
+        write(&copy.join("target/code").join(FILE_NAME), "alone");
+        Ok(())
+    };
+    let built = installation.engine(|| Ok(()), build).unwrap();
+    assert_eq!(fs::read_to_string(&built).unwrap(), "alone");
+    assert!(!installation.sources.join("target/code").exists());
+    assert!(!installation.cache.join("engine-build").exists());
+    let cached = || installation.engine(|| Err("no cargo".into()), |_, _| Err("built".into()));
+    assert_eq!(cached(), Ok(built));
+    let page = fixture.start().unwrap();
+    assert_eq!(cached(), Ok(page.join("code-engine-1f.wasm")));
+}
+
+#[test]
+fn of_several_engines_the_one_that_the_page_names_is_used() {
+    let fixture = Fixture::new("several");
+    let site = fixture.root.join("site");
+    for (added, expected) in [
+        ("code-engine-1.wasm.gz", None),
+        ("code-engine-1.wasm", Some("code-engine-1.wasm")),
+        ("code-engine-2.wasm", None),
+        (FILE_NAME, Some(FILE_NAME)),
+        ("index.html", Some("code-engine-2.wasm")),
+    ] {
+        write(&site.join(added), "./code-engine-2.wasm");
+        assert_eq!(engine_in(&site), expected.map(|name| site.join(name)), "with {added}");
+    }
 }

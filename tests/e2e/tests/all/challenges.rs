@@ -185,6 +185,21 @@ fn a_draft_survives_a_reload_a_shared_link_and_another_tab() {
 }
 
 #[test]
+fn only_webkit_is_warned_that_it_deletes_drafts() {
+    const WARNING: &str = "[data-test=eviction]";
+    assert_eq!(open(OPEN).count(WARNING), 0);
+    let page = Page::open("#/quorum");
+    page.exec(&format!(
+        "Object.defineProperty(navigator, 'vendor', {{ value: 'Apple Computer, Inc.' }});
+         location.hash = '{OPEN}';"
+    ));
+    wait_code(&page, "on(");
+    page.wait_for(WARNING);
+    page.click("[data-test=eviction-close]");
+    page.wait_gone(WARNING);
+}
+
+#[test]
 fn a_draft_survives_a_full_storage() {
     let page = open(OPEN);
     page.exec(

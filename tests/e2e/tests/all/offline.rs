@@ -215,6 +215,52 @@ fn a_newer_version_is_offered_and_never_forced() {
     site.page.assert_no_console_errors();
 }
 
+const CHALLENGE: &str = "#/write?challenge=charge-once";
+
+/// Publishes a version in which the challenges' engine has another hash.
+fn deploy_another_engine(site: &Site) {
+    let url = site.page.attr("meta[name=code-engine]", "content").expect("an engine");
+    let (old, new) = (url.trim_start_matches("./"), "code-engine-0.wasm");
+    fs::rename(site.folder.join(old), site.folder.join(new)).expect("a file to move");
+    let version = site.version();
+    for file in ["index.html", "service-worker.js"] {
+        site.change(file, old, new);
+        site.change(file, &version, "0123456789abcdef");
+    }
+}
+
+#[test]
+fn a_challenge_works_offline_after_an_update_of_its_engine() {
+    let mut site = Site::start();
+    site.visit_cached(CHALLENGE);
+    site.page.exec(
+        "const kept = () => caches.match(patternscope.codeEngine, { ignoreVary: true })
+           .then(found => found ? window.isKept = true : setTimeout(kept, 50));
+         kept();",
+    );
+    site.page.wait_until("the engine is kept", "window.isKept");
+    deploy_another_engine(&site);
+    site.check_for_update_until("the offer", "document.querySelector('[data-test=update]')");
+    site.host = None;
+    site.page.click("[data-test=update-now]");
+    site.page.wait_until("the new version", "document.head.innerHTML.includes('code-engine-0.')");
+    site.page.wait_for("[data-test=test]");
+    assert_eq!(site.page.count("[data-test=no-engine]"), 0);
+}
+
+#[test]
+fn the_update_is_offered_if_the_engine_of_the_challenges_is_gone() {
+    let site = Site::start();
+    site.visit_cached("#/quorum");
+    deploy_another_engine(&site);
+    site.check_for_update_until("the offer", "document.querySelector('[data-test=update]')");
+    site.page.click("[data-test=update-later]");
+    site.page.wait_gone("[data-test=update]");
+    site.page.exec(&format!("location.hash = '{CHALLENGE}'"));
+    site.page.wait_for("[data-test=no-engine]");
+    site.page.wait_for("[data-test=update]");
+}
+
 #[test]
 fn a_half_uploaded_version_is_not_cached() {
     let site = Site::start();

@@ -1,0 +1,41 @@
+# Runs the native tests of `cargo xtask test --deep` once a week. GitHub stops a job after 6 hours,
+# so the tests are divided among several jobs.
+name: Deep tests
+
+on:
+  schedule:
+    - cron: '17 2 * * 0'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+env:
+  RUSTUP_TOOLCHAIN: '1.95'
+  PATTERNSCOPE_EFFORT: deep
+  CARGO_INCREMENTAL: '0'
+  # The tests run far longer than they compile.
+  CARGO_PROFILE_DEV_OPT_LEVEL: '3'
+
+jobs:
+  deep:
+    strategy:
+      fail-fast: false
+      matrix:
+        tests:
+          - '--package patternscope -- runs::'
+          - '--package patternscope -- --skip runs::'
+          - --package challenges
+          - --package failure_detector
+          - --package state_machine_replication
+          - >-
+            --workspace --exclude e2e --exclude patternscope --exclude challenges
+            --exclude failure_detector --exclude state_machine_replication
+    runs-on: ubuntu-latest
+    timeout-minutes: 355
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --no-self-update
+      - run: cargo test --no-fail-fast ${{ matrix.tests }}

@@ -1,0 +1,111 @@
+//! Tests the prerequisites of the challenges, the choice of the C compiler, and the files that
+//! `seal` adds to a page.
+
+use std::fs;
+use std::process::Output;
+
+use super::{CI_RUST, Project, error};
+
+const OPT_OUT: &str = "PATTERNSCOPE_WITHOUT_CHALLENGES";
+const ZIG: &str = "patternscope/tools/ziglang-0.17.1/ziglang/zig";
+
+/// Returns a project with neither a C compiler nor npm.
+fn without_tools(name: &str) -> Project {
+    let project = Project::new(name, CI_RUST, "");
+    project.add_program("clang", "echo arm64");
+    project
+}
+
+/// Gives the project the sources of all cached files, and then these files as up to date.
+fn fill_cache(project: &Project, names: &[&str]) {
+    let sources = "Cargo.toml LICENSE crates/script/guest page/editor xtask/quickjs \
+        xtask/src/editor.rs xtask/src/engine xtask/src/engine.rs xtask/src/licenses.rs \
+        static/development-worker.js";
+    sources.split(' ').for_each(|name| project.write(name, ""));
+    for name in ["crates.txt", "code-engine.txt", "code-editor.txt"].iter().chain(names) {
+        project.write(&format!("target/code/{name}"), &format!("{name} "));
+    }
+}
+
+/// Runs a command as trunk's hook, on a fresh page in `dist`.
+fn hook(project: &Project, command: &str, profile: &str, opt_out: &str) -> Output {
+    project.write("dist/index.html", "<title>");
+    let mut xtask = project.xtask(command);
+    xtask.env("TRUNK_STAGING_DIR", project.0.join("dist")).env("TRUNK_SOURCE_DIR", &project.0);
+    xtask.env("TRUNK_PROFILE", profile).env(OPT_OUT, opt_out).output().unwrap()
+}
+
+fn read(project: &Project, name: &str) -> String {
+    fs::read_to_string(project.0.join("dist").join(name)).unwrap()
+}
+
+#[test]
+fn missing_prerequisites_are_named_in_one_line_before_anything_is_compiled() {
+    let project = without_tools("prerequisites");
+    for command in ["build", "package"] {
+        let why = error(&project.run(command));
+        assert_eq!(why.lines().count(), 1, "{why}");
+        for word in ["clang", "pip", "npm", "--without-challenges", OPT_OUT] {
+            assert!(why.contains(word), "{why}");
+        }
+    }
+    let why = error(&project.run("engine"));
+    assert!(why.contains("clang") && !why.contains("npm"), "{why}");
+    project.add_program("python3", "");
+    assert!(!error(&project.run("build")).contains("clang"));
+    assert_eq!(project.take_calls(), [""; 0]);
+    project.run("build --without-challenges");
+    assert!(!project.take_calls().is_empty());
+}
+
+#[test]
+fn only_a_release_build_fails_without_the_challenges() {
+    let project = without_tools("profiles");
+    fill_cache(&project, &["code-engine.wasm"]);
+    for command in ["preflight", "seal"] {
+        let output = hook(&project, command, "debug", "");
+        assert!(output.status.success(), "{output:?}");
+        assert!(String::from_utf8_lossy(&output.stderr).contains("npm"), "{output:?}");
+        assert!(error(&hook(&project, command, "release", "0")).contains("npm"));
+    }
+    assert!(hook(&project, "preflight", "release", "1").status.success());
+    assert!(hook(&project, "seal", "debug", "1").status.success());
+    assert_eq!(read(&project, "index.html"), "<title>");
+}
+
+#[test]
+fn cached_files_need_no_tools_and_are_named_after_their_content() {
+    let project = without_tools("hashes");
+    fill_cache(&project, &["code-engine.wasm", "code-editor.js"]);
+    assert!(hook(&project, "preflight", "release", "").status.success());
+    let names = || {
+        assert!(hook(&project, "seal", "debug", "").status.success());
+        let html = read(&project, "index.html");
+        ["engine", "editor"].map(|kind| {
+            let (_, rest) = html.split_once(&format!("\"code-{kind}\" content=\"")).unwrap();
+            rest.split('"').next().unwrap().to_owned()
+        })
+    };
+    let [engine, editor] = names();
+    assert_eq!(read(&project, &engine), "code-engine.wasm ");
+    assert_eq!(read(&project, "licenses.txt"), "crates.txt code-engine.txt code-editor.txt ");
+    project.write("target/code/code-engine.wasm", "another");
+    let [new_engine, new_editor] = names();
+    assert!(new_engine != engine && new_editor == editor);
+}
+
+#[test]
+fn clang_is_used_only_if_zig_cannot_be_installed_or_does_not_run() {
+    let project = Project::new("compiler", CI_RUST, "");
+    let falls_back = || String::from_utf8(project.run("engine").stdout).unwrap().contains("clang");
+    assert!(falls_back());
+    project.add_program("python3", "echo \"$*\" >>log");
+    assert!(falls_back());
+    assert!(project.take_calls().iter().any(|call| call.contains("ziglang==")));
+    project.write(ZIG, "");
+    project.add_program(ZIG, "exit 1");
+    assert!(falls_back());
+    project.add_program(ZIG, "");
+    assert!(!falls_back());
+    assert_eq!(project.take_calls(), [""; 0], "Zig is downloaded only once");
+}

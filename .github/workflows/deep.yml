@@ -29,8 +29,8 @@ jobs:
           - --package failure_detector
           - --package state_machine_replication
           - >-
-            --workspace --exclude e2e --exclude patternscope --exclude challenges
-            --exclude failure_detector --exclude state_machine_replication
+            --workspace --exclude e2e --exclude devserver --exclude patternscope
+            --exclude challenges --exclude failure_detector --exclude state_machine_replication
     runs-on: ubuntu-latest
     timeout-minutes: 355
     steps:

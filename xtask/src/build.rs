@@ -11,8 +11,14 @@ use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox};
 use crate::{code_files, seal};
 
-pub const BUILD_TOOLS: &[Tool] =
-    &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmOpt, Tool::Esbuild, Tool::Trunk];
+pub const BUILD_TOOLS: &[Tool] = &[
+    Tool::Challenges,
+    Tool::WasmTarget,
+    Tool::WasmBindgen,
+    Tool::WasmOpt,
+    Tool::Esbuild,
+    Tool::Trunk,
+];
 
 /// Options for building the release page: (for trunk, for cargo). They leave out `--release`. With
 /// that flag, trunk would spend minutes running wasm-opt on a binary that `seal` then replaces with
@@ -20,23 +26,18 @@ pub const BUILD_TOOLS: &[Tool] =
 const RELEASE_OPTIONS: (&str, &str) =
     ("--cargo-profile page --features chunks", "--profile page --features chunks");
 
-/// Starts compiling the page in the background, with the cargo `options` that trunk will use. Once
-/// the dependencies are built, the compiler uses only one core, so other work can run meanwhile.
-/// Trunk later reuses the artifacts and reports any compile errors.
-pub fn compile_in_background(toolbox: &Toolbox, options: &str) -> Option<Child> {
-    let line = "build --quiet --target wasm32-unknown-unknown --package page";
-    let mut command = toolbox.shell.cargo(&format!("{line} {options}"));
-    command.stdin(Stdio::null()).stderr(Stdio::null()).spawn().ok()
-}
-
-/// A background compilation of the release page's wasm binary.
+/// A background compilation of the release page's wasm binary. Once the dependencies are built, the
+/// compiler uses only one core, so other work can run meanwhile. Trunk later reuses the artifacts
+/// and reports any compile errors.
 pub struct BackgroundBuild(Child);
 
 impl BackgroundBuild {
     /// Starts the compilation. Returns `None` if cargo cannot be started, in which case [`build`]
     /// does all the work.
     pub fn start(toolbox: &Toolbox) -> Option<Self> {
-        compile_in_background(toolbox, RELEASE_OPTIONS.1).map(Self)
+        let line = "build --quiet --target wasm32-unknown-unknown --package page";
+        let mut command = toolbox.shell.cargo(&format!("{line} {}", RELEASE_OPTIONS.1));
+        command.stdin(Stdio::null()).stderr(Stdio::null()).spawn().ok().map(Self)
     }
 
     pub fn wait(mut self) {
@@ -53,7 +54,6 @@ impl Drop for BackgroundBuild {
 }
 
 pub fn build(toolbox: &mut Toolbox) -> Result {
-    code_files::check_prerequisites(toolbox)?;
     toolbox.need(BUILD_TOOLS)?;
     // A failed download should end the build now, and not after the page has compiled.
     code_files::prepare(toolbox)?;
@@ -61,7 +61,7 @@ pub fn build(toolbox: &mut Toolbox) -> Result {
     shell::run(trunk(toolbox, &line).env(seal::SPLIT, "true"))
 }
 
-pub fn trunk(toolbox: &Toolbox, args: &str) -> Command {
+fn trunk(toolbox: &Toolbox, args: &str) -> Command {
     let mut command = toolbox.shell.command("trunk", args.split(' '));
     // By convention any value of NO_COLOR counts, but trunk accepts only `true` and `false`.
     if std::env::var_os("NO_COLOR").is_some() {

@@ -107,12 +107,12 @@ pub fn estimate(seconds: u32) -> String {
 }
 
 /// Parses the version from output such as `trunk 0.21.14` or `geckodriver 0.37.1 (…)`.
-pub fn version_of(shell: &Shell, program: &str) -> Option<String> {
+fn version_of(shell: &Shell, program: &str) -> Option<String> {
     shell.try_output(program, &["--version"])?.split_whitespace().nth(1).map(str::to_owned)
 }
 
 /// Returns the leading numeric components of a version, for comparison: 0.22.1-beta.2 gives 0.22.
-pub fn version_numbers(version: &str) -> Vec<u32> {
+fn version_numbers(version: &str) -> Vec<u32> {
     version.split('.').map_while(|number| number.parse().ok()).collect()
 }
 

@@ -122,7 +122,7 @@ fn license_files(package: &Value) -> Vec<String> {
     let folder = Path::new(field(package, "manifest_path")).with_file_name("");
     let is_license = |entry: &fs::DirEntry| {
         let name = entry.file_name().to_string_lossy().to_uppercase();
-        FILES.iter().any(|start| name.starts_with(start))
+        FILES.iter().any(|start| name.starts_with(start)) && !name.ends_with(".RS")
     };
     let entries = fs::read_dir(&folder).into_iter().flatten().flatten().filter(is_license);
     let declared = package["license_file"].as_str().map(|name| folder.join(name));

@@ -2,7 +2,6 @@
 //! the Rust version that CI uses, because every release adds new ones.
 
 use crate::shell::{self, Result};
-use crate::test_steps::{E2E, MAIN};
 use crate::tools::Toolbox;
 
 /// The Rust version that CI uses. It is also the oldest that the project supports.
@@ -48,11 +47,11 @@ pub fn eslint(toolbox: &mut Toolbox) -> Result {
 
 pub fn clippy(toolbox: &mut Toolbox) -> Result {
     let flags = lint_flags(toolbox);
-    let native = [MAIN, E2E].map(|packages| format!("{packages} --all-targets"));
+    let native = "--workspace --all-targets";
     // Only the code that runs in a browser. Clippy also lints the workspace crates that it uses.
     let wasm = "--target wasm32-unknown-unknown --package patternscope --package page \
                 --lib --bins --test wasm";
-    (native.iter().map(String::as_str).chain([wasm])).try_for_each(|args| {
+    [native, wasm].iter().try_for_each(|args| {
         shell::run(&mut toolbox.shell.cargo(&format!("clippy {args} -- {flags}")))
     })
 }
@@ -60,10 +59,7 @@ pub fn clippy(toolbox: &mut Toolbox) -> Result {
 /// Builds the documentation natively. That covers `page` too, which documents only its root.
 pub fn doc(toolbox: &mut Toolbox) -> Result {
     let flags = lint_flags(toolbox);
-    [MAIN, E2E].iter().try_for_each(|packages| {
-        let mut command = toolbox.shell.cargo(&format!("doc --no-deps {packages}"));
-        shell::run(command.env("RUSTDOCFLAGS", flags))
-    })
+    shell::run(toolbox.shell.cargo("doc --no-deps --workspace").env("RUSTDOCFLAGS", flags))
 }
 
 #[cfg(test)]

@@ -1,73 +1,60 @@
-//! `cargo xtask serve`: serves a development build of the page, and rebuilds it after each edit,
-//! except in a few unwatched folders. It fails if the port is in use, and announces how long the
-//! first start takes. The default port is in `cli.rs`.
+//! `cargo xtask serve`: checks the port and the prerequisites, and announces how long the first
+//! start takes. It compiles the page and the server in `xtask/serve` side by side, and then hands
+//! over to that server. The default port is in `cli.rs`.
 
+use std::env::consts::EXE_SUFFIX;
 use std::net::{Ipv4Addr, TcpListener};
 
-use crate::build::{compile_in_background, trunk};
 use crate::cli::ServeOptions;
-use crate::shell::{self, Result};
+use crate::shell::{self, Result, Shell};
 use crate::tools::{Tool, Toolbox, report};
-use crate::{cargo_install, chunks};
+use crate::{cargo_install, chunks, code_files};
 
-/// Estimated CPU seconds for the first compilation of the page that `serve` shows.
-const FIRST_BUILD_SECONDS: u32 = 800;
+/// Estimated CPU seconds for the first compilation of the page and its server.
+const FIRST_BUILD_SECONDS: u32 = 700;
 
-/// Folders in which an edit does not trigger a rebuild of the page.
-const UNWATCHED: [&str; 5] = ["benches", "crates/effort", "crates/testing", "tests", "xtask"];
-
-/// The cargo options with which Trunk.toml builds the development page.
-const SERVE_OPTIONS: &str = "--profile serve";
+/// The cargo options with which the server and Trunk.toml build the development page.
+const PAGE: &str = "--profile serve --target wasm32-unknown-unknown --package page";
 
 pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
-    // Fail early: trunk would report a busy port only after the build.
     check_port_free(options.port)?;
-    let program = "wasm32-unknown-unknown/serve/page.wasm";
-    let is_first = !chunks::target_folder(&toolbox.shell)?.join(program).is_file();
-    let tools = toolbox.serve_tools_build_seconds()?;
-    let page = if is_first { FIRST_BUILD_SECONDS } else { 0 };
-    if tools + page > 0 {
-        let time = cargo_install::estimate(tools + page);
-        report(&format!(
-            "The first start takes {time} to compile {}.",
-            pending_builds(tools, page)
-        ));
-    }
+    code_files::check_prerequisites(toolbox)?;
     toolbox.need(&[Tool::WasmTarget])?;
-    let background =
-        if tools > 0 && is_first { compile_in_background(toolbox, SERVE_OPTIONS) } else { None };
-    let installed = toolbox.need(&[Tool::WasmBindgen, Tool::Trunk]);
-    if let Some(mut page) = background {
-        match installed {
-            Ok(()) => report("The tools are installed. Waiting for the page to compile."),
-            Err(_) => drop(page.kill()),
-        }
-        // Ignore the exit status: trunk builds the page again, reusing the artifacts, and reports
-        // any compile errors.
-        let _ = page.wait();
+    let target = chunks::target_folder(&toolbox.shell)?;
+    if !target.join("wasm32-unknown-unknown/serve/page.wasm").is_file() {
+        let time = cargo_install::estimate(FIRST_BUILD_SECONDS);
+        report(&format!("The first start takes {time} to compile the page."));
     }
-    installed?;
-    report("Trunk builds the page and then prints the address to open.");
-    // Write the page to target/site. In dist/, it could be mistaken for the release page. In
-    // target/serve, trunk would delete cargo's artifacts on every build.
-    let mut line = format!("serve --dist target/site --port {}", options.port);
-    let version = cargo_install::version_of(&toolbox.shell, "trunk").unwrap_or_default();
-    for folder in ignore_patterns(&version) {
-        line.push_str(" --ignore ");
-        line.push_str(&folder);
-    }
-    if options.open {
-        line.push_str(" --open");
-    }
-    shell::replace_process(&mut trunk(toolbox, &line))
+    compile(toolbox)?;
+    let program = target.join(format!("tool/devserver{EXE_SUFFIX}"));
+    // Each port has its own folder, so that two servers do not delete each other's files.
+    let folder = target.join(format!("site-{}", options.port));
+    let mut server = toolbox.shell.command(&program.to_string_lossy(), [folder]);
+    shell::replace_process(
+        server.arg(options.port.to_string()).args(options.open.then_some("--open")),
+    )
 }
 
-fn pending_builds(tool_seconds: u32, page_seconds: u32) -> &'static str {
-    match (tool_seconds, page_seconds) {
-        (_, 0) => "the tools",
-        (0, _) => "the page",
-        _ => "the tools and the page",
+fn compile(toolbox: &mut Toolbox) -> Result {
+    let mut page = toolbox.shell.cargo(&format!("build {PAGE}"));
+    let mut page = page.spawn().map_err(|error| format!("Cannot start cargo: {error}."))?;
+    let tools = code_files::prepare(toolbox).and_then(|()| compile_server(&toolbox.shell));
+    if tools.is_err() {
+        let _ = page.kill();
     }
+    // The server builds the page again, reusing the artifacts. It shows any compile error, and
+    // waits for the edit that fixes it.
+    let _ = page.wait();
+    tools
+}
+
+/// Compiles the server at a low priority, so that it fills the cores that the page leaves idle.
+fn compile_server(shell: &Shell) -> Result {
+    let args = "cargo build --quiet --profile tool --package devserver".split(' ');
+    shell::run(&mut match shell.which("nice") {
+        Some(_) => shell.command("nice", ["-n", "7"].into_iter().chain(args)),
+        None => shell.command("cargo", args.skip(1)),
+    })
 }
 
 fn check_port_free(port: u16) -> Result {
@@ -76,18 +63,10 @@ fn check_port_free(port: u16) -> Result {
     })
 }
 
-/// Returns [`UNWATCHED`] in the form that this trunk version expects: paths up to 0.21, globs from
-/// 0.22 on.
-fn ignore_patterns(trunk_version: &str) -> [String; 5] {
-    let end = if cargo_install::version_numbers(trunk_version) < vec![0, 22] { "" } else { "/**" };
-    UNWATCHED.map(|folder| format!("{folder}{end}"))
-}
-
 #[cfg(test)]
 mod tests {
-    use super::{UNWATCHED, check_port_free, ignore_patterns};
+    use super::check_port_free;
     use std::net::{Ipv4Addr, TcpListener};
-    use std::path::Path;
 
     #[test]
     fn a_port_in_use_is_reported() {
@@ -95,18 +74,5 @@ mod tests {
         let port = listener.local_addr().unwrap().port();
         assert!(check_port_free(port).unwrap_err().contains("--port"));
         assert_eq!(check_port_free(0), Ok(()), "any port");
-    }
-
-    #[test]
-    fn ignored_folders_use_the_syntax_of_the_trunk_version() {
-        assert_eq!(ignore_patterns("0.21.14"), UNWATCHED);
-        assert_eq!(ignore_patterns("0.22.1")[..2], ["benches/**", "crates/effort/**"]);
-    }
-
-    /// trunk 0.21 does not start if an ignored path is missing.
-    #[test]
-    fn the_unwatched_folders_exist() {
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-        assert!(UNWATCHED.iter().all(|folder| root.join(folder).is_dir()));
     }
 }

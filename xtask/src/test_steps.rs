@@ -26,16 +26,19 @@ impl Step {
 pub const NATIVE: &str = "native";
 pub const PAGE: &str = "page";
 
-// Every native cargo command selects one of these two parts of the workspace. Cargo unifies
-// features over the selected packages, so any other selection would compile dependencies again.
+// Cargo unifies features over the selected packages, so any other selection than these would
+// compile dependencies again.
 
-/// The product and its build tools.
-pub const MAIN: &str = "--workspace --exclude e2e";
+/// The product and xtask.
+const MAIN: &str =
+    "--workspace --exclude e2e --exclude compress --exclude devserver --exclude split";
+/// The programs that xtask runs to build a page. They are tested in the profile that they run in.
+const TOOLS: [&str; 3] = ["compress", "devserver", "split"];
 /// The browser tests and their harness, whose WebDriver client is slow to compile.
-pub const E2E: &str = "--package e2e";
+const E2E: &str = "--package e2e";
 
 /// The steps, cheapest first, so that most errors show up within seconds.
-pub static STEPS: [Step; 10] = [
+pub static STEPS: [Step; 11] = [
     Step {
         name: "fmt",
         description: "check that rustfmt would change nothing",
@@ -63,8 +66,14 @@ pub static STEPS: [Step; 10] = [
     Step {
         name: NATIVE,
         description: "run the unit, integration and doc tests natively",
-        tools: &[],
+        tools: &[Tool::EngineCompiler],
         run: native_tests,
+    },
+    Step {
+        name: "tools",
+        description: "test the programs that build a page; the served one must match trunk's",
+        tools: &[Tool::WasmTarget, Tool::WasmBindgen, Tool::Trunk],
+        run: tool_tests,
     },
     Step {
         name: "wasm",
@@ -112,6 +121,12 @@ pub fn reuse_native_command(toolbox: &mut Toolbox) -> Result {
         toolbox.shell.set(seal::COMMAND, command);
     }
     Ok(())
+}
+
+fn tool_tests(toolbox: &mut Toolbox) -> Result {
+    TOOLS.iter().try_for_each(|package| {
+        shell::run(&mut toolbox.shell.cargo(&format!("test --profile tool --package {package}")))
+    })
 }
 
 /// Runs the wasm tests in one browser. The environment variable named by `other_driver` is unset,

@@ -6,11 +6,10 @@ use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::browser;
 use crate::cargo_install::Program;
-use crate::engine;
 use crate::install::install;
 use crate::shell::{Result, Shell};
+use crate::{browser, code_files, engine};
 
 /// The accepted trunk versions: the minimum and the exclusive maximum. Trunk.toml has the same
 /// range.
@@ -32,6 +31,8 @@ pub enum Tool {
     WasmTarget,
     /// A way to get the challenges' engine. Asking for it only checks, and installs nothing.
     EngineCompiler,
+    /// The same for the engine and the editor, unless the user has opted out of them.
+    Challenges,
     WasmBindgen,
     WasmOpt,
     Esbuild,
@@ -121,6 +122,7 @@ impl Toolbox {
             Tool::Clippy => self.component("clippy", "clippy")?,
             Tool::WasmTarget => self.wasm_target()?,
             Tool::EngineCompiler => engine::check_prerequisite(self)?,
+            Tool::Challenges => code_files::check_prerequisites(self)?,
             Tool::Trunk => self.program(&trunk())?,
             Tool::WasmBindgen => self.program(&self.wasm_bindgen()?)?,
             Tool::WasmOpt => self.wasm_opt(),
@@ -142,7 +144,7 @@ impl Toolbox {
             version_below: None,
             names: &["wasm-bindgen", "wasm-bindgen-test-runner"],
             no_default_features: true,
-            // These crates process the page's whole wasm binary after every edit.
+            // These crates process the page's whole wasm binary.
             optimized_crates: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
             c_flags: &[],
             seconds: 180,

@@ -144,7 +144,7 @@ fn all_missing_tools_are_reported_before_anything_is_compiled() {
     fs::remove_dir_all(project.0.join("lib")).unwrap();
     let mut xtask = project.xtask("test --full");
     let why = error(&xtask.envs([("CHROME", "absent"), ("FIREFOX", "absent")]).output().unwrap());
-    for tool in ["wasm32-unknown-unknown", "CHROME", "FIREFOX"] {
+    for tool in ["wasm32-unknown-unknown", "CHROME", "FIREFOX", "install npm"] {
         assert_eq!(why.matches(tool).count(), 1, "{why}");
     }
     assert_eq!(project.take_calls(), [""; 0]);

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-/// Properties that Safari 16.4, the oldest supported version, ignores without `-webkit-`.
+/// Properties that Safari 16.6, the oldest supported version, ignores without `-webkit-`.
 const PREFIXED: [&str; 4] =
     ["user-select", "backdrop-filter", "box-decoration-break", "text-size-adjust"];
 

@@ -1,5 +1,5 @@
-//! Answers HTTP requests for `--serve` with the files in a folder. Handles compression (Brotli or
-//! gzip), browser caching (`Cache-Control` and `ETag`), and an in-memory cache of limited size.
+//! Answers HTTP requests with the files in a folder. Handles compression (Brotli or gzip), browser
+//! caching (`Cache-Control` and `ETag`), and an in-memory cache of limited size.
 //!
 //! Files are read whole into memory, one at a time, so that a slow client never keeps a file open.
 //!
@@ -35,7 +35,7 @@ const COMPRESSED: [&str; 6] =
     ["image/png", "image/jpeg", "image/gif", "image/webp", "font/woff", "video/"];
 
 /// The files of a folder.
-pub(super) struct Files {
+pub struct Files {
     /// Each request holds this lock while it reads, so at most one file is open at a time.
     reader: Mutex<Reader>,
 }
@@ -43,6 +43,8 @@ pub(super) struct Files {
 struct Reader {
     folder: ServeDir,
     cache: Vec<Content>,
+    /// Whether files are sent as they are, without compression or revalidation.
+    is_plain: bool,
 }
 
 /// The content of a file. All responses that send it share its memory.
@@ -57,9 +59,18 @@ struct Content {
 }
 
 impl Files {
-    pub(super) fn new(folder: &Path) -> Files {
+    /// Serves `folder` with compression and revalidation.
+    pub fn new(folder: &Path) -> Files {
         let folder = ServeDir::new(folder).with_buf_chunk_size(READ_BYTES);
-        Files { reader: Mutex::new(Reader { folder, cache: Vec::new() }) }
+        Files { reader: Mutex::new(Reader { folder, cache: Vec::new(), is_plain: false }) }
+    }
+
+    /// Sends every file whole and uncompressed. For a development build on loopback, compressing
+    /// or hashing a file would take much longer than sending it.
+    pub fn plain(folder: &Path) -> Files {
+        let mut files = Files::new(folder);
+        files.reader.get_mut().is_plain = true;
+        files
     }
 
     pub(super) async fn respond(&self, request: Request<Incoming>) -> Response<Full<Bytes>> {
@@ -86,8 +97,9 @@ impl Reader {
             *request.method_mut() = Method::GET;
         }
         // Prefer the ETag to the date. If the server switches to an older build, the date would
-        // wrongly say that the browser's copy is still current.
-        if request.headers().contains_key(IF_NONE_MATCH) {
+        // wrongly say that the browser's copy is still current. It would also miss two builds in
+        // one second.
+        if self.is_plain || request.headers().contains_key(IF_NONE_MATCH) {
             request.headers_mut().remove(IF_MODIFIED_SINCE);
         }
         // Answer a resumed download with the whole file, because the part that the client has may
@@ -98,7 +110,7 @@ impl Reader {
         let (path, request_headers) = (request.uri().path().to_string(), request.headers().clone());
         let (mut head, body) = self.folder.try_call(request).await?.into_parts();
         let mut body = body.collect().await?.to_bytes();
-        if head.status == StatusCode::OK {
+        if head.status == StatusCode::OK && !self.is_plain {
             let content = self.content(&path, body, &head.headers).await?;
             body = encode(&content, &request_headers, &mut head.headers);
             let etag = format!("\"{:016x}\"", content.hash);

@@ -1,5 +1,5 @@
-//! Accepts HTTP connections for `--serve`, with limits on open and keep-alive connections, and
-//! timeouts for idle and slow clients.
+//! Accepts HTTP connections, with limits on open and keep-alive connections, and timeouts for idle
+//! and slow clients.
 //!
 //! The browsers in a classroom can open more connections than the process has file descriptors. The
 //! server therefore has a fixed number of slots, each of which holds one connection:

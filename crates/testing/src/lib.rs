@@ -21,6 +21,32 @@ use crate::run::watch;
 use crate::sim::fault::MessageName;
 use crate::sim::{NodeId, Time};
 
+/// A pattern under test.
+pub trait Tested: Lesson {
+    /// Returns the type-erased pattern. See [`use_library!`].
+    fn erased() -> &'static dyn AnyLesson {
+        const { &Entry::<Self>::new() }
+    }
+}
+
+/// Makes the unit tests of the crate `$library` take runs from its library build, and imports its
+/// entry point as `lesson`. The crate must be its own dev-dependency.
+///
+/// Unit tests are a second compilation of their crate. If they called that compilation's entry
+/// point, the recorder, story, scene, free play and checker would all be compiled again.
+#[macro_export]
+macro_rules! use_library {
+    ($library:ident) => {
+        pub(crate) use ::$library::guide::lesson;
+
+        impl $crate::Tested for crate::guide::Pattern {
+            fn erased() -> &'static dyn crate::lesson::AnyLesson {
+                lesson()
+            }
+        }
+    };
+}
+
 fn link<L: Lesson>(query: &str) -> Link {
     Link::parse(&format!("{}?{query}", L::about().name))
 }
@@ -35,8 +61,8 @@ fn values<L: Lesson>(query: &str) -> Values {
 
 /// Runs `L` with `query`, and asserts that the query has no errors.
 #[track_caller]
-pub fn run<L: Lesson>(query: &str) -> Trace {
-    let trace = Entry::<L>::new().run(&link::<L>(query));
+pub fn run<L: Tested>(query: &str) -> Trace {
+    let trace = L::erased().run(&link::<L>(query));
     assert_eq!(trace.complaints, [], "{query}");
     trace
 }
@@ -44,15 +70,15 @@ pub fn run<L: Lesson>(query: &str) -> Trace {
 /// Returns only the measurements of a run. Faster than `run`, for tests that make thousands of
 /// runs.
 #[track_caller]
-pub fn measure<L: Lesson>(query: &str) -> Measured {
-    Entry::<L>::new().measure(&link::<L>(query))
+pub fn measure<L: Tested>(query: &str) -> Measured {
+    L::erased().measure(&link::<L>(query))
 }
 
 /// Measures the run of `link`, and asserts that it breaks no promised guarantee. A failure prints
 /// the link, so that a random run can be opened.
 #[track_caller]
-pub fn measure_and_check<L: Lesson>(link: &Link) -> Measured {
-    let run = Entry::<L>::new().measure(link);
+pub fn measure_and_check<L: Tested>(link: &Link) -> Measured {
+    let run = L::erased().measure(link);
     for verdict in run.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
         assert!(!matches!(verdict.standing, PropertyStatus::Broken(..)), "{link}\n{verdict:?}");
     }
@@ -76,8 +102,8 @@ pub fn predicted<L: Lesson>(query: &str, name: &str) -> Option<f64> {
 
 /// Returns the query of the experiment `id`.
 #[track_caller]
-pub fn experiment<L: Lesson>(id: &str) -> &'static str {
-    Entry::<L>::new().experiment(id).unwrap_or_else(|| panic!("no experiment is called {id}")).link
+pub fn experiment<L: Tested>(id: &str) -> &'static str {
+    L::erased().experiment(id).unwrap_or_else(|| panic!("no experiment is called {id}")).link
 }
 
 /// Calls `visit` with every moment of a run. Unlike a `Trace`, a moment has the pattern's own
@@ -111,23 +137,23 @@ pub fn times_of(trace: &Trace, fact: &str) -> Vec<Time> {
 }
 
 /// Returns the mean of a metric over the seeds `0..seeds`, ignoring runs where it has no value.
-pub fn mean<L: Lesson>(query: &str, name: &str, seeds: u64) -> f64 {
+pub fn mean<L: Tested>(query: &str, name: &str, seeds: u64) -> f64 {
     means::<L, 1>(query, [name], seeds)[0]
 }
 
 /// Like `mean`, for several metrics of the same runs.
-pub fn means<L: Lesson, const N: usize>(query: &str, names: [&str; N], seeds: u64) -> [f64; N] {
+pub fn means<L: Tested, const N: usize>(query: &str, names: [&str; N], seeds: u64) -> [f64; N] {
     samples::<L, N>(query, names, seeds).map(|all| all.iter().sum::<f64>() / all.len() as f64)
 }
 
 /// Returns the values that each metric has in the runs with the seeds `0..seeds`.
-pub fn samples<L: Lesson, const N: usize>(
+pub fn samples<L: Tested, const N: usize>(
     query: &str,
     names: [&str; N],
     seeds: u64,
 ) -> [Vec<f64>; N] {
     let mut samples = names.map(|_| Vec::new());
-    Entry::<L>::new().measure_each(&link::<L>(query), (0, seeds as u32 - 1), &mut |_, run| {
+    L::erased().measure_each(&link::<L>(query), (0, seeds as u32 - 1), &mut |_, run| {
         for (sample, name) in samples.iter_mut().zip(names) {
             sample.extend(metric_value(&run.metrics, name));
         }
@@ -182,7 +208,7 @@ pub fn assert_not_judged(trace: &Trace, property: &str) -> String {
 /// Asserts that the run of `query` violates the property, and returns the excuse, if there is one.
 /// Also asserts that recording and measuring the run agree on it.
 #[track_caller]
-pub fn excuse<L: Lesson>(query: &str, property: &str) -> Option<String> {
+pub fn excuse<L: Tested>(query: &str, property: &str) -> Option<String> {
     let trace = run::<L>(query);
     assert_violated(&trace, property);
     assert_eq!(format!("{:?}", measure::<L>(query).verdicts), format!("{:?}", trace.verdicts));
@@ -221,7 +247,7 @@ pub fn badges(trace: &Trace) -> Vec<String> {
 /// answer than in the default run. Each run must produce the answer that it declares, and its link
 /// must open at the event where the question is asked.
 #[track_caller]
-pub fn check_alternative_answers<L: Lesson>() {
+pub fn check_alternative_answers<L: Tested>() {
     let mut problems = Vec::new();
     for other in L::phrases().elsewhere {
         let trace = run::<L>(other.run);

@@ -1,9 +1,9 @@
 //! Test helpers that check a pattern's pseudocode against its engine. Some run must execute each
 //! line. Switching off any rule must violate a guarantee.
 
-use super::{link, promised, property_status, run, values};
+use super::{Tested, link, promised, property_status, run, values};
 use crate::lesson::algorithm::Named;
-use crate::lesson::{AnyLesson, CheckResult, Entry, Expected, Lesson, Rule};
+use crate::lesson::{CheckResult, Expected, Lesson, Rule};
 use crate::run::trace::{PropertyStatus, Trace};
 use crate::sim::Lines;
 
@@ -17,7 +17,7 @@ fn executed_lines(trace: &Trace) -> Lines {
 /// settings for which the pseudocode is generated. The runs are the default story, the experiments
 /// and the links in `more`.
 #[track_caller]
-pub fn every_line_runs<L: Lesson>(query: &str, more: &[&str]) {
+pub fn every_line_runs<L: Tested>(query: &str, more: &[&str]) {
     let experiments = L::presets().iter().map(|preset| preset.link);
     let runs = experiments.chain(more.iter().copied()).chain([""]);
     let ran = runs.fold(Lines::NONE, |all, link| all.with(executed_lines(&run::<L>(link))));
@@ -30,7 +30,7 @@ pub fn every_line_runs<L: Lesson>(query: &str, more: &[&str]) {
 /// Checks that each rule's guarantee holds in the rule's example run, and is violated in that run
 /// once the rule is switched off.
 #[track_caller]
-pub fn every_rule_is_needed<L: Lesson>(rules: &[Rule]) {
+pub fn every_rule_is_needed<L: Tested>(rules: &[Rule]) {
     let mut problems = Vec::new();
     for Rule { line, breaks, run: link, .. } in rules {
         let (with, without) = (run::<L>(link), run::<L>(&format!("{link}&off={line}")));
@@ -47,19 +47,19 @@ pub fn every_rule_is_needed<L: Lesson>(rules: &[Rule]) {
 
 /// Checks that the faults in `harmless` excuse no violation that a switched-off rule causes.
 #[track_caller]
-pub fn no_rule_is_excused_by<L: Lesson>(rules: &[Rule], harmless: &str) {
+pub fn no_rule_is_excused_by<L: Tested>(rules: &[Rule], harmless: &str) {
     let mut checked = 0;
     for Rule { line, breaks, run: query, .. } in rules {
         let plain = link::<L>(&format!("{query}&off={line}"));
         let mut faulty = plain.clone();
         faulty.acts.extend(harmless.split('~').map(String::from));
-        let faulty = Entry::<L>::new().run(&faulty);
+        let faulty = L::erased().run(&faulty);
         let is_broken = matches!(property_status(&faulty, breaks), PropertyStatus::Broken(..));
         // Some rules belong to a variant of the pattern that lacks the nodes of `harmless`.
         if !is_broken || !faulty.complaints.is_empty() {
             continue;
         }
-        let plain = Entry::<L>::new().measure(&plain).verdicts;
+        let plain = L::erased().measure(&plain).verdicts;
         if plain.iter().any(|verdict| verdict.name == *breaks && verdict.promised.is_ok()) {
             assert_eq!(promised(&faulty, breaks), Ok(()), "{line}");
             checked += 1;
@@ -71,12 +71,12 @@ pub fn no_rule_is_excused_by<L: Lesson>(rules: &[Rule], harmless: &str) {
 /// Runs each rule's model check, if it has one. The counterexample must have the declared length
 /// and must open as a run.
 #[track_caller]
-pub fn shortest_runs_are_found<L: Lesson>(rules: &[Rule]) {
+pub fn shortest_runs_are_found<L: Tested>(rules: &[Rule]) {
     let mut problems = Vec::new();
     for rule in rules {
         let Some(check) = rule.check else { continue };
         assert!(check.params.contains(&format!("off={}", rule.line)), "{}", rule.line);
-        let checked = Entry::<L>::new().check(&check).go(u32::MAX);
+        let checked = L::erased().check(&check).go(u32::MAX);
         let moves = match &checked.found {
             Some(CheckResult::Broken(shown)) if shown.run.is_some() => shown.moves.len(),
             other => {
@@ -95,7 +95,7 @@ pub fn shortest_runs_are_found<L: Lesson>(rules: &[Rule]) {
 /// run as the current one, such as `off=log-then-vote`. Covers the default story and each query in
 /// `more`.
 #[track_caller]
-pub fn check_legacy_links<L: Lesson>(rules: &[Rule], more: &[&str]) {
+pub fn check_legacy_links<L: Tested>(rules: &[Rule], more: &[&str]) {
     for rule in rules {
         let Some((name, value)) = rule.off else { continue };
         for more in more.iter().chain(&[""]) {

@@ -1,16 +1,16 @@
 //! Builds the scene for each part of a pattern's chapters, so that tests can check that a part's
 //! picture agrees with its text.
 
-use super::run;
+use super::{Tested, run};
 use crate::draw::{Room, Scene};
+use crate::lesson::Direction;
 use crate::lesson::storyboard::{Chapter, Part};
-use crate::lesson::{Direction, Lesson};
 use view::stage;
 
 /// Returns the id and the scene of every chapter part, in order. The scenes use the wide layout.
 /// A part with a further run has the scene of that run.
 #[track_caller]
-pub fn part_scenes<L: Lesson>() -> Vec<(&'static str, Scene)> {
+pub fn part_scenes<L: Tested>() -> Vec<(&'static str, Scene)> {
     let mut all = Vec::new();
     for chapter in L::storyboard().expect("a storyboard").chapters {
         let trace = run::<L>(chapter.query);

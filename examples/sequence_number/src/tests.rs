@@ -11,6 +11,8 @@ use view::stage;
 
 const LESSON: &dyn AnyLesson = &Entry::<Pattern>::new();
 
+impl testing::Tested for Pattern {}
+
 /// Returns seeded runs with random settings and faults.
 fn random_runs(rules: Rules) -> impl Iterator<Item = (Link, Trace)> {
     (0..100).map(move |number| {

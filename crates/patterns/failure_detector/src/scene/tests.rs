@@ -2,10 +2,9 @@
 //! reflect the state and settings of a run.
 
 use super::labels::seconds;
-use crate::FailureDetector;
 use crate::chapters::STORYBOARD;
 use crate::draw::{Item, Room, Scene};
-use crate::lesson::{AnyLesson, Direction, Entry};
+use crate::lesson::Direction;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::sim::{NodeId, Span};
@@ -13,7 +12,7 @@ use view::stage;
 
 fn run(query: &str) -> Trace {
     let link = Link::parse(&format!("failure-detector?{query}"));
-    let trace = Entry::<FailureDetector>::new().run_within(&link, 260);
+    let trace = crate::tests::lesson().run_within(&link, 260);
     assert_eq!(trace.complaints, [], "{query}");
     trace
 }

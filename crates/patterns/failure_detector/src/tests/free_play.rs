@@ -1,9 +1,9 @@
 //! Tests of free play with both detectors: its script, its controls, Chaos, and the scoreboard.
 
 use crate::draw::Room;
-use crate::guide::lesson;
 use crate::live::{Click, Style, duration};
 use crate::sim::Span;
+use crate::tests::lesson;
 use testing::free_play::{Game, check_chaos, check_controls, check_script};
 use testing::metric;
 

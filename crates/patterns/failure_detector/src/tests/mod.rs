@@ -32,6 +32,8 @@ use testing::{
     promised,
 };
 
+testing::use_library!(failure_detector);
+
 pub(super) fn run(query: &str) -> Trace {
     testing::run::<FailureDetector>(query)
 }

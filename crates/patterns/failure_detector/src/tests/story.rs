@@ -4,7 +4,7 @@ use super::{
     assert_holds, assert_no_violations, count, events, first_time_of, metric, run, run_experiment,
 };
 use crate::guarantees::SERVED;
-use crate::lesson::{AnyLesson, Entry, Lesson, Picture};
+use crate::lesson::{Lesson, Picture};
 use crate::message::FIRST;
 use crate::run::trace::Trace;
 use crate::sim::{End, NodeId, Time};
@@ -196,8 +196,8 @@ fn a_card_shows_the_pulse_of_its_service() {
 /// Random runs violate no guarantee, and every story part occurs in at least one of them.
 #[test]
 fn guarantees_hold_under_random_interventions() {
-    let detector = Entry::<FailureDetector>::new();
-    let known = stories(&detector);
+    let detector = crate::tests::lesson();
+    let known = stories(detector);
     let late = run(STILL_ALIVE).beats;
     let late = late.iter().filter(|part| part.at.is_some()).map(|part| part.name);
     let mut seen: BTreeSet<&str> = late.collect();
@@ -206,11 +206,11 @@ fn guarantees_hold_under_random_interventions() {
         let mut rng = seeded_rng(0xfa11, number);
         let base = match number % 2 {
             0 => pick(&mut rng, &known).clone().with_param("seed", Some(&number.to_string())),
-            _ => random_link(&detector, Rules::AllOn, &mut rng),
+            _ => random_link(detector, Rules::AllOn, &mut rng),
         };
         let base = base.with_param("mistake", None).with_param("detector", None);
         let baseline = detector.run_within(&base, 600);
-        let link = with_random_interventions(&detector, &base, &baseline, 10, &mut rng);
+        let link = with_random_interventions(detector, &base, &baseline, 10, &mut rng);
         let trace = detector.run_within(&link, 2_000);
         assert_eq!(violated_guarantee(&trace), None, "{link}");
         let occurred = baseline.beats.iter().chain(&trace.beats).filter(|part| part.at.is_some());
@@ -246,9 +246,9 @@ fn no_text_is_too_long() {
             check(what, phrase.text, text);
         }
     }
-    let detector = Entry::<FailureDetector>::new();
+    let detector = crate::tests::lesson();
     let more = ["pause=3s&slow=9s&skip=3", "model=adaptive&slow=2s&skip=3", "model=exponential"];
-    for link in stories(&detector).into_iter().chain(more.map(|query| link(&detector, query))) {
+    for link in stories(detector).into_iter().chain(more.map(|query| link(detector, query))) {
         let trace = detector.run_within(&link, 2_000);
         for part in trace.beats {
             check(part.name, &part.text, 280);

@@ -110,7 +110,7 @@ fn crash_known_to_all(trace: &Trace) -> Option<u32> {
 #[test]
 fn the_monitor_story_denies_nothing_that_happened() {
     check_story(&Suite {
-        lesson: crate::guide::lesson,
+        lesson: crate::tests::lesson,
         oracles: MONITOR,
         messages: &["♥", "START"],
         adjust: |link, _| {
@@ -133,7 +133,7 @@ fn the_monitor_story_denies_nothing_that_happened() {
 #[test]
 fn the_swim_story_denies_nothing_that_happened() {
     check_story(&Suite {
-        lesson: crate::guide::lesson,
+        lesson: crate::tests::lesson,
         oracles: SWIM,
         messages: &["WELCOME"],
         adjust: |link, number| {

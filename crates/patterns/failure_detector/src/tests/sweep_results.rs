@@ -6,7 +6,7 @@ use testing::sweeps::{falls, measured, nonlinearity, rises, sampled};
 /// Hayashibara et al. (2004): a higher threshold gives fewer false alarms and later detection.
 #[test]
 fn claim_4_lower_thresholds_detect_faster_and_err_more() {
-    let found = sampled(crate::guide::lesson(), "threshold");
+    let found = sampled(crate::tests::lesson(), "threshold");
     for line in ["normal", "logistic", "exponential"] {
         let (detection, alarms) =
             (found.means(line, "detection_ms"), found.means(line, "false_alarms_per_hour"));
@@ -18,7 +18,7 @@ fn claim_4_lower_thresholds_detect_faster_and_err_more() {
 
 #[test]
 fn claims_9_and_10_the_load_per_member_does_not_grow_with_the_group() {
-    let probed = measured(crate::guide::lesson(), "probing");
+    let probed = measured(crate::tests::lesson(), "probing");
     let members = [3.0, 5.0, 8.0, 12.0, 16.0];
     let everybody = probed.means("everybody", "messages");
     assert!(rises(&everybody) && nonlinearity(&members, &everybody) < 0.05, "{everybody:?}");
@@ -34,7 +34,7 @@ fn claims_9_and_10_the_load_per_member_does_not_grow_with_the_group() {
 /// arrives with probability d.
 #[test]
 fn claim_11_indirect_probes_reduce_failed_probes() {
-    let found = measured(crate::guide::lesson(), "relays");
+    let found = measured(crate::tests::lesson(), "relays");
     for line in ["10 % lost", "20 % lost", "30 % lost"] {
         let (failed, sent) = (found.means(line, "unanswered"), found.means(line, "messages"));
         assert!(falls(&failed), "{line}: {failed:?}");
@@ -45,7 +45,7 @@ fn claim_11_indirect_probes_reduce_failed_probes() {
 
 #[test]
 fn claim_13_failover_to_a_standby_saves_the_startup_time() {
-    let found = measured(crate::guide::lesson(), "downtime");
+    let found = measured(crate::tests::lesson(), "downtime");
     let (failover, restart) =
         (found.means("failover", "downtime_ms"), found.means("restart", "downtime_ms"));
     for (failover, restart) in failover.iter().zip(&restart) {

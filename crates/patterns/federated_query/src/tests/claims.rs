@@ -5,7 +5,7 @@ use super::{emitters, experiment_link, metric, results, run, run_experiment};
 use crate::Federation;
 use crate::answer::Consistency;
 use crate::guarantees::{BOUND, EQUAL, FRESH, MISSING_REPORTED, MOMENT, NEEDED};
-use crate::lesson::{AnyLesson, Entry, Lesson};
+use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::message::Note;
 use crate::run::Trace;
@@ -215,7 +215,7 @@ fn claim_11_prices_are_of_one_moment_or_the_result_says_they_are_not() {
 /// equal those of a single database.
 #[test]
 fn large_tables_are_evaluated_in_slices() {
-    let lesson: &dyn AnyLesson = &Entry::<Federation>::new();
+    let lesson = crate::tests::lesson();
     let derived = |link: &str| {
         let (mut run, mut slices) = (lesson.derive(&Link::parse(link)), 1);
         loop {

@@ -2,8 +2,8 @@
 
 use super::metric;
 use crate::draw::Room;
-use crate::guide::lesson;
 use crate::live::Click;
+use crate::tests::lesson;
 
 use testing::free_play::{Game, check_chaos, check_controls, check_script};
 

@@ -19,6 +19,8 @@ use crate::sim::{NodeId, Time};
 use std::rc::Rc;
 use testing::{self, experiment, notes};
 
+testing::use_library!(federated_query);
+
 fn run(query: &str) -> Trace {
     testing::run::<Federation>(query)
 }

@@ -126,7 +126,7 @@ fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
 #[test]
 fn the_story_denies_nothing_that_happened() {
     check_story(&Suite {
-        lesson: crate::guide::lesson,
+        lesson: crate::tests::lesson,
         oracles: ORACLES,
         messages: &["QUERY", "ROWS", "ANSWER", "UPDATE"],
         events: 3_000,

@@ -5,7 +5,7 @@ use testing::sweeps::{falls, measured, rises};
 
 #[test]
 fn claim_3_parallel_latency_grows_more_slowly_than_sequential() {
-    let sources = measured(crate::guide::lesson(), "sources");
+    let sources = measured(crate::tests::lesson(), "sources");
     let means = |line| sources.means(line, "latency_ms");
     let (sum, longest) = (means("one after another"), means("at once"));
     assert!(rises(&sum) && rises(&longest), "{sum:?} {longest:?}");
@@ -21,7 +21,7 @@ fn claim_3_parallel_latency_grows_more_slowly_than_sequential() {
 
 #[test]
 fn claim_4_pushdown_saves_more_the_more_rows_there_are() {
-    let bytes = measured(crate::guide::lesson(), "pushdown");
+    let bytes = measured(crate::tests::lesson(), "pushdown");
     let (with, without) = (bytes.means("with pushdown", "bytes"), bytes.means("without", "bytes"));
     assert!(rises(&without));
     let saved: Vec<f64> = without.iter().zip(&with).map(|(all, few)| all / few).collect();
@@ -34,7 +34,7 @@ fn claim_4_pushdown_saves_more_the_more_rows_there_are() {
 
 #[test]
 fn claim_5_caching_trades_freshness_for_latency_up_to_an_age_bound() {
-    let cache = measured(crate::guide::lesson(), "cache");
+    let cache = measured(crate::tests::lesson(), "cache");
     let (any, bound) = ("any age", "no older than 3 s");
     assert!(rises(&cache.means(any, "age_ms")));
     assert!(falls(&cache.means(any, "latency_ms")));
@@ -45,7 +45,7 @@ fn claim_5_caching_trades_freshness_for_latency_up_to_an_age_bound() {
 
 #[test]
 fn claim_9_workers_help_until_a_replica_is_never_idle() {
-    let workers = measured(crate::guide::lesson(), "workers");
+    let workers = measured(crate::tests::lesson(), "workers");
     let one = workers.means("one replica", "per_second");
     let two = workers.means("two replicas in turn", "per_second");
     assert!(rises(&one[..3]) && one[2] > 1.8 * one[0], "{one:?}");

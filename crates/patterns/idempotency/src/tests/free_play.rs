@@ -1,8 +1,8 @@
 //! Tests of free play.
 
 use crate::draw::Room;
-use crate::guide::lesson;
 use crate::live::Click;
+use crate::tests::lesson;
 use testing::free_play::*;
 use testing::metric;
 

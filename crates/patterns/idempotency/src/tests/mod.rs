@@ -12,7 +12,6 @@ mod verdicts;
 use super::Idempotency;
 use super::algorithm::RULES;
 use super::guarantees::{ONCE, ONE_PARCEL, PAID, SHIPPED};
-use crate::lesson::{AnyLesson, Entry};
 use crate::run::trace::Trace;
 use crate::sim::Time;
 use testing::support::{Rules, random_link, seeded_rng, with_random_interventions};
@@ -20,6 +19,8 @@ use testing::{
     self, assert_holds, assert_no_violations, assert_violated, is_upheld, measure_and_check,
     promised, rules, times_of,
 };
+
+testing::use_library!(idempotency);
 
 fn run(query: &str) -> Trace {
     testing::run::<Idempotency>(query)
@@ -70,17 +71,17 @@ fn the_pseudocode_lists_only_what_the_settings_use() {
 
 #[test]
 fn runs_with_random_faults_keep_every_guarantee() {
-    let lesson = Entry::<Idempotency>::new();
+    let lesson = lesson();
     let mut held = [0; 4];
     for number in 0..effort::cases(2_000) {
         let mut rng = seeded_rng(0x1de3, number);
-        let mut base = random_link(&lesson, Rules::AllOn, &mut rng);
+        let mut base = random_link(lesson, Rules::AllOn, &mut rng);
         // Extra customers multiply the number of events, so only every tenth run may have them.
         if number % 10 != 0 {
             base = base.with_param("customers", None);
         }
         let link =
-            with_random_interventions(&lesson, &base, &lesson.run_within(&base, 60), 12, &mut rng);
+            with_random_interventions(lesson, &base, &lesson.run_within(&base, 60), 12, &mut rng);
         let run = measure_and_check::<Idempotency>(&link);
         for (guarantee, held) in [ONCE, PAID, SHIPPED, ONE_PARCEL].into_iter().zip(&mut held) {
             *held += u32::from(is_upheld(&run, guarantee));

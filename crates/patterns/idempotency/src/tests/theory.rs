@@ -1,16 +1,16 @@
 //! Tests the formulas that predict the metrics against averages over many runs.
 
 use super::Idempotency;
-use crate::lesson::{Entry, Lesson};
+use crate::lesson::Lesson;
 use session::survey::Survey;
 use testing::mean;
 
 #[test]
 fn every_mean_with_a_closed_form_is_within_its_interval() {
-    let lesson = Entry::<Idempotency>::new();
+    let lesson = crate::tests::lesson();
     let compared = Idempotency::sweeps().iter().map(|sweep| {
-        let (mut survey, mut compared) = (Survey::declared(&lesson, sweep), 0);
-        while survey.advance(&lesson) {}
+        let (mut survey, mut compared) = (Survey::declared(lesson, sweep), 0);
+        while survey.advance(lesson) {}
         for (row, plot) in survey.rows().flat_map(|row| sweep.plots.iter().map(move |it| (row, it)))
         {
             let Some(theory) = row.expected(plot.metric) else { continue };

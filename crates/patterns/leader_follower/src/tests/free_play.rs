@@ -1,8 +1,8 @@
 //! Tests of free play: its script, its controls, Chaos, and recovery after a failover.
 
 use crate::draw::Room;
-use crate::guide::lesson;
 use crate::live::Figure;
+use crate::tests::lesson;
 use testing::free_play::{Game, check_chaos, check_controls, check_script};
 use testing::metric;
 

@@ -18,6 +18,8 @@ use super::cast::name;
 use super::note::Note;
 use crate::run::Trace;
 
+testing::use_library!(leader_follower);
+
 #[track_caller]
 fn run(query: &str) -> Trace {
     testing::run::<LeaderFollower>(query)

@@ -255,6 +255,6 @@ fn each_variant_shows_its_own_state() {
 
 #[test]
 fn the_poster_takes_its_prices_from_the_run() {
-    let poster = stage::poster(&crate::lesson::Entry::<Lease>::new());
+    let poster = stage::poster(crate::tests::lesson());
     assert_eq!(text_of(&poster).trim(), "Why do I pay $100? Others pay $95.");
 }

@@ -1,6 +1,6 @@
 //! Tests of free play: its script, its controls, Chaos, and the scoreboard.
 
-use crate::guide::lesson;
+use crate::tests::lesson;
 use testing::free_play::{Game, check_chaos, check_controls, check_script};
 
 const SCRIPT: &str = include_str!("../../tests/free_play.txt");

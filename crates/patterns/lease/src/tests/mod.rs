@@ -43,6 +43,8 @@ use crate::sim::{NodeId, Time};
 use std::ops::Deref;
 use testing::{experiment, notes};
 
+testing::use_library!(lease);
+
 fn run(query: &str) -> Trace {
     testing::run::<Lease>(query)
 }

@@ -5,7 +5,7 @@
 //! answer is correct. The tests check each such run.
 
 use super::{observe, run};
-use crate::lesson::{AnyLesson, Entry, Lesson};
+use crate::lesson::Lesson;
 use crate::message::{Note, Tenure};
 use crate::{Lease, about, text};
 use std::collections::BTreeSet;
@@ -59,10 +59,9 @@ fn every_part_occurs_in_some_run_and_no_text_is_too_long() {
         }
     }
     check("the card", about::ABOUT.idea, 240);
-    let lease = Entry::<Lease>::new();
+    let lease = crate::tests::lesson();
     let mut occurred = BTreeSet::new();
-    for link in
-        stories(&lease).into_iter().chain(EXTRA_RUNS.iter().map(|query| link(&lease, query)))
+    for link in stories(lease).into_iter().chain(EXTRA_RUNS.iter().map(|query| link(lease, query)))
     {
         let trace = lease.run(&link);
         for part in &trace.beats {

@@ -117,7 +117,7 @@ const ORACLES: &[Oracle] = &[
 #[test]
 fn the_story_denies_nothing_that_happened() {
     check_story(&Suite {
-        lesson: crate::guide::lesson,
+        lesson: crate::tests::lesson,
         oracles: ORACLES,
         messages: &["ACQUIRE", "WRITE"],
         extra_links: &[

@@ -4,7 +4,7 @@ use testing::sweeps::{falls, measured, rises};
 
 #[test]
 fn claim_7_short_leases_fail_over_faster_and_cost_more() {
-    let leases = measured(crate::guide::lesson(), "duration");
+    let leases = measured(crate::tests::lesson(), "duration");
     for line in ["one coordinator", "three coordinators"] {
         assert!(rises(&leases.means(line, "unavailable_ms")), "{line}");
         assert!(falls(&leases.means(line, "renewals_per_min")), "{line}");

@@ -4,7 +4,7 @@
 
 use super::{part_text, run};
 use crate::Quorum;
-use crate::lesson::{AnyLesson, Entry, Lesson};
+use crate::lesson::Lesson;
 use crate::record::{Version, clinic};
 use crate::sim::NodeId;
 use crate::text;
@@ -38,7 +38,7 @@ fn a_write_replaces_the_siblings_of_its_clinic_and_the_texts_say_so() {
          &do=5ms.write.A.latex~5ms.write.B.iodine~60ms.write.C.pollen"
     );
     assert_eq!(badges(&run(&query)), ["v3"; 3], "although no doctor has read anything");
-    let experiment = Entry::<Quorum>::new().experiment("siblings").expect("an experiment");
+    let experiment = crate::tests::lesson().experiment("siblings").expect("an experiment");
     let listing = rules::listing::<Quorum>(&query);
     for text in [text::CONFLICT[1].1, experiment.watch, &listing] {
         assert!(!text.contains("has read") && !text.contains("seen"), "{text}");

@@ -1,7 +1,7 @@
 //! Tests of free play: its script, its controls, Chaos, and the figures of its scoreboard.
 
-use crate::guide::lesson;
 use crate::live::Figure;
+use crate::tests::lesson;
 use testing::free_play::{Game, check_chaos, check_controls, check_script};
 use testing::metric;
 

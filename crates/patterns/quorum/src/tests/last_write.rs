@@ -5,7 +5,7 @@
 //! depend on how the protocol orders versions.
 
 use crate::Quorum;
-use crate::lesson::{AnyLesson, Entry, Moment};
+use crate::lesson::{AnyLesson, Moment};
 use crate::link::Link;
 use crate::message::Note;
 use crate::run::watch;
@@ -108,9 +108,9 @@ fn oracle(link: &Link) -> Oracle {
 
 #[test]
 fn a_read_returns_the_last_confirmed_write_or_a_later_one() {
-    let (quorum, mut reads) = (Entry::<Quorum>::new(), 0);
+    let (quorum, mut reads) = (crate::tests::lesson(), 0);
     for number in 0..effort::cases(2_000) {
-        let link = random_link(&quorum, number);
+        let link = random_link(quorum, number);
         let checked = oracle(&link);
         assert_eq!(checked.missed, None, "{number}: {link}");
         reads += checked.reads;

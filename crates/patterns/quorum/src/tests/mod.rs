@@ -29,6 +29,8 @@ use testing::{
     promised, property_status, samples,
 };
 
+testing::use_library!(quorum);
+
 fn run(query: &str) -> Trace {
     testing::run::<Quorum>(query)
 }

@@ -7,7 +7,7 @@
 
 use super::{part_text, run};
 use crate::kit::faults::{crashed, restarted};
-use crate::lesson::{AnyLesson, Entry, Lesson, Moment};
+use crate::lesson::{Lesson, Moment};
 use crate::message::{Command, Message, Note, Timer};
 use crate::record::{Copy, INITIAL_VERSION, Version};
 use crate::run::watch;
@@ -299,8 +299,8 @@ impl Oracle {
 
 #[test]
 fn story_texts_match_the_facts_of_the_run() {
-    let quorum = Entry::<Quorum>::new();
-    let known = stories(&quorum);
+    let quorum = crate::tests::lesson();
+    let known = stories(quorum);
     let mut seen = BTreeMap::new();
     let parts = Quorum::phrases().parts;
     let check = |number: u64| {
@@ -310,18 +310,18 @@ fn story_texts_match_the_facts_of_the_run() {
             None if number.is_multiple_of(2) => {
                 pick(&mut rng, &known).clone().with_param("seed", Some(&number.to_string()))
             }
-            None => random_link(&quorum, Rules::MaybeOff, &mut rng),
+            None => random_link(quorum, Rules::MaybeOff, &mut rng),
         };
         // Every fourth run has partitions, pauses and several rules off at once.
         let link = match number {
             _ if number < known.len() as u64 || number % 4 != 3 => with_random_interventions(
-                &quorum,
+                quorum,
                 &base,
                 &quorum.run_within(&base, 400),
                 8,
                 &mut rng,
             ),
-            _ => schedule(&quorum, Rules::MaybeOff, number, 400),
+            _ => schedule(quorum, Rules::MaybeOff, number, 400),
         };
         let trace = quorum.run(&link);
         let mut oracle = Oracle::default();
@@ -397,8 +397,8 @@ fn no_text_is_too_long() {
             check(kind, phrase.text, text);
         }
     }
-    let quorum = Entry::<Quorum>::new();
-    for link in stories(&quorum).into_iter().chain([link(&quorum, "handoff=sloppy&r=1&w=1")]) {
+    let quorum = crate::tests::lesson();
+    for link in stories(quorum).into_iter().chain([link(quorum, "handoff=sloppy&r=1&w=1")]) {
         for part in quorum.run(&link).beats {
             check(part.name, &part.text, 280);
             if let Some(question) = part.predict {
@@ -419,11 +419,11 @@ fn every_other_answer_is_correct_in_some_run() {
 /// With `contact=quorum` a request goes only to R or W clinics. Otherwise it goes to all.
 #[test]
 fn the_contact_setting_selects_the_recipients() {
-    let quorum = Entry::<Quorum>::new();
+    let quorum = crate::tests::lesson();
     for (contact, to) in [("all", (5, 5)), ("quorum", (2, 4))] {
         let query = "r=2&w=4&read_repair=off&skip=all&do=5ms.write.A.latex~60ms.read.B&contact=";
         let mut sent = (0, 0);
-        watch::<Quorum>(&link(&quorum, &format!("{query}{contact}")), |now| {
+        watch::<Quorum>(&link(quorum, &format!("{query}{contact}")), |now| {
             let all = || now.flights.iter().map(|envelope| &envelope.message);
             let reads = all().filter(|it| matches!(it, Message::Read { .. })).count();
             let writes = all().filter(|it| matches!(it, Message::Write { .. })).count();

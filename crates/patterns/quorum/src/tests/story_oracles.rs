@@ -58,5 +58,5 @@ fn have_one_version(trace: &Trace, at: u32, clinics: usize) -> bool {
 
 #[test]
 fn the_story_denies_nothing_that_happened() {
-    check_story(&Suite { lesson: crate::guide::lesson, oracles: ORACLES, ..DEFAULTS });
+    check_story(&Suite { lesson: crate::tests::lesson, oracles: ORACLES, ..DEFAULTS });
 }

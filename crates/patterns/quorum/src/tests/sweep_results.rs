@@ -4,7 +4,7 @@ use testing::sweeps::{measured, rises};
 
 #[test]
 fn claim_7_larger_quorums_cost_latency() {
-    let quorums = measured(crate::guide::lesson(), "latency");
+    let quorums = measured(crate::tests::lesson(), "latency");
     for line in ["exponential", "uniform", "LinkedIn, solid state"] {
         assert!(rises(&quorums.means(line, "write_latency_ms")), "{line}");
     }
@@ -15,7 +15,7 @@ fn claim_7_larger_quorums_cost_latency() {
 
 #[test]
 fn claim_4_the_share_of_fresh_reads_meets_theory() {
-    let reads = measured(crate::guide::lesson(), "fresh");
+    let reads = measured(crate::tests::lesson(), "fresh");
     assert_eq!(reads.assert_matches_theory("fresh", 0.0), 15);
     for (line, w) in [("W = 1", 1), ("W = 2", 2), ("W = 3", 3)] {
         let fresh = reads.means(line, "fresh");

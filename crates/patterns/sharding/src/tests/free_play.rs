@@ -2,7 +2,7 @@
 
 use super::Sharding;
 use crate::draw::Room;
-use crate::guide::lesson;
+use crate::tests::lesson;
 use testing::free_play::*;
 use testing::support::{Rules, check_invariants, random_link, seeded_rng, violated_guarantee};
 use testing::{metric, run, times_of};

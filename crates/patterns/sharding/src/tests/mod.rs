@@ -12,7 +12,6 @@ mod verdicts;
 use super::Sharding;
 use super::algorithm::{Line, RULES};
 use super::guarantees::SETTLED;
-use crate::lesson::Entry;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::sim::End;
@@ -22,6 +21,8 @@ use testing::{
     assert_holds, assert_no_violations, is_upheld, measure_and_check, metric, promised, rules, run,
     times_of,
 };
+
+testing::use_library!(sharding);
 
 /// Returns a row of a node's card at the end of the run.
 fn row(trace: &Trace, node: &str, name: &str) -> Option<String> {
@@ -83,7 +84,7 @@ fn busy_store(number: u64) -> Link {
 
 #[test]
 fn random_faults_break_no_promised_guarantee() {
-    let lesson = Entry::<Sharding>::new();
+    let lesson = lesson();
     // Random faults pick their nodes and messages from a sample trace. One sample for each number
     // of nodes is enough.
     let samples = [2, 3, 4].map(|nodes| run::<Sharding>(&format!("nodes={nodes}&placement=mod")));
@@ -93,7 +94,7 @@ fn random_faults_break_no_promised_guarantee() {
         let nodes: usize = base.param("nodes").and_then(|it| it.parse().ok()).expect("a size");
         let mut rng = seeded_rng(0x5a4e, number);
         let link =
-            support::with_random_interventions(&lesson, &base, &samples[nodes - 2], 12, &mut rng);
+            support::with_random_interventions(lesson, &base, &samples[nodes - 2], 12, &mut rng);
         settled += u32::from(is_upheld(&measure_and_check::<Sharding>(&link), SETTLED));
     }
     assert!(settled > effort::minimum(500), "only {settled} runs finished their moves");

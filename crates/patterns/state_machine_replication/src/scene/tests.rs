@@ -278,7 +278,7 @@ fn the_crack_runs_between_a_sensor_and_the_nearest_node_only_if_they_are_cut() {
     let sides = ["C", "B", "B,C", "C,D", "A,E", "B,C,D", "C,D,E", "C,S1", "B,S1", "A,B,S1"];
     for (sensors, side) in (1..=3).flat_map(|sensors| sides.map(|side| (sensors, side))) {
         let settings = format!("sensors={sensors}");
-        let mut game = testing::free_play::Game::open(crate::guide::lesson(), &settings);
+        let mut game = testing::free_play::Game::open(crate::tests::lesson(), &settings);
         game.act(&format!("split.{side}"));
         for scene in Room::ALL.into_iter().filter_map(|room| game.scene(room)) {
             let center = |key: &str| scene.item(key).expect(key).bounds.center();

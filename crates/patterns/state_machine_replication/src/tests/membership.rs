@@ -6,7 +6,7 @@ use super::{Observed, announces, has_part, link, raft, run};
 use crate::Raft;
 use crate::algorithm::RULES;
 use crate::guarantees::{COMPLETE, COPIED, NOT_DEPOSED, SAME};
-use crate::lesson::{AnyLesson, CheckResult, Entry as Listed, Lesson, Tone};
+use crate::lesson::{CheckResult, Lesson, Tone};
 use crate::link::Link;
 use crate::log::{Entry, Payload, Position};
 use crate::machine::Action;
@@ -245,7 +245,7 @@ fn the_shortest_runs_are_experiments() {
         ("ask-first", "removed-stands"),
     ] {
         let rule = RULES.iter().find(|rule| rule.line == line).expect("a rule of this name");
-        let checked = Listed::<Raft>::new().check(&rule.check.expect("a check")).go(u32::MAX);
+        let checked = crate::tests::lesson().check(&rule.check.expect("a check")).go(u32::MAX);
         let Some(CheckResult::Broken(shown)) = checked.found else {
             panic!("{line} breaks nothing")
         };

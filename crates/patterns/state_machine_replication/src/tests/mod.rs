@@ -35,6 +35,8 @@ use crate::link::Link;
 use crate::run::Trace;
 use crate::sim::{NodeId, Time};
 
+testing::use_library!(state_machine_replication);
+
 fn run(query: &str) -> Trace {
     testing::run::<Raft>(query)
 }

@@ -391,7 +391,7 @@ fn old_term_majority(trace: &Trace) -> Option<u32> {
 #[test]
 fn the_story_denies_nothing_that_happened() {
     check_story(&Suite {
-        lesson: crate::guide::lesson,
+        lesson: crate::tests::lesson,
         oracles: ORACLES,
         messages: &["HAVE"],
         // With a rule off, these explanations may mention cases that the rule would prevent.
@@ -412,7 +412,7 @@ fn the_story_denies_nothing_that_happened() {
 #[test]
 fn the_story_omits_nothing_that_happened() {
     const EVENTS: u32 = 1_500;
-    let lesson = crate::guide::lesson();
+    let lesson = crate::tests::lesson();
     let more = [
         "replication=none",
         "nodes=3&prevote=off&check_quorum=off&election_most=160ms",
@@ -472,7 +472,7 @@ fn best_reach(trace: &Trace, at: u32) -> usize {
 #[test]
 fn the_story_is_true_under_the_nemesis() {
     const EVENTS: u32 = 1_500;
-    let lesson = crate::guide::lesson();
+    let lesson = crate::tests::lesson();
     let (mut crashes, mut wrong) = ([0, 0], Vec::new());
     effort::cover(80, |number| {
         let link = schedule(lesson, Rules::MaybeOff, number, EVENTS);
@@ -518,7 +518,7 @@ const MISTAKES: [&str; 8] = [
 #[test]
 fn a_missing_rule_is_denied_only_where_nothing_broke() {
     check_story(&Suite {
-        lesson: crate::guide::lesson,
+        lesson: crate::tests::lesson,
         oracles: &[RULE],
         needs_all_oracles: false,
         adjust: |link, number| {

@@ -5,7 +5,7 @@ use testing::sweeps::{falls, measured, rises};
 
 #[test]
 fn claim_9_a_narrow_range_splits_the_vote() {
-    let elections = measured(crate::guide::lesson(), "election");
+    let elections = measured(crate::tests::lesson(), "election");
     for line in ["3 nodes", "5 nodes", "9 nodes"] {
         let shares = elections.means(line, "split_share");
         assert!(shares[0] > 0.1 && shares[shares.len() - 1] < 0.1, "{line}: {shares:?}");
@@ -16,7 +16,7 @@ fn claim_9_a_narrow_range_splits_the_vote() {
 
 #[test]
 fn claim_12_consensus_costs_a_round_trip_and_an_fsync() {
-    let commits = measured(crate::guide::lesson(), "commit");
+    let commits = measured(crate::tests::lesson(), "commit");
     for line in ["constant", "uniform", "exponential"] {
         assert!(rises(&commits.means(line, "messages")), "{line}");
     }

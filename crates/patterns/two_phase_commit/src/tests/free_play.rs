@@ -1,6 +1,6 @@
 //! Tests of free play: its script, its controls, Chaos, and the agreement of the feed with the run.
 
-use crate::guide::lesson;
+use crate::tests::lesson;
 use testing::free_play::{Game, check_chaos, check_controls, check_script};
 use testing::metric;
 

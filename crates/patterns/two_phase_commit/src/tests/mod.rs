@@ -38,6 +38,8 @@ use crate::sim::fault::MessageName;
 use crate::sim::{NodeId, Time};
 use testing::{experiment, messages, notes};
 
+testing::use_library!(two_phase_commit);
+
 const T1: Tx = Tx(1);
 const T2: Tx = Tx(2);
 /// The story's name for the transfer in a run that has only one.

@@ -4,7 +4,7 @@
 use super::{N1, N2, SECOND, TRANSFER, link, part_text, run};
 use crate::TwoPhaseCommit;
 use crate::algorithm::{Line, RULES};
-use crate::lesson::{AnyLesson, Entry, Lesson};
+use crate::lesson::Lesson;
 use crate::message::{Message, Note};
 use crate::nodes::COORDINATOR;
 use crate::record::{Decision, Tx};
@@ -223,10 +223,10 @@ fn no_text_is_too_long() {
         }
     }
     check("home card", TwoPhaseCommit::about().idea, 240);
-    let lesson = Entry::<TwoPhaseCommit>::new();
+    let lesson = crate::tests::lesson();
     let without = RULES.iter().map(|rule| format!("{}&off={}", rule.run, rule.line));
-    let without = without.map(|query| linked(&lesson, &query));
-    for link in stories(&lesson).into_iter().chain(without) {
+    let without = without.map(|query| linked(lesson, &query));
+    for link in stories(lesson).into_iter().chain(without) {
         let trace = lesson.run(&link);
         for part in trace.beats {
             check(part.name, &part.text, 280);
@@ -261,8 +261,8 @@ struct Observed {
 /// that none will.
 #[test]
 fn predictions_of_the_story_hold() {
-    let lesson = Entry::<TwoPhaseCommit>::new();
-    let known = stories(&lesson);
+    let lesson = crate::tests::lesson();
+    let known = stories(lesson);
     let (mut finals, mut ends) = (0, 0);
     for number in 0..known.len() as u64 + effort::cases(600) {
         let mut rng = seeded_rng(0x2bc0, number);
@@ -271,10 +271,10 @@ fn predictions_of_the_story_hold() {
             None if number % 2 == 0 => {
                 pick(&mut rng, &known).clone().with_param("seed", Some(&number.to_string()))
             }
-            None => random_link(&lesson, Rules::MaybeOff, &mut rng),
+            None => random_link(lesson, Rules::MaybeOff, &mut rng),
         };
         let link =
-            with_random_interventions(&lesson, &base, &lesson.run_within(&base, 400), 8, &mut rng);
+            with_random_interventions(lesson, &base, &lesson.run_within(&base, 400), 8, &mut rng);
         let trace = lesson.run(&link);
         let query = link.to_string();
         let query = query.split_once('?').map_or("", |(_, query)| query);

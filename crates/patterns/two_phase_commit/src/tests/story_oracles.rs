@@ -67,7 +67,7 @@ fn the_story_denies_nothing_that_happened() {
         "protocol=saga&amount=3000",
     ];
     check_story(&Suite {
-        lesson: crate::guide::lesson,
+        lesson: crate::tests::lesson,
         oracles: ORACLES,
         messages: &[
             "PREPARE",
@@ -90,7 +90,7 @@ fn the_story_denies_nothing_that_happened() {
 /// hides a name from them.
 #[test]
 fn every_note_that_the_oracles_read_names_its_transaction() {
-    let lesson = crate::guide::lesson();
+    let lesson = crate::tests::lesson();
     let others = ["begins-audit", "waits-for-lock", "debits", "credits", "compensates", "releases"];
     let facts: BTreeSet<&str> = OWN_ACTIONS.iter().copied().chain(others).collect();
     let mut seen = BTreeSet::new();
@@ -110,7 +110,7 @@ fn every_note_that_the_oracles_read_names_its_transaction() {
 /// The oracles read log records from the cards. This test fails if those records are renamed.
 #[test]
 fn the_log_records_that_the_oracles_read_exist() {
-    let lesson = crate::guide::lesson();
+    let lesson = crate::tests::lesson();
     for (query, node, record) in [
         ("", NodeId(1), "PREPARED T1"),
         ("", C, "COMMIT T1"),

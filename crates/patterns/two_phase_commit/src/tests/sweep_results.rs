@@ -7,7 +7,7 @@ const PARTICIPANTS: [f64; 5] = [2.0, 3.0, 4.0, 5.0, 6.0];
 
 #[test]
 fn claim_11_costs_grow_linearly_with_the_participants() {
-    let costs = measured(crate::guide::lesson(), "cost");
+    let costs = measured(crate::tests::lesson(), "cost");
     for (line, messages, forced) in
         [("no protocol", 2.0, 1.0), ("basic", 4.0, 2.0), ("three-phase", 6.0, 3.0)]
     {
@@ -24,7 +24,7 @@ fn claim_11_costs_grow_linearly_with_the_participants() {
 /// Participants are asked in parallel, so tripling their number adds less than 15% to the latency.
 #[test]
 fn claim_11_time_grows_slowly() {
-    let costs = measured(crate::guide::lesson(), "time");
+    let costs = measured(crate::tests::lesson(), "time");
     assert_eq!(costs.assert_matches_theory("commit_ms", 0.0), 10);
     for line in ["two-phase", "three-phase"] {
         let latency = costs.means(line, "commit_ms");

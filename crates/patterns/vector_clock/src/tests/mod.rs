@@ -27,6 +27,8 @@ use testing::{
     promised, property_status,
 };
 
+testing::use_library!(vector_clock);
+
 fn run(query: &str) -> Trace {
     testing::run::<VectorClocks>(query)
 }

@@ -31,7 +31,7 @@ const ORACLES: &[Oracle] = &[
 #[test]
 fn the_story_denies_nothing_that_happened() {
     check_story(&Suite {
-        lesson: crate::guide::lesson,
+        lesson: crate::tests::lesson,
         oracles: ORACLES,
         messages: &["STATE", "ACK"],
         events: 300,

@@ -6,7 +6,7 @@ const SERVERS: [f64; 5] = [2.0, 3.0, 4.0, 5.0, 6.0];
 
 #[test]
 fn claim_9_clocks_grow_with_the_servers() {
-    let grown = measured(crate::guide::lesson(), "clock-size");
+    let grown = measured(crate::tests::lesson(), "clock-size");
     for line in ["full", "ring", "line"] {
         let bytes = grown.means(line, "clock_bytes");
         assert!(rises(&bytes) && nonlinearity(&SERVERS, &bytes) < 0.03, "{line}: {bytes:?}");

@@ -3,7 +3,7 @@
 use crate::VersionVectors;
 use crate::chapters::STORYBOARD;
 use crate::draw::{Color, Geometry, Item, Room, Scene};
-use crate::lesson::{AnyLesson, ArgKind, Direction, Entry};
+use crate::lesson::{ArgKind, Direction};
 use crate::link::Link;
 use course::catalog::{Catalog, CatalogEntry};
 use session::{Action, NodeId, Session};
@@ -227,7 +227,7 @@ fn the_verdict_agrees_with_the_engine() {
 
 #[test]
 fn the_suggested_shipment_fits_the_opening_stock() {
-    let lesson = Entry::<VersionVectors>::new();
+    let lesson = crate::tests::lesson();
     for opening in [1, 4, 5, 19, 20, 89, 100, 1_000] {
         let link = Link::parse(&format!("version-vector?clerks=1&opening={opening}"));
         let commands = lesson.commands(&lesson.params().resolve(&link.params).0);
@@ -242,10 +242,10 @@ fn the_suggested_shipment_fits_the_opening_stock() {
 
 #[test]
 fn the_suggested_shipment_fits_the_current_stock_of_its_warehouse() {
+    let entry = || CatalogEntry::lazy::<VersionVectors>(crate::tests::lesson);
     let link = Link::parse("version-vector?sync=off&skip=all&do=5ms.ship.A.93~9ms.ship.B.100");
-    let start = Session::open(&Catalog::new(vec![CatalogEntry::new::<VersionVectors>()]), link)
-        .expect("a known pattern");
-    let end = start.update(&Catalog::new(vec![CatalogEntry::new::<VersionVectors>()]), Action::End);
+    let start = Session::open(&Catalog::new(vec![entry()]), link).expect("a known pattern");
+    let end = start.update(&Catalog::new(vec![entry()]), Action::End);
     let suggested = |session: &Session, verb| {
         [0, 1, 2].map(|node| session.suggested_number_at(NodeId(node), verb, (1, 20)))
     };

@@ -1,6 +1,6 @@
 //! Tests free play: its script, its controls, Chaos, and the facts on its scoreboard.
 
-use crate::guide::lesson;
+use crate::tests::lesson;
 use testing::free_play::*;
 
 const SCRIPT: &str = include_str!("../../tests/free_play.txt");

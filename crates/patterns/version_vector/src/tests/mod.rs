@@ -29,6 +29,8 @@ use crate::run::Trace;
 use crate::sim::{Dot, NodeId};
 use testing::{experiment, notes};
 
+testing::use_library!(version_vector);
+
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);

@@ -5,7 +5,7 @@ use super::{A, C, events, narration, run, shown, stocks};
 use crate::VersionVectors;
 use crate::guarantees::LAWS;
 use crate::lesson::text::command_issued;
-use crate::lesson::{AnyLesson, Durability, Entry, Lesson};
+use crate::lesson::{Durability, Lesson};
 use crate::link::Link;
 use crate::message::{Note, ShownStock};
 use crate::run::Trace;
@@ -193,7 +193,7 @@ fn a_local_write_costs_no_message_delay_and_a_clerk_write_costs_two() {
 
 #[test]
 fn theoretical_values_match_the_measurements() {
-    let entry = Entry::<VersionVectors>::new();
+    let entry = crate::tests::lesson();
     for scheme in ["last-writer-wins", "version-vector", "dotted"] {
         for warehouses in [2, 4, 7] {
             let query = format!("scheme={scheme}&warehouses={warehouses}&workload=busy&sync=200ms");
@@ -310,8 +310,8 @@ fn no_text_is_too_long() {
             check(kind, phrase.text, text);
         }
     }
-    let entry = Entry::<VersionVectors>::new();
-    for link in stories(&entry) {
+    let entry = crate::tests::lesson();
+    for link in stories(entry) {
         let trace = entry.run(&link);
         for part in &trace.beats {
             check(part.name, &part.text, 280);

@@ -48,7 +48,7 @@ const WRITES: [&str; 5] =
 #[test]
 fn the_story_denies_nothing_that_happened() {
     check_story(&Suite {
-        lesson: crate::guide::lesson,
+        lesson: crate::tests::lesson,
         oracles: ORACLES,
         messages: &["RECORD", "MERGED"],
         events: 300,

@@ -5,7 +5,7 @@ use crate::link::Link;
 use crate::run::trace::{PropertyStatus, Trace};
 
 fn run(query: &str) -> Trace {
-    let lesson = crate::guide::lesson();
+    let lesson = crate::tests::lesson();
     let trace = lesson.run(&Link::parse(&format!("federated-query?{query}")));
     assert_eq!(trace.complaints, [], "{query}");
     trace
@@ -115,7 +115,7 @@ fn an_answer_without_a_source_is_incomplete() {
                         "federated-query?mistake={mistake}&query={query}{more}&replicas={replicas}\
                          &latency=constant&skip=all&do={crash}2s.ask.M"
                     );
-                    let lesson = crate::guide::lesson();
+                    let lesson = crate::tests::lesson();
                     let trace = lesson.run(&Link::parse(&link));
                     assert_eq!(is_complete(&trace), whole, "{link}");
                 }

@@ -39,7 +39,7 @@ const QUERIES: [&str; 10] = [
 /// rows. It loses only if the estimate counts the sub-query for its keys twice.
 #[test]
 fn the_cheapest_sequential_join_is_the_bind_join() {
-    let lesson = crate::guide::lesson();
+    let lesson = crate::tests::lesson();
     let [cheapest, bind, hash] = ["cheapest", "bind", "hash"]
         .map(|join| cost(lesson, &format!("execution=sequential&join={join}")));
     assert!(bind[0] < hash[0] && bind[1] < hash[1], "{bind:?}, {hash:?}");
@@ -48,7 +48,7 @@ fn the_cheapest_sequential_join_is_the_bind_join() {
 
 #[test]
 fn pushdown_never_costs_more_than_whole_tables() {
-    let lesson = crate::guide::lesson();
+    let lesson = crate::tests::lesson();
     let (mut wrong, mut cheaper) = (Vec::new(), 0);
     for question in QUERIES {
         for sources in [2, 4, 6] {

@@ -61,7 +61,7 @@ fn check(link: &Link, trace: &Trace) {
 
 #[test]
 fn every_answer_equals_the_centralized_answer() {
-    let lesson = crate::guide::lesson();
+    let lesson = crate::tests::lesson();
     let mut rng = Rng(2_026);
     let (mut answers, mut partial, mut failovers) = (0.0, 0.0, 0.0);
     for _ in 0..effort::cases(RUNS) {

@@ -58,7 +58,7 @@ const ORACLES: &[(&str, CaptionOracle)] = &[
 
 #[test]
 fn captions_state_what_happened() {
-    let lesson = crate::guide::lesson();
+    let lesson = crate::tests::lesson();
     let mut checked = BTreeMap::new();
     let mut wrong = BTreeMap::new();
     let anywhere = NEEDS_RULE.iter().map(|(phrase, _)| *phrase).collect();

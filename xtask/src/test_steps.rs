@@ -70,7 +70,7 @@ pub static STEPS: [Step; 11] = [
         run: native_tests,
     },
     Step {
-        name: "tools",
+        name: "build-tools",
         description: "test the programs that build a page; the served one must match trunk's",
         tools: &[Tool::WasmTarget, Tool::WasmBindgen, Tool::Trunk],
         run: tool_tests,

@@ -35,6 +35,7 @@ pub trait Tested: Lesson {
 /// Unit tests are a second compilation of their crate. If they called that compilation's entry
 /// point, the recorder, story, scene, free play and checker would all be compiled again.
 #[macro_export]
+#[expect(clippy::crate_in_macro_def, reason = "the paths are those of the calling crate")]
 macro_rules! use_library {
     ($library:ident) => {
         pub(crate) use ::$library::guide::lesson;

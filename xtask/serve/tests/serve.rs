@@ -1,5 +1,5 @@
 //! Runs the server on a project with the real `index.html`, static files and `Trunk.toml`, and a
-//! program that compiles in a second. Needs trunk, so run it with `cargo xtask test tools`.
+//! program that compiles in a second. Needs trunk, so run it with `cargo xtask test build-tools`.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Lines, Read, Write};

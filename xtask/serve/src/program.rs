@@ -25,9 +25,13 @@ pub fn build(manifest: &str, bin: &str, cache: &Path) -> Result<(String, PathBuf
         let unfinished = cache.join("unfinished");
         reset(cache)?;
         let mut bindgen = Bindgen::new();
-        let bindgen = bindgen.input_path(&wasm).out_name(&name).omit_default_module_path(false);
+        let bindgen = bindgen.input_path(&wasm).out_name(bin).omit_default_module_path(false);
         let generated = bindgen.web(true).and_then(|bindgen| bindgen.generate(&unfinished));
         generated.map_err(|error| format!("wasm-bindgen failed: {error:#}"))?;
+        for suffix in [".js", "_bg.wasm"] {
+            let [from, to] = [bin, &name].map(|stem| unfinished.join(format!("{stem}{suffix}")));
+            fs::rename(&from, to).map_err(io_error(&from))?;
+        }
         fs::rename(&unfinished, &folder).map_err(io_error(&folder))?;
     }
     Ok((name, folder))

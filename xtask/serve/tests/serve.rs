@@ -151,6 +151,10 @@ fn contents(folder: &Path) -> Vec<(String, String)> {
     let content = |file: PathBuf| {
         let name = without_hashes(&file.strip_prefix(folder).unwrap().to_string_lossy());
         let mut text = without_hashes(&String::from_utf8_lossy(&fs::read(&file).unwrap()));
+        if name == "page-_bg.wasm" {
+            // This last section names the versions of wasm-bindgen's own dependencies.
+            text.truncate(text.rfind("producers").unwrap());
+        }
         if name == "index.html" {
             let tags = text.split('<').map(str::trim).filter(|tag| *tag != "/script>");
             let tags = tags.filter(|tag| !tag.contains("./reload.js"));
@@ -179,8 +183,8 @@ fn the_page_has_the_same_files_as_under_trunk() {
     assert_eq!(names(&ours), names(&trunks));
     assert!(names(&ours).contains(&"page-_bg.wasm".to_owned()));
     for (ours, trunks) in ours.iter().zip(&trunks) {
-        // The program has its own file's name in it, after the length of that name.
-        assert!(ours.0 == "page-_bg.wasm" || ours == trunks, "{ours:?}\n{trunks:?}");
+        let difference = ours.1.lines().zip(trunks.1.lines()).find(|(one, other)| one != other);
+        assert!(ours == trunks, "{} differs: {difference:?}", ours.0);
     }
 }
 

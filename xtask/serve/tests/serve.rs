@@ -61,13 +61,20 @@ impl Project {
         project.write("Cargo.toml", WORKSPACE);
         project.write("page/Cargo.toml", MANIFEST);
         project.write(MAIN, program("first"));
+        // Otherwise the first build would prune the lock file, which counts as an edit.
+        let pruned = project.command("cargo").args(["update", "--quiet", "--workspace"]).status();
+        assert!(pruned.unwrap().success());
         project
     }
 
+    /// Replaces a file in one step, so that the server sees exactly one edit.
     fn write(&self, file: &str, content: impl AsRef<[u8]>) {
-        let path = self.root.join(file);
-        fs::create_dir_all(path.parent().unwrap()).unwrap();
-        fs::write(path, content).unwrap();
+        let [unfinished, path] = ["target/unfinished", file].map(|it| self.root.join(it));
+        for path in [&unfinished, &path] {
+            fs::create_dir_all(path.parent().unwrap()).unwrap();
+        }
+        fs::write(&unfinished, content).unwrap();
+        fs::rename(unfinished, path).unwrap();
     }
 
     fn command(&self, program: &str) -> Command {

@@ -93,8 +93,10 @@ impl<P: Protocol> World<P> {
 
 impl<P: Protocol> NodeSlot<P> {
     /// Counts down to a `Fault::CrashAfter`. `fuse` is the number of messages that the node may
-    /// still send. If the sends in `effects` use it up, drops the effects after the crash and
-    /// returns true.
+    /// still send. If the sends in `effects` use it up, drops the other sends and returns true.
+    ///
+    /// A handler changes its node's state as a whole, so all its notes stay too. Otherwise the
+    /// history would disagree with the state. The crash comes while the messages are being sent.
     pub(super) fn count_down_fuse(&mut self, effects: &mut Vec<(NodeId, Effect<P>)>) -> bool {
         let Some(left) = self.fuse else { return false };
         let mut sent = 0;
@@ -102,13 +104,10 @@ impl<P: Protocol> NodeSlot<P> {
             if !matches!(effects[at].1, Effect::Send { .. }) {
                 continue;
             }
-            if left == 0 {
-                effects.truncate(at);
-                return true;
-            }
             sent += 1;
-            if sent == left {
-                effects.truncate(at + 1);
+            if sent >= left {
+                let later = effects.split_off(at + usize::from(left > 0));
+                effects.extend(later.into_iter().filter(|it| matches!(it.1, Effect::Note(_))));
                 return true;
             }
         }

@@ -9,7 +9,7 @@ use super::break_it::break_it;
 use super::cli::{Cli, rejected};
 use super::{model_check, threads};
 use crate::draw::Room;
-use crate::export::json::{Document, SeedLine, transcript};
+use crate::export::json::{SeedLine, WithQuestions, transcript};
 use crate::export::mermaid::{mermaid, size_warning};
 use crate::export::shiviz::shiviz;
 use crate::lesson::AnyLesson;
@@ -95,7 +95,7 @@ pub(super) fn print(
         OutputFormat::Json => {
             let trace = lesson.run(link);
             let link = canonical_link(lesson, link, &trace);
-            serde_json::to_writer(&mut *out, &Document::new(&link, &trace))?;
+            serde_json::to_writer(&mut *out, &WithQuestions::new(&link, &trace))?;
             writeln!(out)
         }
         OutputFormat::Mermaid => {

@@ -20,6 +20,8 @@ use crate::sim::time::NodeId;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
+#[doc(hidden)]
+pub use super::questions::WithQuestions;
 pub use super::seed_line::SeedLine;
 pub use super::transcript::transcript;
 
@@ -302,7 +304,10 @@ impl<'t> Document<'t> {
             to: bar.to,
             until_us: bar.what.until.map(|until| until.0),
         });
-        let beats = trace.beats.iter();
+        // Entries may only be appended, so the parts of `Lesson::beats` come first.
+        let (declared, added): (Vec<_>, Vec<_>) =
+            trace.beats.iter().partition(|beat| trace.is_declared(beat));
+        let beats = declared.into_iter().chain(added);
         let captions = beats.map(|beat| Caption {
             id: id(beat.name, beat.title),
             title: beat.title,

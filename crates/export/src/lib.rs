@@ -13,6 +13,7 @@ pub mod csv;
 pub mod host_clocks;
 pub mod json;
 pub mod mermaid;
+mod questions;
 mod seed_line;
 pub mod shiviz;
 mod transcript;

@@ -26,6 +26,8 @@ pub(super) struct Before {
     link: Link,
     values: Values,
     trace: Rc<Trace>,
+    /// The interventions right after the latest change, which may have adapted the script.
+    acts: Vec<String>,
     /// The time on the screen right after the latest change.
     changed_at: Time,
     /// The event right after the latest change, if that change interrupted a question.
@@ -69,13 +71,14 @@ impl Session {
             Some(first) => (first.link.clone(), first.values.clone(), first.trace.clone()),
             None => (earlier.link.clone(), earlier.declared.values.clone(), earlier.trace.clone()),
         };
-        let changed_at = self.act_time();
-        self.before = Some(Rc::new(Before { link, values, trace, changed_at, interrupted_at }));
+        let (acts, changed_at) = (self.link.acts.clone(), self.act_time());
+        self.before =
+            Some(Rc::new(Before { link, values, trace, acts, changed_at, interrupted_at }));
         self
     }
 
     fn before(&self) -> Option<&Before> {
-        self.before.as_deref().filter(|before| before.link.acts == self.link.acts)
+        self.before.as_deref().filter(|before| before.acts == self.link.acts)
     }
 
     /// Whether the latest edit of the run was a change of settings.

@@ -72,7 +72,7 @@ impl Session {
         let declared = &self.declared;
         let param = declared.params.get(name).filter(|_| self.exercise.is_some());
         let default = param.map(|param| param.text(param.default_for(&declared.values)));
-        self.link.clone().with_param(name, text.or(default.as_deref()))
+        self.with_chapter_script(self.link.clone().with_param(name, text.or(default.as_deref())))
     }
 
     /// Returns the link to the exercise's starting state.

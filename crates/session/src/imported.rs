@@ -34,6 +34,7 @@ impl Session {
             values: Values::default(),
         };
         Session {
+            lesson: None,
             storyboard: None,
             part_lines: &[],
             chapter: None,

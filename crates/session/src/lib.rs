@@ -25,6 +25,7 @@ mod card_changes;
 mod causality;
 mod cell_origin;
 pub mod change;
+mod changed_story;
 mod chapters;
 pub mod columns;
 mod crash_points;
@@ -72,7 +73,7 @@ mod view_state;
 mod worksheet;
 
 use crate::lesson::storyboard::Storyboard;
-use crate::lesson::{About, CommandSpec, Params, Preset, Study, Values};
+use crate::lesson::{About, AnyLesson, CommandSpec, Params, Preset, Study, Values};
 use crate::link::{Complaint, Link};
 use crate::run::Trace;
 use crate::run::cut::Cut;
@@ -95,6 +96,8 @@ pub use action::{Action, Guess, Kind};
 pub use branch::CRAWL;
 pub use canonical_link::canonical_link;
 pub use causality::{Agreement, Clocks, Related};
+#[doc(hidden)]
+pub use changed_story::Passage;
 pub use columns::{Column, Pair};
 pub use crash_points::CrashPoint;
 pub use embed::Embed;
@@ -190,6 +193,8 @@ pub struct Session {
     answered: Vec<(u64, SortedMap<&'static str, Guess>)>,
     complaints: Vec<Complaint>,
     pace: Pace,
+    /// The pattern. An imported log has none.
+    lesson: Option<&'static dyn AnyLesson>,
     storyboard: Option<&'static Storyboard>,
     /// The pseudocode lines that story parts are about, by part id.
     part_lines: &'static [(&'static str, &'static str)],

@@ -5,7 +5,7 @@
 use super::exercise_progress::Authorship;
 use super::further_run::FurtherRun;
 use super::pace::Pace;
-use super::{Declarations, LiveClock, Session, canonical_link, experiments, notes};
+use super::{Declarations, LiveClock, Session, canonical_link, changed_story, experiments, notes};
 use crate::link::{Complaint, Link};
 use crate::page_names::is_page;
 use crate::run::digest;
@@ -64,6 +64,9 @@ impl Session {
         if experiment.is_some() && storyboard.is_some() {
             experiments::drop_repeats(&mut trace, &lesson.run(&Link::of(&link.pattern)));
         }
+        if chapter.is_none() && exercise.is_none() {
+            changed_story::keep_chapter_texts(lesson, &link, &values, &mut trace);
+        }
         let promised = fault_search::promised_by(lesson, &Link::of(&link.pattern));
         let mut unpromised = trace.verdicts.iter().filter(|verdict| verdict.promised.is_err());
         let lacks_promise = unpromised.any(|verdict| promised.contains(&verdict.name));
@@ -103,6 +106,7 @@ impl Session {
             answered: Vec::new(),
             complaints: Vec::new(),
             pace,
+            lesson: Some(lesson),
             storyboard,
             part_lines: lesson.part_lines(),
             chapter,

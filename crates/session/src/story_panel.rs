@@ -4,7 +4,6 @@
 use super::predictions::Question;
 use super::{Guess, Session};
 use crate::run::trace::NarratedPart;
-use crate::sim::sorted::sort_by_key;
 
 /// A graded answer.
 #[derive(Clone, Debug)]
@@ -74,10 +73,10 @@ impl Session {
                 let judged = GradedAnswer { question, reason: Some(reason.to_string()) };
                 if is_next { &mut page.judged } else { &mut page.earlier }.push(judged);
             } else if event > self.previous_cursor || event >= since {
-                let reason = self.reason(event, &mut page.parts);
+                let reason = self.reason(question.told, event, &mut page.parts);
                 page.judged.push(GradedAnswer { question, reason });
             } else {
-                let reason = self.reason(event, &mut Vec::new());
+                let reason = self.reason(question.told, event, &mut Vec::new());
                 page.earlier.push(GradedAnswer { question, reason });
             }
         }
@@ -90,24 +89,36 @@ impl Session {
         Some(chapter.parts.get(part.place as usize)?.quiz?.reason)
     }
 
-    /// Returns the explanation of the answer that was decided at `event`: the text of the first
-    /// story part there, or else the event's own text.
+    /// Returns the explanation of the answer to the question of `asking`, decided at `event`.
     ///
     /// Never repeats a text in `shown`, the story parts on the page. If the explanation is one of
     /// several parts there, it is removed from `shown`. If it is the only one, it stays and the
     /// result is `None`.
-    fn reason(&self, event: u32, shown: &mut Vec<&NarratedPart>) -> Option<String> {
-        let on_page = shown.first().is_some_and(|part| part.at == Some(event));
-        if on_page {
-            return (shown.len() > 1).then(|| shown.remove(0).text.clone());
+    fn reason(
+        &self,
+        asking: &NarratedPart,
+        event: u32,
+        shown: &mut Vec<&NarratedPart>,
+    ) -> Option<String> {
+        let reason = match self.trace.explanation(asking) {
+            Some(reason) => reason.to_string(),
+            None => self.text_at(event)?,
+        };
+        match shown.iter().position(|part| part.text == reason) {
+            Some(at) => (shown.len() > 1).then(|| shown.remove(at).text.clone()),
+            None => Some(reason),
         }
-        let mut parts: Vec<&NarratedPart> =
-            self.trace.beats.iter().filter(|part| part.at == Some(event)).collect();
-        sort_by_key(&mut parts, |part| part.place);
-        Some(match parts.first() {
-            Some(part) => part.text.clone(),
-            None => self.trace.record(event).text.clone(),
-        })
+    }
+
+    /// Returns the text of the first story part at `event`, or else the event's notes. They explain
+    /// the answer to a question that was declared without explanations.
+    fn text_at(&self, event: u32) -> Option<String> {
+        let parts = self.trace.beats.iter().filter(|part| part.at == Some(event));
+        if let Some(part) = parts.min_by_key(|part| part.place) {
+            return Some(part.text.clone());
+        }
+        let notes: Vec<&str> = self.trace.record(event).notes.iter().map(|it| &*it.text).collect();
+        (!notes.is_empty()).then(|| notes.join(" "))
     }
 }
 

@@ -31,7 +31,8 @@ impl Session {
     pub fn missed(&self, part: &NarratedPart) -> bool {
         let is_at_end = self.cursor == self.trace.last();
         let past = |other: &NarratedPart| {
-            other.place > part.place && other.at.is_some_and(|at| at <= self.cursor)
+            let is_later = other.place > part.place && self.trace.is_declared(other);
+            is_later && other.at.is_some_and(|at| at <= self.cursor)
         };
         part.at.is_none()
             && (is_at_end || !self.has_open_question() && self.trace.beats.iter().any(past))

@@ -5,7 +5,7 @@ mod download;
 mod pictures;
 
 use patternscope::draw::Room;
-use patternscope::export::json::Document;
+use patternscope::export::json::WithQuestions;
 use patternscope::export::mermaid::{self, mermaid};
 use patternscope::export::shiviz::shiviz;
 use patternscope::patterns::catalog;
@@ -82,7 +82,7 @@ pub fn save(session: &Session, format: Format, notify: Callback<String>) {
             // A chapter's trace has the chapter attached. Run the link again without it, so that
             // the JSON equals the command line's output.
             let plain = session.chapter().and_then(|_| catalog().run(link));
-            let text = serde_json::to_string(&Document::new(link, plain.as_ref().unwrap_or(trace)));
+            let text = serde_json::to_string(&WithQuestions::new(link, plain.as_ref().unwrap_or(trace)));
             ("application/json", text.unwrap_or_default())
         }
         Format::Mermaid => ("text/plain", mermaid(link, trace)),

@@ -67,6 +67,11 @@ fn falsehoods(trace: &Trace) -> Vec<Falsehood> {
     found
 }
 
+/// Describes each sentence of `trace` that its facts contradict.
+pub fn false_sentences(trace: &Trace) -> Vec<String> {
+    falsehoods(trace).iter().map(|it| format!("{}: {}", it.why, it.text)).collect()
+}
+
 /// Returns the node whose name begins `words`, ignoring case and a leading "the".
 fn node_named(trace: &Trace, words: &str) -> Option<NodeId> {
     let words = words.to_lowercase();

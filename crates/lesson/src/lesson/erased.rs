@@ -55,6 +55,11 @@ pub trait AnyLesson: Sync {
     fn part_lines(&self) -> &'static [(&'static str, &'static str)] {
         &[]
     }
+    /// Returns a [chapter's script for these settings](Lesson::chapter_script).
+    #[doc(hidden)]
+    fn chapter_script(&self, _chapter: usize, _values: &Values) -> Option<String> {
+        None
+    }
     /// Returns the experiment with this id.
     fn experiment(&self, id: &str) -> Option<&'static Preset> {
         let phrase = find(id, self.phrases().experiments)?;
@@ -235,6 +240,10 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn part_lines(&self) -> &'static [(&'static str, &'static str)] {
         L::part_lines()
+    }
+
+    fn chapter_script(&self, chapter: usize, values: &Values) -> Option<String> {
+        L::chapter_script(chapter, values)
     }
 
     fn topics(&self) -> &'static [Phrase] {

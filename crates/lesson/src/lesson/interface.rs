@@ -6,6 +6,7 @@ use super::chart::{Chart, Distribution};
 use super::inspect::{Card, Lasting, Symbol, Tone};
 use super::message_role::MessageRole;
 use super::metric::{Costs, Metric, Milestone, Theory};
+use super::narration::Narration;
 use super::outline::Outline;
 use super::phrase::{Phrase, Phrases};
 use super::preset::Preset;
@@ -252,6 +253,20 @@ pub trait Lesson: Protocol {
     }
 
     // Story
+
+    /// Returns the story's questions, its ending, and the other declarations that adapt the
+    /// [parts](Self::beats) to a run.
+    #[doc(hidden)]
+    fn narration(&self) -> Narration<Self> {
+        Narration::default()
+    }
+
+    /// Returns the `do=` and `skip=` that the chapter with this index needs to make its point under
+    /// these settings, or `None` to keep its own. A change of a setting writes them into the link.
+    #[doc(hidden)]
+    fn chapter_script(_chapter: usize, _values: &Values) -> Option<String> {
+        None
+    }
 
     /// Whether the page opens at the first part of the story instead of at the start of the run.
     fn opens_with_story(&self) -> bool {

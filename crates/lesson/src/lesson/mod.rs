@@ -16,6 +16,8 @@ mod interface;
 pub mod intervention;
 mod message_role;
 pub mod metric;
+#[doc(hidden)]
+pub mod narration;
 mod number_format;
 pub mod outline;
 pub mod phrase;

@@ -106,6 +106,7 @@ impl ImportedRun {
             end: End::Quiet,
             opening: 0,
             statements: Statements::default(),
+            story: Default::default(),
             entrances: vec![0; nodes],
             stage: std::rc::Rc::new(EmptyStage(nodes)),
             cache: Cache::new(self.keepers),

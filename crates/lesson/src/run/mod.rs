@@ -20,6 +20,7 @@ pub(crate) mod past;
 pub mod recorder;
 mod stage;
 pub mod statistics;
+mod story_details;
 mod titles;
 pub mod trace;
 #[doc(hidden)]

@@ -308,6 +308,7 @@ pub struct Trace {
     pub(crate) cache: Cache,
     pub(crate) countdowns: CountdownHistory,
     pub(crate) statements: Statements,
+    pub(crate) story: super::story_details::StoryDetails,
     /// Extra data for a run that was imported from a log.
     pub(crate) imported: Option<ImportedData>,
     /// Extra data for a run in free play.

@@ -7,12 +7,14 @@
 use super::intervals::Bars;
 use super::interventions;
 use super::step_summary::{StepKind, StepSummary};
+use super::story::Story;
 use super::topology;
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::Chart;
 use crate::lesson::cuts::describe_cut;
 use crate::lesson::inspect::{Symbol, Tone};
 use crate::lesson::metric::{Costs, Metric};
+use crate::lesson::narration::ENDING;
 use crate::lesson::statement::Statements;
 use crate::link::complaint::Complaint;
 use crate::run::cache::Cache;
@@ -22,12 +24,12 @@ use crate::run::digest::{Corrections, extend_chain};
 use crate::run::limits::ACTS_MAX;
 use crate::run::titles::Titles;
 use crate::run::trace::{
-    Actor, Announcement, Ending, Message, NarratedPart, PlannedIntervention, PropertyStatus,
-    Record, RecordKind, Source, Stage, Stretch, Trace, Verdict,
+    Actor, Announcement, Ending, Message, PlannedIntervention, PropertyStatus, Record, RecordKind,
+    Source, Stage, Stretch, Trace, Verdict,
 };
 use crate::sim::fault::Fault;
 use crate::sim::simulation::End;
-use crate::sim::sorted::{SortedSet, sort_by_key};
+use crate::sim::sorted::SortedSet;
 use crate::sim::time::{NodeId, Time};
 use crate::sim::vector::VectorClock;
 use crate::sim::world::Outcome;
@@ -38,8 +40,6 @@ pub(super) struct TraceBuilder {
     pub(super) cast: Vec<Actor>,
     pub(super) records: Vec<Record>,
     pub(super) interventions: Vec<PlannedIntervention>,
-    /// The parts of the story in declared order, whether or not they have occurred yet.
-    pub(super) parts: Vec<NarratedPart>,
     pub(super) stretches: Vec<Stretch>,
     pub(super) clock_history: ClockHistory,
     pub(super) bars: Bars,
@@ -98,14 +98,14 @@ pub(super) struct FinalDetails {
     /// Whether the page opens at the first part of the story instead of at event 0.
     pub(super) opens_with_story: bool,
     pub(super) statements: Statements,
+    pub(super) story: Story,
 }
 
 impl TraceBuilder {
-    pub(super) fn new(cast: Vec<Actor>, parts: Vec<NarratedPart>) -> TraceBuilder {
+    pub(super) fn new(cast: Vec<Actor>) -> TraceBuilder {
         TraceBuilder {
             records: Vec::new(),
             interventions: Vec::new(),
-            parts,
             stretches: Vec::new(),
             clock_history: ClockHistory::default(),
             bars: Bars::default(),
@@ -257,26 +257,19 @@ impl TraceBuilder {
         (old != badge).then_some((badge, tone))
     }
 
-    /// Builds the trace. Marks the events that violated a property, and sorts the story's parts by
-    /// event.
+    /// Builds the trace. Marks the events that violated a property.
     pub(super) fn build(mut self, details: FinalDetails, stage: Rc<dyn Stage>) -> Trace {
         for (number, verdict) in (0..).zip(&details.verdicts) {
             if let PropertyStatus::Broken(event, _) = verdict.standing {
                 self.records[event as usize].breaks.push(number);
             }
         }
-        // For a part that did not occur, `text` is a hint on how to trigger it. Drop such a part if
-        // it has no hint.
-        self.parts.retain(|part| part.at.is_some() || !part.text.is_empty());
-        for (index, part) in (0..).zip(&mut self.parts) {
-            part.place = index;
-        }
-        sort_by_key(&mut self.parts, |part| part.at.unwrap_or(u32::MAX));
+        let (parts, story) = details.story.into_parts();
         let FinalDetails { messages, allowed_connections: allowed, .. } = details;
         let lost = messages.iter().filter(|message| matches!(message.ending, Ending::Lost(..)));
         let costs = Costs { lost: lost.count() as u64, ..details.costs };
         let links = topology::connections(&allowed, self.cast.len(), &messages);
-        let first = self.parts.iter().find_map(|part| part.at);
+        let first = parts.iter().filter(|part| part.name != ENDING).find_map(|part| part.at);
         let opening = first.filter(|_| details.opens_with_story).unwrap_or(0);
         let entrances = entrances(&details.joins_later, &self.records, &messages);
         Trace {
@@ -289,7 +282,7 @@ impl TraceBuilder {
             stretches: self.stretches,
             dials: self.clock_history,
             bars: self.bars.all,
-            beats: self.parts,
+            beats: parts,
             verdicts: details.verdicts,
             acts: self.interventions,
             complaints: truncate_complaints(self.complaints),
@@ -308,6 +301,7 @@ impl TraceBuilder {
             cache: Cache::new(details.vector_clock_nodes),
             countdowns: self.countdowns,
             statements: details.statements,
+            story,
             imported: None,
             live: None,
         }

@@ -5,6 +5,7 @@
 //! `Server` passes it links and collects its traces.
 
 use super::live_cursor::Cursor;
+use super::story::Storyteller;
 use super::{Recorder, SEED, new_simulation};
 use crate::lesson::Lesson;
 use crate::link::Link;
@@ -139,8 +140,7 @@ async fn run_ahead<L: Lesson, P: Play<L>>(
 
 impl<L: Lesson> Recorder<'_, L> {
     fn without_story(mut self) -> Self {
-        self.beats.clear();
-        self.builder.parts.clear();
+        self.storyteller = Storyteller::silent();
         self
     }
 

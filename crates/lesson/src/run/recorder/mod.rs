@@ -1,6 +1,5 @@
 //! The recorder, which simulates a link's run and stores it as a trace. Applies the link's seed and
-//! its rates of message loss and duplication, estimates the progress of a long run, and drops story
-//! questions that the run never answers.
+//! its rates of message loss and duplication, and estimates the progress of a long run.
 //!
 //! The recorder has two halves:
 //!
@@ -23,6 +22,7 @@ mod interventions;
 mod live;
 mod live_cursor;
 mod probe;
+mod questions;
 mod replay;
 mod step_summary;
 mod story;
@@ -31,7 +31,8 @@ mod trial;
 use super::countdowns::Countdown;
 use super::incremental::{IncrementalRun, SharedProgress, retry_until_complete, yield_now};
 use super::trace::{Actor, Message, Record, Stretch, StretchKind, Trace};
-use crate::lesson::story::{Beat, Moment};
+use crate::lesson::narration::Finished;
+use crate::lesson::story::Moment;
 use crate::lesson::{Lesson, Run};
 use crate::link::Link;
 use crate::link::params::Values;
@@ -47,7 +48,7 @@ use measure::SeedRunner;
 use properties::PropertyMonitor;
 use std::rc::Rc;
 use step_summary::StepSummary;
-use story::{apply_update, initial_part};
+use story::Storyteller;
 
 pub(crate) use live::MEASURED_S;
 pub(crate) use live::derive_live;
@@ -146,21 +147,19 @@ struct Recorder<'l, L: Lesson> {
     monitor: PropertyMonitor<'l, L>,
     cost_counter: CostCounter,
     waiting: Vec<PendingCue<L>>,
-    beats: Vec<Beat<L>>,
+    storyteller: Storyteller<L>,
     replay: Replay<L>,
 }
 
 impl<'l, L: Lesson> Recorder<'l, L> {
     fn new(lesson: &'l L, values: &Values) -> Self {
-        let beats = lesson.beats();
-        let parts = beats.iter().map(initial_part).collect();
         Recorder {
             lesson,
-            builder: TraceBuilder::new(cast(lesson), parts),
+            builder: TraceBuilder::new(cast(lesson)),
             monitor: PropertyMonitor::new(lesson),
             cost_counter: CostCounter::default(),
             waiting: Vec::new(),
-            beats,
+            storyteller: Storyteller::new(lesson),
             replay: Replay::new(L::new(values)),
         }
     }
@@ -190,9 +189,8 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             });
             self.builder.countdowns.update(countdown, node, step.index);
         }
-        for (beat, update) in retry_until_complete(|| self.story_updates(&moment, &details)).await {
-            apply_update(&mut self.builder.parts[beat], update, step.index);
-        }
+        let updates = retry_until_complete(|| self.storyteller.updates(&moment, &details)).await;
+        self.storyteller.apply(updates, &moment);
         yield_now().await;
         for (property, status) in retry_until_complete(|| self.monitor.evaluate(&moment)).await {
             self.monitor.set(property, status, world);
@@ -227,7 +225,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             monitor: self.monitor.fork(),
             cost_counter: self.cost_counter.clone(),
             waiting: self.waiting.clone(),
-            beats: Vec::new(),
+            storyteller: Storyteller::silent(),
             replay: self.replay.clone(),
         }
     }
@@ -240,10 +238,16 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         past: Vec<Message>,
     ) -> (Trace, Rc<Replay<L>>) {
         let world = simulation.world();
-        for part in &mut self.builder.parts {
-            // Drop a question that the run never answers: playing on would not reveal anything.
-            part.predict.take_if(|question| question.answer.is_none());
-        }
+        let finished = Finished {
+            protocol: self.lesson,
+            world,
+            flights: simulation.flights(),
+            notes: &[],
+            time: self.builder.records.last().map_or(Time(0), |record| record.time),
+            is_complete: matches!(end, End::Quiet | End::Settled),
+        };
+        let last = (self.builder.records.len() as u32).saturating_sub(1);
+        let story = self.storyteller.finish(finished, &self.monitor.verdicts, last);
         self.builder.corrections.earlier_length = simulation.extended_after();
         let (times, costs) = (&self.cost_counter.times, self.cost_counter.costs);
         let run = Run { world, flights: simulation.flights(), times, costs };
@@ -280,6 +284,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             joins_later,
             opens_with_story: self.lesson.opens_with_story(),
             statements: L::statements(),
+            story,
         };
         (self.builder.build(details, replay.clone()), replay)
     }

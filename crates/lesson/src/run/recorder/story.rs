@@ -1,80 +1,241 @@
-//! Records the story of a run. For each part of the story, it stores the triggering event, the
-//! narration, and the answer to the part's prediction question.
+//! Records the story of a run: the event and text of each part, the answers to its questions, and
+//! the ending.
 
-use super::Recorder;
 use super::builder::StepDetails;
+use super::questions::{Findings, OpenQuestion, Prompt, Tally};
 use crate::lesson::Lesson;
-use crate::lesson::phrase::find;
+use crate::lesson::narration::{ENDING, Epilogue, Finished, Narration, Question};
+use crate::lesson::phrase::{Phrases, find};
+use crate::lesson::statement::Statements;
 use crate::lesson::story::{Beat, Moment};
-use crate::run::trace::{NarratedPart, Question};
+use crate::run::story_details::StoryDetails;
+use crate::run::trace::{self, NarratedPart, PropertyStatus, Verdict};
+use crate::sim::sorted::sort_by_key;
+use crate::sim::time::{NodeId, Time};
 
-impl<L: Lesson> Recorder<'_, L> {
-    /// Returns the index and the update of each story part that this step changes.
-    pub(super) fn story_updates(
-        &self,
-        moment: &Moment<'_, L>,
-        details: &StepDetails,
-    ) -> Vec<(usize, StoryUpdate)> {
-        let mut all = Vec::new();
-        for (at, (beat, part)) in self.beats.iter().zip(&self.builder.parts).enumerate() {
-            let is_open = part.predict.as_ref().is_some_and(|question| question.answer.is_none());
-            let update = match (&part.at, &beat.predict) {
-                (None, predict) => (beat.when)(moment).map(|text| {
-                    if L::sending_parts().contains(&beat.title)
-                        && let Some(text) = details.interruption()
-                    {
-                        return StoryUpdate::Triggered { text, asks: false };
-                    }
-                    let asks = predict.as_ref().is_some_and(|it| (it.premise)(moment));
-                    StoryUpdate::Triggered { text, asks }
-                }),
-                (Some(_), Some(predict)) if is_open => {
-                    (predict.settle)(moment).map(StoryUpdate::Answered)
-                }
-                _ => None,
-            };
-            all.extend(update.map(|update| (at, update)));
+/// Evaluates a pattern's story while its run is recorded.
+pub(super) struct Storyteller<L: Lesson> {
+    beats: Vec<Beat<L>>,
+    narration: Narration<L>,
+    questions: Vec<OpenQuestion<L>>,
+    /// Every note so far, if the story has an ending.
+    notes: Vec<(Time, NodeId, L::Note)>,
+    story: Story,
+}
+
+/// The story so far. It is not generic, so its code is compiled once.
+#[derive(Default)]
+pub(super) struct Story {
+    phrases: Phrases,
+    /// One entry for each declared part, whether or not it has occurred, and then the parts that
+    /// were told again.
+    parts: Vec<NarratedPart>,
+    /// The outcomes that have been told, each with the index of its part.
+    outcomes: Vec<(usize, &'static str)>,
+    details: StoryDetails,
+}
+
+/// The effects of one step on the story.
+pub(super) struct Updates<L: Lesson> {
+    told: Vec<Telling>,
+    asked: Vec<(usize, Question<L>)>,
+    /// One entry for each question that was asked before this step.
+    findings: Vec<Findings>,
+    /// The parts whose `Prediction` this step settled, with the correct option.
+    settled: Vec<(usize, usize)>,
+}
+
+/// An occurrence of the part with the index `beat`.
+struct Telling {
+    beat: usize,
+    text: String,
+    outcome: Option<&'static str>,
+    /// Whether the part has a `Prediction` whose premise holds.
+    predicts: bool,
+    /// The ids of the chapters' parts that are true here.
+    kept: Vec<&'static str>,
+}
+
+impl<L: Lesson> Storyteller<L> {
+    pub(super) fn new(lesson: &L) -> Self {
+        let (mut beats, mut narration) = (lesson.beats(), lesson.narration());
+        let mut story = Story { phrases: L::phrases(), ..Story::default() };
+        story.details.declared = beats.len() as u32;
+        beats.append(&mut narration.parts);
+        for beat in &beats {
+            let prediction = beat.predict.as_ref().map(|it| (it.question, it.options));
+            story.declare(beat.title, beat.absent, prediction);
+        }
+        Storyteller { beats, narration, story, ..Storyteller::silent() }
+    }
+
+    /// Returns a storyteller that tells nothing.
+    pub(super) fn silent() -> Self {
+        Storyteller {
+            beats: Vec::new(),
+            narration: Narration::default(),
+            questions: Vec::new(),
+            notes: Vec::new(),
+            story: Story::default(),
+        }
+    }
+
+    /// Returns the effects of this step. It changes nothing, so a slow pattern can repeat it.
+    pub(super) fn updates(&self, moment: &Moment<'_, L>, details: &StepDetails) -> Updates<L> {
+        let findings = self.questions.iter().map(|it| it.check_step(moment)).collect();
+        let mut all = Updates { told: vec![], asked: vec![], findings, settled: vec![] };
+        for (index, (beat, part)) in self.beats.iter().zip(&self.story.parts).enumerate() {
+            let is_open = part.predict.as_ref().is_some_and(|it| it.answer.is_none());
+            if let Some(predict) = beat.predict.as_ref().filter(|_| part.at.is_some() && is_open) {
+                all.settled.extend((predict.settle)(moment).map(|option| (index, option)));
+            }
+            let retold = self.narration.retold.iter().find(|(id, _)| *id == beat.title);
+            let outcome = retold.and_then(|(_, outcome)| outcome(moment));
+            let is_news = outcome.is_some_and(|it| !self.story.outcomes.contains(&(index, it)));
+            if part.at.is_some() && !is_news {
+                continue;
+            }
+            let Some(text) = (beat.when)(moment) else { continue };
+            let mut told = Telling { beat: index, text, outcome, predicts: false, kept: vec![] };
+            if L::sending_parts().contains(&beat.title)
+                && let Some(text) = details.interruption()
+            {
+                all.told.push(Telling { text, ..told });
+                continue;
+            }
+            let kept = self.narration.kept.iter();
+            let kept = kept.filter(|(id, _, is_true)| *id == beat.title && is_true(moment));
+            told.kept.extend(kept.map(|(_, chapter_part, _)| *chapter_part));
+            if part.at.is_none() {
+                told.predicts = beat.predict.as_ref().is_some_and(|it| (it.premise)(moment));
+                let mut questions = self.narration.questions.iter().filter(|it| it.0 == beat.title);
+                all.asked.extend(questions.find_map(|(_, ask)| Some((index, ask(moment)?))));
+            }
+            all.told.push(told);
         }
         all
     }
-}
 
-/// The effect of a step on one part of the story.
-pub(super) enum StoryUpdate {
-    /// The part was triggered, with `text` as its narration. `asks` is true if the part has a
-    /// prediction question whose premise holds at this step.
-    Triggered { text: String, asks: bool },
-    /// The run revealed the index of the correct answer.
-    Answered(usize),
-}
+    pub(super) fn apply(&mut self, updates: Updates<L>, moment: &Moment<'_, L>) {
+        let (event, time) = (moment.step.index, moment.step.time);
+        for (question, findings) in self.questions.iter_mut().zip(updates.findings) {
+            question.tally.record(findings, event, time);
+        }
+        for (part, question) in updates.asked {
+            self.questions.push(OpenQuestion::new(part, question));
+        }
+        self.story.apply(updates.told, &updates.settled, event);
+        if self.narration.ending.is_some() {
+            self.notes.extend(moment.notes().map(|(node, note)| (time, node, note.clone())));
+        }
+    }
 
-pub(super) fn apply_update(part: &mut NarratedPart, update: StoryUpdate, index: u32) {
-    match update {
-        StoryUpdate::Triggered { text, asks } => {
-            (part.at, part.text) = (Some(index), text);
-            part.predict.take_if(|_| !asks);
+    /// Decides the questions and tells the ending at event `last`. `run` has no notes yet.
+    pub(super) fn finish(mut self, run: Finished<'_, L>, verdicts: &[Verdict], last: u32) -> Story {
+        let run = Finished { notes: &self.notes, ..run };
+        for mut question in self.questions {
+            question.tally.record(question.check_end(&run), last, run.time);
+            self.story.ask(question.tally);
         }
-        StoryUpdate::Answered(option) => {
-            if let Some(question) = &mut part.predict {
-                question.answer = Some((option, index));
-            }
+        if let Some(ending) = self.narration.ending {
+            let title = if run.is_complete { "How it ended" } else { "Where the run stops" };
+            self.story.end((title, last), ending(&run), verdicts, L::statements());
         }
+        self.story
     }
 }
 
-/// Returns the state of a story part before it is triggered.
-pub(super) fn initial_part<L: Lesson>(beat: &Beat<L>) -> NarratedPart {
-    let name = beat.title;
-    let runs = L::phrases().elsewhere.iter().filter(|run| run.part == name);
-    let predict = beat.predict.as_ref().map(|prediction| Question {
-        question: prediction.question,
-        options: prediction.options,
-        answer: None,
-        elsewhere: runs.map(|run| (run.answer, run.run)).collect(),
-    });
-    let (title, absent) = match find(name, L::phrases().parts) {
-        Some(phrase) => (phrase.title, phrase.text),
-        None => (name, beat.absent),
-    };
-    NarratedPart { name, title, text: absent.to_string(), at: None, place: 0, predict }
+impl Story {
+    /// Adds a part that has not occurred yet.
+    fn declare(&mut self, name: &'static str, absent: &'static str, prompt: Option<Prompt>) {
+        let phrase = find(name, self.phrases.parts);
+        let (title, absent) = phrase.map_or((name, absent), |it| (it.title, it.text));
+        let predict = prompt.map(|prompt| self.question(name, prompt));
+        let text = absent.to_string();
+        self.parts.push(NarratedPart { name, title, text, at: None, place: 0, predict });
+    }
+
+    fn question(&self, part: &str, (question, options): Prompt) -> trace::Question {
+        let runs = self.phrases.elsewhere.iter().filter(|run| run.part == part);
+        let elsewhere = runs.map(|run| (run.answer, run.run)).collect();
+        trace::Question { question, options, answer: None, elsewhere }
+    }
+
+    fn apply(&mut self, told: Vec<Telling>, settled: &[(usize, usize)], event: u32) {
+        for (part, option) in settled {
+            if let Some(question) = &mut self.parts[*part].predict {
+                question.answer = Some((*option, event));
+            }
+        }
+        for Telling { beat, text, outcome, predicts, kept } in told {
+            self.outcomes.extend(outcome.map(|outcome| (beat, outcome)));
+            let part = &mut self.parts[beat];
+            self.details.kept.extend(kept.into_iter().map(|id| (part.name, event, id)));
+            if part.at.is_some() {
+                let again = NarratedPart { text, at: Some(event), predict: None, ..*part };
+                self.parts.push(again);
+            } else {
+                (part.at, part.text) = (Some(event), text);
+                part.predict.take_if(|_| !predicts);
+            }
+        }
+    }
+
+    /// Gives the question to its part, if exactly one answer was true.
+    fn ask(&mut self, tally: Tally) {
+        let (name, part) = (self.parts[tally.part].name, tally.part);
+        let Some((prompt, answer)) = tally.into_answer() else { return };
+        // An answer at the end of a run may fall on the question's own event.
+        if self.parts[part].at < Some(answer.event) {
+            let right = Some((answer.option, answer.event));
+            let question = trace::Question { answer: right, ..self.question(name, prompt) };
+            self.parts[part].predict = Some(question);
+            self.details.explanations.push((name, answer.reason));
+        }
+    }
+
+    fn end(
+        &mut self,
+        (title, last): (&'static str, u32),
+        Epilogue { failures: mut sentences, harms, states }: Epilogue,
+        verdicts: &[Verdict],
+        statements: Statements,
+    ) {
+        self.details.has_failed_request = !sentences.is_empty();
+        let is_broken = |it: &&Verdict| matches!(it.standing, PropertyStatus::Broken(..));
+        let mut broken: Vec<&Verdict> = verdicts.iter().filter(is_broken).collect();
+        sort_by_key(&mut broken, |verdict| statements.rank(verdict.name));
+        let harm = |verdict: &Verdict| match harms.iter().find(|(name, _)| *name == verdict.name) {
+            Some((_, sentence)) => sentence.clone(),
+            None => format!("{}.", statements.headline(verdict)),
+        };
+        for sentence in broken.into_iter().map(harm).chain(states) {
+            if !sentences.contains(&sentence) {
+                sentences.push(sentence);
+            }
+        }
+        if sentences.is_empty() {
+            sentences.push("No guarantee was broken in this run.".to_string());
+        }
+        let (text, at) = (sentences.join(" "), Some(last));
+        self.parts.push(NarratedPart { name: ENDING, title, text, at, place: 0, predict: None });
+    }
+
+    /// Returns the parts that occurred in event order, followed by those that did not.
+    pub(super) fn into_parts(self) -> (Vec<NarratedPart>, StoryDetails) {
+        let Story { mut parts, mut details, .. } = self;
+        // For a part that did not occur, `text` is a hint on how to trigger it. Drop such a part if
+        // it has no hint.
+        let is_listed = |part: &NarratedPart| part.at.is_some() || !part.text.is_empty();
+        let declared = parts.iter().take(details.declared as usize);
+        details.declared = declared.filter(|part| is_listed(part)).count() as u32;
+        parts.retain(is_listed);
+        for (index, part) in (0..).zip(&mut parts) {
+            part.place = index;
+            // Playing on would not reveal anything.
+            part.predict.take_if(|question| question.answer.is_none());
+        }
+        sort_by_key(&mut parts, |part| part.at.unwrap_or(u32::MAX));
+        (parts, details)
+    }
 }

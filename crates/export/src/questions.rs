@@ -1,0 +1,47 @@
+//! Appends the story's questions to the JSON document of a run. The released `Document` cannot gain
+//! a field.
+
+use super::json::Document;
+use crate::link::Link;
+use crate::run::trace::{NarratedPart, Trace};
+use serde::Serialize;
+
+/// The output of `--json`: the fields of a [`Document`], and then `questions`.
+#[derive(Serialize)]
+pub struct WithQuestions<'t> {
+    #[serde(flatten)]
+    document: Document<'t>,
+    questions: Vec<QuestionLine<'t>>,
+}
+
+#[derive(Serialize)]
+struct QuestionLine<'t> {
+    part: &'t str,
+    event: u32,
+    question: &'t str,
+    options: &'t [&'t str],
+    answer: usize,
+    answered_by: u32,
+    explanation: Option<&'t str>,
+}
+
+impl<'t> WithQuestions<'t> {
+    /// Builds the document for `trace`, which is the run of `link`.
+    pub fn new(link: &Link, trace: &'t Trace) -> Self {
+        let line = |part: &'t NarratedPart| {
+            let question = part.predict.as_ref()?;
+            let (answer, answered_by) = question.answer?;
+            Some(QuestionLine {
+                part: part.name,
+                event: part.at?,
+                question: question.question,
+                options: question.options,
+                answer,
+                answered_by,
+                explanation: trace.explanation(part),
+            })
+        };
+        let questions = trace.beats.iter().filter_map(line).collect();
+        WithQuestions { document: Document::new(link, trace), questions }
+    }
+}

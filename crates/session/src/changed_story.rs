@@ -1,0 +1,159 @@
+//! Carries a chapter over to other values of the settings above the scene. Adapts its script, keeps
+//! those of its texts that are still true, and colors the names in the other texts.
+
+use super::Session;
+use crate::draw::Color;
+use crate::lesson::storyboard::{Part, Storyboard};
+use crate::lesson::{AnyLesson, Values};
+use crate::link::Link;
+use crate::run::Trace;
+use crate::sim::time::NodeId;
+
+/// A piece of a story's text.
+#[doc(hidden)]
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Passage<'t> {
+    pub text: &'t str,
+    /// The color of the item in the scene that the text names, if it names one.
+    pub color: Option<Color>,
+    /// The node that the text names, if any.
+    pub node: Option<NodeId>,
+}
+
+/// Returns the link of the chapter with this index, with the script that it has under `values`.
+fn scripted(lesson: &dyn AnyLesson, chapter: usize, values: &Values) -> Option<Link> {
+    let pattern = lesson.about().name;
+    let own = lesson.storyboard()?.chapters.get(chapter)?.link(pattern);
+    let Some(script) = lesson.chapter_script(chapter, values) else { return Some(own) };
+    let Link { acts, skips, .. } = Link::parse(&format!("{pattern}?{script}"));
+    Some(Link { acts, skips, ..own })
+}
+
+/// Returns the indexes of the chapters from which `link` differs only in settings above the scene.
+fn chapters_behind(lesson: &dyn AnyLesson, link: &Link, values: &Values) -> Vec<usize> {
+    let Some(storyboard) = lesson.storyboard() else { return Vec::new() };
+    let other_settings = |link: &Link| {
+        let names = storyboard.settings.iter().map(|(name, _)| *name);
+        names.fold(link.clone(), |link, name| link.with_param(name, None))
+    };
+    let own = other_settings(link);
+    let is_behind = |index: &usize| {
+        let chapter = scripted(lesson, *index, values);
+        chapter.is_some_and(|chapter| other_settings(&chapter).same_run_in_any_order(&own))
+    };
+    (0..storyboard.chapters.len()).filter(is_behind).collect()
+}
+
+/// Replaces the title and text of each part by those of a chapter's part that is still true.
+pub(super) fn keep_chapter_texts(
+    lesson: &dyn AnyLesson,
+    link: &Link,
+    values: &Values,
+    trace: &mut Trace,
+) {
+    let Some(storyboard) = lesson.storyboard().filter(|_| !trace.beats.is_empty()) else { return };
+    let chapters = chapters_behind(lesson, link, values);
+    let mut unused: Vec<&Part> =
+        chapters.into_iter().flat_map(|index| storyboard.chapters[index].parts).collect();
+    for index in 0..trace.beats.len() {
+        let ids = trace.chapter_parts_for(&trace.beats[index]);
+        if let Some(at) = unused.iter().position(|part| ids.contains(&part.id)) {
+            let (kept, part) = (unused.remove(at), &mut trace.beats[index]);
+            (part.title, part.text) = (kept.title, plain_text(kept));
+        }
+    }
+}
+
+fn plain_text(part: &Part) -> String {
+    part.pieces().map(|(piece, _)| piece).collect()
+}
+
+impl Session {
+    /// Returns `link`, which has a changed setting, with the script that its chapter needs under
+    /// the new settings. A script that the reader has edited stays as it is.
+    pub(super) fn with_chapter_script(&self, link: Link) -> Link {
+        let is_story = self.exercise.is_none() && self.live.is_none();
+        let Some(lesson) = self.lesson.filter(|_| is_story) else { return link };
+        let before = &self.declared.values;
+        let has_script = |index: &usize| {
+            let chapter = scripted(lesson, *index, before);
+            chapter.is_some_and(|it| it.acts == self.link.acts && it.skips == self.link.skips)
+        };
+        let chapter = self.chapter.or(self.left_chapter).filter(has_script);
+        let chapter = chapter.or_else(|| chapters_behind(lesson, &self.link, before).pop());
+        let (values, _) = self.declared.params.resolve(&link.params);
+        match chapter.and_then(|index| scripted(lesson, index, &values)) {
+            Some(Link { acts, skips, .. }) => Link { acts, skips, ..link },
+            None => link,
+        }
+    }
+
+    /// Splits the text of a story part into plain passages and colored names.
+    #[doc(hidden)]
+    pub fn passages<'t>(&self, text: &'t str) -> Vec<Passage<'t>> {
+        let Some(storyboard) = self.storyboard else { return vec![plain(text)] };
+        let mut parts = storyboard.chapters.iter().flat_map(|chapter| chapter.parts);
+        let Some(part) = parts.find(|part| has_text(part, text)) else {
+            return with_names(text, &self.names(storyboard));
+        };
+        let passage = |(text, is_marked): (&'static str, bool)| {
+            let word = storyboard.word(text).filter(|_| is_marked);
+            let node = word.and_then(|word| self.trace.node(word.node));
+            Passage { text, color: word.map(|word| word.color), node }
+        };
+        part.pieces().map(passage).collect()
+    }
+
+    /// Returns the names of the nodes and people in the scene. The chapters' other colored words,
+    /// such as "both", name an item only in their own sentences.
+    fn names(&self, storyboard: &Storyboard) -> Vec<Passage<'_>> {
+        let words = storyboard.words.iter().filter_map(|word| {
+            let node = self.trace.node(word.node);
+            let is_name = match node {
+                Some(node) if self.trace.name(node).eq_ignore_ascii_case(word.text) => true,
+                _ => word.text.starts_with(char::is_uppercase) && node.is_some(),
+            };
+            let is_person =
+                word.text.starts_with(char::is_uppercase) && matches!(word.color, Color::Id(_));
+            let passage = Passage { text: word.text, color: Some(word.color), node };
+            (is_name || is_person).then_some(passage)
+        });
+        let actors = (0..).map(NodeId).zip(&self.trace.cast).map(|(node, actor)| Passage {
+            text: &actor.name,
+            color: Some(Color::Ink),
+            node: Some(node),
+        });
+        words.chain(actors).collect()
+    }
+}
+
+fn has_text(part: &Part, text: &str) -> bool {
+    part.pieces().try_fold(text, |rest, (piece, _)| rest.strip_prefix(piece)) == Some("")
+}
+
+fn plain(text: &str) -> Passage<'_> {
+    Passage { text, color: None, node: None }
+}
+
+/// Splits `text` at each of `names` that stands as whole words. An earlier name in the list wins.
+fn with_names<'t>(text: &'t str, names: &[Passage<'_>]) -> Vec<Passage<'t>> {
+    let (mut all, mut done) = (Vec::new(), 0);
+    for (at, _) in text.char_indices() {
+        if at < done || text[..at].ends_with(char::is_alphanumeric) {
+            continue;
+        }
+        let is_here = |name: &&Passage| {
+            let rest = text[at..].strip_prefix(name.text);
+            rest.is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
+        };
+        if let Some(name) = names.iter().find(is_here) {
+            let end = at + name.text.len();
+            all.extend([plain(&text[done..at]), Passage { text: &text[at..end], ..*name }]);
+            done = end;
+        }
+    }
+    all.push(plain(&text[done..]));
+    all.retain(|passage| !passage.text.is_empty());
+    all
+}

@@ -1,0 +1,125 @@
+//! Changes the settings above the scene in each chapter, as a reader would, and checks the stories.
+
+use super::oracle::{Asked, Oracle};
+use patternscope::lesson::{AnyLesson, Kind, Param, Values};
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::trace::{NarratedPart, PropertyStatus};
+use patternscope::session::{Action, Guess, Session};
+
+/// Returns every option of a choice, or the ends and the middle of a number's range.
+fn values_to_try(param: &Param, values: &Values) -> Vec<String> {
+    let (least, most) = param.range_for(values);
+    let mut all: Vec<String> = match param.kind {
+        Kind::Choice(words) | Kind::Several(words) => {
+            words.iter().map(|(word, _)| word.to_string()).collect()
+        }
+        _ => [least, least + (most - least) / 2, most].map(|it| param.text(param.of(it))).to_vec(),
+    };
+    all.extend(param.can_be_off.then(|| "off".to_string()));
+    all
+}
+
+fn set(session: &Session, name: &'static str, text: &str) -> Session {
+    session.update(&catalog(), Action::SetParam(name, Some(text.to_string())))
+}
+
+/// Returns the links that one change in a chapter leads to. For quorums, also returns every R and W
+/// for N = 3 and N = 5.
+pub fn changed_links(lesson: &dyn AnyLesson) -> Vec<Link> {
+    let (pattern, storyboard) = (lesson.about().name, lesson.storyboard().unwrap());
+    let mut all = Vec::new();
+    let mut add = |session: Session| {
+        let link = Link { at: None, ..session.link };
+        if !all.contains(&link) {
+            all.push(link);
+        }
+    };
+    for chapter in storyboard.chapters {
+        let start = Session::open(&catalog(), chapter.link(pattern)).unwrap();
+        let (params, values) = (&start.declared.params, &start.declared.values);
+        for (name, _) in storyboard.settings {
+            let Some(param) = params.get(name).filter(|it| it.applies(values)) else { continue };
+            values_to_try(param, values).iter().for_each(|text| add(set(&start, name, text)));
+        }
+        for n in [3, 5].into_iter().filter(|_| pattern == "quorum") {
+            let sized = set(&start, "n", &n.to_string());
+            for r in 1..=n {
+                let read = set(&sized, "r", &r.to_string());
+                (1..=n).for_each(|w| add(set(&read, "w", &w.to_string())));
+            }
+        }
+    }
+    all
+}
+
+/// Returns what is false or missing in the story of `trace`.
+pub fn faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
+    let mut all = ending_faults(oracle, trace);
+    for part in &trace.beats {
+        all.extend(question_faults(oracle, trace, part));
+    }
+    for event in (oracle.turns)(trace) {
+        if !trace.beats.iter().any(|part| part.at == Some(event) && part.name != "ending") {
+            all.push(format!("no part tells event {event}: {}", trace.record(event).text));
+        }
+    }
+    all
+}
+
+fn question_faults(oracle: &Oracle, trace: &Trace, part: &NarratedPart) -> Option<String> {
+    let (question, event) = (part.predict.as_ref()?, part.at?);
+    let marked = question.options[question.answer?.0];
+    let asked = Asked { trace, part: part.name, event, question: question.question };
+    let options = question.options.iter().copied();
+    let right: Vec<&str> = options.filter(|option| (oracle.is_true)(&asked, option)).collect();
+    (right != [marked]).then(|| format!("“{}” marks “{marked}”, not {right:?}", asked.question))
+}
+
+fn ending_faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
+    let mut endings = trace.beats.iter().filter(|part| part.name == "ending");
+    let Some(ending) = endings.next().filter(|part| part.at == Some(trace.last())) else {
+        return vec!["the story has no ending".to_string()];
+    };
+    let says = |words: &str| ending.text.to_lowercase().contains(&words.to_lowercase());
+    let mut missing: Vec<String> = (oracle.failures)(trace);
+    missing.retain(|words| !says(words));
+    for verdict in &trace.verdicts {
+        let mut own = oracle.harms.iter().filter(|(name, _)| *name == verdict.name);
+        let is_told = says(&trace.statements().violation(verdict.name, verdict.title))
+            || own.any(|(_, words)| says(words));
+        if matches!(verdict.standing, PropertyStatus::Broken(..)) && !is_told {
+            missing.push(verdict.name.to_string());
+        }
+    }
+    missing.iter().map(|what| format!("the ending omits “{what}”: {}", ending.text)).collect()
+}
+
+/// Returns what is wrong with the page's words about the story of `link`: an answer without a
+/// reason, or a run that is called fine although something failed.
+pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
+    let catalog = catalog();
+    let session = Session::open(&catalog, link.clone()).unwrap();
+    let (trace, mut all) = (&session.trace, Vec::new());
+    for part in trace.beats.iter().filter(|_| session.chapter().is_none()) {
+        let Some((_, event)) = part.predict.as_ref().and_then(|it| it.answer) else { continue };
+        let answered = session
+            .update(&catalog, Action::Go(part.at.unwrap()))
+            .update(&catalog, Action::Guess(part.name, Guess::Chose(0)))
+            .update(&catalog, Action::Go(event));
+        let page = answered.page();
+        let graded = page.judged.iter().find(|it| it.question.told.name == part.name);
+        let shown = graded.and_then(|it| it.reason.as_deref().or(Some(&page.parts.first()?.text)));
+        if shown.is_none_or(|it| Some(it) != trace.explanation(part))
+            || shown == Some(&trace.record(event).text)
+        {
+            all.push(format!("the answer in “{}” is explained by {shown:?}", part.name));
+        }
+    }
+    let is_broken = trace.records.iter().any(|record| !record.breaks.is_empty());
+    if session.is_run_fine() != (!is_broken && (oracle.failures)(trace).is_empty()) {
+        all.push(format!("“This run is fine” is {}", session.is_run_fine()));
+    }
+    all
+}

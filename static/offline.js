@@ -42,7 +42,8 @@ function offer() {
   const text = add(notice, 'p', '', '');
   text.setAttribute('role', 'status');
   // A moment later, because what is in a live region from the beginning is not read out.
-  setTimeout(() => (text.textContent = 'A new version is ready.'), 50);
+  text.dataset.text = 'A new version is ready.';
+  setTimeout(() => (text.textContent = text.dataset.text), 50);
   const yes = add(notice, 'button', 'Use it now', 'button small primary');
   yes.dataset.test = 'update-now';
   yes.onclick = () => {

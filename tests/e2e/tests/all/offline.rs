@@ -254,6 +254,14 @@ fn the_update_is_offered_if_the_engine_of_the_challenges_is_gone() {
     site.visit_cached("#/quorum");
     deploy_another_engine(&site);
     site.check_for_update_until("the offer", "document.querySelector('[data-test=update]')");
+    site.page.wait_text("[data-test=update]", "A new version is ready.");
+    let shift = site.page.exec(
+        "const later = document.querySelector('[data-test=update-later]');
+         const withText = later.getBoundingClientRect().x;
+         document.querySelector('[data-test=update] p').textContent = '';
+         return Math.round(Math.abs(later.getBoundingClientRect().x - withText))",
+    );
+    assert_eq!(shift, json!(0), "the buttons are in their places before the text arrives");
     site.page.click("[data-test=update-later]");
     site.page.wait_gone("[data-test=update]");
     site.page.exec(&format!("location.hash = '{CHALLENGE}'"));

@@ -32,6 +32,14 @@ impl HostClocks {
         clock
     }
 
+    /// Lets `host` know of every event that the clock `other` counts.
+    #[doc(hidden)]
+    pub fn merge(&mut self, host: usize, other: &[u32]) {
+        for (own, theirs) in self.hosts[host].iter_mut().zip(other) {
+            *own = (*own).max(*theirs);
+        }
+    }
+
     /// Attaches the sender's clock to each message that `record` sends. A duplicate carries the
     /// clock of its original.
     #[doc(hidden)]

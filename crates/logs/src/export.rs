@@ -7,7 +7,7 @@
 
 use super::{EventDetails, Execution, FIELDS_MAX};
 use crate::link::Link;
-use crate::run::trace::Ending;
+use crate::run::trace::{Ending, Trace};
 use ::export::csv::{self, BOM};
 use ::export::host_clocks::{HostClocks, event_hosts, host_names, single_line};
 use ::export::json::Document;
@@ -26,17 +26,24 @@ const TIMED: &str = r"\[(?<time>[^\]]*)\] (?<event>.*)\n(?<host>\S*) (?<clock>{.
 const UNTIMED: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
 /// Returns the JSON document of the trace. Its `logged` member has each event's line, time and
-/// fields.
+/// fields. `follows` has the order that neither a cause nor a message shows.
 pub fn json(execution: &Execution) -> Result<String, String> {
     #[derive(Serialize)]
     struct Logged<'e, D> {
         #[serde(flatten)]
         document: D,
         logged: &'e [EventDetails],
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        follows: Vec<(u32, u32)>,
     }
     let link = Link::of(execution.trace.pattern);
     let document = Document::new(&link, &execution.trace);
-    serde_json::to_string(&Logged { document, logged: &execution.told })
+    let trace = &execution.trace;
+    let follows = (0..=trace.last()).flat_map(|at| {
+        let earlier = predecessors_without_arrow(trace, at);
+        earlier.filter(move |it| trace.record(at).cause != Some(*it)).map(move |it| (at, it))
+    });
+    serde_json::to_string(&Logged { document, logged: &execution.told, follows: follows.collect() })
         .map_err(|why| why.to_string())
 }
 
@@ -92,6 +99,19 @@ fn text(execution: &Execution, at: u32) -> String {
     single_line(texts.join(" ").trim())
 }
 
+/// Returns the events at other hosts that directly precede event `at`, but send it no message. A
+/// log's clocks state such an order if the sending event was not logged.
+fn predecessors_without_arrow(trace: &Trace, at: u32) -> impl Iterator<Item = u32> {
+    let record = trace.record(at);
+    let all = record.cause.into_iter().chain(trace.merged(at).iter().map(|(_, earlier)| *earlier));
+    all.filter(move |earlier| {
+        let earlier = trace.record(*earlier);
+        let arrives = |id: &u32| trace.letters[*id as usize].ending == Ending::Arrived(at);
+        earlier.node.zip(record.node).is_some_and(|(from, to)| from != to)
+            && !earlier.sent.iter().any(arrives)
+    })
+}
+
 /// Computes the vector clocks, and calls `emit` with each event's number, host name and clock (as
 /// JSON). `emit` returns the length of the output so far, so that the export can stop with an error
 /// at `LENGTH_MAX`.
@@ -118,12 +138,21 @@ fn for_each_event(
             arrived[event as usize].push(id);
         }
     }
+    // The clock after each event that precedes another host's event without an arrow.
+    let mut kept: Vec<Option<Vec<u32>>> = vec![None; trace.records.len()];
+    for earlier in (0..=trace.last()).flat_map(|at| predecessors_without_arrow(trace, at)) {
+        kept[earlier as usize] = Some(Vec::new());
+    }
     for (at, record) in (0..).zip(&trace.records) {
         // Skip the start event unless it sends messages, because an imported log's start is
         // synthetic.
         let is_written = at > 0 || !record.sent.is_empty();
         for host in event_hosts(trace, record).filter(|_| is_written) {
+            for earlier in predecessors_without_arrow(trace, at) {
+                clocks.merge(host, kept[earlier as usize].as_deref().unwrap_or_default());
+            }
             let clock = clocks.tick(host, &arrived[at as usize]);
+            kept[at as usize].iter_mut().for_each(|kept| clock.clone_into(kept));
             let known = names.iter().zip(clock).filter(|(_, count)| **count > 0);
             let entries: Vec<String> =
                 known.map(|(host, count)| format!("{host}:{count}")).collect();

@@ -27,7 +27,7 @@ pub(super) async fn read(object: &Object<'_>) -> Result<Execution, String> {
         return Err(format!("This run has {events} events; {EVENTS_MAX} can be drawn."));
     }
     let mut all = serde_json::Map::new();
-    for name in ["cast", "events", "messages", "stretches", "logged"] {
+    for name in ["cast", "events", "messages", "stretches", "logged", "follows"] {
         let mut values = Vec::new();
         for source in object.list(name) {
             checkpoint(values.len()).await;
@@ -107,6 +107,9 @@ impl Reader<'_> {
                 merges.push((event, message.sent_by));
             }
         }
+        let follows = Vec::<(u32, u32)>::deserialize(&self.document["follows"]).ok()?;
+        let is_valid = |(later, earlier): &(u32, u32)| earlier < later && (*later as usize) < count;
+        merges.extend(follows.into_iter().filter(is_valid));
         crate::sim::sorted::sort_by_key(&mut merges, |merge| *merge);
         merges.dedup();
         let clocks = events.iter().filter_map(|event| event["clock"].as_object());

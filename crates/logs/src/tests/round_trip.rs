@@ -102,3 +102,19 @@ fn a_saved_document_keeps_the_lines_and_times_of_a_log() {
     assert_eq!((again.told[2].line, again.told[2].when.as_str()), (3, "10:00:03"));
     assert_eq!((again.name, again.told), (log.name, log.told));
 }
+
+#[test]
+fn every_export_keeps_an_order_whose_sending_event_was_not_logged() {
+    let log = only_execution(
+        "x\na {\"a\":1}\ny\na {\"a\":3}\nv\nc {\"c\":1}\nw\nc {\"c\":3}\n\
+         z\nb {\"a\":2,\"b\":1,\"c\":2}\n",
+    );
+    for export in [crate::export::shiviz, crate::export::table, crate::export::json] {
+        let text = export(&log).expect("an export");
+        let trace = only_execution(&text).trace;
+        let event = |name: &str| (0..=trace.last()).find(|at| trace.record(*at).text == name);
+        let precedes_z =
+            |name: &str| trace.past(event("z").unwrap()).contains(&event(name).unwrap());
+        assert_eq!(["x", "y", "v", "w"].map(precedes_z), [true, false, true, false], "{text}");
+    }
+}

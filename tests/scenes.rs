@@ -33,10 +33,10 @@ fn open(link: Link) -> Session {
 
 /// Layout problems, each with the first moment at which it occurs.
 #[derive(Default)]
-struct Problems(SortedMap<String, String>);
+pub struct Problems(SortedMap<String, String>);
 
 impl Problems {
-    fn check(&mut self, scene: &Scene, trace: &Trace, moment: &str) {
+    pub fn check(&mut self, scene: &Scene, trace: &Trace, moment: &str) {
         let mut problems = scene.layout_problems();
         let nodes = (0..).map(NodeId).take(trace.cast.len());
         let missing = nodes.filter(|node| scene.node(*node).is_none());
@@ -69,7 +69,7 @@ impl Problems {
     }
 
     #[track_caller]
-    fn assert_none(self) {
+    pub fn assert_none(self) {
         let all: Vec<&str> = self.0.values().map(String::as_str).take(40).collect();
         assert!(all.is_empty(), "\n{}", all.join("\n"));
     }

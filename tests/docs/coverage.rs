@@ -4,7 +4,7 @@
 use crate::docs::assert_no_problems;
 use crate::docs::manual::Page;
 use patternscope::exercise::hand_in::HEAD;
-use patternscope::export::json::Document;
+use patternscope::export::json::WithQuestions;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use regex::Regex;
@@ -61,7 +61,7 @@ fn every_field_of_the_json_document_is_documented() {
     let mut fields = BTreeSet::new();
     for link in stories.chain([disturbed]) {
         let trace = catalog.run(&link).expect("a known pattern");
-        let document = serde_json::to_value(Document::new(&link, &trace)).expect("valid JSON");
+        let document = serde_json::to_value(WithQuestions::new(&link, &trace)).expect("valid JSON");
         collect_fields(&document, &mut fields);
     }
     assert_documented("docs/command-line.md", fields);

@@ -12,6 +12,7 @@ mod event_clock;
 mod exports;
 mod logs;
 mod fault_search;
+mod mid_step_crashes;
 mod nemesis;
 mod declared_symmetry;
 mod replay;
@@ -28,5 +29,6 @@ mod run_end;
 mod sentences;
 #[cfg(unix)]
 mod serve;
+mod stories;
 mod sweeps;
 mod message_titles;

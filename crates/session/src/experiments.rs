@@ -3,6 +3,7 @@
 //! such as "No guarantee was broken in this run."
 
 use super::Session;
+use crate::lesson::narration::ENDING;
 use crate::lesson::{AnyLesson, Preset};
 use crate::link::Link;
 use crate::run::Trace;
@@ -35,12 +36,13 @@ fn first_violation(trace: &Trace) -> Option<u32> {
 
 /// Removes the story parts that add nothing to an experiment: those before `first_own_event`, and
 /// those that repeat the default run `story`. A repeat has the same text and correct answer.
+/// The ending always stays.
 pub(super) fn drop_repeats(trace: &mut Trace, story: &Trace) {
     let first = first_own_event(trace).unwrap_or(0);
     trace.beats.retain(|part| part.at.is_none_or(|at| at >= first));
     let answer = |part: &NarratedPart| part.predict.as_ref()?.answer;
     let is_repeat = |part: &NarratedPart| {
-        story.beats.iter().filter(|original| original.at.is_some()).any(|original| {
+        story.beats.iter().filter(|it| it.at.is_some() && it.name != ENDING).any(|original| {
             let right = |part| answer(part).map(|(option, _)| option);
             (original.name, &original.text, right(original)) == (part.name, &part.text, right(part))
         })
@@ -76,13 +78,28 @@ impl Session {
         })
     }
 
+    /// Like [`Session::experiment_result`], but with the story's ending, which tells each broken
+    /// guarantee and each failed request.
+    #[doc(hidden)]
+    pub fn experiment_ending(&self) -> Option<String> {
+        let result = self.experiment_result()?;
+        let Some(ending) = self.trace.beats.iter().find(|part| part.name == ENDING) else {
+            return Some(result);
+        };
+        Some(match first_violation(&self.trace) {
+            Some(_) => ending.text.clone(),
+            None if result.starts_with(&ending.text) => result,
+            None => format!("{} {result}", ending.text),
+        })
+    }
+
     /// Returns the event at which an experiment opens, which is just before the link's first
     /// command or fault. If the link has neither, the experiment opens just before the first story
     /// part. It never opens past a violation.
     pub(super) fn setup(&self) -> u32 {
         let trace = &self.trace;
-        let first_part =
-            trace.beats.iter().filter_map(|part| part.at).chain(first_violation(trace));
+        let parts = trace.beats.iter().filter(|part| part.name != ENDING);
+        let first_part = parts.filter_map(|part| part.at).chain(first_violation(trace));
         let first = first_own_event(trace).or(first_part.min());
         first.unwrap_or(0).saturating_sub(1).max(self.opening())
     }
@@ -107,10 +124,12 @@ mod tests {
         let option = |part: &NarratedPart| answer(part).map(|(option, _)| option);
         let mut dropped = 0;
         for (part, at) in whole.beats.iter().filter_map(|part| Some((part, part.at?))) {
-            let original = story.beats.iter().find(|it| it.name == part.name && it.at.is_some());
+            let mut originals =
+                story.beats.iter().filter(|it| it.at.is_some() && it.name != ENDING);
+            let original = originals.find(|it| it.name == part.name && it.text == part.text);
             let is_new =
                 original.is_none_or(|it| it.text != part.text || option(it) != option(part));
-            if kept.iter().any(|it| it.name == part.name) {
+            if kept.iter().any(|it| (it.name, it.at) == (part.name, part.at)) {
                 let explains = kept.iter().filter_map(answer).any(|(_, event)| event == at);
                 assert!(is_new || explains, "{link} repeats {}", part.name);
             } else {
@@ -154,7 +173,7 @@ mod tests {
             (lesson.run(&Link::of("quorum")), Link::parse("quorum?read_repair=off"));
         let (mut same, mut other) = (lesson.run(&Link::of("quorum")), lesson.run(&link));
         drop_repeats(&mut same, &story);
-        assert!(same.beats.iter().all(|part| part.at.is_none()));
+        assert!(same.beats.iter().all(|part| part.at.is_none() || part.name == ENDING));
         let all = other.beats.len();
         drop_repeats(&mut other, &story);
         assert!((1..all).contains(&other.beats.len()), "{} of {all}", other.beats.len());

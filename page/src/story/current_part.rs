@@ -6,6 +6,7 @@ use super::{announcement, notes, question};
 use crate::browser::href;
 use crate::lazy::{LazyView, lazy};
 use crate::panel::Panel;
+use patternscope::lesson::narration::ENDING;
 use patternscope::lesson::storyboard::Part;
 use patternscope::link::Link;
 use patternscope::run::trace::NarratedPart;
@@ -45,6 +46,9 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
             </>
         }
     };
+    // An experiment's result includes the story's ending.
+    let result = panel.session.experiment_ending();
+    let parts = page.parts.iter().filter(|part| result.is_none() || part.name != ENDING);
     html! {
         <section class="telling" aria-label="The story so far">
             { announcement(panel) }
@@ -56,9 +60,9 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
                     <p data-test="beat-text">{ about.idea }</p>
                 }
             }
-            { for page.parts.iter().map(part) }
+            { for parts.map(part) }
             { for page.judged.iter().map(|one| question::graded_answer(panel, one)) }
-            if let Some(result) = panel.session.experiment_result() {
+            if let Some(result) = result {
                 <p class="experiment-result" data-test="experiment-result">
                     <b>{ "Result: " }</b>{ result }</p>
             }

@@ -6,7 +6,7 @@ use crate::lazy::{Lazy, LazyView};
 use crate::panel::{Highlight, Panel};
 use patternscope::draw::Color;
 use patternscope::guide::terms::{Piece, Punctuated, Term, punctuated};
-use patternscope::lesson::storyboard::Word;
+use patternscope::session::Passage;
 use patternscope::view::Target;
 use yew::prelude::*;
 
@@ -41,16 +41,11 @@ pub fn Paragraph(Props { text, panel }: &Props) -> Html {
         }
     };
     let plain = |text: &str| html! { <>{ for punctuated(text).into_iter().map(&piece) }</> };
-    let body = match panel.session.part().zip(panel.session.storyboard()) {
-        Some((part, storyboard)) => {
-            let marked = |(text, is_marked): (&str, bool)| {
-                let word = storyboard.word(text).filter(|_| is_marked);
-                word.map_or_else(|| plain(text), |word| colored(panel, word))
-            };
-            part.pieces().map(marked).collect()
-        }
-        None => plain(text),
+    let passage = |passage: Passage| match passage.color {
+        Some(color) => colored(panel, passage, color),
+        None => plain(passage.text),
     };
+    let body: Html = panel.session.passages(text).into_iter().map(passage).collect();
     html! {
         <>
             <p data-test="beat-text">{ body }</p>
@@ -63,13 +58,13 @@ pub fn Paragraph(Props { text, panel }: &Props) -> Html {
 
 /// A word in the color of the object it names. Hovering over a node's name highlights the node, and
 /// vice versa.
-fn colored(panel: &Panel, word: &Word) -> Html {
-    let target = panel.session.trace.node(word.node).map(Target::Node);
+fn colored(panel: &Panel, word: Passage, color: Color) -> Html {
+    let target = word.node.map(Target::Node);
     let Highlight { enter, leave, class } = panel.highlight(target);
-    let tint = if word.color == Color::Ink { Color::METAL } else { word.color.tint() };
-    let (ink, tint) = (word.color.variable(), tint.variable());
+    let tint = if color == Color::Ink { Color::METAL } else { color.tint() };
+    let (ink, tint) = (color.variable(), tint.variable());
     html! {
         <span class={classes!("word", class)} onpointerenter={enter} onpointerleave={leave}
-            style={format!("color:var({ink});background:var({tint})")}>{ word.text }</span>
+            style={format!("color:var({ink});background:var({tint})")}>{ word.text.to_string() }</span>
     }
 }

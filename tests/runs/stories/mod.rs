@@ -1,0 +1,134 @@
+//! Checks that every story stays true when a setting above the scene changes. `walk.rs` has the
+//! shared checks, and each pattern has a file with its oracle.
+
+mod failure_detector;
+mod federated_query;
+mod idempotency;
+mod leader_follower;
+mod lease;
+mod oracle;
+mod quorum;
+mod sharding;
+mod state_machine_replication;
+mod two_phase_commit;
+mod vector_clock;
+mod version_vector;
+mod walk;
+
+use super::sentences::false_sentences;
+use crate::scenes::Problems;
+use oracle::Oracle;
+use patternscope::draw::Room;
+use patternscope::lesson::{AnyLesson, Direction};
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::session::{Action, Session};
+use patternscope::view::stage;
+
+const ORACLES: &[(&str, Oracle)] = &[
+    ("failure-detector", failure_detector::ORACLE),
+    ("federated-query", federated_query::ORACLE),
+    ("idempotency", idempotency::ORACLE),
+    ("leader-follower", leader_follower::ORACLE),
+    ("lease", lease::ORACLE),
+    ("quorum", quorum::ORACLE),
+    ("sharding", sharding::ORACLE),
+    ("state-machine-replication", state_machine_replication::ORACLE),
+    ("two-phase-commit", two_phase_commit::ORACLE),
+    ("vector-clock", vector_clock::ORACLE),
+    ("version-vector", version_vector::ORACLE),
+];
+
+/// Returns the faults of each story that one change in a chapter leads to.
+fn walk(lesson: &dyn AnyLesson, oracle: &Oracle) -> Vec<String> {
+    let (mut all, mut layout) = (Vec::new(), Problems::default());
+    let links = walk::changed_links(lesson);
+    assert!(links.len() >= 10, "{} has only {} stories", lesson.about().name, links.len());
+    for link in links {
+        let trace = lesson.run(&link);
+        let mut faults = walk::faults(oracle, &trace);
+        faults.extend(walk::page_faults(oracle, &link));
+        faults.extend(false_sentences(&trace));
+        all.extend(faults.iter().map(|fault| format!("{link}\n    {fault}")));
+        for event in trace.beats.iter().filter_map(|part| part.at) {
+            let scene = |room| stage::scene(&trace, event, room, &Direction::default());
+            for scene in Room::ALL.into_iter().filter_map(scene) {
+                layout.check(&scene, &trace, &format!("{link} at {event}"));
+            }
+        }
+    }
+    layout.assert_none();
+    all
+}
+
+#[test]
+fn every_story_is_true_after_any_change_of_a_setting_above_the_scene() {
+    let lessons: Vec<_> = catalog().iter().collect();
+    let faults = crate::parallel_map(&lessons, |lesson| {
+        let found = ORACLES.iter().find(|(name, _)| *name == lesson.about().name);
+        walk(*lesson, &found.expect("list the pattern's oracle in ORACLES").1)
+    });
+    let faults = faults.concat();
+    assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+}
+
+fn open(link: Link) -> Session {
+    Session::open(&catalog(), link).unwrap()
+}
+
+#[test]
+fn setting_an_option_back_leads_back_to_the_chapter() {
+    let catalog = catalog();
+    for lesson in catalog.iter() {
+        let storyboard = lesson.storyboard().unwrap();
+        for chapter in storyboard.chapters {
+            let start = open(chapter.link(lesson.about().name));
+            let (params, values) = (&start.declared.params, &start.declared.values);
+            for param in storyboard.settings.iter().filter_map(|(name, _)| params.get(name)) {
+                let patternscope::lesson::Kind::Choice(options) = param.kind else { continue };
+                let set = |session: &Session, text: String| {
+                    session.update(&catalog, Action::SetParam(param.name, Some(text)))
+                };
+                for (option, _) in options.iter().filter(|_| param.applies(values)) {
+                    let changed = set(&start, option.to_string());
+                    let back = set(&changed, param.text(values.get(param.name)));
+                    let script = |it: &Session| (it.link.acts.clone(), it.link.skips.clone());
+                    assert_eq!(script(&back), script(&start), "{}", changed.link);
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_changed_story_keeps_the_true_texts_of_its_chapter_and_colors_its_names() {
+    let session = open(Link::parse("quorum?r=4"));
+    let chapter = &session.storyboard().unwrap().chapters[1];
+    let is_told = |id: &str| {
+        let title = chapter.parts.iter().find(|part| part.id == id).unwrap().title;
+        session.trace.beats.iter().any(|part| part.title == title)
+    };
+    assert!(is_told("to-every-clinic") && !is_told("three-of-five"));
+    let passages = session.passages("Clinic C tells Doctor 2 about both. Clinic Cs does not.");
+    let colored = passages.iter().filter(|it| it.color.is_some());
+    let colored: Vec<_> = colored.map(|it| (it.text, it.node.is_some())).collect();
+    assert_eq!(colored, [("Clinic C", true), ("Doctor 2", false)]);
+}
+
+#[test]
+fn json_appends_the_questions_and_lists_the_ending_last() {
+    let link = Link::parse("quorum?w=5");
+    let trace = catalog().run(&link).unwrap();
+    let document = patternscope::export::json::WithQuestions::new(&link, &trace);
+    let text = serde_json::to_string(&document).unwrap();
+    assert!(text.rfind("\"questions\":") > text.rfind("\"digest\":"));
+    let json: serde_json::Value = serde_json::from_str(&text).unwrap();
+    assert_eq!(json["captions"].as_array().unwrap().last().unwrap()["id"], "ending");
+    let questions = json["questions"].as_array().unwrap();
+    let read = questions.iter().find(|question| question["part"] == "read").unwrap();
+    let answer = &read["options"][read["answer"].as_u64().unwrap() as usize];
+    assert!(answer.as_str().unwrap().contains("never confirmed"), "{read}");
+    assert!(
+        read["explanation"].is_string() && read["answered_by"].as_u64() > read["event"].as_u64()
+    );
+}

@@ -1,6 +1,175 @@
-//! The story oracle of this pattern, and tests of particular stories.
+//! The story oracle of quorum reads and writes, and tests of particular stories.
 
-use super::oracle::Oracle;
+use super::oracle::{Asked, Oracle};
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::trace::{Ending, Message, NarratedPart, RecordKind};
+use patternscope::session::{Action, Session};
+use patternscope::sim::{NodeId, Status};
 
-pub const ORACLE: Oracle =
-    Oracle { is_true: |_, _| true, failures: |_| Vec::new(), harms: &[], turns: |_| Vec::new() };
+pub const ORACLE: Oracle = Oracle {
+    is_true,
+    failures,
+    harms: &[
+        ("fresh", "although it was confirmed"),
+        ("linearizable", "but a later one"),
+        ("linearizable", "single chart"),
+        ("converged", "copies still differ"),
+    ],
+    turns,
+};
+
+fn events<'t>(trace: &'t Trace, fact: &'t str) -> impl Iterator<Item = u32> + 't {
+    (0..=trace.last()).filter(move |at| trace.record(*at).notes.iter().any(|it| it.fact == fact))
+}
+
+/// Returns the command that led to event `at`.
+fn request(trace: &Trace, at: u32) -> u32 {
+    match (trace.record(at).kind, trace.record(at).cause) {
+        (RecordKind::Command, _) | (_, None) => at,
+        (_, Some(cause)) => request(trace, cause),
+    }
+}
+
+/// Returns the event at which the request behind event `at` ends with `fact`.
+fn end(trace: &Trace, at: u32, fact: &str) -> Option<u32> {
+    events(trace, fact).find(|end| request(trace, *end) == request(trace, at))
+}
+
+/// Returns the messages of one kind that the request behind event `at` has received until then.
+fn replies<'t>(trace: &'t Trace, at: u32, kind: &str) -> Vec<&'t Message> {
+    let is_reply = |it: &&Message| {
+        it.label.starts_with(kind)
+            && matches!(it.ending, Ending::Arrived(end) if end <= at)
+            && request(trace, it.sent_by) == request(trace, at)
+    };
+    trace.letters.iter().filter(is_reply).collect()
+}
+
+/// Returns the number of the first version in `text`, such as 2 for "HAS v2A".
+fn version(text: &str) -> u32 {
+    let number = |rest: &str| rest.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok();
+    text.split('v').skip(1).find_map(number).expect("a version")
+}
+
+fn result(trace: &Trace, answered: u32) -> u32 {
+    replies(trace, answered, "HAS").iter().map(|it| version(&it.label)).max().expect("a reply")
+}
+
+/// Returns the versions of the writes that have ended with `fact` before event `at`.
+fn writes(trace: &Trace, fact: &str, at: u32) -> Vec<u32> {
+    let ended = |sent: &u32| end(trace, *sent, fact).is_some_and(|end| end < at);
+    let label = |sent: u32| &trace.letters[trace.record(sent).sent[0] as usize].label;
+    events(trace, "writes").filter(ended).map(|sent| version(label(sent))).collect()
+}
+
+fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> bool {
+    let clinics = || (0..trace.cast.len() as u16).map(NodeId);
+    let copy = |id: NodeId, at: u32| version(&trace.stage().card(at, id).badge);
+    let newest = clinics().map(|id| copy(id, event)).max().expect("a clinic");
+    let acks = end(trace, event, "confirmed").map(|at| replies(trace, at, "ACK"));
+    let was_down =
+        |it: &&Message| trace.stage().statuses(event)[it.name.from.index()] == Status::Down;
+    let seen = end(trace, event, "answered").map(|at| (result(trace, at), at));
+    let caught_up_by = || {
+        let id = clinics().find(|id| question.starts_with(trace.name(*id))).expect("a name");
+        let read = events(trace, "reads").find(|at| *at > event).unwrap_or(trace.last());
+        let at = (event..=read).find(|at| copy(id, *at) >= newest)?;
+        trace.letters[trace.record(at).message? as usize].label.split(' ').next()
+    };
+    match (part, option) {
+        ("write", "The other clinics are enough") => {
+            acks.is_some_and(|it| !it.iter().any(was_down))
+        }
+        ("write", "It waits for every clinic") => {
+            acks.is_some_and(|it| it.len() == trace.cast.len())
+        }
+        ("write", "It fails") => end(trace, event, "write-fails").is_some(),
+        ("restart", "No, its copy is still old when a doctor reads") => caught_up_by().is_none(),
+        ("restart", "Yes, another clinic sends it unprompted") => {
+            matches!(caught_up_by(), Some("SYNC" | "REPLAY"))
+        }
+        ("restart", "Yes, the original message arrives late") => caught_up_by() == Some("WRITE"),
+        ("read", "The latest confirmed write") => {
+            seen.is_some_and(|(it, at)| writes(trace, "confirmed", at).last() == Some(&it))
+        }
+        ("read", "An old version") => seen.is_some_and(|(it, _)| it < newest),
+        ("read", "An error") => end(trace, event, "read-fails").is_some(),
+        ("read", "A write that was never confirmed") => {
+            seen.is_some_and(|(it, at)| writes(trace, "write-fails", at).contains(&it))
+        }
+        _ => panic!("unknown: {question} {option}"),
+    }
+}
+
+fn failures(trace: &Trace) -> Vec<String> {
+    let kinds = [("write", "writes", "confirmed"), ("read", "reads", "answered")];
+    let failed = kinds.into_iter().filter(|(_, begins, succeeds)| {
+        events(trace, begins).count() > events(trace, succeeds).count()
+    });
+    failed.map(|(noun, ..)| noun.to_string()).collect()
+}
+
+/// Returns the first read's result, and the first result that is older than the one before it.
+fn turns(trace: &Trace) -> Vec<u32> {
+    let reads: Vec<u32> = events(trace, "answered").collect();
+    let older = reads.windows(2).find(|it| result(trace, it[1]) < result(trace, it[0]));
+    reads.first().into_iter().chain(older.map(|it| &it[1])).copied().collect()
+}
+
+fn open(link: &str) -> Session {
+    Session::open(&catalog(), Link::parse(link)).expect("a pattern of the catalog")
+}
+
+/// Opens the last chapter and changes one setting.
+fn last_chapter_with(name: &'static str, value: u16) -> Session {
+    let chapter = open("quorum").storyboard().unwrap().chapters[2].link("quorum");
+    let session = Session::open(&catalog(), chapter).unwrap();
+    session.update(&catalog(), Action::SetParam(name, Some(value.to_string())))
+}
+
+fn told<'s>(session: &'s Session, name: &str) -> Vec<&'s NarratedPart> {
+    session.trace.beats.iter().filter(|it| it.name == name && it.at.is_some()).collect()
+}
+
+fn read_answer(link: &str) -> Option<&'static str> {
+    let session = open(link);
+    let question = told(&session, "read")[0].predict.as_ref()?;
+    Some(question.options[question.answer?.0])
+}
+
+#[test]
+fn a_read_of_a_failed_write_is_not_the_latest_confirmed_write() {
+    assert_eq!(read_answer("quorum?w=5"), Some("A write that was never confirmed"));
+    let session = open("quorum?w=5");
+    assert!(told(&session, "answer")[0].text.contains("never confirmed"));
+    assert!(told(&session, "ending")[0].text.contains("“penicillin” failed"));
+}
+
+#[test]
+fn a_read_without_a_confirmed_write_is_not_the_latest_confirmed_write() {
+    assert_eq!(read_answer("quorum?skip=all&do=5ms.read.B"), None);
+    let missed = "quorum?r=1&latency=constant&skip=all&do=0.split.A~5ms.write.A.latex~200ms.read.B";
+    assert_eq!(read_answer(missed), Some("An old version"));
+}
+
+#[test]
+fn a_second_read_that_loses_the_allergy_is_told_with_both_broken_guarantees() {
+    let session = last_chapter_with("r", 2);
+    assert!(!session.is_run_fine());
+    let [first, second] = told(&session, "answer")[..] else { panic!("two reads") };
+    assert!(first.text.contains("sees “penicillin”") && second.text.contains("sees no allergies"));
+    let ending = &told(&session, "ending")[0].text;
+    assert!(ending.contains("a later one no allergies") && ending.contains("copies still differ"));
+}
+
+#[test]
+fn the_last_chapter_makes_its_point_with_any_number_of_clinics() {
+    for n in 1..=9 {
+        let trace = &last_chapter_with("n", n).trace;
+        assert!(trace.complaints.is_empty(), "{n}");
+        let results: Vec<u32> = events(trace, "answered").map(|at| result(trace, at)).collect();
+        assert_eq!(results, [2, if n < 3 { 2 } else { 1 }], "{n}");
+    }
+}

@@ -234,7 +234,6 @@ impl Quorum {
         io.line(Line::SendWrite);
         op.asked = self.choose_replicas(self.w, io);
         let (to, needs) = (op.asked.len() as u16, self.acks_needed());
-        // Before the sends, because a crash between them drops the notes that follow.
         io.note(Note::Writing { op: id, version, value, to, needs });
         self.update(id, op, Copy::of(item), io);
         if needs == 0 {

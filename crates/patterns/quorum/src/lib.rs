@@ -36,7 +36,8 @@
 //! | Catching up | `read_repair`, `hinted_handoff`, `anti_entropy` |
 //! | Judging a run | `history`, `guarantees`, `linearizability`, `measures`, `verdicts` |
 //! | Judging all runs | `model_checks`, `symmetry`, `predictions` |
-//! | Teaching | `about`, `chapters`, `script`, `story`, `story_questions`, `experiments` |
+//! | Teaching | `about`, `chapters`, `changed_chapters`, `script`, `experiments` |
+//! | Narration | `story`, `story_questions`, `story_ending` |
 //! | Free play | `free_play` |
 //! | Display | `scene`, `cards`, `pseudocode`, `text`, `guide` |
 
@@ -46,6 +47,7 @@ mod about;
 pub mod algorithm;
 mod anti_entropy;
 mod cards;
+mod changed_chapters;
 mod chapters;
 mod compat;
 pub mod coordinator;
@@ -76,6 +78,7 @@ mod commands;
 mod settings;
 #[doc(hidden)]
 pub mod story;
+mod story_ending;
 mod story_questions;
 mod symmetry;
 #[cfg(test)]
@@ -87,6 +90,7 @@ mod verdicts;
 pub use compat::*;
 
 use crate::draw::{Item, Room, Scene};
+use crate::lesson::narration::Narration;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -201,6 +205,14 @@ impl Lesson for Quorum {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         story::parts(self)
+    }
+
+    fn narration(&self) -> Narration<Self> {
+        story::narration(self)
+    }
+
+    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
+        changed_chapters::script(chapter, Quorum::set(values).n)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

@@ -3,19 +3,19 @@
 //! `text/story.rs`. Chapters have their own narration.
 //!
 //! A part depends only on the run's events, not on `script.rs`, so it can narrate any run. Some
-//! parts ask the learner a question, whose answer comes from `story_questions.rs`.
+//! parts ask the learner a question from `story_questions.rs`. The last is in `story_ending.rs`.
 
-use super::history::Entry;
+use super::history::{self, Entry, History};
 use super::message::{Message, Note, OpKind};
 use super::record::{Copy, INITIAL_VERSION, Version};
-use super::story_questions::{caught_up, copies_differ, read_ended, some_are_down, write_ended};
-use super::text::{self, CrashLoss, MissReason};
-use super::{Conflict, Line, Quorum};
+use super::text::{self, CrashLoss, MissReason, Unconfirmed};
+use super::{Conflict, Line, Quorum, changed_chapters, story_ending, story_questions};
 use crate::kit::faults::{crashed, restarted};
-use crate::kit::story::part;
+use crate::kit::story::{find_note, part};
+use crate::lesson::narration::Narration;
 use crate::lesson::{Beat, Moment};
 use crate::sim::simulation::DeliveryStatus;
-use crate::sim::{NodeId, Outcome, Protocol, Status};
+use crate::sim::{NodeId, Outcome, Protocol, Status, World};
 
 pub(super) type Now<'m> = Moment<'m, Quorum>;
 
@@ -33,11 +33,11 @@ pub(super) fn parts(quorum: &Quorum) -> Vec<Beat<Quorum>> {
     let mut all = vec![
         part("record", record),
         part("crash", crash),
-        part("write", writes).asking(text::WILL_IT_SUCCEED, some_are_down, write_ended),
+        part("write", writes),
         part("confirmed", confirmed),
         part("write-fails", write_fails),
-        part("restart", restart).asking(text::WILL_THEY_CATCH_UP, copies_differ, caught_up),
-        part("read", reads).asking(text::WHAT_WILL_IT_SHOW, copies_differ, read_ended),
+        part("restart", restart),
+        part("read", reads),
         part("answer", answer),
     ];
     if newest_wins {
@@ -49,6 +49,16 @@ pub(super) fn parts(quorum: &Quorum) -> Vec<Beat<Quorum>> {
     all.push(part("repair", repair));
     all.push(part("converged", converged));
     all
+}
+
+pub(super) fn narration(quorum: &Quorum) -> Narration<Quorum> {
+    let narration = Narration::ending_with(story_ending::ending)
+        .part(part("read-fails", read_fails))
+        .question("write", story_questions::write)
+        .question("restart", story_questions::restart)
+        .question("read", story_questions::read)
+        .retold("answer", |now| Some(read_result(now)?.kind()));
+    if quorum.n == 5 { changed_chapters::keep_texts(narration) } else { narration }
 }
 
 fn record(now: &Now) -> Option<String> {
@@ -65,8 +75,12 @@ fn crash(now: &Now) -> Option<String> {
     Some(text::crash(node, loses))
 }
 
+pub(super) fn restarted_replica(now: &Now) -> Option<NodeId> {
+    restarted(now).filter(|node| now.protocol.is_replica(*node))
+}
+
 fn restart(now: &Now) -> Option<String> {
-    let node = restarted(now).filter(|node| now.protocol.is_replica(*node))?;
+    let node = restarted_replica(now)?;
     let copy = &now.world.node(node).copy;
     Some(text::restart(node, copy, now.protocol.is_enabled(Line::SaveFirst)))
 }
@@ -80,11 +94,23 @@ fn writes(now: &Now) -> Option<String> {
     })
 }
 
-fn write_fails(now: &Now) -> Option<String> {
+pub(super) fn write_fails(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
         Note::Refused { ask: OpKind::Write, had, needs, sent, .. } => {
             Some(text::write_fails(*had, *needs, *sent))
         }
+        _ => None,
+    })
+}
+
+pub(super) fn read_fails(now: &Now) -> Option<String> {
+    now.notes().find_map(|(node, note)| match note {
+        Note::Refused { ask: OpKind::Read, had, needs, sent, .. } => Some(text::read_fails(
+            node,
+            *had,
+            *needs,
+            if *sent { "acknowledgement" } else { "answer" },
+        )),
         _ => None,
     })
 }
@@ -96,12 +122,97 @@ fn repair(now: &Now) -> Option<String> {
     })
 }
 
-fn answer(now: &Now) -> Option<String> {
-    fresh(now)?;
+/// Returns the read that completed in this step, and its result.
+pub(super) fn completed_read<'m>(now: &Now<'m>) -> Option<(&'m Entry, &'m Copy)> {
+    find_note(now, |_, note| matches!(note, Note::Answered { .. }).then_some(()))?;
+    now.world.history().last_read().map(|(_, read, copy, _)| (read, copy))
+}
+
+/// Returns the first confirmed write that this step's read missed, if any.
+pub(super) fn missed(now: &Now) -> Option<Version> {
+    let (read, copy) = completed_read(now)?;
+    now.world.history().missed(copy, read.began, now.protocol.conflict).first().copied()
+}
+
+/// Returns the outcome so far of each write that this step's read returns.
+pub(super) fn returned_outcomes<'m>(now: &Now<'m>) -> Vec<Option<&'m history::Outcome>> {
+    let items = completed_read(now).into_iter().flat_map(|(_, copy)| copy.items());
+    let writes = items.filter_map(|item| now.world.history().write_of(item.version));
+    writes.map(|write| write.ended.as_ref().map(|(.., outcome)| outcome)).collect()
+}
+
+/// Returns the result of a read that ended before `read` began, and is newer than `copy`.
+pub(super) fn newer_result_before<'h>(
+    history: &'h History,
+    read: &Entry,
+    copy: &Copy,
+    conflict: Conflict,
+) -> Option<&'h Copy> {
+    history.entries().find_map(|(_, earlier)| match &earlier.ended {
+        Some((ended, _, history::Outcome::Answered { copy: seen, .. })) => {
+            (*ended < read.began && !copy.covers(seen.newest(), conflict)).then_some(seen)
+        }
+        _ => None,
+    })
+}
+
+/// How the result of a read relates to the writes and reads before it.
+enum ReadResult<'h> {
+    /// It lacks this confirmed write.
+    Stale(Version),
+    /// It lacks no confirmed write, but is older than this result of an earlier read.
+    WentBack(&'h Copy),
+    /// No confirmed write accounts for it.
+    Unconfirmed(Unconfirmed),
+    Fresh,
+}
+
+impl ReadResult<'_> {
+    /// Returns the key by which the story tells each kind of result once.
+    fn kind(&self) -> &'static str {
+        match self {
+            ReadResult::Stale(_) => "stale",
+            ReadResult::WentBack(_) => "went back",
+            ReadResult::Unconfirmed(Unconfirmed::Failed) => "failed write",
+            ReadResult::Unconfirmed(Unconfirmed::Recent) => "recent write",
+            ReadResult::Unconfirmed(Unconfirmed::Initial) => "initial",
+            ReadResult::Fresh => "fresh",
+        }
+    }
+}
+
+fn read_result<'m>(now: &Now<'m>) -> Option<ReadResult<'m>> {
+    let (read, copy) = completed_read(now)?;
+    let (history, outcomes) = (now.world.history(), returned_outcomes(now));
+    let newer = newer_result_before(history, read, copy, now.protocol.conflict);
+    // A wrong clock can give a confirmed write a higher version than the write that replaced it.
+    let was_unconfirmed =
+        |seen: &&Copy| history.saved_before(read.began).all(|saved| saved != seen.newest());
+    Some(if let Some(version) = missed(now) {
+        ReadResult::Stale(version)
+    } else if let Some(seen) = newer.filter(was_unconfirmed) {
+        ReadResult::WentBack(seen)
+    } else if outcomes.contains(&Some(&history::Outcome::Refused)) {
+        ReadResult::Unconfirmed(Unconfirmed::Failed)
+    } else if outcomes.is_empty() {
+        ReadResult::Unconfirmed(Unconfirmed::Initial)
+    } else if outcomes.contains(&None) || history.saved_before(read.began).next().is_none() {
+        ReadResult::Unconfirmed(Unconfirmed::Recent)
+    } else {
+        ReadResult::Fresh
+    })
+}
+
+pub(super) fn answer(now: &Now) -> Option<String> {
+    let result = read_result(now)?;
     let history = now.world.history();
-    let (_, entry, copy, newest) = history.last_read()?;
-    let missed = history.missed(copy, entry.began, now.protocol.conflict);
-    let miss = missed.first().map(|version| miss_reason(now, *version, copy, newest));
+    let (_, _, copy, newest) = history.last_read()?;
+    let miss = match result {
+        ReadResult::WentBack(seen) => return Some(text::older_answer(copy, seen)),
+        ReadResult::Unconfirmed(kind) => return Some(text::unconfirmed_answer(copy, kind)),
+        ReadResult::Stale(version) => Some(miss_reason(now, version, copy, newest)),
+        ReadResult::Fresh => None,
+    };
     let by_wrong_clocks = now.protocol.goes_by_clocks() && history.skewed().is_some();
     Some(text::answer(now.protocol, copy, miss, by_wrong_clocks))
 }
@@ -138,7 +249,7 @@ fn reads(now: &Now) -> Option<String> {
     Some(text::read(now.protocol, node, own))
 }
 
-fn confirmed(now: &Now) -> Option<String> {
+pub(super) fn confirmed(now: &Now) -> Option<String> {
     now.notes().find_map(|(node, note)| match note {
         Note::Saved { version, needs, .. } => {
             let lacking =
@@ -165,9 +276,9 @@ fn awaits_write(now: &Now, (from, to): (NodeId, NodeId), version: Version) -> bo
 }
 
 /// Returns a clinic's copy. A copy that was only in memory is gone while the clinic is down.
-fn copy_at(now: &Now, id: NodeId) -> Copy {
-    let slot = now.world.slot(id);
-    if slot.status == Status::Down && !now.protocol.is_enabled(Line::SaveFirst) {
+pub(super) fn copy_at(quorum: &Quorum, world: &World<Quorum>, id: NodeId) -> Copy {
+    let slot = world.slot(id);
+    if slot.status == Status::Down && !quorum.is_enabled(Line::SaveFirst) {
         Copy::default()
     } else {
         slot.node.copy.clone()
@@ -176,17 +287,13 @@ fn copy_at(now: &Now, id: NodeId) -> Copy {
 
 /// Whether a clinic has this version, or one that has replaced it.
 pub(super) fn has_version(now: &Now, id: NodeId, version: Version) -> bool {
-    copy_at(now, id).covers(version, now.protocol.conflict)
+    copy_at(now.protocol, now.world, id).covers(version, now.protocol.conflict)
 }
 
-/// Whether the read that completed in this step saw every write confirmed before it began. Returns
-/// `None` if there is no such read or no such write.
-pub(super) fn fresh(now: &Now) -> Option<bool> {
-    now.notes().find(|(_, note)| matches!(note, Note::Answered { .. }))?;
-    let history = now.world.history();
-    let (_, entry, copy, _) = history.last_read()?;
-    history.saved_before(entry.began).next()?;
-    Some(history.missed(copy, entry.began, now.protocol.conflict).is_empty())
+/// Returns the copy that every clinic has, if they all have the same.
+pub(super) fn common_copy(quorum: &Quorum, world: &World<Quorum>) -> Option<Copy> {
+    let copy = copy_at(quorum, world, A);
+    quorum.replicas().all(|id| copy_at(quorum, world, id) == copy).then_some(copy)
 }
 
 fn versioned_value(write: &Entry) -> Option<text::VersionedValue<'_>> {
@@ -251,10 +358,8 @@ fn lost_to_clock_skew(now: &Now) -> Option<String> {
 
 fn converged(now: &Now) -> Option<String> {
     now.arrived()?;
-    let copy = |id: NodeId| copy_at(now, id);
-    let same = now.protocol.replicas().all(|id| copy(id) == copy(A));
-    let is_updated = copy(A).newest() != INITIAL_VERSION;
-    (same && is_updated).then(|| text::converged(now.protocol.n, &copy(A)))
+    let copy = common_copy(now.protocol, now.world)?;
+    (copy.newest() != INITIAL_VERSION).then(|| text::converged(now.protocol.n, &copy))
 }
 
 /// Returns a custom caption for two kinds of step: a doctor's request, and a clinic's message to

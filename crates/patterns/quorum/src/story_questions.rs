@@ -1,15 +1,19 @@
-//! The prediction questions for quorum runs outside the chapters. Decides when each is asked and
-//! which answer is correct. Also lists example runs whose correct answer differs from the default
-//! run's.
-//!
-//! Each question has two functions. One is the precondition for asking it. The other returns the
-//! correct answer once the run has revealed it, as an index into the options in `text/story.rs`.
+//! The prediction questions for quorum runs outside the chapters. Each is about one request or one
+//! clinic, and each answer is a condition on the rest of the run. Also lists example runs whose
+//! correct answer differs from the default run's. The wording is in `text/questions.rs`.
 
-use super::message::{Message, Note, OpKind};
-use super::story::{A, Now, fresh, has_version};
+use super::Quorum;
+use super::history::Outcome;
+use super::message::{Message, Note};
+use super::record::Version;
+use super::story::{self, Now, has_version};
+use super::text::questions as text;
+use crate::kit::story::find_note;
 use crate::kit::tables::when;
 use crate::lesson::AlternateAnswer;
-use crate::sim::Status;
+use crate::lesson::narration::Question;
+use crate::sim::simulation::DeliveryStatus;
+use crate::sim::{NodeId, OpId, Status};
 
 /// For each question, runs in which the correct answer differs from that of the default run. Each
 /// link opens at the moment of the question.
@@ -20,59 +24,115 @@ pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("restart", 2, "read_repair=off&skip=2~4~5&do=11ms.crash.E~21ms.restart.E&at=12"),
     when("read", 1, "r=2&seed=2&at=12"),
     when("read", 2, "r=5&do=24ms.crash.B&at=13"),
+    when("read", 3, "w=5&at=15"),
 ];
 
-pub(super) fn some_are_down(now: &Now) -> bool {
-    now.protocol.replicas().any(|id| now.world.slot(id).status == Status::Down)
+/// Asks how a write ends that begins while clinics are down.
+pub(super) fn write(now: &Now) -> Option<Question<Quorum>> {
+    let op = find_note(now, |_, note| match note {
+        Note::Writing { op, .. } => Some(*op),
+        _ => None,
+    })?;
+    let is_down = |id: &NodeId| now.world.slot(*id).status == Status::Down;
+    let down: Vec<NodeId> = now.protocol.replicas().filter(is_down).collect();
+    let [enough, waits, fails] = text::WRITE_ANSWERS;
+    let question = Question::<Quorum>::new(text::write(&down, op.at)?)
+        .answer(enough, move |now| {
+            ends(now, op)?;
+            story::confirmed(now).filter(|_| !down.iter().any(|id| has_acked(now, op, *id)))
+        })
+        .answer(waits, move |now| {
+            ends(now, op)?;
+            story::confirmed(now)
+                .filter(|_| now.protocol.replicas().all(|id| has_acked(now, op, id)))
+        })
+        .answer(fails, move |now| ends(now, op).and_then(|()| story::write_fails(now)));
+    Some(question.until(move |now| ends(now, op).is_some()))
 }
 
-/// Whether some copies are older than others.
-pub(super) fn copies_differ(now: &Now) -> bool {
-    now.protocol.replicas().any(|id| now.world.node(id).copy != now.world.node(A).copy)
-}
-
-pub(super) fn write_ended(now: &Now) -> Option<usize> {
-    const OTHERS_ARE_ENOUGH: usize = 0;
-    const IT_WAITS_FOR_EVERY_CLINIC: usize = 1;
-    const IT_FAILS: usize = 2;
-    now.notes().find_map(|(_, note)| match note {
-        Note::Saved { version, .. } => {
-            let waited = |id| now.world.is_up(id) && has_version(now, id, *version);
-            let all = now.protocol.replicas().all(waited);
-            Some(if all { IT_WAITS_FOR_EVERY_CLINIC } else { OTHERS_ARE_ENOUGH })
+/// Returns `Some` if the request `wanted` succeeds or fails in this step.
+fn ends(now: &Now, wanted: OpId) -> Option<()> {
+    find_note(now, |_, note| match note {
+        Note::Saved { op, .. } | Note::Answered { op, .. } | Note::Refused { op, .. } => {
+            (*op == wanted).then_some(())
         }
-        Note::Refused { ask: OpKind::Write, .. } => Some(IT_FAILS),
         _ => None,
     })
 }
 
-/// Answers the question of how the stale clinics catch up. There are three answers: they are still
-/// stale when a read begins, a hint or anti-entropy updates them, or the write itself arrives late.
-pub(super) fn caught_up(now: &Now) -> Option<usize> {
-    const NOT_BEFORE_A_READ: usize = 0;
-    const UNPROMPTED: usize = 1;
-    const LATE: usize = 2;
-    if copies_differ(now) {
-        let reads = now.notes().any(|(_, note)| matches!(note, Note::Reading { .. }));
-        return reads.then_some(NOT_BEFORE_A_READ);
-    }
-    match now.arrived()? {
-        (_, _, Message::Replay { .. } | Message::Sync { .. }) => Some(UNPROMPTED),
-        (_, to, Message::Write { copy, .. }) => (now.world.node(to).copy == *copy).then_some(LATE),
-        _ => None,
-    }
+fn has_acked(now: &Now, write: OpId, clinic: NodeId) -> bool {
+    now.flights.iter().any(|it| {
+        matches!(it.message, Message::Ack { op, .. } if op == write)
+            && matches!(it.journey, DeliveryStatus::Arrived(_))
+            && it.name.from == clinic
+    })
 }
 
-pub(super) fn read_ended(now: &Now) -> Option<usize> {
-    const THE_LATEST: usize = 0;
-    const AN_OLD_VERSION: usize = 1;
-    const AN_ERROR: usize = 2;
-    now.notes().find_map(|(_, note)| match note {
-        // `fresh` is `None` if no write had been confirmed. Such a read cannot be stale, so it
-        // counts as showing the latest version.
-        Note::Answered { .. } if fresh(now) == Some(false) => Some(AN_OLD_VERSION),
-        Note::Answered { .. } => Some(THE_LATEST),
-        Note::Refused { ask: OpKind::Read, .. } => Some(AN_ERROR),
+/// Asks whether a clinic that lacks the newest version catches up before the next read. That is the
+/// restarted clinic, unless it has the version.
+pub(super) fn restart(now: &Now) -> Option<Question<Quorum>> {
+    let version = newest_version(now)?;
+    let mut candidates = story::restarted_replica(now).into_iter().chain(now.protocol.replicas());
+    let clinic = candidates.find(|id| !has_version(now, *id, version))?;
+    let has_caught_up = move |now: &Now| has_version(now, clinic, version);
+    let is_read = |now: &Now| now.notes().any(|(_, note)| matches!(note, Note::Reading { .. }));
+    let [still_old, unprompted, late] = text::RESTART_ANSWERS;
+    let question = Question::<Quorum>::new(text::restart(clinic))
+        .answer(still_old, move |now| is_read(now).then(|| text::still_old(clinic)))
+        .answer(unprompted, move |now| {
+            match now.arrived().filter(|(from, ..)| *from != clinic && has_caught_up(now))? {
+                (from, _, Message::Replay { .. }) => Some(text::by_hint(from, clinic)),
+                (from, _, Message::Sync { .. }) => Some(text::by_anti_entropy(from, clinic)),
+                _ => None,
+            }
+        })
+        .answer(late, move |now| {
+            let (from, _, Message::Write { op, .. }) = now.arrived()? else { return None };
+            let write = now.world.history().entries.get(op)?;
+            (has_caught_up(now) && write.version == Some(version))
+                .then(|| text::by_late_write(from, clinic))
+        });
+    Some(question.until(move |now| has_caught_up(now) || is_read(now)))
+}
+
+fn newest_version(now: &Now) -> Option<Version> {
+    now.protocol.replicas().map(|id| story::copy_at(now.protocol, now.world, id).newest()).max()
+}
+
+/// Asks what a read returns that begins while the copies differ. A result that is the latest
+/// confirmed write, but older than an unconfirmed one, makes two answers true.
+pub(super) fn read(now: &Now) -> Option<Question<Quorum>> {
+    let op = find_note(now, |_, note| match note {
+        Note::Reading { op, .. } => Some(*op),
         _ => None,
-    })
+    })?;
+    if story::common_copy(now.protocol, now.world).is_some() {
+        return None;
+    }
+    let newest = newest_version(now)?;
+    let [latest, old, error, unconfirmed] = text::READ_ANSWERS;
+    let question = Question::<Quorum>::new(text::read(op.at))
+        .answer(latest, move |now| {
+            ends(now, op)?;
+            let is_fresh = story::missed(now).is_none();
+            story::answer(now).filter(|_| is_fresh && returns_write(now, &Outcome::Saved))
+        })
+        .answer(old, move |now| {
+            ends(now, op)?;
+            let (_, copy) = story::completed_read(now)?;
+            let is_old =
+                story::missed(now).is_some() || !copy.covers(newest, now.protocol.conflict);
+            story::answer(now).filter(|_| is_old)
+        })
+        .answer(error, move |now| ends(now, op).and_then(|()| story::read_fails(now)))
+        .answer(unconfirmed, move |now| {
+            ends(now, op)?;
+            story::answer(now).filter(|_| returns_write(now, &Outcome::Refused))
+        });
+    Some(question.until(move |now| ends(now, op).is_some()))
+}
+
+/// Whether this step's read returns a write that has ended with `outcome`.
+fn returns_write(now: &Now, outcome: &Outcome) -> bool {
+    story::returned_outcomes(now).contains(&Some(outcome))
 }

@@ -312,7 +312,8 @@ fn the_default_story_is_the_scenario() {
             "read",
             "answer",
             "repair",
-            "converged"
+            "converged",
+            "ending"
         ]
     );
     let answers: Vec<Option<usize>> = trace

@@ -7,13 +7,14 @@
 
 use super::{part_text, run};
 use crate::kit::faults::{crashed, restarted};
+use crate::lesson::narration::ENDING;
 use crate::lesson::{Lesson, Moment};
 use crate::message::{Command, Message, Note, Timer};
 use crate::record::{Copy, INITIAL_VERSION, Version};
 use crate::run::watch;
 use crate::sim::simulation::DeliveryStatus;
-use crate::sim::{Event, NodeId, OpId, Protocol, Status, Time};
-use crate::text::{self, CrashLoss, MissReason};
+use crate::sim::{Event, NodeId, OpId, Outcome, Protocol, Status, Time};
+use crate::text::{self, CrashLoss, MissReason, Unconfirmed};
 use crate::{Handoff, Line, Quorum};
 use std::collections::{BTreeMap, BTreeSet};
 use testing::support::nemesis::schedule;
@@ -50,6 +51,10 @@ struct Oracle {
     completed_reads: Vec<(NodeId, Version, u32)>,
     /// The index of the step in which each request was made.
     invoked_step: BTreeMap<OpId, u32>,
+    /// The result of every completed read, with the index of the step that completed it.
+    results: Vec<(Copy, u32)>,
+    timed_out: BTreeSet<OpId>,
+    reads: BTreeSet<OpId>,
     valid_texts: Vec<(&'static str, String)>,
 }
 
@@ -89,6 +94,9 @@ impl Oracle {
                     (count(quorum, self.responders.get(&op)), quorum.replies_needed())
                 };
                 self.allow("write-fails", text::write_fails(received, needs, sent));
+                let noun = if sent { "acknowledgement" } else { "answer" };
+                self.allow("read-fails", text::read_fails(*node, received, needs, noun));
+                self.timed_out.insert(op);
             }
             _ => {}
         }
@@ -128,6 +136,9 @@ impl Oracle {
         let op = OpId { at: node, number: clinic.numbered };
         self.invoked_at.entry(op).or_insert(now.step.time);
         self.invoked_step.entry(op).or_insert(now.step.index);
+        if *command == Command::Read && now.step.applied.outcome == Outcome::Done {
+            self.reads.insert(op);
+        }
         if *command == Command::Read && crashed(now) == Some(node) {
             self.allow("read", text::read_crashes(node));
         } else if *command == Command::Read {
@@ -200,9 +211,16 @@ impl Oracle {
                 Some(version) => self.misses(now.protocol, op, copy, *version),
                 None => vec![None],
             };
-            for miss in misses {
-                self.allow("answer", text::answer(now.protocol, copy, miss, has_clock_skew));
+            let mut texts = Vec::new();
+            if missed.is_empty() {
+                texts = self.answers_without_confirmation(now.protocol, op, copy);
             }
+            let sees = |miss| text::answer(now.protocol, copy, miss, has_clock_skew);
+            if texts.is_empty() || self.returns_only_confirmed(copy) {
+                texts.extend(misses.into_iter().map(sees));
+            }
+            texts.into_iter().for_each(|text| self.allow("answer", text));
+            self.results.push((copy.clone(), now.step.index));
             // With all rules enabled and accurate clocks, overlapping quorums miss no write.
             let sound =
                 now.protocol.overlap_rules_enabled() && now.protocol.handoff != Handoff::Sloppy;
@@ -210,6 +228,46 @@ impl Oracle {
                 missed.is_empty() || !now.protocol.quorums_overlap() || !sound || has_clock_skew
             );
         }
+    }
+
+    /// Returns the writes whose values `copy` holds. A read's write-back is no such write.
+    fn writes_in(&self, copy: &Copy) -> Vec<(&OpId, &Write)> {
+        let write_of = |version: Version| {
+            let same = self.writes.iter().filter(|(_, write)| write.version == version);
+            same.filter(|(op, _)| !self.reads.contains(op)).collect::<Vec<_>>()
+        };
+        copy.items().iter().flat_map(|item| write_of(item.version)).collect()
+    }
+
+    fn returns_only_confirmed(&self, copy: &Copy) -> bool {
+        let is_confirmed = |version: Version| {
+            self.writes_in(copy)
+                .iter()
+                .any(|(_, it)| it.version == version && it.confirmed.is_some())
+        };
+        copy.items().iter().all(|item| is_confirmed(item.version))
+    }
+
+    /// Returns the true texts about a read that no earlier confirmed write accounts for.
+    fn answers_without_confirmation(
+        &self,
+        quorum: &Quorum,
+        read: OpId,
+        copy: &Copy,
+    ) -> Vec<String> {
+        let writes = self.writes_in(copy);
+        let is_recent = |it: &Write| it.confirmed.is_none_or(|at| at >= self.invoked_at[&read]);
+        let kinds = [
+            (writes.iter().any(|(op, _)| self.timed_out.contains(op)), Unconfirmed::Failed),
+            (writes.iter().any(|(_, write)| is_recent(write)), Unconfirmed::Recent),
+            (*copy == Copy::default(), Unconfirmed::Initial),
+        ];
+        let kinds = kinds.into_iter().filter(|(applies, _)| *applies);
+        let newer = self.results.iter().filter(|(seen, step)| {
+            *step < self.invoked_step[&read] && !copy.covers(seen.newest(), quorum.conflict)
+        });
+        let older = newer.map(|(seen, _)| text::older_answer(copy, seen));
+        older.chain(kinds.map(|(_, kind)| text::unconfirmed_answer(copy, kind))).collect()
     }
 
     /// Returns the valid explanations of how the read `op`, which returned `copy`, missed
@@ -327,7 +385,9 @@ fn story_texts_match_the_facts_of_the_run() {
         let mut oracle = Oracle::default();
         watch::<Quorum>(&link, |now| {
             oracle.observe(now);
-            for part in trace.beats.iter().filter(|part| part.at == Some(now.step.index)) {
+            // `tests/runs/stories` checks the ending.
+            let told = trace.beats.iter().filter(|part| part.at == Some(now.step.index));
+            for part in told.filter(|part| part.name != ENDING) {
                 *seen.entry(part.name).or_insert(0) += 1;
                 if now.is_interrupted() && text::SENDING_PARTS.contains(&part.name) {
                     assert!(part.text.contains("crashes in the middle"), "{link}\n{}", part.text);

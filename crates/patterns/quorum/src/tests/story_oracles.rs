@@ -18,10 +18,7 @@ const ORACLES: &[Oracle] = &[
     ("read", |trace| announced(trace, "reads").next()),
     ("repair", |trace| announced(trace, "repairs").next()),
     ("converged", converged),
-    ("answer", |trace| {
-        let confirmed = announced(trace, "confirmed").next()?;
-        announced(trace, "answered").find(|at| request_event(trace, *at) > confirmed)
-    }),
+    ("answer", |trace| announced(trace, "answered").next()),
 ];
 
 /// Returns the event at which a doctor requested the operation that ended at event `at`.

@@ -80,8 +80,8 @@ pub(crate) mod unless {
     pub const SLOPPY_READS: &str = "a sloppy quorum counts hints, and a read does not see hints";
     pub const SLOPPY_WRITES: &str = "a sloppy quorum counts hints towards W";
     pub const SIBLINGS: &str = "siblings are several versions, not a single copy";
-    pub const NO_WRITE_BACK: &str =
-        "without write-back, one read may see a write that the next read misses";
+    pub const NO_WRITE_BACK: &str = "without write-back, clocks order the writes, and one read may \
+                                     see a write that the next read misses";
     pub const NO_ANTI_ENTROPY: &str =
         "without anti-entropy, a copy that has missed a write may never be repaired";
     pub const TOO_FEW_LIVE: &str =

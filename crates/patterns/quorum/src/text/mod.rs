@@ -8,7 +8,9 @@
 //! |---|---|
 //! | `settings` | Labels and help of the settings and their options |
 //! | `experiments` | Titles and hints of the experiments and sweeps |
-//! | `story` | The story parts and their questions |
+//! | `story` | The story parts |
+//! | `questions` | The story's questions, with their answers |
+//! | `ending` | The story's last part |
 //! | `events` | Messages, timers, notes and flags in the diagram and the event list |
 //! | `names` | Names of versions and copies |
 //! | `guarantees` | Guarantees, their violations, and the titles of model checks |
@@ -20,12 +22,14 @@
 //! The pattern's `about.rs`, `chapters.rs`, `verdicts.rs` and `scene` folder hold their own text.
 
 pub(super) mod cards;
+pub(super) mod ending;
 mod events;
 mod experiments;
 pub(crate) mod free_play;
 mod guarantees;
 mod metrics;
 mod names;
+pub(super) mod questions;
 mod rules;
 mod settings;
 mod story;

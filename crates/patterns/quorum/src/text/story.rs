@@ -1,10 +1,8 @@
-//! The wording of the quorum story: titles, hints, questions and captions, including why a read was
-//! fresh or stale. It narrates experiments and the learner's own runs. Chapters have their own
-//! texts.
+//! The wording of the quorum story: titles, hints and captions, including why a read was fresh or
+//! stale. It narrates experiments and the learner's own runs. Chapters have their own texts.
 
 use super::experiments::EXPERIMENTS;
 use super::names::{contents, origin, read_result, version_label};
-use crate::kit::story::Question;
 use crate::kit::words::pluralize;
 use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};
@@ -31,15 +29,11 @@ pub(crate) const PARTS: &[Phrase] = &[
     ),
     phrase(
         "restart",
-        "The crashed clinic restarts",
+        "A crashed clinic restarts",
         "Crash a clinic and restart it to see what it still knows.",
     ),
-    phrase("read", "Another doctor opens the record", "Ask a clinic to read."),
-    phrase(
-        "answer",
-        "What the doctor sees",
-        "It takes a read that begins after a write was confirmed.",
-    ),
+    phrase("read", "A doctor opens the record", "Ask a clinic to read."),
+    phrase("answer", "What the doctor sees", "It takes a read that gets enough answers in time."),
     phrase("at-once", "Two writes at the same time", ""),
     phrase("clocks", "Two writes and a wrong clock", ""),
     phrase(
@@ -52,6 +46,7 @@ pub(crate) const PARTS: &[Phrase] = &[
         "Every clinic has the new record",
         "It takes a moment at which all copies have the same new version.",
     ),
+    phrase("read-fails", "The time for a read runs out", ""),
 ];
 
 /// The parts whose text says that their step sends a message.
@@ -73,13 +68,15 @@ pub(crate) fn record(quorum: &Quorum) -> String {
     } else {
         "for the first answer only".to_string()
     };
-    let risk = if quorum.quorums_overlap() {
-        String::new()
-    } else {
+    let risk = if !quorum.quorums_overlap() {
         format!(
             " R + W = {} is not more than N = {n}, so a read can miss the latest confirmed write.",
             r + w
         )
+    } else if r == n && n > 1 && quorum.overlap_rules_enabled() {
+        " So one crash makes reads fail.".to_string()
+    } else {
+        String::new()
     };
     format!("{keep}, version v1: no allergies. A write {acks}, a read {answers}.{risk}")
 }
@@ -217,6 +214,52 @@ pub(crate) fn read(quorum: &Quorum, node: NodeId, own: Option<&Copy>) -> String 
 
 pub(crate) fn read_crashes(node: NodeId) -> String {
     format!("A doctor opens the record at {}, but the clinic crashes at once.", clinic(node))
+}
+
+/// Narrates a read that timed out while it waited for replies of the kind `noun`.
+pub(crate) fn read_fails(node: NodeId, received: u16, needs: u16, noun: &str) -> String {
+    let clause = timeout_clause(received, "", needs, noun);
+    format!("{clause}, so the doctor at {} gets an error instead of the record.", clinic(node))
+}
+
+/// The result of a read that no confirmed write accounts for.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Unconfirmed {
+    /// A write that has timed out.
+    Failed,
+    /// A write that was not confirmed yet when the read began.
+    Recent,
+    /// The initial record.
+    Initial,
+}
+
+pub(crate) fn unconfirmed_answer(copy: &Copy, kind: Unconfirmed) -> String {
+    let write = if copy.items().len() == 1 { "That write" } else { "One of these writes" };
+    let why = match kind {
+        Unconfirmed::Failed => format!(
+            "{write} failed and was never confirmed. But nothing undoes a failed write, so a \
+             clinic that had stored it answered with it."
+        ),
+        Unconfirmed::Recent => format!(
+            "{write} was not confirmed when the read began. A clinic shows a write as soon as it \
+             has stored it."
+        ),
+        Unconfirmed::Initial => "That is the record as it was at the start. No write was \
+                                 confirmed before the read began, so the read did not have to \
+                                 find one."
+            .to_string(),
+    };
+    format!("The doctor sees {}. {why}", read_result(copy))
+}
+
+/// Narrates a read that misses no confirmed write, but is older than the earlier result `seen`.
+pub(crate) fn older_answer(copy: &Copy, seen: &Copy) -> String {
+    format!(
+        "The doctor sees {}, although an earlier read returned {}. A read can miss a write that \
+         was not confirmed, even after another read has found it.",
+        read_result(copy),
+        read_result(seen)
+    )
 }
 
 /// The reason why a read missed a confirmed write.
@@ -388,24 +431,3 @@ pub(crate) fn converged(n: u16, copy: &Copy) -> String {
         _ => format!("All {n} copies now hold {copy}."),
     }
 }
-
-// Questions. The order of the options matters: `story_questions.rs` refers to them by index.
-
-pub(crate) const WILL_IT_SUCCEED: Question = (
-    "A clinic is down. What will happen to the write?",
-    &["The other clinics are enough", "It waits for every clinic", "It fails"],
-);
-
-pub(crate) const WILL_THEY_CATCH_UP: Question = (
-    "Some clinics do not have the write. Will they all get it before the next read?",
-    &[
-        "No, a copy is still old when a doctor reads",
-        "Yes, another clinic sends it unprompted",
-        "Yes, the original message arrives late",
-    ],
-);
-
-pub(crate) const WHAT_WILL_IT_SHOW: Question = (
-    "Some copies are out of date. What will the doctor see?",
-    &["The latest confirmed write", "An old version", "An error"],
-);

@@ -1,0 +1,61 @@
+//! The facts for the story's last part: which requests failed, which reads broke a guarantee, and
+//! what the copies hold at the end. The wording is in `text/ending.rs`.
+
+use super::Quorum;
+use super::guarantees::{CONVERGED, FRESH, LINEARIZABLE};
+use super::history::{Entry, Outcome};
+use super::story::{common_copy, copy_at, newer_result_before};
+use super::text::ending as text;
+use crate::lesson::narration::{Epilogue, Finished};
+use crate::sim::NodeId;
+
+type End<'r> = Finished<'r, Quorum>;
+
+pub(super) fn ending(run: &End) -> Epilogue {
+    let mut ending = Epilogue::default();
+    failures(run).into_iter().for_each(|sentence| ending.failed(sentence));
+    let (history, conflict) = (run.world.history(), run.protocol.conflict);
+    let reads = history.reads();
+    let stale = reads.iter().find_map(|(op, read, copy, _)| {
+        let missed = history.write_of(*history.missed(copy, read.began, conflict).first()?)?;
+        Some(text::stale_read(op.at, &missed.value))
+    });
+    let went_back = reads.iter().find_map(|(_, read, copy, _)| {
+        Some(text::went_back(newer_result_before(history, read, copy, conflict)?, copy))
+    });
+    if let Some(sentence) = stale {
+        ending.harm(&[FRESH], &sentence);
+    }
+    ending.harm(&[LINEARIZABLE], went_back.as_deref().unwrap_or(text::NOT_ONE_CHART));
+    if let Some(sentence) = final_copies(run) {
+        ending.harm(&[CONVERGED], &sentence);
+        ending.state(sentence);
+    }
+    ending
+}
+
+fn failures(run: &End) -> Vec<String> {
+    let has_failed = |(_, request): &(NodeId, &Entry)| match &request.ended {
+        Some((.., outcome)) => *outcome == Outcome::Refused,
+        None => run.is_complete,
+    };
+    let requests = run.world.history().entries().map(|(op, request)| (op.at, request));
+    let failed: Vec<_> = requests.filter(has_failed).collect();
+    let each: Vec<String> = failed.iter().map(|(at, it)| text::failure(*at, it)).collect();
+    match &each[..] {
+        [] | [_] => each,
+        [first, second] if first != second => each,
+        _ => vec![text::failures(&failed)],
+    }
+}
+
+fn final_copies(run: &End) -> Option<String> {
+    let quorum = run.protocol;
+    if let Some(copy) = common_copy(quorum, run.world) {
+        return Some(text::same_copies(quorum.n, &copy));
+    }
+    let copies = || quorum.replicas().map(|id| copy_at(quorum, run.world, id));
+    let newest = copies().max_by_key(|copy| (copy.newest(), copy.items().len()))?;
+    let holders = copies().filter(|copy| *copy == newest).count();
+    Some(text::different_copies(holders, quorum.n, &newest))
+}

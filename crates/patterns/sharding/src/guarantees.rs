@@ -3,6 +3,7 @@
 
 use super::Sharding;
 use super::algorithm::Line;
+use super::history::AnsweredView;
 use super::message::BOOK;
 use super::placement::{COORDINATOR, Key, name};
 use super::protocol::{coordinator, shards};
@@ -56,15 +57,28 @@ fn one_owner(store: &Sharding, world: &World<Sharding>) -> Finding {
 
 pub(super) fn fresh(store: &Sharding, world: &World<Sharding>) -> Finding {
     let Some(view) = &world.history().last_view else { return Ok(()) };
-    let first = store.hashing.is_initial_cart(view.key).then_some(BOOK);
-    let mut expected = first.into_iter().chain(view.expected.iter().map(String::as_str));
-    expected.find(|item| !view.shown.contains(*item)).map_or(Ok(()), |item| {
+    missing_item(store, view).map_or(Ok(()), |item| {
         Err(format!("{} returned cart {} without “{item}”", name(view.by), view.key))
     })
 }
 
-/// Checks that every initial or confirmed item of a cart is still on some node's disk.
+/// Returns an initial or confirmed item that `view` should have shown, but did not.
+pub(super) fn missing_item<'v>(store: &Sharding, view: &'v AnsweredView) -> Option<&'v str> {
+    let first = store.hashing.is_initial_cart(view.key).then_some(BOOK);
+    let mut expected = first.into_iter().chain(view.expected.iter().map(String::as_str));
+    expected.find(|item| !view.shown.contains(*item))
+}
+
 fn kept(store: &Sharding, world: &World<Sharding>) -> Finding {
+    let lost = lost_item(store, world);
+    lost.map_or(Ok(()), |(key, item)| Err(format!("no disk has “{item}” in cart {key}")))
+}
+
+/// Returns an initial or confirmed item that is on no node's disk, with its cart.
+pub(super) fn lost_item<'w>(
+    store: &Sharding,
+    world: &'w World<Sharding>,
+) -> Option<(Key, &'w str)> {
     let stored = || shards(world).flat_map(|(_, shard)| shard.stored());
     // Every initial cart starts with a book. There may be a thousand carts, so find all their books
     // in one pass over the disks.
@@ -75,8 +89,7 @@ fn kept(store: &Sharding, world: &World<Sharding>) -> Finding {
         !stored().any(|(other, items)| other == key && items.contains(item))
     };
     let added = world.history().confirmed.iter().find(is_lost);
-    let lost = book.map(|key| (key, BOOK)).or(added.map(|(key, item)| (key, item.as_str())));
-    lost.map_or(Ok(()), |(key, item)| Err(format!("no disk has “{item}” in cart {key}")))
+    book.map(|key| (*key, BOOK)).or(added.map(|(key, item)| (*key, item.as_str())))
 }
 
 /// Checks that carts move only to a node that joins, or from a node that leaves.

@@ -12,7 +12,7 @@ pub struct History {
     pub(super) confirmed: SortedSet<(Key, String)>,
     /// For each unanswered request, its start time and the items that its cart was confirmed to
     /// hold by then. Only items added during the run are listed.
-    pending: SortedMap<u32, (Time, Vec<String>)>,
+    pub(super) pending: SortedMap<u32, (Time, Vec<String>)>,
     /// The view request that was just answered, if any. It is cleared in the next step in which a
     /// node reports a note.
     pub(super) last_view: Option<AnsweredView>,

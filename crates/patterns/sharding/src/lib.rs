@@ -25,6 +25,7 @@ mod about;
 mod algorithm;
 mod app_server;
 mod cards;
+mod changed_chapters;
 mod chapters;
 mod commands;
 mod coordinator;
@@ -46,12 +47,14 @@ mod scene;
 mod settings;
 mod shard;
 mod story;
+mod story_ending;
 #[cfg(test)]
 mod tests;
 mod text;
 mod verdicts;
 
 use crate::draw::{Item, Room, Scene};
+use crate::lesson::narration::Narration;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -117,6 +120,14 @@ impl Lesson for Sharding {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         story::parts()
+    }
+
+    fn narration(&self) -> Narration<Self> {
+        story::narration()
+    }
+
+    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
+        changed_chapters::script(&Sharding::new(values), chapter)
     }
 
     fn presets() -> &'static [Preset] {

@@ -9,7 +9,7 @@ use super::Sharding;
 use super::algorithm::Line;
 use super::message::{Message, Origin};
 use super::placement::{Key, Map};
-use super::protocol::shards;
+use super::protocol::{is_open, shards};
 use super::settings::{Hashes, Placement};
 use crate::lesson::{Metric, Run, Theory};
 use crate::sim::{DeliveryStatus, SortedSet};
@@ -20,6 +20,9 @@ pub(super) fn metrics(store: &Sharding, run: &Run<'_, Sharding>) -> Vec<Metric> 
     let at_join = first_join.map(|map| moved_percent(store, run, map));
     let moved: u32 = history.moved.values().sum();
     let fullest = shards(run.world).map(|(_, shard)| shard.carts.len() as f64).fold(0.0, f64::max);
+    // A crash of the app server loses its open requests without a timeout.
+    let lost = history.pending.keys().filter(|id| !is_open(run.world, **id)).count();
+    let unanswered = history.unanswered + lost as u32;
     vec![
         Metric::new("moved", "carts moved", Some(moved.into())),
         Metric::new("moved_percent", "carts moved at the first join (%)", at_join),
@@ -31,7 +34,7 @@ pub(super) fn metrics(store: &Sharding, run: &Run<'_, Sharding>) -> Vec<Metric> 
             hot_node_percent(store, run),
         ),
         Metric::new("slowest_ms", "slowest answer (ms)", history.slowest.map(|it| it.as_ms())),
-        Metric::new("unanswered", "requests without an answer", Some(history.unanswered.into())),
+        Metric::new("unanswered", "requests without an answer", Some(unanswered.into())),
     ]
 }
 

@@ -167,6 +167,17 @@ impl Hashing {
         self.points.iter().copied().filter(|(_, node)| nodes.contains(*node)).collect()
     }
 
+    /// Returns the share of the ring, from 0 to 1, that ends at the points of `node`.
+    pub(super) fn ring_share(&self, nodes: NodeSet, node: NodeId) -> f64 {
+        let points = self.points(nodes);
+        let mut start = points.last().map_or(0.0, |(hash, _)| self.ring_position(*hash) - 1.0);
+        let arcs = points.iter().map(|(hash, owner)| {
+            let end = self.ring_position(*hash);
+            (end - std::mem::replace(&mut start, end), *owner)
+        });
+        arcs.filter(|(_, owner)| *owner == node).map(|(length, _)| length).sum()
+    }
+
     /// Returns the first point of `nodes` at or after `hash`, wrapping around.
     pub(super) fn successor(&self, nodes: NodeSet, hash: u64) -> (u64, NodeId) {
         let (before, after) = self.points.split_at(self.points.partition_point(|it| it.0 < hash));

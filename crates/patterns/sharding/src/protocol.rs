@@ -15,7 +15,8 @@ use super::{Io, Sharding, guarantees};
 use crate::lesson::pluralize;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
-    Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, SortedSet, Span, Time, World,
+    Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, SortedSet, Span, Status, Time,
+    World,
 };
 
 pub(super) const APP_KIND: &str = "app server";
@@ -52,6 +53,18 @@ pub(super) fn moving_carts(store: &Sharding, world: &World<Sharding>, map: Map) 
     let stored = shards(world).flat_map(|(_, shard)| shard.stored().map(|(key, _)| key));
     let carts: SortedSet<Key> = store.hashing.carts.iter().chain(stored).copied().collect();
     (store.hashing.moved_count(map, carts.as_slice()), pluralize(carts.len() as u64, "cart"))
+}
+
+/// Returns how many carts are stored at a node that does not own them in `map`.
+pub(super) fn misplaced_carts(store: &Sharding, world: &World<Sharding>, map: Map) -> usize {
+    let stored = shards(world).flat_map(|(id, shard)| shard.carts.keys().map(move |key| (id, key)));
+    let misplaced = stored.filter(|(id, key)| store.hashing.owner(map.nodes, **key) != *id);
+    misplaced.map(|(_, key)| *key).collect::<SortedSet<Key>>().len()
+}
+
+/// Whether the app server still waits for the reply to request `id`.
+pub(super) fn is_open(world: &World<Sharding>, id: u32) -> bool {
+    world.slot(APP).status != Status::Down && app(world).open.contains_key(&id)
 }
 
 impl Sharding {

@@ -1,12 +1,16 @@
 //! The narration of runs outside the chapters: when each story part appears, and with which facts.
-//! The wording is in `text/story.rs`.
+//! The wording is in `text/story.rs`, and the last part in `story_ending.rs`.
 
-use super::Sharding;
-use super::message::{Message, Note, Timer};
-use super::placement::name;
-use super::protocol::{app, coordinator, moving_carts, shards};
+use super::guarantees::missing_item;
+use super::history::AnsweredView;
+use super::message::{Message, Note, Origin, Request, Timer};
+use super::placement::{Key, Map, name};
+use super::protocol::{app, coordinator, misplaced_carts, moving_carts, shards};
+use super::settings::Placement;
 use super::text::story as text;
+use super::{Sharding, changed_chapters, story_ending};
 use crate::kit::story::{find_note, part};
+use crate::lesson::narration::Narration;
 use crate::lesson::text::{message_delivered, timer_fired};
 use crate::lesson::{Beat, Moment};
 use crate::sim::{Event, NodeId, Protocol};
@@ -24,7 +28,21 @@ pub(super) fn parts() -> Vec<Beat<Sharding>> {
     ]
 }
 
-type Now<'m> = Moment<'m, Sharding>;
+pub(super) fn narration() -> Narration<Sharding> {
+    let narration = Narration::ending_with(story_ending::ending)
+        .part(part("placement", placement))
+        .part(part("view", view))
+        .retold("new-map", |now| Some(published(now)?.joined().map_or("leave", |_| "join")))
+        .retold("view", view_outcome)
+        .retold("queue", |now| Some(long_queue(now)?.2.map_or("ordinary", |_| "hot")))
+        .retold("no-answer", |now| {
+            let (_, [asked, owner]) = timed_out(now)?;
+            Some(if asked == owner { "silent owner" } else { "stale map" })
+        });
+    changed_chapters::keep_texts(narration)
+}
+
+pub(super) type Now<'m> = Moment<'m, Sharding>;
 
 /// Returns the caption for a resend that a crash interrupts, and for a request that is ahead of its
 /// node's map. All other events have the generic caption.
@@ -42,6 +60,53 @@ pub(super) fn caption(now: &Now<'_>) -> Option<String> {
     })
 }
 
+fn placement(now: &Now<'_>) -> Option<String> {
+    if now.step.index > 0 {
+        return None;
+    }
+    let Sharding { settings, hashing } = now.protocol;
+    let nodes = now.protocol.first_map().nodes;
+    let sizes: Vec<usize> = nodes.iter().map(|node| hashing.owned(nodes, node).count()).collect();
+    Some(match settings.placement {
+        Placement::Mod => text::placed_by_mod(&sizes),
+        Placement::Ring => {
+            let percent = |node| (100.0 * hashing.ring_share(nodes, node)).round() as usize;
+            let shares: Vec<usize> = nodes.iter().map(percent).collect();
+            text::placed_on_ring(settings.vnodes, &shares, &sizes)
+        }
+    })
+}
+
+/// Returns the view that this step answers. Of generated traffic, only incomplete views count.
+fn answered_view<'m>(now: &Now<'m>) -> Option<&'m AnsweredView> {
+    let origin = find_note(now, |_, note| match note {
+        Note::Answered { request, .. } => Some(request.origin),
+        _ => None,
+    })?;
+    let view = now.world.history().last_view.as_ref()?;
+    (origin == Origin::Shopper || missing_item(now.protocol, view).is_some()).then_some(view)
+}
+
+fn view_outcome(now: &Now<'_>) -> Option<&'static str> {
+    let view = answered_view(now)?;
+    Some(match (missing_item(now.protocol, view), coordinator(now.world).map.version) {
+        (Some(_), _) => "incomplete",
+        (None, 1) => "complete",
+        (None, _) => "complete after a change",
+    })
+}
+
+fn view(now: &Now<'_>) -> Option<String> {
+    let view = answered_view(now)?;
+    let Some(item) = missing_item(now.protocol, view) else {
+        return Some(text::complete_view(view.by, view.key, &view.shown));
+    };
+    let holder = shards(now.world).find(|(_, shard)| {
+        shard.stored().any(|(key, items)| *key == view.key && items.contains(item))
+    });
+    Some(text::incomplete_view(view.by, view.key, item, holder.map(|(id, _)| id)))
+}
+
 fn routed(now: &Now<'_>) -> Option<String> {
     find_note(now, |_, note| {
         let Note::Asked { request, to } = note else { return None };
@@ -49,18 +114,24 @@ fn routed(now: &Now<'_>) -> Option<String> {
     })
 }
 
-fn new_map(now: &Now<'_>) -> Option<String> {
-    find_note(now, |_, note| {
-        let Note::Published(map) = note else { return None };
-        let (moving, all) = moving_carts(now.protocol, now.world, *map);
-        text::new_map(*map, moving, all)
+fn published(now: &Now<'_>) -> Option<Map> {
+    find_note(now, |_, note| match note {
+        Note::Published(map) => Some(*map),
+        _ => None,
     })
+}
+
+fn new_map(now: &Now<'_>) -> Option<String> {
+    let map = published(now)?;
+    let (moving, all) = moving_carts(now.protocol, now.world, map);
+    text::new_map(map, moving, all, now.protocol.settings.placement)
 }
 
 fn handoff(now: &Now<'_>) -> Option<String> {
     find_note(now, |node, note| {
         let Note::HandedOff { to, keys, .. } = note else { return None };
-        Some(text::handoff(node, keys, *to))
+        let is_deleted = now.notes().any(|(_, note)| matches!(note, Note::Deleted(_)));
+        Some(text::handoff(node, keys, *to) + if is_deleted { text::DELETES_AT_ONCE } else { "" })
     })
 }
 
@@ -74,27 +145,51 @@ fn redirect(now: &Now<'_>) -> Option<String> {
 fn held(now: &Now<'_>) -> Option<String> {
     find_note(now, |node, note| {
         let Note::Held { key, from } = note else { return None };
-        Some(text::held(node, *key, *from))
+        // A crash loses the requests that wait.
+        (!now.is_interrupted()).then(|| text::held(node, *key, *from))
     })
 }
 
 fn move_done(now: &Now<'_>) -> Option<String> {
     find_note(now, |_, note| {
         let Note::Finished(map) = note else { return None };
-        Some(text::move_done(now.world.history().moved.get(&map.version).copied().unwrap_or(0)))
+        let store = now.protocol;
+        let moved = now.world.history().moved.get(&map.version).copied().unwrap_or(0);
+        let hot = hot_cart(store).map(|key| (key, store.hashing.owner(map.nodes, key)));
+        Some(text::move_done(moved, misplaced_carts(store, now.world, *map), hot))
     })
+}
+
+/// Returns the hot cart, if its traffic goes to its node.
+fn hot_cart(store: &Sharding) -> Option<Key> {
+    (store.settings.hot > 0 && !store.settings.cache).then_some(store.hashing.hot_cart)
+}
+
+/// Returns the node whose queue has just grown long, that length, and the hot cart if the node owns
+/// it.
+fn long_queue(now: &Now<'_>) -> Option<(NodeId, usize, Option<Key>)> {
+    let (_, to, Message::Ask { .. }) = now.arrived()? else { return None };
+    let (_, shard) = shards(now.world).find(|(id, it)| *id == to && it.queue.len() == 5)?;
+    let is_owned = |key: &Key| now.protocol.hashing.owner(shard.map.nodes, *key) == to;
+    Some((to, shard.queue.len(), hot_cart(now.protocol).filter(is_owned)))
 }
 
 fn queue(now: &Now<'_>) -> Option<String> {
-    let (id, shard) = shards(now.world).find(|(_, shard)| shard.queue.len() >= 5)?;
-    Some(text::queue(id, shard.queue.len()))
+    let (node, length, hot) = long_queue(now)?;
+    Some(text::queue(node, length, hot))
+}
+
+/// Returns the cart whose request times out, and its owners in the app server's map and in the
+/// coordinator's.
+fn timed_out(now: &Now<'_>) -> Option<(Key, [NodeId; 2])> {
+    find_note(now, |_, note| {
+        let Note::GaveUp(Request { key, .. }) = note else { return None };
+        let maps = [app(now.world).map, coordinator(now.world).map];
+        Some((*key, maps.map(|map| now.protocol.hashing.owner(map.nodes, *key))))
+    })
 }
 
 fn no_answer(now: &Now<'_>) -> Option<String> {
-    find_note(now, |_, note| {
-        let Note::GaveUp(request) = note else { return None };
-        let [asked, owner] = [app(now.world).map, coordinator(now.world).map]
-            .map(|map| now.protocol.hashing.owner(map.nodes, request.key));
-        Some(text::no_answer(request.key, now.protocol.settings.timeout, asked, owner))
-    })
+    let (key, [asked, owner]) = timed_out(now)?;
+    Some(text::no_answer(key, now.protocol.settings.timeout, asked, owner))
 }

@@ -3,7 +3,7 @@
 
 use super::{SETTLED, Sharding, count, row};
 use crate::run::digest::{DigestMatch, compare};
-use testing::{assert_holds, assert_no_violations, run};
+use testing::{assert_holds, assert_no_violations, metric, run};
 
 /// The app server misses the map without Node C, which is then switched off.
 pub(super) const STALE_MAP: &str = "latency=constant&skip=all&do=0.drop.K-R.1~100ms.leave.K.C~\
@@ -51,4 +51,12 @@ fn a_cut_that_the_move_does_not_cross_does_not_end_the_run() {
     let trace = run::<Sharding>("skip=all&loss=30%&do=0.cut.A-B~200ms.join.K.D");
     assert_holds(&trace, SETTLED);
     assert_eq!(compare("f30-9kXkJLF3Q6ylSVqcq5AQ2q7or1Cmj9Q0-N", &trace), DigestMatch::Yes);
+}
+
+#[test]
+fn a_request_that_a_crash_of_the_app_server_loses_counts_as_unanswered() {
+    for restart in ["", "~300ms.restart.R"] {
+        let trace = run::<Sharding>(&format!("skip=all&do=100ms.view.R.63~101ms.crash.R{restart}"));
+        assert_eq!(metric(&trace, "unanswered"), Some(1.0));
+    }
 }

@@ -13,7 +13,7 @@ use super::protocol::Node;
 use super::service::Process;
 use super::text::{broken, unless};
 use super::watch::Watch;
-use super::{Action, FailureDetector, Mistake};
+use super::{Action, FailureDetector, Mistake, Model};
 use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
 use crate::sim::When::{Always, Sometimes};
 use crate::sim::{NodeId, Property, Span, World};
@@ -68,13 +68,23 @@ pub(super) fn all() -> Vec<Property<FailureDetector>> {
         guarantee(LATEST, Always, follows_latest_order),
         final_guarantee!(COMPLETE, complete),
         final_guarantee!(SERVED, served).given(fails_over),
-        guarantee(ACCURATE, Always, accurate)
-            .of_history()
-            .given(|_| Err(unless::SLOW_OR_CRASHED.to_string())),
+        guarantee(ACCURATE, Always, accurate).of_history().given(|it| Err(why_inaccurate(it))),
         guarantee(PROGRESS, Sometimes, crash_detected)
             .of_history()
             .given(|_| Err(unless::NOTHING_CRASHES.to_string())),
     ]
+}
+
+/// Returns the reason why `ACCURATE` is not guaranteed. Some settings suspect a service that is not
+/// slow at all.
+fn why_inaccurate(detector: &FailureDetector) -> String {
+    match detector.model {
+        Model::Timeout if detector.timeout <= detector.heartbeat => unless::SHORT_TIMEOUT,
+        Model::Adaptive if detector.margin == 0 => unless::NO_MARGIN,
+        model if model.is_graded() && detector.threshold() <= 1.0 => unless::LOW_THRESHOLD,
+        _ => unless::SLOW_OR_CRASHED,
+    }
+    .to_string()
 }
 
 fn fails_over(detector: &FailureDetector) -> CheckResult {
@@ -225,7 +235,8 @@ fn had_time_to_fail_over(detector: &FailureDetector, world: &Cluster) -> CheckRe
         incident.order.as_ref().is_none_or(|order| order.confirmed == Confirmed::No)
     };
     if detector.is_enabled(Line::RepeatOrders) && monitor.cases.values().any(is_unconfirmed) {
-        Err(unless::NOT_MOVED_YET.to_string())
+        let has_orders = detector.action == Action::Failover;
+        Err(if has_orders { unless::NOT_MOVED_YET } else { unless::NOT_REPLACED_YET }.to_string())
     } else {
         Ok(())
     }

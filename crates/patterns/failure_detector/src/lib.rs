@@ -40,7 +40,7 @@
 //! | Response to a suspicion | `dispatcher`, `gateway`, `orchestrator` |
 //! | Engine and its rules | `protocol`, `algorithm`, `pseudocode` |
 //! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
-//! | Teaching | `about`, `chapters`, `script`, `story`, `experiments`, `guide`, `text` |
+//! | Teaching | `about`, `chapters`, `script`, `story*`, `experiments`, `guide`, `text` |
 //! | Display | `scene`, `cards`, `chart` |
 //! | Free play | `free_play` |
 //!
@@ -92,6 +92,9 @@ pub mod service;
 mod settings;
 #[doc(hidden)]
 pub mod story;
+mod story_chapters;
+mod story_ending;
+mod story_questions;
 pub mod suspicion_level;
 #[doc(hidden)]
 pub mod swim;
@@ -106,6 +109,7 @@ pub use compat::*;
 pub use settings::{Action, Detector, FailureDetector, Latency, Mistake, Model, Workload};
 
 use crate::draw::{Item, Room, Scene};
+use crate::lesson::narration::Narration;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -120,7 +124,7 @@ use text::{PHRASES, both};
 /// Alternative runs in which a question of the story has a different answer than in the default
 /// run.
 const ALTERNATE_ANSWERS: &[AlternateAnswer] =
-    both!(story::ALTERNATE_ANSWERS, swim::ALTERNATE_ANSWERS);
+    both!(story_questions::ALTERNATE_ANSWERS, swim::ALTERNATE_ANSWERS);
 
 impl Lesson for FailureDetector {
     fn about() -> About {
@@ -230,6 +234,17 @@ impl Lesson for FailureDetector {
             Detector::Phi => story::parts(),
             Detector::Swim => swim::parts(),
         }
+    }
+
+    fn narration(&self) -> Narration<Self> {
+        match self.detector {
+            Detector::Phi => story::narration(),
+            Detector::Swim => swim::narration(),
+        }
+    }
+
+    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
+        story_chapters::script(chapter, values)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

@@ -1,6 +1,5 @@
 //! The story of the φ accrual detector, in which a connection slows down and a service crashes.
-//! Decides when each part appears, and which answer to each question is correct. The wording is in
-//! `text/story.rs`.
+//! Decides when each part appears, and when it is told again. The wording is in `text/story.rs`.
 //!
 //! A part's condition depends only on observed events, so the parts can narrate any run.
 
@@ -9,38 +8,27 @@ use super::history::{ServiceHistory, Truth};
 use super::message::{GapHandling, Level, LinkQuality, MONITOR, Message, Note, Site};
 use super::monitor::Recovered;
 use super::service::Process;
+use super::text::StartReason;
 use super::watch::Watch;
-use super::{FailureDetector, text};
+use super::{FailureDetector, story_chapters, story_ending, story_questions, text};
 use crate::kit::faults::crashed;
-use crate::kit::story::part;
-use crate::kit::tables::when;
-use crate::lesson::{AlternateAnswer, Beat, Moment};
+use crate::kit::story::{find_note, part};
+use crate::lesson::narration::Narration;
+use crate::lesson::{Beat, Moment};
 use crate::sim::{Event, NodeId, Outcome, Span};
 
-type Now<'m> = Moment<'m, FailureDetector>;
+pub(super) type Now<'m> = Moment<'m, FailureDetector>;
 
 /// Returns the parts of the story.
 pub(super) fn parts() -> Vec<Beat<FailureDetector>> {
     vec![
         part("services", services),
         part("first-heartbeat", first_heartbeat),
-        part("slows", slows).asking(
-            text::FIRST_EVENT_QUESTION,
-            next_will_be_late,
-            first_event_answer,
-        ),
+        part("slows", slows),
         part("alert", alert),
         part("late", late),
-        part("crash", crash).asking(
-            text::DETECTION_TIME_QUESTION,
-            was_heard,
-            detection_time_answer,
-        ),
-        part("suspected", suspected).asking(
-            text::RECOVERY_QUESTION,
-            are_clients_waiting,
-            recovery_answer,
-        ),
+        part("crash", crash),
+        part("suspected", suspected),
         part("failover", failover),
         part("start", start),
         part("instance", instance),
@@ -49,32 +37,37 @@ pub(super) fn parts() -> Vec<Beat<FailureDetector>> {
     ]
 }
 
-/// Alternative runs in which a question has a different answer than in the default story. Each
-/// entry gives the story part that asks the question, the index of the correct answer, and a link
-/// that opens the run at the question.
-pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
-    when("slows", 0, "slow=100ms&at=33"),
-    when("slows", 2, "model=timeout&timeout=1.5s&at=33"),
-    when("crash", 2, "pause=1s&at=73"),
-    when("suspected", 1, "action=restart&at=86"),
-    when("suspected", 2, "action=alert&skip=3&do=8700ms.gc.S3.3000&at=86"),
-];
+/// Returns the story's further parts, its questions and its ending. The response to a suspicion is
+/// told both for a false alarm and for a crash.
+pub(super) fn narration() -> Narration<FailureDetector> {
+    let narration = Narration::ending_with(story_ending::ending)
+        .part(part("collects", collects))
+        .part(part("in-time", in_time))
+        .question("slows", story_questions::first_event)
+        .question("crash", story_questions::detection_time)
+        .question("suspected", story_questions::recovery)
+        .retold("suspected", |now| cause(now, suspect(now)?))
+        .retold("failover", |now| cause(now, moved_to_standby(now)?))
+        .retold("start", |now| cause(now, replaced(now)?))
+        .retold("restored", latest_cause);
+    story_chapters::keep_texts(narration)
+}
 
 // Helpers that inspect the current step.
 
 /// Returns the monitor's detector state for `service`, or `None` if it has not received a heartbeat
 /// from that service.
-fn watch<'m>(now: &Now<'m>, service: NodeId) -> Option<&'m Watch> {
+pub(super) fn watch<'m>(now: &Now<'m>, service: NodeId) -> Option<&'m Watch> {
     let watch = now.world.node(MONITOR).monitor()?.watches.get(&service)?;
     watch.is_heard().then_some(watch)
 }
 
-fn service_history<'m>(now: &Now<'m>, service: NodeId) -> Option<&'m ServiceHistory> {
+pub(super) fn service_history<'m>(now: &Now<'m>, service: NodeId) -> Option<&'m ServiceHistory> {
     now.world.history().accounts.get(&service)
 }
 
 /// Returns the service whose process or machine stopped in this step.
-fn stopped(now: &Now) -> Option<NodeId> {
+pub(super) fn stopped(now: &Now) -> Option<NodeId> {
     let stopped = now.notes().find(|(_, note)| matches!(note, Note::Stopped)).map(|note| note.0);
     let is_service = |node: &NodeId| service_history(now, *node).is_some();
     let service = stopped.or(crashed(now)).filter(is_service);
@@ -82,9 +75,48 @@ fn stopped(now: &Now) -> Option<NodeId> {
 }
 
 /// Returns whether the service is running and will send another heartbeat.
-fn is_sending_heartbeats(now: &Now, service: NodeId) -> bool {
+pub(super) fn is_sending_heartbeats(now: &Now, service: NodeId) -> bool {
     let runs = service_history(now, service).is_some_and(|one| one.process == Process::Running);
     now.world.is_up(service) && runs
+}
+
+/// Returns the service that the monitor begins to suspect in this step.
+pub(super) fn suspect(now: &Now) -> Option<NodeId> {
+    find_note(now, |_, note| match note {
+        Note::Suspected { service, .. } => Some(*service),
+        _ => None,
+    })
+}
+
+/// Returns the service whose traffic moves to the standby in this step.
+pub(super) fn moved_to_standby(now: &Now) -> Option<NodeId> {
+    find_note(now, |_, note| match note {
+        Note::Moved { service, to: Site::Standby } => Some(*service),
+        _ => None,
+    })
+}
+
+/// Returns the service that the orchestrator begins to replace in this step.
+fn replaced(now: &Now) -> Option<NodeId> {
+    let Some((_, _, Message::Start { .. })) = now.arrived() else { return None };
+    find_note(now, |node, note| matches!(note, Note::Starting { .. }).then_some(node))
+}
+
+/// Returns whether the latest trouble of `service` is a crash or a false alarm.
+fn cause(now: &Now, service: NodeId) -> Option<&'static str> {
+    let ServiceHistory { failures, suspicions, .. } = service_history(now, service)?;
+    let is_suspected_after = |time| suspicions.last().is_some_and(|last| last.at > time);
+    let is_crash = failures.last().is_some_and(|last| !last.ended.is_some_and(is_suspected_after));
+    Some(if is_crash { "crash" } else { "false alarm" })
+}
+
+/// Returns the `cause` of the service that crashed or was suspected last.
+fn latest_cause(now: &Now) -> Option<&'static str> {
+    let troubles = now.world.history().accounts.iter().filter_map(|(service, it)| {
+        let crashed_at = it.failures.last().map(|last| last.at);
+        Some((crashed_at.max(it.suspicions.last().map(|last| last.at))?, *service))
+    });
+    cause(now, troubles.max()?.1)
 }
 
 // Story parts: the opening.
@@ -118,7 +150,7 @@ fn slows(now: &Now) -> Option<String> {
     })
 }
 
-fn alert(now: &Now) -> Option<String> {
+pub(super) fn alert(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
         Note::Alerted { service, silence, since } => {
             Some(text::alert(now.protocol, *service, *silence, *since))
@@ -133,13 +165,33 @@ fn late(now: &Now) -> Option<String> {
             if *was != Level::Trusted =>
         {
             let gaps = &watch(now, *service)?.gaps;
-            Some(text::late(*service, *gap, *was, gaps, now.protocol.model))
+            Some(text::late(now.protocol, *service, *gap, *was, gaps))
         }
         _ => None,
     })
 }
 
-// A service crashes.
+/// Narrates a heartbeat that is late by more than a quarter of its period, but reaches no
+/// threshold.
+fn in_time(now: &Now) -> Option<String> {
+    find_note(now, |_, note| match note {
+        Note::Heard {
+            service, gap, was: Level::Trusted, learning: GapHandling::Learns, ..
+        } if gap.0 > now.protocol.heartbeat.0 * 5 / 4 => {
+            Some(text::in_time(now.protocol, *service, *gap, &watch(now, *service)?.gaps))
+        }
+        _ => None,
+    })
+}
+
+// A service pauses or crashes.
+
+fn collects(now: &Now) -> Option<String> {
+    find_note(now, |node, note| match note {
+        Note::Collecting { span } if node != MONITOR => Some(text::collects(node, *span)),
+        _ => None,
+    })
+}
 
 fn crash(now: &Now) -> Option<String> {
     let service = stopped(now)?;
@@ -149,10 +201,14 @@ fn crash(now: &Now) -> Option<String> {
     if now.world.is_up(MONITOR) && !expects_heartbeat {
         return Some(text::unwatched_crash(service));
     }
+    let is_suspected = watch(now, service).is_some_and(|it| it.level == Level::Suspected);
+    if now.world.is_up(MONITOR) && is_suspected {
+        return Some(text::crash_of_suspect(service));
+    }
     Some(text::crash(service, clients_wait, now.world.is_up(MONITOR)))
 }
 
-fn suspected(now: &Now) -> Option<String> {
+pub(super) fn suspected(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
         Note::Suspected { service, silence, since, gaps } => {
             let is_wrong = service_history(now, *service)?.suspicions.last()?.truth == Truth::Wrong;
@@ -163,22 +219,21 @@ fn suspected(now: &Now) -> Option<String> {
     })
 }
 
-fn failover(now: &Now) -> Option<String> {
-    now.notes().find_map(|(_, note)| match note {
-        Note::Moved { service, to: Site::Standby } => {
-            let history_of = service_history(now, *service)?;
-            Some(text::failover(*service, history_of.downtime, history_of.down.is_none()))
-        }
-        _ => None,
-    })
+pub(super) fn failover(now: &Now) -> Option<String> {
+    let service = moved_to_standby(now)?;
+    let history_of = service_history(now, service)?;
+    Some(text::failover(service, history_of.downtime, history_of.down.is_none()))
 }
 
 fn start(now: &Now) -> Option<String> {
-    let Some((_, _, Message::Start { after })) = now.arrived() else { return None };
-    now.notes().find_map(|(node, note)| match note {
-        Note::Starting { .. } => Some(text::start(node, now.protocol.start, *after > 0)),
-        _ => None,
-    })
+    let service = replaced(now)?;
+    let failure = service_history(now, service)?.failures.last();
+    let reason = match now.arrived()? {
+        (_, _, Message::Start { after: 0 }) => StartReason::NeverHeard,
+        _ if failure.is_some_and(|it| it.ended.is_none()) => StartReason::Crash,
+        _ => StartReason::FalseAlarm,
+    };
+    Some(text::start(service, now.protocol.start, reason))
 }
 
 fn instance(now: &Now) -> Option<String> {
@@ -227,71 +282,6 @@ fn restored(now: &Now) -> Option<String> {
         let waited: Vec<(NodeId, Span)> =
             waited.map(|(service, history_of)| (*service, history_of.downtime)).collect();
         text::restored(now.step.time, &waited)
-    })
-}
-
-// Preconditions and answers of the questions. An answer is an index into the options in
-// `text/story.rs`.
-
-fn next_will_be_late(now: &Now) -> bool {
-    now.notes().any(|(service, note)| {
-        let slow = matches!(note, Note::Link { weather: LinkQuality::Slow });
-        slow && is_sending_heartbeats(now, service) && watch(now, service).is_some()
-    })
-}
-
-fn first_event_answer(now: &Now) -> Option<usize> {
-    const THE_HEARTBEAT: usize = 0;
-    const AN_ALERT: usize = 1;
-    const A_SUSPICION: usize = 2;
-    let is_slow = |service: &NodeId| {
-        let node = now.world.node(*service).service();
-        node.is_some_and(|node| node.weather == LinkQuality::Slow)
-    };
-    now.notes().find_map(|(_, note)| match note {
-        Note::Heard { service, .. } if is_slow(service) => Some(THE_HEARTBEAT),
-        Note::Alerted { service, .. } if is_slow(service) => Some(AN_ALERT),
-        Note::Suspected { service, .. } if is_slow(service) => Some(A_SUSPICION),
-        _ => None,
-    })
-}
-
-fn was_heard(now: &Now) -> bool {
-    stopped(now).and_then(|service| watch(now, service)).is_some()
-}
-
-fn detection_time_answer(now: &Now) -> Option<usize> {
-    let period = now.protocol.heartbeat;
-    now.notes().find_map(|(_, note)| match note {
-        Note::Suspected { service, silence, .. } if now.world.history().is_dead(*service) => {
-            Some(match silence.0 {
-                us if us <= period.0 => 0,
-                us if us <= period.times(2).0 => 1,
-                _ => 2,
-            })
-        }
-        _ => None,
-    })
-}
-
-fn are_clients_waiting(now: &Now) -> bool {
-    let waits =
-        |service| service_history(now, service).is_some_and(|history_of| history_of.down.is_some());
-    now.notes().any(|(_, note)| match note {
-        Note::Suspected { service, .. } => waits(*service),
-        _ => false,
-    })
-}
-
-fn recovery_answer(now: &Now) -> Option<usize> {
-    const THE_STANDBY: usize = 0;
-    const A_RESTART: usize = 1;
-    const IT_RECOVERED: usize = 2;
-    now.notes().find_map(|(_, note)| match note {
-        Note::Moved { to: Site::Standby, .. } => Some(THE_STANDBY),
-        Note::Started { .. } => Some(A_RESTART),
-        Note::Awake => Some(IT_RECOVERED),
-        _ => None,
     })
 }
 

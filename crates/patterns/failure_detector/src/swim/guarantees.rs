@@ -10,6 +10,7 @@ use super::member_status::MemberStatus;
 use super::text::{broken, unless};
 use super::{Config, Order, suspicion};
 use crate::FailureDetector;
+use crate::algorithm::Line;
 use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
 use crate::protocol::Node;
 use crate::sim::When::Always;
@@ -74,8 +75,8 @@ pub(crate) fn all() -> Vec<Property<FailureDetector>> {
         })
         .of_history(),
         final_guarantee!(LEARN, all_know_of_crashes).given(requires_endless_probing),
-        final_guarantee!(SOON, death_spreads_in_time).given(|_| Err(unless::BY_CHANCE.to_string())),
-        final_guarantee!(REUNITED, reunited).given(|_| Err(unless::BY_CHANCE.to_string())),
+        final_guarantee!(SOON, death_spreads_in_time).given(|it| Err(why_news_is_slow(it))),
+        final_guarantee!(REUNITED, reunited).given(|it| Err(why_members_stay_apart(it))),
         guarantee(LIVE, Always, |_, world| {
             no_violation(violations(world).false_death.map(|(who, about)| broken::live(who, about)))
         })
@@ -137,6 +138,28 @@ fn requires_endless_probing(protocol: &FailureDetector) -> CheckResult {
         (Order::Random, _) => Err(unless::UNPROBED.to_string()),
         (_, periods @ 1..) => Err(unless::stops(periods)),
         (Order::RoundRobin | Order::Everybody, 0) => Ok(()),
+    }
+}
+
+/// Returns the reason why `SOON` is not guaranteed under these settings.
+fn why_news_is_slow(protocol: &FailureDetector) -> String {
+    let Config { probe, gossip, periods, .. } = protocol.swim;
+    match periods {
+        _ if probe == Order::Everybody || gossip == 0 => unless::NO_GOSSIP.to_string(),
+        0 => unless::BY_CHANCE.to_string(),
+        _ => unless::stops(periods),
+    }
+}
+
+/// Returns the reason why `REUNITED` is not guaranteed under these settings.
+fn why_members_stay_apart(protocol: &FailureDetector) -> String {
+    let can_return = [Line::NewInstance, Line::Refute].iter().all(|it| protocol.is_enabled(*it));
+    match protocol.swim.periods {
+        periods @ 1.. => unless::stops(periods),
+        0 if protocol.swim.probe == Order::Everybody => unless::HEARTBEATS_LOST.to_string(),
+        0 if !can_return => unless::NO_RETURN.to_string(),
+        0 if !protocol.is_enabled(Line::LookAgain) => unless::DEAD_UNPROBED.to_string(),
+        0 => unless::BY_CHANCE.to_string(),
     }
 }
 

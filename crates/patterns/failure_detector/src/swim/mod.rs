@@ -47,6 +47,8 @@ mod refutation;
 pub mod probe_order;
 mod settings;
 mod story;
+mod story_ending;
+mod story_questions;
 pub mod suspicion;
 #[cfg(test)]
 mod tests;
@@ -68,7 +70,8 @@ pub(super) use model_checks::CHECKS;
 pub(super) use protocol::{boot, cast, step};
 pub(super) use script::script;
 pub(super) use settings::{params, read};
-pub(super) use story::{ALTERNATE_ANSWERS, describe_step, parts};
+pub(super) use story::{describe_step, narration, parts};
+pub(super) use story_questions::ALTERNATE_ANSWERS;
 
 #[doc(hidden)]
 pub use compat::*;

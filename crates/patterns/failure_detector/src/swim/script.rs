@@ -52,7 +52,7 @@ pub fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
 }
 
 /// Returns whether a member marked `who` as suspect, dead or left in this step.
-fn was_marked_not_alive(now: &Now, who: NodeId) -> bool {
+pub(super) fn was_marked_not_alive(now: &Now, who: NodeId) -> bool {
     notes(now).any(|(_, note)| match note {
         Note::Learns { about, is, .. } => *about == who && is.state != State::Alive,
         Note::Misses { about, .. } => *about == who,

@@ -1,21 +1,21 @@
 //! The SWIM story: a member crashes, is declared dead and rejoins. Then a second member is merely
-//! slow. This file decides at which step each part of the story appears, and finds the correct
-//! answer to each question. The wording is in `text/story.rs`.
+//! slow. This file decides at which step each part of the story appears, and when it is told
+//! again. The wording is in `text/story.rs`.
 //!
 //! A part is triggered by what happens in a step, not by the script, so it can narrate any run.
 
 use super::member::Phase;
-use super::member_status::{MemberStatus, State};
+use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Message, Note, Source};
 use super::text::{self, Audience, NewsOrder};
-use super::{Member, Order};
+use super::{Member, Order, story_ending, story_questions};
 use crate::algorithm::Line;
 use crate::kit::faults::{crashed, fault};
 use crate::kit::story::part;
-use crate::kit::tables::when;
-use crate::lesson::{AlternateAnswer, Beat, Moment};
+use crate::lesson::narration::Narration;
+use crate::lesson::{Beat, Moment};
 use crate::protocol::Node;
-use crate::sim::{Event, Fault, NodeId, Outcome, Status};
+use crate::sim::{Event, Fault, NodeId, Outcome, World};
 use crate::{FailureDetector, message};
 
 pub(super) type Now<'m> = Moment<'m, FailureDetector>;
@@ -25,52 +25,47 @@ pub fn parts() -> Vec<Beat<FailureDetector>> {
     vec![
         part("group", group),
         part("probe", probe),
-        part("member-crash", crash).asking(
-            text::FIRST_PROBE_QUESTION,
-            will_be_pinged,
-            first_probe_answer,
-        ),
-        part("ask-others", ask_others).asking(
-            text::INDIRECT_PROBE_QUESTION,
-            always,
-            indirect_probe_answer,
-        ),
-        part("suspect", suspect).asking(
-            text::SUSPECT_OUTCOME_QUESTION,
-            always,
-            suspect_outcome_answer,
-        ),
+        part("member-crash", crash),
+        part("ask-others", ask_others),
+        part("suspect", suspect),
         part("second", second_suspicion),
         part("dead", declared_dead),
         part("all-know", all_know),
         part("new-instance", new_instance),
         part("joins", joins),
-        part("pause", pause).asking(
-            text::PAUSE_REACTION_QUESTION,
-            seems_alive,
-            pause_reaction_answer,
-        ),
+        part("pause", pause),
         part("refutes", refutes),
         part("false-death", false_death),
         part("was-paused", was_paused),
     ]
 }
 
-/// Alternative runs in which a question has a different answer than in the default story. Each
-/// entry gives the story part that asks the question, the index of the correct answer, and a link
-/// that opens the run at the question.
-pub const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
-    when("member-crash", 1, "detector=swim&seed=2&at=49"),
-    when("member-crash", 2, "detector=swim&seed=3&at=48"),
-    when(
-        "ask-others",
-        0,
-        "detector=swim&suspicion=0&skip=all&do=0.cut.M1-M2~0.cut.M2-M1~20s.heal&at=76",
-    ),
-    when("suspect", 1, "detector=swim&skip=all&do=2s.pause.M3~5s.resume.M3&at=103"),
-    when("pause", 1, "detector=swim&suspicion=0&skip=all&do=2s.pause.M3~5s.resume.M3&at=49"),
-    when("pause", 2, "detector=swim&skip=all&do=2s.pause.M3~2100ms.resume.M3&at=49"),
-];
+/// Returns the story's questions and its ending. A detection is told both for a crashed member and
+/// for a live one, whose death has a part of its own.
+pub(crate) fn narration() -> Narration<FailureDetector> {
+    Narration::ending_with(story_ending::ending)
+        .question("member-crash", story_questions::first_ping)
+        .question("ask-others", story_questions::indirect_ack)
+        .question("suspect", story_questions::suspicion_outcome)
+        .question("pause", story_questions::reaction_to_pause)
+        .retold("suspect", |now| Some(truth(now, suspicion(now)?.1)))
+        .retold("dead", |now| {
+            let about = find(now, |_, note| marked_dead(note).filter(|_| is_own_verdict(note)))?;
+            Some(truth(now, about)).filter(|it| *it == CRASHED)
+        })
+        .retold("all-know", |now| Some(truth(now, newly_dead_to_all(now)?)))
+        .retold("refutes", |now| {
+            let (who, of) = refutation(now)?;
+            Some(if is_declared_dead(now, who, of) { "too late" } else { "in time" })
+        })
+}
+
+const CRASHED: &str = "crashed";
+
+/// Returns whether `who` has really crashed, as the outcome of a part.
+fn truth(now: &Now, who: NodeId) -> &'static str {
+    now.world.history().swim.down_since(who).map_or("not crashed", |_| CRASHED)
+}
 
 // Helpers that inspect the current step.
 
@@ -82,7 +77,7 @@ pub(super) fn notes<'m>(now: &Now<'m>) -> impl Iterator<Item = (NodeId, &'m Note
     })
 }
 
-fn find<T>(now: &Now, pick: impl Fn(NodeId, &Note) -> Option<T>) -> Option<T> {
+pub(super) fn find<T>(now: &Now, pick: impl Fn(NodeId, &Note) -> Option<T>) -> Option<T> {
     notes(now).find_map(|(who, note)| pick(who, note))
 }
 
@@ -95,9 +90,40 @@ pub(super) fn marked_dead(note: &Note) -> Option<NodeId> {
     }
 }
 
+/// Returns whether `note` reports the member's own finding, as opposed to news from another.
+fn is_own_verdict(note: &Note) -> bool {
+    matches!(
+        note,
+        Note::Learns { from: Source::Silence | Source::Unrefuted(_), .. } | Note::Misses { .. }
+    )
+}
+
+/// Returns the member whose own ping raises a suspicion in this step, and the suspect.
+pub(super) fn suspicion(now: &Now) -> Option<(NodeId, NodeId)> {
+    find(now, |who, note| match note {
+        Note::Learns { about, is, from: Source::Silence, .. } if is.state == State::Suspect => {
+            Some((who, *about))
+        }
+        _ => None,
+    })
+}
+
+/// Returns the member that raises its incarnation in this step, and the new incarnation.
+pub(super) fn refutation(now: &Now) -> Option<(NodeId, Incarnation)> {
+    find(now, |who, note| match note {
+        Note::Refutes { of } => Some((who, *of)),
+        _ => None,
+    })
+}
+
+/// Returns whether a running member lists this instance of `who` as dead.
+fn is_declared_dead(now: &Now, who: NodeId, of: Incarnation) -> bool {
+    let mut entries = members(now.world).filter_map(|(_, member)| member.roster.get(&who));
+    entries.any(|entry| entry.state == State::Dead && entry.incarnation.life == of.life)
+}
+
 /// Returns the members that are up and in the group.
-fn members<'m>(now: &Now<'m>) -> impl Iterator<Item = (NodeId, &'m Member)> + use<'m> {
-    let world = now.world;
+pub(super) fn members(world: &World<FailureDetector>) -> impl Iterator<Item = (NodeId, &Member)> {
     world.nodes().filter_map(move |(id, node)| match node {
         Node::Member(member) if world.is_up(id) && member.phase == Phase::In => Some((id, member)),
         _ => None,
@@ -106,7 +132,7 @@ fn members<'m>(now: &Now<'m>) -> impl Iterator<Item = (NodeId, &'m Member)> + us
 
 /// Returns whether each of the other running members lists `who` as dead or does not list it.
 pub(super) fn is_dead_to_all(now: &Now, who: NodeId) -> bool {
-    members(now).filter(|(id, _)| *id != who).all(|(_, member)| {
+    members(now.world).filter(|(id, _)| *id != who).all(|(_, member)| {
         member.roster.get(&who).is_none_or(|entry: &MemberStatus| entry.state == State::Dead)
     })
 }
@@ -154,13 +180,8 @@ fn ask_others(now: &Now) -> Option<String> {
     })
 }
 
-fn suspect(now: &Now) -> Option<String> {
-    let (who, about) = find(now, |who, note| match note {
-        Note::Learns { about, is, from: Source::Silence, .. } if is.state == State::Suspect => {
-            Some((who, *about))
-        }
-        _ => None,
-    })?;
+pub(super) fn suspect(now: &Now) -> Option<String> {
+    let (who, about) = suspicion(now)?;
     let Node::Member(member) = now.world.node(who) else { return None };
     let time = member.suspicions.get(&about)?.timeout();
     if !now.protocol.is_enabled(Line::Refute) {
@@ -172,7 +193,7 @@ fn suspect(now: &Now) -> Option<String> {
             [_, true] => Audience::Suspect,
             _ => Audience::Nobody,
         };
-    Some(text::suspect(who, about, time, audience))
+    Some(text::suspect(&now.protocol.swim, (who, about), time, audience))
 }
 
 fn second_suspicion(now: &Now) -> Option<String> {
@@ -185,7 +206,12 @@ fn second_suspicion(now: &Now) -> Option<String> {
 }
 
 fn declared_dead(now: &Now) -> Option<String> {
-    find(now, |who, note| match note {
+    find(now, |who, note| declaration(now, who, note))
+}
+
+/// Narrates `note` if `who` declares a member dead in it.
+pub(super) fn declaration(now: &Now, who: NodeId, note: &Note) -> Option<String> {
+    match note {
         Note::Learns { about, is, from, .. } if is.state == State::Dead => match from {
             Source::Unrefuted(after) => Some(text::unrefuted(who, *about, *after, news_order(now))),
             Source::Silence => Some(text::dead_at_once(who, *about)),
@@ -193,20 +219,25 @@ fn declared_dead(now: &Now) -> Option<String> {
         },
         Note::Misses { about, periods } => Some(text::missed(who, *about, *periods)),
         _ => None,
-    })
+    }
+}
+
+/// Returns the member whose death the last uninformed member learns of in this step.
+fn newly_dead_to_all(now: &Now) -> Option<NodeId> {
+    find(now, |_, note| marked_dead(note).filter(|about| is_dead_to_all(now, *about)))
 }
 
 /// Narrates the step after which all running members know of a death. This happens when the last
 /// uninformed member learns of the death. It also happens when that member crashes, pauses or
 /// leaves.
 fn all_know(now: &Now) -> Option<String> {
-    let mut dead: Vec<NodeId> = notes(now).filter_map(|(_, note)| marked_dead(note)).collect();
+    let mut dead = Vec::from_iter(newly_dead_to_all(now));
     let leaves =
         |_, note: &Note| matches!(note, Note::Leaves { .. } | Note::Believes).then_some(());
     let pauses = matches!(fault(now), Some(Fault::Pause(_)));
     if pauses || crashed(now).is_some() || find(now, leaves).is_some() {
         // Read two rosters, because the first member may be the one that was wrongly declared dead.
-        let lists = members(now).take(2).flat_map(|(_, member)| member.roster.iter());
+        let lists = members(now.world).take(2).flat_map(|(_, member)| member.roster.iter());
         dead.extend(lists.filter(|(_, is)| is.state == State::Dead).map(|(id, _)| *id));
     }
     let about = dead.into_iter().find(|about| is_dead_to_all(now, *about))?;
@@ -221,7 +252,8 @@ fn all_know(now: &Now) -> Option<String> {
 fn new_instance(now: &Now) -> Option<String> {
     find(now, |who, note| match note {
         Note::Begins { of } if of.life > 1 => {
-            Some(text::new_instance(who, of.life, news_order(now)))
+            let Node::Member(member) = now.world.node(who) else { return None };
+            Some(text::new_instance(who, member.phase, of.life, news_order(now)))
         }
         _ => None,
     })
@@ -251,11 +283,13 @@ fn pause(now: &Now) -> Option<String> {
     }
 }
 
-fn refutes(now: &Now) -> Option<String> {
-    let (who, of) = find(now, |who, note| match note {
-        Note::Refutes { of } => Some((who, *of)),
-        _ => None,
-    })?;
+pub(super) fn refutes(now: &Now) -> Option<String> {
+    let (who, of) = refutation(now)?;
+    let hears_of_death =
+        |(_, note): (_, &Note)| matches!(note, Note::Accused { is, .. } if is.state == State::Dead);
+    if is_declared_dead(now, who, of) || notes(now).any(hears_of_death) {
+        return Some(text::refutes_too_late(who, of));
+    }
     let rules = [Line::LaterWins, Line::OwnIncarnation];
     Some(text::refutes(who, of, !rules.into_iter().all(|rule| now.protocol.is_enabled(rule))))
 }
@@ -272,84 +306,6 @@ fn was_paused(now: &Now) -> Option<String> {
     })
 }
 
-// Preconditions and answers of the questions. An answer is an index into the options in
-// `text/story.rs`.
-
-fn always(_: &Now) -> bool {
-    true
-}
-
-fn will_be_pinged(now: &Now) -> bool {
-    let first = now.world.history().swim.crash.as_ref().map(|crash| crash.who);
-    now.protocol.swim.probe != Order::Everybody && first == crashed(now)
-}
-
-fn first_probe_answer(now: &Now) -> Option<usize> {
-    let crash = now.world.history().swim.crash.as_ref()?;
-    match crash.periods_until(crash.probed?, now.protocol.swim.period) {
-        0 | 1 => Some(0),
-        2 => Some(1),
-        _ => Some(2),
-    }
-}
-
-fn indirect_probe_answer(now: &Now) -> Option<usize> {
-    const YES: usize = 0;
-    const NO: usize = 1;
-    if let Some((from, _, message::Message::Swim(Message::Ack { by, .. }))) = now.arrived()
-        && *by != from
-    {
-        return Some(YES);
-    }
-    find(now, |_, note| match note {
-        Note::Learns { from: Source::Silence, .. } | Note::Confirmed { .. } => Some(NO),
-        _ => None,
-    })
-}
-
-fn suspect_outcome_answer(now: &Now) -> Option<usize> {
-    const DECLARED_DEAD: usize = 0;
-    const PROVED_TO_BE_ALIVE: usize = 1;
-    find(now, |_, note| match note {
-        Note::Learns { is, .. } if is.state == State::Dead => Some(DECLARED_DEAD),
-        Note::Refutes { .. } => Some(PROVED_TO_BE_ALIVE),
-        _ => None,
-    })
-}
-
-/// Returns whether this step pauses a member that no running member lists as suspect, dead or left.
-fn seems_alive(now: &Now) -> bool {
-    let Some(Fault::Pause(who)) = fault(now) else { return false };
-    now.world.nodes().all(|(id, node)| match node {
-        Node::Member(member) if id != *who && now.world.is_up(id) => {
-            member.roster.get(who).is_none_or(|entry: &MemberStatus| entry.state == State::Alive)
-        }
-        _ => true,
-    })
-}
-
-fn pause_reaction_answer(now: &Now) -> Option<usize> {
-    const SUSPECTED_IT: usize = 0;
-    const DECLARED_IT_DEAD: usize = 1;
-    const NOTHING: usize = 2;
-    if matches!(fault(now), Some(Fault::Resume(_))) {
-        return Some(NOTHING);
-    }
-    notes(now).find_map(|(_, note)| {
-        let (about, state) = match note {
-            Note::Learns { about, is, .. } => (*about, is.state),
-            Note::Misses { about, .. } => (*about, State::Dead),
-            _ => return None,
-        };
-        match state {
-            _ if now.world.slot(about).status != Status::Paused => None,
-            State::Suspect => Some(SUSPECTED_IT),
-            State::Dead => Some(DECLARED_IT_DEAD),
-            State::Alive | State::Left => None,
-        }
-    })
-}
-
 /// Returns the caption for a completed fsync, or for a command that has an effect. Returns `None`
 /// for other steps, which get the lab's default caption.
 pub fn describe_step(now: &Now) -> Option<String> {
@@ -361,5 +317,5 @@ pub fn describe_step(now: &Now) -> Option<String> {
     }
     let (who, command) = now.command()?;
     let is_idle = notes(now).any(|(_, note)| matches!(note, Note::Idle));
-    (!is_idle && !now.is_interrupted()).then(|| text::describe_command(who, command))
+    (!is_idle).then(|| text::describe_command(who, command))
 }

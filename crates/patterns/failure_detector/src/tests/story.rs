@@ -44,6 +44,7 @@ fn the_default_story_is_the_scenario() {
             "failover",
             "instance",
             "restored",
+            "ending",
         ]
     );
     let answers: Vec<Option<usize>> = trace
@@ -83,8 +84,10 @@ fn members_have_a_story_of_their_own() {
             "new-instance",
             "joins",
             "pause",
+            "suspect",
             "was-paused",
             "refutes",
+            "ending",
         ]
     );
     let asked = trace.beats.iter().filter_map(|part| part.predict.as_ref());

@@ -3,7 +3,7 @@
 
 use crate::FailureDetector;
 use crate::algorithm::RULES;
-use crate::guarantees::SERVED;
+use crate::guarantees::{ACCURATE, SERVED};
 use crate::run::Trace;
 use crate::swim::guarantees::{LEARN, REUNITED, SOON};
 use testing::{assert_holds, assert_not_judged, rules};
@@ -49,4 +49,26 @@ fn a_harmless_clock_change_excuses_no_broken_rule() {
         &RULES,
         "1us.clock.M.1us,100%~5us.clock.M.0,100%",
     );
+}
+
+#[test]
+fn a_reason_names_the_setting_that_causes_the_violation() {
+    for (query, guarantee, cause) in [
+        ("model=timeout&timeout=500ms", ACCURATE, "timeout"),
+        ("phi=0.5", ACCURATE, "threshold"),
+        ("detector=swim&members=4&gossip=0", SOON, "pass news on"),
+        ("detector=swim&members=4&off=new-instance", REUNITED, "cannot return"),
+        ("detector=swim&members=4&off=look-again", REUNITED, "never ping"),
+    ] {
+        let trace = run(query);
+        let verdict = trace.verdicts.iter().find(|it| it.name == guarantee).expect("a verdict");
+        let reason = verdict.promised.as_ref().expect_err("it is not guaranteed");
+        assert!(reason.contains(cause), "{query}: {reason}");
+    }
+}
+
+#[test]
+fn a_restart_without_failover_waits_for_no_gateway() {
+    let why = assert_not_judged(&run("action=restart&skip=all&do=5s.crash.S1"), SERVED);
+    assert!(why.contains("new instance"), "{why}");
 }

@@ -101,6 +101,12 @@ pub mod unless {
     pub const NO_FAILOVER: &str = "without failover, clients wait for the restart";
     pub const ONLY_ALERTS: &str = "the on-call team is alerted, and nothing else happens";
     pub const SLOW_OR_CRASHED: &str = "a slow service cannot be told from a crashed one";
+    pub(crate) const SHORT_TIMEOUT: &str = "the timeout is no longer than the heartbeat interval";
+    pub(crate) const NO_MARGIN: &str = "without a margin, any unusually long gap is suspected";
+    pub(crate) const LOW_THRESHOLD: &str =
+        "the threshold is so low that the model expects at least 1 gap in 10 to reach it";
+    pub(crate) const NOT_REPLACED_YET: &str =
+        "the run ended before the monitor had heard from a new instance";
     pub const NOTHING_CRASHES: &str = "no service has to crash";
     pub const CLOCK_SET_BACK: &str =
         "the monitor's clock was set back, and silences are measured by it";

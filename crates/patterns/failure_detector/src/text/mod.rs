@@ -14,6 +14,8 @@ mod metrics;
 mod rules;
 mod settings;
 mod story;
+pub(crate) mod story_ending;
+mod story_questions;
 
 use crate::lesson::Phrases;
 use crate::swim::text as swim;
@@ -26,6 +28,7 @@ pub use metrics::*;
 pub use rules::*;
 pub use settings::*;
 pub use story::*;
+pub(crate) use story_questions::*;
 
 /// Concatenates a table of the φ monitor and the corresponding table of SWIM at compile time.
 macro_rules! both {

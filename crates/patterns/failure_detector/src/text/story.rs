@@ -1,10 +1,9 @@
-//! The story text and questions for runs in which a monitor watches heartbeats, as opposed to SWIM.
+//! The story text for runs in which a monitor watches heartbeats, as opposed to SWIM.
 //! Also formats the suspicion level φ and its odds ("1 gap in 1,000"). The chapters have their own
 //! text in `../chapters.rs`.
 
 use crate::algorithm::Line;
 use crate::gaps::Gaps;
-use crate::kit::story::Question;
 use crate::lesson::{Phrase, group_digits, phrase};
 use crate::message::{GapHandling, Level, SilenceStart, name};
 use crate::sim::{NodeId, Span, Time};
@@ -54,6 +53,8 @@ pub const PARTS: &[Phrase] = &[
         "The end of the recovery",
         "It takes a crash or a suspicion, and afterwards all services at work and trusted.",
     ),
+    phrase("collects", "A service collects garbage", ""),
+    phrase("in-time", "A heartbeat ends a long gap", ""),
 ];
 
 /// The parts whose text says that their step sends a message. All of them are SWIM's.
@@ -95,35 +96,56 @@ pub fn silent(service: NodeId, silence: Span, since: SilenceStart) -> String {
 
 pub fn services(detector: &FailureDetector) -> String {
     let FailureDetector { services, heartbeat, .. } = detector;
-    let (send, one) = match services {
-        1 => ("1 service sends".to_string(), "it"),
-        _ => (format!("{services} services send"), "one of them"),
+    let send = match services {
+        1 => "1 service sends".to_string(),
+        _ => format!("{services} services send"),
     };
     let suspicion = if detector.model.is_graded() {
-        "The longer it lasts, the higher the monitor's suspicion, called φ."
+        "The longer a silence lasts, the higher the monitor's suspicion, called φ."
     } else {
-        "If it lasts too long, the monitor suspects a crash."
+        "If a silence lasts too long, the monitor suspects a crash."
     };
     format!(
-        "{send} a heartbeat every {heartbeat}. When {one} falls silent, has it crashed, or is it \
-         only slow? The monitor cannot see that, so it measures the silence. {suspicion}"
+        "{send} a heartbeat every {heartbeat}. The monitor cannot see whether a silent service has \
+         crashed or is only slow. {suspicion}"
     )
 }
 
+/// Returns the silence after which a service with these gaps is suspected.
+fn limit(detector: &FailureDetector, gaps: &Gaps) -> Span {
+    detector.crossing(gaps, detector.threshold())
+}
+
+/// Describes how the model judges a silence, starting from the two assumed gaps.
 pub fn first_heartbeat(detector: &FailureDetector, service: NodeId, gaps: &Gaps) -> String {
-    let service = name(service);
-    if detector.model == Model::Timeout {
-        return format!(
-            "The monitor hears from {service} for the first time. From now on it measures how long \
-             the service is silent. A fixed timeout does not depend on earlier gaps."
-        );
-    }
+    let (service, limit) = (name(service), limit(detector, gaps));
+    let method = match detector.model {
+        Model::Timeout => {
+            return format!(
+                "The monitor hears from {service} for the first time. It suspects a crash after \
+                 {limit} of silence, whatever the earlier gaps were, and gives no alert before."
+            );
+        }
+        Model::Normal => {
+            "φ comes from a bell curve, fitted to the gaps between heartbeats".to_string()
+        }
+        Model::Logistic => {
+            "A logistic formula approximates the bell curve of the gaps between heartbeats"
+                .to_string()
+        }
+        Model::Exponential => {
+            "Here φ grows in proportion to the silence, divided by the mean gap between heartbeats"
+                .to_string()
+        }
+        Model::Adaptive => format!(
+            "The timeout is the 99th percentile of the gaps between heartbeats, plus {}%",
+            detector.margin
+        ),
+    };
     let gaps: Vec<String> = gaps.iter().map(|gap| gap.to_string()).collect();
     format!(
-        "To judge a silence, the monitor must know how long the gaps between heartbeats usually \
-         are. After one heartbeat of {service} it knows none yet, so it assumes two, a quarter \
-         shorter and a quarter longer than the planned {}: {}.",
-        detector.heartbeat,
+        "{method}. For {service}, the monitor first assumes gaps of {}, and so allows {limit} of \
+         silence.",
         gaps.join(" and ")
     )
 }
@@ -178,25 +200,56 @@ pub fn alert(
     )
 }
 
+/// Describes the silence that the monitor allows after it has learned a long gap.
+fn allowance(detector: &FailureDetector, gaps: &Gaps) -> String {
+    let (limit, mean) = (limit(detector, gaps), span(gaps.mean_us()));
+    match detector.model {
+        Model::Normal | Model::Logistic => format!(
+            "With a mean gap of {mean} and a standard deviation σ of {}, it now allows {limit} of \
+             silence.",
+            span(gaps.variance_us2().sqrt())
+        ),
+        Model::Exponential => {
+            format!("With a mean gap of {mean}, it now allows {limit} of silence.")
+        }
+        Model::Timeout => format!("After a real crash, it would also allow {limit} of silence."),
+        Model::Adaptive => format!("With this gap in its statistics, its timeout is now {limit}."),
+    }
+}
+
 /// Describes a late heartbeat that ends an alert and whose gap joins the statistics. If a rule is
 /// switched off, such a heartbeat can also end a suspicion.
-pub fn late(service: NodeId, gap: Span, was: Level, gaps: &Gaps, model: Model) -> String {
+pub fn late(
+    detector: &FailureDetector,
+    service: NodeId,
+    gap: Span,
+    was: Level,
+    gaps: &Gaps,
+) -> String {
     let ends = match was {
-        Level::Suspected => "so the monitor trusts the service again",
-        Level::Trusted | Level::Alerted => "so the alert ends",
+        Level::Suspected => "suspicion",
+        Level::Trusted | Level::Alerted => "alert",
     };
-    let then = match model {
-        Model::Normal | Model::Logistic => "The larger they are, the longer the monitor waits.",
-        Model::Exponential => "The larger the mean, the longer the monitor waits.",
-        Model::Timeout => "A fixed timeout does not depend on them.",
-        Model::Adaptive => "The longest of them decide how long the monitor waits.",
-    };
+    let (service, allowance) = (name(service), allowance(detector, gaps));
+    format!("{service} is heard from after {gap}, so the monitor ends the {ends}. {allowance}")
+}
+
+/// Describes a late heartbeat that arrives before any threshold is reached.
+pub(crate) fn in_time(
+    detector: &FailureDetector,
+    service: NodeId,
+    gap: Span,
+    gaps: &Gaps,
+) -> String {
+    let (service, allowance) = (name(service), allowance(detector, gaps));
+    format!("{service} is heard from after {gap}, before the monitor has reacted. {allowance}")
+}
+
+pub(crate) fn collects(service: NodeId, pause: Span) -> String {
     format!(
-        "The heartbeat of {} arrives {gap} after the one before, {ends}. The long gap joins the \
-         statistics, which now have a mean of {} and a standard deviation σ of {}. {then}",
-        name(service),
-        span(gaps.mean_us()),
-        span(gaps.variance_us2().sqrt())
+        "{} pauses for {pause} to free unused memory. It has not crashed, but meanwhile it sends \
+         no heartbeats and serves no clients.",
+        name(service)
     )
 }
 
@@ -212,6 +265,13 @@ pub fn crash(service: NodeId, clients_wait: bool, is_watched: bool) -> String {
         "The monitor is not running either, so for now the crash goes unnoticed."
     };
     format!("{} crashes: it sends no more heartbeats, and {clients}. {notices}", name(service))
+}
+
+pub(crate) fn crash_of_suspect(service: NodeId) -> String {
+    format!(
+        "{} crashes while the monitor already suspects it, so the monitor notices no change.",
+        name(service)
+    )
 }
 
 /// Describes a crash before the first heartbeat, while the rule `first-heartbeat` is off.
@@ -233,7 +293,7 @@ pub fn suspected(
     (silence, since, gaps): SuspicionEvidence<'_>,
     is_wrong: bool,
 ) -> String {
-    let limit = detector.crossing(gaps, detector.threshold());
+    let limit = limit(detector, gaps);
     let timeout_origin = match since {
         SilenceStart::Heard => "learned from its gaps",
         SilenceStart::Due => "for the assumed gaps",
@@ -243,7 +303,7 @@ pub fn suspected(
         Model::Adaptive => format!(". The timeout {timeout_origin} is {limit}, so the"),
         _ => format!(", and {}. The", reaches(detector.threshold())),
     };
-    let wrong = if is_wrong { " But the service is alive, so this is a false alarm." } else { "" };
+    let wrong = if is_wrong { " This is a false alarm." } else { "" };
     format!("{}{why} monitor suspects a crash.{wrong}", silent(service, silence, since))
 }
 
@@ -260,26 +320,36 @@ pub fn failover(service: NodeId, waited: Span, is_served: bool) -> String {
             "The standby now answers the clients of {service}. They have not had to wait at all."
         ),
         (true, _) => format!(
-            "The standby now answers the clients of {service}. They had been without answers for \
-             {waited}."
+            "The standby now answers the clients of {service}. They have had no answers for \
+             {waited} in all."
         ),
     }
 }
 
-/// Describes the start of a new instance. `was_heard` is whether the monitor had heard from the
-/// suspected instance.
-pub fn start(service: NodeId, startup_time: Span, was_heard: bool) -> String {
+/// The reason for which the orchestrator starts a new instance.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(crate) enum StartReason {
+    Crash,
+    FalseAlarm,
+    /// The monitor has not heard from the service since its own start.
+    NeverHeard,
+}
+
+/// Describes the start of a new instance.
+pub(crate) fn start(service: NodeId, startup_time: Span, reason: StartReason) -> String {
     let service = name(service);
-    let starts = if was_heard {
-        format!(
+    let starts = match reason {
+        StartReason::Crash => format!(
             "The monitor suspected a crash, so the orchestrator replaces {service} with a new \
              instance."
-        )
-    } else {
-        format!(
+        ),
+        StartReason::FalseAlarm => format!(
+            "{service} is alive, but the orchestrator replaces it because the monitor ordered that."
+        ),
+        StartReason::NeverHeard => format!(
             "The orchestrator keeps every service running, so it starts a new instance of \
              {service}."
-        )
+        ),
     };
     format!(
         "{starts} The start takes {startup_time}, and until then the new instance answers no \
@@ -335,21 +405,3 @@ pub fn restored(at: Time, waited: &[(NodeId, Span)]) -> String {
         )
     }
 }
-
-// Questions. The order of the options matters, because `src/story.rs` refers to them
-// by index.
-
-pub const FIRST_EVENT_QUESTION: Question = (
-    "Heartbeats are delayed now. What will happen first?",
-    &["The heartbeat arrives", "The on-call team is alerted", "The monitor suspects a crash"],
-);
-
-pub const DETECTION_TIME_QUESTION: Question = (
-    "How long after the last heartbeat will the monitor suspect a crash?",
-    &["Within one heartbeat period", "Within two periods", "Later"],
-);
-
-pub const RECOVERY_QUESTION: Question = (
-    "The clients of this service get no answers. What will help them first?",
-    &["The standby takes over", "The service is restarted", "The service recovers by itself"],
-);

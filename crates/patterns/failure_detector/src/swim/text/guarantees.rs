@@ -103,7 +103,12 @@ pub mod unless {
     pub const NO_TIME: &str = "there is no time to refute: a member that does not answer is dead";
     pub const AT_RANDOM: &str = "at random, a member may wait for any time";
     pub const UNPROBED: &str = "at random, a crashed member may never be pinged";
-    pub const BY_CHANCE: &str = "messages may be lost, and chance decides which members meet";
+    pub const BY_CHANCE: &str =
+        "members may be paused, messages may be lost, and chance decides which members meet";
+    pub(crate) const NO_GOSSIP: &str = "members do not pass news on";
+    pub(crate) const HEARTBEATS_LOST: &str = "heartbeats may be lost or late";
+    pub(crate) const NO_RETURN: &str = "a member that was declared dead cannot return";
+    pub(crate) const DEAD_UNPROBED: &str = "members never ping one that they list as dead";
     pub const IMPOSSIBLE: &str = "a slow member cannot be told from a crashed one";
     pub const NO_MEMBER: &str = "no member is running at the end";
     pub const NO_PAIR: &str = "no two running members are connected at the end";

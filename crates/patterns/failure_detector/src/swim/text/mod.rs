@@ -9,6 +9,8 @@ mod metrics;
 mod rules;
 mod settings;
 mod story;
+pub(crate) mod story_ending;
+mod story_questions;
 
 pub use cards::*;
 pub use events::*;
@@ -18,6 +20,7 @@ pub use metrics::*;
 pub use rules::*;
 pub use settings::*;
 pub use story::*;
+pub(crate) use story_questions::*;
 
 use crate::kit::words::listed;
 use crate::sim::NodeId;

@@ -1,11 +1,10 @@
-//! The text of the SWIM story: each part's title and sentences, and the questions with their answer
-//! options.
+//! The text of the SWIM story: each part's title and sentences.
 
 use super::{member, members};
-use crate::kit::story::Question;
 use crate::kit::words::pluralize;
 use crate::lesson::{Phrase, phrase};
 use crate::sim::{NodeId, Span};
+use crate::swim::member::Phase;
 use crate::swim::member_status::Incarnation;
 use crate::swim::{Config, Order};
 
@@ -71,9 +70,9 @@ pub fn group(config: &Config) -> String {
             u32::from(*n) * u32::from(n - 1)
         ),
         Order::RoundRobin | Order::Random => format!(
-            "{n} members watch each other, and there is no monitor. Every {period} each of them \
-             pings one other member. So a member has as much to do in a large group as in a small \
-             one."
+            "{n} members watch each other, without a monitor. Every {period} each of them pings \
+             one other member. That makes {n} pings a period, so a member's load does not grow \
+             with the group."
         ),
     }
 }
@@ -104,10 +103,13 @@ pub fn crash(who: NodeId, sends_heartbeats: bool) -> String {
 
 pub fn asks_others(who: NodeId, target: NodeId, relays: &[NodeId]) -> String {
     let (who, target) = (member(who), member(target));
+    let relays = match relays.len() {
+        0..=2 => members(relays),
+        count => format!("{count} other members"),
+    };
     format!(
-        "{target} has not answered {who} within a third of the period. Perhaps only the connection \
-         between the two is broken, so {who} asks {} to ping it.",
-        members(relays)
+        "{target} has not answered within a third of the period. Perhaps only this connection is \
+         broken, so {who} asks {relays} to ping it."
     )
 }
 
@@ -122,17 +124,23 @@ pub enum Audience {
     Nobody,
 }
 
-pub fn suspect(who: NodeId, about: NodeId, time: Span, audience: Audience) -> String {
+pub fn suspect(
+    config: &Config,
+    (who, about): (NodeId, NodeId),
+    time: Span,
+    audience: Audience,
+) -> String {
     let (who, about) = (member(who), member(about));
     let dissemination = match audience {
         Audience::Everybody => "The news rides on pings and acks.",
         Audience::Suspect => "The news rides only on messages to the suspect itself.",
         Audience::Nobody => "No other member is told.",
     };
-    format!(
-        "{who} got no answer from {about}, so it suspects a crash. But {about} may only be slow: \
-         it has {time} to refute the suspicion. {dissemination}"
-    )
+    let finding = match config.k {
+        0 => format!("With no indirect pings, one missing ack makes {who} suspect {about}"),
+        _ => format!("{who} got no answer from {about}, so it suspects a crash"),
+    };
+    format!("{finding}. The suspect has up to {time} to refute the suspicion. {dissemination}")
 }
 
 /// Describes a suspicion while the rule `refute` is off.
@@ -216,13 +224,17 @@ pub fn all_know(about: NodeId, periods: Option<u64>) -> String {
     )
 }
 
-pub fn new_instance(who: NodeId, life: u32, order: NewsOrder) -> String {
+/// Describes a new instance. A member that is in the group at that moment has not restarted, but
+/// has heard of its own death.
+pub fn new_instance(who: NodeId, phase: Phase, life: u32, order: NewsOrder) -> String {
     let safety = match order {
         NewsOrder::LaterWins => " News of its earlier instances cannot harm it any more.",
         NewsOrder::Unordered => "",
     };
+    let cause = if phase == Phase::In { " was declared dead, so it" } else { "" };
     format!(
-        "{} starts as instance {life}, a number that it has saved to its disk first.{safety}",
+        "{}{cause} starts as instance {life}, a number that it has saved to its disk \
+         first.{safety}",
         member(who)
     )
 }
@@ -264,6 +276,14 @@ pub fn refutes(who: NodeId, of: Incarnation, ack_clears_suspicion: bool) -> Stri
     )
 }
 
+pub(crate) fn refutes_too_late(who: NodeId, of: Incarnation) -> String {
+    format!(
+        "{} raises its incarnation to {of} and says that it is alive. That comes too late, because \
+         it has been declared dead, and no incarnation overrides that.",
+        member(who)
+    )
+}
+
 pub fn false_death(who: NodeId, about: NodeId) -> String {
     format!(
         "{} has declared {} dead, although it is alive. A detector can make that rare, but cannot \
@@ -280,23 +300,3 @@ pub fn was_paused(who: NodeId, late: Span) -> String {
         member(who)
     )
 }
-
-// Questions. The order of the options matters, because `swim/story.rs` refers to them by index.
-
-pub const FIRST_PROBE_QUESTION: Question = (
-    "A member has crashed. When will another one first ping it?",
-    &["Within one period", "In the second period", "Later"],
-);
-
-pub const INDIRECT_PROBE_QUESTION: Question =
-    ("Others ping the silent member, too. Will it answer them?", &["Yes", "No"]);
-
-pub const SUSPECT_OUTCOME_QUESTION: Question = (
-    "A member is suspected. What will become of it?",
-    &["It is declared dead", "It proves that it is alive"],
-);
-
-pub const PAUSE_REACTION_QUESTION: Question = (
-    "A member is paused. What will the others do?",
-    &["Suspect it first", "Declare it dead at once", "Nothing, until it resumes"],
-);

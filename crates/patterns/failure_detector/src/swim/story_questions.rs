@@ -1,0 +1,139 @@
+//! The questions in the SWIM story. Each is about one member or one probe, and only its events
+//! answer it. The wording is in `text/story_questions.rs`.
+
+use super::member_status::State;
+use super::message::{Message, Note, Timer};
+use super::script::was_marked_not_alive;
+use super::story::{self, Now, find, marked_dead, members, notes};
+use super::{Member, Order, text};
+use crate::kit::faults::{crashed, fault, restarted};
+use crate::kit::tables::when;
+use crate::lesson::AlternateAnswer;
+use crate::lesson::narration::Question;
+use crate::protocol::Node;
+use crate::sim::{Event, Fault, NodeId, Status};
+use crate::{FailureDetector, message};
+use std::ops::RangeInclusive;
+
+/// Alternative runs in which a question has a different answer than in the default story. Each
+/// entry gives the story part that asks the question, the index of the correct answer, and a link
+/// that opens the run at the question.
+pub(crate) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
+    when("member-crash", 1, "detector=swim&seed=2&at=49"),
+    when("member-crash", 2, "detector=swim&seed=3&at=48"),
+    when(
+        "ask-others",
+        0,
+        "detector=swim&suspicion=0&skip=all&do=0.cut.M1-M2~0.cut.M2-M1~20s.heal&at=76",
+    ),
+    when("suspect", 1, "detector=swim&skip=all&do=2s.pause.M3~5s.resume.M3&at=103"),
+    when("pause", 1, "detector=swim&suspicion=0&skip=all&do=2s.pause.M3~5s.resume.M3&at=49"),
+    when("pause", 2, "detector=swim&skip=all&do=2s.pause.M3~2100ms.resume.M3&at=49"),
+];
+
+/// Returns the state of `who` if it is up and in the group.
+fn running<'m>(now: &Now<'m>, who: NodeId) -> Option<&'m Member> {
+    members(now.world).find_map(|(id, member)| (id == who).then_some(member))
+}
+
+/// Returns the member that pings `target` in this step.
+fn pinger(now: &Now, target: NodeId) -> Option<NodeId> {
+    let is_ping =
+        |it: &message::Message| matches!(it, message::Message::Swim(Message::Ping { .. }));
+    now.sent().find(|it| it.name.to == target && is_ping(&it.message)).map(|it| it.name.from)
+}
+
+/// Narrates this step if a member declares `about` dead in it.
+fn death(now: &Now, about: NodeId) -> Option<String> {
+    find(now, |who, note| {
+        (marked_dead(note) == Some(about)).then(|| story::declaration(now, who, note))?
+    })
+}
+
+/// Asks how long a crashed member goes without a ping.
+pub(super) fn first_ping(now: &Now) -> Option<Question<FailureDetector>> {
+    let target = crashed(now).filter(|_| now.protocol.swim.probe != Order::Everybody)?;
+    let (crashed_at, period) = (now.step.time, now.protocol.swim.period);
+    let during = |periods: RangeInclusive<u64>| {
+        move |now: &Now| {
+            let (who, after) = (pinger(now, target)?, now.step.time.since(crashed_at));
+            let is_due = periods.contains(&after.0.div_ceil(period.0));
+            is_due.then(|| text::first_ping(who, target, after, period))
+        }
+    };
+    let [first, second, later] = text::FIRST_PINGS;
+    let question = Question::new(text::first_ping_question(target))
+        .answer(first, during(0..=1))
+        .answer(second, during(2..=2))
+        .answer(later, during(3..=u64::MAX));
+    Some(question.until(move |now| pinger(now, target).is_some() || restarted(now) == Some(target)))
+}
+
+/// Asks whether the indirect pings of one probe succeed.
+pub(super) fn indirect_ack(now: &Now) -> Option<Question<FailureDetector>> {
+    let who = find(now, |who, note| matches!(note, Note::AsksOthers { .. }).then_some(who))?;
+    let probe = running(now, who)?.probe?;
+    let relay = move |now: &Now| match now.arrived()? {
+        (from, to, message::Message::Swim(Message::Ack { number, by, .. }))
+            if (to, *by, *number) == (who, probe.target, probe.number) && from != *by =>
+        {
+            Some(from)
+        }
+        _ => None,
+    };
+    let period_ends = move |now: &Now| {
+        let Some(Event::Timer { node, timer }) = now.step.event else { return false };
+        node == who && timer == message::Timer::Swim(Timer::Period)
+    };
+    let [yes, no] = text::YES_OR_NO;
+    let question = Question::new(text::indirect_ack_question(who, probe.target))
+        .answer(yes, move |now| Some(text::relayed_ack(who, probe.target, relay(now)?)))
+        .answer(no, move |now| {
+            let status = now.world.slot(probe.target).status;
+            period_ends(now).then(|| text::no_relayed_ack(who, probe.target, status))
+        });
+    let is_over =
+        move |now: &Now| relay(now).is_some() || period_ends(now) || running(now, who).is_none();
+    Some(question.until(is_over))
+}
+
+/// Asks how one suspicion ends. A refutation that does not prevent the death makes both answers
+/// true, so the question is then not asked.
+pub(super) fn suspicion_outcome(now: &Now) -> Option<Question<FailureDetector>> {
+    let (who, about) = story::suspicion(now)?;
+    let is_over = move |now: &Now| {
+        running(now, who).is_none_or(|member| !member.suspicions.contains_key(&about))
+            || notes(now).any(|(_, note)| marked_dead(note) == Some(about))
+    };
+    let [dead, alive] = text::SUSPICION_OUTCOMES;
+    let question = Question::new(text::suspicion_outcome_question(who, about))
+        .answer(dead, move |now| death(now, about))
+        .answer(alive, move |now| {
+            (story::refutation(now)?.0 == about).then(|| story::refutes(now))?
+        });
+    (!is_over(now)).then(|| question.until(is_over))
+}
+
+/// Asks how the group reacts to the pause of a member that no running member doubts.
+pub(super) fn reaction_to_pause(now: &Now) -> Option<Question<FailureDetector>> {
+    let Some(&Fault::Pause(paused)) = fault(now) else { return None };
+    let is_doubted = now.world.nodes().any(|(id, node)| match node {
+        Node::Member(member) if now.world.is_up(id) => {
+            member.roster.get(&paused).is_some_and(|entry| entry.state != State::Alive)
+        }
+        _ => false,
+    });
+    let [suspect, dead, nothing] = text::REACTIONS_TO_PAUSE;
+    let question = Question::new(text::reaction_to_pause_question(paused))
+        .answer(suspect, move |now| {
+            (story::suspicion(now)?.1 == paused).then(|| story::suspect(now))?
+        })
+        .answer(dead, move |now| death(now, paused))
+        .answer(nothing, move |now| {
+            (fault(now) == Some(&Fault::Resume(paused))).then(|| text::resumes_unnoticed(paused))
+        });
+    let is_over = move |now: &Now| {
+        now.world.slot(paused).status != Status::Paused || was_marked_not_alive(now, paused)
+    };
+    (!is_doubted).then(|| question.until(is_over))
+}

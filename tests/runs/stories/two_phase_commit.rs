@@ -1,6 +1,232 @@
-//! The story oracle of this pattern, and tests of particular stories.
+//! The story oracle of two-phase commit, and tests of particular stories.
 
-use super::oracle::Oracle;
+use super::oracle::{Asked, Oracle};
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::trace::{Ending, Message, NarratedPart, PropertyStatus, StretchKind};
+use patternscope::session::{Action, Session};
+use patternscope::sim::NodeId;
 
-pub const ORACLE: Oracle =
-    Oracle { is_true: |_, _| true, failures: |_| Vec::new(), harms: &[], turns: |_| Vec::new() };
+pub const ORACLE: Oracle = Oracle {
+    is_true,
+    failures,
+    harms: &[
+        ("money", "is gone"),
+        ("money", "has appeared"),
+        ("agreement", "aborted it"),
+        ("isolated", "An audit found"),
+        ("termination", "never learned the decision"),
+    ],
+    turns,
+};
+
+const C: NodeId = NodeId(0);
+
+/// Returns the events that announce one of `facts`, each with the announcing node.
+fn announced<'t>(trace: &'t Trace, facts: &'t [&str]) -> impl Iterator<Item = (u32, NodeId)> {
+    let notes =
+        (0..).zip(&trace.records).flat_map(|(at, it)| it.notes.iter().map(move |n| (at, n)));
+    notes.filter(|(_, note)| facts.contains(&note.fact)).map(|(at, note)| (at, note.node))
+}
+
+fn messages<'t>(trace: &'t Trace, kinds: &'t [&str]) -> impl Iterator<Item = &'t Message> {
+    trace.letters.iter().filter(|it| kinds.contains(&it.label.split(' ').next().unwrap()))
+}
+
+/// Returns the records in the log of `node` after event `at`.
+fn log(trace: &Trace, at: u32, node: NodeId) -> Vec<String> {
+    let row = trace.stage().card(at, node).rows.into_iter().find(|row| row.name == "log");
+    row.unwrap().cells.into_iter().map(|cell| cell.value).collect()
+}
+
+/// The walk's runs have one transfer, so a question about a later transaction is about an audit.
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let Asked { trace, event, .. } = *asked;
+    let tx = if asked.question.contains("audit") { "T2" } else { "T1" };
+    let named = asked.question.split_once("Node ").map(|(_, rest)| rest[..1].parse().unwrap());
+    let node = || NodeId(named.expect("the question names a node"));
+    let sent = |kinds| messages(trace, kinds).filter(move |it| it.label.contains(tx));
+    let next = |facts, who: &dyn Fn(NodeId) -> bool| {
+        announced(trace, facts).find(|(at, by)| *at > event && who(*by)).map(|(at, _)| at)
+    };
+    let is_first = |events: &[(&str, Option<u32>)]| {
+        let (_, own) = events.iter().find(|(name, _)| *name == option).expect("a known option");
+        own.is_some() && *own == events.iter().filter_map(|(_, at)| *at).min()
+    };
+    let arrival = |it: &Message| match it.ending {
+        Ending::Arrived(at) => Some(at),
+        _ => None,
+    };
+    let last_yes = || {
+        let votes: Vec<u32> = sent(&["YES"]).filter_map(arrival).collect();
+        votes.iter().copied().max().filter(|_| votes.len() == sent(&["PREPARE"]).count())
+    };
+    match asked.part {
+        "order" => {
+            let first = (event..=trace.last()).find_map(|at| log(trace, at, node()).pop());
+            let logs = |kind| first.as_ref().filter(|it| it.starts_with(kind)).map(|_| 0);
+            is_first(&[
+                ("A promise to commit", logs("PREPARED")),
+                ("The change itself", logs("DEBIT")),
+                ("A refusal", logs("REFUSED")),
+            ])
+        }
+        "yes" => match option {
+            "A yes from every node arrives" => last_yes().is_some(),
+            "Another node votes no" => sent(&["NO"]).any(|it| it.name.from != node()),
+            "A vote does not arrive in time" => {
+                trace.records.iter().flat_map(|it| &it.notes).any(|it| it.text.contains("in time"))
+            }
+            _ => panic!("unknown option {option}"),
+        },
+        "votes" => {
+            let commit = next(&["decides-commit", "commits"], &|_| true);
+            let says = |words| commit.filter(|at| trace.record(*at).text.contains(words));
+            is_first(&[
+                ("When COMMIT is on the coordinator's disk", says("on the coordinator's disk")),
+                ("When the last yes arrives", says("receives YES")),
+                ("Only after the coordinator has restarted", says("restarts")),
+            ])
+        }
+        "crash" => is_first(&[
+            ("Wait and keep asking", next(&["asks-for-decision"], &|by| by == node())),
+            ("Abort", next(&["aborts"], &|by| by == node())),
+            ("Commit", next(&["commits"], &|by| by == node())),
+        ]),
+        "doubt" => {
+            let decision = |is_sender: fn(NodeId) -> bool| {
+                let all = sent(&["COMMIT", "ABORT"]).filter(|it| it.sent_by > event);
+                let mut own = all.filter(|it| it.name.to == node() && is_sender(it.name.from));
+                own.next().map(|it| it.sent_by)
+            };
+            is_first(&[
+                ("The coordinator sends the decision", decision(|from| from == C)),
+                ("Another node sends the decision", decision(|from| from != C)),
+                ("A node takes over from the coordinator", next(&["takes-over"], &|_| true)),
+                (
+                    "The other participants are in doubt, too",
+                    next(&["blocked"], &|it| it == node()),
+                ),
+            ])
+        }
+        part => panic!("unknown question in {part}"),
+    }
+}
+
+fn failures(trace: &Trace) -> Vec<String> {
+    let count = |facts| announced(trace, facts).count();
+    let metric = |name| trace.metrics.iter().find(|it| it.name == name).unwrap().value.unwrap();
+    let mut all = Vec::new();
+    if count(&["debit-rejected"]) > 0 {
+        all.push("was rejected");
+    } else if metric("aborted") > 0.0 {
+        all.push("was aborted");
+    } else if count(&["begins"]) > 0 && (metric("committed") == 0.0 || metric("undecided") > 0.0) {
+        all.push("was carried out at");
+    }
+    if count(&["begins-audit"]) > count(&["adds-up"]) {
+        all.push("without a total");
+    }
+    all.into_iter().map(String::from).collect()
+}
+
+/// The first event of a transfer with each of these facts must be told, and so must the first total
+/// that an audit finds.
+fn turns(trace: &Trace) -> Vec<u32> {
+    let is_audit = |at: u32| trace.record(at).text.to_lowercase().contains("audit");
+    let first = |fact| announced(trace, &[fact]).map(|(at, _)| at).find(|at| !is_audit(*at));
+    let turns = ["votes-yes", "votes-no", "commits", "aborts", "takes-over"].into_iter();
+    let total = announced(trace, &["adds-up"]).next().map(|(at, _)| at);
+    turns.filter_map(first).chain(total).collect()
+}
+
+fn open(query: &str) -> Session {
+    Session::open(&catalog(), Link::parse(&format!("two-phase-commit?{query}"))).unwrap()
+}
+
+/// Returns the chapter with this query after a change of the protocol.
+fn changed(query: &str, protocol: &str) -> Session {
+    open(query).update(&catalog(), Action::SetParam("protocol", Some(protocol.to_string())))
+}
+
+#[track_caller]
+fn told<'t>(trace: &'t Trace, id: &str) -> &'t NarratedPart {
+    trace.beats.iter().find(|part| part.name == id && part.at.is_some()).expect("a told part")
+}
+
+const CHAPTERS: [&str; 3] = [
+    "protocol=none&latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C",
+    "",
+    "latency=constant&do=30ms.crash.C~400ms.restart.C",
+];
+
+#[test]
+fn the_first_record_is_that_of_the_named_node() {
+    let trace = &open("amount=3000").trace;
+    let question = told(trace, "order").predict.as_ref().unwrap();
+    assert!(question.question.starts_with("Node 1 "));
+    assert_eq!(question.options[question.answer.unwrap().0], "A refusal");
+}
+
+#[test]
+fn a_yes_after_a_no_is_told() {
+    assert_eq!(told(&open("amount=3000").trace, "yes").at, Some(5));
+}
+
+#[test]
+fn the_ending_says_that_money_is_gone() {
+    let session = changed(CHAPTERS[2], "none");
+    let ending = &told(&session.trace, "ending").text;
+    assert!(ending.contains("$1,000 is gone: the accounts hold $4,000"), "{ending}");
+}
+
+#[test]
+fn the_nodes_decide_while_the_coordinator_is_down() {
+    for protocol in ["three-phase", "cooperative"] {
+        let trace = &changed(CHAPTERS[2], protocol).trace;
+        let down = trace.stretches.iter().find(|it| it.kind == StretchKind::Down(C)).unwrap();
+        let decisions = announced(trace, &["commits", "aborts"]);
+        assert_eq!(decisions.filter(|(at, _)| Some(*at) < down.to).count(), 2, "{protocol}");
+        assert!(told(trace, "peer-knows").text.contains("still down"), "{protocol}");
+    }
+}
+
+#[test]
+fn a_takeover_after_the_outage_is_not_said_to_save_the_wait() {
+    let trace = &open(&format!("protocol=three-phase&{}", CHAPTERS[2])).trace;
+    let text = &told(trace, "peer-knows").text;
+    assert!(text.contains("430\u{a0}ms") && text.contains("coordinator is running"), "{text}");
+}
+
+#[test]
+fn every_chapter_tells_what_a_protocol_does_differently() {
+    for chapter in CHAPTERS {
+        for protocol in ["presumed-abort", "cooperative", "three-phase", "saga"] {
+            told(&changed(chapter, protocol).trace, protocol);
+        }
+    }
+    told(&changed(CHAPTERS[1], "three-phase").trace, "precommit");
+    told(&changed(CHAPTERS[2], "presumed-abort").trace, "cheap-abort");
+    told(&changed(CHAPTERS[0], "cooperative").trace, "all-in-doubt");
+}
+
+#[test]
+fn an_abort_that_a_crash_interrupts_still_has_its_reason() {
+    for crash in ["444ms.crash.N1.1", "445ms.crash.N1"] {
+        let trace = &open(&format!("protocol=three-phase&do=30ms.crash.C~{crash}")).trace;
+        let verdict = trace.verdicts.iter().find(|it| it.name == "grounded").unwrap();
+        assert_eq!(verdict.standing, PropertyStatus::Held, "{crash}");
+    }
+}
+
+#[test]
+fn an_audit_runs_no_line_about_a_debit_or_a_credit() {
+    for protocol in ["none", "saga"] {
+        let trace = &open(&format!("protocol={protocol}&skip=all&do=5ms.audit.C")).trace;
+        let lines = trace.records.iter().filter_map(|it| trace.algorithm.current(it.lines));
+        let code: Vec<String> = lines.map(|line| format!("{:?}", line.parts)).collect();
+        assert_eq!(code.len(), 5, "{protocol}");
+        assert!(code.iter().all(|line| line.to_lowercase().contains("read")), "{code:?}");
+    }
+}

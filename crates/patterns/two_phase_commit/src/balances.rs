@@ -6,7 +6,6 @@ use super::nodes::COORDINATOR;
 use super::participant::Bank;
 use super::record::{Changes, Decision, Record, Tx};
 use super::{TwoPhaseCommit, Variant};
-use crate::sim::sorted::SortedSet;
 use crate::sim::{NodeId, Status, World};
 use std::borrow::Cow;
 
@@ -45,27 +44,22 @@ pub fn total_money(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i6
         return sum
             + saga_amounts_in_transit(world, &banks).iter().map(|(_, amount)| amount).sum::<i64>();
     }
-    let committed: SortedSet<Tx> = banks
-        .iter()
-        .flat_map(|(_, bank)| &bank.done)
-        .filter(|(_, decision)| **decision == Decision::Commit)
-        .map(|(tx, _)| *tx)
-        .collect();
+    let is_committed =
+        |tx: &Tx| banks.iter().any(|(_, bank)| bank.done.get(tx) == Some(&Decision::Commit));
     let slot = world.slot(COORDINATOR);
-    let coordinator = slot.node.coordinator().filter(|_| slot.status != Status::Down);
-    for tx in committed {
-        for (id, bank) in banks.iter().filter(|(_, bank)| !bank.done.contains_key(&tx)) {
-            sum += match bank.held.get(&tx) {
-                Some(prepared_tx) => prepared_tx.change,
-                // With `protocol=none`, only the coordinator's memory records the outstanding
-                // changes.
-                None if lesson.variant == Variant::None => coordinator
-                    .and_then(|coordinator| coordinator.deals.get(&tx)?.changes.get(id).copied())
-                    .unwrap_or(0),
-                // With the all-votes rule disabled, the participant may still be waiting for the
-                // lock.
-                None => bank.queue.get(&tx).map_or(0, |waiting| waiting.change),
-            };
+    // With `protocol=none`, only the coordinator's memory records the outstanding changes.
+    let has_memory = lesson.variant == Variant::None && slot.status != Status::Down;
+    let coordinator = slot.node.coordinator().filter(|_| has_memory);
+    for (id, bank) in &banks {
+        let prepared = bank.held.iter().map(|(tx, prepared_tx)| (tx, prepared_tx.change));
+        // With the all-votes rule disabled, the participant may still be waiting for the lock.
+        let queued = bank.queue.iter().map(|(tx, waiting)| (tx, waiting.change));
+        let open = coordinator.into_iter().flat_map(|coordinator| &coordinator.deals);
+        let remembered = open.filter_map(|(tx, it)| Some((tx, *it.changes.get(id)?)));
+        for (tx, change) in prepared.chain(queued).chain(remembered) {
+            if !bank.done.contains_key(tx) && is_committed(tx) {
+                sum += change;
+            }
         }
     }
     sum

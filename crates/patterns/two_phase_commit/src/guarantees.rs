@@ -5,12 +5,13 @@
 //! Agreement, unanimity, non-triviality, stability and termination are the conditions AC1 to AC5 of
 //! Bernstein, Hadzilacos and Goodman (1987, chapter 7).
 
-use super::balances::{bank_state, bank_states, initial_total, money_in_transit, open_sagas};
+use super::balances::{
+    Banks, bank_state, bank_states, initial_total, money_in_transit, open_sagas,
+};
 use super::history::TxHistory;
-use super::message::Vote;
 use super::nodes::COORDINATOR;
 use super::participant::Since;
-use super::record::{Decision, Record, Task, Tx};
+use super::record::{Decision, Task, Tx};
 use super::replicas::is_chosen;
 use super::text::{broken, open, tx_name, unless};
 use super::{TwoPhaseCommit, Variant};
@@ -117,25 +118,21 @@ fn never_blocked(lesson: &TwoPhaseCommit) -> CheckResult {
 }
 
 fn agree(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    for (tx, tx_history) in world.history().transactions() {
-        let first = |wanted| tx_history.decisions.iter().find(|(_, decision)| **decision == wanted);
-        if let (Some((one, _)), Some((other, _))) =
-            (first(Decision::Commit), first(Decision::Abort))
-        {
-            return Err(broken::agreement(&tx_name(lesson, world, tx), *one, *other));
-        }
-    }
-    Ok(())
+    let Some((tx, one, other)) = disagreement(world) else { return Ok(()) };
+    Err(broken::agreement(&tx_name(lesson, world, tx), one, other))
+}
+
+/// Returns a transaction with a node that committed it and a node that aborted it.
+pub(super) fn disagreement(world: &World<TwoPhaseCommit>) -> Option<(Tx, NodeId, NodeId)> {
+    world.history().unsettled().find_map(|(tx, it)| {
+        Some((tx, it.decided_by(Decision::Commit)?, it.decided_by(Decision::Abort)?))
+    })
 }
 
 fn unanimous(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    for (tx, tx_history) in world.history().transactions() {
-        let commits =
-            tx_history.decisions.iter().find(|(_, decision)| **decision == Decision::Commit);
-        let Some((who, _)) = commits else { continue };
-        let lacks_yes = |id: &&NodeId| tx_history.votes.get(*id) != Some(&Vote::Yes);
-        if let Some(missing) = tx_history.changes.keys().find(lacks_yes) {
-            return Err(broken::unanimity(&tx_name(lesson, world, tx), *who, *missing));
+    for (tx, it) in world.history().unsettled() {
+        if let (Some(who), Some(missing)) = (it.decided_by(Decision::Commit), it.missing_yes()) {
+            return Err(broken::unanimity(&tx_name(lesson, world, tx), who, missing));
         }
     }
     Ok(())
@@ -158,12 +155,10 @@ fn conserved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckRes
 
 /// If a saga is half done, returns a node that has done its step and one that has not.
 fn half_done_nodes(
-    lesson: &TwoPhaseCommit,
-    world: &World<TwoPhaseCommit>,
+    banks: &Banks<'_>,
     (tx, tx_history): (Tx, &TxHistory),
 ) -> Option<(NodeId, NodeId)> {
-    let is_done =
-        |id: &&NodeId| bank_state(lesson, world, **id).done.get(&tx) == Some(&Decision::Commit);
+    let is_done = |id: &&NodeId| banks[id.index() - 1].1.done.get(&tx) == Some(&Decision::Commit);
     let one = tx_history.changes.keys().find(is_done)?;
     let other = tx_history.changes.keys().find(|id| !is_done(id))?;
     Some((*one, *other))
@@ -175,8 +170,9 @@ fn transfers(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (Tx, &TxHist
 
 /// Checks that a finished saga has either all of its steps in effect, or none.
 fn all_or_nothing(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    let banks = bank_states(lesson, world);
     for (tx, tx_history) in transfers(world).filter(|(_, tx_history)| tx_history.ended.is_some()) {
-        if let Some((one, other)) = half_done_nodes(lesson, world, (tx, tx_history)) {
+        if let Some((one, other)) = half_done_nodes(&banks, (tx, tx_history)) {
             return Err(broken::atomic(&tx_name(lesson, world, tx), one, other));
         }
     }
@@ -186,7 +182,8 @@ fn all_or_nothing(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Che
 /// Returns an error if a transfer is half done when the run ends. Atomicity is then reported as
 /// undetermined, not as violated.
 fn none_is_half_done(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    match transfers(world).find(|transfer| half_done_nodes(lesson, world, *transfer).is_some()) {
+    let banks = bank_states(lesson, world);
+    match transfers(world).find(|transfer| half_done_nodes(&banks, *transfer).is_some()) {
         Some((tx, _)) => Err(open::half_done(&tx_name(lesson, world, tx))),
         None => Ok(()),
     }
@@ -214,12 +211,12 @@ fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) ->
 /// Checks that no transfer is left half done and no credit is left pending.
 fn resolved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> FinalFinding {
     let name = |tx: Tx| tx_name(lesson, world, tx);
+    let banks = bank_states(lesson, world);
     for transfer in transfers(world) {
-        if let Some((one, other)) = half_done_nodes(lesson, world, transfer) {
+        if let Some((one, other)) = half_done_nodes(&banks, transfer) {
             return Err(Unmet::Broken(broken::half_done(&name(transfer.0), one, other)));
         }
     }
-    let banks = bank_states(lesson, world);
     for (id, bank) in &banks {
         if let Some((tx, amount)) = lesson.pending_credits(bank).iter().next() {
             return Err(Unmet::Broken(broken::pending(&name(*tx), *id, *amount)));
@@ -253,15 +250,13 @@ fn never_overdrawn(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Ch
     Ok(())
 }
 
+/// Checks only the voters that have not decided yet. A durable record stays durable, so a violation
+/// always shows at the vote itself.
 fn logged_first(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    for (tx, tx_history) in world.history().transactions() {
-        for (who, _) in tx_history.votes.iter().filter(|(_, vote)| **vote == Vote::Yes) {
-            let mut durable = world.node(*who).wal().durable();
-            let prepared =
-                |record: &Record| matches!(record, Record::Prepared { .. }) && record.tx() == tx;
-            if !durable.any(prepared) {
-                return Err(broken::logged(&tx_name(lesson, world, tx), *who));
-            }
+    for (tx, tx_history) in world.history().unsettled() {
+        let is_logged = |id| world.node(id).bank().is_some_and(|bank| bank.prepared_durably(tx));
+        if let Some(who) = tx_history.undecided_voters().find(|id| !is_logged(*id)) {
+            return Err(broken::logged(&tx_name(lesson, world, tx), who));
         }
     }
     Ok(())

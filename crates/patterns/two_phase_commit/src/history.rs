@@ -95,6 +95,9 @@ pub struct DirtyRead {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     transactions: SortedMap<Tx, TxHistory>,
+    /// An index of the transactions that are not settled. It follows from `transactions`, so it
+    /// adds no states to a model check.
+    unsettled: SortedSet<Tx>,
     reversal: Option<Reversal>,
     unjustified_abort: Option<UnjustifiedAbort>,
     audits: Vec<i64>,
@@ -170,6 +173,11 @@ impl History {
             Note::Audited { sum, .. } => self.audits.push(*sum),
             _ => {}
         }
+        if self.transactions[&tx].is_settled() {
+            self.unsettled.remove(&tx);
+        } else {
+            self.unsettled.insert(tx);
+        }
     }
 
     fn record_decision(&mut self, tx: Tx, who: NodeId, decision: Decision) {
@@ -184,6 +192,12 @@ impl History {
     /// Returns the history of every transaction.
     pub fn transactions(&self) -> impl Iterator<Item = (Tx, &TxHistory)> {
         self.transactions.iter().map(|(tx, tx_history)| (*tx, tx_history))
+    }
+
+    /// Returns the transactions that a check of votes and decisions has to examine. Their number
+    /// does not grow with the length of a healthy run.
+    pub(super) fn unsettled(&self) -> impl Iterator<Item = (Tx, &TxHistory)> {
+        self.unsettled.iter().map(|tx| (*tx, &self.transactions[tx]))
     }
 
     /// Returns the history of `tx`.
@@ -247,6 +261,29 @@ impl TxHistory {
     pub fn is_aborted(&self) -> bool {
         let decided = self.verdict.is_some() || !self.decisions.is_empty();
         decided && !self.is_committed()
+    }
+
+    /// Returns the first node, in order of id, whose first decision was `wanted`.
+    pub(super) fn decided_by(&self, wanted: Decision) -> Option<NodeId> {
+        self.decisions.iter().find(|(_, decision)| **decision == wanted).map(|(who, _)| *who)
+    }
+
+    /// Returns the first participant that has not voted yes.
+    pub(super) fn missing_yes(&self) -> Option<NodeId> {
+        self.changes.keys().copied().find(|id| self.votes.get(id) != Some(&Vote::Yes))
+    }
+
+    /// Returns the participants that have voted yes and have not decided.
+    pub(super) fn undecided_voters(&self) -> impl Iterator<Item = NodeId> {
+        let voters = self.votes.iter().filter(|(_, vote)| **vote == Vote::Yes);
+        voters.map(|(who, _)| *who).filter(|who| !self.decisions.contains_key(who))
+    }
+
+    /// Whether every yes voter has decided, and any commit is both unanimous and uncontested.
+    fn is_settled(&self) -> bool {
+        let may_commit = self.missing_yes().is_none() && self.decided_by(Decision::Abort).is_none();
+        (may_commit || self.decided_by(Decision::Commit).is_none())
+            && self.undecided_voters().next().is_none()
     }
 
     /// Records that `who` has restarted, which ends its wait for a lock. A coordinator that had

@@ -113,6 +113,7 @@ mod verdicts;
 pub use compat::*;
 
 use crate::draw::{Item, Room, Scene};
+use crate::lesson::narration::Narration;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -225,6 +226,14 @@ impl Lesson for TwoPhaseCommit {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         story::parts(self)
+    }
+
+    fn narration(&self) -> Narration<Self> {
+        story::narration(self)
+    }
+
+    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
+        story::changed_chapters::script(chapter, &TwoPhaseCommit::set(values)).map(String::from)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

@@ -15,6 +15,7 @@ use super::nodes::COORDINATOR;
 use super::participant::Bank;
 use super::record::{Decision, Record, Task, Tx};
 use super::{TwoPhaseCommit, Variant};
+use crate::lesson::algorithm::SECOND_OCCURRENCE;
 use crate::sim::sorted::SortedSet;
 use crate::sim::{Context, NodeId};
 
@@ -38,6 +39,9 @@ impl TwoPhaseCommit {
             Variant::Saga => Line::SendStep,
             _ => Line::SendDebit,
         });
+        if transaction.task == Task::Audit {
+            io.line(SECOND_OCCURRENCE);
+        }
         transaction.phase = Phase::Debiting;
         self.send_moves(coordinator, tx, io);
     }
@@ -118,9 +122,8 @@ impl TwoPhaseCommit {
         io: &mut Context<'_, Self>,
     ) {
         let [reject, change_once, _] = self.move_lines();
-        let durable = bank.log.durable().any(|record| record.tx() == tx);
         if let Some(outcome) = bank.done.get(&tx) {
-            if durable {
+            if bank.log.newest_durable().any(|record| record.tx() == tx) {
                 self.reply_to_move(bank, tx, *outcome, io);
             }
         } else if change < 0 && self.spendable_balance(bank) + change < 0 {
@@ -129,6 +132,9 @@ impl TwoPhaseCommit {
             bank.done.insert(tx, Decision::Abort);
         } else {
             io.line(change_once);
+            if change == 0 {
+                io.line(SECOND_OCCURRENCE);
+            }
             bank.log.force(Record::Moved { tx, change }, io);
             bank.balance += change;
             bank.done.insert(tx, Decision::Commit);
@@ -149,28 +155,31 @@ impl TwoPhaseCommit {
         let [reject, _, done_line] = self.move_lines();
         let (line, answer) = match outcome {
             Decision::Commit => {
-                let balance = self.balance_read(bank, tx).unwrap_or(bank.balance);
-                (done_line, Message::Moved { tx, balance })
+                let read = balance_read(bank, tx);
+                if read.is_some() {
+                    io.line(SECOND_OCCURRENCE);
+                }
+                (done_line, Message::Moved { tx, balance: read.unwrap_or(bank.balance) })
             }
             Decision::Abort => (reject, Message::Refused { tx }),
         };
         io.line(line);
         io.send(COORDINATOR, answer);
     }
+}
 
-    /// Returns the balance that the audit `tx` read, or `None` if `tx` is not an audit. Replays the
-    /// log, because the balance may have changed since.
-    fn balance_read(&self, bank: &Bank, tx: Tx) -> Option<i64> {
-        let mut balance = self.balance;
-        for record in bank.log.records() {
-            match record {
-                Record::Moved { tx: reader, change: 0 } if *reader == tx => return Some(balance),
-                Record::Moved { change, .. } | Record::Compensated { change, .. } => {
-                    balance += change;
-                }
-                _ => {}
+/// Returns the balance that the audit `tx` read, or `None` if `tx` is not an audit. Takes back the
+/// changes that the log records after that read.
+fn balance_read(bank: &Bank, tx: Tx) -> Option<i64> {
+    let mut balance = bank.balance;
+    for (_, line, _) in bank.log.lines().rev() {
+        match line.record {
+            Record::Moved { tx: own, change } if own == tx => {
+                return (change == 0).then_some(balance);
             }
+            Record::Moved { change, .. } | Record::Compensated { change, .. } => balance -= change,
+            _ => {}
         }
-        None
     }
+    None
 }

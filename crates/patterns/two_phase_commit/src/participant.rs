@@ -102,30 +102,18 @@ pub struct PrepareRequest {
 impl Bank {
     /// Returns the transactions that are prepared and undecided according to the log, in order.
     pub fn undecided(&self) -> SortedSet<Tx> {
-        let mut open = SortedSet::new();
-        for record in self.log.records() {
-            match record {
-                Record::Prepared { tx, .. } => {
-                    open.insert(*tx);
-                }
-                _ if record.decision().is_some() => {
-                    open.remove(&record.tx());
-                }
-                _ => {}
-            }
-        }
-        open
+        self.log.undecided.clone()
     }
 
     /// Whether the log has a durable record of `decision` for `tx`.
     pub fn decided_durably(&self, tx: Tx, decision: Decision) -> bool {
-        let mut own_records = self.log.durable().filter(|record| record.tx() == tx);
+        let mut own_records = self.log.newest_durable().filter(|record| record.tx() == tx);
         own_records.any(|record| record.decision() == Some(decision))
     }
 
     /// Whether the log has a durable PREPARED record for `tx`.
     pub fn prepared_durably(&self, tx: Tx) -> bool {
-        let mut own_records = self.log.durable().filter(|record| record.tx() == tx);
+        let mut own_records = self.log.newest_durable().filter(|record| record.tx() == tx);
         own_records.any(|record| matches!(record, Record::Prepared { .. }))
     }
 

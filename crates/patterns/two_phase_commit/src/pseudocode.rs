@@ -81,7 +81,7 @@ state:
   votes  // nodes that voted yes
   acks   // nodes that acknowledged
 
-on Transfer(src, dst, amount):              # on-transfer
+on Transfer(src, dst, amount) or Audit:     # on-transfer
   log.append(BEGIN)                         # +send-prepare
   send Prepare(change) to all nodes         # send-prepare
   start the {vote_timeout} vote timer       # +send-prepare
@@ -297,6 +297,9 @@ on Done for the debit:
 every {retry} without a reply:              # repeat-move
   resend the last message                   # +repeat-move
 
+on Audit:
+  send Read to all nodes                    # ^send-debit
+
 ## Node: each node with an account
 on Debit or Credit:
   if it was handled before:
@@ -306,7 +309,11 @@ on Debit or Credit:
     send Refused and return                 # +reject-debit
   balance += change                         # change-once
   log.append(change); log.fsync()           # +change-once
-  send Done                                 # send-done";
+  send Done                                 # send-done
+
+on Read:
+  log.append(READ); log.fsync()             # ^change-once
+  send the balance that it read             # ^send-done";
 
 const SAGA: &str = "
 ## Coordinator: does one step after the other
@@ -339,6 +346,9 @@ on restart:                                 # go-on
     else if it has ABORT: undo all steps
     else: repeat the steps
 
+on Audit:
+  send Read to all nodes                    # ^send-step
+
 ## Participant: each node with an account
 on Debit or Credit:
   if it was handled before:
@@ -363,7 +373,11 @@ on Undo(change):                            # on-compensate
 on Release:                                 # on-release
   clear pending  // it can be spent         # +on-release
   log.append(RELEASED); log.fsync()         # +on-release
-  send Done";
+  send Done
+
+on Read:
+  log.append(READ); log.fsync()             # ^do-step
+  send the balance that it read             # ^step-done";
 
 /// The line that each story part is about, by part id. `""` means that the part is about no code.
 pub(super) const PART_LINES: &[(&str, &str)] = &[

@@ -18,7 +18,7 @@
 //! ABORT record, under presumed abort). A coordinator with backups removes nothing. A participant
 //! keeps all its records, because it derives its balance from them.
 
-use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
+use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, NodeId, Protocol};
 use std::fmt;
 
@@ -195,14 +195,30 @@ pub struct Log {
     /// Records that `forget` has just removed. They are no longer part of the log. They stay here
     /// until `drop_removed` is called, because `made_durable_by` needs them.
     pub(super) removed: Vec<(u32, Line)>,
+    /// An index of the transactions that have a PREPARED record in `lines` and no later decision.
+    pub(super) undecided: SortedSet<Tx>,
 }
 
 impl Log {
     fn append(&mut self, record: Record, mode: WriteMode) -> u32 {
         let last = self.lines.last().map_or(0, |(number, _)| *number);
         let number = last.max(self.durable) + 1;
-        self.lines.push((number, Line { record, writing: mode }));
+        self.push(number, Line { record, writing: mode });
         number
+    }
+
+    fn push(&mut self, number: u32, line: Line) {
+        if let Record::Prepared { tx, .. } = line.record {
+            self.undecided.insert(tx);
+        } else if line.record.decision().is_some() {
+            self.undecided.remove(&line.record.tx());
+        }
+        self.lines.push((number, line));
+    }
+
+    /// Returns the lines whose number is at most `last`.
+    fn up_to(&self, last: u32) -> &[(u32, Line)] {
+        &self.lines[..self.lines.partition_point(|(number, _)| *number <= last)]
     }
 
     /// Appends `record`; a crash may lose it until a later forced write.
@@ -223,7 +239,7 @@ impl Log {
         let upto = u32::try_from(token).expect("a log of fewer than 2^32 records");
         let before = self.durable;
         self.durable = before.max(upto);
-        let fresh = self.lines.iter().filter(|(number, _)| (before + 1..=upto).contains(number));
+        let fresh = self.up_to(upto).iter().skip(self.up_to(before).len());
         let waited = fresh.filter(|(_, line)| line.writing == WriteMode::Forced);
         waited.map(|(_, line)| line.record.clone()).collect()
     }
@@ -237,6 +253,7 @@ impl Log {
             .into_iter()
             .partition(|(_, line)| finished.contains(&line.record.tx()));
         self.lines = kept;
+        self.undecided.retain(|tx| !finished.contains(tx));
         self.removed.extend::<Vec<(u32, Line)>>(removed);
     }
 
@@ -249,21 +266,17 @@ impl Log {
     /// not completed. The result is the forced record and the lazily written records directly
     /// before it. It includes any that `forget` has just removed.
     pub fn made_durable_by(&self, token: u64) -> Option<Vec<Record>> {
-        let mut all: Vec<&(u32, Line)> = self.lines.iter().chain(&self.removed).collect();
-        sort_by_key(&mut all, |(number, _)| *number);
-        all.retain(|(number, _)| u64::from(*number) <= token && *number <= self.durable);
-        let (number, last) = all.pop().filter(|(number, _)| u64::from(*number) == token)?;
-        let mut first = *number;
-        let mut written = vec![last.record.clone()];
-        while let Some((number, line)) = all.pop() {
-            // Stop at the previous forced record, or at a gap in the numbers. A gap is a record
-            // that was removed earlier, so it was already durable before this write.
-            if line.writing == WriteMode::Forced || number + 1 != first {
-                break;
-            }
-            written.push(line.record.clone());
-            first = *number;
-        }
+        let last = u32::try_from(token).ok().filter(|last| *last <= self.durable)?;
+        let line = |wanted: u32| {
+            let mut candidates = self.up_to(wanted).last().into_iter().chain(&self.removed);
+            candidates.find(|(number, _)| *number == wanted).map(|(_, line)| line)
+        };
+        let mut written = vec![line(last)?.record.clone()];
+        // Stop at the previous forced record, or at a gap in the numbers. A gap is a record that
+        // was removed earlier, so it was already durable before this write.
+        let earlier = (1..last).rev().map_while(line);
+        let lazy = earlier.take_while(|line| line.writing == WriteMode::Lazy);
+        written.extend(lazy.map(|line| line.record.clone()));
         written.reverse();
         Some(written)
     }
@@ -278,8 +291,11 @@ impl Log {
 
     /// Returns the part of the log that survives a crash.
     pub fn after_crash(&self) -> Log {
-        let durable = self.lines.iter().filter(|(number, _)| *number <= self.durable);
-        Log { lines: durable.cloned().collect(), durable: self.durable, removed: Vec::new() }
+        let mut log = Log { durable: self.durable, ..Log::default() };
+        for (number, line) in self.up_to(self.durable) {
+            log.push(*number, line.clone());
+        }
+        log
     }
 
     /// Every record with its number, and whether it is durable.
@@ -294,6 +310,11 @@ impl Log {
 
     /// The durable records.
     pub fn durable(&self) -> impl Iterator<Item = &Record> {
-        self.lines().filter(|(.., durable)| *durable).map(|(_, line, _)| &line.record)
+        self.up_to(self.durable).iter().map(|(_, line)| &line.record)
+    }
+
+    /// The durable records, newest first. A search for an open transaction ends early that way.
+    pub(super) fn newest_durable(&self) -> impl Iterator<Item = &Record> {
+        self.up_to(self.durable).iter().rev().map(|(_, line)| &line.record)
     }
 }

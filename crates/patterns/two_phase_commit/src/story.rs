@@ -4,33 +4,39 @@
 //!
 //! Each part is a function that examines the current step, and returns its narration if it applies.
 //! Parts depend only on the run's events, so they can narrate any run. Most of them are in the
-//! submodules, along with the answers to the questions that they ask.
+//! submodules, as are the questions, the ending and what carries over from the chapters.
 
+pub(super) mod changed_chapters;
+mod ending;
 mod failures;
 pub(super) mod no_vote;
+mod questions;
 mod transfer;
+mod variants;
 
 use super::algorithm::{Line, switched_off};
 use super::balances::bank_state;
 use super::history::TxHistory;
 use super::message::{Message, Note};
+use super::nodes::Node;
 use super::participant::PreparedTx;
 use super::record::{Record, Tx};
 use super::replicas::story as replicas;
 use super::saga::story as saga;
 use super::{TwoPhaseCommit, Variant, text};
+use crate::kit::faults::{crashed, restarted};
 use crate::kit::story::part;
 use crate::kit::tables::when;
+use crate::lesson::narration::Narration;
 use crate::lesson::{AlternateAnswer, Beat, Moment};
 use crate::sim::{Event, NodeId, Outcome};
 use failures::{
-    all_in_doubt, back_in_doubt, broken_rule, can_be_answered, crash, doubt, in_doubt_answer,
-    leaves_doubt, lock_free, peer_knows, responder_answer, restart, takes_over, waits,
+    all_in_doubt, back_in_doubt, broken_rule, crash, doubt, lock_free, peer_knows, restart,
+    takes_over, waits,
 };
 use transfer::{
-    abort, accounts, audit, commit_moment_answer, commit_point, debit, decision_applied, end,
-    first_record_answer, no, order, prepare, some_are_up, vote_is_open, vote_outcome_answer,
-    votes_are_in, waits_for_disk, yes,
+    abort, accounts, audit, commit_point, debit, decision_applied, end, no, order, prepare,
+    votes_are_in, yes,
 };
 
 pub(super) use transfer::committed_at;
@@ -49,48 +55,24 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
     let is_three_phase = lesson.variant == Variant::ThreePhase;
     let all = [
         (true, part("accounts", accounts)),
-        (
-            true,
-            part("order", order).asking(
-                text::FIRST_RECORD_QUESTION,
-                some_are_up,
-                first_record_answer,
-            ),
-        ),
+        (true, part("order", order)),
         (lesson.variant == Variant::None, part("debit", debit)),
         (is_saga, part("step", saga::step)),
         (is_saga && lesson.is_enabled(Line::Pending), part("pending", saga::pending)),
         (is_saga, part("complete", saga::complete)),
         (votes, part("prepare", prepare)),
-        (
-            votes,
-            part("yes", yes).asking(text::VOTE_OUTCOME_QUESTION, vote_is_open, vote_outcome_answer),
-        ),
+        (votes, part("yes", yes)),
         (true, part("no", no)),
         (is_saga && lesson.is_enabled(Line::TurnBack), part("turn-back", saga::rollback)),
         (is_saga && undoes, part("undone", saga::undone)),
-        (
-            votes,
-            part("votes", votes_are_in).asking(
-                text::COMMIT_MOMENT_QUESTION,
-                waits_for_disk,
-                commit_moment_answer,
-            ),
-        ),
+        (votes, part("votes", votes_are_in)),
         (lesson.is_replicated(), part("proposal", replicas::proposal)),
         (lesson.is_replicated(), part("commit-point", replicas::commit_point)),
         (votes && !lesson.is_replicated(), part("commit-point", commit_point)),
         (votes, part("abort", abort)),
         (has_rules && !switched_off(lesson).is_empty(), part("broken-rule", broken_rule)),
-        (true, part("crash", crash).asking(text::IN_DOUBT_QUESTION, leaves_doubt, in_doubt_answer)),
-        (
-            votes,
-            part("doubt", doubt).asking(
-                text::RESPONDER_QUESTION,
-                can_be_answered,
-                responder_answer,
-            ),
-        ),
+        (true, part("crash", crash)),
+        (votes, part("doubt", doubt)),
         (asks_majority, part("new-coordinator", replicas::takes_over)),
         (asks_majority, part("found-out", replicas::backup_decides)),
         (lesson.variant == Variant::Cooperative, part("all-in-doubt", all_in_doubt)),
@@ -105,6 +87,32 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
         (true, part("audit", audit)),
     ];
     all.into_iter().filter_map(|(can_occur, part)| can_occur.then_some(part)).collect()
+}
+
+/// Returns the story's questions, its ending, and the parts that depend on the protocol.
+pub(super) fn narration(lesson: &TwoPhaseCommit) -> Narration<TwoPhaseCommit> {
+    let narration = Narration::ending_with(ending::epilogue)
+        .part(part("audit-lost", transfer::audit_lost))
+        .question("order", questions::first_record)
+        .question("yes", questions::vote_outcome)
+        .question("votes", questions::commit_moment)
+        .question("crash", questions::while_in_doubt)
+        .question("doubt", questions::responder)
+        .retold("order", transfer::order_outcome)
+        .retold("abort", transfer::abort_outcome)
+        .retold("carried-out", transfer::applied_outcome)
+        .retold("audit", transfer::audit_outcome)
+        .retold("crash", |now| Some(role(now, crashed(now)?)))
+        .retold("restart", |now| Some(role(now, restarted(now)?)));
+    changed_chapters::keep_true_texts(variants::parts(lesson).fold(narration, Narration::part))
+}
+
+fn role(now: &Now, who: NodeId) -> &'static str {
+    match now.world.node(who) {
+        Node::Desk(_) => "coordinator",
+        Node::Bank(_) => "participant",
+        Node::Backup(_) => "backup",
+    }
 }
 
 /// The parts whose text says that their step sends a message.

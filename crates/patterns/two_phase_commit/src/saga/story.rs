@@ -25,14 +25,11 @@ pub(crate) fn step(now: &Now) -> Option<String> {
     })
 }
 
-/// Describes the money that is debited but not yet credited when the coordinator crashes. Returns
-/// an empty string if there is none.
-pub(crate) fn left_by_crash(now: &Now) -> String {
+/// Narrates a crash of the coordinator that leaves money debited but not yet credited.
+pub(crate) fn left_by_crash(now: &Now) -> Option<String> {
     let all = money_in_transit(now.protocol, now.world);
     let left = all.iter().find(|(_, amount)| *amount > 0);
-    left.map_or(String::new(), |(tx, amount)| {
-        text::in_transit(&name(now, *tx), *amount, credits_in_flight(now, *tx))
-    })
+    left.map(|(tx, amount)| text::in_transit(&name(now, *tx), *amount, credits_in_flight(now, *tx)))
 }
 
 /// Returns the total that in-flight messages of `tx` will credit to accounts.

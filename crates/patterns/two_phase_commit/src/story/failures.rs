@@ -1,17 +1,15 @@
 //! Detects the failures that the story narrates: a crash, a restart, a node in doubt, a wait for a
-//! lock, or a skipped rule. Also decides when to ask the learner about them, and which answer is
-//! right. The wording is in `text/story/`.
+//! lock, or a skipped rule. The wording is in `text/story/`.
 //!
 //! A participant is *in doubt* if it has prepared a transaction and has not learned the decision.
 
 use super::{Now, find_note, has_sent_yes, in_doubt, name, tx_history};
 use crate::algorithm::first_skipped_line;
 use crate::kit::faults::crashed;
-use crate::message::{Message, Note, Why};
+use crate::message::{Note, Why};
 use crate::nodes::COORDINATOR;
-use crate::record::{Decision, Tx};
 use crate::saga::story as saga;
-use crate::sim::{Event, Fault, NodeId};
+use crate::sim::{Event, Fault};
 use crate::{Variant, text};
 
 /// Narrates a step in which a node skips a line of the algorithm because that line is disabled.
@@ -29,36 +27,8 @@ pub(super) fn broken_rule(now: &Now) -> Option<String> {
 pub(super) fn crash(now: &Now) -> Option<String> {
     let who = crashed(now)?;
     let doubt = if who == COORDINATOR { in_doubt(now) } else { Vec::new() };
-    let left = if who == COORDINATOR { saga::left_by_crash(now) } else { String::new() };
-    Some(text::crash(who, &doubt) + &left)
-}
-
-/// Whether the coordinator has just crashed and left nodes in doubt, with no decision in flight to
-/// any node.
-pub(super) fn leaves_doubt(now: &Now) -> bool {
-    let decision_in_flight = now.flights.iter().any(|envelope| {
-        envelope.journey.is_in_flight()
-            && matches!(envelope.message, Message::Commit { .. } | Message::Abort { .. })
-    });
-    crashed(now) == Some(COORDINATOR) && !decision_in_flight && !in_doubt(now).is_empty()
-}
-
-/// Returns the index of the right option for the question of what nodes in doubt do while the
-/// coordinator is down.
-pub(super) fn in_doubt_answer(now: &Now) -> Option<usize> {
-    const ASK: usize = 0;
-    const ABORT: usize = 1;
-    const COMMIT: usize = 2;
-    if now.world.is_up(COORDINATOR) {
-        return None;
-    }
-    find_note(now, |_, note| match note {
-        Note::InDoubt { .. } => Some(ASK),
-        Note::Applied { why: Why::OwnWill, .. } => None,
-        Note::Applied { decision: Decision::Abort, .. } => Some(ABORT),
-        Note::Applied { decision: Decision::Commit, .. } => Some(COMMIT),
-        _ => None,
-    })
+    let left = (who == COORDINATOR).then(|| saga::left_by_crash(now)).flatten();
+    Some(left.unwrap_or_else(|| text::crash(who, &doubt)))
 }
 
 pub(super) fn doubt(now: &Now) -> Option<String> {
@@ -68,41 +38,10 @@ pub(super) fn doubt(now: &Now) -> Option<String> {
             // reached the disk but before it sent its vote.
             let has_voted = has_sent_yes(now, who, *tx);
             let is_locked = now.world.node(who).bank()?.lock.is_some();
-            Some(text::doubt(who, &name(now, *tx), has_voted, *peers, is_locked))
+            let doubt = text::doubt(who, &name(now, *tx), has_voted, *peers, is_locked);
+            let asks_peers_later = now.protocol.variant == Variant::Cooperative && !peers;
+            Some(doubt + if asks_peers_later { text::ASKS_PEERS_LATER } else { "" })
         }
-        _ => None,
-    })
-}
-
-/// Returns the first node that asked for a decision, and the transaction.
-fn first_ask(now: &Now) -> Option<(NodeId, Tx)> {
-    now.flights.iter().find_map(|envelope| match envelope.message {
-        Message::Ask { tx } => Some((envelope.name.from, tx)),
-        _ => None,
-    })
-}
-
-/// Returns whether a participant has requested the decision and can get a reply: the coordinator is
-/// up, or the protocol lets it ask peers or backups.
-pub(super) fn can_be_answered(now: &Now) -> bool {
-    let asks_others = now.protocol.is_replicated()
-        || matches!(now.protocol.variant, Variant::Cooperative | Variant::ThreePhase);
-    first_ask(now).is_some() && (asks_others || now.world.is_up(COORDINATOR))
-}
-
-/// Answers "A node in doubt has asked for the decision. What will happen next?"
-pub(super) fn responder_answer(now: &Now) -> Option<usize> {
-    const THE_COORDINATOR: usize = 0;
-    const ANOTHER_NODE: usize = 1;
-    const TAKES_OVER: usize = 2;
-    const ALL_IN_DOUBT: usize = 3;
-    let asked = first_ask(now)?;
-    find_note(now, |who, note| match note {
-        Note::Applied { tx, why: Why::Told(by), .. } if (who, *tx) == asked => {
-            Some(if *by == COORDINATOR { THE_COORDINATOR } else { ANOTHER_NODE })
-        }
-        Note::TakesOver { tx } if *tx == asked.1 => Some(TAKES_OVER),
-        Note::Blocked { tx } if *tx == asked.1 => Some(ALL_IN_DOUBT),
         _ => None,
     })
 }
@@ -126,7 +65,9 @@ pub(super) fn back_in_doubt(now: &Now) -> Option<String> {
 pub(super) fn peer_knows(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
         Note::Applied { tx, decision, why: Why::Told(peer), .. } if *peer != COORDINATOR => {
-            Some(text::peer_knows(*peer, who, &name(now, *tx), *decision))
+            let doubt = tx_history(now, *tx)?.doubt.get(&who).map(|it| it.until(now.step.time));
+            let status = now.world.slot(COORDINATOR).status;
+            Some(text::peer_knows(*peer, who, &name(now, *tx), *decision, doubt, status))
         }
         _ => None,
     })
@@ -134,7 +75,9 @@ pub(super) fn peer_knows(now: &Now) -> Option<String> {
 
 pub(super) fn takes_over(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
-        Note::TakesOver { tx } => Some(text::takes_over(who, &name(now, *tx))),
+        Note::TakesOver { tx } => {
+            Some(text::takes_over(who, &name(now, *tx), now.world.slot(COORDINATOR).status))
+        }
         _ => None,
     })
 }
@@ -158,6 +101,9 @@ pub(super) fn lock_free(now: &Now) -> Option<String> {
 
 pub(super) fn restart(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
+        Note::Recovered { .. } if who == COORDINATOR && now.protocol.variant == Variant::None => {
+            Some(text::RESTARTS_WITHOUT_LOG.to_string())
+        }
         Note::Recovered { .. } if who == COORDINATOR && !now.protocol.reads_log() => {
             Some(text::RESTARTS_UNREAD.to_string())
         }

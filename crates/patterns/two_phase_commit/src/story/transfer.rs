@@ -1,24 +1,23 @@
 //! Detects the moments that the story narrates: a transfer's request, its votes, its commit or
-//! abort, and the result of an audit. Also decides when to ask the learner about them, and which
-//! answer is right. The wording is in `text/story/transfer.rs`.
+//! abort, and the result of an audit. The wording is in `text/story/transfer.rs`.
 //!
 //! Most functions return the text of one story part, or `None` if the current step does not trigger
-//! it. Those named `…_answer` return the index of the right option, once a step reveals it.
+//! it. Those named `…_outcome` tell apart the occurrences of a part that are each worth telling.
 
 use super::{
-    Now, find_note, forced, has_sent_yes, is_decision_final, name, name_form, no_vote, tx_history,
+    Now, find_note, has_sent_yes, is_decision_final, name, name_form, no_vote, tx_history,
 };
 use crate::algorithm::Line;
 use crate::balances::{bank_state, initial_total};
 use crate::guarantees::is_committed;
 use crate::history::TxHistory;
 use crate::kit::faults::crashed;
-use crate::message::{Message, Note, Vote, Why};
+use crate::message::{Command, Message, Note, Vote, Why};
 use crate::nodes::COORDINATOR;
 use crate::record::{Decision, Task, Tx};
 use crate::replicas::is_chosen;
 use crate::saga::story as saga;
-use crate::sim::{NodeId, Status, Time};
+use crate::sim::{NodeId, Outcome, Status, Time};
 use crate::text::{AccountRole, AfterVote, CommittedAt, Ending, Finality, FirstAction};
 use crate::{Variant, text, transit};
 
@@ -28,16 +27,16 @@ pub(super) fn accounts(now: &Now) -> Option<String> {
 }
 
 pub(super) fn order(now: &Now) -> Option<String> {
-    let (_, command) = now.command()?;
+    let (_, command) = now.command().filter(|(_, command)| **command != Command::Audit)?;
+    if is_order_lost(now) {
+        return Some(text::order_lost(command));
+    }
     let participants = find_note(now, |_, note| match note {
         Note::Begun { task: Task::Transfer, changes, .. } => Some(changes.len()),
         _ => None,
     })?;
-    let sent = now.step.sent.iter().filter(|id| now.flights[**id as usize].copy_of.is_none());
     let first_action = match now.protocol.variant {
-        _ if now.step.applied.crashed.is_some() && sent.count() < participants => {
-            FirstAction::Crashes
-        }
+        _ if now.is_interrupted() && now.sent().count() < participants => FirstAction::Crashes,
         Variant::None => FirstAction::Debits,
         Variant::Saga if now.protocol.is_enabled(Line::LogThenStep) => FirstAction::Plans,
         Variant::Saga => FirstAction::SkipsFsync,
@@ -46,22 +45,17 @@ pub(super) fn order(now: &Now) -> Option<String> {
     Some(text::order(command, first_action))
 }
 
-pub(super) fn some_are_up(now: &Now) -> bool {
-    now.protocol.banks().any(|id| now.world.is_up(id))
+fn is_order_lost(now: &Now) -> bool {
+    matches!(now.step.applied.outcome, Outcome::Lost(_))
 }
 
-pub(super) fn first_record_answer(now: &Now) -> Option<usize> {
-    const PROMISES: usize = 0;
-    const CHANGES: usize = 1;
-    const REFUSES: usize = 2;
-    find_note(now, |_, note| match note {
-        Note::Preparing { .. } => Some(PROMISES),
-        Note::Moved { .. } => Some(CHANGES),
-        Note::Voted { vote: Vote::No, .. }
-        | Note::Denied { .. }
-        | Note::Verdict { why: Why::Rejected(_), .. } => Some(REFUSES),
-        _ => None,
-    })
+pub(super) fn order_outcome(now: &Now) -> Option<&'static str> {
+    now.command().map(|_| if is_order_lost(now) { "lost" } else { "begun" })
+}
+
+pub(super) fn audit_lost(now: &Now) -> Option<String> {
+    let (_, command) = now.command()?;
+    (*command == Command::Audit && is_order_lost(now)).then(|| text::order_lost(command))
 }
 
 pub(super) fn debit(now: &Now) -> Option<String> {
@@ -81,7 +75,8 @@ pub(super) fn prepare(now: &Now) -> Option<String> {
         let Note::Preparing { tx, locks } = note else { return None };
         let bank = now.world.node(who).bank()?;
         let role = match bank.held.get(tx)?.change {
-            0 => AccountRole::Read,
+            0 if tx_history(now, *tx)?.task == Task::Audit => AccountRole::Read,
+            0 => AccountRole::Unchanged,
             1.. => AccountRole::Receive,
             change if bank.balance + change < 0 => AccountRole::Overdraw,
             _ => AccountRole::Pay,
@@ -97,11 +92,6 @@ pub(super) fn prepare(now: &Now) -> Option<String> {
 }
 
 pub(super) fn yes(now: &Now) -> Option<String> {
-    // After a no, the story is about the abort, which no yes can prevent.
-    let is_no = |message: &Message| matches!(message, Message::No { .. });
-    if now.flights.iter().any(|envelope| is_no(&envelope.message)) {
-        return None;
-    }
     let behavior = match now.protocol.variant {
         Variant::ThreePhase if now.protocol.is_enabled(Line::NonePrecommitted) => {
             AfterVote::DecidesWithPeers
@@ -110,43 +100,16 @@ pub(super) fn yes(now: &Now) -> Option<String> {
         _ if !now.protocol.is_enabled(Line::NeverGuess) => AfterVote::GivesUp,
         _ => AfterVote::WaitsForDecision,
     };
-    find_note(now, |who, note| match note {
-        Note::Voted { tx, vote: Vote::Yes } => Some(text::yes(who, &name(now, *tx), behavior)),
-        _ => None,
-    })
-}
-
-/// Returns the sender and transaction of the first yes vote.
-fn first_yes(now: &Now) -> Option<(NodeId, Tx)> {
-    now.flights.iter().find_map(|envelope| match envelope.message {
-        Message::Yes { tx, .. } => Some((envelope.name.from, tx)),
-        _ => None,
-    })
-}
-
-pub(super) fn vote_is_open(now: &Now) -> bool {
-    first_yes(now).and_then(|(_, tx)| tx_history(now, tx)).is_some_and(|tx_history| {
-        tx_history.verdict.is_none() && tx_history.votes.values().all(|vote| *vote == Vote::Yes)
-    })
-}
-
-pub(super) fn vote_outcome_answer(now: &Now) -> Option<usize> {
-    const ALL_YES: usize = 0;
-    const A_NO: usize = 1;
-    const TIMED_OUT: usize = 2;
-    let (_, voted_tx) = first_yes(now)?;
-    if last_yes(now) == Some(voted_tx) {
-        return Some(ALL_YES);
-    }
-    find_note(now, |_, note| match note {
-        Note::Voted { tx, vote: Vote::No } if *tx == voted_tx => Some(A_NO),
-        Note::Verdict { tx, why: Why::TimedOut { .. }, .. } if *tx == voted_tx => Some(TIMED_OUT),
-        _ => None,
+    find_note(now, |who, note| {
+        let Note::Voted { tx, vote: Vote::Yes } = note else { return None };
+        let no = tx_history(now, *tx)?.votes.iter().find(|(_, vote)| **vote == Vote::No);
+        let behavior = no.map_or(behavior, |(voter, _)| AfterVote::UnawareOfNo(*voter));
+        Some(text::yes(who, &name(now, *tx), behavior))
     })
 }
 
 /// Returns the transaction whose last yes vote has just reached the coordinator.
-fn last_yes(now: &Now) -> Option<Tx> {
+pub(super) fn last_yes(now: &Now) -> Option<Tx> {
     let (_, to, message) = now.arrived()?;
     let Message::Yes { tx, .. } = message else { return None };
     now.world.node(to).coordinator()?.deals.get(tx)?.all_yes().then_some(*tx)
@@ -154,26 +117,6 @@ fn last_yes(now: &Now) -> Option<Tx> {
 
 pub(super) fn votes_are_in(now: &Now) -> Option<String> {
     last_yes(now).map(|tx| text::votes(&name(now, tx)))
-}
-
-pub(super) fn waits_for_disk(now: &Now) -> bool {
-    now.protocol.is_enabled(Line::CommitPoint) && !now.protocol.is_replicated()
-}
-
-pub(super) fn commit_moment_answer(now: &Now) -> Option<usize> {
-    const ON_DISK: usize = 0;
-    let answer_if_disk_first = |tx: Tx| {
-        let mut others =
-            tx_history(now, tx)?.decisions.iter().filter(|(who, _)| **who != COORDINATOR);
-        others.all(|(_, decision)| *decision != Decision::Commit).then_some(ON_DISK)
-    };
-    let narrated = find_note(now, |_, note| match note {
-        Note::Verdict { tx, decision: Decision::Commit, .. } => {
-            forced(now).and(answer_if_disk_first(*tx))
-        }
-        _ => None,
-    });
-    narrated.or_else(|| answer_if_disk_first(committed_during_crash(now)?))
 }
 
 pub(super) fn commit_point(now: &Now) -> Option<String> {
@@ -198,8 +141,7 @@ pub(super) fn commit_point(now: &Now) -> Option<String> {
             };
             let tx_history =
                 tx_history(now, *tx).filter(|tx_history| is_uncommitted(tx_history.verdict))?;
-            let votes = |id| tx_history.votes.get(id) == Some(&Vote::Yes);
-            Some(text::commits_alone(who, &name(now, *tx), tx_history.changes.keys().all(votes)))
+            Some(text::commits_alone(who, &name(now, *tx), tx_history.missing_yes().is_none()))
         }
         _ => None,
     });
@@ -238,6 +180,11 @@ pub(super) fn abort(now: &Now) -> Option<String> {
         Note::Verdict { tx, decision: Decision::Abort, why } => {
             Some(text::aborted(name_form(now, *tx), *why, committed_at(now, *tx)))
         }
+        Note::Applied { tx, decision: Decision::Abort, why: Why::Terminated, .. }
+            if now.protocol.is_enabled(Line::OnePrecommitted) =>
+        {
+            Some(text::aborts_after_takeover(who, name_form(now, *tx), committed_at(now, *tx)))
+        }
         // A restarted coordinator emits no `Verdict` note for a presumed abort, so narrate the
         // abort when a participant applies it.
         Note::Applied { tx, decision: Decision::Abort, why, .. } if *why != Why::OwnWill => {
@@ -245,6 +192,26 @@ pub(super) fn abort(now: &Now) -> Option<String> {
                 now.world.node(COORDINATOR).coordinator()?.decision(*tx).is_none();
             let presumed = *why == Why::Told(COORDINATOR) && has_no_decision;
             Some(text::aborts(who, name_form(now, *tx), *why, presumed, committed_at(now, *tx)))
+        }
+        _ => None,
+    })
+}
+
+pub(super) fn abort_outcome(now: &Now) -> Option<&'static str> {
+    find_note(now, |_, note| match note {
+        Note::Verdict { tx, decision: Decision::Abort, .. }
+        | Note::Applied { tx, decision: Decision::Abort, .. } => {
+            let tx_history = tx_history(now, *tx).filter(|it| it.task == Task::Transfer)?;
+            Some(if tx_history.is_committed() { "contested" } else { "uncontested" })
+        }
+        _ => None,
+    })
+}
+
+pub(super) fn applied_outcome(now: &Now) -> Option<&'static str> {
+    find_note(now, |_, note| match note {
+        Note::Applied { tx, decision, .. } if tx_history(now, *tx)?.task == Task::Transfer => {
+            Some(if *decision == Decision::Commit { "commit" } else { "abort" })
         }
         _ => None,
     })
@@ -329,6 +296,14 @@ pub(super) fn end(now: &Now) -> Option<String> {
 pub(super) fn audit(now: &Now) -> Option<String> {
     find_note(now, |_, note| match note {
         Note::Audited { sum, .. } => Some(text::audit(*sum, initial_total(now.protocol))),
+        _ => None,
+    })
+}
+
+pub(super) fn audit_outcome(now: &Now) -> Option<&'static str> {
+    find_note(now, |_, note| match note {
+        Note::Audited { sum, .. } if *sum == initial_total(now.protocol) => Some("right"),
+        Note::Audited { .. } => Some("wrong"),
         _ => None,
     })
 }

@@ -19,11 +19,7 @@ const ORACLES: &[Oracle] = &[
     ("order", |trace| announced(trace, "begins").next()),
     ("debit", |trace| announced(trace, "debits").next()),
     ("prepare", |trace| announced(trace, "prepares").next()),
-    ("yes", |trace| {
-        let no = first_sent(trace, |message| name_of(message) == "NO");
-        first_sent(trace, |message| name_of(message) == "YES")
-            .filter(|yes| no.is_none_or(|no| *yes < no))
-    }),
+    ("yes", |trace| first_sent(trace, |message| name_of(message) == "YES")),
     ("no", |trace| {
         let rejected = announced(trace, "debit-rejected").next();
         rejected.or(first_sent(trace, |message| name_of(message) == "NO"))
@@ -59,11 +55,12 @@ const ORACLES: &[Oracle] = &[
 
 #[test]
 fn the_story_denies_nothing_that_happened() {
-    // A rule that no event reaches, a rejected debit, and a lost order.
+    // A rule that no event reaches, a rejected debit, a lost order, and no order.
     let more = &[
         "mistake=forget-prepared",
         "protocol=none&amount=3000",
         "do=1ms.crash.C",
+        "skip=all",
         "protocol=saga&amount=3000",
     ];
     check_story(&Suite {

@@ -109,16 +109,17 @@ pub mod unless {
     pub const NO_VOTES: &str = "without a protocol, no node votes or decides";
     pub const NOTHING_TIES: &str = "without a protocol, nothing ties the debit to the credit";
     pub const SILENCE_IS_TRUSTED: &str =
-        "three-phase commit takes silence for a crash, so the sides of a split decide apart";
+        "three-phase commit takes silence for a crash, so nodes out of contact can decide apart";
     pub const ALL_IN_DOUBT: &str =
         "when every node that can be asked is in doubt, all of them have to wait";
     pub const COORDINATOR_IS_DOWN: &str =
-        "while the coordinator is down, a node that has voted yes has to wait";
+        "until the coordinator's decision reaches it, a node that has voted yes has to wait";
     pub const MAJORITY_IS_DOWN: &str =
         "while no majority of the coordinators can be reached, a node in doubt has to wait";
     pub const NOTHING_IS_LOCKED: &str =
         "a saga locks no account, so others see each step before the next one is done";
-    pub const STAYS_HALF_DONE: &str = "while a node is down, a transfer can stay half done";
+    pub const STAYS_HALF_DONE: &str =
+        "a saga does one step at a time, so a transfer can stay half done";
 }
 
 /// Reasons why a guarantee is still undetermined at the end of a run.

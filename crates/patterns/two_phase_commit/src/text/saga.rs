@@ -31,7 +31,10 @@ pub fn in_transit(tx: &str, amount: i64, carried: i64) -> String {
         0 => "The coordinator's log says where it belongs, and no message carries it.".to_string(),
         _ => in_flight(carried),
     };
-    format!(" {} of {tx} has left one account and is in no other yet. {then}", money(amount))
+    format!(
+        "The coordinator crashes. {} of {tx} has left one account and is in no other yet. {then}",
+        money(amount)
+    )
 }
 
 fn in_flight(carried: i64) -> String {

@@ -2,8 +2,9 @@
 //! and waits for a lock. The sentence about a restart lists only the last few log records.
 
 use crate::kit::words::{capitalize, listed};
+use crate::live::duration;
 use crate::record::Decision;
-use crate::sim::{NodeId, Span};
+use crate::sim::{NodeId, Span, Status};
 use crate::text::names::{account, node, nodes};
 
 /// Narrates a crash. `doubt` lists the nodes that a crash of the coordinator leaves in doubt.
@@ -45,24 +46,39 @@ pub fn back_in_doubt(who: NodeId, tx: &str) -> String {
     )
 }
 
-pub fn peer_knows(peer: NodeId, who: NodeId, tx: &str, decision: Decision) -> String {
+pub const ASKS_PEERS_LATER: &str = " Later it may ask its peers.";
+
+/// Narrates a decision that comes from a peer. `doubt` is the time that `who` spent in doubt.
+pub fn peer_knows(
+    peer: NodeId,
+    who: NodeId,
+    tx: &str,
+    decision: Decision,
+    doubt: Option<Span>,
+    coordinator: Status,
+) -> String {
     let decided = match decision {
         Decision::Commit => "committed",
         Decision::Abort => "aborted",
     };
-    format!(
-        "{} tells {} that {tx} is {decided}. So {1} does not have to wait for the coordinator.",
-        node(peer),
-        node(who)
-    )
+    let (peer, who) = (node(peer), node(who));
+    let waited = doubt.map(|span| format!(" {who} was in doubt for {}.", duration(span)));
+    let then = match coordinator {
+        Status::Down => " The coordinator is still down, but the wait is over.",
+        Status::Paused => " The coordinator is still paused, but the wait is over.",
+        Status::Up => " The coordinator is running, but no decision from it came first.",
+    };
+    format!("{peer} tells {who} that {tx} is {decided}.{}{then}", waited.unwrap_or_default())
 }
 
-pub fn takes_over(who: NodeId, tx: &str) -> String {
-    format!(
-        "{} has not heard from the coordinator for a long time and suspects that it has crashed. \
-         It takes over {tx} and asks every other participant how far it has come.",
-        node(who)
-    )
+pub fn takes_over(who: NodeId, tx: &str, coordinator: Status) -> String {
+    let who = node(who);
+    let why = if coordinator == Status::Up {
+        format!("The coordinator is running, but {who} has waited too long and suspects a crash")
+    } else {
+        format!("{who} has waited too long for a decision and suspects a crash of the coordinator")
+    };
+    format!("{why}. It takes over {tx} and asks every other participant how far it has come.")
 }
 
 pub fn waits(who: NodeId, tx: &str, behind: &str) -> String {
@@ -103,3 +119,6 @@ pub fn restart(who: NodeId, records: &[String]) -> String {
 
 pub const RESTARTS_UNREAD: &str =
     "The coordinator restarts, but it does not read its log. It begins with an empty one.";
+
+pub const RESTARTS_WITHOUT_LOG: &str = "The coordinator restarts, but it keeps no log. So it \
+    remembers no transfer, and cannot finish one that it had begun.";

@@ -1,14 +1,15 @@
 //! The story's text for runs outside the three chapters, such as experiments. Each story part has a
 //! title, a narration and sometimes a question.
 
+pub(crate) mod ending;
 mod failures;
 mod parts;
-mod questions;
+pub(crate) mod questions;
 mod skipped_rules;
 mod transfer;
+pub(crate) mod variants;
 
 pub use failures::*;
 pub use parts::*;
-pub use questions::*;
 pub use skipped_rules::*;
 pub use transfer::*;

@@ -15,7 +15,7 @@ pub const PARTS: &[Phrase] = &[
     phrase("no", "A node says no", "Order a transfer of more money than the account holds."),
     phrase(
         "votes",
-        "All votes are in",
+        "The coordinator has every yes",
         "It takes a yes from every node before the coordinator decides.",
     ),
     phrase(
@@ -25,7 +25,7 @@ pub const PARTS: &[Phrase] = &[
     ),
     phrase(
         "abort",
-        "The transfer is aborted",
+        "The outcome is an abort",
         "It takes a no, a vote that does not arrive in time, or a crash.",
     ),
     phrase(
@@ -34,7 +34,11 @@ pub const PARTS: &[Phrase] = &[
         "It takes a moment at which the broken rule would have acted.",
     ),
     phrase("crash", "A node crashes", "Crash a node to see what it loses."),
-    phrase("doubt", "A node asks for the decision", "Crash the coordinator after the votes."),
+    phrase(
+        "doubt",
+        "A node in doubt asks the coordinator",
+        "Crash the coordinator after the votes.",
+    ),
     phrase(
         "all-in-doubt",
         "Asking the others does not help",
@@ -49,10 +53,14 @@ pub const PARTS: &[Phrase] = &[
     ),
     phrase(
         "waits",
-        "A transfer waits for a lock",
+        "A request waits for a lock",
         "Order a second transfer before the first one is decided.",
     ),
-    phrase("lock-free", "The lock is free", "It takes a transfer that has waited for a lock."),
+    phrase(
+        "lock-free",
+        "A waiting request gets the lock",
+        "It takes a transfer that has waited for a lock.",
+    ),
     phrase("restart", "A node restarts", "Restart a node that has crashed."),
     phrase("carried-out", "A node carries out the decision", "It takes a decision that arrives."),
     phrase(
@@ -63,7 +71,7 @@ pub const PARTS: &[Phrase] = &[
     phrase("audit", "All balances are added up", ""),
     phrase("step", "A step is done at once", "It takes a transfer that the account can pay."),
     phrase("pending", "The money is pending", "It takes a credit that arrives."),
-    phrase("complete", "Every step is done", "It takes a saga whose steps are all done."),
+    phrase("complete", "The saga is complete", "It takes a saga whose steps are all done."),
     phrase(
         "turn-back",
         "The saga turns back",
@@ -73,4 +81,12 @@ pub const PARTS: &[Phrase] = &[
     phrase("proposal", "The decision is copied", ""),
     phrase("new-coordinator", "Another coordinator takes over", ""),
     phrase("found-out", "The decision is found out", ""),
+    phrase("audit-lost", "An audit cannot start", ""),
+    phrase("no-protocol", "No commit protocol", ""),
+    phrase("presumed-abort", "Presumed abort", ""),
+    phrase("cooperative", "Cooperative termination", ""),
+    phrase("three-phase", "Three-phase commit", ""),
+    phrase("saga", "A saga", ""),
+    phrase("precommit", "The extra phase", ""),
+    phrase("cheap-abort", "What presumed abort saves", ""),
 ];

@@ -1,41 +1,125 @@
-//! The story's questions and their answer options. Each asks the learner to predict what happens
-//! next. The chapters have their own questions, in `chapters.rs`.
+//! The story's questions, with their options and the reason for each answer. The chapters have
+//! their own questions, in `chapters.rs`.
+//!
+//! The order of the options matters, because `ALTERNATE_ANSWERS` refers to them by index.
 
-use crate::kit::story::Question;
+use super::refusal_clause;
+use crate::kit::words::capitalize;
+use crate::live::duration;
+use crate::message::Why;
+use crate::record::Decision;
+use crate::sim::{NodeId, Span};
+use crate::story::no_vote::Refusal;
+use crate::text::events::decision_clause;
+use crate::text::names::{account, node};
 
-// The order of the options matters: the pattern's `story` module identifies the correct one by its
-// index.
+pub fn first_record(who: NodeId, tx: &str) -> String {
+    format!("{} is asked to take part in {tx}. What will it write to its log first?", node(who))
+}
 
-pub const FIRST_RECORD_QUESTION: Question = (
-    "A node is asked to take part. What will it write to its log first?",
-    &["A promise to commit", "The change itself", "A refusal"],
-);
+pub const FIRST_RECORDS: [&str; 3] = ["A promise to commit", "The change itself", "A refusal"];
 
-pub const VOTE_OUTCOME_QUESTION: Question = (
-    "One node has voted yes. How does the vote end?",
-    &["Every node votes yes", "Another node votes no", "A vote does not arrive in time"],
-);
+pub fn promises(who: NodeId) -> String {
+    format!(
+        "{} logs only its promise, PREPARED. It may not change {} yet, because another node could \
+         still vote no.",
+        node(who),
+        account(who)
+    )
+}
 
-pub const RESPONDER_QUESTION: Question = (
-    "A node in doubt has asked for the decision. What will happen next?",
-    &[
-        "The coordinator sends the decision",
-        "Another node sends the decision",
-        "A node takes over from the coordinator",
-        "The other participants are in doubt, too",
-    ],
-);
+pub fn changes(who: NodeId) -> String {
+    format!("There is no vote, so {} changes {} at once and logs that.", node(who), account(who))
+}
 
-pub const COMMIT_MOMENT_QUESTION: Question = (
-    "Every node has voted yes. At which moment is the transfer committed?",
-    &[
-        "When COMMIT is on the coordinator's disk",
-        "When the last yes arrives",
-        "Only after the coordinator has restarted",
-    ],
-);
+pub fn refuses(who: NodeId, refusal: Option<Refusal>) -> String {
+    format!("{} writes REFUSED to its log{}.", node(who), refusal_clause(who, refusal))
+}
 
-pub const IN_DOUBT_QUESTION: Question = (
-    "The coordinator is down. What will the nodes do that have voted yes?",
-    &["Wait and keep asking", "Abort", "Commit"],
-);
+pub fn vote_outcome(who: NodeId, tx: &str) -> String {
+    format!("{} has voted yes on {tx}. How does the vote end?", node(who))
+}
+
+pub const VOTE_OUTCOMES: [&str; 3] =
+    ["A yes from every node arrives", "Another node votes no", "A vote does not arrive in time"];
+
+pub const ALL_YES: &str =
+    "No node has refused its part, and every yes has reached the coordinator.";
+
+pub fn votes_no(who: NodeId, refusal: Option<Refusal>) -> String {
+    format!("{} has refused its part{}.", node(who), refusal_clause(who, refusal))
+}
+
+pub fn times_out(waited: Span, why: Why) -> String {
+    format!("The coordinator waits {} for the votes, but {why}.", duration(waited))
+}
+
+pub fn commit_moment(tx: &str) -> String {
+    format!("Every node has voted yes. At which moment is {tx} committed?")
+}
+
+pub const COMMIT_MOMENTS: [&str; 3] = [
+    "When COMMIT is on the coordinator's disk",
+    "When the last yes arrives",
+    "Only after the coordinator has restarted",
+];
+
+pub const ON_DISK: &str = "Until then, a crash of the coordinator would erase its decision. Only a \
+                           record on disk survives a crash.";
+
+pub fn while_in_doubt(who: NodeId, tx: &str) -> String {
+    let who = node(who);
+    format!("The coordinator is down, and {who} is in doubt about {tx}. What will it do first?")
+}
+
+pub const WHILE_IN_DOUBT: [&str; 3] = ["Wait and keep asking", "Abort", "Commit"];
+
+pub fn keeps_asking(who: NodeId) -> String {
+    format!(
+        "{} cannot tell what the coordinator has decided, and either guess could contradict \
+         another node. So it has to ask.",
+        node(who)
+    )
+}
+
+pub fn decides(who: NodeId, tx: &str, decision: Decision, why: Why) -> String {
+    let who = node(who);
+    match (why, decision) {
+        (Why::Terminated, Decision::Commit) => format!(
+            "{who} has taken over and found a node with PRECOMMIT. The coordinator may have \
+             committed {tx} already, so {who} commits, too."
+        ),
+        (Why::Terminated, Decision::Abort) => format!(
+            "Three-phase commit lets {who} take over from a silent coordinator. After polling the \
+             other participants, it aborts {tx} instead of waiting."
+        ),
+        _ => format!("{who} {}.", decision_clause(tx, decision, why)),
+    }
+}
+
+pub fn responder(who: NodeId, tx: &str) -> String {
+    format!("{} has asked for the decision on {tx}. What will happen next?", node(who))
+}
+
+pub const RESPONSES: [&str; 4] = [
+    "The coordinator sends the decision",
+    "Another node sends the decision",
+    "A node takes over from the coordinator",
+    "The other participants are in doubt, too",
+];
+
+pub fn sends_decision(from: NodeId, to: NodeId, decision: Decision) -> String {
+    let from = capitalize(&node(from));
+    format!("{from} is running and is not in doubt, so it sends {decision} to {}.", node(to))
+}
+
+pub fn takes_over(who: NodeId) -> String {
+    format!("No decision has come from the coordinator in time, so {} takes over.", node(who))
+}
+
+pub fn peers_in_doubt(who: NodeId) -> String {
+    format!(
+        "Every other participant has prepared and has no decision either, so none can help {}.",
+        node(who)
+    )
+}

@@ -41,12 +41,12 @@ pub fn order(command: &Command, first_action: FirstAction) -> String {
     let then = match first_action {
         FirstAction::Asks => {
             "It notes BEGIN in its log, so far only in memory, and asks every node concerned to \
-             prepare its part of the change."
+             prepare."
         }
         FirstAction::Debits => "There are no votes, so it sends the debit first.",
         FirstAction::Plans => {
-            "It writes all steps to its log before the first one, because after a crash it has to \
-             know what is left to do."
+            "It writes all steps to its log before the first one, so that it can resume after a \
+             crash."
         }
         FirstAction::SkipsFsync => {
             "It notes all steps in its log, so far only in memory, and sends the first one at once."
@@ -54,6 +54,10 @@ pub fn order(command: &Command, first_action: FirstAction) -> String {
         FirstAction::Crashes => "It crashes before it has asked every node concerned.",
     };
     format!("The coordinator gets an order: {command}. {then}")
+}
+
+pub fn order_lost(command: &Command) -> String {
+    format!("The coordinator is down, so an order is lost: {command}.")
 }
 
 /// Narrates a debit with `protocol=none`. `is_known` is whether the coordinator still remembers the
@@ -84,6 +88,8 @@ pub enum AccountRole {
     Receive,
     /// Is only read.
     Read,
+    /// Takes part in a transfer whose amount is too small to give it a share.
+    Unchanged,
 }
 
 /// Narrates a prepare. `saves_first` is whether the node waits for its disk before it votes.
@@ -102,12 +108,13 @@ pub fn prepare(
         }
         AccountRole::Receive => format!("{node} can add the money to {account}"),
         AccountRole::Read => format!("{node} can read the balance of {account}"),
+        AccountRole::Unchanged => format!("{node} has nothing to change in {account}"),
     };
     let record = entry("PREPARED", tx);
     let writes = if locks {
-        format!("It locks the account and writes its promise, {record}, to its log")
+        format!("It locks the account and logs {record}")
     } else {
-        format!("It writes its promise, {record}, to its log without locking the account")
+        format!("It logs {record} without locking the account")
     };
     let then = if saves_first {
         "It may vote yes only when that record is on disk, because the promise must survive a \
@@ -130,17 +137,21 @@ pub enum AfterVote {
     InDoubt,
     /// Gives up after a timeout, because a rule is disabled.
     GivesUp,
+    /// Does not know that the given node has already voted no.
+    UnawareOfNo(NodeId),
 }
 
 pub fn yes(who: NodeId, tx: &str, behavior: AfterVote) -> String {
     let then = match behavior {
+        AfterVote::UnawareOfNo(voter) => {
+            &format!("It does not know that {} has voted no, so it is in doubt.", node(voter))
+        }
         AfterVote::WaitsForDecision => {
-            "It may not go back on that promise. Until it learns the decision, it is in doubt and \
-             has to wait."
+            "It may not go back on that promise, and is in doubt until it learns the decision."
         }
         AfterVote::DecidesWithPeers => {
-            "Until it learns the decision, it is in doubt. If the coordinator falls silent, the \
-             nodes may decide among themselves."
+            "It is in doubt now, but if the coordinator falls silent, the nodes may decide among \
+             themselves."
         }
         AfterVote::InDoubt => "Until it learns the decision, it is in doubt.",
         AfterVote::GivesUp => {
@@ -174,8 +185,7 @@ pub fn no(who: NodeId, tx: &str, refusal: Option<Refusal>, has_promised: bool) -
         "It is free to do so, because it has not voted yes."
     };
     format!(
-        "{} does not take part in {tx}{}. It has written REFUSED to its log, aborts on its own \
-         and votes no. {then}",
+        "{} refuses {tx}{}. It aborts on its own and votes no. {then}",
         node(who),
         refusal_clause(who, refusal)
     )
@@ -303,6 +313,16 @@ pub fn aborts(
     format!("{} {does}. {}", capitalize(&node(who)), commit_conflict(tx, committed_at))
 }
 
+/// Three-phase: narrates the abort by a participant that has taken over.
+pub fn aborts_after_takeover(who: NodeId, tx: TxName, committed_at: CommittedAt) -> String {
+    format!(
+        "{} aborts {tx} without the coordinator, because it knows of no node that is ready to \
+         commit. {}",
+        node(who),
+        commit_conflict(tx, committed_at)
+    )
+}
+
 /// Narrates that a participant applies a decision. `still_locked` lists the other participants that
 /// have yet to apply the transfer. Their accounts stay locked until they do.
 pub fn decision_applied(
@@ -355,8 +375,8 @@ pub fn end(tx: &str, ending: Ending, (sum, initial): (i64, i64)) -> String {
             format!("Every node concerned has answered about {tx}, so the coordinator forgets it.")
         }
         Ending::Final => format!(
-            "Every node that was told the decision on {tx} has acknowledged it and will not ask \
-             about it again. So the coordinator writes END and can forget {tx}."
+            "Every node that was told the decision has acknowledged it and will not ask about it \
+             again. So the coordinator writes END and can forget {tx}."
         ),
         Ending::RuleOff => format!(
             "Every node that was told has acknowledged the decision on {tx}. So the coordinator \

@@ -1,0 +1,133 @@
+//! Works out how a run ended: the requests that failed, the harm behind each broken guarantee, and
+//! the money in the accounts. The wording is in `text/story/ending.rs`.
+
+use crate::balances::{Banks, bank_states, initial_total};
+use crate::guarantees::{
+    AGREEMENT, ISOLATED, MONEY, OVERDRAFT, TERMINATION, disagreement, is_committed,
+};
+use crate::history::TxHistory;
+use crate::lesson::narration::{Epilogue, Finished};
+use crate::message::{Note, Why};
+use crate::participant::Since;
+use crate::record::{Decision, Task, Tx};
+use crate::sim::NodeId;
+use crate::sim::sorted::SortedSet;
+use crate::text::ending::{self as text, Failure};
+use crate::text::tx_name;
+use crate::{TwoPhaseCommit, transit};
+
+type Run<'r> = Finished<'r, TwoPhaseCommit>;
+
+/// The number of failed requests up to which each gets its own sentence.
+const LISTED_MAX: usize = 2;
+
+pub(super) fn epilogue(run: &Run) -> Epilogue {
+    let mut epilogue = Epilogue::default();
+    let banks = bank_states(run.protocol, run.world);
+    add_requests(&mut epilogue, run, &banks);
+    add_harms(&mut epilogue, run, &banks);
+    let initial = initial_total(run.protocol);
+    let in_accounts = banks.iter().map(|(_, bank)| bank.balance).sum();
+    let total = transit::total(run.protocol, run.world, run.flights);
+    let money = text::money_left(in_accounts, total, initial);
+    if total != initial {
+        epilogue.harm(&[MONEY], &money);
+    }
+    epilogue.state(money);
+    let doubts = run.world.history().transactions().flat_map(|(_, it)| it.doubt.values());
+    let longest = doubts.map(|doubt| doubt.until(run.time)).max();
+    // A wait that never ends has no length.
+    let has_ended = banks.iter().all(|(_, bank)| bank.held.is_empty());
+    if let Some(longest) = longest.filter(|it| has_ended && *it > run.protocol.retry) {
+        epilogue.state(text::longest_doubt(longest));
+    }
+    epilogue
+}
+
+fn add_requests(epilogue: &mut Epilogue, run: &Run, banks: &Banks) {
+    let (mut audited, mut pointless) = (SortedSet::new(), 0);
+    for (.., note) in run.notes {
+        match note {
+            Note::Audited { tx, .. } => audited.extend([*tx]),
+            Note::Pointless { .. } => pointless += 1,
+            _ => {}
+        }
+    }
+    let (mut failed, mut open, mut done) = (Vec::new(), 0, Vec::new());
+    for (tx, tx_history) in run.world.history().transactions() {
+        let failure = match tx_history.task {
+            Task::Audit if audited.contains(&tx) => continue,
+            Task::Audit => Some(Failure::NoTotal),
+            Task::Transfer => transfer_failure(run, banks, tx, tx_history),
+        };
+        match failure {
+            None => done.push(tx),
+            Some(_) if !run.is_complete && !tx_history.is_aborted() => open += 1,
+            Some(failure) => failed.push((tx, failure)),
+        }
+    }
+    if failed.len() > LISTED_MAX {
+        epilogue.failed(text::many_failed(failed.len()));
+    } else {
+        for (tx, failure) in failed {
+            let name = tx_name(run.protocol, run.world, tx);
+            epilogue.failed(text::failed(&name, failure, abort_reason(run, tx)));
+        }
+    }
+    if pointless > 0 {
+        epilogue.failed(text::pointless(pointless));
+    }
+    match done[..] {
+        [] => {}
+        [tx] => epilogue.state(text::done(&tx_name(run.protocol, run.world, tx))),
+        _ => epilogue.state(text::many_done(done.len())),
+    }
+    if open > 0 {
+        epilogue.state(text::open(open));
+    }
+}
+
+/// Returns how the transfer fell short, or `None` if every participant has carried it out.
+fn transfer_failure(run: &Run, banks: &Banks, tx: Tx, tx_history: &TxHistory) -> Option<Failure> {
+    if tx_history.is_aborted() && !is_committed(run.world, tx, tx_history) {
+        // Without a protocol, a rejected debit leaves a verdict but no decision.
+        let is_rejected = tx_history.decisions.is_empty();
+        return Some(if is_rejected { Failure::Rejected } else { Failure::Aborted });
+    }
+    let applied = banks.iter().filter(|(_, bank)| bank.done.get(&tx) == Some(&Decision::Commit));
+    let (applied, of) = (applied.count(), tx_history.changes.len());
+    (applied < of).then_some(Failure::Unfinished { applied, of })
+}
+
+/// Returns the cause of the first abort of `tx`, unless that abort only passed on a decision.
+fn abort_reason(run: &Run, tx: Tx) -> Option<Why> {
+    let mut notes = run.notes.iter().filter(|(.., note)| note.tx() == Some(tx));
+    let why = notes.find_map(|(_, who, note)| match *note {
+        Note::Applied { why: Why::OwnWill, .. } => Some(Why::Refused(*who)),
+        Note::Applied { why, .. } | Note::Verdict { why, .. } => Some(why),
+        _ => None,
+    })?;
+    use Why::{NoAnswer, Recovered, Refused, Rejected, TimedOut};
+    matches!(why, Refused(_) | TimedOut { .. } | Recovered | Rejected(_) | NoAnswer(_))
+        .then_some(why)
+}
+
+fn add_harms(epilogue: &mut Epilogue, run: &Run, banks: &Banks) {
+    let (history, initial) = (run.world.history(), initial_total(run.protocol));
+    if let Some((tx, one, other)) = disagreement(run.world) {
+        let name = tx_name(run.protocol, run.world, tx);
+        epilogue.harm(&[AGREEMENT], &text::disagreement(&name, one, other));
+    }
+    if let Some(lowest) = history.lowest_balance().filter(|it| *it < 0) {
+        epilogue.harm(&[OVERDRAFT], &text::overdraft(lowest));
+    }
+    if let Some(sum) = history.audits().iter().find(|sum| **sum != initial) {
+        epilogue.harm(&[ISOLATED], &text::wrong_audit(*sum, initial));
+    }
+    let running = banks.iter().filter(|(id, _)| run.world.is_up(*id));
+    let waiting = running.filter(|(_, bank)| bank.held.values().any(|it| it.since == Since::Vote));
+    let blocked: Vec<NodeId> = waiting.map(|(id, _)| *id).collect();
+    if !blocked.is_empty() {
+        epilogue.harm(&[TERMINATION], &text::blocked(&blocked));
+    }
+}

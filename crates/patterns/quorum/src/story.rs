@@ -162,7 +162,7 @@ enum ReadResult<'h> {
     Stale(Version),
     /// It lacks no confirmed write, but is older than this result of an earlier read.
     WentBack(&'h Copy),
-    /// No confirmed write accounts for it.
+    /// No write that was confirmed before the read accounts for it.
     Unconfirmed(Unconfirmed),
     Fresh,
 }
@@ -174,6 +174,7 @@ impl ReadResult<'_> {
             ReadResult::Stale(_) => "stale",
             ReadResult::WentBack(_) => "went back",
             ReadResult::Unconfirmed(Unconfirmed::Failed) => "failed write",
+            ReadResult::Unconfirmed(Unconfirmed::Pending) => "pending write",
             ReadResult::Unconfirmed(Unconfirmed::Recent) => "recent write",
             ReadResult::Unconfirmed(Unconfirmed::Initial) => "initial",
             ReadResult::Fresh => "fresh",
@@ -196,7 +197,9 @@ fn read_result<'m>(now: &Now<'m>) -> Option<ReadResult<'m>> {
         ReadResult::Unconfirmed(Unconfirmed::Failed)
     } else if outcomes.is_empty() {
         ReadResult::Unconfirmed(Unconfirmed::Initial)
-    } else if outcomes.contains(&None) || history.saved_before(read.began).next().is_none() {
+    } else if outcomes.contains(&None) {
+        ReadResult::Unconfirmed(Unconfirmed::Pending)
+    } else if history.saved_before(read.began).next().is_none() {
         ReadResult::Unconfirmed(Unconfirmed::Recent)
     } else {
         ReadResult::Fresh

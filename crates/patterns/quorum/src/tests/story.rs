@@ -256,9 +256,10 @@ impl Oracle {
         copy: &Copy,
     ) -> Vec<String> {
         let writes = self.writes_in(copy);
-        let is_recent = |it: &Write| it.confirmed.is_none_or(|at| at >= self.invoked_at[&read]);
+        let is_recent = |it: &Write| it.confirmed.is_some_and(|at| at >= self.invoked_at[&read]);
         let kinds = [
             (writes.iter().any(|(op, _)| self.timed_out.contains(op)), Unconfirmed::Failed),
+            (writes.iter().any(|(_, write)| write.confirmed.is_none()), Unconfirmed::Pending),
             (writes.iter().any(|(_, write)| is_recent(write)), Unconfirmed::Recent),
             (*copy == Copy::default(), Unconfirmed::Initial),
         ];

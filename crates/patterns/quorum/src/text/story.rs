@@ -222,12 +222,14 @@ pub(crate) fn read_fails(node: NodeId, received: u16, needs: u16, noun: &str) ->
     format!("{clause}, so the doctor at {} gets an error instead of the record.", clinic(node))
 }
 
-/// The result of a read that no confirmed write accounts for.
+/// The result of a read that no write confirmed before it accounts for.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Unconfirmed {
     /// A write that has timed out.
     Failed,
-    /// A write that was not confirmed yet when the read began.
+    /// A write that has neither been confirmed nor timed out.
+    Pending,
+    /// A write that was confirmed during the read.
     Recent,
     /// The initial record.
     Initial,
@@ -240,9 +242,11 @@ pub(crate) fn unconfirmed_answer(copy: &Copy, kind: Unconfirmed) -> String {
             "{write} failed and was never confirmed. But nothing undoes a failed write, so a \
              clinic that had stored it answered with it."
         ),
+        Unconfirmed::Pending => format!(
+            "{write} has not been confirmed, but a clinic shows a write as soon as it has it."
+        ),
         Unconfirmed::Recent => format!(
-            "{write} was not confirmed when the read began. A clinic shows a write as soon as it \
-             has stored it."
+            "{write} was confirmed only after the read began, so the read was not sure to find it."
         ),
         Unconfirmed::Initial => "That is the record as it was at the start. No write was \
                                  confirmed before the read began, so the read did not have to \

@@ -112,6 +112,18 @@ impl Calls {
         self.calls.iter()
     }
 
+    /// Whether the reply to the read `op` misses an alert that a client had been told of before
+    /// the read began. Only recent requests are examined, so that long runs stay cheap.
+    pub(super) fn is_stale(&self, op: OpId) -> bool {
+        let recent = || self.calls.iter().rev().take(MAX_CHECKED_OPS);
+        let Some(Call { began, ended: Some((.., view)), .. }) = recent().find(|it| it.op == op)
+        else {
+            return false;
+        };
+        let mut replies = recent().filter_map(|call| call.ended);
+        replies.any(|(ended, _, earlier)| ended < *began && earlier.alerts > view.alerts)
+    }
+
     /// Returns the latency of each completed request.
     pub fn latencies(&self) -> impl Iterator<Item = Span> {
         let latency = |call: &Call| call.ended.map(|(_, at, _)| at.since(call.began_at));

@@ -11,7 +11,7 @@ use super::history::Violation;
 use super::log::{Log, Payload, Position};
 use super::machine::Status;
 use super::state::{Role, Server, Subscription};
-use super::text::{broken, open, unless};
+use super::text::{because, broken, obstacle, open, unless};
 use super::voters::Voters;
 use super::{Raft, ReadsBy, Replication};
 use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
@@ -141,10 +141,12 @@ fn leases_are_protected(raft: &Raft) -> Outcome {
 }
 
 /// Marks a guarantee as never promised. Raft elects a leader only with high probability, so no
-/// deadline for winning an election is guaranteed.
+/// deadline for winning an election is guaranteed. If the settings work against every election, the
+/// reason names them. The violation names what happened in the run.
 fn only_probabilistic(raft: &Raft) -> Outcome {
     replicated(raft)?;
-    Err(unless::CHANCE.to_string())
+    let built_in = raft.built_in_obstacle().map(|why| obstacle(raft, why));
+    Err(built_in.unwrap_or_else(|| unless::NO_DEADLINE.to_string()))
 }
 
 /// If the run broke one of Raft's assumptions, returns the reason why a violation of `guarantee`
@@ -394,7 +396,8 @@ fn elected(raft: &Raft, world: &World<Raft>) -> FinalFinding {
     if leaders(raft, world).any(|(id, _)| group.contains(&id)) {
         Ok(())
     } else {
-        Err(Unmet::Broken(broken::elected(group.len(), voters.count())))
+        let why = raft.obstacle(world).filter(|_| raft.replication == Replication::Raft);
+        Err(Unmet::Broken(broken::elected(group.len(), voters.count()) + &because(raft, why)))
     }
 }
 

@@ -8,6 +8,7 @@
 
 use super::calls::Calls;
 use super::deliveries::Deliveries;
+use super::leaderless::Campaigns;
 use super::log::{Entry, Payload, Position};
 use super::machine::{Occurrence, Request};
 use super::message::{Note, Why};
@@ -92,6 +93,8 @@ pub struct History {
     refusals: DisplayOnly<SortedMap<(NodeId, NodeId), (u32, Refusal)>>,
     /// Nodes that have installed a leader's snapshot since they last started.
     installed: DisplayOnly<SortedSet<NodeId>>,
+    /// The failed campaigns that explain why there is no leader.
+    campaigns: DisplayOnly<Campaigns>,
 }
 
 /// The high-water marks of a node.
@@ -136,6 +139,7 @@ impl History {
     pub(super) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
         self.calls.record(now, note);
         self.figures.record(note);
+        self.campaigns.0.record(who, note);
         match note {
             Note::Leads { term } => self.record_leader(now, who, *term),
             Note::StepsDown { term, why } => {
@@ -204,6 +208,7 @@ impl History {
     }
 
     pub(super) fn record_fault(&mut self, now: Time, fault: &Fault) {
+        self.campaigns.0 = Campaigns::default();
         match fault {
             Fault::Crash(who) => {
                 self.record_step_down(now, *who);
@@ -291,6 +296,11 @@ impl History {
     /// Whether this node has installed a leader's snapshot since it last started.
     pub(super) fn has_installed(&self, id: NodeId) -> bool {
         self.installed.0.contains(&id)
+    }
+
+    /// Returns the campaigns since the last fault or the last election that was won.
+    pub(super) fn campaigns(&self) -> Campaigns {
+        self.campaigns.0
     }
 
     /// Returns every committed entry, starting at index 1.

@@ -42,9 +42,9 @@
 //! | Engine | `protocol`, `server`, `rules`, `algorithm`, `pseudocode`, `run_end` |
 //! | Consensus | `election`, `leader`, `follower`, `membership`, `disk`, `recovery` |
 //! | Serving clients | `client`, `service`, `read_index`, `lease`, `stream` |
-//! | Recording a run | `history`, `calls`, `deliveries`, `timings` |
+//! | Recording a run | `history`, `calls`, `deliveries`, `timings`, `leaderless` |
 //! | Judging a run | `guarantees`, `model_checks`, `measures`, `verdicts`, `leadership` |
-//! | Prepared runs | `script`, `experiments`, `paper`, `lease_runs` |
+//! | Prepared runs | `script`, `chapter_scripts`, `experiments`, `paper`, `lease_runs` |
 //! | Teaching | `about`, `chapters`, `story`, `cards`, `scene`, `text`, `guide`, `free_play` |
 //! | Old links | `fingerprint`, `corrections` |
 
@@ -57,6 +57,7 @@ pub mod algorithm;
 pub mod calls;
 mod cards;
 mod cast;
+mod chapter_scripts;
 mod chapters;
 mod client;
 mod commands;
@@ -77,6 +78,7 @@ pub mod guide;
 #[doc(hidden)]
 pub mod history;
 mod leader;
+mod leaderless;
 mod leadership;
 #[doc(hidden)]
 pub mod lease;
@@ -124,6 +126,7 @@ pub mod voters;
 pub use compat::*;
 
 use crate::draw::{Item, Room, Scene};
+use crate::lesson::narration::Narration;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -252,6 +255,14 @@ impl Lesson for Raft {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         story::parts(self)
+    }
+
+    fn narration(&self) -> Narration<Self> {
+        story::narration(self)
+    }
+
+    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
+        chapter_scripts::script(chapter, values)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

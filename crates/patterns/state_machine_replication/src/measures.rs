@@ -46,7 +46,7 @@ pub(super) fn metrics(run: &Run<'_, Raft>) -> Vec<Metric> {
         mean(waited, latencies.len() as u32),
         mean(Span(leaderless_us), later.len() as u32),
         split.map(|first| f64::from(u8::from(first == ElectionOutcome::Split))),
-        count(timings.split_votes as usize),
+        count(timings.abandoned_candidacies() as usize),
         count(history.leaders.len()),
         Some(down.as_ms()),
         count(history.committed().len()),

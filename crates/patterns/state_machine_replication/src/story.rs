@@ -10,25 +10,30 @@
 //! switch off rules of the algorithm, so a part names a rule as a cause only if that rule was on.
 
 mod captions;
+mod chapter_texts;
 mod crashes;
 mod elections;
+mod ending;
 mod figures;
 mod logs;
 mod membership;
+mod network;
+mod questions;
 mod requests;
 
 use super::algorithm::Line;
 use super::machine::Status;
-use super::text::{Cluster, story as text};
+use super::text::Cluster;
 use super::voters::Voters;
 use super::{Raft, Replication};
 use crate::kit::story::part;
 use crate::kit::tables::when;
+use crate::lesson::narration::Narration;
 use crate::lesson::{AlternateAnswer, Beat, Moment};
 use crate::sim::{NodeId, Protocol};
 use requests::{
-    alert, all_stopped, applied_count_answer, consumed, diverged, factory, late_lease, lease,
-    published, read, reading, stops, two_answers,
+    alert, all_stopped, consumed, diverged, factory, late_lease, lease, published, read, reading,
+    stops, two_answers,
 };
 
 pub(super) use captions::{caption, note};
@@ -53,12 +58,7 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
     if raft.uses_leases() && several {
         all.push(part("late-lease", late_lease));
     }
-    let asks = part("alert", alert);
-    all.push(asks.asking(
-        text::APPLIED_COUNT_QUESTION,
-        |now| now.protocol.nodes > 1,
-        applied_count_answer,
-    ));
+    all.push(part("alert", alert));
     if is_replicated && raft.sensors > 1 && raft.is_enabled(Line::CommittedOnly) {
         all.push(part("order", logs::order));
     }
@@ -90,6 +90,28 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
     all
 }
 
+/// Returns the story's questions, its further parts and its ending.
+pub(super) fn narration(raft: &Raft) -> Narration<Raft> {
+    let narration = Narration::ending_with(ending::ending)
+        .part(part("timeouts", elections::unusual_timeouts))
+        .part(part("partition", network::partition))
+        .part(part("stuck", network::stuck))
+        .part(part("healed", network::heals))
+        .question("stands", questions::election)
+        .question("appends", questions::apply_time)
+        .question("alert", questions::applied_count)
+        .question("restart", questions::catch_up)
+        .question("leader-crash", questions::survival)
+        .retold("partition", network::partition_outcome)
+        .retold("steps-down", elections::step_down_outcome)
+        .retold("cut", logs::truncation_outcome)
+        .retold("crash", crashes::crash_outcome)
+        .retold("leader-crash", crashes::crash_outcome)
+        .retold("takes-over", crashes::takeover_outcome)
+        .retold("read", requests::read_outcome);
+    chapter_texts::keep(raft, narration)
+}
+
 /// The parts whose text says that their step sends a message.
 pub(super) const SENDING_PARTS: &[&str] =
     &["stands", "reading", "alert", "late-lease", "lacks", "repeated", "copies"];
@@ -97,7 +119,7 @@ pub(super) const SENDING_PARTS: &[&str] =
 /// Runs in which a prediction question has a different correct answer than in the default story.
 /// Each link opens at the event where the question is asked.
 pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
-    when("stands", 1, "do=225ms.crash.C&at=1"),
+    when("stands", 1, "do=210ms.crash.C&at=1"),
     when("stands", 2, "do=230ms.split.C.A,B,D,E~450ms.heal&at=1"),
     when("alert", 0, "do=552ms.crash.C&at=101"),
     when("alert", 2, "do=0.delay.C-S1.2.60ms&at=102"),

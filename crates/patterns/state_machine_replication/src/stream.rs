@@ -82,22 +82,18 @@ impl Raft {
         self.add(stream, items, io);
     }
 
-    /// Publishes all `items` before it sends any. A crash between two sends keeps the stored items,
-    /// but drops the notes that follow.
+    /// Publishes `items` as the next events.
     fn add(
         &self,
         stream: &mut Stream,
         items: impl IntoIterator<Item = Item>,
         io: &mut Context<'_, Self>,
     ) {
-        let first = stream.items.len() as u32 + 1;
-        for (number, item) in (first..).zip(items) {
+        for (number, item) in (stream.items.len() as u32 + 1..).zip(items) {
             stream.items.push(item);
             io.note(Note::Published { number, item });
-        }
-        // Send an event only to subscribers that have acknowledged all earlier ones. A subscriber
-        // that is behind gets it after it acknowledges the previous event.
-        for number in first..=stream.items.len() as u32 {
+            // Send an event only to subscribers that have acknowledged all earlier ones. A
+            // subscriber that is behind gets it after it acknowledges the previous event.
             for (who, _) in stream.subscribers.iter().filter(|(_, next)| **next == number) {
                 self.deliver(stream, *who, io);
             }

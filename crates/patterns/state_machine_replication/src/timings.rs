@@ -1,8 +1,9 @@
 //! Measures how long a Raft cluster has no leader and how long each commit takes. Also decides
 //! which elections count as split votes in the metrics.
 
-use super::message::Note;
+use super::message::{Note, Why};
 use super::rules::Round;
+use crate::kit::history::DisplayOnly;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Span, Time};
 
@@ -24,6 +25,8 @@ pub struct Timings {
     pub commits: (Span, u32),
     /// Number of times that a candidate timed out without winning.
     pub split_votes: u32,
+    /// Number of times that a candidate gave up because too many voters had rejected it.
+    outvoted: DisplayOnly<u32>,
 }
 
 /// Outcome of the first election in a leaderless period.
@@ -46,6 +49,7 @@ impl Default for Timings {
             appended_at: SortedMap::new(),
             commits: (Span(0), 0),
             split_votes: 0,
+            outvoted: DisplayOnly(0),
         }
     }
 }
@@ -57,8 +61,14 @@ impl Timings {
                 self.first_campaign_term.get_or_insert(*term);
             }
             Note::SplitVote { .. } => self.split_votes += 1,
+            Note::StepsDown { why: Why::Outvoted, .. } => self.outvoted.0 += 1,
             _ => {}
         }
+    }
+
+    /// Returns how often a candidate gave up, after its timeout or after too many rejections.
+    pub(super) fn abandoned_candidacies(&self) -> u32 {
+        self.split_votes + self.outvoted.0
     }
 
     /// Records that a leader was elected for `term`.

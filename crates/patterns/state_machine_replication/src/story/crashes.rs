@@ -1,7 +1,5 @@
 //! Decides when the story shows its parts about crashes, failovers, restarts, lost logs, duplicate
-//! requests and broken rules. Also finds the right answers to two of the story's questions: how a
-//! restarted node catches up, and which entries survive the leader's crash. The wording is in
-//! `text/story/`.
+//! requests and broken rules. The wording is in `text/story/`.
 //!
 //! A part's function returns its text if the current step matches, and `None` otherwise.
 
@@ -33,8 +31,7 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
     if is_replicated {
         all.push(part("too-few", too_few));
     }
-    let restarts = part("restart", restart);
-    all.push(restarts.asking(text::CATCH_UP_QUESTION, has_one_leader, catch_up_method));
+    all.push(part("restart", restart));
     if is_replicated {
         all.push(part("caught-up", caught_up));
     }
@@ -52,18 +49,14 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
 /// Returns the parts that follow a leader crash which leaves a majority running.
 pub(super) fn failover_parts() -> [Beat<Raft>; 3] {
     [
-        part("leader-crash", leader_crash).asking(
-            text::SURVIVAL_QUESTION,
-            |_| true,
-            surviving_entries,
-        ),
+        part("leader-crash", leader_crash),
         part("takes-over", takes_over),
         part("goes-on", new_leader_commits),
     ]
 }
 
 /// Returns the server that has just crashed.
-fn node_crashed(now: &Now<'_>) -> Option<NodeId> {
+pub(super) fn node_crashed(now: &Now<'_>) -> Option<NodeId> {
     crashed(now).filter(|id| id.0 < now.protocol.nodes)
 }
 
@@ -141,8 +134,18 @@ fn leader_crash(now: &Now<'_>) -> Option<String> {
     crash_of(now, CrashKind::Failover)
 }
 
+/// Whether a connected majority survives this step's crash. A crash that `too-few` tells has no
+/// outcome, so that it is not told twice.
+pub(super) fn crash_outcome(now: &Now<'_>) -> Option<&'static str> {
+    node_crashed(now).filter(|_| now.protocol.replication == Replication::Raft)?;
+    match survivors(now) {
+        Survivors::Majority(_) => Some("majority"),
+        _ => too_few(now).is_none().then_some("no majority"),
+    }
+}
+
 /// Returns the node that has just been elected, and its term.
-fn elected(now: &Now<'_>) -> Option<(NodeId, u32)> {
+pub(super) fn elected(now: &Now<'_>) -> Option<(NodeId, u32)> {
     now.notes().find_map(|(who, note)| match note {
         Note::Leads { term } => Some((who, *term)),
         _ => None,
@@ -157,20 +160,8 @@ fn has_all_committed(now: &Now<'_>, who: NodeId) -> bool {
     (1..).zip(now.world.history().committed()).all(has)
 }
 
-/// Returns the index of the right answer to `SURVIVAL_QUESTION`, if this step elects a leader.
-fn surviving_entries(now: &Now<'_>) -> Option<usize> {
-    const ALL: usize = 0;
-    const SOME: usize = 1;
-    const NONE: usize = 2;
-    let (who, _) = elected(now)?;
-    let log = &now.world.node(who).server()?.log;
-    let mut committed = (1..).zip(now.world.history().committed());
-    let has_any = log.base().index > 0 || committed.any(|(index, it)| log.get(index) == Some(it));
-    Some(match (has_all_committed(now, who), has_any) {
-        (true, _) => ALL,
-        (false, true) => SOME,
-        (false, false) => NONE,
-    })
+pub(super) fn takeover_outcome(now: &Now<'_>) -> Option<&'static str> {
+    Some(if has_all_committed(now, elected(now)?.0) { "complete" } else { "incomplete" })
 }
 
 /// Matches when a node other than the previous leader is elected.
@@ -253,25 +244,6 @@ fn restart(now: &Now<'_>) -> Option<String> {
                 _ => ReplayMode::WhenCommitted,
             };
             Some(text::restart(who, term, *entries as usize, base, replays))
-        }
-        _ => None,
-    })
-}
-
-fn has_one_leader(now: &Now<'_>) -> bool {
-    now.world.history().leading.len() == 1
-}
-
-/// Returns the index of the right answer to `CATCH_UP_QUESTION`, if this step decides it.
-fn catch_up_method(now: &Now<'_>) -> Option<usize> {
-    const FROM_ITS_LOG: usize = 0;
-    const FROM_A_SNAPSHOT: usize = 1;
-    const NOT_AT_ALL: usize = 2;
-    now.notes().find_map(|(who, note)| match note {
-        Note::Installed { .. } => Some(FROM_A_SNAPSHOT),
-        Note::Unreadable { .. } => Some(NOT_AT_ALL),
-        Note::Applied { .. } | Note::Committed { .. } => {
-            caught_up_index(now, who).map(|_| FROM_ITS_LOG)
         }
         _ => None,
     })

@@ -1,10 +1,9 @@
-//! The story parts about candidates, election winners, refused votes and leaders that step down,
-//! with the right answer to "How will the election end?" The wording is in `text/story/`.
+//! The story parts about candidates, election winners, refused votes and leaders that step down.
+//! The wording is in `text/story/`.
 //!
 //! A part's function returns its text if the current step matches, and `None` otherwise.
 
 use super::{Now, cluster};
-use crate::Raft;
 use crate::algorithm::Line;
 use crate::kit::story::part;
 use crate::lesson::Beat;
@@ -16,13 +15,10 @@ use crate::text::story::{
     self as text, CampaignStart, NoWinner, RefusalReason, Refusals, StepDownReason,
 };
 use crate::voters::Voters;
+use crate::{Raft, Replication};
 
 pub(super) fn parts() -> [Beat<Raft>; 2] {
-    let several = |now: &Now<'_>| now.protocol.nodes > 1;
-    [
-        part("stands", campaigns).asking(text::ELECTION_QUESTION, several, election_outcome),
-        part("leads", leads),
-    ]
+    [part("stands", campaigns), part("leads", leads)]
 }
 
 /// Returns the parts about failed elections and leaders that step down. They need at least two
@@ -60,29 +56,14 @@ fn campaigns(now: &Now<'_>) -> Option<String> {
     })
 }
 
-/// Returns the sender of the run's first vote request.
-fn first_candidate(now: &Now<'_>) -> Option<NodeId> {
-    let asks = |message: &Message| matches!(message, Message::Vote { .. });
-    now.flights.iter().find(|envelope| asks(&envelope.message)).map(|envelope| envelope.name.from)
+/// Matches the start of a run whose election timeouts are not those of the chapters.
+pub(super) fn unusual_timeouts(now: &Now<'_>) -> Option<String> {
+    let raft = now.protocol;
+    let is_start = now.step.index == 0 && raft.replication == Replication::Raft;
+    is_start.then(|| text::unusual_timeouts(raft))?
 }
 
-fn election_outcome(now: &Now<'_>) -> Option<usize> {
-    const THIS_NODE: usize = 0;
-    const ANOTHER_NODE: usize = 1;
-    const NO_WINNER: usize = 2;
-    let first_leader = || now.world.history().leaders.first_key_value().map(|(_, who)| *who);
-    now.notes().find_map(|(who, note)| match note {
-        Note::Leads { .. } => {
-            let is_first_candidate =
-                first_leader() == Some(who) && first_candidate(now) == Some(who);
-            Some(if is_first_candidate { THIS_NODE } else { ANOTHER_NODE })
-        }
-        Note::SplitVote { .. } => Some(NO_WINNER),
-        _ => None,
-    })
-}
-
-fn leads(now: &Now<'_>) -> Option<String> {
+pub(super) fn leads(now: &Now<'_>) -> Option<String> {
     let empty_entry = now.protocol.is_enabled(Line::EmptyEntry);
     let on_disk =
         now.protocol.is_enabled(Line::VoteOnDisk) && now.protocol.is_enabled(Line::DiskFirst);
@@ -170,6 +151,15 @@ fn steps_down(now: &Now<'_>) -> Option<String> {
         Why::Removed => StepDownReason::Removed,
     };
     Some(text::steps_down(who, term, why))
+}
+
+pub(super) fn step_down_outcome(now: &Now<'_>) -> Option<&'static str> {
+    Some(match former_leader(now)?.2 {
+        Why::NoQuorum => "no quorum",
+        Why::Leader(_) => "same term",
+        Why::HigherTerm | Why::Outvoted => "later term",
+        Why::Removed => "removed",
+    })
 }
 
 /// Matches when a higher term deposes a leader that a majority still follows.

@@ -1,11 +1,9 @@
 //! Decides when the story narrates a change to the Raft log: appending, committing and applying
-//! entries, log repair and snapshots. Also finds the right answer to the question "When will the
-//! leader act on this entry?". The wording is in `text/story/`.
+//! entries, log repair and snapshots. The wording is in `text/story/`.
 //!
 //! Each part of the story has a function that examines the current step. If the step matches the
 //! part, the function returns the narration.
 
-use super::elections::voters_of;
 use super::{Now, cluster, name};
 use crate::Raft;
 use crate::algorithm::Line;
@@ -21,10 +19,7 @@ use crate::text::story::{self as text, AppendOutcome, CommitBasis, TruncationEff
 use crate::voters::Voters;
 
 pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
-    let mut all = vec![
-        part("appends", appends).asking(text::APPLY_TIME_QUESTION, waits_for_others, apply_timing),
-        part("commits", commits),
-    ];
+    let mut all = vec![part("appends", appends), part("commits", commits)];
     if raft.nodes > 1 {
         all.push(part("applied", applied));
     }
@@ -52,7 +47,7 @@ pub(super) fn failure_parts(raft: &Raft) -> Vec<Beat<Raft>> {
 
 /// Returns the number of `voters` whose disk has the entry of `term` at `index`, or a snapshot that
 /// covers it.
-fn copies(now: &Now<'_>, voters: Voters, index: u32, term: u32) -> usize {
+pub(super) fn copies(now: &Now<'_>, voters: Voters, index: u32, term: u32) -> usize {
     let has = |server: &Server| {
         let log = &server.disk.log;
         log.base().index >= index || log.term(index) == Some(term)
@@ -84,16 +79,9 @@ fn appends(now: &Now<'_>) -> Option<String> {
     Some(text::appends(who, (ask, index), (&receivers, others), outcome))
 }
 
-/// Whether to ask the learner when the leader will apply the new entry. The entry must not be
-/// applied yet, and there must be at least three voters, so that a majority differs from all nodes.
-fn waits_for_others(now: &Now<'_>) -> bool {
-    let is_applied = now.notes().any(|(_, note)| matches!(note, Note::Applied { .. }));
-    now.protocol.latest_voters(now.world).count() > 2 && !is_applied
-}
-
 /// Returns the number of voters that the leader knows to have entry `index` on disk, including
 /// itself.
-fn known_replicas(now: &Now<'_>, leader: NodeId, index: u32) -> Option<usize> {
+pub(super) fn known_replicas(now: &Now<'_>, leader: NodeId, index: u32) -> Option<usize> {
     let server = now.world.node(leader).server()?;
     let peers = &server.lead()?.peers;
     let has = |id: &NodeId| {
@@ -104,20 +92,6 @@ fn known_replicas(now: &Now<'_>, leader: NodeId, index: u32) -> Option<usize> {
         }
     };
     Some(now.protocol.voters(server).iter().filter(has).count())
-}
-
-/// Returns the index of the right answer to `APPLY_TIME_QUESTION`, if this step applies an entry.
-fn apply_timing(now: &Now<'_>) -> Option<usize> {
-    const AT_ONCE: usize = 0;
-    const WITH_A_MAJORITY: usize = 1;
-    let (who, index) = now.notes().find_map(|(who, note)| match note {
-        Note::Applied { index, .. } => Some((who, *index)),
-        _ => None,
-    })?;
-    // Count the replicas that the leader knows of at the moment when it applies the entry.
-    let replicas = known_replicas(now, who, index)?;
-    let is_majority = replicas >= voters_of(now, who)?.majority();
-    Some(if is_majority { WITH_A_MAJORITY } else { AT_ONCE })
 }
 
 /// Matches two concurrent requests, which show why a leader is needed: one node must choose the
@@ -254,6 +228,17 @@ fn truncation(now: &Now<'_>) -> Option<String> {
     })
 }
 
+/// Whether this step's truncation removes a committed entry.
+pub(super) fn truncation_outcome(now: &Now<'_>) -> Option<&'static str> {
+    now.notes().find_map(|(_, note)| match note {
+        Note::Cut { from, entries } => Some(match truncation_effect(now, *from, entries) {
+            TruncationEffect::Committed => "committed",
+            _ => "uncommitted",
+        }),
+        _ => None,
+    })
+}
+
 /// Matches when an entry of an earlier term is on a majority of nodes. That is not enough to commit
 /// it (Figure 8 of the Raft paper).
 fn old_term(now: &Now<'_>) -> Option<String> {
@@ -284,7 +269,7 @@ fn snapshot(now: &Now<'_>) -> Option<String> {
     })
 }
 
-fn installed(now: &Now<'_>) -> Option<String> {
+pub(super) fn installed(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Installed { last } => Some(text::installed(who, last.index)),
         _ => None,

@@ -1,6 +1,5 @@
 //! The story parts about sensor readings, alerts, shutdowns, reads of the machine's state, leases
-//! and published events. Also finds the right answer when the story asks how many nodes will have
-//! applied an alert. The wording is in `text/story/`.
+//! and published events. The wording is in `text/story/`.
 
 use super::captions::is_unheard;
 use super::{Now, cluster, name, shutdown_counts};
@@ -76,18 +75,6 @@ pub(super) fn applied_by(now: &Now<'_>) -> Option<(Vec<NodeId>, usize)> {
     Some((running.iter().copied().filter(has_applied).collect(), running.len()))
 }
 
-pub(super) fn applied_count_answer(now: &Now<'_>) -> Option<usize> {
-    const NONE: usize = 0;
-    const SOME: usize = 1;
-    const ALL: usize = 2;
-    let (have, running) = applied_by(now)?;
-    Some(match have.len() {
-        0 => NONE,
-        some if some < running => SOME,
-        _ => ALL,
-    })
-}
-
 pub(super) fn stops(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Machine { index, status: Status::ShutDown } => {
@@ -130,7 +117,8 @@ pub(super) fn diverged(now: &Now<'_>) -> Option<String> {
     })?;
     let (up, shut_down) = shutdown_counts(now);
     let heard = now.protocol.listeners(sensor).filter(|id| now.world.is_up(*id)).count();
-    (0 < shut_down && shut_down < up).then(|| text::diverged(shut_down, up, up - heard))
+    let unreached = heard.saturating_sub(applied_by(now)?.0.len());
+    (0 < shut_down && shut_down < up).then(|| text::diverged(shut_down, up, up - heard, unreached))
 }
 
 pub(super) fn published(now: &Now<'_>) -> Option<String> {
@@ -168,7 +156,20 @@ pub(super) fn read(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
         Note::Answered { ask: Action::Read, view, op } => {
             let by = now.arrived()?.0;
+            if now.world.history().calls.is_stale(*op) {
+                return Some(text::stale_read(view.status, by, how(*op, by)));
+            }
             Some(text::read(view.status, by, how(*op, by)))
+        }
+        _ => None,
+    })
+}
+
+/// Whether the read that has just been answered is stale.
+pub(super) fn read_outcome(now: &Now<'_>) -> Option<&'static str> {
+    now.notes().find_map(|(_, note)| match note {
+        Note::Answered { ask: Action::Read, op, .. } => {
+            Some(if now.world.history().calls.is_stale(*op) { "stale" } else { "fresh" })
         }
         _ => None,
     })

@@ -145,6 +145,21 @@ fn split_votes_are_counted_in_runs_without_a_second_leader() {
     }
 }
 
+#[test]
+fn the_third_chapter_cuts_off_the_leader_of_any_cluster() {
+    let nodes = ["3", "4", "6", "7", "8", "9"].map(|it| ("nodes", it));
+    let timeouts = ["50ms", "100ms", "400ms", "1.9s"].map(|it| ("election", it));
+    for (name, value) in nodes.into_iter().chain(timeouts) {
+        let (values, _) = Raft::params().resolve(&[(name.to_string(), value.to_string())]);
+        let script = Raft::chapter_script(2, &values).expect("an adapted script");
+        let trace = run::<Raft>(&format!("latency=constant&{name}={value}&{script}"));
+        assert_eq!(trace.complaints, [], "{script}");
+        for id in ["stuck", "takes-over", "cut", "stops"] {
+            assert!(super::has_part(&trace, id), "{id}: {name}={value}&{script}");
+        }
+    }
+}
+
 /// Every text is short enough to fit the page.
 #[test]
 fn no_text_is_too_long() {

@@ -153,12 +153,13 @@ pub mod unless {
 
     pub const ALONE: &str = "without replication the nodes agree on nothing";
     pub const NO_PREVOTE: &str =
-        "without PreVote, a node that was cut off comes back with a later term";
+        "without PreVote, any node whose timer runs out begins a later term";
     pub const NO_CHECK_QUORUM: &str =
-        "without CheckQuorum, a leader does not notice that it is cut off";
+        "without CheckQuorum, a leader does not notice that it has lost its majority";
     pub const LEASE_WITHOUT_CHECK_QUORUM: &str =
         "without CheckQuorum, nodes that hear a leader vote for another one all the same";
-    pub const CHANCE: &str = "chance decides elections, so several may fail one after the other";
+    pub const NO_DEADLINE: &str =
+        "Raft sets no deadline for an election, so several may fail one after the other";
     pub const MID_STEP_CRASH: &str =
         "a node crashed in the middle of a step, perhaps only a moment ago";
 

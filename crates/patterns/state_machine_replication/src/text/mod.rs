@@ -13,6 +13,7 @@ mod experiments;
 mod guarantees;
 mod metrics;
 pub mod names;
+mod obstacles;
 mod rules;
 mod settings;
 pub mod story;
@@ -33,6 +34,7 @@ pub use experiments::{EXPERIMENTS, SWEEPS, TOPICS};
 pub use guarantees::{broken, check, open, unless};
 pub use metrics::{COMMIT_TIME, ELECTION_TIME, METRICS, SPLIT_SHARE};
 pub use names::{alerts, entries, letter, letters, node};
+pub use obstacles::{because, obstacle, timeouts};
 pub use rules::{RULES, rule_off_effect};
 pub use settings::{MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD};
 

@@ -2,11 +2,43 @@
 //! down.
 
 use super::clauses::{COUNTED, EMPTY_ENTRY, KEEPS_COMMITTED, VOTES_ON_DISK, WITH_PREVOTE};
+use crate::Raft;
+use crate::leaderless::Obstacle;
 use crate::rules::Round;
-use crate::sim::NodeId;
+use crate::sim::{NodeId, Span};
 use crate::text::names::nodes;
-use crate::text::{Cluster, node};
+use crate::text::{Cluster, node, timeouts};
 use crate::voters::{Change, Voters};
+
+/// Says what the election timeouts do differently from the usual 150 to 300 ms, if they differ.
+pub fn unusual_timeouts(raft: &Raft) -> Option<String> {
+    let (shortest, longest) = raft.timeout_range();
+    let effect = match raft.built_in_obstacle() {
+        _ if (shortest, longest) == (Span::ms(150), Span::ms(300)) => return None,
+        _ if raft.nodes == 1 => "The only node waits that long before it elects itself.",
+        Some(Obstacle::SlowRoundTrips(_)) => {
+            "An election has to finish within one timeout, and its round trips can take longer."
+        }
+        Some(Obstacle::EqualTimeouts) if raft.election == raft.election_most => {
+            "The minimum timeout equals the maximum, so timers that start together also run out \
+             together."
+        }
+        Some(Obstacle::EqualTimeouts) => {
+            "Its length is not random here, so timers that start together also run out together."
+        }
+        Some(_) => "That range is so narrow that a node gets hardly any head start.",
+        None if longest < Span::ms(300) => {
+            "Shorter timers notice a crashed leader sooner, but a few late heartbeats can then \
+             start an election."
+        }
+        None if longest > Span::ms(300) => {
+            "Longer timers ride out more lost heartbeats, but the cluster waits longer for its \
+             first leader and after a leader's crash."
+        }
+        None => "The wider that range is, the less often two nodes become candidates at once.",
+    };
+    Some(format!("Each election timer runs for {}. {effect}", timeouts(raft)))
+}
 
 /// The way in which a node starts its campaign.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

@@ -272,7 +272,8 @@ pub fn all_stopped(Cluster { size, noun }: Cluster, how: AllStopped) -> String {
 
 /// Narrates that only some of the running nodes have shut the machine down. All arguments count
 /// nodes. `missed` counts those that never received the alert because they listen to other sensors.
-pub fn diverged(stopped: usize, running: usize, missed: usize) -> String {
+/// `unreached` counts those that listen to its sensor, but have not received it.
+pub fn diverged(stopped: usize, running: usize, missed: usize, unreached: usize) -> String {
     let others = match missed {
         0 => String::new(),
         1 => " 1 node never heard the alert, because it listens to another sensor.".to_string(),
@@ -281,7 +282,12 @@ pub fn diverged(stopped: usize, running: usize, missed: usize) -> String {
         }
     };
     let have = Cluster { size: running, noun: "running node" }.subject(stopped, HAS);
-    format!("{} shut the machine down.{others}", capitalize(&have))
+    let late = match unreached {
+        0 => String::new(),
+        1 => " 1 listener has not received it.".to_string(),
+        _ => format!(" {unreached} listeners have not received it."),
+    };
+    format!("{} shut the machine down.{others}{late}", capitalize(&have))
 }
 
 /// The way in which a read was served.
@@ -314,6 +320,11 @@ pub fn read(status: Status, by: NodeId, how: ReadMethod) -> String {
          copy{how}.",
         node(by)
     )
+}
+
+/// Narrates a read that misses an alert which was confirmed before it began.
+pub fn stale_read(status: Status, by: NodeId, how: ReadMethod) -> String {
+    format!("{} That copy is stale: it lacks a confirmed alert.", read(status, by, how))
 }
 
 /// Narrates a new lease, which expires at `until` on the leader's clock.

@@ -1,0 +1,48 @@
+//! The wording of the reasons why no node wins an election, for verdicts and for the story.
+
+use crate::Raft;
+use crate::leaderless::Obstacle;
+
+/// Returns a clause such as ", because no node reaches a majority", or nothing without a reason.
+pub fn because(raft: &Raft, why: Option<Obstacle>) -> String {
+    why.map_or(String::new(), |why| format!(", because {}", obstacle(raft, why)))
+}
+
+pub fn obstacle(raft: &Raft, why: Obstacle) -> String {
+    match why {
+        Obstacle::TooFew { working: 0, .. } => "no node that votes is working".to_string(),
+        Obstacle::TooFew { working, needed } => {
+            let are = if working == 1 { "node is" } else { "nodes are" };
+            format!("an election needs {needed} votes and only {working} {are} able to vote")
+        }
+        Obstacle::Separated => "no node is connected to a majority".to_string(),
+        Obstacle::SlowRoundTrips(needed) if raft.force > Some(raft.delay) => format!(
+            "an election's disk writes and round trips take about {needed}, and a timeout lasts {}",
+            timeouts(raft)
+        ),
+        Obstacle::SlowRoundTrips(needed) => format!(
+            "an election's round trips take about {needed}, and a timeout lasts {}",
+            timeouts(raft)
+        ),
+        Obstacle::EqualTimeouts => {
+            "equal timeouts let the nodes become candidates together and split the votes"
+                .to_string()
+        }
+        Obstacle::NarrowTimeouts => {
+            "nearly equal timeouts let nodes become candidates together and split the votes"
+                .to_string()
+        }
+        Obstacle::Chance => {
+            "timers ran out close together by chance, and the votes were split".to_string()
+        }
+        Obstacle::Unanswered => "requests for votes or their replies were lost or late".to_string(),
+    }
+}
+
+/// Formats the range of election timeouts: "150 ms to 300 ms", "exactly 2 s".
+pub fn timeouts(raft: &Raft) -> String {
+    match raft.timeout_range() {
+        (shortest, longest) if shortest == longest => format!("exactly {shortest}"),
+        (shortest, longest) => format!("{shortest} to {longest}"),
+    }
+}

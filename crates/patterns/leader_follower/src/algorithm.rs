@@ -23,6 +23,7 @@ lines! {
         RememberRead = "remember-read",
         FollowLeader = "follow-leader",
         GiveUp = "give-up",
+        FindLeader = "find-leader",
         SkipOldWrite = "skip-old-write",
         Append = "append",
         WaitForAcks = "wait-for-acks",
@@ -42,6 +43,7 @@ lines! {
         Collect = "collect",
         PromoteNewest = "promote-newest",
         Promote = "promote",
+        Repeat = "repeat",
     }
 }
 

@@ -95,9 +95,9 @@ impl Feed {
                 journal.pend(entry, &format!("Waiting for {node} to catch up"));
                 journal.task(TASK_WAITING_RELOAD, *user == ANA);
             }
-            Note::IgnoredWrite => {
+            Note::IgnoredWrite | Note::IgnoredRead => {
                 let state =
-                    format!("{} does not lead, so it ignores the save. Waiting", name(node));
+                    format!("{} does not lead, so it ignores the request. Waiting", name(node));
                 journal.pend(self.entry_of_arrival(now), &state);
             }
             Note::StartedEpoch { epoch } => {
@@ -228,8 +228,8 @@ impl Feed {
         };
         if let Some(Failover { entry, epoch, .. }) = self.failover.take_if(is_stuck) {
             let text = format!(
-                "Epoch {epoch} gets no leader, because a fault interrupted the failover. The \
-                 manager does not retry by itself."
+                "Epoch {epoch} has no leader, because a fault interrupted the failover. The \
+                 manager has no timer to retry it."
             );
             journal.tell(entry, &text);
         }
@@ -274,8 +274,8 @@ fn actor(config: &LeaderFollower, id: NodeId) -> String {
 fn uninformed(world: &Cluster, id: NodeId) -> Option<String> {
     let (app, (leader, state)) = (user(world, id), newest_leader(world));
     (app.leader != leader && app.epoch < state.end.epoch).then(|| {
-        let (user, old) = (name(id), name(app.leader));
-        format!(" {user}’s app missed the failover, so it still sends saves to {old}.")
+        let (user, leader) = (name(id), name(leader));
+        format!(" {user}’s app missed the failover, so it has not heard that {leader} leads.")
     })
 }
 

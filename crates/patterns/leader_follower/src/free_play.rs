@@ -91,8 +91,8 @@ impl Play<LeaderFollower> for FreePlay {
         (role == "leader").then(|| newest_leader(world).0)
     }
 
-    /// The manager announces a leader only once. An app that was cut off at that moment would send
-    /// its saves to the old leader forever, so the repair includes another failover.
+    /// An app that was cut off during a failover learns of the new leader only after a timeout. The
+    /// repair includes another failover, so that the next save works at once.
     fn repairs(config: &LeaderFollower, world: &Cluster) -> Vec<String> {
         let Node::Manager(manager) = world.node(config.manager()) else { return Vec::new() };
         let (leader, state) = newest_leader(world);

@@ -29,7 +29,18 @@ pub(super) fn all() -> Vec<Property<LeaderFollower>> {
 // The settings that promise each guarantee
 
 fn has_sessions(config: &LeaderFollower) -> Finding {
-    require(config.reads != Reads::Any, "any node answers a read at once, even if it is behind")
+    let why = "any node answers a read at once, even if it is behind";
+    require(config.reads != Reads::Any, stale_read_cause(config, why))
+}
+
+/// Returns `lag`, unless these settings also let a failover cause a stale read.
+fn stale_read_cause(config: &LeaderFollower, lag: &'static str) -> &'static str {
+    match config.replication {
+        Replication::Async => {
+            "a node may answer without a change that is late or lost in a failover"
+        }
+        Replication::Semi | Replication::Sync => lag,
+    }
 }
 
 fn waits_for_a_follower(config: &LeaderFollower) -> Finding {
@@ -46,7 +57,8 @@ fn promises_own_writes(config: &LeaderFollower) -> Finding {
 
 fn promises_fresh(config: &LeaderFollower) -> Finding {
     let is_promised = waits_for_all(config) || config.reads == Reads::Leader;
-    require(is_promised, "a follower may answer before a saved change has reached it")
+    let why = "a follower may answer before a saved change has reached it";
+    require(is_promised, stale_read_cause(config, why))
 }
 
 /// Returns how a failover made the latest reload violate the guarantee `id`. Returns `None` if the
@@ -74,17 +86,10 @@ pub(super) fn excuse(config: &LeaderFollower, world: &Cluster, id: &str) -> Opti
     let asked = page.replica.0?;
     let (user, node) = (name(page.reply.user), name(asked));
     let chosen_in = || history.epochs_chosen_in(asked);
-    if page.reply.position.epoch < missed.epoch || chosen_in().all(|epoch| epoch != missed.epoch) {
-        if chosen_in().any(|epoch| epoch < missed.epoch) {
-            return Some(format!("{user} asked the old leader, {node}, which a failover replaced"));
-        }
-        if is_async && chosen_in().any(|epoch| epoch > missed.epoch) {
-            return Some(format!(
-                "{user} asked {node}, which a failover had chosen but which did not lead yet"
-            ));
-        }
-    }
-    None
+    let is_behind =
+        page.reply.position.epoch < missed.epoch || chosen_in().all(|epoch| epoch != missed.epoch);
+    (is_behind && chosen_in().any(|epoch| epoch < missed.epoch))
+        .then(|| format!("{user} asked the old leader, {node}, which a failover replaced"))
 }
 
 // The read guarantees are checked whenever a node reports anything, so they only need to look at

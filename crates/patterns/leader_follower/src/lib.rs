@@ -32,7 +32,7 @@
 //! | Vocabulary | `settings`, `cast`, `position`, `address`, `message`, `commands`, `note` |
 //! | Engine | `protocol`, a file for each role (`user`, `replica`, `manager`), `algorithm` |
 //! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
-//! | Teaching | `about`, `chapters`, `script`, `story`, `experiments`, `text` |
+//! | Teaching | `about`, `chapters`, `script`, `story*`, `experiments`, `text` |
 //! | Free play | `free_play`, `feed` |
 //! | Display | `scene`, `cards`, `pseudocode`, `guide` |
 
@@ -68,6 +68,8 @@ mod commands;
 mod script;
 mod settings;
 mod story;
+mod story_chapters;
+mod story_ending;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -76,6 +78,7 @@ mod user;
 pub use settings::LeaderFollower;
 
 use crate::draw::{Item, Room, Scene};
+use crate::lesson::narration::Narration;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -83,8 +86,8 @@ use crate::lesson::{
     Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory,
     Tone, Values,
 };
-use crate::sim::{Delay, Network, NodeId, Span, World};
-use message::{Command, Message};
+use crate::sim::{Delay, Event, Network, NodeId, Span, World};
+use message::{Command, Message, Timer};
 use note::Note;
 
 /// The one-way delay of every message except `Replicate`, whose delay comes from the `lag` setting.
@@ -115,11 +118,14 @@ impl Lesson for LeaderFollower {
         Span::seconds(86_400)
     }
 
-    /// Earlier releases let a late or duplicated message overwrite a newer address.
+    /// Earlier releases let a late or duplicated message overwrite a newer address. Their apps
+    /// never asked who leads, and their followers answered reads that were meant for the leader.
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        moment.notes().any(|(_, note)| {
-            matches!(note, Note::Duplicate(_) | Note::Overtaken(_) | Note::KeepsNewer { .. })
-        })
+        use Note::{Duplicate, IgnoredRead, KeepsNewer, Overtaken};
+        matches!(moment.step.event, Some(Event::Timer { timer: Timer::FindLeader, .. }))
+            || moment.notes().any(|(_, note)| {
+                matches!(note, Duplicate(_) | Overtaken(_) | KeepsNewer { .. } | IgnoredRead)
+            })
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
@@ -146,6 +152,10 @@ impl Lesson for LeaderFollower {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         story::parts()
+    }
+
+    fn narration(&self) -> Narration<Self> {
+        story::narration()
     }
 
     fn presets() -> &'static [Preset] {

@@ -2,11 +2,12 @@
 //! node with the highest log position, breaks ties by name, and tells the users.
 //!
 //! Each failover starts a new epoch, a numbered period with at most one leader. The manager chooses
-//! as soon as all nodes but one have reported their positions.
+//! as soon as all nodes but one have reported their positions. When a user asks who leads, the
+//! manager repeats the latest step of the failover, because any of its messages may have been lost.
 
 use super::LeaderFollower;
 use super::algorithm::Line;
-use super::cast::USERS;
+use super::cast::{FIRST_LEADER, USERS};
 use super::message::{Command, Message};
 use super::note::Note;
 use super::position::Position;
@@ -18,6 +19,8 @@ use std::cmp::Reverse;
 pub struct Manager {
     /// The latest epoch. It is on disk, so that no epoch gets two leaders.
     pub(super) epoch: u32,
+    /// The latest epoch for which a leader was chosen, and that leader. Also on disk.
+    chosen: (u32, NodeId),
     /// The progress of the latest failover, in memory.
     pub(super) phase: Phase,
     /// Whether a crash has interrupted a failover, which the restart has yet to report.
@@ -34,13 +37,13 @@ pub(super) enum Phase {
 
 impl Manager {
     pub(super) fn new() -> Manager {
-        Manager { epoch: 1, phase: Phase::Idle, is_interrupted: false }
+        Manager { epoch: 1, chosen: (1, FIRST_LEADER), phase: Phase::Idle, is_interrupted: false }
     }
 
     /// Returns the state that survives a crash. An interrupted failover must be started again.
     pub(super) fn restarted(&self) -> Manager {
         let is_interrupted = matches!(self.phase, Phase::Collecting(_));
-        Manager { epoch: self.epoch, phase: Phase::Idle, is_interrupted }
+        Manager { phase: Phase::Idle, is_interrupted, ..*self }
     }
 
     pub(super) fn step(
@@ -60,8 +63,26 @@ impl Manager {
             {
                 self.collect(config, from, end, io);
             }
+            Input::Message { from, message: Message::WhoLeads } => self.repeat(config, from, io),
             _ => {}
         }
+    }
+
+    /// Answers `user`, who asks who leads. Nodes ignore what they have already heard.
+    fn repeat(&self, config: &LeaderFollower, user: NodeId, io: &mut Io<'_>) {
+        io.line(Line::Repeat);
+        if let Phase::Collecting(reports) = &self.phase {
+            let is_silent = |id: &NodeId| reports.iter().all(|(replica, _)| replica != id);
+            for replica in config.replicas().filter(is_silent) {
+                io.send(replica, Message::NewEpoch { epoch: self.epoch });
+            }
+            return;
+        }
+        let (epoch, leader) = self.chosen;
+        if epoch > 1 {
+            io.send(leader, Message::Promote { epoch });
+        }
+        io.send(user, Message::NewLeader { epoch, leader });
     }
 
     fn start_epoch(&mut self, config: &LeaderFollower, io: &mut Io<'_>) {
@@ -87,7 +108,7 @@ impl Manager {
         let newest = reports.iter().max_by_key(|(replica, end)| (*end, Reverse(*replica)));
         let (leader, end) = *newest.filter(|_| io.line(Line::PromoteNewest)).unwrap_or(&reports[0]);
         io.line(Line::Promote);
-        self.phase = Phase::Promoted(leader);
+        (self.phase, self.chosen) = (Phase::Promoted(leader), (self.epoch, leader));
         io.note(Note::Chose { replica: leader, end });
         io.send(leader, Message::Promote { epoch: self.epoch });
         for user in USERS {

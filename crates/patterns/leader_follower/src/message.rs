@@ -38,6 +38,8 @@ pub enum Message {
     Promote { epoch: u32 },
     /// From the manager to the users.
     NewLeader { epoch: u32, leader: NodeId },
+    /// From a user to the manager, after the leader has failed to answer.
+    WhoLeads,
 }
 
 /// Whether the leader is sending a log for the first time or resending it. Resends count as
@@ -55,7 +57,7 @@ impl Message {
             Write { .. } | Replicate { .. } | Promote { .. } | NewLeader { .. } => {
                 MessageRole::Request
             }
-            Read { .. } | NewEpoch { .. } => MessageRole::Question,
+            Read { .. } | NewEpoch { .. } | WhoLeads => MessageRole::Question,
             Saved { .. } | Value { .. } | Ack { .. } | Fenced { .. } | Report { .. } => {
                 MessageRole::Answer
             }
@@ -79,6 +81,9 @@ pub enum Timer {
     GiveUp(u32),
     /// The leader's timeout for acknowledgments.
     Resend,
+    /// A user's cue to send `WhoLeads`. It is a background step of its own, so that a run can end
+    /// with a timeout if the answer would change nothing.
+    FindLeader,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -23,6 +23,7 @@ pub enum Note {
     // Replicas
     Appended { address: Address, position: Position },
     IgnoredWrite,
+    IgnoredRead,
     Duplicate(Address),
     Overtaken(Address),
     Applied { address: Address, position: Position },
@@ -53,6 +54,7 @@ impl Note {
             Note::Interrupted { .. } => "failover-interrupted",
             Note::Appended { .. } => "appends",
             Note::IgnoredWrite => "ignores-write",
+            Note::IgnoredRead => "ignores-read",
             Note::Applied { .. } => "applies",
             Note::Discarded { .. } => "discards",
             Note::HoldsRead { .. } => "holds-read",

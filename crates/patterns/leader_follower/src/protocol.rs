@@ -111,12 +111,13 @@ impl Protocol for LeaderFollower {
     fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
         matches!(
             activity,
-            PendingActivity::Timer(Timer::Resend)
+            PendingActivity::Timer(Timer::Resend | Timer::FindLeader)
                 | PendingActivity::Message(Message::Replicate { attempt: Attempt::Resend, .. })
         )
     }
 
-    /// The run continues while a resend can still reach a follower that needs it.
+    /// The run continues while a resend can still reach a follower that needs it, or while a user
+    /// is about to ask for a leader whose failover has not reached everyone.
     fn rests(&self, world: &Cluster) -> Option<Span> {
         let has_work = |(id, leader): (NodeId, &Replica)| {
             replicas(world).any(|(peer, follower)| {
@@ -124,6 +125,11 @@ impl Protocol for LeaderFollower {
                 is_waiting && follower.end <= leader.end && can_communicate(world, id, peer)
             })
         };
-        (!replicas(world).any(has_work)).then_some(Span(0))
+        let Node::Manager(manager) = world.node(self.manager()) else { return None };
+        let has_question = |id: NodeId| {
+            let (app, leading) = (user(world, id), newest_leader(world).1.end.epoch);
+            app.doubts_leader && world.is_up(id) && app.epoch.min(leading) < manager.epoch
+        };
+        (!replicas(world).any(has_work) && !USERS.into_iter().any(has_question)).then_some(Span(0))
     }
 }

@@ -27,6 +27,8 @@ on NewLeader(node) of a newer epoch:
 
 after {timeout} without a reply:
   show “No answer”                    # give-up
+  if the leader was asked:            # +find-leader
+    send WhoLeads to the manager      # find-leader
 
 ## Leader: Node A, until a failover
 on Write(address, n) from user:
@@ -82,6 +84,9 @@ on Failover:
   best = first node to reply          # -promote-newest
   send Promote(epoch) to best         # promote
   send NewLeader(best) to the users   # +promote
+
+on WhoLeads:
+  repeat the failover’s latest step   # repeat
 ";
 
 pub(super) fn listing(config: &LeaderFollower) -> Algorithm {

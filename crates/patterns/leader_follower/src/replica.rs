@@ -19,6 +19,7 @@ use super::message::{Attempt, LatestWrites, Message, Timer};
 use super::note::Note;
 use super::position::Position;
 use super::protocol::Io;
+use super::settings::Reads;
 use crate::sim::{Input, NodeId, SortedMap};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -134,6 +135,9 @@ impl Replica {
                     io.disarm(Timer::Resend);
                 }
                 self.commit(config, io);
+            }
+            Message::Read { .. } if config.reads == Reads::Leader && !self.is_leader => {
+                io.note(Note::IgnoredRead);
             }
             Message::Read { request, session } => self.on_read(from, request, session, io),
             Message::Replicate { end, log, latest, .. } => {

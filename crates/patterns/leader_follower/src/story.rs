@@ -1,25 +1,29 @@
 //! The narration of runs outside the chapters: when each story part appears, and with which facts.
 //! The wording is in `text/story.rs`.
 
-use super::LeaderFollower;
-use super::cast::name;
-use super::message::Timer;
-use super::missed_save;
+use super::algorithm::{Line, switched_off};
+use super::cast::{ANA, USERS, name};
+use super::history::PageLoad;
+use super::message::Message;
 use super::note::Note;
+use super::protocol::{newest_leader, user};
+use super::settings::{Reads, Replication};
 use super::text::story as text;
+use super::{HOP, LeaderFollower, missed_save, story_chapters, story_ending};
 use crate::kit::story::{find_note, part};
+use crate::lesson::narration::Narration;
 use crate::lesson::text::timer_fired;
 use crate::lesson::{Beat, Moment};
-use crate::sim::{Event, Outcome};
+use crate::sim::{Event, NodeId, Outcome};
 
 pub(super) type Now<'m> = Moment<'m, LeaderFollower>;
 
-/// Returns the caption of a command, or of a resend that a crash interrupts. All other events have
-/// the generic caption.
+/// Returns the caption of a command, or of a timer whose step a crash interrupts. All other events
+/// have the generic caption.
 pub(super) fn caption(now: &Now<'_>) -> Option<String> {
-    if let Some(Event::Timer { node, timer: Timer::Resend }) = now.step.event {
-        let overdue = || timer_fired(&name(node), &text::OVERDUE);
-        return now.is_interrupted().then(overdue);
+    if let Some(Event::Timer { node, timer }) = now.step.event {
+        let cause = text::timer_cause(timer).filter(|_| now.is_interrupted())?;
+        return Some(timer_fired(&name(node), &cause));
     }
     let (node, command) = now.command().filter(|_| now.step.applied.outcome == Outcome::Done)?;
     Some(text::command(node, command))
@@ -39,9 +43,73 @@ pub(super) fn parts() -> Vec<Beat<LeaderFollower>> {
     ]
 }
 
+/// Returns the further parts, the outcomes for which a part is told again, and the ending.
+pub(super) fn narration() -> Narration<LeaderFollower> {
+    let narration = Narration::ending_with(story_ending::ending)
+        .part(part("leader-waits", leader_waits))
+        .part(part("copy", copy))
+        .part(part("unconfirmed", unconfirmed))
+        .part(part("goes-back", goes_back))
+        .part(part("ignored", ignored))
+        .part(part("no-page", no_page))
+        .part(part("who-leads", who_leads))
+        .retold("saved", |now| Some(if is_saved_in_vain(now)? { "lost" } else { "kept" }))
+        .retold("read-waits", |now| Some(if now.arrived()?.0 == ANA { "Ana" } else { "Ben" }))
+        .retold("stale", |now| Some(if lacks_lost_save(loaded(now)?.1) { "lost" } else { "late" }))
+        .retold("up-to-date", |now| match loaded(now)?.1 {
+            page if !has_waited(page) => Some("at once"),
+            page => Some(if page.reply.user == ANA { "Ana waited" } else { "Ben waited" }),
+        })
+        .retold("promotion", |now| {
+            find_note(now, |_, note| {
+                let Note::Promoted { inherited, .. } = note else { return None };
+                let missing = now.world.history().missing_from(*inherited).next();
+                Some(if missing.is_some() { "loss" } else { "no loss" })
+            })
+        });
+    story_chapters::keep_texts(narration)
+}
+
+/// Returns the replication mode, unless the rule that it relies on is off.
+fn replication(config: &LeaderFollower) -> Option<Replication> {
+    let is_broken = config.acks_needed() > 0 && config.off.meets(Line::WaitForAcks.into());
+    (!is_broken).then_some(config.replication)
+}
+
+/// Returns the read mode, unless a rule that it relies on is off.
+fn reads(config: &LeaderFollower) -> Option<Reads> {
+    let rules = [Line::RememberWrite, Line::RememberRead, Line::WaitForPosition];
+    let is_broken = rules.into_iter().any(|line| switched_off(config).meets(line.into()));
+    (config.reads != Reads::Session || !is_broken).then_some(config.reads)
+}
+
+fn leader_waits(now: &Now<'_>) -> Option<String> {
+    find_note(now, |node, note| {
+        let Note::Appended { address, .. } = note else { return None };
+        text::leader_waits(node, address, replication(now.protocol)?)
+    })
+}
+
+/// Whether the newest leader lacks the save that this step confirms, if it confirms one.
+fn is_saved_in_vain(now: &Now<'_>) -> Option<bool> {
+    find_note(now, |_, note| {
+        let Note::Saved { position, .. } = note else { return None };
+        Some(!now.world.history().includes(newest_leader(now.world).1.end, *position))
+    })
+}
+
 fn saved(now: &Now<'_>) -> Option<String> {
-    now.notes().find(|(_, note)| matches!(note, Note::Saved { .. }))?;
-    now.world.history().saves.last().map(text::saved)
+    let without_it = is_saved_in_vain(now)?.then(|| newest_leader(now.world).0);
+    Some(text::saved(now.world.history().saves.last()?, replication(now.protocol), without_it))
+}
+
+fn copy(now: &Now<'_>) -> Option<String> {
+    find_note(now, |node, note| match note {
+        Note::Applied { address, position } if position.epoch == 1 => {
+            Some(text::copy(node, address, now.protocol.lag))
+        }
+        _ => None,
+    })
 }
 
 fn read_waits(now: &Now<'_>) -> Option<String> {
@@ -51,31 +119,72 @@ fn read_waits(now: &Now<'_>) -> Option<String> {
     })
 }
 
-/// Returns the name of the replica whose answer a user sees in this step.
-fn answered_by(now: &Now<'_>) -> Option<String> {
+/// Returns the page that a user sees in this step, and the replica that answered.
+pub(super) fn loaded<'m>(now: &Now<'m>) -> Option<(NodeId, &'m PageLoad)> {
     find_note(now, |_, note| match note {
-        Note::Shown { replica, .. } => Some(name(*replica)),
+        Note::Shown { replica, .. } => Some(*replica),
         _ => None,
     })
+    .zip(now.world.history().pages.last())
+}
+
+/// Whether the reload took longer than a round trip.
+pub(super) fn has_waited(page: &PageLoad) -> bool {
+    page.reply.latency > HOP.times(2)
+}
+
+/// Whether the page comes from a later epoch than a save that it lacks.
+pub(super) fn lacks_lost_save(page: &PageLoad) -> bool {
+    page.missed.as_ref().is_some_and(|save| save.position.epoch < page.reply.position.epoch)
 }
 
 fn stale(now: &Now<'_>) -> Option<String> {
-    let (node, page) = (answered_by(now)?, now.world.history().pages.last()?);
-    Some(missed_save::narration(now.world.history(), &page.reply, page.missed.as_ref()?, &node))
+    let ((node, page), config) = (loaded(now)?, now.protocol);
+    let save = page.missed.as_ref()?;
+    let mut all = vec![missed_save::narration(now.world.history(), &page.reply, save, &name(node))];
+    if lacks_lost_save(page) {
+        all.extend(text::loss_despite(config.reads).map(str::to_string));
+    } else {
+        let cause = reads(config).filter(|reads| match reads {
+            Reads::Any => true,
+            Reads::Session => page.missed_own.is_none() && page.went_back_from.is_none(),
+            Reads::Leader => page.reply.position.epoch < save.position.epoch,
+        });
+        all.extend(cause.map(|reads| text::stale_cause(reads).to_string()));
+        let is_semi = replication(config) == Some(Replication::Semi) && config.followers() > 1;
+        if is_semi && page.reply.position.epoch == save.position.epoch {
+            all.push(text::ONE_FOLLOWER.to_string());
+        }
+    }
+    Some(all.join(" "))
 }
 
 fn up_to_date(now: &Now<'_>) -> Option<String> {
-    let (node, history) = (answered_by(now)?, now.world.history());
-    let page = history.pages.last().filter(|it| it.missed.is_none())?;
+    let (node, page) = loaded(now)?;
+    let is_current = page.missed.is_none() && page.went_back_from.is_none();
     let has_changed = page.reply.position.length > 1;
-    has_changed.then(|| text::up_to_date(&page.reply, &node))
+    (is_current && has_changed).then(|| text::up_to_date(&page.reply, node, reads(now.protocol)))
+}
+
+/// Narrates a reload that lacks a change whose user still waits for the confirmation.
+fn unconfirmed(now: &Now<'_>) -> Option<String> {
+    let (node, page) = loaded(now).filter(|(_, page)| page.missed.is_none())?;
+    let mut open = USERS.into_iter().flat_map(|id| user(now.world, id).saves.values());
+    let address = open.find(|address| **address != page.reply.address)?;
+    page.went_back_from.is_none().then(|| text::unconfirmed(&page.reply, node, address))
+}
+
+fn goes_back(now: &Now<'_>) -> Option<String> {
+    let (node, page) = loaded(now)?;
+    Some(text::goes_back(&page.reply, node, page.went_back_from.as_ref()?))
 }
 
 fn promotion(now: &Now<'_>) -> Option<String> {
+    let history = now.world.history();
     find_note(now, |node, note| {
         let Note::Promoted { epoch, inherited } = note else { return None };
-        let missing = now.world.history().missing_from(*inherited).next();
-        Some(text::promotion(node, epoch, missing.map(|save| &save.address)))
+        let missing = history.missing_from(*inherited).next();
+        Some(text::promotion(node, epoch, history.saves.len(), missing.map(|save| &save.address)))
     })
 }
 
@@ -97,4 +206,21 @@ fn no_answer(now: &Now<'_>) -> Option<String> {
         let Note::SaveTimedOut { address } = note else { return None };
         Some(text::no_answer(user, address))
     })
+}
+
+fn no_page(now: &Now<'_>) -> Option<String> {
+    find_note(now, |user, note| {
+        matches!(note, Note::ReloadTimedOut).then(|| text::no_page(user, now.protocol.timeout))
+    })
+}
+
+fn ignored(now: &Now<'_>) -> Option<String> {
+    now.notes().find(|(_, note)| matches!(note, Note::IgnoredWrite | Note::IgnoredRead))?;
+    let (user, node, request) = now.arrived()?;
+    Some(text::ignored(user, node, request))
+}
+
+fn who_leads(now: &Now<'_>) -> Option<String> {
+    let question = now.sent().find(|it| it.message == Message::WhoLeads)?;
+    Some(text::who_leads(question.name.from))
 }

@@ -1,7 +1,8 @@
 //! Implements a user's app. The app sends each write to the leader, and chooses which node to ask
 //! for each page reload. It gives up on a request after the timeout. It also keeps a session, which
 //! is the highest log position that the user has written or seen. A reply that a newer one has
-//! overtaken does not change the address on the screen.
+//! overtaken does not change the address on the screen. If the leader does not answer, the app asks
+//! the failover manager who leads, because it may have missed the announcement.
 
 use super::LeaderFollower;
 use super::address::Address;
@@ -12,7 +13,8 @@ use super::note::Note;
 use super::position::Position;
 use super::protocol::Io;
 use super::settings::Reads;
-use crate::sim::{Input, NodeId, OpId, SortedMap};
+use crate::kit::history::DisplayOnly;
+use crate::sim::{Input, NodeId, OpId, SortedMap, Span};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct User {
@@ -37,6 +39,11 @@ pub struct User {
     pub(super) reload: Option<u32>,
     /// Whether a save was confirmed while that reload was unanswered.
     saved_meanwhile: bool,
+    /// The number of the last request before the app heard of `leader`. Only timeouts depend on it,
+    /// and the model checks fire no timers, so it does not distinguish their states.
+    last_to_old_leader: DisplayOnly<u32>,
+    /// Whether `Timer::FindLeader` is set.
+    pub(super) doubts_leader: bool,
 }
 
 impl User {
@@ -51,12 +58,15 @@ impl User {
             saves: SortedMap::new(),
             reload: None,
             saved_meanwhile: false,
+            last_to_old_leader: DisplayOnly(0),
+            doubts_leader: false,
         }
     }
 
     /// Returns the state that survives a crash.
     pub(super) fn restarted(&self) -> User {
-        User { saves: SortedMap::new(), reload: None, saved_meanwhile: false, ..self.clone() }
+        let (saves, reload) = (SortedMap::new(), None);
+        User { saves, reload, saved_meanwhile: false, doubts_leader: false, ..self.clone() }
     }
 
     pub(super) fn step(
@@ -69,7 +79,12 @@ impl User {
             Input::Command(Command::Save(address)) => self.save(config, address, io),
             Input::Command(Command::Reload(replica)) => self.reload(config, replica, io),
             Input::Message { from, message } => self.receive(from, message, io),
-            Input::Timer(Timer::GiveUp(request)) => self.on_timeout(request, io),
+            Input::Timer(Timer::GiveUp(request)) => self.on_timeout(config, request, io),
+            Input::Timer(Timer::FindLeader) => {
+                io.line(Line::FindLeader);
+                self.doubts_leader = false;
+                io.send(config.manager(), Message::WhoLeads);
+            }
             _ => {}
         }
     }
@@ -145,17 +160,25 @@ impl User {
             Message::NewLeader { epoch, leader } if epoch > self.epoch => {
                 io.line(Line::FollowLeader);
                 (self.epoch, self.leader) = (epoch, leader);
+                self.last_to_old_leader = DisplayOnly(self.requests);
             }
             _ => {}
         }
     }
 
-    fn on_timeout(&mut self, request: u32, io: &mut Io<'_>) {
+    fn on_timeout(&mut self, config: &LeaderFollower, request: u32, io: &mut Io<'_>) {
         io.line(Line::GiveUp);
+        let mut needed_leader = false;
         if let Some(address) = self.saves.remove(&request) {
             io.note(Note::SaveTimedOut { address });
+            needed_leader = true;
         } else if self.reload.take_if(|open| *open == request).is_some() {
             io.note(Note::ReloadTimedOut);
+            needed_leader = config.reads == Reads::Leader;
+        }
+        if needed_leader && request > self.last_to_old_leader.0 {
+            self.doubts_leader = true;
+            io.arm(Timer::FindLeader, Span(0));
         }
     }
 }

@@ -168,5 +168,6 @@ fn capsule_content(
         }
         Message::Promote { .. } => plain("You lead"),
         Message::NewLeader { leader, .. } => plain(&format!("{} leads", letter(*leader))),
+        Message::WhoLeads => plain("Who leads?"),
     }
 }

@@ -27,10 +27,10 @@ fn unequal_logs_that_no_leader_can_repair_are_not_judged() {
 }
 
 #[test]
-fn a_chosen_node_that_does_not_lead_yet_excuses_its_stale_answer() {
+fn a_chosen_node_that_does_not_lead_yet_gives_no_stale_answer() {
     let query = "reads=leader&do=0.split.A,Ana~0.drop.M-B.2~100ms.save.Ana.elm~200ms.failover.M~\
                  400ms.reload.Ben.B";
-    assert!(excuse(query, FRESH).is_some_and(|why| why.contains("Node B")));
+    assert_holds(&run(&format!("{PLAIN}&{query}")), FRESH);
 }
 
 #[test]

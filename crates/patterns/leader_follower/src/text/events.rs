@@ -23,6 +23,7 @@ impl fmt::Display for Message {
             Message::Report { end, .. } => write!(f, "Report({end})"),
             Message::Promote { epoch } => write!(f, "Promote(epoch {epoch})"),
             Message::NewLeader { leader, .. } => write!(f, "NewLeader({})", name(*leader)),
+            Message::WhoLeads => f.write_str("WhoLeads"),
         }
     }
 }
@@ -32,6 +33,7 @@ impl fmt::Display for Timer {
         match self {
             Timer::GiveUp(request) => write!(f, "the time for request {request} is up"),
             Timer::Resend => f.write_str("an acknowledgment is overdue, so it resends its log"),
+            Timer::FindLeader => f.write_str("the leader has not answered, so it asks who leads"),
         }
     }
 }
@@ -70,6 +72,7 @@ impl fmt::Display for Note {
             ),
             Note::Appended { address, position } => format!("It appends {address} at {position}."),
             Note::IgnoredWrite => "It is not the leader, so it ignores the write.".to_string(),
+            Note::IgnoredRead => "It is not the leader, so it ignores the read.".to_string(),
             Note::Applied { address, position } => {
                 format!("Its log now ends with {address} at {position}.")
             }

@@ -1,0 +1,52 @@
+//! The sentences of the story's last part. `../story_ending.rs` decides which ones are shown.
+
+use crate::address::Address;
+use crate::cast::name;
+use crate::history::Reply;
+use crate::sim::NodeId;
+
+pub(crate) fn unconfirmed(saves: &[(NodeId, &Address)]) -> Option<String> {
+    let one = |(user, address): &(NodeId, &Address)| format!("{}’s save of {address}", name(*user));
+    Some(match saves {
+        [] => return None,
+        [save] => format!("{} was not confirmed.", one(save)),
+        [a, b] if a != b => format!("{} and {} were not confirmed.", one(a), one(b)),
+        _ => format!("{} saves were not confirmed.", saves.len()),
+    })
+}
+
+pub(crate) fn not_loaded(users: &[NodeId]) -> Option<String> {
+    Some(match users {
+        [] => return None,
+        [user] => format!("A reload by {} loaded no page.", name(*user)),
+        _ => format!("{} reloads loaded no page.", users.len()),
+    })
+}
+
+pub(crate) fn lost(saves: &[&Reply]) -> Option<String> {
+    Some(match saves {
+        [] => return None,
+        [save] => format!("{}’s saved change to {} is lost.", name(save.user), save.address),
+        _ => format!("{} saved changes are lost.", saves.len()),
+    })
+}
+
+pub(crate) fn missed_own(save: &Reply) -> String {
+    format!("{} saved {}, but then got a page without that change.", name(save.user), save.address)
+}
+
+pub(crate) fn missed(page: &Reply, save: &Reply) -> String {
+    format!("{} got a page without the saved {}.", name(page.user), save.address)
+}
+
+pub(crate) fn went_back(page: &Reply, earlier: &Address) -> String {
+    format!("{} saw {earlier}, and then a page without that change.", name(page.user))
+}
+
+pub(crate) fn same_logs(address: &Address) -> String {
+    format!("Every node ends with {address}.")
+}
+
+pub(crate) fn different_logs(leader: NodeId, address: &Address, other: NodeId) -> String {
+    format!("{} ends with {address}, but {} has a different log.", name(leader), name(other))
+}

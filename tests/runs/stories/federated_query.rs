@@ -1,6 +1,140 @@
-//! The story oracle of this pattern, and tests of particular stories.
+//! The story oracle of federated queries, and tests of particular stories.
 
-use super::oracle::Oracle;
+use super::oracle::{Asked, Oracle};
+use super::walk::faults;
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::trace::{Ending, Message};
 
-pub const ORACLE: Oracle =
-    Oracle { is_true: |_, _| true, failures: |_| Vec::new(), harms: &[], turns: |_| Vec::new() };
+pub const ORACLE: Oracle = Oracle { is_true, failures, harms: &[], turns };
+
+/// Returns the event and text of each note with this fact.
+fn notes<'t>(trace: &'t Trace, fact: &str) -> Vec<(u32, &'t str)> {
+    let all = (0..).zip(&trace.records).flat_map(|(at, it)| it.notes.iter().map(move |n| (at, n)));
+    all.filter(|(_, note)| note.fact == fact).map(|(at, note)| (at, note.text.as_str())).collect()
+}
+
+fn arrival(message: &Message) -> Option<u32> {
+    match message.ending {
+        Ending::Arrived(event) => Some(event),
+        _ => None,
+    }
+}
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let Asked { trace, event, .. } = *asked;
+    let next = |fact| notes(trace, fact).into_iter().find(|(at, _)| *at > event).unwrap();
+    match (asked.part, option) {
+        ("split", "Yes" | "No") => {
+            let sends = |at| trace.record(at).notes.iter().filter(|it| it.fact == "sends").count();
+            (event..next("has-result").0).any(|at| sends(at) > 1) == (option == "Yes")
+        }
+        ("sells", "The expected price") => next("sold").1.contains("as expected"),
+        ("sells", "Less") => next("sold").1.contains("less in all"),
+        ("sells", "More") => next("sold").1.contains("more in all"),
+        ("update-lost", _) => option == next_result(trace, event, next("has-result")),
+        _ => panic!("unknown option “{option}” of “{}”", asked.question),
+    }
+}
+
+/// Classifies the result at event `end` by the fate of the replica that missed an update at `lost`.
+fn next_result(trace: &Trace, lost: u32, (end, result): (u32, &str)) -> &'static str {
+    let update = &trace.letters[trace.record(lost).message.unwrap() as usize];
+    let replica = update.name.to;
+    let arrives = |it: &Message, before| arrival(it).is_some_and(|at| lost < at && at <= before);
+    let mut all = trace.letters.iter();
+    let rows =
+        all.find(|it| it.name.from == replica && it.label.contains("ROW") && arrives(it, end));
+    let has_caught_up = |rows: &Message| {
+        let mut updates = trace.letters.iter().filter(|it| it.label.starts_with("UPDATE"));
+        updates.any(|it| it.name.to == replica && arrives(it, rows.sent_by))
+    };
+    match rows {
+        _ if result.contains("partial") => "Partial: it names what is missing",
+        None => "Complete, without the stale replica",
+        Some(rows) if has_caught_up(rows) => "Complete, because the replica has caught up",
+        Some(_) => "Complete, but with old prices in it",
+    }
+}
+
+/// Returns the event at which each result reached the manager, with the engine's words about it.
+fn received(trace: &Trace) -> Vec<(u32, &str)> {
+    let computed = notes(trace, "has-result");
+    let result = |(at, _)| {
+        let sent_by = trace.letters[trace.record(at).message? as usize].sent_by;
+        Some((at, computed.iter().find(|(event, _)| *event == sent_by)?.1))
+    };
+    notes(trace, "receives-result").into_iter().filter_map(result).collect()
+}
+
+fn failures(trace: &Trace) -> Vec<String> {
+    let (count, results) = (|fact| notes(trace, fact).len(), received(trace));
+    let says = |words| results.iter().any(|(_, text)| text.contains(words));
+    let all = [
+        (count("asks") > results.len(), "got no result"),
+        (says("It is partial"), "got a partial result"),
+        (says("It is stale"), "marked as stale"),
+        (count("sells") > count("sold"), "got no reply"),
+    ];
+    all.iter().filter(|(holds, _)| *holds).map(|(_, words)| words.to_string()).collect()
+}
+
+/// Returns the arrivals of the first complete and the first partial result.
+fn turns(trace: &Trace) -> Vec<u32> {
+    let results = received(trace);
+    let first = |kind| results.iter().find(|(_, text)| text.contains("It is partial") == kind);
+    [false, true].into_iter().filter_map(first).map(|(at, _)| *at).collect()
+}
+
+fn run(query: &str) -> Trace {
+    let trace = catalog().run(&Link::parse(&format!("federated-query?{query}"))).unwrap();
+    assert_eq!(faults(&ORACLE, &trace), [""; 0], "{query}");
+    trace
+}
+
+fn answer(query: &str, part: &str) -> &'static str {
+    let trace = run(query);
+    let question = trace.beats.iter().find(|it| it.name == part).unwrap().predict.as_ref().unwrap();
+    question.options[question.answer.unwrap().0]
+}
+
+#[test]
+fn each_setting_is_told_for_what_it_does_differently() {
+    for (query, words) in [
+        ("centralised=on", "No source is queried"),
+        ("centralised=on&execution=sequential", "one table after another"),
+        ("centralised=on&freshness=0", "cannot make the central copy any newer"),
+        ("replicas=1", "includes the sudden change"),
+        ("execution=sequential&freshness=0", "Sent one by one"),
+        ("freshness=0", "Even fresh rows get older"),
+        ("freshness=60s", "within the freshness bound"),
+    ] {
+        assert!(run(query).beats.iter().any(|part| part.text.contains(words)), "{query}");
+    }
+}
+
+#[test]
+fn a_missing_source_does_not_make_sequential_sub_queries_faster() {
+    assert_eq!(answer("execution=sequential&replicas=1&do=1.9s.crash.P1", "split"), "No");
+}
+
+#[test]
+fn a_result_from_the_stale_replica_has_old_prices_even_without_a_jump() {
+    assert_eq!(answer("skip=3", "update-lost"), "Complete, but with old prices in it");
+    assert_eq!(answer("do=4s.heal", "update-lost"), "Complete, because the replica has caught up");
+}
+
+#[test]
+fn the_ending_names_failed_queries_and_orders() {
+    for (query, words) in [
+        ("do=8s.crash.E", "Query 3 got no result."),
+        ("do=7s.crash.FB1", "order got no reply."),
+        ("replicas=1&do=8s.crash.FA1", "Query 3 got a partial result, with Feed A missing."),
+        ("skip=all", "The manager sent no query."),
+    ] {
+        let trace = run(query);
+        let ending = &trace.beats.iter().find(|part| part.name == "ending").unwrap().text;
+        assert!(ending.contains(words), "{query}: {ending}");
+    }
+}

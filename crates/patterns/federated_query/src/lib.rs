@@ -138,6 +138,7 @@ pub use settings::{
 };
 
 use crate::draw::{Item, Room, Scene};
+use crate::lesson::narration::Narration;
 use crate::lesson::inspect::Lasting;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
@@ -266,6 +267,10 @@ impl Lesson for Federation {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         story::parts(self)
+    }
+
+    fn narration(&self) -> Narration<Self> {
+        story::narration()
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

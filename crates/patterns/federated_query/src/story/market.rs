@@ -3,10 +3,10 @@
 //! for prices.
 
 use super::results::result_caption;
-use super::{Now, note, received_result};
+use super::{Now, computed_result, note, received_result};
 use crate::Moment;
 use crate::algorithm::{Line, broken_rules};
-use crate::answer::Answer;
+use crate::answer::{Answer, Read};
 use crate::message::{Command, Message, Note};
 use crate::sim::{DeliveryStatus, Lines, Span};
 use crate::text::{self, Parallelism};
@@ -126,9 +126,28 @@ pub(super) fn catches_up(now: &Now) -> Option<String> {
     has_all.then(|| text::catches_up(&now.protocol.source_name(feed)))
 }
 
-pub(super) fn result_after_sale(now: &Now) -> Option<String> {
-    let result = received_result(now)?;
+/// Whether the manager receives a result after a sale, with prices from after every jump.
+pub(super) fn follows_sale(now: &Now) -> bool {
     let has_sold = now.world.history().stats.sold > 0;
-    (has_sold && outdated_feed(now, result).is_none())
-        .then(|| result_caption(now, result, Parallelism::NoRemark))
+    has_sold && received_result(now).is_some_and(|result| outdated_feed(now, result).is_none())
+}
+
+pub(super) fn result_after_sale(now: &Now) -> Option<String> {
+    let result = received_result(now).filter(|_| follows_sale(now))?;
+    Some(result_caption(now, result, Parallelism::NoRemark))
+}
+
+/// Returns the read through which this step's result includes a price jump, if it misses none.
+pub(super) fn read_after_jump<'m>(now: &Now<'m>) -> Option<&'m Read> {
+    let result = computed_result(now).filter(|result| outdated_feed(now, result).is_none())?;
+    result.reads.iter().find(|read| {
+        now.world.history().version(read.source, read.version).iter().any(|tick| tick.jump != 0)
+    })
+}
+
+/// Narrates a result that includes a price jump. After a sale, the part `again` does that.
+pub(super) fn new_prices(now: &Now) -> Option<String> {
+    let it = now.protocol;
+    let read = read_after_jump(now).filter(|_| now.world.history().stats.sold == 0)?;
+    Some(text::new_prices(&it.source_name(read.source), &it.node_in_sentence(read.from)))
 }

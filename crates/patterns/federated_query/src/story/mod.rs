@@ -5,6 +5,9 @@
 //! occurs at the current event. Triggers look at what actually happens, not at the script, so the
 //! story can narrate any run.
 
+mod bound;
+mod chapter_texts;
+mod ending;
 mod fallbacks;
 mod market;
 mod planning;
@@ -16,19 +19,16 @@ pub(super) use questions::ALTERNATE_ANSWERS;
 use super::algorithm::{Line, broken_rules};
 use super::answer::Answer;
 use super::cast::MANAGER;
-use super::message::{Command, Note};
+use super::message::{Command, Note, Why};
 use super::text;
 use super::{Federation, Hedge, Moment, Workload};
 use crate::kit::story::part;
+use crate::lesson::narration::Narration;
 use crate::lesson::{Beat, Switch};
 use crate::sim::{Event, NodeId, Outcome};
 use fallbacks::{counted_twice, hedges, late_reply, missing, next_replica, rejects, uses_cache};
 use market::{catches_up, jump, old_prices, pays, result_after_sale, sells, update_lost};
 use planning::{copied, from_copy, query, queue, split};
-use questions::{
-    has_several_sub_queries, is_faster, next_result_answer, reads_from_sources, sale_answer,
-    something_is_sold, whose_rows,
-};
 use results::{all_results, result, rule_off};
 
 pub(super) type Now<'m> = crate::lesson::Moment<'m, Federation>;
@@ -44,11 +44,7 @@ pub(super) fn parts(it: &Federation) -> Vec<Beat<Federation>> {
     if is_central {
         all.push(part("from-copy", from_copy));
     } else {
-        all.push(part("split", split).asking(
-            text::IS_IT_FASTER,
-            has_several_sub_queries,
-            is_faster,
-        ));
+        all.push(part("split", split));
     }
     if it.workload == Workload::Burst {
         all.push(part("queue", queue));
@@ -68,6 +64,51 @@ pub(super) fn parts(it: &Federation) -> Vec<Beat<Federation>> {
     all
 }
 
+/// Returns the questions, the further parts, the outcomes for which a part is told again, and the
+/// ending.
+pub(super) fn narration() -> Narration<Federation> {
+    let narration = Narration::ending_with(ending::ending)
+        .part(part("bound", bound::applies))
+        .part(part("over-bound", bound::exceeded))
+        .part(part("within-bound", bound::too_loose))
+        .part(part("new-prices", market::new_prices))
+        .question("split", questions::is_faster)
+        .question("hedge", questions::whose_rows)
+        .question("update-lost", questions::next_result)
+        .question("sells", questions::proceeds)
+        .retold("copied", |now| {
+            note(now, |_, note| match note {
+                Note::Copied { missing, .. } if missing.is_empty() => Some("complete"),
+                Note::Copied { .. } => Some("partial"),
+                _ => None,
+            })
+        })
+        .retold("next-replica", |now| {
+            note(now, |_, note| match note {
+                Note::Sent { why: Why::TimedOut, .. } => Some("timeout"),
+                Note::Sent { why: Why::Rejected, .. } => Some("rejection"),
+                _ => None,
+            })
+        })
+        .retold("result", |now| {
+            let is_told = now.protocol.workload == Workload::Story && market::follows_sale(now);
+            completeness(now).filter(|_| !is_told)
+        })
+        .retold("again", completeness)
+        .retold("pays", |now| {
+            note(now, |_, note| match note {
+                Note::Sold { expected, paid, .. } if paid < expected => Some("loss"),
+                Note::Sold { .. } => Some("no loss"),
+                _ => None,
+            })
+        });
+    chapter_texts::keep(narration)
+}
+
+fn completeness(now: &Now) -> Option<&'static str> {
+    Some(if received_result(now)?.missing.is_empty() { "complete" } else { "partial" })
+}
+
 /// The parts whose text says that their step sends a message.
 pub(super) const SENDING_PARTS: &[&str] = &["query", "hedge", "next-replica", "sells"];
 
@@ -82,15 +123,7 @@ fn fallback_parts(it: &Federation) -> Vec<Beat<Federation>> {
         all.push(part("rejects", rejects));
     }
     if it.hedge == Hedge::P95 && is_replicated {
-        let hedge = part("hedge", hedges);
-        // A hedged sub-query goes to two nodes, and the question asks whose rows count. Ask it only
-        // if the `count-once` rule is on. With the rule off, the answer depends on timing, because
-        // the result may be computed before the second node replies.
-        all.push(if it.is_enabled(Line::CountOnce) {
-            hedge.asking(text::WHOSE_ROWS, |_| true, whose_rows)
-        } else {
-            hedge
-        });
+        all.push(part("hedge", hedges));
     }
     if is_replicated {
         all.push(part("next-replica", next_replica));
@@ -110,13 +143,12 @@ fn market_parts(it: &Federation) -> Vec<Beat<Federation>> {
     let (is_replicated, is_sellable) = (it.replicas > 1, it.is_sellable());
     let mut all = Vec::new();
     if is_replicated {
-        let lost = part("update-lost", update_lost);
-        all.push(lost.asking(text::NEXT_RESULT_QUESTION, reads_from_sources, next_result_answer));
+        all.push(part("update-lost", update_lost));
     }
     all.push(part("jump", jump));
     all.push(part("old-prices", old_prices));
     if is_sellable {
-        all.push(part("sells", sells).asking(text::SALE_QUESTION, something_is_sold, sale_answer));
+        all.push(part("sells", sells));
         all.push(part("pays", pays));
     }
     if is_replicated {

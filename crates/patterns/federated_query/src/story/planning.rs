@@ -13,7 +13,9 @@ use crate::text::{self, CatalogState, CopyCoverage};
 
 pub(super) fn copied(now: &Now) -> Option<String> {
     note(now, |_, note| match note {
-        Note::Copied { bytes, missing } => Some(text::copied(*bytes, &now.protocol.names(missing))),
+        Note::Copied { bytes, missing } => {
+            Some(text::copied(*bytes, &now.protocol.names(missing), now.protocol.execution))
+        }
         _ => None,
     })
 }
@@ -51,7 +53,7 @@ pub(super) fn query(now: &Now) -> Option<String> {
 }
 
 /// Returns the number of the query that the engine has planned in this step, if any.
-fn planned(now: &Now) -> Option<u32> {
+pub(super) fn planned(now: &Now) -> Option<u32> {
     note(now, |_, note| match note {
         Note::Planned { number, .. } => Some(*number),
         _ => None,

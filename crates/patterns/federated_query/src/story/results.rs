@@ -4,7 +4,6 @@
 //!
 //! A part's function returns its caption if the part occurs at the current event.
 
-use super::questions::has_several_sub_queries;
 use super::{Now, received_result};
 use crate::answer::{Answer, Consistency};
 use crate::cast::ENGINE;
@@ -36,7 +35,7 @@ pub(super) fn result_caption(now: &Now, result: &Answer, parallelism: Parallelis
             Consistency::Consistent => PriceConsistency::FalselyConsistent,
         },
         missing: it.names(&result.missing),
-        stale: it.names(&result.stale),
+        is_stale: !result.stale.is_empty(),
     })
 }
 
@@ -61,17 +60,21 @@ pub(super) fn wait_times(now: &Now, result: &Answer) -> Option<(Span, Span)> {
     Some((Span(latencies.sum()), result.finished_at.since(running.started_at)))
 }
 
+pub(super) fn has_several_sub_queries(now: &Now) -> bool {
+    now.protocol.split.parts.len() > 2 && now.protocol.cache.is_none()
+}
+
 /// Returns the caption's remark on whether the sub-queries ran in parallel or sequentially.
 ///
-/// The remark needs a complete result from at least three sub-queries, with no cache or central
+/// The remark needs the rows of all sub-queries, at least three, with no cache or central
 /// copy. It is omitted in a burst of queries, whose latencies include waiting for each other.
 fn parallelism(now: &Now, result: &Answer) -> Parallelism {
     let it = now.protocol;
     let is_alone = it.centralised == Switch::Off && it.workload != Workload::Burst;
-    let is_explained = is_alone && has_several_sub_queries(now) && result.is_complete();
+    let is_explained = is_alone && has_several_sub_queries(now) && result.absent.is_empty();
     match (wait_times(now, result).filter(|_| is_explained), it.execution) {
         (None, _) => Parallelism::NoRemark,
-        (Some(_), Execution::Sequential) => Parallelism::Sequential,
+        (Some((sum, _)), Execution::Sequential) => Parallelism::Sequential(sum),
         (Some((sum, waited)), Execution::Parallel) => {
             Parallelism::Parallel(sum, Span(last_latency(now).0 + sum.0.saturating_sub(waited.0)))
         }

@@ -30,6 +30,7 @@ fn the_default_story_is_the_scenario() {
             "pays",
             "catches-up",
             "again",
+            "ending",
         ]
     );
     let first = part_event(&trace, "query").expect("the part occurs");

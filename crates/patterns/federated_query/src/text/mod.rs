@@ -14,6 +14,7 @@
 //! - `plan`, for the plan tree
 
 pub mod cards;
+pub mod ending;
 mod events;
 mod experiments;
 mod format;
@@ -21,6 +22,7 @@ mod guarantees;
 mod messages;
 mod metrics;
 pub mod plan;
+pub mod questions;
 mod rules;
 mod settings;
 mod story;

@@ -1,4 +1,4 @@
-//! The story's titles, captions and prediction questions for runs that do not follow the chapters.
+//! The story's titles and captions for runs that do not follow the chapters.
 //! This file also has the text of the portfolio manager's query. The story and the **Plan** panel
 //! show that text.
 //!
@@ -6,7 +6,7 @@
 //! `../scene/screen.rs`.
 
 use super::{are, bytes, money, short_duration};
-use crate::kit::story::Question as StoryQuestion;
+use crate::Execution;
 use crate::kit::words::{capitalize, listed, pluralize};
 use crate::lesson::{Phrase, phrase};
 use crate::queries::Question;
@@ -16,7 +16,7 @@ use crate::sim::Span;
 // without a hint is listed only in runs in which it occurs.
 
 pub const PARTS: &[Phrase] = &[
-    phrase("copied", "All tables are copied", "It takes a copy that is finished."),
+    phrase("copied", "The engine copies the tables", "It takes a copy that is finished."),
     phrase("query", "One query, several systems", "Ask the portfolio manager to send the query."),
     phrase(
         "from-copy",
@@ -50,6 +50,10 @@ pub const PARTS: &[Phrase] = &[
     phrase("catches-up", "The replica catches up", ""),
     phrase("again", "The same query again", ""),
     phrase("all-results", "All results have arrived", "It takes a result for every query."),
+    phrase("bound", "The query has a freshness bound", ""),
+    phrase("over-bound", "A result is compared with the bound", ""),
+    phrase("within-bound", "The bound lets old prices through", ""),
+    phrase("new-prices", "The next result", ""),
 ];
 
 // The query.
@@ -187,14 +191,18 @@ No source is queried. All rows are in the engine's copy, so the result is ready 
 
 /// Describes a finished central copy of `count` bytes. `missing` names any sources that were not
 /// copied completely.
-pub fn copied(count: u64, missing: &[String]) -> String {
+pub fn copied(count: u64, missing: &[String], execution: Execution) -> String {
     let what = match missing {
         [] => format!("every table of every source, {}", bytes(count)),
         _ => format!("{}, but not every table of {}", bytes(count), listed(missing)),
     };
+    let order = match execution {
+        Execution::Parallel => "",
+        Execution::Sequential => ", one table after another",
+    };
     format!(
-        "The engine has copied {what}. Until the next copy it reads from this one, which only gets \
-         older."
+        "The engine has copied {what}{order}. Until the next copy it reads from this one, which \
+         only gets older."
     )
 }
 
@@ -310,8 +318,8 @@ pub enum PriceConsistency {
 pub enum Parallelism {
     /// No remark.
     NoRemark,
-    /// The sub-queries ran sequentially.
-    Sequential,
+    /// The sub-queries ran sequentially. Holds the sum of their latencies.
+    Sequential(Span),
     /// The sub-queries ran in parallel. The first field is the sum of their latencies. The second
     /// estimates the latency of the whole query with sequential sub-queries.
     Parallel(Span, Span),
@@ -335,8 +343,8 @@ pub struct ResultFacts {
     pub prices: PriceConsistency,
     /// Sources that the result reports as missing.
     pub missing: Vec<String>,
-    /// Sources that the result reports as older than the bound.
-    pub stale: Vec<String>,
+    /// Whether the result reports a source as older than the bound.
+    pub is_stale: bool,
 }
 
 pub fn result(it: &ResultFacts) -> String {
@@ -348,7 +356,9 @@ pub fn result(it: &ResultFacts) -> String {
     );
     match it.parallelism {
         Parallelism::NoRemark => {}
-        Parallelism::Sequential => text += " The sources were asked one after another.",
+        Parallelism::Sequential(sum) => {
+            text += &format!(" Sent one by one, the sub-queries take {}.", short_duration(sum));
+        }
         Parallelism::Parallel(parts, whole) => {
             let (parts, whole) = (short_duration(parts), short_duration(whole));
             text +=
@@ -376,9 +386,8 @@ pub fn result(it: &ResultFacts) -> String {
         let are = are(&it.missing);
         text += &format!(" The result is partial and says so: {missing} {are} missing.");
     }
-    if !it.stale.is_empty() {
-        let stale = listed(&it.stale);
-        text += &format!(" The result says that {stale} {} older than the bound.", are(&it.stale));
+    if it.is_stale {
+        text += " It is marked as stale.";
     }
     text
 }
@@ -449,9 +458,13 @@ pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, is_reported:
         None => String::new(),
     };
     if is_reported {
-        text += " The result says that they are older than the bound.";
+        text += " The result is marked as stale.";
     }
     text
+}
+
+pub fn new_prices(feed: &str, node: &str) -> String {
+    format!("This result includes the sudden change on {feed}. Those prices come from {node}.")
 }
 
 /// Describes a sell order. `exchange` is the node that executes it.
@@ -501,26 +514,46 @@ pub fn catches_up(feed: &str) -> String {
     )
 }
 
-// Questions. The order of the options matters, because `story/questions.rs` identifies the correct
-// one by its index.
+// The freshness bound.
 
-pub const IS_IT_FASTER: StoryQuestion =
-    ("Will this be faster than asking one source after another?", &["Yes", "No"]);
+pub fn bound(bound: Span) -> String {
+    let bound = short_duration(bound);
+    format!(
+        "The query allows data that is at most {bound} old. A replica with older data rejects its \
+         sub-query, while a primary always has the live data."
+    )
+}
 
-pub const NEXT_RESULT_QUESTION: StoryQuestion = (
-    "Prices keep changing, and the engine asks replicas before the primary. What will the next \
-     result be?",
-    &[
-        "Complete, but with old prices in it",
-        "Complete, without the stale replica",
-        "Partial: it names what is missing",
-    ],
-);
+/// The reason why a result has data that is older than the bound.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Aging {
+    /// The rows come from the central copy.
+    InCopy,
+    /// The rows met the bound at their source.
+    OnTheWay,
+    /// The sources do not enforce the bound.
+    Unchecked,
+}
 
-pub const SALE_QUESTION: StoryQuestion =
-    ("What will the manager be paid for each share?", &["The expected price", "Less", "More"]);
+pub fn over_bound(age: Span, bound: Span, aging: Aging) -> String {
+    let cause = match aging {
+        Aging::InCopy => " A bound cannot make the central copy any newer.",
+        Aging::OnTheWay => " Even fresh rows get older while the query runs.",
+        Aging::Unchecked => "",
+    };
+    let bound = short_duration(bound);
+    let age = Some(short_duration(age)).filter(|age| *age != bound);
+    let age = age.map_or_else(|| "slightly older".to_string(), |age| format!("{age} old"));
+    format!(
+        "The bound is {bound}, but the oldest data counts as {age}, so the engine marks the result \
+         as stale.{cause}"
+    )
+}
 
-pub const WHOSE_ROWS: StoryQuestion = (
-    "Two replicas work on the same sub-query. Whose rows will the result include?",
-    &["Those of the faster one", "Those of both", "Those of neither"],
-);
+pub fn within_bound(bound: Span) -> String {
+    format!(
+        "These prices are within the freshness bound of {}, so the result has no warning about \
+         them. A bound limits the age of data, not how much it has changed.",
+        short_duration(bound)
+    )
+}

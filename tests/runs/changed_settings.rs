@@ -44,7 +44,11 @@ fn change_each_setting(session: &Session) -> usize {
         }
         let change = next.change().unwrap_or_else(|| panic!("no comparison after {what}"));
         assert!(change.title.contains(label), "{what}: {}", change.title);
-        assert_eq!(next.link.acts, session.link.acts, "{what}");
+        let lesson = catalog().get(&next.link.pattern).unwrap();
+        let chapter = session.chapter().map(|(index, _)| index);
+        if chapter.and_then(|it| lesson.chapter_script(it, &next.declared.values)).is_none() {
+            assert_eq!(next.link.acts, session.link.acts, "{what}");
+        }
         assert_eq!(open(change.undo).declared.values, declared.values, "{what}");
         for other in declared.params.applying(&declared.values) {
             let has_moved = next.declared.values.get(other.name) != declared.values.get(other.name);

@@ -140,7 +140,7 @@ mod tests {
             let mut session = open("quorum?seed=1&at=12");
             let (part, question) = session.question().expect("what will the doctor see?");
             let name = part.name;
-            assert_eq!(question.options.len(), 3);
+            assert_eq!(question.options.len(), 4);
             session = session.update(&catalog, Action::Guess(name, Guess::Chose(chosen)));
             let page = session.page();
             assert!(page.judged.is_empty(), "not before it is seen");

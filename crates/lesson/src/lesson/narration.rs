@@ -12,6 +12,7 @@ use crate::sim::world::World;
 pub const ENDING: &str = "ending";
 
 type Query<P, T> = fn(&Moment<'_, P>) -> T;
+type Ask<P> = Query<P, Option<Question<P>>>;
 type StepCondition<P, T> = Box<dyn Fn(&Moment<'_, P>) -> T>;
 type EndCondition<P> = Box<dyn Fn(&Finished<'_, P>) -> Option<String>>;
 
@@ -19,7 +20,7 @@ type EndCondition<P> = Box<dyn Fn(&Finished<'_, P>) -> Option<String>>;
 /// id. A declaration for a part that these settings lack has no effect.
 pub struct Narration<P: Protocol> {
     pub(crate) parts: Vec<Beat<P>>,
-    pub(crate) questions: Vec<(&'static str, Query<P, Option<Question<P>>>)>,
+    pub(crate) questions: Vec<(&'static str, Ask<P>)>,
     pub(crate) retold: Vec<(&'static str, Query<P, Option<&'static str>>)>,
     pub(crate) kept: Vec<(&'static str, &'static str, Query<P, bool>)>,
     pub(crate) ending: Option<fn(&Finished<'_, P>) -> Epilogue>,
@@ -52,7 +53,7 @@ impl<P: Protocol> Narration<P> {
 
     /// Calls `ask` at the moment when `part` is first told. It returns `None` if the question's
     /// premise is false.
-    pub fn question(mut self, part: &'static str, ask: Query<P, Option<Question<P>>>) -> Self {
+    pub fn question(mut self, part: &'static str, ask: Ask<P>) -> Self {
         self.questions.push((part, ask));
         self
     }

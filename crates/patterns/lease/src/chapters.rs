@@ -193,8 +193,8 @@ const PATTERN: Chapter = Chapter {
             question: "Node A has crashed. When does Node B get the lease?",
             options: &["At once", "In about 4\u{a0}s", "Only after Node A restarts"],
             answer: 1,
-            reason: "The coordinator cannot tell a crash from a slow network. It renewed the lease \
-                     for 5\u{a0}s about 1\u{a0}s ago and has to wait for the rest.",
+            reason: "The coordinator cannot tell a crash from a slow network. The last renewal \
+                     came about 1\u{a0}s before the crash and reserved the lease for 5\u{a0}s.",
         }),
         Part::new(
             "next-holder",

@@ -413,6 +413,7 @@ impl Lease {
         if let LeaseRecord::Kept(reservation) = &coordinator.table
             && reservation.holder == from
             && reservation.request <= request
+            && !self.distrusts_releases(coordinator)
         {
             io.line(Line::Expire);
             coordinator.table = LeaseRecord::Free;
@@ -420,6 +421,14 @@ impl Lease {
             io.note(Note::Freed { by: from });
             self.notify_waiters(coordinator, io);
         }
+    }
+
+    /// Whether a `Release` may belong to an earlier lease of the holder. A durable coordinator
+    /// recovers the lease but not the request numbers, and only a renewal tells it a recent one.
+    pub(super) fn distrusts_releases(&self, coordinator: &Coordinator) -> bool {
+        self.keeping == Keeping::Durable
+            && coordinator.boot == Boot::Again
+            && coordinator.known == LeaseSeen::Nothing
     }
 
     /// Ends a lease, or the wait after a crash, if its time is already up. This runs before each

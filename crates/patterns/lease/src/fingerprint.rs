@@ -11,7 +11,8 @@ use super::roles::{Boot, Node};
 use super::safety_margin::Window;
 use super::store::Store;
 use super::trader::Trader;
-use crate::sim::fingerprint::fingerprints;
+use crate::sim::fingerprint::{Fingerprint, fingerprints};
+use crate::sim::search::FastHasher;
 
 fingerprints! {
     enum Node { Client(client), Coordinator(coordinator), Store(store), Trader(trader) }
@@ -20,7 +21,6 @@ fingerprints! {
     struct Store { price, highest, rejected, seen }
     struct Trader { asked, open, last }
     enum Boot { First, Again }
-    struct PendingRequest { sent, renews, promised, confirming, granted, refused }
     struct Holding { token, window }
     enum Leaving { No, Yes }
     struct CachedPrice { price, update }
@@ -30,4 +30,16 @@ fingerprints! {
     struct Window { since, span }
     enum Stage { Working, Sent, Unknown }
     struct Reservation { holder, request, token, window }
+}
+
+impl Fingerprint for PendingRequest {
+    /// Hashes `confirming` only in the second round with replicated coordinators.
+    fn feed(&self, hasher: &mut FastHasher) {
+        self.sent.feed(hasher);
+        self.renews.feed(hasher);
+        self.promised.feed(hasher);
+        self.confirming.filter(|_| !self.promised.is_empty()).feed(hasher);
+        self.granted.feed(hasher);
+        self.refused.feed(hasher);
+    }
 }

@@ -226,6 +226,11 @@ impl History {
         self.prices.last().copied().unwrap_or(FIRST_PRICE)
     }
 
+    /// Whether the latest update set a price that differs from the one before it.
+    pub(super) fn has_new_price(&self) -> bool {
+        self.prices.iter().rev().nth(1).copied().unwrap_or(FIRST_PRICE) != self.price()
+    }
+
     /// Returns the write that set the current price, if it was a `LateWrite`.
     pub(super) fn late_write(&self) -> Option<LateWrite> {
         self.late.0

@@ -47,7 +47,7 @@
 //! | Vocabulary | `settings`, `roles`, `message`, `commands`, `note`, `safety_margin` |
 //! | Engine | `protocol`, `client`, `price`, `coordinator`, `store`, `trader`, `algorithm` |
 //! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
-//! | Teaching | `about`, `chapters`, `script`, `story`, `story_questions`, `experiments` |
+//! | Teaching | `about`, `chapters`, `script`, `story`, `story_*`, `experiments` |
 //! | Display | `scene`, `cards`, `pseudocode`, `text`, `guide` |
 //! | Free play | `free_play` |
 
@@ -91,6 +91,8 @@ mod settings;
 pub mod store;
 #[doc(hidden)]
 pub mod story;
+mod story_chapters;
+mod story_ending;
 mod story_questions;
 #[cfg(test)]
 mod tests;
@@ -105,6 +107,7 @@ pub use compat::*;
 pub use settings::{Coordination, Keeping, Lease, Mistake, Workload};
 
 use crate::draw::{Item, Room, Scene};
+use crate::lesson::narration::Narration;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -112,7 +115,7 @@ use crate::lesson::{
     MessageRole, Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study,
     Sweep, Theory, Tone, Values,
 };
-use crate::sim::{Delay, Event, Network, NodeId, Span, World};
+use crate::sim::{Delay, Network, NodeId, Span, World};
 use algorithm::Line;
 use experiments::PRESETS;
 use message::{Command, Message, Note, Timer};
@@ -207,11 +210,19 @@ impl Lesson for Lease {
         self.is_leased() && node < self.store()
     }
 
-    /// Earlier releases let a late grant replace a lease that had a higher token.
+    /// Earlier releases accepted a late grant of a token below one that the node had used, and a
+    /// late `Release` after a coordinator's restart.
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        let Some(Event::Deliver { to, message, .. }) = &moment.step.event else { return false };
-        let Message::Grant { token, .. } = message else { return false };
-        moment.world.node(*to).client().is_some_and(|client| client.has_newer_than(*token))
+        match moment.arrived() {
+            Some((_, _, Message::Grant { token, .. })) => {
+                let is_taken = moment.notes().any(|(_, note)| matches!(note, Note::Holds { .. }));
+                !is_taken && moment.world.history().holders.newer_than(*token).is_some()
+            }
+            Some((_, to, Message::Release { .. })) => {
+                moment.world.node(to).coordinator().is_some_and(|it| self.distrusts_releases(it))
+            }
+            _ => false,
+        }
     }
 
     fn algorithm(&self) -> Algorithm {
@@ -228,6 +239,14 @@ impl Lesson for Lease {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         story::parts()
+    }
+
+    fn narration(&self) -> Narration<Self> {
+        story::narration()
+    }
+
+    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
+        story_chapters::script(chapter, &Lease::set(values))
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

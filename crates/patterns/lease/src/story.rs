@@ -1,22 +1,21 @@
 //! The narration outside the three chapters, for example in an experiment. Decides which event
-//! triggers each story part, and which question the part asks. The wording is in `text/story.rs`,
-//! and the answers are in `story_questions.rs`.
+//! triggers each story part, and which parts are told again. The wording is in `text/story.rs`, the
+//! questions are in `story_questions.rs`, and the last part is in `story_ending.rs`.
 //!
 //! A part is a short caption. It depends only on what happens in the run, not on the story's
 //! scripted commands and faults, so it can narrate any run.
 
 use super::cards::harmful_write;
+use super::coordinator::LeaseRecord;
 use super::guarantees::holders;
 use super::message::{Loss, Message, Note, Tenure};
-use super::story_questions::{
-    b_is_up, b_price_answer, has_one_holder, old_token_answer, second_request_answer,
-    takeover_answer,
-};
-use super::text::{self, DeadlineRule};
-use super::{Lease, Line};
+use super::text::{self, ClockRates, DeadlineRule};
+use super::{Lease, Line, story_chapters, story_ending, story_questions as questions};
 use crate::kit::faults::{crashed, fault};
-use crate::kit::story::part;
+use crate::kit::story::{find_note, part};
+use crate::lesson::narration::Narration;
 use crate::lesson::{Beat, Moment};
+use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{DeliveryStatus, Envelope, Fault, NodeId, Outcome};
 
 pub(super) type Now<'m> = Moment<'m, Lease>;
@@ -26,16 +25,12 @@ pub(super) fn parts() -> Vec<Beat<Lease>> {
     vec![
         part("price", |now| (now.step.index == 0).then(|| text::one_price(now.protocol))),
         part("asks", asks),
-        part("holds", holds).asking(
-            text::SECOND_REQUEST_QUESTION,
-            has_one_holder,
-            second_request_answer,
-        ),
-        part("update", update).asking(text::B_PRICE_QUESTION, b_is_up, b_price_answer),
+        part("holds", holds),
+        part("update", update),
         part("trade", trade),
         part("no-lease", no_lease),
         part("renewal", renewal),
-        part("crash", crash).asking(text::TAKEOVER_QUESTION, |_| true, takeover_answer),
+        part("crash", crash),
         part("pause", pause),
         part("give-back", release),
         part("step-down", step_down),
@@ -43,10 +38,42 @@ pub(super) fn parts() -> Vec<Beat<Lease>> {
         part("restart", restart),
         part("takeover", takeover),
         part("two-holders", two_holders),
-        part("old-token", old_token).asking(text::OLD_TOKEN_QUESTION, |_| true, old_token_answer),
+        part("old-token", old_token),
         part("late-write", late_write),
         part("stale-trade", stale_trade),
     ]
+}
+
+/// Returns the questions, the ending and the other declarations that accompany the parts.
+pub(super) fn narration() -> Narration<Lease> {
+    let narration = Narration::ending_with(story_ending::ending)
+        .part(part("too-late", too_late))
+        .part(part("crash-between", crash_between_leases))
+        .question("holds", questions::second_request)
+        .question("update", questions::price_at_b)
+        .question("crash", questions::takeover)
+        .question("old-token", questions::old_token)
+        .retold("step-down", reason_to_step_down)
+        .retold("late-write", outcome_of_write);
+    story_chapters::keep_true_texts(narration)
+}
+
+fn reason_to_step_down(now: &Now) -> Option<&'static str> {
+    find_note(now, |_, note| match note {
+        Note::Lost { why: Loss::Expired, .. } => Some("expired"),
+        Note::Lost { why: Loss::Refused, .. } => Some("refused"),
+        Note::Lost { why: Loss::Released, .. } => Some("released"),
+        Note::Lost { why: Loss::Fenced, .. } => Some("fenced"),
+        _ => None,
+    })
+}
+
+fn outcome_of_write(now: &Now) -> Option<&'static str> {
+    find_note(now, |_, note| match note {
+        Note::Accepted { .. } => Some("accepted"),
+        Note::Rejected { .. } => Some("rejected"),
+        _ => None,
+    })
 }
 
 /// Returns the node that has just acquired a new lease, with its token.
@@ -59,7 +86,7 @@ pub(super) fn new_holder(now: &Now) -> Option<(NodeId, u32)> {
 
 /// Whether this node's lease is valid by its own clock. This also works for a node that has just
 /// crashed, whose state is still the one from before the crash.
-fn has_valid_lease(now: &Now, who: NodeId) -> bool {
+pub(super) fn has_valid_lease(now: &Now, who: NodeId) -> bool {
     let slot = now.world.slot(who);
     let holding = slot.node.client().and_then(|client| client.holding);
     holding.is_some_and(|holding| now.protocol.uses(&holding, slot.clock.monotonic(now.step.time)))
@@ -83,7 +110,34 @@ fn asks(now: &Now) -> Option<String> {
 
 fn holds(now: &Now) -> Option<String> {
     let (who, token) = new_holder(now)?;
-    Some(text::holds(now.protocol, who, token, deadline_rule(now.protocol)))
+    Some(text::holds(now.protocol, (who, token), deadline_rule(now.protocol), rates(now, who)))
+}
+
+/// Returns the current rates of the clocks that time the lease of `holder`.
+fn rates(now: &Now, holder: NodeId) -> ClockRates {
+    let rate = |id: NodeId| now.world.slot(id).clock.rate_ppm();
+    // The reservation lasts until a majority has let it expire.
+    let all = || now.protocol.coordinator_ids().map(rate);
+    let is_decisive = |own: &u32| all().filter(|it| it >= own).count() >= now.protocol.majority();
+    let coordinator = all().filter(is_decisive).max().unwrap_or(TRUE_RATE_PPM);
+    ClockRates { holder: rate(holder), coordinator }
+}
+
+fn too_late(now: &Now) -> Option<String> {
+    let (_, who, Message::Grant { request, .. }) = now.arrived()? else { return None };
+    let (rule, clock) = (deadline_rule(now.protocol), &now.world.slot(who).clock);
+    // A node forgets a request whose time is over, and then ignores its grant without a note.
+    let is_forgotten = || {
+        let acquire = Message::Acquire { request: *request };
+        let sent = now.flights.iter().rfind(|it| it.name.from == who && it.message == acquire);
+        let age = |sent| clock.monotonic(now.step.time).since(clock.monotonic(sent));
+        rule == DeadlineRule::Request && sent.is_some_and(|it| age(it.sent) >= now.protocol.term())
+    };
+    let is_late = match now.notes().next() {
+        Some((_, note)) => matches!(note, Note::TooLate { .. }),
+        None => !has_valid_lease(now, who) && is_forgotten(),
+    };
+    is_late.then(|| text::too_late(now.protocol, who, rule))
 }
 
 fn update(now: &Now) -> Option<String> {
@@ -125,6 +179,17 @@ fn crash(now: &Now) -> Option<String> {
     crashed(now).filter(|who| has_valid_lease(now, *who)).map(text::crash)
 }
 
+fn crash_between_leases(now: &Now) -> Option<String> {
+    let who = crashed(now).filter(|who| !has_valid_lease(now, *who))?;
+    let is_reserved = |id: &NodeId| {
+        let table = now.world.node(*id).coordinator().map(|it| &it.table);
+        now.world.is_up(*id) && matches!(table, Some(LeaseRecord::Kept(it)) if it.holder == who)
+    };
+    let reserving = now.protocol.coordinator_ids().filter(is_reserved).count();
+    (reserving >= now.protocol.majority())
+        .then(|| text::crash_between_leases(who, now.protocol.keeping))
+}
+
 fn pause(now: &Now) -> Option<String> {
     let Some(Fault::Pause(who)) = fault(now) else { return None };
     let client = now.world.node(*who).client().filter(|_| has_valid_lease(now, *who))?;
@@ -146,7 +211,12 @@ fn step_down(now: &Now) -> Option<String> {
         Note::Dropped { price, .. } => Some(*price),
         _ => None,
     });
-    Some(text::step_down(who, token, why, &dropped.collect::<Vec<i64>>()))
+    let (lease, dropped) = (now.protocol, dropped.collect::<Vec<i64>>());
+    let is_timed_out = why == Loss::Expired && deadline_rule(lease) == DeadlineRule::Request;
+    if is_timed_out && dropped.is_empty() && lease.term() <= lease.renew {
+        return Some(text::expires_before_renewal(lease, (who, token)));
+    }
+    Some(text::step_down(who, token, why, &dropped))
 }
 
 fn expiry(now: &Now) -> Option<String> {
@@ -181,11 +251,11 @@ fn takeover(now: &Now) -> Option<String> {
         .then(|| text::takeover(who, token, sends_token))
 }
 
-fn two_holders(now: &Now) -> Option<String> {
-    match holders(now.protocol, now.world).as_slice() {
-        [(one, a), (other, b), ..] => Some(text::two_holders((*one, a.token), (*other, b.token))),
-        _ => None,
-    }
+pub(super) fn two_holders(now: &Now) -> Option<String> {
+    let [(one, a), (other, b), ..] = holders(now.protocol, now.world)[..] else { return None };
+    let earlier = if a.token <= b.token { one } else { other };
+    let both = [(one, a.token), (other, b.token)];
+    Some(text::two_holders(now.protocol, both, (earlier, rates(now, earlier))))
 }
 
 /// Returns the sender, token and price if the message is a write with a token.
@@ -198,23 +268,25 @@ fn as_write(envelope: &Envelope<Lease>) -> Option<(NodeId, u32, i64)> {
     }
 }
 
-fn old_token(now: &Now) -> Option<String> {
-    let newer_holder = |token| now.world.history().holders.newer_than(token);
-    let sent = now.step.sent.iter().filter_map(|id| as_write(&now.flights[*id as usize]));
-    let old = |write: (NodeId, u32, i64)| Some((write, newer_holder(write.1)?));
-    if let Some((write, later)) = sent.filter_map(old).next() {
-        return Some(text::sends_old_token(write, later));
-    }
-    let (holder, later) = new_holder(now)?;
-    let is_in_flight = |it: &&Envelope<Lease>| {
-        matches!(
-            it.journey,
-            DeliveryStatus::Due(_) | DeliveryStatus::Held | DeliveryStatus::Waiting
-        )
+/// Returns a write with an old token that this step sends, or that its new holder makes outdated.
+pub(super) fn outdated_write<'m>(now: &Now<'m>) -> Option<&'m Envelope<Lease>> {
+    let holders = &now.world.history().holders;
+    let is_old = |it: &&Envelope<Lease>| {
+        as_write(it).is_some_and(|(_, token, _)| holders.newer_than(token).is_some())
     };
-    let mut in_flight = now.flights.iter().filter(is_in_flight).filter_map(as_write);
-    let write = in_flight.find(|(_, token, _)| *token < later)?;
-    Some(text::old_token_in_flight(write, (holder, later)))
+    now.sent().find(is_old).or_else(|| {
+        let (_, later) = new_holder(now)?;
+        let mut in_flight = now.flights.iter().filter(|it| it.journey.is_in_flight());
+        in_flight.find(|it| as_write(it).is_some_and(|(_, token, _)| token < later))
+    })
+}
+
+fn old_token(now: &Now) -> Option<String> {
+    let write = as_write(outdated_write(now)?)?;
+    Some(match new_holder(now) {
+        Some(later) => text::old_token_in_flight(write, later),
+        None => text::sends_old_token(write, now.world.history().holders.newer_than(write.1)?),
+    })
 }
 
 /// Whether a token above `old` has reached the store.
@@ -227,7 +299,7 @@ fn has_received_above(now: &Now, old: u32) -> bool {
     })
 }
 
-fn late_write(now: &Now) -> Option<String> {
+pub(super) fn late_write(now: &Now) -> Option<String> {
     let newer_holder = |token| now.world.history().holders.newer_than(token);
     let decided = now.notes().find_map(|(_, note)| match note {
         Note::Rejected { op, price, token, highest } if *token > 0 => {

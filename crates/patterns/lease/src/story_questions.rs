@@ -2,17 +2,21 @@
 //! answer is correct. A learner who picks a wrong answer is offered another run, in which that
 //! answer would be right. This file also lists those runs.
 //!
-//! Each `*_answer` function returns `None` until an event reveals the answer. It then returns an
-//! index into the question's options in `text/story.rs`.
+//! The wording is in `text/questions.rs`.
 
-use super::Lease;
+use super::coordinator::LeaseRecord;
 use super::guarantees::holders;
-use super::message::{Message, Note, Tenure, Why};
+use super::message::{Message, Note, Timer, Why};
 use super::roles::B;
-use super::story::Now;
+use super::story::{Now, has_valid_lease, late_write, new_holder, outdated_write, two_holders};
+use super::text::questions as text;
+use super::{Lease, Line};
+use crate::kit::faults::crashed;
+use crate::kit::story::find_note;
 use crate::kit::tables::when;
 use crate::lesson::AlternateAnswer;
-use crate::sim::Envelope;
+use crate::lesson::narration::Question;
+use crate::sim::{Event, NodeId, OpId, Time};
 
 /// The runs that are offered after a wrong answer. Each entry has the story part that asks, the
 /// answer that is right in that run, and a link that opens at the question.
@@ -36,69 +40,135 @@ pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     ),
 ];
 
-pub(super) fn has_one_holder(now: &Now) -> bool {
-    holders(now.protocol, now.world).len() == 1
+/// Asks what happens to the next request of another node while the new holder has the lease.
+pub(super) fn second_request(now: &Now) -> Option<Question<Lease>> {
+    let [(holder, _)] = holders(now.protocol, now.world)[..] else { return None };
+    let asker = now.protocol.clients().find(|id| *id != holder && now.world.is_up(*id))?;
+    let is_denied = move |now: &Now| {
+        now.notes().any(|it| it == (asker, &Note::Denied { why: Why::Held(holder) }))
+    };
+    let acquires = move |now: &Now| new_holder(now).is_some_and(|(who, _)| who == asker);
+    let still_holds = move |now: &Now| now.world.is_up(holder) && has_valid_lease(now, holder);
+    let question = Question::new(text::second_request(holder, asker))
+        .answer(text::IS_REJECTED, move |now| {
+            is_denied(now).then(|| text::is_reserved(holder, now.protocol.keeping))
+        })
+        .answer(text::GETS_IT_TOO, move |now| acquires(now).then(|| two_holders(now))?)
+        .until(move |now| is_denied(now) || acquires(now) || !still_holds(now));
+    Some(question)
 }
 
-/// Answers "Another node asks for the lease now. What happens?"
-pub(super) fn second_request_answer(now: &Now) -> Option<usize> {
-    const IT_IS_REJECTED: usize = 0;
-    const IT_GETS_THE_LEASE: usize = 1;
-    now.notes().find_map(|(_, note)| match note {
-        Note::Denied { why: Why::Held(_) } => Some(IT_IS_REJECTED),
-        // This answer reads "It gets the lease too", so it is correct only if there are now two
-        // holders. A node that gets the lease after the holder has lost it does not count.
-        Note::Holds { tenure: Tenure::New, .. } if !has_one_holder(now) => Some(IT_GETS_THE_LEASE),
-        _ => None,
-    })
-}
-
-pub(super) fn b_is_up(now: &Now) -> bool {
-    now.world.is_up(B)
-}
-
-/// Answers "What will Node B show to the next trader who asks it?", after a price change.
-pub(super) fn b_price_answer(now: &Now) -> Option<usize> {
-    const THE_NEW_PRICE: usize = 0;
-    const AN_OLDER_PRICE: usize = 1;
-    const NOTHING: usize = 2;
-    let current = now.world.history().price();
-    now.notes().find_map(|(_, note)| match note {
-        Note::Traded { at: B, price, .. } if *price == current => Some(THE_NEW_PRICE),
-        Note::Traded { at: B, .. } => Some(AN_OLDER_PRICE),
-        Note::Unanswered { op } => {
-            let ask = Message::Ask { number: op.number };
-            let asks_b = |it: &Envelope<Lease>| (it.name.from, it.name.to) == (op.at, B);
-            now.flights.iter().any(|it| asks_b(it) && it.message == ask).then_some(NOTHING)
+/// Returns the first request to Node B among the messages from index `since` on.
+fn next_read_at_b(now: &Now, since: usize) -> Option<OpId> {
+    now.flights[since..].iter().find_map(|it| match it.message {
+        Message::Ask { number } if it.name.to == B && it.copy_of.is_none() => {
+            Some(OpId { at: it.name.from, number })
         }
         _ => None,
     })
 }
 
-/// Answers "The holder has crashed. When can another node get the lease?"
-pub(super) fn takeover_answer(now: &Now) -> Option<usize> {
-    const AS_SOON_AS_IT_ASKS: usize = 0;
-    const WHEN_IT_HAS_EXPIRED: usize = 1;
-    const WHEN_THE_OLD_HOLDER_IS_BACK: usize = 2;
-    now.notes().find_map(|(_, note)| match note {
-        Note::Holds { tenure: Tenure::New, .. } => Some(AS_SOON_AS_IT_ASKS),
-        Note::RanOut { .. } => Some(WHEN_IT_HAS_EXPIRED),
-        Note::Granted { to, .. } if now.world.history().holders.was_last(*to) => {
-            Some(WHEN_THE_OLD_HOLDER_IS_BACK)
-        }
-        _ => None,
-    })
+/// Asks what Node B shows to the next trader, as long as the new price is the current one.
+pub(super) fn price_at_b(now: &Now) -> Option<Question<Lease>> {
+    let history = now.world.history();
+    if !now.world.is_up(B) || !history.has_new_price() {
+        return None;
+    }
+    let (new, since) = (history.price(), now.flights.len());
+    let trade = move |now: &Now| {
+        find_note(now, |_, note| match *note {
+            Note::Traded { op, price, .. } if next_read_at_b(now, since) == Some(op) => {
+                let fetch = Message::Fetch { trader: op.at, number: op.number };
+                Some((price, now.flights[since..].iter().any(|it| it.message == fetch)))
+            }
+            _ => None,
+        })
+    };
+    let shows = |(price, has_fetched)| {
+        if has_fetched { text::b_fetches(price) } else { text::b_shows_copy(price) }
+    };
+    // If Node B has sent a price that is lost or late, no answer fits.
+    let is_unanswered = move |now: &Now| {
+        now.notes().any(|(_, note)| {
+            let Note::Unanswered { op } = *note else { return false };
+            let mut replies = now.flights[since..].iter().filter(|it| it.name.to == op.at);
+            let is_reply =
+                |it: &Message| matches!(*it, Message::Price { number, .. } if number == op.number);
+            next_read_at_b(now, since) == Some(op) && !replies.any(|it| is_reply(&it.message))
+        })
+    };
+    let question = Question::new(text::PRICE_AT_B)
+        .answer(text::NEW_PRICE, move |now| trade(now).filter(|it| it.0 == new).map(shows))
+        .answer(text::OLDER_PRICE, move |now| trade(now).filter(|it| it.0 != new).map(shows))
+        .answer(text::NOTHING, move |now| is_unanswered(now).then(|| text::NO_ANSWER.to_string()))
+        .until(move |now| {
+            now.world.history().price() != new || trade(now).is_some() || is_unanswered(now)
+        });
+    Some(question)
 }
 
-/// Answers "A write with an old token is on its way. What will the store do with it?"
-pub(super) fn old_token_answer(now: &Now) -> Option<usize> {
-    const IT_REJECTS: usize = 0;
-    const IT_ACCEPTS: usize = 1;
-    now.notes().find_map(|(_, note)| match note {
-        Note::Rejected { .. } => Some(IT_REJECTS),
-        Note::Accepted { token, .. } => {
-            now.world.history().holders.newer_than(*token).map(|_| IT_ACCEPTS)
+/// Returns the true times until which the running coordinators keep other nodes from the lease of
+/// `holder`. A coordinator that does not do so yields `None`.
+fn reservations(now: &Now, holder: NodeId) -> Vec<Option<Time>> {
+    let running = now.protocol.coordinator_ids().filter(|id| now.world.is_up(*id));
+    let until = |id| {
+        let slot = now.world.slot(id);
+        match &slot.node.coordinator()?.table {
+            LeaseRecord::Kept(kept) if kept.holder == holder => {
+                Some(kept.window.until(&slot.clock))
+            }
+            LeaseRecord::Waiting(window) => Some(window.until(&slot.clock)),
+            LeaseRecord::Kept(_) | LeaseRecord::Free => None,
         }
-        _ => None,
-    })
+    };
+    running.map(until).collect()
+}
+
+/// Whether this step ends the wait for the lease of `holder` at a majority of the coordinators.
+fn expires(now: &Now, holder: NodeId) -> bool {
+    let has_waited = matches!(now.step.event, Some(Event::Timer { timer: Timer::Waited, .. }));
+    (has_waited || now.notes().any(|(_, note)| *note == Note::RanOut { of: holder }))
+        && reservations(now, holder).iter().filter(|it| it.is_none()).count()
+            >= now.protocol.majority()
+}
+
+/// Asks when another node can get the lease of the holder that has just crashed.
+pub(super) fn takeover(now: &Now) -> Option<Question<Lease>> {
+    let holder = crashed(now).filter(|_| holders(now.protocol, now.world).is_empty())?;
+    let (end, since) = (reservations(now, holder).into_iter().max()??, now.flights.len());
+    let at_once = move |now: &Now| {
+        let (who, _) = new_holder(now).filter(|it| it.0 != holder && now.step.time < end)?;
+        let mut replies = now.flights[since..].iter().filter(|it| it.name.to == who);
+        let was_refused = replies.any(|it| matches!(it.message, Message::Refuse { .. }));
+        (!was_refused).then(|| text::granted_early(who, holder))
+    };
+    let is_back = move |now: &Now| new_holder(now).is_some_and(|(who, _)| who == holder);
+    // Without that rule, a request would succeed before the expiry even if none is made.
+    let has_waited =
+        move |now: &Now| now.protocol.is_enabled(Line::OneAtATime) && expires(now, holder);
+    let question = Question::new(text::takeover(holder))
+        .answer(text::AT_ONCE, at_once)
+        .answer(text::AFTER_EXPIRY, move |now| has_waited(now).then(|| text::had_to_wait(holder)))
+        .answer(text::HOLDER_RETURNS, move |now| is_back(now).then(|| text::is_back(holder)))
+        .until(move |now| new_holder(now).is_some() || expires(now, holder));
+    Some(question)
+}
+
+/// Asks what the store does with the write that has just become outdated.
+pub(super) fn old_token(now: &Now) -> Option<Question<Lease>> {
+    let envelope = outdated_write(now)?;
+    let Message::Write { number, token, .. } = envelope.message else { return None };
+    let (sender, write) = (envelope.name.from, envelope.message.clone());
+    let own = OpId { at: sender, number };
+    let question = Question::new(text::old_token(sender, token))
+        .answer(text::REJECT, move |now| {
+            let rejects = |note: &Note| matches!(note, Note::Rejected { op, .. } if *op == own);
+            now.notes().any(|(_, note)| rejects(note)).then(|| late_write(now))?
+        })
+        .answer(text::ACCEPT, move |now| {
+            let accepts = |note: &Note| matches!(note, Note::Accepted { op, .. } if *op == own);
+            now.notes().any(|(_, note)| accepts(note)).then(|| late_write(now))?
+        })
+        .until(move |now| now.arrived().is_some_and(|it| it.0 == sender && *it.2 == write));
+    Some(question)
 }

@@ -56,7 +56,7 @@ const GUARANTEES: &[Statement] = &[
 
 const METRICS: &[Quantity] = &[
     quantity("unavailable_ms", Millis, "the longest wait for the next lease holder was {}")
-        .if_unmeasured("no node has acquired the lease after a failure yet"),
+        .if_unmeasured("no node has acquired the lease after a crash yet"),
     quantity("price", Dollars, "the store ends with a price of {}"),
     quantity("accepted", Count("write", "writes"), "the store accepted {}")
         .if_zero("the store has not accepted a write yet"),

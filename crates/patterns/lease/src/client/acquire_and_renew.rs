@@ -109,7 +109,7 @@ impl Lease {
             return;
         }
         let (now, term) = (io.monotonic_now(), self.term());
-        let (sent, renews) = (pending.sent, pending.renews);
+        let (sent, renews, lowest) = (pending.sent, pending.renews, pending.confirming);
         io.line(Line::OwnClock);
         io.line(Line::Margin);
         let window = match until {
@@ -129,7 +129,7 @@ impl Lease {
         }
         // A restarted coordinator has forgotten the request numbers, so it may have given an
         // earlier request the higher token.
-        if client.has_newer_than(token) {
+        if client.has_newer_than(token) || lowest > Some(token) {
             return;
         }
         let tenure = if renews == Some(token) { Tenure::Renewed } else { Tenure::New };
@@ -153,6 +153,12 @@ impl Lease {
         io.arm(Timer::Deadline, left);
         if tenure == Tenure::New {
             client.leaving = Leaving::No;
+            // Only a request that is pending now can still yield a lower token, possibly after this
+            // lease has ended. Replicated coordinators rule that out: they confirm only a node's
+            // latest request, and outwait all earlier ones after a restart.
+            if self.keeping != Keeping::Replicated {
+                client.asking.values_mut().for_each(|pending| pending.confirming = Some(token));
+            }
         }
         if client.leaving == Leaving::No {
             io.arm(Timer::Ask, Span(self.renew.0.saturating_sub(now.since(sent).0)));

@@ -42,7 +42,9 @@ pub struct PendingRequest {
     /// With replicated coordinators only: those that have promised the lease, each with its highest
     /// known token.
     pub promised: SortedMap<NodeId, u32>,
-    /// With replicated coordinators only: the token that is being confirmed in the second round.
+    /// The lowest token that a grant of this request may carry. With replicated coordinators, it is
+    /// the token that is being confirmed in the second round. Otherwise, it is the latest token
+    /// that the node took while this request was pending.
     pub confirming: Option<u32>,
     /// The coordinators that granted the request.
     pub granted: SortedSet<NodeId>,

@@ -61,7 +61,7 @@ fn cued_callout(ctx: &SceneContext<'_>) -> Option<Callout> {
                 timed(format!("It stays reserved for {}", length())),
             ],
             conclusion: Some("The difference is a safety margin"),
-            line: "A safety margin, in case clocks differ".to_string(),
+            line: "A safety margin, as clock speeds vary".to_string(),
         }
     } else if ctx.shot.has_cue(cue::PLAIN_LOCK) {
         Callout {

@@ -96,7 +96,7 @@ const IN_EVERY_ROOM: &[Claim] = &[
 ];
 
 const IN_LARGE_ROOMS: &[Claim] = &[
-    ("stops-first", "inset", "1.7 s margin, in case clocks differ"),
+    ("stops-first", "inset", "1.7 s margin, as clock speeds vary"),
     ("stops-first", "inset", "Node A, for 3.3 s"),
     ("stops-first", "inset", "Node A, for 5.0 s"),
     ("others-move-on", "inset", "The pause outlasted the lease"),

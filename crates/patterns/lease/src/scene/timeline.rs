@@ -309,7 +309,7 @@ impl Timeline<'_> {
             }
             (Some(end), None) if end > last.to => {
                 let margin = seconds(end.since(last.to));
-                (format!("{margin} margin, in case clocks differ"), Color::Warn)
+                (format!("{margin} margin, as clock speeds vary"), Color::Warn)
             }
             (_, None) => line("No safety margin", Color::Warn),
         }

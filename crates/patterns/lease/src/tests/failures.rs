@@ -116,6 +116,32 @@ fn a_holder_does_not_trust_its_copy_while_a_write_of_its_own_may_still_arrive() 
 }
 
 #[test]
+fn a_late_grant_is_ignored_after_the_higher_token_has_expired() {
+    // Node A is paused when its renewal is due, so it neither holds nor renews token 34 at 3.37 s.
+    let observed = observe(
+        "coordinator=durable&latency=constant&skip=all&do=0.delay.A-L.1.700ms~0.crash.B~\
+         600ms.crash.L~610ms.restart.L~0.delay.L-A.1.2.84s~1s.pause.A~3.35s.resume.A",
+    );
+    assert_eq!(first!(observed, "A", Note::Lost { token: 34, .. }), 3_350_000);
+    assert_eq!(times!(observed, "A", Note::Holds { token: 33, .. }), [0_u64; 0]);
+    assert_no_violations(&observed);
+    let old_digest = "f40-LvBCqUALqFdLjQ3romzlo-dtBkhgUqIVmweE60Ddl8AV";
+    assert_eq!(compare(old_digest, &observed), DigestMatch::Earlier(40));
+}
+
+#[test]
+fn a_late_release_does_not_free_a_recovered_lease() {
+    // Node A releases token 33 and gets token 34 before its `Release` reaches the coordinator.
+    let observed = observe(
+        "coordinator=durable&latency=constant&skip=all&do=0.crash.B~0.delay.A-L.2.5.5s~\
+         1s.release.A~6.2s.crash.L~6.3s.restart.L~6.6s.restart.B",
+    );
+    assert!(first!(observed, "A", Note::Holds { token: 34, .. }) < 6_200_000);
+    assert_eq!(times!(observed, "B", Note::Holds { .. }), [0_u64; 0]);
+    assert_no_violations(&observed);
+}
+
+#[test]
 fn a_late_grant_does_not_replace_a_higher_token() {
     // The coordinator restarts between two requests that arrive in the wrong order.
     let reordered = "0.crash.B~0.delay.A-L.1.1s~600ms.crash.L~610ms.restart.L";

@@ -20,7 +20,7 @@ fn the_default_story_is_the_scenario() {
         ids,
         [
             "price", "asks", "holds", "update", "trade", "renewal", "no-lease", "crash", "expiry",
-            "takeover"
+            "takeover", "ending"
         ]
     );
 }
@@ -31,6 +31,8 @@ const EXTRA_RUNS: &[&str] = &[
     "coordination=none",
     "off=step-down",
     "off=margin",
+    "latency=constant&skip=all&do=30ms.crash.A",
+    "lease=500ms&deadline=30ms&latency=constant&skip=all",
     "off=check-first&fencing=off",
     "off=show-new-token",
     "work=1s&do=1s.update.A.95~1.1s.release.A",

@@ -8,7 +8,7 @@
 //! |---|---|
 //! | `settings` | Labels and help of the settings and their options |
 //! | `experiments` | Titles and hints of the experiments and sweeps |
-//! | `story` | The story parts and their questions |
+//! | `story`, `questions`, `ending` | The story's parts, its questions and its last part |
 //! | `commands` | The commands that a user can give |
 //! | `events` | Messages, timers, notes and flags in the diagram and the event list |
 //! | `names` | Names of nodes and messages, and prices |
@@ -21,11 +21,13 @@
 
 pub(super) mod cards;
 mod commands;
+pub(super) mod ending;
 mod events;
 mod experiments;
 mod guarantees;
 mod metrics;
 mod names;
+pub(super) mod questions;
 mod rules;
 mod settings;
 mod story;

@@ -1,16 +1,18 @@
 //! The story's text for runs outside the three chapters, such as experiments. Each story part has a
-//! title and a caption. Some also have a question, or a hint on how to trigger them.
+//! title and a caption. Some also have a hint on how to trigger them.
 
 use super::names::{node, price};
 use crate::history::StaleTrade;
-use crate::kit::story::Question;
 use crate::kit::words::listed;
 use crate::lesson::{Phrase, phrase};
 use crate::message::{Loss, SHARES};
 use crate::roles::{FIRST_PRICE, FIRST_TOKEN};
+use crate::safety_margin::{drift_safe, true_span};
+use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{NodeId, Span};
 use crate::store::TokenPolicy;
 use crate::{Coordination, Keeping, Lease, Line};
+use std::cmp::Ordering;
 
 // Story parts: a title, and a hint on how to trigger the part if it did not occur. A part without a
 // hint is listed only in runs where it occurs.
@@ -23,7 +25,7 @@ pub(crate) const PARTS: &[Phrase] = &[
     phrase("trade", "A trader buys", "Ask a trader to buy at the price of a node."),
     phrase(
         "no-lease",
-        "Another node is asked to set the price",
+        "A node without the lease is asked to write",
         "Ask a node without the lease to set a price.",
     ),
     phrase(
@@ -66,6 +68,8 @@ pub(crate) const PARTS: &[Phrase] = &[
         "A trade at an outdated price",
         "It takes a node that shows a price which is no longer the current one.",
     ),
+    phrase("too-late", "A grant arrives too late", ""),
+    phrase("crash-between", "A node with a reservation crashes", ""),
 ];
 
 /// The parts whose text says that their step sends a message.
@@ -143,7 +147,46 @@ pub(super) fn grantor(keeping: Keeping) -> &'static str {
     }
 }
 
-pub(crate) fn holds(lease: &Lease, who: NodeId, token: u32, deadline_rule: DeadlineRule) -> String {
+/// The rates of the two clocks that time a lease, in parts per million.
+#[derive(Copy, Clone, Debug)]
+pub(crate) struct ClockRates {
+    pub(crate) holder: u32,
+    pub(crate) coordinator: u32,
+}
+
+fn percent(rate_ppm: u32) -> f64 {
+    f64::from(rate_ppm) / 10_000.0
+}
+
+/// Describes what inaccurate clocks do to the safety margin.
+fn drifting_margin(lease: &Lease, rates: ClockRates) -> String {
+    let (term, grantor) = (lease.term(), grantor(lease.keeping));
+    let (used, reserved) =
+        (true_span(term, rates.holder), true_span(lease.lease, rates.coordinator));
+    let uses = match rates.holder {
+        TRUE_RATE_PPM => format!("It may use it for {used}"),
+        rate => format!("At {}% clock speed, its {term} last {used}", percent(rate)),
+    };
+    let waits = match rates.coordinator {
+        TRUE_RATE_PPM => format!("{grantor} waits {reserved}"),
+        rate => format!("at {}% clock speed, {grantor} waits {reserved}", percent(rate)),
+    };
+    let margin = match used.cmp(&reserved) {
+        Ordering::Less => format!("That leaves a margin of {}.", Span(reserved.0 - used.0)),
+        Ordering::Equal => "That leaves no margin.".to_string(),
+        Ordering::Greater => {
+            format!("The drift exceeds the margin by {}.", Span(used.0 - reserved.0))
+        }
+    };
+    format!("{uses}, and {waits}. {margin}")
+}
+
+pub(crate) fn holds(
+    lease: &Lease,
+    (who, token): Holder,
+    deadline_rule: DeadlineRule,
+    rates: ClockRates,
+) -> String {
     let (reserved, used, grantor_name) = (lease.lease, lease.term(), grantor(lease.keeping));
     let waits = format!("{grantor_name} waits for {reserved} after the grant");
     let holds = format!("{} holds the lease, with token {token}.", node(who));
@@ -156,6 +199,9 @@ pub(crate) fn holds(lease: &Lease, who: NodeId, token: u32, deadline_rule: Deadl
     match deadline_rule {
         DeadlineRule::Never => {
             format!("{holds} Nothing makes the node stop using it in time, and {waits}.")
+        }
+        DeadlineRule::Request if [rates.holder, rates.coordinator] != [TRUE_RATE_PPM; 2] => {
+            format!("{holds} {}", drifting_margin(lease, rates))
         }
         DeadlineRule::Request if used < reserved => format!(
             "{stops} {used} after its request, but {waits}. The difference is a safety margin, \
@@ -174,6 +220,16 @@ pub(crate) fn holds(lease: &Lease, who: NodeId, token: u32, deadline_rule: Deadl
              which may show different times."
         ),
     }
+}
+
+pub(crate) fn too_late(lease: &Lease, who: NodeId, deadline_rule: DeadlineRule) -> String {
+    let why = match deadline_rule {
+        DeadlineRule::Request => {
+            format!("It counts its {} from its request, and they are already over.", lease.term())
+        }
+        _ => "By its own clock, that lease has already expired.".to_string(),
+    };
+    format!("{} receives a grant that it cannot use. {why}", node(who))
 }
 
 pub(crate) fn changes_copy(who: NodeId, to: i64) -> String {
@@ -250,6 +306,15 @@ pub(crate) fn crash(who: NodeId) -> String {
     )
 }
 
+pub(crate) fn crash_between_leases(who: NodeId, keeping: Keeping) -> String {
+    format!(
+        "{} crashes at a moment when it is not using the lease. But {} cannot know that, and still \
+         has the lease reserved for it.",
+        node(who),
+        grantor(keeping)
+    )
+}
+
 pub(crate) fn pause(who: NodeId, is_writing: bool) -> String {
     let busy = if is_writing { " in the middle of an update" } else { "" };
     format!(
@@ -286,6 +351,17 @@ pub(crate) fn step_down(who: NodeId, token: u32, why: Loss, dropped: &[i64]) -> 
         )
     };
     format!("{who} stops using token {token}, because {why}.{prepared}")
+}
+
+/// Narrates that a holder steps down, if its deadline does not exceed the renewal interval.
+pub(crate) fn expires_before_renewal(lease: &Lease, (who, token): Holder) -> String {
+    format!(
+        "{} stops using token {token} after {}. A renewal is due only after {}, so every lease \
+         ends before it is renewed.",
+        node(who),
+        lease.term(),
+        lease.renew
+    )
 }
 
 /// Narrates a lease's expiry at the coordinator. `notified` lists the nodes that were rejected
@@ -348,10 +424,24 @@ pub(crate) fn takeover(who: NodeId, token: u32, sends_token: bool) -> String {
 /// A node with its token.
 pub(crate) type Holder = (NodeId, u32);
 
-pub(crate) fn two_holders((one, a): Holder, (other, b): Holder) -> String {
+/// Narrates that two nodes hold the lease. `rates` belong to `earlier`, which has the older token.
+pub(crate) fn two_holders(
+    lease: &Lease,
+    [(one, a), (other, b)]: [Holder; 2],
+    (earlier, rates): (NodeId, ClockRates),
+) -> String {
+    let why = if !lease.is_enabled(Line::OneAtATime) {
+        format!("Nothing keeps {} from granting it twice.", grantor(lease.keeping))
+    } else if drift_safe(lease.lease, lease.term(), rates.coordinator, rates.holder) {
+        "Neither knows of the other.".to_string()
+    } else {
+        format!(
+            "The clock of {} runs slower than the coordinator's, by more than the margin allows.",
+            node(earlier)
+        )
+    };
     format!(
-        "{} holds the lease with token {a}, and {} holds it with token {b}. Each acts as the only \
-         holder, because neither knows of the other.",
+        "{} holds the lease with token {a}, and {} holds it with token {b}. {why}",
         node(one),
         node(other)
     )
@@ -434,25 +524,3 @@ pub(crate) fn stale_trade(StaleTrade { paid, at, is }: StaleTrade, error: i64) -
 /// Appended to the text of [`stale_trade`] if a late write set the current price while fencing is
 /// off.
 pub(crate) const UNFENCED: &str = " Without fencing, the store accepted a late write.";
-
-// Questions. The order of the options matters: `story_questions.rs` refers to them by index.
-
-pub(crate) const SECOND_REQUEST_QUESTION: Question = (
-    "Another node asks for the lease now. What happens?",
-    &["Its request is rejected", "It gets the lease too"],
-);
-
-pub(crate) const B_PRICE_QUESTION: Question = (
-    "The price has changed. What will Node B show to the next trader who asks it?",
-    &["The new price", "An older price", "Nothing"],
-);
-
-pub(crate) const TAKEOVER_QUESTION: Question = (
-    "The holder has crashed. When can another node get the lease?",
-    &["As soon as it asks", "When the lease has expired", "When the old holder is back"],
-);
-
-pub(crate) const OLD_TOKEN_QUESTION: Question = (
-    "A write with an old token is on its way. What will the store do with it?",
-    &["Reject it", "Accept it"],
-);

@@ -34,7 +34,7 @@ fn has_lasting_keys(settings: &Idempotency) -> Finding {
 }
 
 fn has_retries(settings: &Idempotency) -> Finding {
-    require(settings.attempts > 1, "with one attempt, a lost message is never made up for")
+    require(settings.attempts > 1, "with one attempt, a phone that hears no reply cannot ask again")
 }
 
 fn purchase_name(purchase: OpId) -> String {
@@ -51,7 +51,7 @@ fn check_charged_once(_: &Idempotency, world: &World<Idempotency>) -> Finding {
     })
 }
 
-fn unconfirmed(world: &World<Idempotency>) -> impl Iterator<Item = &Purchase> {
+pub(super) fn unconfirmed(world: &World<Idempotency>) -> impl Iterator<Item = &Purchase> {
     let all = phones(world).flat_map(|(_, phone)| &phone.purchases);
     all.filter(|purchase| purchase.phase != Phase::Paid)
 }
@@ -65,7 +65,7 @@ fn check_paid(_: &Idempotency, world: &World<Idempotency>) -> FinalFinding {
     }))
 }
 
-fn unshipped(world: &World<Idempotency>) -> impl Iterator<Item = ChargeId> {
+pub(super) fn unshipped(world: &World<Idempotency>) -> impl Iterator<Item = ChargeId> {
     let charges = service(world).charges().map(|(charge, _)| charge);
     charges.filter(|charge| !warehouse(world).has_seen(*charge))
 }

@@ -41,6 +41,7 @@ mod scene;
 mod service;
 mod settings;
 mod story;
+mod story_ending;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -49,6 +50,7 @@ mod warehouse;
 pub use settings::Idempotency;
 
 use crate::draw::{Item, Room, Scene};
+use crate::lesson::narration::Narration;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -86,6 +88,10 @@ impl Lesson for Idempotency {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         story::parts()
+    }
+
+    fn narration(&self) -> Narration<Self> {
+        story::narration()
     }
 
     fn presets() -> &'static [Preset] {

@@ -1,9 +1,6 @@
 //! The payment service, which charges once per idempotency key until that key expires. It answers
 //! “Busy” while all its workers are taken, and resends each order in its outbox every second until
 //! the warehouse acknowledges it. A crash loses the running requests.
-//!
-//! Every handler emits its notes before it sends a message, because the simulator can crash a node
-//! at a send. Such a crash keeps the step's writes, but drops all later output, including notes.
 
 use super::Idempotency;
 use super::algorithm::Line;

@@ -10,13 +10,16 @@ use crate::lesson::algorithm::off;
 use crate::lesson::{Choice, Group, Param, Switch, Value, Values, choice};
 use crate::sim::{Lines, Span};
 
+/// The default number of requests for one purchase.
+pub(super) const DEFAULT_ATTEMPTS: u32 = 5;
+
 settings! {
     /// The pattern with its settings.
     pub struct Idempotency with SETTINGS {
         /// Whether requests carry idempotency keys.
         keys: bool, default(|_| Value::Choice(Switch::On.word()));
         /// Maximum number of requests for one purchase.
-        attempts: u32, range(|_| (1, 20)), default(|_| Value::Number(5));
+        attempts: u32, range(|_| (1, 20)), default(|_| Value::Number(DEFAULT_ATTEMPTS.into()));
         /// The sleep between a timeout and the retry.
         backoff: Backoff, default(|_| Value::Choice(Backoff::Jitter.word()));
         /// How long a phone waits for a reply.

@@ -1,14 +1,17 @@
 //! The narration of runs outside the chapters: when each story part appears, and with which facts.
-//! The wording is in `text/story.rs`.
+//! The wording is in `text/story.rs`, and the last part is in `story_ending.rs`.
 
-use super::Idempotency;
-use super::message::Note;
+use super::algorithm::Line;
+use super::message::{Answer, Message, Note};
 use super::protocol::{ANA, SERVICE, phone, service, warehouse};
+use super::settings::{Backoff, DEFAULT_ATTEMPTS};
 use super::text::story as text;
+use super::{Idempotency, story_ending};
 use crate::kit::faults::crashed;
 use crate::kit::story::{find_note, part};
+use crate::lesson::narration::Narration;
 use crate::lesson::{Beat, Moment};
-use crate::sim::{Event, Fault, OpId, World};
+use crate::sim::{DeliveryStatus, Event, Fault, OpId, Span, World};
 
 type Now<'m> = Moment<'m, Idempotency>;
 
@@ -27,9 +30,15 @@ pub(super) fn caption(now: &Now<'_>) -> Option<String> {
 }
 
 /// Returns the name of a purchase, such as "purchase 2", if its phone has made several.
-fn name_among_several(world: &World<Idempotency>, purchase: OpId) -> Option<String> {
+pub(super) fn name_among_several(world: &World<Idempotency>, purchase: OpId) -> Option<String> {
     let has_several = phone(world, purchase.at).purchases.len() > 1;
     has_several.then(|| text::purchase_name(purchase))
+}
+
+/// Returns the number of the latest attempt at a purchase.
+fn attempt(world: &World<Idempotency>, purchase: OpId) -> u32 {
+    let mut all = phone(world, purchase.at).purchases.iter();
+    all.rfind(|it| it.id() == purchase).map_or(1, |it| it.request.attempt)
 }
 
 /// Returns the sentence for a note. If the phone has several purchases, it says which one is meant.
@@ -39,7 +48,7 @@ pub(super) fn note(settings: &Idempotency, world: &World<Idempotency>, note: &No
         Note::Retries(request) => request.key.purchase,
         _ => return note.to_string(),
     };
-    text::note(settings, note, name_among_several(world, purchase))
+    text::note(settings, note, name_among_several(world, purchase), attempt(world, purchase))
 }
 
 pub(super) fn parts() -> Vec<Beat<Idempotency>> {
@@ -51,7 +60,7 @@ pub(super) fn parts() -> Vec<Beat<Idempotency>> {
         part("charge", |now: &Now<'_>| {
             text_if_noted(now, |note| matches!(note, Note::Charges(..)), text::charge(now.protocol))
         }),
-        part("crash", |now| (crashed(now) == Some(SERVICE)).then(|| text::CRASH.to_string())),
+        part("crash", crash),
         part("retry", retry),
         part("running", |now: &Now<'_>| {
             let text = text::running(now.protocol);
@@ -64,7 +73,7 @@ pub(super) fn parts() -> Vec<Beat<Idempotency>> {
             text_if_noted(now, |note| matches!(note, Note::Replays(_)), text::REPLAY)
         }),
         part("twice", |now: &Now<'_>| {
-            now.world.history().charged_twice.map(|_| text::TWICE.to_string())
+            now.world.history().charged_twice.map(|_| text::twice(now.protocol).to_string())
         }),
         part("order-again", order_again),
         part("give-up", give_up),
@@ -74,6 +83,75 @@ pub(super) fn parts() -> Vec<Beat<Idempotency>> {
             text_if_noted(now, |note| has_restarted && *note == Note::Relays, text::RELAY)
         }),
     ]
+}
+
+/// Returns the ending, the parts about the settings, and the chapters' texts that still apply.
+/// The first two chapters share their script, so only `keys` tells their texts apart.
+pub(super) fn narration() -> Narration<Idempotency> {
+    Narration::ending_with(story_ending::ending)
+        .part(part("attempts", attempts))
+        .part(part("lost-reply", lost_reply))
+        .part(part("backoff", backoff))
+        .retold("confirmed", |now| {
+            let charges = story_ending::charges(now.world, confirmed_purchase(now)?);
+            Some(if charges == 1 { "one charge" } else { "several charges" })
+        })
+        .keeps("charge", "pays-forty", |now| !now.protocol.keys)
+        .keeps("retry", "tries-again", |now| !now.protocol.keys)
+        .keeps("twice", "charged-twice", |now| !now.protocol.keys)
+        .keeps("pay", "gets-key", |now| now.protocol.keys)
+        .keeps("charge", "one-transaction", |now| now.protocol.keys)
+        .keeps("lost-reply", "lost-again", |now| {
+            // The text lists three waits.
+            now.protocol.keys
+                && now.protocol.backoff == Backoff::Jitter
+                && now.protocol.attempts > 3
+        })
+        .keeps("replay", "same-answer", |_| true)
+        .keeps("confirmed", "one-charge", |now| {
+            now.protocol.keys
+                && confirmed_purchase(now).is_some_and(|it| attempt(now.world, it) == 2)
+        })
+        .keeps("crash", "crash-between", |now| now.protocol.keys && loses_order(now))
+        .keeps("replay", "never-shipped", |now| warehouse(now.world).shipped() == 0)
+}
+
+/// Tells the limit on attempts at Ana's first purchase, if it is unusual or outlasts the keys.
+fn attempts(now: &Now<'_>) -> Option<String> {
+    let settings = now.protocol;
+    let is_notable = settings.attempts != DEFAULT_ATTEMPTS || settings.short_ttl().is_some();
+    let pays = now.notes().any(|(_, note)| matches!(note, Note::Pays(_)));
+    (pays && is_notable && settings.is_on(Line::Retry)).then(|| text::attempts(settings))
+}
+
+fn lost_reply(now: &Now<'_>) -> Option<String> {
+    let envelope = &now.flights[now.step.flight? as usize];
+    let Message::Reply(request, Answer::Paid(_)) = envelope.message else { return None };
+    let is_lost = matches!(envelope.journey, DeliveryStatus::Lost(..));
+    let purchase = Some(request.key.purchase).filter(|it| is_lost && it.at == ANA)?;
+    Some(text::lost_reply(name_among_several(now.world, purchase)))
+}
+
+fn backoff(now: &Now<'_>) -> Option<String> {
+    let backoff = now.protocol.backoff;
+    find_note(now, |who, note| match *note {
+        Note::Sleeps(_, _, longest) if who == ANA => Some(text::backoff(backoff, longest)),
+        Note::Retries(_) if who == ANA && backoff == Backoff::None => {
+            Some(text::backoff(backoff, Span(0)))
+        }
+        _ => None,
+    })
+}
+
+/// Whether the service, which has just crashed, had an unsent order only in its memory.
+fn loses_order(now: &Now<'_>) -> bool {
+    let is_sent = |charge| now.flights.iter().any(|it| it.message == Message::OrderPaid(charge));
+    !now.protocol.is_on(Line::Outbox) && service(now.world).outbox.iter().any(|it| !is_sent(*it))
+}
+
+fn crash(now: &Now<'_>) -> Option<String> {
+    crashed(now).filter(|who| *who == SERVICE)?;
+    Some(format!("{}{}", text::CRASH, if loses_order(now) { text::ORDER_LOST } else { "" }))
 }
 
 fn retry(now: &Now<'_>) -> Option<String> {
@@ -102,11 +180,16 @@ fn order_again(now: &Now<'_>) -> Option<String> {
     Some(sentence.to_string())
 }
 
-fn confirmed(now: &Now<'_>) -> Option<String> {
-    let purchase = find_note(now, |_, note| match note {
+/// Returns the purchase for which Ana's phone has just heard “Paid”.
+fn confirmed_purchase(now: &Now<'_>) -> Option<OpId> {
+    find_note(now, |_, note| match note {
         Note::Confirmed(purchase) if purchase.at == ANA => Some(*purchase),
         _ => None,
-    })?;
-    let charges = service(now.world).charges.iter().filter(|key| key.purchase == purchase);
-    Some(text::confirmed(now.protocol, name_among_several(now.world, purchase), charges.count()))
+    })
+}
+
+fn confirmed(now: &Now<'_>) -> Option<String> {
+    let purchase = confirmed_purchase(now)?;
+    let (name, attempt) = (name_among_several(now.world, purchase), attempt(now.world, purchase));
+    Some(text::confirmed(now.protocol, name, attempt, story_ending::charges(now.world, purchase)))
 }

@@ -78,5 +78,6 @@ fn the_saved_order_is_narrated_between_the_crash_and_the_retry() {
     let trace = run_experiment("outbox-crash");
     let narrated: Vec<_> =
         trace.beats.iter().filter(|it| it.at.is_some()).map(|it| it.name).collect();
-    assert!(narrated.windows(3).any(|names| names == ["crash", "relay", "retry"]), "{narrated:?}");
+    let expected = ["crash", "relay", "backoff", "retry"];
+    assert!(narrated.windows(4).any(|names| names == expected), "{narrated:?}");
 }

@@ -4,6 +4,7 @@
 //! on a run comes from functions that take the relevant facts as arguments. The callers decide when
 //! a text is shown.
 
+pub(super) mod ending;
 mod events;
 mod experiments;
 mod guarantees;

@@ -5,12 +5,13 @@ use crate::algorithm::Line;
 use crate::lesson::{Phrase, phrase};
 use crate::message::Note;
 use crate::service::WORKERS;
+use crate::settings::Backoff;
 use crate::sim::{OpId, Span};
 
 /// The ids and titles of the story parts. The hints are empty, so that the page does not list
 /// parts that never occurred.
 pub(crate) const PARTS: &[Phrase] = &[
-    phrase("pay", "Ana pays $40", ""),
+    phrase("pay", "Ana starts a purchase", ""),
     phrase("busy", "The service is full", ""),
     phrase("charge", "The card is charged", ""),
     phrase("crash", "The service crashes", ""),
@@ -23,6 +24,9 @@ pub(crate) const PARTS: &[Phrase] = &[
     phrase("give-up", "The phone gives up", ""),
     phrase("confirmed", "The phone hears “Paid”", ""),
     phrase("relay", "The outbox is sent", ""),
+    phrase("attempts", "The limit on attempts", ""),
+    phrase("lost-reply", "The reply is lost", ""),
+    phrase("backoff", "The wait before a retry", ""),
 ];
 
 /// The parts whose text says that their step sends a message.
@@ -38,14 +42,14 @@ pub(crate) const INTERRUPTED: &str = "Payment service begins a step: first save,
 pub(crate) const CRASH: &str = "The service loses everything in its memory, including the requests \
                                 that were running. Its database survives.";
 
+/// Follows [`CRASH`] if there is no outbox.
+pub(crate) const ORDER_LOST: &str = " An unsent OrderPaid was only in memory, so it is lost.";
+
 pub(crate) const EXPIRE: &str = "The service deletes an old key with its reply. From now on, a \
                                  request with that key looks like a new purchase.";
 
 pub(crate) const REPLAY: &str = "The service finds the key in its database and sends the stored \
                                  reply. This request charges nothing.";
-
-pub(crate) const TWICE: &str = "The service did not recognize a repeated request, so it charges a \
-                                second $40 for the same purchase.";
 
 pub(crate) const ORDER_SKIPPED: &str = "The same OrderPaid arrives a second time. The warehouse \
                                         recognizes the charge and only acknowledges it.";
@@ -61,8 +65,14 @@ pub(crate) fn purchase_name(purchase: OpId) -> String {
     format!("purchase {}", purchase.number)
 }
 
-/// Returns the sentence for a note. `name` says which of several purchases is meant.
-pub(crate) fn note(settings: &Idempotency, note: &Note, name: Option<String>) -> String {
+/// Returns the sentence for a note. `name` says which of several purchases is meant, and
+/// `attempt` is the number of its latest attempt.
+pub(crate) fn note(
+    settings: &Idempotency,
+    note: &Note,
+    name: Option<String>,
+    attempt: u32,
+) -> String {
     match (*note, name) {
         (Note::Sleeps(_, shortest, longest), Some(name)) => {
             let up_to = if shortest == Span(0) { "up to " } else { "" };
@@ -74,7 +84,7 @@ pub(crate) fn note(settings: &Idempotency, note: &Note, name: Option<String>) ->
         (Note::GivesUp(_), Some(name)) => {
             format!("It gives up on {name} and shows “Result unknown”.")
         }
-        (Note::Confirmed(_), name) if !settings.is_on(Line::Retry) => {
+        (Note::Confirmed(_), name) if !can_retry(settings, attempt) => {
             format!("It shows “Paid”{}.", for_purchase(name))
         }
         (Note::Confirmed(_), Some(name)) => format!("It stops retrying {name} and shows “Paid”."),
@@ -82,8 +92,13 @@ pub(crate) fn note(settings: &Idempotency, note: &Note, name: Option<String>) ->
     }
 }
 
+/// Whether another attempt could follow the one with this number.
+fn can_retry(settings: &Idempotency, attempt: u32) -> bool {
+    settings.is_on(Line::Retry) && attempt < settings.attempts
+}
+
 /// Returns " for purchase 2", or nothing for a purchase without a name.
-fn for_purchase(name: Option<String>) -> String {
+pub(super) fn for_purchase(name: Option<String>) -> String {
     name.map_or(String::new(), |name| format!(" for {name}"))
 }
 
@@ -94,6 +109,63 @@ pub(crate) fn pay(settings: &Idempotency) -> &'static str {
     } else {
         "Ana's phone asks the service to charge $40. The request carries no key, so the service \
          cannot recognize a repeat."
+    }
+}
+
+pub(crate) fn attempts(settings: &Idempotency) -> String {
+    if settings.attempts == 1 {
+        return "Ana's phone makes only 1 attempt, so no retry can charge her twice. But if the \
+                request or its reply is lost, she never learns the result."
+            .to_string();
+    }
+    let limit = format!(
+        "Ana's phone makes at most {} attempts, and the last one may come {} after the first.",
+        settings.attempts,
+        settings.retry_window()
+    );
+    match settings.short_ttl() {
+        Some(ttl) => {
+            format!("{limit} A key is kept for only {ttl}, so a late retry may be charged again.")
+        }
+        None => limit,
+    }
+}
+
+pub(crate) fn lost_reply(name: Option<String>) -> String {
+    format!(
+        "The card has been charged{}, but a “Paid” reply is lost on its way to Ana's phone. The \
+         service does not notice that.",
+        for_purchase(name)
+    )
+}
+
+/// Describes the wait before a retry, which lasts at most `longest`.
+pub(crate) fn backoff(backoff: Backoff, longest: Span) -> String {
+    match backoff {
+        Backoff::None => {
+            "There is no backoff, so Ana's phone does not wait before a retry. That is \
+                          fastest for Ana, but an overloaded service would get no time to recover."
+                .to_string()
+        }
+        Backoff::Doubling => format!(
+            "Ana's phone waits exactly {longest} before a retry. Further waits would double, up to \
+             8\u{a0}s (exponential backoff). Nothing is random, so phones that fail together \
+             also retry together."
+        ),
+        Backoff::Jitter => format!(
+            "Ana's phone waits a random time of up to {longest} before a retry (jitter). That \
+             keeps phones that fail together from all retrying at the same moment."
+        ),
+    }
+}
+
+pub(crate) fn twice(settings: &Idempotency) -> &'static str {
+    if settings.keys {
+        "The service did not recognize a repeated request, so it charges a second $40 for the same \
+         purchase."
+    } else {
+        "Without a key, a repeated request looks like a new purchase. So the service charges a \
+         second $40 for the same purchase."
     }
 }
 
@@ -146,13 +218,18 @@ pub(crate) fn give_up(name: Option<String>) -> String {
     )
 }
 
-pub(crate) fn confirmed(settings: &Idempotency, name: Option<String>, charges: usize) -> String {
+pub(crate) fn confirmed(
+    settings: &Idempotency,
+    name: Option<String>,
+    attempt: u32,
+    charges: usize,
+) -> String {
     let times = match charges {
         1 => "once".to_string(),
         count => format!("{count} times"),
     };
     let reacts = match name {
-        _ if !settings.is_on(Line::Retry) => format!("shows “Paid”{}", for_purchase(name)),
+        _ if !can_retry(settings, attempt) => format!("shows “Paid”{}", for_purchase(name)),
         Some(name) => format!("stops retrying {name}"),
         None => "stops retrying".to_string(),
     };

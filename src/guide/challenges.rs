@@ -72,9 +72,10 @@ pub fn link(card: &Card) -> String {
     format!("write?challenge={}", card.name)
 }
 
-/// Returns the challenges that the lesson `pattern` prepares for.
+/// Returns the challenges that the lesson `pattern` prepares for. The ladder's first challenge is
+/// only a warm-up, so it comes last.
 pub fn of_lesson(pattern: &str) -> impl Iterator<Item = &'static Card> {
-    CARDS.iter().filter(move |card| card.lesson.0 == pattern)
+    CARDS[1..].iter().chain(&CARDS[..1]).filter(move |card| card.lesson.0 == pattern)
 }
 
 /// Returns each heading of the ladder with its challenges.
@@ -144,6 +145,13 @@ mod tests {
         assert_eq!(next(&mixed), Some("register"));
         assert_eq!(standings(&mixed).summary(), "1 of 12 passed");
         assert_eq!(standings(&CARDS.map(|card| (card.name, Standing::Passed))).next(), None);
+    }
+
+    #[test]
+    fn a_lesson_leads_to_a_challenge_about_its_own_pattern() {
+        let names = |pattern| of_lesson(pattern).map(|card| card.name).collect::<Vec<_>>();
+        assert_eq!(names("lease"), ["fenced-lease"]);
+        assert_eq!(names("idempotency"), ["charge-once", "ship-once", "order-numbers"]);
     }
 
     #[test]

@@ -37,7 +37,7 @@ pub static CARDS: [Card; 12] = [
         summary: "Three checkouts hand out numbers. None may be used twice.",
         invitation: "Can your code give every order its own number?",
         lines: 15,
-        lesson: ("lease", "Leases"),
+        lesson: ("idempotency", "Idempotency"),
     },
     Card {
         name: "charge-once",

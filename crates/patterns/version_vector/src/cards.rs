@@ -4,7 +4,7 @@
 
 use super::algorithm::Line;
 use super::clerk::{Clerk, Reading};
-use super::guarantees::has_seen_all;
+use super::guarantees::{has_seen_all, shown_at};
 use super::message::ShownStock;
 use super::record::{Kind, Record, Tag};
 use super::resolve::merge_movements;
@@ -23,10 +23,9 @@ use crate::sim::{Dot, NodeId, SortedMap, Status, World};
 /// - `Good` if the stock is right. Once a user has discarded siblings, any stock counts as right.
 /// - `Bad` otherwise.
 fn tone(lesson: &VersionVectors, world: &World<VersionVectors>, node: NodeId) -> Tone {
-    let Some(warehouse) = world.node(node).as_warehouse() else { return Tone::Plain };
     let expected = world.history().true_stock(lesson.opening);
     let has_discarded = world.history().picks() > 0;
-    match (has_seen_all(world, node), lesson.shown_stock(warehouse, node)) {
+    match (has_seen_all(world, node), shown_at(lesson, world, node)) {
         (false, _) | (_, ShownStock::Open(_)) => Tone::Warn,
         (true, ShownStock::One(..0)) => Tone::Bad,
         (true, ShownStock::One(stock)) if stock == expected || has_discarded => Tone::Good,
@@ -51,7 +50,7 @@ pub(super) fn badge(
 ) -> (String, Tone) {
     match world.node(node) {
         Node::Warehouse(it) => {
-            let text = match lesson.shown_stock(it, node) {
+            let text = match shown_at(lesson, world, node) {
                 ShownStock::One(_) => short_label(&it.record),
                 ShownStock::Open(stocks) => words::stocks(&stocks),
             };
@@ -215,7 +214,7 @@ pub(super) fn lasting(
         return Vec::new();
     }
     let strands = all.iter().map(|one| words::strand(one, it.record.tag(one.dot).as_ref()));
-    let tone = match lesson.shown_stock(it, node) {
+    let tone = match shown_at(lesson, world, node) {
         ShownStock::One(_) => Tone::Active,
         ShownStock::Open(_) => Tone::Warn,
     };

@@ -73,8 +73,8 @@ pub(super) fn excuse(
     let missed = |count: &StockCount| !count.missed.is_empty();
     let is_explained = |is_checked: &dyn Fn(NodeId) -> bool| {
         let expected = world.history().expected_stock(lesson.opening);
-        all_warehouses(lesson, world).filter(|(id, _)| is_checked(*id)).all(|(id, warehouse)| {
-            let shown = lesson.shown_stock(warehouse, id);
+        all_warehouses(lesson, world).filter(|(id, _)| is_checked(*id)).all(|(id, _)| {
+            let shown = shown_at(lesson, world, id);
             shown.agreed() == Some(expected.stock) || expected.is_explained(&shown)
         })
     };
@@ -100,9 +100,10 @@ fn prevents_lost_updates(lesson: &VersionVectors) -> Result<(), String> {
     let why = match (lesson.scheme, lesson.context, lesson.resolve, lesson.clerks) {
         (Scheme::LastWriterWins, ..) => unless::LATER_WINS,
         (Scheme::Dotted, ..) => return Ok(()),
+        // With clerks, any of several causes can apply, so the reason states what they share.
+        (_, _, _, 1..) => unless::UNREAD,
         (_, CausalContext::Omit, ..) => unless::BLIND,
         (_, _, Resolve::KeepSiblings, _) => unless::WAITING,
-        (_, _, _, 1..) => unless::CLERKS,
         _ => return Ok(()),
     };
     Err(why.to_string())
@@ -112,13 +113,18 @@ fn counts_every_movement(lesson: &VersionVectors) -> Result<(), String> {
     match lesson.resolve {
         _ if lesson.scheme == Scheme::LastWriterWins => prevents_lost_updates(lesson),
         Resolve::MergeMovements => prevents_lost_updates(lesson),
+        _ if lesson.scheme == Scheme::VersionVector
+            && (lesson.clerks > 0 || lesson.context == CausalContext::Omit) =>
+        {
+            Err(unless::NOT_MERGED.to_string())
+        }
         Resolve::Priority | Resolve::KeepHighest => Err(unless::ONE_VERSION.to_string()),
         Resolve::KeepSiblings => Err(unless::UNDECIDED.to_string()),
     }
 }
 
-fn never_promised(_: &VersionVectors) -> Result<(), String> {
-    Err(unless::LAST_ITEM.to_string())
+fn never_promised(lesson: &VersionVectors) -> Result<(), String> {
+    Err(if lesson.clerks == 0 { unless::LAST_ITEM } else { unless::OWN_READ }.to_string())
 }
 
 fn has_periodic_sync(lesson: &VersionVectors) -> Result<(), String> {
@@ -126,8 +132,10 @@ fn has_periodic_sync(lesson: &VersionVectors) -> Result<(), String> {
 }
 
 fn can_end_correct(lesson: &VersionVectors) -> Result<(), String> {
-    has_periodic_sync(lesson)?;
-    counts_every_movement(lesson)
+    match (counts_every_movement(lesson), has_periodic_sync(lesson)) {
+        (Err(one), Err(other)) => Err(format!("{one}; {other}")),
+        (one, other) => one.and(other),
+    }
 }
 
 /// Returns the warehouses with their ids.
@@ -156,9 +164,23 @@ pub(super) fn have_same_versions(lesson: &VersionVectors, world: &World<VersionV
 
 /// Whether `node` has seen every acknowledged write.
 pub(super) fn has_seen_all(world: &World<VersionVectors>, node: NodeId) -> bool {
-    let (history, seen) = (world.history(), world.history().seen_by(node));
-    let mut all = history.acknowledged();
-    all.all(|dot| seen.contains(&dot))
+    world.history().has_seen_all(node)
+}
+
+/// Returns the stock that warehouse `id` shows. Unlike `shown_stock`, this does not merge the
+/// movements of its siblings again.
+pub(super) fn shown_at(
+    lesson: &VersionVectors,
+    world: &World<VersionVectors>,
+    id: NodeId,
+) -> ShownStock {
+    world.history().shown(id).cloned().unwrap_or(ShownStock::One(lesson.opening))
+}
+
+/// Returns the end of a sentence about a wrong stock, which names a write that the warehouse lost.
+fn loss_at(world: &World<VersionVectors>, id: NodeId, warehouse: &Warehouse) -> String {
+    let lost = world.history().first_missing(id, &warehouse.record.dots());
+    lost.map_or(String::new(), broken::overwritten)
 }
 
 fn no_lost_update(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
@@ -189,11 +211,8 @@ fn equal_versions_agree(
     let all: Vec<(NodeId, &Warehouse)> = all_warehouses(lesson, world).collect();
     for (a, one) in &all {
         for (b, other) in all.iter().filter(|(b, _)| a < b) {
-            if one.record.versions() != other.record.versions() {
-                continue;
-            }
-            let (shown_a, shown_b) = (lesson.shown_stock(one, *a), lesson.shown_stock(other, *b));
-            if shown_a != shown_b {
+            let (shown_a, shown_b) = (shown_at(lesson, world, *a), shown_at(lesson, world, *b));
+            if shown_a != shown_b && one.record.versions() == other.record.versions() {
                 let held = one.record.dots();
                 return Err(broken::same(&held, (*a, &shown_a), (*b, &shown_b)));
             }
@@ -212,9 +231,9 @@ fn stock_matches_movements(
     let expected = world.history().expected_stock(lesson.opening);
     for (id, warehouse) in all_warehouses(lesson, world).filter(|(id, _)| has_seen_all(world, *id))
     {
-        let shown = lesson.shown_stock(warehouse, id);
+        let shown = shown_at(lesson, world, id);
         if shown.agreed() != Some(expected.stock) {
-            return Err(broken::counted(id, &shown, &expected));
+            return Err(broken::counted(id, &shown, &expected) + &loss_at(world, id, warehouse));
         }
     }
     Ok(())
@@ -228,8 +247,8 @@ fn nothing_discarded(_: &VersionVectors, world: &World<VersionVectors>) -> Resul
 }
 
 fn not_oversold(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
-    for (id, warehouse) in all_warehouses(lesson, world) {
-        if let ShownStock::One(stock @ ..0) = lesson.shown_stock(warehouse, id) {
+    for id in lesson.ids() {
+        if let ShownStock::One(stock @ ..0) = shown_at(lesson, world, id) {
             return Err(broken::not_oversold(
                 id,
                 stock,
@@ -275,9 +294,10 @@ fn final_stock_is_correct(lesson: &VersionVectors, world: &World<VersionVectors>
     can_judge_final_stock(lesson, world).map_err(Unmet::NotJudged)?;
     let expected = world.history().expected_stock(lesson.opening);
     for (id, warehouse) in all_warehouses(lesson, world) {
-        let shown = lesson.shown_stock(warehouse, id);
+        let shown = shown_at(lesson, world, id);
         if shown.agreed() != Some(expected.stock) {
-            return Err(Unmet::Broken(broken::stock(id, &shown, &expected)));
+            let why = broken::stock(id, &shown, &expected) + &loss_at(world, id, warehouse);
+            return Err(Unmet::Broken(why));
         }
     }
     Ok(())

@@ -16,7 +16,8 @@
 //! warehouse has seen, and remove each version that is in the past of another version. The
 //! warehouse's record must hold exactly the remaining versions.
 
-use super::message::{Comparison, Note, Read, RecordSummary, StoredWrite, WriteKind};
+use super::dot_ranges::DotRanges;
+use super::message::{Comparison, Note, Read, RecordSummary, ShownStock, StoredWrite, WriteKind};
 use super::stock_counts::{ExpectedStock, StockCount, items_counted};
 use super::version::Vector;
 use crate::sim::{Dot, NodeId, OpId, SortedMap, SortedSet, Time};
@@ -29,20 +30,24 @@ pub type Dots = SortedSet<Dot>;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     /// The past of each version. The sets are shared, so that copying a long history stays cheap.
-    pasts: SortedMap<Dot, Rc<Dots>>,
+    pasts: SortedMap<Dot, Rc<DotRanges>>,
     deltas: SortedMap<Dot, i64>,
+    /// The sum of `deltas`.
+    total: i64,
     /// The write requests that a warehouse has stored. A request counts toward the correct stock
     /// only once, even if a duplicate of it was stored again.
     requests: SortedSet<OpId>,
     reads: SortedMap<OpId, Vec<Dot>>,
     stock_counts: Vec<StockCount>,
-    seen: SortedMap<NodeId, Dots>,
+    seen: SortedMap<NodeId, DotRanges>,
+    /// The stock that each warehouse last reported. Every step that changes a record reports it.
+    shown: SortedMap<NodeId, ShownStock>,
     vectors: SortedMap<NodeId, Vector>,
     first_lost_update: Option<(NodeId, Dot)>,
     false_conflict: Option<(NodeId, Dot, Dot)>,
     first_regression: Option<(NodeId, Vector, Vector)>,
     /// The writes that some warehouse lost.
-    losses: SortedSet<Dot>,
+    losses: DotRanges,
     /// The false conflicts, as pairs of an old and a new version. In a false conflict, a record
     /// holds both versions side by side although the new version's writer had read the old version.
     false_conflict_pairs: SortedSet<(Dot, Dot)>,
@@ -74,8 +79,8 @@ impl History {
             Read::Here(dots) => dots.clone(),
             Read::Before => self.reads.get(op).cloned().unwrap_or_default(),
         };
-        let mut past = self.union(&read);
-        past.insert(*dot);
+        let mut past = self.past_of(&read);
+        past.add(&DotRanges::of(*dot));
         self.pasts.insert(*dot, Rc::new(past));
         match what {
             WriteKind::Movement(delta) | WriteKind::Counted(delta) => {
@@ -84,6 +89,7 @@ impl History {
                     // `number-once` rule is off.
                     let total = self.deltas.entry(*dot).or_insert(0);
                     *total = total.saturating_add(*delta);
+                    self.total = self.total.saturating_add(*delta);
                     self.add_to_counts(*op, *dot, *delta);
                 }
             }
@@ -134,22 +140,32 @@ impl History {
 
     /// Returns the union of the pasts of `dots`, including the dots themselves.
     pub fn union(&self, dots: &[Dot]) -> Dots {
-        let pasts = dots.iter().filter_map(|dot| self.pasts.get(dot));
-        pasts.flat_map(|past| past.iter()).copied().collect()
+        self.past_of(dots).iter().collect()
+    }
+
+    pub(super) fn past_of(&self, dots: &[Dot]) -> DotRanges {
+        let mut all = DotRanges::default();
+        dots.iter().filter_map(|dot| self.pasts.get(dot)).for_each(|past| all.add(past));
+        all
+    }
+
+    /// Whether `write` is in the past of any of `versions`.
+    pub(super) fn includes(&self, versions: &[Dot], write: Dot) -> bool {
+        versions.iter().any(|version| self.is_past(write, *version))
     }
 
     /// Adds `received` and their pasts to the writes that `who` has seen. Then checks its record,
     /// `held`, for lost updates, false conflicts and a vector that went backward.
     fn check_record(&mut self, who: NodeId, received: &[Dot], held: &RecordSummary) {
-        let received = self.union(received);
+        let (received, covered) = (self.past_of(received), self.past_of(&held.dots));
         let seen = self.seen.entry(who).or_default();
-        seen.extend(received);
-        let seen = seen.clone();
-        let covered = self.union(&held.dots);
-        for dot in seen.iter().filter(|dot| !covered.contains(dot)) {
-            self.losses.insert(*dot);
-            self.first_lost_update.get_or_insert((who, *dot));
+        seen.add(&received);
+        let lost = seen.without(&covered);
+        if let Some(dot) = lost.iter().next() {
+            self.losses.add(&lost);
+            self.first_lost_update.get_or_insert((who, dot));
         }
+        self.shown.insert(who, held.shows.clone());
         for old in &held.dots {
             let after = |new: &&Dot| *new != old && self.is_past(*old, **new);
             if let Some(new) = held.dots.iter().find(after) {
@@ -172,22 +188,42 @@ impl History {
 
     /// Whether `old` is in the past of `new`. A version is in its own past.
     pub fn is_past(&self, old: Dot, new: Dot) -> bool {
-        self.pasts.get(&new).is_some_and(|past| past.contains(&old))
+        self.pasts.get(&new).is_some_and(|past| past.contains(old))
     }
 
     /// Returns the writes that `who` has seen.
     pub fn seen_by(&self, who: NodeId) -> Dots {
-        self.seen.get(&who).cloned().unwrap_or_default()
+        self.seen.get(&who).into_iter().flat_map(DotRanges::iter).collect()
+    }
+
+    /// Whether `who` has seen every acknowledged write.
+    pub(super) fn has_seen_all(&self, who: NodeId) -> bool {
+        self.seen.get(&who).map_or(0, DotRanges::len) == self.pasts.len() as u64
+    }
+
+    /// Returns a write that `who` has seen, but that is not in the past of any of `versions`.
+    pub(super) fn first_missing(&self, who: NodeId, versions: &[Dot]) -> Option<Dot> {
+        self.seen.get(&who)?.first_not_in(&self.past_of(versions))
+    }
+
+    /// Returns a write that `who` has seen and `other` has not.
+    pub(super) fn seen_only_by(&self, who: NodeId, other: NodeId) -> Option<Dot> {
+        self.seen.get(&who)?.first_not_in(self.seen.get(&other).unwrap_or(&DotRanges::default()))
+    }
+
+    /// Returns the stock that `who` shows, or `None` if its record has never been touched.
+    pub(super) fn shown(&self, who: NodeId) -> Option<&ShownStock> {
+        self.shown.get(&who)
     }
 
     /// Whether `who` has seen the write `dot`.
     pub(super) fn has_seen(&self, who: NodeId, dot: Dot) -> bool {
-        self.seen.get(&who).is_some_and(|seen| seen.contains(&dot))
+        self.seen.get(&who).is_some_and(|seen| seen.contains(dot))
     }
 
     /// Whether some warehouse has lost the write `dot`.
     pub(super) fn is_lost(&self, dot: Dot) -> bool {
-        self.losses.contains(&dot)
+        self.losses.contains(dot)
     }
 
     /// Returns the versions that `who` must hold. These are the versions that it has seen, except
@@ -218,13 +254,16 @@ impl History {
 
     /// Returns the correct stock, with the stock count that it is based on.
     pub(super) fn expected_stock(&self, opening: i64) -> ExpectedStock {
+        if self.stock_counts.is_empty() {
+            let stock = opening.saturating_add(self.total);
+            return ExpectedStock { stock, count: None, missed: Vec::new() };
+        }
         self.expected_stock_among(opening, &|_| true)
     }
 
     /// Returns the correct stock according to the writes that `who` has seen.
     pub(super) fn expected_stock_at(&self, opening: i64, who: NodeId) -> ExpectedStock {
-        let seen = self.seen_by(who);
-        self.expected_stock_among(opening, &|dot| seen.contains(&dot))
+        self.expected_stock_among(opening, &|dot| self.has_seen(who, dot))
     }
 
     fn expected_stock_among(&self, opening: i64, is_known: &dyn Fn(Dot) -> bool) -> ExpectedStock {

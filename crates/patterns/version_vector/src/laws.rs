@@ -15,10 +15,14 @@ pub(super) fn check_sync_laws(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,
 ) -> Result<(), String> {
-    let mut records: Vec<&Record> = Vec::new();
+    // Unless write numbers are reused, a version's dot determines its movements.
+    let has_unique_dots = lesson.is_enabled(Line::NumberOnce);
+    let mut records: Vec<Record> = Vec::new();
     for (_, one) in all_warehouses(lesson, world) {
-        if !records.contains(&&one.record) {
-            records.push(&one.record);
+        let record =
+            if has_unique_dots { one.record.without_movements() } else { one.record.clone() };
+        if !records.contains(&record) {
+            records.push(record);
         }
     }
     let compare: Compare = if lesson.is_enabled(Line::ByEntry) { causal_order } else { by_sum };

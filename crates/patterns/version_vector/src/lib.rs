@@ -43,6 +43,7 @@ mod commands;
 mod compat;
 #[doc(hidden)]
 pub mod dvvset;
+mod dot_ranges;
 mod experiments;
 mod fingerprint;
 mod free_play;
@@ -70,6 +71,9 @@ mod settings;
 mod stock_counts;
 #[doc(hidden)]
 pub mod story;
+mod story_chapters;
+mod story_ending;
+mod story_questions;
 mod sync;
 #[cfg(test)]
 mod tests;
@@ -89,6 +93,7 @@ pub use compat::*;
 pub use settings::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload};
 
 use crate::draw::{Item, Room, Scene};
+use crate::lesson::narration::Narration;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -188,6 +193,14 @@ impl Lesson for VersionVectors {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         story::parts()
+    }
+
+    fn narration(&self) -> Narration<Self> {
+        story::narration()
+    }
+
+    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
+        story_chapters::script(chapter, values)
     }
 
     fn largest_number(&self, world: &World<Self>, node: NodeId, verb: &str) -> Option<i64> {

@@ -134,6 +134,14 @@ pub enum ShownStock {
 }
 
 impl ShownStock {
+    /// Returns the one stock, or the stock of each sibling.
+    pub(super) fn all(&self) -> &[i64] {
+        match self {
+            ShownStock::One(stock) => std::slice::from_ref(stock),
+            ShownStock::Open(stocks) => stocks,
+        }
+    }
+
     /// Returns the stock if there is only one, or if all siblings have the same stock.
     pub(super) fn agreed(&self) -> Option<i64> {
         match self {

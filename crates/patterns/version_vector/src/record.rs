@@ -15,7 +15,7 @@
 use super::Scheme;
 use super::dvvset::DvvSet;
 use super::vectors::{self, Compare, Pruning, Sibling};
-use super::version::{Vector, Version, dotted};
+use super::version::{Value, Vector, Version, dotted};
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{Dot, LocalTime, NodeId, OrderedClock, SortedMap, VectorClock};
 use std::fmt;
@@ -196,6 +196,30 @@ impl Record {
             (Kind::Dotted(local), Kind::Dotted(remote)) => *local = local.sync(remote),
             _ => {}
         }
+    }
+
+    /// Returns a copy whose versions list no movements, so its size does not grow with the run.
+    pub(super) fn without_movements(&self) -> Record {
+        let bare = |it: &Version| Version { value: Value::opening(it.value.stock), ..*it };
+        let kind = match &self.kind {
+            Kind::Newest(newest) => Kind::Newest(
+                newest.as_ref().map(|it| Stamped { version: bare(&it.version), ..*it }),
+            ),
+            Kind::Vectors(siblings) => {
+                let one = |it: &Sibling| Sibling {
+                    vector: it.vector.clone(),
+                    version: bare(&it.version),
+                };
+                Kind::Vectors(siblings.iter().map(one).collect())
+            }
+            Kind::Dotted(set) => {
+                let entries = set.entries().iter();
+                let entries =
+                    entries.map(|it| (it.id, it.count, it.values.iter().map(bare).collect()));
+                Kind::Dotted(DvvSet::of(entries, Vec::new()))
+            }
+        };
+        Record { warehouses: self.warehouses, kind, ages: self.ages.clone() }
     }
 
     /// Records, for pruning, that `who` wrote at its local time `at`.

@@ -19,7 +19,7 @@
 use super::algorithm::Line;
 use super::version::{Value, Version};
 use super::{Resolve, VersionVectors};
-use crate::sim::{NodeId, SortedMap};
+use crate::sim::{Dot, NodeId};
 use std::cmp::Reverse;
 
 impl VersionVectors {
@@ -55,8 +55,19 @@ pub fn resolve(rule: Resolve, opening: i64, versions: &[&Version]) -> Option<Val
 
 /// Applies every movement of every version to the opening stock, each exactly once.
 pub fn merge_movements(opening: i64, versions: &[&Version]) -> Value {
-    let all = versions.iter().flat_map(|version| &version.value.movements);
-    let movements: SortedMap<_, i64> = all.map(|(dot, delta)| (*dot, *delta)).collect();
+    let mut all = versions.iter().map(|version| &version.value.movements);
+    let mut movements = all.next().cloned().unwrap_or_default();
+    for other in all {
+        // Siblings share all but their latest movements, so find the rest in one pass over both.
+        let mut known = movements.iter().peekable();
+        let is_new = |&(dot, delta): &(&Dot, &i64)| {
+            while known.next_if(|it| it.0 < dot).is_some() {}
+            known.next_if(|it| it.0 == dot && it.1 == delta).is_none()
+        };
+        let new: Vec<_> = other.iter().filter(is_new).map(|(dot, delta)| (*dot, *delta)).collect();
+        drop(known);
+        movements.extend(new);
+    }
     let stock = movements.values().fold(opening, |stock, delta| stock.saturating_add(*delta));
     Value { stock, movements }
 }

@@ -1,6 +1,6 @@
-//! Narrates version vector runs outside the chapters. Decides when each story part appears, which
-//! answer to a question is right, and why a write was lost. The default run is scheduled in
-//! `script.rs`, and the text is in `text/story.rs`.
+//! Narrates version vector runs outside the chapters. Decides when each story part appears, and why
+//! a write was lost. The default run is scheduled in `script.rs`, and the text is in
+//! `text/story.rs`.
 //!
 //! In the default story, two warehouses write concurrently. Some parts of the story ask the learner
 //! to predict what happens next.
@@ -9,8 +9,7 @@
 //! part's text. A part depends only on the events of the run, so it can narrate any run.
 
 use super::algorithm::Line;
-use super::clerk::Reading;
-use super::guarantees::{has_seen_all, have_same_versions};
+use super::guarantees::{has_seen_all, have_same_versions, shown_at};
 use super::message::{
     Command, CompareBy, Comparison, Note, Read, ShownStock, StoredWrite, WriteKind,
 };
@@ -20,12 +19,12 @@ use super::stock_counts::ExpectedStock;
 use super::text::command_caption;
 use super::text::story::{self as text, BlindWriteOutcome, LossCause, ReplaceReason, Resolution};
 use super::vectors::CausalOrder;
-use super::version::Writer;
 use super::warehouse::{Node, Warehouse};
-use super::{Resolve, Scheme, VersionVectors};
+use super::{Resolve, Scheme, VersionVectors, story_chapters, story_ending, story_questions};
 use crate::kit::faults::fault;
 use crate::kit::story::part;
 use crate::kit::tables::when;
+use crate::lesson::narration::Narration;
 use crate::lesson::{AlternateAnswer, Beat, Moment};
 use crate::sim::{Dot, Fault, NodeId, Outcome, Status};
 
@@ -40,12 +39,8 @@ pub(super) fn parts() -> Vec<Beat<VersionVectors>> {
         part("record", record),
         part("write", write),
         part("builds-on", builds_on),
-        part("apart", diverged).asking(text::COMPARISON_QUESTION, |_| true, comparison_answer),
-        part("sends", sends).asking(
-            text::WHICH_MOVEMENTS,
-            sends_to_diverged_peer,
-            movements_answer,
-        ),
+        part("apart", diverged),
+        part("sends", sends),
         part("conflict", conflict),
         part("beside", adds_sibling),
         part("blind", blind),
@@ -54,11 +49,11 @@ pub(super) fn parts() -> Vec<Beat<VersionVectors>> {
         part("wrong-stock", wrong_stock),
         part("by-hand", manual_resolution),
         part("newer", newer),
-        part("agree", converged).asking(text::WHAT_WILL_A_WRITE_DO, has_siblings, write_answer),
+        part("agree", converged),
         part("replaces-all", replaces_all),
         part("known", nothing_new),
         part("clerk-reads", clerk_reads),
-        part("two-clerks", two_clerks).asking(text::WHICH_WRITE, |_| true, which_write_stays),
+        part("two-clerks", two_clerks),
         part("split", split),
         part("restart", restart),
         part("rejected", rejected),
@@ -66,6 +61,38 @@ pub(super) fn parts() -> Vec<Beat<VersionVectors>> {
         part("pruned", pruned),
         part("false-conflict", false_conflict),
     ]
+}
+
+pub(super) fn narration() -> Narration<VersionVectors> {
+    let narration = Narration::ending_with(story_ending::ending)
+        .question("apart", story_questions::comparison)
+        .question("sends", story_questions::movements)
+        .question("agree", story_questions::next_write)
+        .question("two-clerks", story_questions::which_write)
+        .retold("write", write_outcome)
+        .retold("blind", blind_outcome)
+        .retold("agree", agreement_outcome);
+    story_chapters::keep_texts(narration)
+}
+
+fn write_outcome(now: &Now) -> Option<&'static str> {
+    stored_write(now).map(|(_, it)| if it.tag.is_some() { "stored" } else { "dropped" })
+}
+
+fn blind_outcome(now: &Now) -> Option<&'static str> {
+    let (_, stored) = stored_write(now)?;
+    if stored.gone.is_empty() { write_outcome(now) } else { Some("replaces") }
+}
+
+fn agreement_outcome(now: &Now) -> Option<&'static str> {
+    compared(now)?;
+    let history = now.world.history();
+    Some(match shown_stock(now, A).agreed() {
+        None => "open",
+        Some(stock) if stock == history.true_stock(now.protocol.opening) => "right",
+        Some(_) if history.picks() > 0 => "right",
+        Some(_) => "wrong",
+    })
 }
 
 /// The parts whose text says that their step sends a message.
@@ -77,6 +104,7 @@ pub(super) const SENDING_PARTS: &[&str] = &["sends"];
 pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("apart", 0, "mistake=compare-by-sum&at=2"),
     when("apart", 2, "scheme=last-writer-wins&at=2"),
+    when("apart", 3, "mistake=compare-by-sum&do=20ms.ship.B.5&at=2"),
     when("sends", 1, "resolve=priority&at=4"),
     when("sends", 2, "resolve=keep-siblings&at=4"),
     when("agree", 1, "resolve=keep-siblings&at=12"),
@@ -117,40 +145,28 @@ pub(super) fn stored_write<'m>(now: &Now<'m>) -> Option<(NodeId, &'m StoredWrite
     })
 }
 
-fn warehouse_at<'m>(now: &Now<'m>, id: NodeId) -> &'m Warehouse {
+pub(super) fn warehouse_at<'m>(now: &Now<'m>, id: NodeId) -> &'m Warehouse {
     now.world.node(id).as_warehouse().expect("the first nodes are warehouses")
 }
 
 fn shown_stock(now: &Now, id: NodeId) -> ShownStock {
-    now.protocol.shown_stock(warehouse_at(now, id), id)
+    shown_at(now.protocol, now.world, id)
 }
 
-/// Whether `a` and `b` have each seen a write that the other has not.
-fn have_diverged(now: &Now, a: NodeId, b: NodeId) -> bool {
-    let (seen_a, seen_b) = (now.world.history().seen_by(a), now.world.history().seen_by(b));
-    seen_a.iter().any(|dot| !seen_b.contains(dot)) && seen_b.iter().any(|dot| !seen_a.contains(dot))
-}
-
-/// Returns this step's comparison if the received and local records are truly concurrent. Judges by
-/// the run's history, because the vectors may be wrong.
-fn concurrent_comparison<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
+/// Returns a write that only `a` has seen and one that only `b` has seen, if there are both.
+pub(super) fn divergence(now: &Now, a: NodeId, b: NodeId) -> Option<[Dot; 2]> {
     let history = now.world.history();
-    compared(now).filter(|(_, it)| {
-        let (received, local) = (history.union(&it.came), history.union(&it.had));
-        received.iter().any(|dot| !local.contains(dot))
-            && local.iter().any(|dot| !received.contains(dot))
-    })
+    Some([history.seen_only_by(a, b)?, history.seen_only_by(b, a)?])
 }
 
-/// Returns the change in stock of every movement that warehouse `id` has seen.
-fn movements(now: &Now, id: NodeId) -> Vec<i64> {
-    let seen = now.world.history().seen_by(id);
-    let all = now.world.history().movements();
-    all.iter().filter(|(dot, _)| seen.contains(dot)).map(|(_, delta)| *delta).collect()
+/// Returns the first two warehouses that have each seen a write that the other has not.
+pub(super) fn diverged_pair(now: &Now) -> Option<(NodeId, NodeId)> {
+    let pairs = now.protocol.ids().flat_map(|a| now.protocol.ids().map(move |b| (a, b)));
+    pairs.filter(|(a, b)| a < b).find(|(a, b)| divergence(now, *a, *b).is_some())
 }
 
 /// Returns the correct stock according to the writes that `id` has seen.
-fn expected_at(now: &Now, id: NodeId) -> ExpectedStock {
+pub(super) fn expected_at(now: &Now, id: NodeId) -> ExpectedStock {
     now.world.history().expected_stock_at(now.protocol.opening, id)
 }
 
@@ -196,23 +212,9 @@ fn builds_on(now: &Now) -> Option<String> {
 
 fn diverged(now: &Now) -> Option<String> {
     stored_write(now)?;
-    let ids: Vec<NodeId> = now.protocol.ids().collect();
-    let pairs = ids.iter().flat_map(|a| ids.iter().map(move |b| (*a, *b)));
-    let (a, b) = pairs.filter(|(a, b)| a < b).find(|(a, b)| have_diverged(now, *a, *b))?;
+    let (a, b) = diverged_pair(now)?;
     let held = |id| now.protocol.summary(warehouse_at(now, id), id);
     Some(text::diverged((a, &held(a)), (b, &held(b))))
-}
-
-fn comparison_answer(now: &Now) -> Option<usize> {
-    const ONE_IS_NEWER: usize = 0;
-    const A_CONFLICT: usize = 1;
-    const THE_LATER_TIME: usize = 2;
-    let (_, comparison) = concurrent_comparison(now)?;
-    Some(match (comparison.by, comparison.found) {
-        (CompareBy::Time, _) => THE_LATER_TIME,
-        (_, CausalOrder::Concurrent) => A_CONFLICT,
-        _ => ONE_IS_NEWER,
-    })
 }
 
 // Parts about syncing.
@@ -221,27 +223,6 @@ fn sends(now: &Now) -> Option<String> {
     now.notes().find_map(|(node, note)| match note {
         Note::Pushed { to, .. } => Some(text::sends(node, to, &warehouse_at(now, node).record)),
         _ => None,
-    })
-}
-
-fn sends_to_diverged_peer(now: &Now) -> bool {
-    now.notes().any(|(node, note)| match note {
-        Note::Pushed { to, .. } => to.iter().any(|id| {
-            now.world.is_up(*id) && now.world.reaches(node, *id) && have_diverged(now, node, *id)
-        }),
-        _ => false,
-    })
-}
-
-fn movements_answer(now: &Now) -> Option<usize> {
-    const ALL_ONCE: usize = 0;
-    const NOT_ALL_OR_TWICE: usize = 1;
-    const NONE_YET: usize = 2;
-    let (node, comparison) = concurrent_comparison(now)?;
-    Some(match comparison.held.shows {
-        ShownStock::Open(_) => NONE_YET,
-        ShownStock::One(stock) if stock == expected_at(now, node).stock => ALL_ONCE,
-        ShownStock::One(_) => NOT_ALL_OR_TWICE,
     })
 }
 
@@ -263,8 +244,7 @@ fn newer(now: &Now) -> Option<String> {
 fn nothing_new(now: &Now) -> Option<String> {
     let (node, it) = compared(now)?;
     let history = now.world.history();
-    let (received, local) = (history.union(&it.came), history.union(&it.had));
-    let is_known = !received.is_empty() && received.iter().all(|dot| local.contains(dot));
+    let is_known = !it.came.is_empty() && it.came.iter().all(|dot| history.includes(&it.had, *dot));
     is_known.then(|| text::nothing_new(node, it))
 }
 
@@ -282,22 +262,6 @@ fn converged(now: &Now) -> Option<String> {
     // sum of all movements is then not the right stock, so the text does not compare with it.
     let expected = (history.picks() == 0).then(|| history.expected_stock(now.protocol.opening));
     Some(text::converged(now.protocol.warehouses, &held, is_same_stock, expected.as_ref()))
-}
-
-fn has_siblings(now: &Now) -> bool {
-    warehouse_at(now, A).record.versions().len() > 1
-}
-
-fn write_answer(now: &Now) -> Option<usize> {
-    const REPLACED_ALL: usize = 0;
-    const ONE_MORE: usize = 1;
-    const REPLACED_SOME: usize = 2;
-    let (_, stored) = stored_write(now)?;
-    Some(match (stored.held.dots.len(), stored.gone.is_empty()) {
-        (1, _) => REPLACED_ALL,
-        (_, true) => ONE_MORE,
-        (_, false) => REPLACED_SOME,
-    })
 }
 
 fn replaces_all(now: &Now) -> Option<String> {
@@ -397,19 +361,15 @@ fn wrong_stock(now: &Now) -> Option<String> {
     if now.world.history().picks() > 0 {
         return None;
     }
+    let (opening, history) = (now.protocol.opening, now.world.history());
+    let expected = history.expected_stock(opening);
     let wrong = |id: &NodeId| {
-        let is_wrong = |stock| has_seen_all(now.world, *id) && stock != expected_at(now, *id).stock;
-        shown_stock(now, *id).agreed().is_some_and(is_wrong)
+        has_seen_all(now.world, *id)
+            && shown_stock(now, *id).agreed().is_some_and(|stock| stock != expected.stock)
     };
     let node = now.protocol.ids().find(wrong)?;
-    let (opening, expected) = (now.protocol.opening, expected_at(now, node));
-    Some(text::wrong_stock(
-        node,
-        &movements(now, node),
-        opening,
-        &expected,
-        &shown_stock(now, node),
-    ))
+    let movements: Vec<i64> = history.movements().values().copied().collect();
+    Some(text::wrong_stock(node, &movements, opening, &expected, &shown_stock(now, node)))
 }
 
 fn manual_resolution(now: &Now) -> Option<String> {
@@ -429,43 +389,23 @@ fn clerk_reads(now: &Now) -> Option<String> {
     })
 }
 
-/// If two clerks have read the same versions, returns the read of one of them.
-fn same_reading<'m>(now: &Now<'m>) -> Option<&'m Reading> {
+/// Returns two clerks that have read the same versions, and those versions.
+pub(super) fn same_readers<'m>(now: &Now<'m>) -> Option<([NodeId; 2], &'m [Dot])> {
     // A crashed clerk has lost its cached read.
     let running = now.world.nodes().filter(|(id, _)| now.world.slot(*id).status != Status::Down);
-    let readings = running.filter_map(|(_, node)| match node {
-        Node::Clerk(clerk) => clerk.read.as_ref(),
+    let readings = running.filter_map(|(id, node)| match node {
+        Node::Clerk(clerk) => Some((id, clerk.read.as_ref()?.versions.as_slice())),
         Node::Warehouse(_) => None,
     });
-    let all: Vec<&Reading> = readings.collect();
-    let same = |a: &&&Reading, b: &&Reading| a.versions == b.versions && a.op.at != b.op.at;
-    all.iter().find(|a| all.iter().any(|b| same(a, b))).copied()
+    let all: Vec<(NodeId, &[Dot])> = readings.collect();
+    all.iter().find_map(|&(a, read)| {
+        all.iter().find(|(b, other)| a < *b && read == *other).map(|(b, _)| ([a, *b], read))
+    })
 }
 
 fn two_clerks(now: &Now) -> Option<String> {
     now.notes().find(|(_, note)| matches!(note, Note::HasRead { .. }))?;
-    same_reading(now).map(|reading| text::two_clerks(&reading.versions))
-}
-
-/// Answers the question of which of two writes survives, as an option index. Applies when a
-/// warehouse stores a clerk's write, and the clerk had not read an earlier write made there.
-fn which_write_stays(now: &Now) -> Option<usize> {
-    const BOTH: usize = 0;
-    const THE_LATER: usize = 1;
-    const THE_EARLIER: usize = 2;
-    let (node, stored) = stored_write(now)?;
-    let Writer::Clerk(_) = stored.by else { return None };
-    let history = now.world.history();
-    let mut earlier = history
-        .acknowledged()
-        .filter(|dot| dot.who == node && *dot != stored.dot && !history.is_past(*dot, stored.dot));
-    let other = earlier.next_back()?;
-    let held = |dot: &Dot| stored.held.dots.contains(dot);
-    Some(match (held(&other), held(&stored.dot)) {
-        (true, true) => BOTH,
-        (false, _) => THE_LATER,
-        (true, false) => THE_EARLIER,
-    })
+    same_readers(now).map(|(_, versions)| text::two_clerks(versions))
 }
 
 // Faults and anomalies.
@@ -485,17 +425,17 @@ fn restart(now: &Now) -> Option<String> {
 fn rejected(now: &Now) -> Option<String> {
     now.notes().find_map(|(node, note)| match note {
         Note::TooFew { asked, known } => {
-            Some(text::rejected(now.protocol.writer(node), *asked, *known))
+            let is_blind = now.world.node(node).as_warehouse().is_some()
+                && shown_stock(now, node) != ShownStock::One(*known);
+            let text = if is_blind { text::rejected_blindly } else { text::rejected };
+            Some(text(now.protocol.writer(node), *asked, *known))
         }
         _ => None,
     })
 }
 
 fn oversold(now: &Now) -> Option<String> {
-    let below = |id: &NodeId| match shown_stock(now, *id) {
-        ShownStock::One(stock) => stock < 0,
-        ShownStock::Open(stocks) => stocks.iter().any(|stock| *stock < 0),
-    };
+    let below = |id: &NodeId| shown_stock(now, *id).all().iter().any(|stock| *stock < 0);
     let node = now.protocol.ids().find(below)?;
     // A record can be negative without overselling, because a stock count was merged wrongly or a
     // delivery has not been synced here yet. Require that the true stock is negative too.

@@ -164,9 +164,10 @@ pub fn newest<K: Ord + Copy, T: Clone>(
 
 /// Merges two sibling lists. Returns the versions that have no descendant, sorted by dot.
 pub fn sync(ours: &[Sibling], theirs: &[Sibling], compare: Compare) -> Vec<Sibling> {
-    let mut all = newest(&[ours, theirs].concat(), |one| &one.vector.0, compare);
+    let both: Vec<&Sibling> = ours.iter().chain(theirs).collect();
+    let mut all = newest(&both, |one| &one.vector.0, compare);
     sort_by_key(&mut all, |one| one.version.dot);
-    all
+    all.into_iter().cloned().collect()
 }
 
 /// Inserts `sibling`, keeping the list sorted by dot.

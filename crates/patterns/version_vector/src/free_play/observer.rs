@@ -3,7 +3,7 @@
 
 use super::stocks;
 use crate::VersionVectors;
-use crate::guarantees::{all_warehouses, have_same_versions};
+use crate::guarantees::{all_warehouses, have_same_versions, shown_at};
 use crate::history::History;
 use crate::lesson::{Moment, Tone};
 use crate::live::{EntryId, Figure, Journal, Request};
@@ -66,7 +66,7 @@ impl Change {
 /// Returns the stock that each running warehouse shows.
 fn shown(now: &Now<'_>) -> Vec<(NodeId, ShownStock)> {
     let up = all_warehouses(now.protocol, now.world).filter(|(id, _)| now.world.is_up(*id));
-    up.map(|(id, warehouse)| (id, now.protocol.shown_stock(warehouse, id))).collect()
+    up.map(|(id, _)| (id, shown_at(now.protocol, now.world, id))).collect()
 }
 
 /// Returns the stock, if all warehouses are running and show the same one.
@@ -80,7 +80,7 @@ fn agreed(now: &Now<'_>) -> Option<ShownStock> {
 /// The history knows these under every scheme, although timestamps cannot detect them.
 fn concurrent_pairs(history: &History, found: &Comparison) -> Vec<(Dot, Dot)> {
     let unknown_to = |dots: &[Dot], others: &[Dot]| -> Vec<Dot> {
-        let is_new = |dot: &Dot| !others.iter().any(|other| history.is_past(*dot, *other));
+        let is_new = |dot: &Dot| !history.includes(others, *dot);
         dots.iter().copied().filter(is_new).collect()
     };
     let (came, had) = (unknown_to(&found.came, &found.had), unknown_to(&found.had, &found.came));
@@ -255,8 +255,8 @@ impl Observer {
             journal.incident(say::OVERSOLD, &say::why_oversold(lesson, id, stock));
         }
         self.is_oversold &= truth < 0;
-        if have_same_versions(lesson, now.world)
-            && let Some(stock) = agreed(now).and_then(|it| it.agreed())
+        if let Some(stock) = agreed(now).and_then(|it| it.agreed())
+            && have_same_versions(lesson, now.world)
         {
             let error = stock.saturating_sub(truth);
             if error != std::mem::replace(&mut self.error, error) && error != 0 {

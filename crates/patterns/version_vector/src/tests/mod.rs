@@ -8,6 +8,7 @@ mod stock_counts;
 #[cfg(not(target_arch = "wasm32"))]
 mod data_types;
 mod negative_stock;
+mod dot_ranges;
 mod dvvset;
 mod oracle;
 mod published;

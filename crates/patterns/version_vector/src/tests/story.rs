@@ -37,6 +37,7 @@ fn the_default_story_is_the_scenario() {
             "known",
             "agree",
             "replaces-all",
+            "ending",
         ]
     );
     let badge = |at: u32| -> Vec<String> {

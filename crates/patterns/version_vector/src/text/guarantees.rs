@@ -91,13 +91,17 @@ writes do not say what was read, and a version vector includes all earlier write
     pub const WAITING: &str = "\
 a write cannot replace versions that wait for a person, but its vector includes all earlier writes \
 of its warehouse";
-    pub const CLERKS: &str = "\
-two clerks may write at one warehouse, and the later vector includes the earlier one, read or not";
+    pub const UNREAD: &str = "\
+a write's vector includes all earlier writes of its warehouse, even those that its author had not \
+read";
+    pub const NOT_MERGED: &str =
+        "no rule merges concurrent writes, and one may overwrite another at the same warehouse";
+    pub const OWN_READ: &str = "a shipment is checked only against the stock that its author knows";
     pub const ONE_VERSION: &str =
         "the rule shows one version, and movements that are only in others do not count";
     pub const UNDECIDED: &str = "versions in conflict wait for a person";
     pub const LAST_ITEM: &str = "two warehouses may ship the same last item before they sync";
-    pub const NOT_SENT_AGAIN: &str = "without periodic syncs, nothing that was lost is sent again";
+    pub const NOT_SENT_AGAIN: &str = "without periodic syncs, a record is sent only on request";
     pub const SIBLINGS_DISCARDED: &str =
         "a person kept one version and gave up the movements of others";
     pub const CONCURRENT_COUNT: &str = "\
@@ -158,11 +162,16 @@ pub mod broken {
 
     pub fn counted(who: NodeId, shows: &ShownStock, expected: &ExpectedStock) -> String {
         format!(
-            "the record of {} includes every movement, but it shows {shows} instead of {}{}",
+            "{} has heard of every movement, but it shows {shows} instead of {}{}",
             warehouse(who),
             number(expected.stock),
             counted_twice(expected, shows)
         )
+    }
+
+    /// Returns a sentence to append to the description of a wrong stock.
+    pub fn overwritten(lost: Dot) -> String {
+        format!(". Write {} was overwritten", dotted(lost))
     }
 
     pub fn not_oversold(who: NodeId, stock: i64, expected: &ExpectedStock) -> String {

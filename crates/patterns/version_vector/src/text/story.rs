@@ -1,5 +1,5 @@
 //! The story's text for runs outside the three chapters, such as experiments. Each story part has a
-//! title and a narration. Some also have a question, or a hint on how to trigger them. The
+//! title and a narration. Some also have a hint on how to trigger them. The
 //! chapters' text is in `../chapters.rs`.
 //!
 //! A *movement* is a delivery or a shipment. A *dot*, such as A.1, names a write and the version
@@ -9,7 +9,6 @@ use super::names::{
     counted_twice, describe_correct_stock, describe_movement, items, letters, shipment, short_list,
     tag_label, vector_suffix, warehouses,
 };
-use crate::kit::story::Question;
 use crate::kit::words::listed;
 use crate::lesson::{Phrase, phrase};
 use crate::message::{
@@ -181,7 +180,7 @@ pub fn builds_on(
              one without a conflict."
         ),
         ReplaceReason::Context => {
-            "The write says so, and the new version replaces the old one without a conflict."
+            "The write says what was read, so it replaces that version without a conflict."
                 .to_string()
         }
         ReplaceReason::Time => {
@@ -347,8 +346,8 @@ pub fn wrong_stock(
         );
     }
     format!(
-        "The record of {} includes every movement: {}. With the opening stock of {} that makes {}, \
-         but the warehouse shows {shows}.",
+        "{} has heard of every movement: {}. With the opening stock of {} that makes {}, but the \
+         warehouse shows {shows}.",
         warehouse(who),
         list_movements(movements),
         number(opening),
@@ -561,6 +560,16 @@ pub fn rejected(who: Writer, asked: i64, known: i64) -> String {
     )
 }
 
+/// Like `rejected`, for a blind write, which is checked against the opening stock.
+pub fn rejected_blindly(who: Writer, asked: i64, opening: i64) -> String {
+    format!(
+        "{who} does not build on any version, and starts from the opening stock of {}. So it \
+         rejects {}.",
+        items(opening),
+        shipment(asked)
+    )
+}
+
 /// Describes overselling. `was_checked` says whether every warehouse checked each shipment against
 /// its own record.
 pub fn oversold(who: NodeId, shows: &ShownStock, was_checked: bool) -> String {
@@ -593,34 +602,3 @@ pub fn false_conflict(who: NodeId, old: Dot, new: Dot, is_pruned: bool) -> Strin
         warehouse(who)
     )
 }
-
-// Prediction questions. The order of the options matters, because the pattern's story logic
-// (`../story.rs`) identifies the correct answer by its index.
-
-pub const COMPARISON_QUESTION: Question = (
-    "What will a warehouse find when two such records meet?",
-    &[
-        "One is newer and replaces the other",
-        "A conflict: neither is newer",
-        "The one with the later time wins",
-    ],
-);
-
-pub const WHICH_MOVEMENTS: Question = (
-    "When two different records meet, will the stock count the movements of both?",
-    &[
-        "Yes, each of them once",
-        "No, one is missing or counts twice",
-        "Not before a person decides",
-    ],
-);
-
-pub const WHAT_WILL_A_WRITE_DO: Question = (
-    "The record holds several versions. What will the next write do to them?",
-    &["Replace them all", "Become one more version", "Replace some of them"],
-);
-
-pub const WHICH_WRITE: Question = (
-    "If both clerks write through the same warehouse, which write will it keep?",
-    &["Both", "Only the later one", "Only the earlier one"],
-);

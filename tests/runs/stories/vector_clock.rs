@@ -1,6 +1,109 @@
 //! The story oracle of this pattern, and tests of particular stories.
 
-use super::oracle::Oracle;
+use super::oracle::{Asked, Oracle};
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::trace::PropertyStatus;
+use patternscope::sim::NodeId;
 
-pub const ORACLE: Oracle =
-    Oracle { is_true: |_, _| true, failures: |_| Vec::new(), harms: &[], turns: |_| Vec::new() };
+pub const ORACLE: Oracle = Oracle {
+    is_true,
+    failures: |trace| {
+        let mut all = (0..=trace.last()).filter(|at| announces(trace, *at, "nothing-to-undo"));
+        all.next().map(|_| "no like to remove".to_string()).into_iter().collect()
+    },
+    harms: &[("complete", WRONG), ("no_more", WRONG), ("exact", WRONG)],
+    turns: |trace| {
+        let counts = trace.verdicts.iter().filter(|it| ["complete", "no_more"].contains(&it.name));
+        let events = counts.filter_map(|it| match it.standing {
+            PropertyStatus::Broken(event, _) => Some(event),
+            _ => None,
+        });
+        events.collect()
+    },
+};
+
+const WRONG: &str = "but the right count is";
+
+fn announces(trace: &Trace, at: u32, prefix: &str) -> bool {
+    trace.record(at).notes.iter().any(|note| note.fact.starts_with(prefix))
+}
+
+fn likes(trace: &Trace, server: NodeId, at: u32) -> i128 {
+    let card = trace.stage().cards(at).swap_remove(server.index());
+    card.line.split(' ').next().unwrap().parse().unwrap()
+}
+
+/// Returns the number of clicks that the server's version vector counts.
+fn clicks(trace: &Trace, server: NodeId, at: u32) -> i128 {
+    let card = trace.stage().cards(at).swap_remove(server.index());
+    card.badge.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse::<i128>().ok()).sum()
+}
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let trace = asked.trace;
+    let mut servers = (0..trace.cast.len() as u16).map(NodeId);
+    let server = servers.find(|id| asked.question.contains(trace.name(*id))).unwrap();
+    let mut later =
+        (asked.event + 1..=trace.last()).filter(|at| trace.record(*at).node == Some(server));
+    let event = match asked.part {
+        "merge" => later.find(|at| announces(trace, *at, "finds-newer")),
+        _ => later.find(|at| {
+            let message = trace.record(*at).message;
+            message.is_some_and(|id| trace.record(asked.event).sent.contains(&id))
+        }),
+    };
+    let Some(at) = event else { return false };
+    let (before, after) = (likes(trace, server, at - 1), likes(trace, server, at));
+    match option {
+        "The receiver's" => announces(trace, at, "finds-older"),
+        "The sender's" => announces(trace, at, "finds-newer"),
+        "Neither" => announces(trace, at, "finds-concurrent"),
+        "They are the same" => announces(trace, at, "finds-same"),
+        "Too few: some are lost" => after < clicks(trace, server, at),
+        "All that it has heard of, each once" => after == clicks(trace, server, at),
+        "Too many: some count twice" => after > clicks(trace, server, at),
+        "Nothing" => after == before,
+        "Some are added" => after > before,
+        "Some are lost" => after < before,
+        "Show the reply at once" => announces(trace, at, "shows-early"),
+        "Hold it back until the comment arrives" => announces(trace, at, "holds-back"),
+        "Nothing special: the comment arrives first" => {
+            trace.record(at).notes.iter().any(|note| note.fact == "shows")
+        }
+        _ => panic!("unknown answer to “{}”: {option}", asked.question),
+    }
+}
+
+fn ending(query: &str) -> String {
+    let trace = catalog().run(&Link::parse(&format!("vector-clock?{query}"))).unwrap();
+    trace.beats.into_iter().find(|part| part.name == "ending").unwrap().text
+}
+
+#[test]
+fn an_unlike_never_makes_the_count_negative() {
+    for merge in ["per-slot-max", "set-of-users", "last-writer-wins", "add"] {
+        let end = |script: &str| ending(&format!("merge={merge}&skip=all&do={script}"));
+        assert_eq!(
+            end("10ms.unlike.S1.B"),
+            "Server 1 had no like to remove for User B. Both servers show 0 likes, which is the \
+             right count."
+        );
+        let liked_later = end("10ms.unlike.S1.B~20ms.like.S1.B");
+        assert!(liked_later.ends_with("1 like, which is the right count."), "{liked_later}");
+        let twice = end("10ms.like.S1.B~20ms.sync.S1~50ms.unlike.S1.B~50ms.unlike.S2.B");
+        assert!(twice.ends_with("0 likes, which is the right count."), "{twice}");
+    }
+}
+
+#[test]
+fn the_ending_compares_the_counts_with_the_right_one() {
+    for (query, words) in [
+        ("merge=last-writer-wins", "Both servers show 1 like, but the right count is 2."),
+        ("merge=add", "The servers show 3 and 2 likes, but the right count is 2."),
+        ("skip=all&do=1ms.crash.S1~1ms.crash.S2", "No server is running."),
+    ] {
+        assert!(ending(query).contains(words), "{query}: {}", ending(query));
+    }
+}

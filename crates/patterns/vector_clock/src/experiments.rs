@@ -41,7 +41,7 @@ pub(super) const PRESETS: &[Preset] = &[
     BUILDER.claim(
         4,
         "unlike",
-        "gossip=off&skip=all&do=10ms.unlike.S1.B~12ms.unlike.S2.B~30ms.sync.S1~50ms.sync.S2",
+        "gossip=off&skip=all&do=10ms.like.S1.C~20ms.unlike.S1.B~30ms.sync.S1",
     ),
     BUILDER.claim(
         5,

@@ -136,9 +136,9 @@ impl History {
         &self.acknowledged
     }
 
-    /// Returns the likes minus the unlikes, which is the correct value for a counter.
+    /// Returns the correct count for a counter: the likes minus the unlikes, but at least 0.
     pub fn clicks(&self) -> i128 {
-        i128::from(self.likes) - i128::from(self.unlikes)
+        i128::from(self.likes.saturating_sub(self.unlikes))
     }
 
     /// Returns the number of users who like the post, which is the correct size for a set. An

@@ -62,6 +62,9 @@ mod settings;
 pub mod slot;
 #[doc(hidden)]
 pub mod story;
+mod story_chapters;
+mod story_ending;
+mod story_questions;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -73,6 +76,7 @@ pub use compat::*;
 pub use settings::{Delivery, Disk, Merge, Mistake, Topology, VectorClocks};
 
 use crate::draw::{Item, Room, Scene};
+use crate::lesson::narration::Narration;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -180,6 +184,14 @@ impl Lesson for VectorClocks {
         story::parts(self)
     }
 
+    fn narration(&self) -> Narration<Self> {
+        story::narration()
+    }
+
+    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
+        story_chapters::script(chapter, values)
+    }
+
     fn commands(&self) -> Vec<CommandSpec> {
         commands::specs()
     }
@@ -202,6 +214,12 @@ impl Lesson for VectorClocks {
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
         Some(text::message_title(message))
+    }
+
+    fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
+        // Earlier releases counted an unlike even at a server that showed no likes.
+        self.merge != Merge::SetOfUsers
+            && moment.notes().any(|(_, note)| matches!(note, Note::NotLiked { .. }))
     }
 
     fn milestone(&self, note: &Note) -> Option<Milestone> {

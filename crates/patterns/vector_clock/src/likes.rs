@@ -74,10 +74,11 @@ impl Likes {
         }
     }
 
-    /// Returns the like count to display.
+    /// Returns the like count to display. Two servers can each remove the same like from a counter,
+    /// so its value can be negative. That is displayed as 0.
     pub fn count(&self) -> i128 {
         match self {
-            Likes::PerSlot(counter) => counter.value(),
+            Likes::PerSlot(counter) => counter.value().max(0),
             Likes::Users(users) => i128::try_from(users.len()).unwrap_or(i128::MAX),
             Likes::Register(register) => register.map_or(0, |register| register.count),
             Likes::Sum(count) => *count,
@@ -117,7 +118,7 @@ impl Likes {
     }
 
     /// Records an unlike by `user`. A set of users returns `None` if it has no like by `user` to
-    /// remove. The other representations do not track users, so they accept every unlike.
+    /// remove. The other representations do not track users, so they accept any user's.
     pub fn unlike(
         &mut self,
         user: &str,

@@ -17,6 +17,7 @@ const HANDLERS: &str = "
   upToDate[each neighbor] = true
 
 on Like or Unlike:                          # on-like
+  if Unlike and 0 likes shown: return       # +on-like
   i = my own entry                          # own-entry
   i = Server 1's entry                      # -own-entry
   clock[i] += 1                             # add-one

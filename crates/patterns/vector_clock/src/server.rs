@@ -111,7 +111,9 @@ impl VectorClocks {
         let post = &mut server.feed.post;
         let ordinal = post.clock.counts().get(slot) + 1;
         let counts_apart = self.merge != Merge::PerSlotMax || io.line(Line::CountApart);
-        let change = if counts_apart {
+        let change = if post.likes.count() == 0 {
+            None
+        } else if counts_apart {
             post.likes.unlike(&user, slot, ordinal, io.now())
         } else {
             Some(post.likes.decrement_in_place(slot))

@@ -1,5 +1,4 @@
-//! The story of a run outside the chapters: when each part appears, and the right answer to each
-//! question about what happens next. The text is in `text/story.rs`.
+//! The story of a run outside the chapters: when each part appears. The text is in `text/story.rs`.
 //!
 //! Each part is a function. If the part applies to the current step, the function returns the
 //! part's text. A part depends only on the events of the run, so it can narrate any run.
@@ -13,13 +12,15 @@ use super::settings::USERS;
 use super::slot::PostClock;
 use super::text::command_caption;
 use super::text::story::{self as text, NewerReason};
-use super::{Disk, Merge, VectorClocks};
+use super::{Disk, VectorClocks, story_chapters, story_ending, story_questions};
 use crate::kit::faults::fault;
 use crate::kit::story::part;
 use crate::kit::tables::when;
+use crate::lesson::narration::Narration;
 use crate::lesson::{AlternateAnswer, Beat, Moment};
 use crate::sim::simulation::DeliveryStatus;
 use crate::sim::{Fault, NodeId, Outcome, VectorClock};
+use std::cmp::Ordering;
 
 pub(super) type Now<'m> = Moment<'m, VectorClocks>;
 
@@ -31,7 +32,7 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
         part("post", post),
         part("like", like),
         part("apart", concurrent_likes),
-        part("sends", sends).asking(text::WHICH_IS_NEWER, both_have_counted, which_is_newer),
+        part("sends", sends),
     ];
     // Include the `clock` part only if the `merge-clock` and `count-events` rules are both on.
     // Otherwise its description of the vector clock would be false.
@@ -39,25 +40,45 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
         all.push(part("clock", clock));
     }
     all.extend([
-        part("merge", merge).asking(text::HOW_MANY_LIKES, |_| true, likes_after),
+        part("merge", merge),
         part("newer", newer),
         part("everywhere", all_converged),
-        part("again", resends_known_copy).asking(text::WHAT_CHANGES, |_| true, what_changed),
+        part("again", resends_known_copy),
         part("known", nothing_new),
         part("split", split),
         part("restart", restart),
         part("lost", like_lost),
         part("twice", double_counted),
         part("comment", comment),
-        part("overtakes", overtakes).asking(
-            text::EARLY_REPLY_QUESTION,
-            has_reply_ahead_of_parent,
-            reply_answer,
-        ),
+        part("overtakes", overtakes),
         part("early", reply_arrives_early),
         part("comes", parent_arrives),
     ]);
     all
+}
+
+pub(super) fn narration() -> Narration<VectorClocks> {
+    let narration = Narration::ending_with(story_ending::ending)
+        .question("sends", story_questions::which_is_newer)
+        .question("merge", story_questions::how_many_likes)
+        .question("again", story_questions::what_changes)
+        .question("overtakes", story_questions::early_reply)
+        .retold("merge", merge_outcome)
+        .retold("newer", merge_outcome)
+        .retold("everywhere", |now| {
+            let expected = expected_likes(now.protocol, now.world);
+            let is_right = now.protocol.ids().all(|id| count(now, id) == expected);
+            Some(if is_right { "right" } else { "wrong" })
+        });
+    story_chapters::keep_texts(narration)
+}
+
+fn merge_outcome(now: &Now) -> Option<&'static str> {
+    Some(match count_error(now) {
+        Some(Ordering::Less) => "too few",
+        Some(Ordering::Greater) => "too many",
+        Some(Ordering::Equal) | None => "no known error",
+    })
 }
 
 /// The parts whose text says that their step sends a message.
@@ -89,11 +110,11 @@ fn liked<'m>(now: &Now<'m>) -> Option<(NodeId, &'m CountedClick)> {
     })
 }
 
-fn version<'m>(now: &Now<'m>, id: NodeId) -> &'m PostClock {
+pub(super) fn version<'m>(now: &Now<'m>, id: NodeId) -> &'m PostClock {
     &now.world.node(id).feed.post.clock
 }
 
-fn count(now: &Now, id: NodeId) -> i128 {
+pub(super) fn count(now: &Now, id: NodeId) -> i128 {
     now.world.node(id).feed.post.likes.count()
 }
 
@@ -112,23 +133,22 @@ fn like(now: &Now) -> Option<String> {
 fn concurrent_likes(now: &Now) -> Option<String> {
     let like = liked(now)?;
     let [(a, _), (b, _)] = now.world.history().first_concurrent()?;
+    if version(now, *a).relation(version(now, *b)).is_some() {
+        return None;
+    }
     let state_of = |id: &NodeId| (*id, version(now, *id), count(now, *id));
     Some(text::concurrent_likes(like, state_of(a), state_of(b)))
 }
 
-fn which_is_newer(now: &Now) -> Option<usize> {
-    let (sender, sent) = first_sent(now)?;
-    let (_, comparison) =
-        compared(now).filter(|(_, it)| it.from == sender && it.theirs == *sent)?;
-    Some(match comparison.found {
-        VersionOrder::Older => 0,
-        VersionOrder::Newer => 1,
-        VersionOrder::Concurrent => 2,
-        VersionOrder::Same => 3,
+// Exchanging state.
+
+/// Returns the sender, the receivers and the version of the copy that this step sends.
+pub(super) fn pushed<'m>(now: &Now<'m>) -> Option<(NodeId, &'m [NodeId], &'m PostClock)> {
+    now.notes().find_map(|(node, note)| match note {
+        Note::Pushed { to, clock, .. } => Some((node, to.as_slice(), clock)),
+        _ => None,
     })
 }
-
-// Exchanging state.
 
 fn sends(now: &Now) -> Option<String> {
     now.notes().find_map(|(node, note)| match note {
@@ -144,7 +164,7 @@ fn sends(now: &Now) -> Option<String> {
 /// A version that includes every click should show the true count. Any other version should show
 /// the sum of its entries, but only if every click added one like. An unlike breaks that condition.
 /// So does a repeated like with `merge=set-of-users`.
-fn expected_likes_at(version: &PostClock, now: &Now) -> Option<i128> {
+pub(super) fn expected_likes_at(version: &PostClock, now: &Now) -> Option<i128> {
     let (history, expected) = (now.world.history(), expected_likes(now.protocol, now.world));
     if version.counts().covers(history.given()) {
         return Some(expected);
@@ -152,34 +172,10 @@ fn expected_likes_at(version: &PostClock, now: &Now) -> Option<i128> {
     (i128::from(history.likes()) == expected).then(|| i128::from(version.sum()))
 }
 
-/// Whether the earliest copy sent in this run contains a like, and two servers have counted likes
-/// concurrently.
-fn both_have_counted(now: &Now) -> bool {
-    let has_likes = first_sent(now).is_some_and(|(_, sent)| !sent.counts().is_empty());
-    has_likes && now.world.history().first_concurrent().is_some()
-}
-
-/// Returns the sender and version of the first copy that was sent.
-fn first_sent<'m>(now: &Now<'m>) -> Option<(NodeId, &'m PostClock)> {
-    now.flights.iter().find_map(|envelope| match &envelope.message.body {
-        Body::State { feed, .. } => Some((envelope.name.from, &feed.post.clock)),
-        _ => None,
-    })
-}
-
-/// Returns the answer index for the like count `shown`: 0 if it is below `expected`, 1 if equal,
-/// and 2 if above.
-fn count_answer(shown: i128, expected: i128) -> usize {
-    match shown.cmp(&expected) {
-        std::cmp::Ordering::Less => 0,
-        std::cmp::Ordering::Equal => 1,
-        std::cmp::Ordering::Greater => 2,
-    }
-}
-
-fn likes_after(now: &Now) -> Option<usize> {
-    let (_, comparison) = caught_up(now)?;
-    Some(count_answer(comparison.count, expected_likes_at(&comparison.clock, now)?))
+/// Compares the count after this step's merge with the right count for the merged version.
+pub(super) fn count_error(now: &Now) -> Option<Ordering> {
+    let (_, comparison) = compared(now)?;
+    Some(comparison.count.cmp(&expected_likes_at(&comparison.clock, now)?))
 }
 
 fn clock(now: &Now) -> Option<String> {
@@ -218,8 +214,7 @@ fn newer(now: &Now) -> Option<String> {
         [_, true, true] => NewerReason::Includes,
         _ => NewerReason::ByEntries,
     };
-    let adds = now.protocol.merge == Merge::Add && now.protocol.is_enabled(Line::KeepLarger);
-    Some(text::newer(node, comparison, reason, adds))
+    Some(text::newer(node, comparison, reason))
 }
 
 fn all_converged(now: &Now) -> Option<String> {
@@ -239,32 +234,19 @@ fn all_converged(now: &Now) -> Option<String> {
     Some(text::all_converged(version(now, S1), &shown, expected, now.protocol.merge))
 }
 
-/// Triggers when a copy is sent to a server whose version already covers it.
-fn resends_known_copy(now: &Now) -> Option<String> {
-    now.notes().find_map(|(node, note)| match note {
-        Note::Pushed { to, clock: sent, .. } if !sent.counts().is_empty() => {
-            let knows = |id: &&NodeId| {
-                !has_lost_disk(now.protocol, now.world, **id)
-                    && version(now, **id).counts().covers(sent.counts())
-            };
-            to.iter().find(knows).map(|id| text::resends_known_copy(node, sent, *id))
-        }
-        _ => None,
-    })
+/// If this step sends a copy to a server whose version already covers it, returns the sender, that
+/// server and the copy's version.
+pub(super) fn knowing_receiver<'m>(now: &Now<'m>) -> Option<(NodeId, NodeId, &'m PostClock)> {
+    let (from, to, sent) = pushed(now).filter(|(.., sent)| !sent.counts().is_empty())?;
+    let knows = |id: &&NodeId| {
+        !has_lost_disk(now.protocol, now.world, **id)
+            && version(now, **id).counts().covers(sent.counts())
+    };
+    Some((from, *to.iter().find(knows)?, sent))
 }
 
-/// Returns the right answer to `text::WHAT_CHANGES`: 0 if the receiver's likes stay the same, 1 if
-/// some are added, and 2 if some are lost.
-fn what_changed(now: &Now) -> Option<usize> {
-    let (_, comparison) = compared(now)?;
-    if !comparison.mine.counts().covers(comparison.theirs.counts()) {
-        return None;
-    }
-    Some(match count_answer(comparison.count, comparison.had) {
-        0 => 2,
-        1 => 0,
-        _ => 1,
-    })
+fn resends_known_copy(now: &Now) -> Option<String> {
+    knowing_receiver(now).map(|(from, to, sent)| text::resends_known_copy(from, sent, to))
 }
 
 fn nothing_new(now: &Now) -> Option<String> {
@@ -338,56 +320,18 @@ fn comment(now: &Now) -> Option<String> {
     commented(now).map(|(node, comment)| text::comment(node, comment))
 }
 
-/// Whether a reply could still reach some server before its parent (the comment that it answers).
-/// That is the case if one server shows the reply, while another running server shows neither.
-fn has_reply_ahead_of_parent(now: &Now) -> bool {
-    now.world.nodes().any(|(id, node)| {
-        let shown_elsewhere = now.world.nodes().flat_map(|(_, other)| other.feed.thread.comments());
-        let mut replies = shown_elsewhere.filter(|comment| comment.answers.is_some());
-        now.world.is_up(id)
-            && replies.any(|comment| {
-                let thread = &node.feed.thread;
-                !thread.shows(&comment.dot)
-                    && comment.answers.is_some_and(|dot| !thread.shows(&dot))
-            })
-    })
+/// If a user writes a reply in this step, returns its server, the reply, and a running server that
+/// does not show its parent (the comment that it answers) yet.
+pub(super) fn reply_ahead<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comment, NodeId)> {
+    let (node, reply) = commented(now)?;
+    let parent = reply.answers?;
+    let lacks =
+        |id: &NodeId| now.world.is_up(*id) && !now.world.node(*id).feed.thread.shows(&parent);
+    Some((node, reply, now.protocol.ids().find(lacks)?))
 }
 
 fn overtakes(now: &Now) -> Option<String> {
-    let (node, reply) = commented(now).filter(|(_, comment)| comment.answers.is_some())?;
-    has_reply_ahead_of_parent(now).then(|| text::overtakes(node, reply))
-}
-
-/// Whether every running server shows `comment`.
-fn all_servers_show(now: &Now, comment: &Comment) -> bool {
-    let mut up = now.world.nodes().filter(|(id, _)| now.world.is_up(*id));
-    up.all(|(_, node)| node.feed.thread.shows(&comment.dot))
-}
-
-/// Whether the prediction question is about `reply`. It is about the earliest reply that some
-/// running server had not shown before this event.
-fn is_asked_about(now: &Now, reply: &Comment) -> bool {
-    let replies = now.flights.iter().filter_map(|envelope| match &envelope.message.body {
-        Body::Comment(comment) if comment.answers.is_some() => Some(comment),
-        _ => None,
-    });
-    let mut open = replies.filter(|one| one.dot == reply.dot || !all_servers_show(now, one));
-    reply.answers.is_some() && open.next().is_some_and(|first| first.dot == reply.dot)
-}
-
-/// Returns the right answer to `text::EARLY_REPLY_QUESTION`: 0 if the reply is shown before its
-/// parent, 1 if it is held back, and 2 if the parent arrives first everywhere.
-fn reply_answer(now: &Now) -> Option<usize> {
-    now.notes().find_map(|(_, note)| match note {
-        Note::Shown { comment, early } if is_asked_about(now, comment) => match early {
-            Early::Yes => Some(0),
-            // The reply arrived in order here, but it could still overtake its parent at another
-            // server. Settle the question only once all running servers show it.
-            Early::No => all_servers_show(now, comment).then_some(2),
-        },
-        Note::HeldBack { comment, .. } if is_asked_about(now, comment) => Some(1),
-        _ => None,
-    })
+    reply_ahead(now).map(|(node, reply, _)| text::overtakes(node, reply))
 }
 
 fn reply_arrives_early(now: &Now) -> Option<String> {

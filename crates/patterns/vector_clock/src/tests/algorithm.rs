@@ -9,7 +9,10 @@ use testing::wording::assert_only_in;
 
 #[test]
 fn every_line_runs_in_a_story_or_an_experiment() {
-    rules::every_line_runs::<VectorClocks>("disk=lost", &["skip=all&do=10ms.unlike.S1.B"]);
+    rules::every_line_runs::<VectorClocks>(
+        "disk=lost",
+        &["skip=all&do=5ms.like.S1.B~10ms.unlike.S1.B"],
+    );
 }
 
 #[test]

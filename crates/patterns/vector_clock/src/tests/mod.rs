@@ -165,10 +165,8 @@ fn claim_4_a_double_click_counts_once_in_a_set() {
     assert_eq!((metric(&set, "likes_given"), metric(&set, "likes_due")), (Some(3.0), Some(1.0)));
     assert_no_violations(&set);
     let query = link("unlike");
-    let below = run(query).stage().cards(0);
-    assert_eq!(below.len(), 2);
-    assert_eq!(metric(&run(query), "likes_most"), Some(-2.0));
-    assert_eq!(shown(&run(&format!("{query}&merge=set-of-users"))), ["0 likes", "0 likes"]);
+    assert_eq!(shown(&run(query)), ["0 likes", "0 likes"]);
+    assert_eq!(shown(&run(&format!("{query}&merge=set-of-users"))), ["1 like", "1 like"]);
 }
 
 #[test]

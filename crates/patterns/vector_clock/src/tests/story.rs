@@ -27,6 +27,7 @@ fn the_default_story_is_the_scenario() {
             "everywhere",
             "again",
             "known",
+            "ending",
         ]
     );
     let at = |event: u32| -> Vec<(String, String)> {
@@ -218,7 +219,7 @@ fn likes_cost_no_message_delay_and_each_click_is_an_operation() {
     let trace = run("");
     assert_eq!((trace.costs.operations, trace.costs.message_delays), (2, 0));
     assert_eq!(trace.costs.messages, 6, "three states, each answered");
-    let twice = run("skip=all&do=10ms.double.S1.B~20ms.unlike.S2.B");
+    let twice = run("skip=all&do=10ms.double.S1.B~20ms.unlike.S1.B");
     assert_eq!(twice.costs.operations, 3);
     assert_eq!(metric(&twice, "likes_due"), Some(1.0));
     let set = run("merge=set-of-users&skip=all&do=10ms.like.S1.B~20ms.unlike.S2.B~30ms.sync.S1");

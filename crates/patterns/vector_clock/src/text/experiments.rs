@@ -55,8 +55,8 @@ pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "unlike",
         "A counter accepts an unlike without a like",
-        "User B has never liked the post. The counter takes the unlike at both servers and falls \
-         below 0. With Merge set to set-of-users there is nothing to undo.",
+        "User B has never liked the post. A counter does not know who has, so B's unlike removes \
+         User C's like. With Merge set to set-of-users there is nothing to undo.",
     ),
     phrase(
         "split",

@@ -96,7 +96,7 @@ pub mod unless {
     pub const ADDED: &str = "a sum counts again what it has counted before";
     pub const ONE_NUMBER: &str = "only the number that was written last, by the clocks, is kept";
     pub const NOT_CAUSAL: &str = "without causal delivery, a reply does not wait";
-    pub const NO_GOSSIP: &str = "without gossip, nothing that was lost is sent again";
+    pub const NO_GOSSIP: &str = "without gossip, a copy is sent only on request";
     pub const DISK_LOST: &str = "a like may be on no other disk than the one that is lost";
     pub const CUT_OFF: &str = "a server is down or cut off, and its likes with it";
     pub const NO_PAIR: &str = "the servers differ, and no two running servers are connected";

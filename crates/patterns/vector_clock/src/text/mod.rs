@@ -7,12 +7,14 @@
 
 pub(super) mod cards;
 mod commands;
+pub(super) mod ending;
 mod events;
 mod experiments;
 pub(super) mod free_play;
 mod guarantees;
 mod metrics;
 mod names;
+pub(super) mod questions;
 mod rules;
 mod settings;
 pub(super) mod story;

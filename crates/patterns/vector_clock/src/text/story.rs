@@ -1,10 +1,9 @@
-//! The story's titles, narration, hints and questions for runs outside the chapters. The chapters'
+//! The story's titles, narration and hints for runs outside the chapters. The chapters'
 //! text is in `../chapters.rs`.
 
 use super::names::{copy_summary, missing_comments, named, servers};
 use crate::crdt::Dot;
 use crate::feed::{Comment, VersionOrder};
-use crate::kit::story::Question;
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::{Phrase, phrase};
 use crate::message::{Comparison, CountedClick, MergeAction};
@@ -54,7 +53,7 @@ pub const PARTS: &[Phrase] = &[
 ];
 
 /// Returns "Both servers" or, for example, "All 3 servers".
-fn all_servers(servers: u16) -> String {
+pub(super) fn all_servers(servers: u16) -> String {
     match servers {
         2 => "Both servers".to_string(),
         many => format!("All {many} servers"),
@@ -102,8 +101,8 @@ pub fn concurrent_likes(
         format!("They show {} and {}", likes(count_a), likes(count_b))
     };
     format!(
-        "User {user} likes the post on {}. Now {} is at version {version_a}, and {} is at \
-         {version_b}. {shown}, and neither knows what the other has counted.",
+        "User {user} likes the post on {}. Now {} is at {version_a}, and {} at {version_b}. \
+         {shown}, but each lacks a change that the other has.",
         server(who),
         server(a),
         server(b)
@@ -134,7 +133,7 @@ pub fn clock(sent: &[u64], to: NodeId, after: &[u64], comparison: Option<&Compar
     let newer =
         comparison.map_or(String::new(), |Comparison { found, mine, theirs, .. }| match found {
             VersionOrder::Concurrent => {
-                format!("{theirs} and {mine} are each larger in one entry, so neither is newer. ")
+                format!("{theirs} and {mine} are each larger in some entry, so neither is newer. ")
             }
             VersionOrder::Same => format!("{theirs} and {mine} count as the same version. "),
             VersionOrder::Newer => format!("{theirs} counts as newer than {mine}. "),
@@ -150,25 +149,20 @@ pub fn clock(sent: &[u64], to: NodeId, after: &[u64], comparison: Option<&Compar
 }
 
 pub fn merge(who: NodeId, comparison: &Comparison) -> String {
-    let Comparison { from, merges, mine, theirs, clock, had, count, .. } = comparison;
+    let Comparison { merges, mine, theirs, clock, had, count, .. } = comparison;
     let how = match merges {
-        MergeAction::Replaces => "it takes the copy that arrived instead of its own",
-        MergeAction::By(Merge::PerSlotMax) => "for every server it keeps the larger count",
-        MergeAction::By(Merge::SetOfUsers) => "it keeps the users of both copies",
-        MergeAction::By(Merge::LastWriterWins) => "it keeps the number that was written later",
-        MergeAction::By(Merge::Add) => "it adds the number that arrived to its own",
+        MergeAction::Replaces => "It takes the other copy instead of its own",
+        MergeAction::By(Merge::PerSlotMax) => "For every server it keeps the larger count",
+        MergeAction::By(Merge::SetOfUsers) => "It keeps the users of both copies",
+        MergeAction::By(Merge::LastWriterWins) => "It keeps the number written last",
+        MergeAction::By(Merge::Add) => "It adds the two totals",
     };
-    let shown = if had == count {
-        format!("still shows {}, now", likes(*count))
-    } else {
-        format!("showed {} and now shows {},", likes(*had), likes(*count))
-    };
+    let shows = if had == count { "still shows" } else { "now shows" };
     format!(
-        "{theirs} arrives from {} at {}, which is at {mine}. Each has counted something that the \
-         other lacks, so the versions are concurrent. The server merges them: {how}. It {shown} at \
-         {clock}.",
-        server(*from),
-        server(who)
+        "{} has {mine} and receives {theirs}. Neither includes the other, so they are concurrent. \
+         {how}, and {shows} {} at {clock}.",
+        server(who),
+        likes(*count)
     )
 }
 
@@ -185,8 +179,8 @@ pub enum NewerReason {
     ByEntries,
 }
 
-pub fn newer(who: NodeId, comparison: &Comparison, newer: NewerReason, adds: bool) -> String {
-    let Comparison { from, mine, theirs, had, count, .. } = comparison;
+pub fn newer(who: NodeId, comparison: &Comparison, newer: NewerReason) -> String {
+    let Comparison { from, merges, mine, theirs, had, count, .. } = comparison;
     let (from, who) = (server(*from), server(who));
     let why = match newer {
         NewerReason::Includes => format!("includes everything that {who} had at {mine}, and more"),
@@ -195,15 +189,12 @@ pub fn newer(who: NodeId, comparison: &Comparison, newer: NewerReason, adds: boo
         }
         NewerReason::ByEntries => format!("looks newer than {mine} of {who}"),
     };
-    let then = if adds {
-        format!("{who} adds the number in that copy to its own {had} all the same")
-    } else {
-        format!("{who} takes it over")
+    let then = match merges {
+        MergeAction::By(Merge::Add) => format!("adds that copy's number to its own {had}"),
+        MergeAction::By(Merge::LastWriterWins) => "keeps the number written last".to_string(),
+        _ => "takes it".to_string(),
     };
-    format!(
-        "{from} has sent {who} its copy, at {theirs}. That version {why}. {then} and now shows {}.",
-        likes(*count)
-    )
+    format!("{theirs} from {from} {why}. {who} {then} and shows {}.", likes(*count))
 }
 
 pub fn all_converged(version: &PostClock, shown: &[i128], expected: i128, merge: Merge) -> String {
@@ -334,33 +325,3 @@ pub fn too_early(who: NodeId, comment: &Comment) -> String {
 pub fn parent_arrives(who: NodeId, comment: &Comment, reply: &Comment) -> String {
     format!("{} now shows {}, and {} below it.", server(who), named(comment), named(reply))
 }
-
-// Questions. The order of the options matters, because `../story.rs` answers by index.
-
-pub const WHICH_IS_NEWER: Question = (
-    "The first server to receive this copy compares it with its own. Which one will it find newer?",
-    &["The receiver's", "The sender's", "Neither", "They are the same"],
-);
-
-pub const HOW_MANY_LIKES: Question = (
-    "Later, a server receives a copy that is newer than its own. How many likes will it show then?",
-    &[
-        "Too few: some are lost",
-        "All that it has heard of, each once",
-        "Too many: some count twice",
-    ],
-);
-
-pub const WHAT_CHANGES: Question = (
-    "The receiver already knows everything in this copy. What happens to its likes?",
-    &["Nothing", "Some are added", "Some are lost"],
-);
-
-pub const EARLY_REPLY_QUESTION: Question = (
-    "A reply may arrive before the comment it answers. What will the server do?",
-    &[
-        "Show the reply at once",
-        "Hold it back until the comment arrives",
-        "Nothing special: the comment arrives first",
-    ],
-);

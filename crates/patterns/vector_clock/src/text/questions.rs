@@ -1,0 +1,98 @@
+//! The story's prediction questions, their answers, and the reasons for the right answer.
+
+use super::names::named;
+use crate::Merge;
+use crate::feed::{Comment, VersionOrder};
+use crate::message::{Comparison, MergeAction};
+use crate::sim::NodeId;
+use crate::slot::{likes, server};
+
+pub fn which_is_newer(who: NodeId) -> String {
+    format!("{} will compare this copy with its own. Which one will it find newer?", server(who))
+}
+
+pub const THE_RECEIVERS: &str = "The receiver's";
+pub const THE_SENDERS: &str = "The sender's";
+pub const NEITHER: &str = "Neither";
+pub const THE_SAME: &str = "They are the same";
+
+/// Explains the result of comparing two versions.
+pub fn compared(Comparison { found, mine, theirs, .. }: &Comparison) -> String {
+    let (newer, older) = match found {
+        VersionOrder::Concurrent => {
+            return format!(
+                "{theirs} and {mine} are each larger in some entry, so neither is newer."
+            );
+        }
+        VersionOrder::Same if mine == theirs => return format!("Both copies are at {mine}."),
+        VersionOrder::Same => {
+            return format!(
+                "The server compares only sums, and {theirs} has the same sum as {mine}."
+            );
+        }
+        VersionOrder::Newer => (theirs, mine),
+        VersionOrder::Older => (mine, theirs),
+    };
+    match newer.relation(older) {
+        Some(_) => format!("{newer} is larger than {older} in some entry and smaller in none."),
+        None => {
+            format!("The server compares only sums, and {newer} has a larger sum than {older}.")
+        }
+    }
+}
+
+pub fn how_many_likes(who: NodeId) -> String {
+    format!(
+        "Later, {} receives a copy that is newer than its own. How many likes will it show then?",
+        server(who)
+    )
+}
+
+pub const TOO_FEW: &str = "Too few: some are lost";
+pub const EACH_ONCE: &str = "All that it has heard of, each once";
+pub const TOO_MANY: &str = "Too many: some count twice";
+
+/// Explains the count after a merge. `expected` is the right count for the merged version.
+pub fn count(who: NodeId, it: &Comparison, expected: i128) -> String {
+    let how = match it.merges {
+        MergeAction::Replaces => "takes the other copy instead of its own",
+        MergeAction::By(Merge::PerSlotMax) => "keeps the larger count for each server",
+        MergeAction::By(Merge::SetOfUsers) => "keeps the users of both copies",
+        MergeAction::By(Merge::LastWriterWins) => "keeps only the number that was written last",
+        MergeAction::By(Merge::Add) => "adds the number that arrived to its own",
+    };
+    let joint = if it.count == expected { "and" } else { "but" };
+    format!(
+        "{} {how}. It shows {}, {joint} the right count at version {} is {expected}.",
+        server(who),
+        likes(it.count),
+        it.clock
+    )
+}
+
+pub fn what_changes(who: NodeId) -> String {
+    format!("{} already knows everything in this copy. What happens to its likes?", server(who))
+}
+
+pub const NOTHING: &str = "Nothing";
+pub const SOME_ADDED: &str = "Some are added";
+pub const SOME_LOST: &str = "Some are lost";
+
+pub fn changed(who: NodeId, Comparison { had, count, .. }: &Comparison) -> String {
+    format!("{} merges the copy anyway, and goes from {} to {count}.", server(who), likes(*had))
+}
+
+pub fn early_reply(who: NodeId) -> String {
+    format!(
+        "This reply may reach {} before the comment it answers. What will that server do?",
+        server(who)
+    )
+}
+
+pub const SHOWS_AT_ONCE: &str = "Show the reply at once";
+pub const HOLDS_BACK: &str = "Hold it back until the comment arrives";
+pub const COMMENT_FIRST: &str = "Nothing special: the comment arrives first";
+
+pub fn in_order(who: NodeId, reply: &Comment) -> String {
+    format!("The comment reached {} first, so {} does not have to wait.", server(who), named(reply))
+}

@@ -77,7 +77,7 @@ pub(super) fn stopped(now: &Now) -> Option<NodeId> {
 /// Returns whether the service is running and will send another heartbeat.
 pub(super) fn is_sending_heartbeats(now: &Now, service: NodeId) -> bool {
     let runs = service_history(now, service).is_some_and(|one| one.process == Process::Running);
-    now.world.is_up(service) && runs
+    runs && now.world.is_up(service)
 }
 
 /// Returns the service that the monitor begins to suspect in this step.

@@ -98,6 +98,12 @@ fn members_have_a_story_of_their_own() {
     assert_no_violations(&trace);
 }
 
+/// The conditions for the chapters' texts name services that a small fleet lacks.
+#[test]
+fn a_single_service_has_a_story() {
+    assert!(part_text(&run("services=1"), "slows").is_some());
+}
+
 /// The story explains each threshold that is reached, using the configured value.
 #[test]
 fn the_story_says_what_phi_is() {

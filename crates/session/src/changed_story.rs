@@ -4,7 +4,6 @@
 use super::Session;
 use crate::draw::Color;
 use crate::lesson::storyboard::{Part, Storyboard};
-use crate::lesson::{AnyLesson, Values};
 use crate::link::Link;
 use crate::run::Trace;
 use crate::sim::time::NodeId;
@@ -21,41 +20,9 @@ pub struct Passage<'t> {
     pub node: Option<NodeId>,
 }
 
-/// Returns the link of the chapter with this index, with the script that it has under `values`.
-fn scripted(lesson: &dyn AnyLesson, chapter: usize, values: &Values) -> Option<Link> {
-    let pattern = lesson.about().name;
-    let own = lesson.storyboard()?.chapters.get(chapter)?.link(pattern);
-    let Some(script) = lesson.chapter_script(chapter, values) else { return Some(own) };
-    let Link { acts, skips, .. } = Link::parse(&format!("{pattern}?{script}"));
-    Some(Link { acts, skips, ..own })
-}
-
-/// Returns the indexes of the chapters from which `link` differs only in settings above the scene.
-fn chapters_behind(lesson: &dyn AnyLesson, link: &Link, values: &Values) -> Vec<usize> {
-    let Some(storyboard) = lesson.storyboard() else { return Vec::new() };
-    let other_settings = |link: &Link| {
-        let names = storyboard.settings.iter().map(|(name, _)| *name);
-        names.fold(link.clone(), |link, name| link.with_param(name, None))
-    };
-    let own = other_settings(link);
-    let is_behind = |index: &usize| {
-        let chapter = scripted(lesson, *index, values);
-        chapter.is_some_and(|chapter| other_settings(&chapter).same_run_in_any_order(&own))
-    };
-    (0..storyboard.chapters.len()).filter(is_behind).collect()
-}
-
 /// Replaces the title and text of each part by those of a chapter's part that is still true.
-pub(super) fn keep_chapter_texts(
-    lesson: &dyn AnyLesson,
-    link: &Link,
-    values: &Values,
-    trace: &mut Trace,
-) {
-    let Some(storyboard) = lesson.storyboard().filter(|_| !trace.beats.is_empty()) else { return };
-    let chapters = chapters_behind(lesson, link, values);
-    let mut unused: Vec<&Part> =
-        chapters.into_iter().flat_map(|index| storyboard.chapters[index].parts).collect();
+pub(super) fn keep_chapter_texts(storyboard: &Storyboard, trace: &mut Trace) {
+    let mut unused: Vec<&Part> = storyboard.chapters.iter().flat_map(|it| it.parts).collect();
     for index in 0..trace.beats.len() {
         let ids = trace.chapter_parts_for(&trace.beats[index]);
         if let Some(at) = unused.iter().position(|part| ids.contains(&part.id)) {
@@ -74,19 +41,22 @@ impl Session {
     /// the new settings. A script that the reader has edited stays as it is.
     pub(super) fn with_chapter_script(&self, link: Link) -> Link {
         let is_story = self.exercise.is_none() && self.live.is_none();
-        let Some(lesson) = self.lesson.filter(|_| is_story) else { return link };
-        let before = &self.declared.values;
+        let Some((lesson, storyboard)) = self.lesson.zip(self.storyboard).filter(|_| is_story)
+        else {
+            return link;
+        };
+        let before = |index: usize| lesson.chapter_script(index, &self.declared.values);
         let has_script = |index: &usize| {
-            let chapter = scripted(lesson, *index, before);
-            chapter.is_some_and(|it| it.acts == self.link.acts && it.skips == self.link.skips)
+            let chapter = storyboard.scripted_link(&link.pattern, *index, &before);
+            chapter.acts == self.link.acts && chapter.skips == self.link.skips
         };
         let chapter = self.chapter.or(self.left_chapter).filter(has_script);
-        let chapter = chapter.or_else(|| chapters_behind(lesson, &self.link, before).pop());
+        let chapter = chapter.or_else(|| storyboard.chapters_behind(&self.link, &before).pop());
+        let Some(index) = chapter else { return link };
         let (values, _) = self.declared.params.resolve(&link.params);
-        match chapter.and_then(|index| scripted(lesson, index, &values)) {
-            Some(Link { acts, skips, .. }) => Link { acts, skips, ..link },
-            None => link,
-        }
+        let after = |index: usize| lesson.chapter_script(index, &values);
+        let Link { acts, skips, .. } = storyboard.scripted_link(&link.pattern, index, &after);
+        Link { acts, skips, ..link }
     }
 
     /// Splits the text of a story part into plain passages and colored names.

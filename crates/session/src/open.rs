@@ -64,8 +64,8 @@ impl Session {
         if experiment.is_some() && storyboard.is_some() {
             experiments::drop_repeats(&mut trace, &lesson.run(&Link::of(&link.pattern)));
         }
-        if chapter.is_none() && exercise.is_none() {
-            changed_story::keep_chapter_texts(lesson, &link, &values, &mut trace);
+        if let Some(storyboard) = storyboard.filter(|_| chapter.is_none() && exercise.is_none()) {
+            changed_story::keep_chapter_texts(storyboard, &mut trace);
         }
         let promised = fault_search::promised_by(lesson, &Link::of(&link.pattern));
         let mut unpromised = trace.verdicts.iter().filter(|verdict| verdict.promised.is_err());

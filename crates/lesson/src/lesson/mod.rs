@@ -6,6 +6,7 @@
 
 mod about;
 pub mod algorithm;
+mod changed_chapters;
 pub mod chart;
 pub(crate) mod cuts;
 mod direction;

@@ -8,6 +8,8 @@ use crate::lesson::narration::{ENDING, Epilogue, Finished, Narration, Question};
 use crate::lesson::phrase::{Phrases, find};
 use crate::lesson::statement::Statements;
 use crate::lesson::story::{Beat, Moment};
+use crate::link::Link;
+use crate::link::params::Values;
 use crate::run::story_details::StoryDetails;
 use crate::run::trace::{self, NarratedPart, PropertyStatus, Verdict};
 use crate::sim::sorted::sort_by_key;
@@ -67,6 +69,14 @@ impl<L: Lesson> Storyteller<L> {
             story.declare(beat.title, beat.absent, prediction);
         }
         Storyteller { beats, narration, story, ..Storyteller::silent() }
+    }
+
+    /// Drops the chapters' texts, except for those of the chapters that `link` results from. The
+    /// conditions of the others may assume nodes and requests that this run lacks.
+    pub(super) fn limit_to_chapters_of(&mut self, link: &Link, values: &Values) {
+        let scripts = |index: usize| L::chapter_script(index, values);
+        let ids = L::storyboard().map(|it| it.parts_behind(link, &scripts)).unwrap_or_default();
+        self.narration.kept.retain(|(_, chapter_part, _)| ids.contains(chapter_part));
     }
 
     /// Returns a storyteller that tells nothing.

@@ -19,7 +19,7 @@
 use super::algorithm::Line;
 use super::version::{Value, Version};
 use super::{Resolve, VersionVectors};
-use crate::sim::{Dot, NodeId};
+use crate::sim::{Dot, NodeId, SortedMap};
 use std::cmp::Reverse;
 
 impl VersionVectors {
@@ -58,18 +58,21 @@ pub fn merge_movements(opening: i64, versions: &[&Version]) -> Value {
     let mut all = versions.iter().map(|version| &version.value.movements);
     let mut movements = all.next().cloned().unwrap_or_default();
     for other in all {
-        // Siblings share all but their latest movements, so find the rest in one pass over both.
-        let mut known = movements.iter().peekable();
-        let is_new = |&(dot, delta): &(&Dot, &i64)| {
-            while known.next_if(|it| it.0 < dot).is_some() {}
-            known.next_if(|it| it.0 == dot && it.1 == delta).is_none()
-        };
-        let new: Vec<_> = other.iter().filter(is_new).map(|(dot, delta)| (*dot, *delta)).collect();
-        drop(known);
-        movements.extend(new);
+        movements.extend(not_in(&movements, other));
     }
     let stock = movements.values().fold(opening, |stock, delta| stock.saturating_add(*delta));
     Value { stock, movements }
+}
+
+/// Returns the movements of `other` that are not in `known`. Siblings share all but their latest
+/// movements, so one pass over both is much faster than a search for each.
+fn not_in(known: &SortedMap<Dot, i64>, other: &SortedMap<Dot, i64>) -> Vec<(Dot, i64)> {
+    let mut known = known.iter().peekable();
+    let is_new = |&(dot, delta): &(&Dot, &i64)| {
+        while known.next_if(|it| it.0 < dot).is_some() {}
+        known.next_if(|it| it.0 == dot && it.1 == delta).is_none()
+    };
+    other.iter().filter(is_new).map(|(dot, delta)| (*dot, *delta)).collect()
 }
 
 /// Returns the newest version from the highest-priority warehouse: A over B over C.

@@ -5,7 +5,7 @@ use patternscope::lesson::{AnyLesson, Kind, Param, Values};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
-use patternscope::run::trace::{NarratedPart, PropertyStatus};
+use patternscope::run::trace::{NarratedPart, PropertyStatus, RecordKind};
 use patternscope::session::{Action, Guess, Session};
 
 /// Returns every option of a choice, or the ends and the middle of a number's range.
@@ -77,13 +77,22 @@ fn question_faults(oracle: &Oracle, trace: &Trace, part: &NarratedPart) -> Optio
     (right != [marked]).then(|| format!("“{}” marks “{marked}”, not {right:?}", asked.question))
 }
 
+/// Returns words for the failed requests, including those that found their node down.
+fn failures(oracle: &Oracle, trace: &Trace) -> Vec<String> {
+    let missed = trace.acts.iter().filter(|it| it.void.is_some()).filter_map(|it| {
+        let record = trace.record(it.event?);
+        Some(trace.name(record.node.filter(|_| record.kind == RecordKind::Command)?).to_string())
+    });
+    missed.chain((oracle.failures)(trace)).collect()
+}
+
 fn ending_faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
     let mut endings = trace.beats.iter().filter(|part| part.name == "ending");
     let Some(ending) = endings.next().filter(|part| part.at == Some(trace.last())) else {
         return vec!["the story has no ending".to_string()];
     };
     let says = |words: &str| ending.text.to_lowercase().contains(&words.to_lowercase());
-    let mut missing: Vec<String> = (oracle.failures)(trace);
+    let mut missing: Vec<String> = failures(oracle, trace);
     missing.retain(|words| !says(words));
     for verdict in &trace.verdicts {
         let mut own = oracle.harms.iter().filter(|(name, _)| *name == verdict.name);
@@ -118,7 +127,7 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
         }
     }
     let is_broken = trace.records.iter().any(|record| !record.breaks.is_empty());
-    if session.is_run_fine() != (!is_broken && (oracle.failures)(trace).is_empty()) {
+    if session.is_run_fine() != (!is_broken && failures(oracle, trace).is_empty()) {
         all.push(format!("“This run is fine” is {}", session.is_run_fine()));
     }
     all

@@ -3,6 +3,7 @@
 
 use super::builder::StepDetails;
 use super::questions::{Findings, OpenQuestion, Prompt, Tally};
+use crate::kit::words::{listed, pluralize};
 use crate::lesson::Lesson;
 use crate::lesson::narration::{ENDING, Epilogue, Finished, Narration, Question};
 use crate::lesson::phrase::{Phrases, find};
@@ -12,8 +13,10 @@ use crate::link::Link;
 use crate::link::params::Values;
 use crate::run::story_details::StoryDetails;
 use crate::run::trace::{self, NarratedPart, PropertyStatus, Verdict};
+use crate::sim::protocol::Role;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::time::{NodeId, Time};
+use crate::sim::world::Outcome;
 
 /// Evaluates a pattern's story while its run is recorded.
 pub(super) struct Storyteller<L: Lesson> {
@@ -34,6 +37,8 @@ pub(super) struct Story {
     parts: Vec<NarratedPart>,
     /// The outcomes that have been told, each with the index of its part.
     outcomes: Vec<(usize, &'static str)>,
+    /// The node of each request that was lost because that node was down. It leaves no note.
+    missed: Vec<NodeId>,
     details: StoryDetails,
 }
 
@@ -136,6 +141,8 @@ impl<L: Lesson> Storyteller<L> {
         }
         self.story.apply(updates.told, &updates.settled, event);
         if self.narration.ending.is_some() {
+            let is_lost = matches!(moment.step.applied.outcome, Outcome::Lost(_));
+            self.story.missed.extend(moment.command().filter(|_| is_lost).map(|(node, _)| node));
             self.notes.extend(moment.notes().map(|(node, note)| (time, node, note.clone())));
         }
     }
@@ -149,7 +156,9 @@ impl<L: Lesson> Storyteller<L> {
         }
         if let Some(ending) = self.narration.ending {
             let title = if run.is_complete { "How it ended" } else { "Where the run stops" };
-            self.story.end((title, last), ending(&run), verdicts, L::statements());
+            let mut epilogue = ending(&run);
+            epilogue.failures.extend(self.story.missed_requests(&run.protocol.cast()));
+            self.story.end((title, last), epilogue, verdicts, L::statements());
         }
         self.story
     }
@@ -202,6 +211,13 @@ impl Story {
             self.parts[part].predict = Some(question);
             self.details.explanations.push((name, answer.reason));
         }
+    }
+
+    fn missed_requests(&self, cast: &[Role]) -> Option<String> {
+        let nodes = (0..).map(NodeId).zip(cast).filter(|(node, _)| self.missed.contains(node));
+        let names: Vec<&str> = nodes.map(|(_, role)| role.name.as_str()).collect();
+        let requests = pluralize(self.missed.len() as u64, "request");
+        (!names.is_empty()).then(|| format!("{} missed {requests} while down.", listed(&names)))
     }
 
     fn end(

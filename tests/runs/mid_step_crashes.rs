@@ -44,7 +44,8 @@ fn crash_each_step(lesson: &dyn AnyLesson) -> usize {
 
 #[test]
 fn a_crash_in_mid_step_keeps_the_notes_and_every_promised_guarantee() {
-    let lessons: Vec<_> = catalog().iter().collect();
+    let catalog = catalog();
+    let lessons: Vec<_> = catalog.iter().collect();
     let hits = crate::parallel_map(&lessons, |lesson| crash_each_step(*lesson));
     assert!(hits.iter().all(|hits| *hits >= 5), "{hits:?}");
 }

@@ -72,8 +72,22 @@ const CORRECTED: &[(&str, &str)] = &[
          lay=245.211ms&loss=6.1%&dup=24.1%&seed=283605024926114",
         CUT_SHORT,
     ),
+    (
+        "/vector-clock?gossip=off&do=10ms.unlike.S1.B~12ms.unlike.S2.B~30ms.sync.S1~50ms.sync.S2&\
+         skip=all",
+        NEGATIVE_LIKES,
+    ),
+    (
+        "/vector-clock?servers=3&users=2&merge=last-writer-wins&gossip=off&topology=ring&delay=31\
+         3.685ms&mistake=overwrite&loss=1.9%&dup=26.2%&seed=1848793710819694&do=688500us.cut.S3,S\
+         2-S3~473603us.sync.S1~40000us.unlike.S1.A~1158624us.crash.S2~708000us.like.S1.A~827336us\
+         .cut.S1,S2-S1~500us.comment.S2.B.%22~708500us.crash.S3.3~204748us.crash.S1~1159124us.com\
+         ment.S3.B.Me%20too%21~473603us.unlike.S1.A&skip=all",
+        NEGATIVE_LIKES,
+    ),
 ];
 
+const NEGATIVE_LIKES: &str = "an unlike without a like gave a negative count";
 const CUT_SHORT: &str = "the run ended while a guarantee could still be repaired";
 const BIND_COST: &str = "the cost of a bind join counted the side that supplies its keys twice";
 const MOVED_DEADLINE: &str = "a SWIM member took a deadline that moved into the past for a pause";

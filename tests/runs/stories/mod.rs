@@ -63,7 +63,8 @@ fn walk(lesson: &dyn AnyLesson, oracle: &Oracle) -> Vec<String> {
 
 #[test]
 fn every_story_is_true_after_any_change_of_a_setting_above_the_scene() {
-    let lessons: Vec<_> = catalog().iter().collect();
+    let catalog = catalog();
+    let lessons: Vec<_> = catalog.iter().collect();
     let faults = crate::parallel_map(&lessons, |lesson| {
         let found = ORACLES.iter().find(|(name, _)| *name == lesson.about().name);
         walk(*lesson, &found.expect("list the pattern's oracle in ORACLES").1)

@@ -18,10 +18,18 @@ pub(super) fn bank_state<'w>(
 ) -> Cow<'w, Bank> {
     let slot = world.slot(id);
     let bank = slot.node.bank().expect("a participant");
-    match slot.status {
-        Status::Down => Cow::Owned(lesson.replay_log(bank.log.after_crash())),
-        Status::Up | Status::Paused => Cow::Borrowed(bank),
+    if slot.status == Status::Down && !is_all_on_disk(bank) {
+        Cow::Owned(lesson.replay_log(bank.log.after_crash()))
+    } else {
+        Cow::Borrowed(bank)
     }
+}
+
+/// Whether a crash takes nothing from `bank`, so that its log need not be replayed.
+fn is_all_on_disk(bank: &Bank) -> bool {
+    let is_idle = bank.held.is_empty() && bank.queue.is_empty() && bank.asked.is_empty();
+    let is_durable = bank.log.lines().next_back().is_none_or(|(.., is_durable)| is_durable);
+    is_idle && is_durable && bank.log.undecided.is_empty()
 }
 
 /// The state of every participant.

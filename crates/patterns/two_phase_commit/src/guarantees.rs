@@ -8,7 +8,7 @@
 use super::balances::{
     Banks, bank_state, bank_states, initial_total, money_in_transit, open_sagas,
 };
-use super::history::TxHistory;
+use super::history::{Reversal, TxHistory};
 use super::nodes::COORDINATOR;
 use super::participant::Since;
 use super::record::{Decision, Task, Tx};
@@ -124,8 +124,17 @@ fn agree(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult 
 
 /// Returns a transaction with a node that committed it and a node that aborted it.
 pub(super) fn disagreement(world: &World<TwoPhaseCommit>) -> Option<(Tx, NodeId, NodeId)> {
-    world.history().unsettled().find_map(|(tx, it)| {
+    let history = world.history();
+    let by_first_decisions = history.unsettled().find_map(|(tx, it)| {
         Some((tx, it.decided_by(Decision::Commit)?, it.decided_by(Decision::Abort)?))
+    });
+    by_first_decisions.or_else(|| {
+        // A participant that lost its decision in a crash may take the opposite one afterward.
+        let Reversal { who, tx, decisions } = *history.reversal()?;
+        let (first, _) = decisions.filter(|_| who != COORDINATOR)?;
+        let mut all = history.transaction(tx)?.decisions.iter();
+        let (other, _) = all.find(|(id, decision)| **id != who && **decision == first)?;
+        Some(if first == Decision::Commit { (tx, *other, who) } else { (tx, who, *other) })
     })
 }
 
@@ -153,15 +162,25 @@ fn conserved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckRes
     if sum == initial { Ok(()) } else { Err(broken::wrong_total(sum, initial)) }
 }
 
-/// If a saga is half done, returns a node that has done its step and one that has not.
-fn half_done_nodes(
+/// Returns the first of `sagas` that is half done, with a node that has done its step and one that
+/// has not. This runs after every event, so it walks each node's outcomes once, in step with the
+/// sagas, instead of looking each one up.
+fn first_half_done<'w>(
     banks: &Banks<'_>,
-    (tx, tx_history): (Tx, &TxHistory),
-) -> Option<(NodeId, NodeId)> {
-    let is_done = |id: &&NodeId| banks[id.index() - 1].1.done.get(&tx) == Some(&Decision::Commit);
-    let one = tx_history.changes.keys().find(is_done)?;
-    let other = tx_history.changes.keys().find(|id| !is_done(id))?;
-    Some((*one, *other))
+    mut sagas: impl Iterator<Item = (Tx, &'w TxHistory)>,
+) -> Option<(Tx, NodeId, NodeId)> {
+    let mut outcomes: Vec<_> = banks.iter().map(|(_, bank)| bank.done.iter().peekable()).collect();
+    sagas.find_map(|(tx, tx_history)| {
+        let (mut one, mut other) = (None, None);
+        for id in tx_history.changes.keys() {
+            let own = &mut outcomes[id.index() - 1];
+            while own.next_if(|(earlier, _)| **earlier < tx).is_some() {}
+            let is_done = own.peek() == Some(&(&tx, &Decision::Commit));
+            let first = if is_done { &mut one } else { &mut other };
+            first.get_or_insert(*id);
+        }
+        Some((tx, one?, other?))
+    })
 }
 
 fn transfers(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (Tx, &TxHistory)> {
@@ -170,21 +189,18 @@ fn transfers(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (Tx, &TxHist
 
 /// Checks that a finished saga has either all of its steps in effect, or none.
 fn all_or_nothing(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    let banks = bank_states(lesson, world);
-    for (tx, tx_history) in transfers(world).filter(|(_, tx_history)| tx_history.ended.is_some()) {
-        if let Some((one, other)) = half_done_nodes(&banks, (tx, tx_history)) {
-            return Err(broken::atomic(&tx_name(lesson, world, tx), one, other));
-        }
+    let ended = transfers(world).filter(|(_, tx_history)| tx_history.ended.is_some());
+    match first_half_done(&bank_states(lesson, world), ended) {
+        Some((tx, one, other)) => Err(broken::atomic(&tx_name(lesson, world, tx), one, other)),
+        None => Ok(()),
     }
-    Ok(())
 }
 
 /// Returns an error if a transfer is half done when the run ends. Atomicity is then reported as
 /// undetermined, not as violated.
 fn none_is_half_done(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    let banks = bank_states(lesson, world);
-    match transfers(world).find(|transfer| half_done_nodes(&banks, *transfer).is_some()) {
-        Some((tx, _)) => Err(open::half_done(&tx_name(lesson, world, tx))),
+    match first_half_done(&bank_states(lesson, world), transfers(world)) {
+        Some((tx, ..)) => Err(open::half_done(&tx_name(lesson, world, tx))),
         None => Ok(()),
     }
 }
@@ -212,10 +228,8 @@ fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) ->
 fn resolved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> FinalFinding {
     let name = |tx: Tx| tx_name(lesson, world, tx);
     let banks = bank_states(lesson, world);
-    for transfer in transfers(world) {
-        if let Some((one, other)) = half_done_nodes(&banks, transfer) {
-            return Err(Unmet::Broken(broken::half_done(&name(transfer.0), one, other)));
-        }
+    if let Some((tx, one, other)) = first_half_done(&banks, transfers(world)) {
+        return Err(Unmet::Broken(broken::half_done(&name(tx), one, other)));
     }
     for (id, bank) in &banks {
         if let Some((tx, amount)) = lesson.pending_credits(bank).iter().next() {

@@ -34,12 +34,16 @@ pub(super) fn epilogue(run: &Run) -> Epilogue {
         epilogue.harm(&[MONEY], &money);
     }
     epilogue.state(money);
-    let doubts = run.world.history().transactions().flat_map(|(_, it)| it.doubt.values());
-    let longest = doubts.map(|doubt| doubt.until(run.time)).max();
-    // A wait that never ends has no length.
-    let has_ended = banks.iter().all(|(_, bank)| bank.held.is_empty());
-    if let Some(longest) = longest.filter(|it| has_ended && *it > run.protocol.retry) {
-        epilogue.state(text::longest_doubt(longest));
+    let mut transfers = run.world.history().transactions().filter(|it| it.1.task == Task::Transfer);
+    match (transfers.next(), transfers.next()) {
+        (None, _) => epilogue.state(text::NO_TRANSFER.to_string()),
+        (Some((_, only)), None) if only.undecided_voters().next().is_none() && total == initial => {
+            let longest = only.doubt.values().map(|doubt| doubt.until(run.time)).max();
+            if let Some(longest) = longest.filter(|it| *it > run.protocol.retry) {
+                epilogue.state(text::longest_doubt(longest));
+            }
+        }
+        _ => {}
     }
     epilogue
 }
@@ -94,8 +98,10 @@ fn transfer_failure(run: &Run, banks: &Banks, tx: Tx, tx_history: &TxHistory) ->
         let is_rejected = tx_history.decisions.is_empty();
         return Some(if is_rejected { Failure::Rejected } else { Failure::Aborted });
     }
-    let applied = banks.iter().filter(|(_, bank)| bank.done.get(&tx) == Some(&Decision::Commit));
-    let (applied, of) = (applied.count(), tx_history.changes.len());
+    // A node whose share is $0 has nothing to carry out.
+    let own = banks.iter().filter(|(id, _)| tx_history.changes.get(id).is_some_and(|it| *it != 0));
+    let applied = own.clone().filter(|(_, bank)| bank.done.get(&tx) == Some(&Decision::Commit));
+    let (applied, of) = (applied.count(), own.count());
     (applied < of).then_some(Failure::Unfinished { applied, of })
 }
 

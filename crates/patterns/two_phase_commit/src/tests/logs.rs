@@ -137,7 +137,17 @@ fn the_default_story_is_the_scenario() {
     let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
-        ["accounts", "order", "prepare", "yes", "votes", "commit-point", "carried-out", "end"]
+        [
+            "accounts",
+            "order",
+            "prepare",
+            "yes",
+            "votes",
+            "commit-point",
+            "carried-out",
+            "end",
+            "ending"
+        ]
     );
     assert!(trace.records.len() <= 40);
     let asked = trace.beats.iter().filter(|beat| beat.at.is_some());

@@ -337,3 +337,18 @@ fn predictions_of_the_story_hold() {
 fn every_other_answer_is_correct_in_some_run() {
     testing::check_alternative_answers::<TwoPhaseCommit>();
 }
+
+/// A later event is told again if its outcome differs from that of the first one.
+#[test]
+fn a_different_outcome_is_told_again() {
+    for (query, part) in [
+        ("amount=3000&do=200ms.transfer.C.N1.N2.100", "carried-out"),
+        ("do=200ms.crash.N1~210ms.crash.C", "crash"),
+        ("do=200ms.crash.C~210ms.transfer.C.N1.N2.100", "order"),
+        ("protocol=saga&do=0.audit.C~30ms.audit.C&latency=constant", "audit"),
+    ] {
+        let trace = run(query);
+        let told = trace.beats.iter().filter(|it| it.name == part && it.at.is_some());
+        assert_eq!(told.count(), 2, "{query}");
+    }
+}

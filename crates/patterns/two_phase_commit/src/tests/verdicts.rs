@@ -1,7 +1,7 @@
 //! Tests that a run which leaves a transfer open does not count as keeping a guarantee.
 
 use super::run;
-use crate::guarantees::{MONEY, RESOLVED, TERMINATION};
+use crate::guarantees::{AGREEMENT, MONEY, RESOLVED, TERMINATION};
 use testing::{assert_holds, assert_not_judged, assert_violated, metric};
 
 #[test]
@@ -44,4 +44,16 @@ fn a_saga_that_cannot_take_its_first_step_is_not_judged() {
     let query = "protocol=saga&latency=constant&skip=all&do=0.crash.N1~100ms.transfer.C.N1.N2.500";
     assert_not_judged(&run(query), RESOLVED);
     assert_holds(&run(&format!("{query}~1s.restart.N1")), RESOLVED);
+}
+
+/// Node 1 commits, loses that record in a crash and then aborts, while the others have committed.
+#[test]
+fn a_reversed_decision_breaks_agreement() {
+    for crash in ["54ms.crash.N1.1", "56ms.crash.N1"] {
+        let trace = run(&format!(
+            "off=log-then-ack&participants=3&latency=constant&\
+             do={crash}~80ms.transfer.C.N2.N3.100~200ms.restart.N1"
+        ));
+        assert_violated(&trace, AGREEMENT);
+    }
 }

@@ -70,6 +70,8 @@ pub fn money_left(in_accounts: i64, total: i64, initial: i64) -> String {
     }
 }
 
+pub const NO_TRANSFER: &str = "The coordinator has begun no transfer.";
+
 pub fn longest_doubt(span: Span) -> String {
     format!("A node was in doubt for {}.", duration(span))
 }

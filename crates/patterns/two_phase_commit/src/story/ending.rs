@@ -73,7 +73,7 @@ fn add_requests(epilogue: &mut Epilogue, run: &Run, banks: &Banks) {
     if failed.len() > LISTED_MAX {
         epilogue.failed(text::many_failed(failed.len()));
     } else {
-        for (tx, failure) in failed {
+        for &(tx, failure) in &failed {
             let name = tx_name(run.protocol, run.world, tx);
             epilogue.failed(text::failed(&name, failure, abort_reason(run, tx)));
         }
@@ -82,6 +82,8 @@ fn add_requests(epilogue: &mut Epilogue, run: &Run, banks: &Banks) {
         epilogue.failed(text::pointless(pointless));
     }
     match done[..] {
+        // The failures and their harm need the room.
+        _ if !failed.is_empty() => {}
         [] => {}
         [tx] => epilogue.state(text::done(&tx_name(run.protocol, run.world, tx))),
         _ => epilogue.state(text::many_done(done.len())),

@@ -1,8 +1,8 @@
 //! Implements `--break`, which searches for a run that breaks a guarantee under a link's settings.
 
-use crate::lesson::{AnyLesson, with_thousands_separators};
+use crate::lesson::AnyLesson;
 use crate::link::Link;
-use fault_search::{FAULTS_TRIED, RUNS, Search};
+use fault_search::{FAULTS_TRIED, FEWER_RUNS, NOT_COUNTED, RUNS, Search};
 use std::io::{self, Write};
 
 /// Searches, and prints the link that was found or says that there is none.
@@ -12,10 +12,16 @@ pub(super) fn break_it(
     out: &mut impl Write,
 ) -> io::Result<()> {
     let searched = Search::new(lesson, link, &[], RUNS).finish();
-    let runs = with_thousands_separators(searched.runs as usize);
-    let Some(found) = searched.found else {
-        writeln!(out, "Found none: {runs} runs with faults broke no guarantee.")?;
+    let Some(found) = &searched.found else {
+        writeln!(out, "Found none: {} with faults broke no guarantee.", searched.runs_text())?;
+        for (title, reason) in searched.untested(lesson, link) {
+            writeln!(out, "Not tested: {title} ({reason}).")?;
+        }
+        if searched.runs < RUNS {
+            writeln!(out, "{FEWER_RUNS}")?;
+        }
         writeln!(out, "The faults were {FAULTS_TRIED}.")?;
+        writeln!(out, "{NOT_COUNTED}")?;
         return writeln!(out, "This is a test, not a proof.");
     };
     writeln!(out, "{}", found.link)

@@ -4,6 +4,7 @@ use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::link::intervention::split_time;
 use crate::live::{FaultName, MODE};
+use crate::run::trace::PropertyStatus;
 use crate::run::trial::Breach;
 use crate::sim::time::Time;
 use serde::{Deserialize, Serialize};
@@ -15,21 +16,27 @@ pub const FOUND: &str = "breaks.";
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 pub struct Finding {
     /// The run, at the moment of the violation. It is a run of free play, unless the guarantee is
-    /// judged at the end of a run.
+    /// judged at the end of a run or the run follows the story's script.
     pub link: Link,
     /// The guarantee's name.
     pub guarantee: String,
     /// The description of the violation.
     pub why: String,
-    /// Number of faults in the run.
+    /// Number of faults in the run, without those of the story's script.
     pub faults: usize,
 }
 
 impl Finding {
     pub(super) fn new(lesson: &dyn AnyLesson, run: &Link, breach: &Breach) -> Finding {
         let mut link = Link { notes: vec![format!("{FOUND}{}", breach.guarantee)], ..run.clone() };
-        if breach.is_final {
-            link.at = Some(lesson.run(run).last().to_string());
+        if breach.is_final || !run.skips.iter().any(|it| it == "all") {
+            let trace = lesson.run(run);
+            let verdict = trace.verdicts.iter().find(|it| it.name == breach.guarantee);
+            let event = match verdict.map(|it| &it.standing) {
+                Some(PropertyStatus::Broken(event, _)) => *event,
+                _ => trace.last(),
+            };
+            link.at = Some(event.to_string());
         } else {
             // A later intervention only kept the run going, which free play does anyway.
             link.acts.retain(|text| split_time(text).is_some_and(|(time, _)| time <= breach.time));
@@ -43,6 +50,11 @@ impl Finding {
     /// Returns a key that is lower for a run that is easier to follow.
     pub(super) fn size(&self) -> (usize, usize) {
         (self.faults, self.link.acts.len())
+    }
+
+    /// Whether the run is so short that looking for a simpler one is not worth the wait.
+    pub(super) fn is_simple(&self) -> bool {
+        self.faults <= 1 && self.link.acts.len() <= 3
     }
 }
 

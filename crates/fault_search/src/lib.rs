@@ -1,49 +1,71 @@
 //! **Break it**: a seeded search for a run that breaks a guarantee under the settings of a link.
 //!
-//! `nemesis.rs` generates requests and faults while a run goes on, and `shrink.rs` removes those
-//! that a failure does not need. Both see a pattern only as a [`Trial`], so they work on any
-//! protocol and are compiled once. Run number n depends only on the link and on n. The result is
-//! therefore the same however the work is divided.
+//! `nemesis.rs` generates requests and faults while a run goes on, `judge.rs` decides whether a
+//! violation counts, and `shrink.rs` removes the interventions that a failure does not need. They
+//! see a pattern only as a [`Trial`], so they work on any protocol and are compiled once. Each run
+//! depends only on the link and on the runs before it, and `work.rs` limits the search without a
+//! clock. The result is therefore the same however the work is divided.
 
 use ::lesson::{lesson, link, live, run, sim};
 
 mod finding;
+mod judge;
 mod nemesis;
 mod requests;
 mod scales;
 mod shortening;
 mod shrink;
 mod targets;
+mod work;
 
 pub use finding::{FOUND, Finding, faults_of};
 pub use nemesis::Nemesis;
 pub use shortening::Shortening;
 pub use targets::{given_up, promised_by};
 
-use crate::lesson::AnyLesson;
+use crate::lesson::{AnyLesson, with_thousands_separators};
 use crate::link::Link;
-use crate::live::MODE;
-use crate::run::trial::Trial;
+use crate::live::{MODE, is_live};
+use crate::run::trial::{Observation, Trial};
+use judge::{Judge, Rank};
 use serde::{Deserialize, Serialize};
 use shrink::Shrinker;
-use targets::Targets;
 
-/// Number of runs that **Break it** tries.
+/// Number of runs that **Break it** tries, unless they take more work than it allows.
 pub const RUNS: u32 = 5_000;
 
 /// The faults that the search uses, for prose.
 pub const FAULTS_TRIED: &str = "crashes, pauses, network splits, slow disks, drifting clocks, \
                                 and lost, late or repeated messages";
 
+/// The sentence that says which violations do not count.
+pub const NOT_COUNTED: &str = "A violation does not count if its faults go beyond what the \
+                               pattern assumes, unless the default settings tolerate them.";
+
+/// The sentence for a search that reached its limit of work before its number of runs.
+pub const FEWER_RUNS: &str = "Runs with these settings take long, so the search tried fewer.";
+
 /// Event limit of each run.
 pub const EVENTS: u32 = 4_000;
 
-/// Number of further runs in which the search looks for a simpler failure, if the shortened one
-/// has more than one fault.
+/// The average work that a search allows for each of its runs, in the units of `work.rs`.
+const WORK_PER_RUN: u64 = 1_100_000;
+
+/// The further work that it allows for shortening a failure.
+const WORK_TO_SHRINK: u64 = 1_000 * WORK_PER_RUN;
+
+/// Once the search has used one part in this many of its runs or its work, one run in this many is
+/// a chase.
+const CHASE_SHARE: u32 = 5;
+
+/// Number of further runs in which the search looks for a simpler failure.
 const RUNS_AFTER_FINDING: u32 = 300;
 
-/// Maximum number of failures that are shortened.
-const SHRINKS_MAX: u32 = 3;
+/// Number of further runs in which it looks for a failure of a stronger rank.
+const RUNS_AFTER_WEAK_FINDING: u32 = 1_500;
+
+/// Maximum number of failures of one rank that are shortened.
+const SHRINKS_MAX: u32 = 6;
 
 /// The progress or the result of a search.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
@@ -52,45 +74,82 @@ pub struct Searched {
     pub runs: u32,
     /// The simplest failing run so far.
     pub found: Option<Finding>,
-    /// The names of the guarantees that are checked.
+    /// The names of the guarantees that the runs so far have tested.
     pub checked: Vec<String>,
     /// Whether the search has ended.
     pub is_over: bool,
+    /// Whether every run so far has reached the event limit.
+    pub is_cut_short: bool,
+}
+
+impl Searched {
+    /// Returns the number of runs as text: "5,000 runs".
+    pub fn runs_text(&self) -> String {
+        let noun = if self.runs == 1 { "run" } else { "runs" };
+        format!("{} {noun}", with_thousands_separators(self.runs as usize))
+    }
+
+    /// Returns the title of each guarantee of `link` that was not tested, with the reason.
+    pub fn untested(&self, lesson: &dyn AnyLesson, link: &Link) -> Vec<(&'static str, String)> {
+        let mut all = targets::guarantees(lesson, link);
+        all.retain(|verdict| !self.checked.iter().any(|name| name == verdict.name));
+        let reason = |promised: Result<(), String>, when| match promised {
+            Err(why) => format!("not guaranteed here: {why}"),
+            Ok(()) if when == "finally" && self.is_cut_short => {
+                "judged at the end of a run, and every run reached the event limit".to_string()
+            }
+            Ok(()) => "not part of this search".to_string(),
+        };
+        all.into_iter().map(|it| (it.title, reason(it.promised, it.when))).collect()
+    }
 }
 
 /// A search that can be continued in time slices.
 pub struct Search<'l> {
     lesson: &'l dyn AnyLesson,
     base: Link,
-    targets: Targets<'l>,
+    judge: Judge<'l>,
     nemesis: Option<Nemesis>,
-    /// The number of the next run, and that of the first run that is not tried.
-    next: u32,
+    /// The story and the link's own run, which are tried if no random run fails.
+    prepared: Vec<Link>,
+    /// Number of random runs so far, and of the chases among them.
+    tried: u32,
+    chases: u32,
+    /// Number of runs after which the search ends, and the work after which it starts no run.
     end: u32,
+    budget: u64,
     shrinker: Option<Shrinker>,
-    shrinks: u32,
+    /// The rank of the best failure so far, and the number of shortened failures of that rank.
+    best: Option<(Rank, u32)>,
+    /// The weakest rank that is still of interest.
+    weakest: Rank,
     progress: Searched,
 }
 
 impl<'l> Search<'l> {
-    /// Prepares a search of `runs` runs with the settings of `link`. It looks for a violation of
-    /// one of `guarantees`. If that list is empty, it looks for those that these settings or the
-    /// default settings promise, and for those that a switched-off rule protects.
+    /// Prepares a search of at most `runs` runs with the settings of `link`. It looks for a
+    /// violation of one of `guarantees`. If that list is empty, it looks for those that these
+    /// settings or the default settings promise, and for those that a switched-off rule protects.
     pub fn new(lesson: &'l dyn AnyLesson, link: &Link, guarantees: &[String], runs: u32) -> Self {
         let base = settings_of(link);
-        let targets = Targets::new(lesson, &base, guarantees);
-        let checked = targets.guarantees().into_iter().map(String::from).collect();
-        let progress = Searched { checked, ..Searched::default() };
+        let story = Link { skips: Vec::new(), ..base.clone() };
+        let acts = link.given.iter().chain(&link.acts).cloned().collect();
+        let own = Link { acts, skips: link.skips.clone(), ..base.clone() };
+        let own = Some(own).filter(|own| !is_live(link) && *own != story);
         Search {
             lesson,
-            targets,
+            judge: Judge::new(lesson, &base, guarantees),
             base,
             nemesis: None,
-            next: 0,
+            prepared: [story].into_iter().chain(own).collect(),
+            tried: 0,
+            chases: 0,
             end: runs,
+            budget: u64::from(runs) * WORK_PER_RUN,
             shrinker: None,
-            shrinks: 0,
-            progress,
+            best: None,
+            weakest: Rank::Blameless,
+            progress: Searched { is_cut_short: true, ..Searched::default() },
         }
     }
 
@@ -113,45 +172,90 @@ impl<'l> Search<'l> {
             }
         });
         self.progress.is_over = self.is_over() || !has_simulator;
+        let all = self.judge.targets.all.iter();
+        let tested = all.filter(|target| !(target.is_final && self.progress.is_cut_short));
+        self.progress.checked = tested.map(|target| target.name.to_string()).collect();
         self.progress.clone()
     }
 
     fn is_over(&self) -> bool {
-        self.shrinker.is_none() && self.next >= self.end
+        self.shrinker.is_none() && !self.has_runs_left() && self.prepared.is_empty()
+    }
+
+    fn has_runs_left(&self) -> bool {
+        self.tried < self.end && self.judge.work.done() < self.budget
     }
 
     fn step(&mut self, trial: &mut dyn Trial) {
         let Some(shrinker) = &mut self.shrinker else { return self.try_next_run(trial) };
-        if shrinker.step(trial, &self.targets) {
+        let has_work_left = self.judge.work.done() < self.budget + WORK_TO_SHRINK;
+        if has_work_left && shrinker.step(trial, &self.judge) {
             return;
         }
-        let finding = shrinker.finding(self.lesson);
+        let (finding, rank) = (shrinker.finding(self.lesson), shrinker.failure.rank);
         self.shrinker = None;
-        self.shrinks += 1;
-        if finding.faults <= 1 || self.shrinks == SHRINKS_MAX {
-            self.end = self.next;
+        let shrinks = self.best.filter(|best| best.0 == rank).map_or(1, |best| best.1 + 1);
+        (self.best, self.weakest) = (Some((rank, shrinks)), rank);
+        if shrinks == 1 {
+            let is_weak = rank > Rank::Plain;
+            self.end =
+                self.tried + if is_weak { RUNS_AFTER_WEAK_FINDING } else { RUNS_AFTER_FINDING };
         }
-        if self.progress.found.as_ref().is_none_or(|best| finding.size() < best.size()) {
-            self.progress.found = Some(finding);
+        if finding.is_simple() || shrinks == SHRINKS_MAX {
+            match rank {
+                Rank::Plain => self.end = self.tried,
+                Rank::Excused => self.weakest = Rank::Plain,
+                Rank::Blameless => self.weakest = Rank::Excused,
+            }
+        }
+        let found = &mut self.progress.found;
+        if shrinks == 1 || found.as_ref().is_none_or(|best| finding.size() < best.size()) {
+            *found = Some(finding);
         }
     }
 
     fn try_next_run(&mut self, trial: &mut dyn Trial) {
-        trial.watch(&self.targets.guarantees());
-        let nemesis =
-            self.nemesis.get_or_insert_with(|| Nemesis::new(self.lesson, &self.base, trial));
-        let link = nemesis.run(trial, &self.base, self.next.into());
-        self.next += 1;
-        let is_first = self.progress.found.is_none();
-        if is_first {
-            self.progress.runs = self.next;
+        trial.watch(&self.judge.targets.guarantees());
+        let link = if self.has_runs_left() {
+            self.random_run(trial)
+        } else {
+            let Some(link) = self.prepared.pop() else { return };
+            trial.restart(&link);
+            while trial.step(&mut Observation::default()) {}
+            // A failure of a prepared run is the last resort, so no random run follows it.
+            self.budget = self.budget.min(self.judge.work.done());
+            link
+        };
+        if let Some(failure) = self.judge.failure(trial, &link, self.weakest) {
+            self.prepared.clear();
+            let shrinker = Shrinker::new(self.lesson, link, failure);
+            self.shrinker = Some(shrinker.narrowing_partitions(trial.cast().len()));
         }
-        if let Some(breach) = self.targets.most_important(&link, trial.breaches()) {
-            self.shrinker = Some(Shrinker::new(self.lesson, link, breach));
-            if is_first {
-                self.end = self.next + RUNS_AFTER_FINDING;
-            }
+    }
+
+    fn random_run(&mut self, trial: &mut dyn Trial) -> Link {
+        let (lesson, base, work) = (self.lesson, &self.base, &self.judge.work);
+        let nemesis = self.nemesis.get_or_insert_with(|| {
+            let nemesis = Nemesis::new(lesson, base, trial);
+            work.add(trial, 1);
+            nemesis
+        });
+        let used = work.done().max(u64::from(self.tried) * WORK_PER_RUN);
+        let is_chase = self.tried % CHASE_SHARE == 1 && used * u64::from(CHASE_SHARE) > self.budget;
+        let link = if is_chase {
+            nemesis.chase(trial, base, self.chases.into())
+        } else {
+            nemesis.run(trial, base, (self.tried - self.chases).into())
+        };
+        self.tried += 1;
+        self.chases += u32::from(is_chase);
+        if self.best.is_none() {
+            self.progress.runs = self.tried;
         }
+        if self.progress.is_cut_short {
+            self.progress.is_cut_short = trial.size().events >= EVENTS.into();
+        }
+        link
     }
 }
 

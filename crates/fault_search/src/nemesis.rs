@@ -4,6 +4,8 @@
 //! drops a message that was just sent, or crashes the node that just voted. Each run draws its own
 //! rates, with one set for each kind of message. Every fault becomes an ordinary intervention.
 
+mod chase;
+
 use super::requests::Requests;
 use super::scales::Scales;
 use crate::lesson::AnyLesson;
@@ -48,19 +50,7 @@ impl Nemesis {
         let mut dice = Dice::new(self.seed, GENERATOR, number);
         let start = if dice.one_in(8) { 0 } else { self.ready };
         let length = self.scales.duration(&mut dice) * dice.between(1, 5);
-        trial.restart(base);
-        let mut run = Run {
-            nemesis: self,
-            trial,
-            acts: Vec::new(),
-            requests: Requests::new(&self.commands, &self.cast, &mut dice),
-            period: (start, start + length),
-            mix: Mix::draw(&mut dice),
-            rates: Vec::new(),
-            held: Vec::new(),
-            outages: Vec::new(),
-            dice,
-        };
+        let mut run = Run::start(self, trial, base, (start, start + length), dice);
         run.plan();
         let (mut seen, most) = (Observation::default(), run.acts.len() + REACTIONS_MAX);
         while run.trial.step(&mut seen) {
@@ -69,10 +59,7 @@ impl Nemesis {
                 run.react(&seen);
             }
         }
-        crate::sim::sorted::sort_by_key(&mut run.acts, |(time, _)| *time);
-        let mut link = base.clone();
-        link.acts.extend(run.acts.into_iter().map(|(_, text)| text));
-        link
+        run.into_link(base)
     }
 }
 
@@ -152,6 +139,35 @@ struct Run<'r> {
 }
 
 impl<'r> Run<'r> {
+    fn start(
+        nemesis: &'r Nemesis,
+        trial: &'r mut dyn Trial,
+        base: &Link,
+        period: (u64, u64),
+        mut dice: Dice,
+    ) -> Self {
+        trial.restart(base);
+        Run {
+            nemesis,
+            trial,
+            acts: Vec::new(),
+            requests: Requests::new(&nemesis.commands, &nemesis.cast, &mut dice),
+            period,
+            mix: Mix::draw(&mut dice),
+            rates: Vec::new(),
+            held: Vec::new(),
+            outages: Vec::new(),
+            dice,
+        }
+    }
+
+    fn into_link(mut self, base: &Link) -> Link {
+        crate::sim::sorted::sort_by_key(&mut self.acts, |(time, _)| *time);
+        let mut link = base.clone();
+        link.acts.extend(self.acts.into_iter().map(|(_, text)| text));
+        link
+    }
+
     fn add(&mut self, time: u64, intervention: &str) {
         let text = format!("{}.{intervention}", Time(time).exact());
         if self.trial.post(&text) {

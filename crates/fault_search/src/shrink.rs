@@ -3,12 +3,12 @@
 //! intervention makes the failure go away.
 
 use super::finding::Finding;
+use super::judge::{Failure, Judge};
 use super::requests::{with_earlier_verb, with_usual_number};
-use super::targets::Targets;
 use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::link::intervention::{CommandSpec, split_time};
-use crate::run::trial::{Breach, Observation, Trial};
+use crate::run::trial::Trial;
 use crate::sim::time::Time;
 
 /// Pairs are removed only from runs with at most this many interventions.
@@ -29,6 +29,8 @@ enum Pass {
     RemoveAndAim,
     /// Replace a fault or a request with a plainer one.
     Simplify,
+    /// Remove one node from the side of a partition.
+    Narrow,
     /// Halve the wait before an intervention.
     CloseGap,
 }
@@ -36,7 +38,7 @@ enum Pass {
 /// A failing run that is being shortened.
 pub(super) struct Shrinker {
     link: Link,
-    breach: Breach,
+    pub(super) failure: Failure,
     pass: Pass,
     /// The next position that the pass tries.
     position: usize,
@@ -46,10 +48,12 @@ pub(super) struct Shrinker {
     /// The time by which the cluster has started up.
     ready: Time,
     commands: Vec<CommandSpec>,
+    /// Number of nodes of each partition that `Pass::Narrow` tries to remove.
+    group_max: usize,
 }
 
 impl Shrinker {
-    pub(super) fn new(lesson: &dyn AnyLesson, link: Link, breach: Breach) -> Shrinker {
+    pub(super) fn new(lesson: &dyn AnyLesson, link: Link, failure: Failure) -> Shrinker {
         Shrinker {
             pass: Pass::Remove(link.acts.len().div_ceil(2).max(1)),
             position: 0,
@@ -58,29 +62,35 @@ impl Shrinker {
             ready: lesson.play_setup().opens_at,
             commands: lesson.commands(&lesson.params().resolve(&link.params).0),
             link,
-            breach,
+            failure,
+            group_max: 0,
         }
     }
 
+    /// Also removes nodes from partitions, in a cluster of `nodes` nodes.
+    pub(super) fn narrowing_partitions(self, nodes: usize) -> Shrinker {
+        Shrinker { group_max: nodes, ..self }
+    }
+
     pub(super) fn finding(&self, lesson: &dyn AnyLesson) -> Finding {
-        Finding::new(lesson, &self.link, &self.breach)
+        Finding::new(lesson, &self.link, &self.failure.breach)
     }
 
     /// Tries at most one simpler run. Returns false once there is nothing left to try.
-    pub(super) fn step(&mut self, trial: &mut dyn Trial, targets: &Targets<'_>) -> bool {
+    pub(super) fn step(&mut self, trial: &mut dyn Trial, judge: &Judge<'_>) -> bool {
         if self.position >= self.positions() {
             return self.next_pass();
         }
         let simpler = self.candidate().map(|acts| Link { acts, ..self.link.clone() });
         let failure = simpler.and_then(|link| {
-            let breach = breach_by(trial, &link, self.breach.guarantee, self.deadline())?;
-            targets.counts(&link, breach.guarantee).then_some((link, breach))
+            let breach = judge.repeats(trial, &link, &self.failure, self.deadline())?;
+            Some((link, breach))
         });
         if failure.is_none() || matches!(self.pass, Pass::CloseGap) {
             self.position += if let Pass::Remove(count) = self.pass { count } else { 1 };
         }
         if let Some((link, breach)) = failure {
-            (self.link, self.breach, self.has_changed) = (link, breach, true);
+            (self.link, self.failure.breach, self.has_changed) = (link, breach, true);
         }
         true
     }
@@ -89,8 +99,8 @@ impl Shrinker {
     /// would go on for long. The last removals wait for the end, so that the result is minimal.
     fn deadline(&self) -> Time {
         let is_last = matches!(self.pass, Pass::Remove(1)) && self.link.acts.len() <= PAIRS_UP_TO;
-        let time = self.breach.time.0;
-        Time(if is_last || self.breach.is_final { u64::MAX } else { time + time / 4 })
+        let time = self.failure.breach.time.0;
+        Time(if is_last || self.failure.breach.is_final { u64::MAX } else { time + time / 4 })
     }
 
     fn positions(&self) -> usize {
@@ -99,6 +109,7 @@ impl Shrinker {
             Pass::RemovePair if count > PAIRS_UP_TO => 0,
             Pass::RemovePair => count * count,
             Pass::RemoveAndAim | Pass::Simplify => count * 2,
+            Pass::Narrow => count * self.group_max,
             Pass::CloseGap if self.gap_rounds > GAP_ROUNDS => 0,
             Pass::Remove(_) | Pass::CloseGap => count,
         }
@@ -111,7 +122,8 @@ impl Shrinker {
             Pass::Remove(count) => Pass::Remove(count.div_ceil(2)),
             Pass::RemovePair => Pass::RemoveAndAim,
             Pass::RemoveAndAim => Pass::Simplify,
-            Pass::Simplify => {
+            Pass::Simplify => Pass::Narrow,
+            Pass::Narrow => {
                 self.gap_rounds += 1;
                 Pass::CloseGap
             }
@@ -149,29 +161,22 @@ impl Shrinker {
                 };
                 acts[at / 2] = format!("{}.{}", time.exact(), plainer?);
             }
+            Pass::Narrow => {
+                let text = &mut acts[at / self.group_max];
+                *text = without_node(text, at % self.group_max)?;
+            }
             Pass::CloseGap => close_gap(&mut acts, at, self.ready)?,
         }
         Some(acts)
     }
 }
 
-/// Runs `link` until it breaks `guarantee`, but not beyond `deadline`, and returns the violation.
-fn breach_by(
-    trial: &mut dyn Trial,
-    link: &Link,
-    guarantee: &str,
-    deadline: Time,
-) -> Option<Breach> {
-    trial.watch(&[guarantee]);
-    trial.restart(link);
-    let mut seen = Observation::default();
-    loop {
-        let goes_on = trial.step(&mut seen) && seen.time <= deadline;
-        let breach = trial.breaches().iter().find(|it| it.guarantee == guarantee);
-        if breach.is_some() || !goes_on {
-            return breach.cloned();
-        }
-    }
+/// Returns the partition `text` without the node at `index` of its group, if others remain.
+fn without_node(text: &str, index: usize) -> Option<String> {
+    let (time, group) = text.split_once(".split.")?;
+    let mut nodes: Vec<&str> = group.split(',').collect();
+    (index < nodes.len() && nodes.len() > 1).then(|| nodes.remove(index))?;
+    Some(format!("{time}.split.{}", nodes.join(",")))
 }
 
 /// Returns a message fault that targets the message `by` places earlier on the same link.

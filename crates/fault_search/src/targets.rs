@@ -1,17 +1,15 @@
-//! Decides which violations a search is looking for.
+//! Decides which guarantees a search tests, and with which settings it compares the link's own.
 //!
 //! Some guarantees are never promised, or need a setting that is off by default. Any run may break
-//! those, so they count only on request. If rules are switched off, a violation counts only where
-//! they are to blame, unless the other settings give up that guarantee anyway.
+//! those, so they are tested only on request.
 
-use crate::lesson::AnyLesson;
 use crate::lesson::algorithm::Rule;
+use crate::lesson::{AnyLesson, Group};
 use crate::link::Link;
-use crate::run::trace::{PropertyStatus, Verdict};
-use crate::run::trial::Breach;
+use crate::run::trace::Verdict;
 
 /// Returns the guarantees of a run with the settings of `link`, before its first event.
-fn guarantees(lesson: &dyn AnyLesson, link: &Link) -> Vec<Verdict> {
+pub(super) fn guarantees(lesson: &dyn AnyLesson, link: &Link) -> Vec<Verdict> {
     let mut all = lesson.guarantees(&lesson.params().resolve(&link.params).0);
     all.retain(|verdict| verdict.when != "sometimes");
     all
@@ -30,23 +28,37 @@ pub fn given_up(lesson: &dyn AnyLesson, before: &Link, now: &Link) -> Vec<Verdic
     all
 }
 
-/// The violations that count, in order of importance.
-pub(super) struct Targets<'l> {
-    lesson: &'l dyn AnyLesson,
-    /// Each guarantee, and whether it counts only if it holds with all rules on.
-    all: Vec<(&'static str, bool)>,
-    /// The rules that are switched off.
-    off: Vec<&'static Rule>,
+/// A guarantee that the search tests.
+pub(super) struct Target {
+    pub(super) name: &'static str,
+    /// Whether it is judged only at the end of a run.
+    pub(super) is_final: bool,
+    /// Whether the settings promise it.
+    pub(super) is_promised: bool,
+    /// Whether the defaults promise it, and the settings would not even with every rule on.
+    pub(super) is_given_up: bool,
+    /// The settings closer to the defaults that promise it.
+    pub(super) references: Vec<Link>,
 }
 
-impl<'l> Targets<'l> {
-    pub(super) fn new(lesson: &'l dyn AnyLesson, base: &Link, wanted: &[String]) -> Self {
+/// The guarantees that a search tests.
+pub(super) struct Targets {
+    /// The guarantees in order of importance.
+    pub(super) all: Vec<Target>,
+    /// The settings with every rule on, if one is off.
+    pub(super) with_rules_on: Option<Link>,
+}
+
+impl Targets {
+    pub(super) fn new(lesson: &dyn AnyLesson, base: &Link, wanted: &[String]) -> Self {
         let algorithm = lesson.algorithm(&lesson.params().resolve(&base.params).0);
         let off = algorithm.lines().filter(|line| algorithm.is_off(line)).filter_map(|it| it.rule);
         let is_default = |rule: &&Rule| rule.on.is_some_and(|(name, _)| base.param(name).is_none());
         let off: Vec<&'static Rule> = off.filter(|rule| !is_default(rule)).collect();
         let by_default = promised_by(lesson, &Link::of(&base.pattern));
         let with_rules = promised_by(lesson, &with_rules_on(base, &off));
+        let references = references(lesson, base);
+        let promises: Vec<_> = references.iter().map(|it| promised_by(lesson, it)).collect();
         let mut verdicts = guarantees(lesson, base);
         // Only free play shows a violation as it happens, and it has no end.
         let statements = lesson.statements();
@@ -61,32 +73,38 @@ impl<'l> Targets<'l> {
                 [] => is_expected || is_exposed,
                 wanted => wanted.iter().any(|it| it == name),
             };
-            let is_given_up = by_default.contains(&name) && !with_rules.contains(&name);
-            is_wanted.then_some((name, !off.is_empty() && !is_given_up))
+            let promising = references.iter().zip(&promises).filter(|it| it.1.contains(&name));
+            is_wanted.then(|| Target {
+                name,
+                is_final: verdict.when == "finally",
+                is_promised: verdict.promised.is_ok(),
+                is_given_up: by_default.contains(&name) && !with_rules.contains(&name),
+                references: promising.map(|(link, _)| link.clone()).collect(),
+            })
         };
-        Targets { lesson, all: verdicts.iter().filter_map(target).collect(), off }
+        let all = verdicts.iter().filter_map(target).collect();
+        Targets { all, with_rules_on: (!off.is_empty()).then(|| with_rules_on(base, &off)) }
     }
 
     /// Returns the names of the guarantees.
     pub(super) fn guarantees(&self) -> Vec<&'static str> {
-        self.all.iter().map(|(name, _)| *name).collect()
+        self.all.iter().map(|target| target.name).collect()
     }
+}
 
-    /// Returns the most important of the `breaches` in the run of `link` that counts.
-    pub(super) fn most_important(&self, link: &Link, breaches: &[Breach]) -> Option<Breach> {
-        let breach = |(name, _): &(&str, bool)| breaches.iter().find(|it| it.guarantee == *name);
-        self.all.iter().filter_map(breach).find(|it| self.counts(link, it.guarantee)).cloned()
-    }
-
-    /// Whether it counts that the run of `link` breaks `guarantee`, which is one of the targets.
-    pub(super) fn counts(&self, link: &Link, guarantee: &str) -> bool {
-        if !self.all.contains(&(guarantee, true)) {
-            return true;
-        }
-        let verdicts = self.lesson.measure(&with_rules_on(link, &self.off)).verdicts;
-        let is_broken = |it: &Verdict| matches!(it.standing, PropertyStatus::Broken(..));
-        !verdicts.iter().any(|it| it.name == guarantee && is_broken(it))
-    }
+/// Returns `base` with all its changed settings reset, and with each one reset by itself. The
+/// network and the seed stay, because they are the conditions of the test. So do broken rules.
+fn references(lesson: &dyn AnyLesson, base: &Link) -> Vec<Link> {
+    let params = lesson.params();
+    let own = Link { params: params.differing(&params.resolve(&base.params).0), ..base.clone() };
+    let is_choice = |name: &&str| {
+        params.get(name).is_some_and(|it| matches!(it.group, Group::Pattern | Group::More))
+    };
+    let changed: Vec<&str> = own.params.iter().map(|it| &*it.0).filter(is_choice).collect();
+    let reset =
+        |names: &[&str]| names.iter().fold(own.clone(), |it, name| it.with_param(name, None));
+    let all = (changed.len() > 1).then(|| reset(&changed));
+    all.into_iter().chain(changed.chunks(1).map(reset)).collect()
 }
 
 /// Returns `link` without the settings that switch off the rules `off`.

@@ -8,7 +8,7 @@ use crate::lesson::{AnyLesson, Group, Param};
 use crate::link::Link;
 use crate::link::intervention::split_time;
 use crate::live::{FaultName, FeedItem, Style};
-use crate::run::trace::{PropertyStatus, Verdict};
+use crate::run::trace::{PropertyStatus, Source, Verdict};
 use crate::sim::time::Time;
 use fault_search::{FOUND, faults_of, promised_by};
 
@@ -69,7 +69,18 @@ impl Session {
         acts.retain(|text| split_time(text).is_some_and(|(at, _)| at <= time));
         let (faults, broken) =
             (faults_of(lesson, &acts), statements.violation(verdict.name, verdict.title));
+        let is_scripted = self.trace.acts.iter().any(|it| {
+            let has_happened = it.event.is_some_and(|event| self.trace.record(event).time <= time);
+            matches!(it.source, Source::Script(_)) && has_happened
+        });
         let (title, cause) = match faults.len() {
+            _ if is_scripted && acts.is_empty() => {
+                ("The story breaks it".to_string(), "the events of the story are".to_string())
+            }
+            _ if is_scripted => {
+                let cause = "the events of the story and the added interventions are";
+                ("This run breaks it".to_string(), cause.to_string())
+            }
             0 => ("It breaks without a fault".to_string(), "bad timing is".to_string()),
             1 => ("One fault breaks it".to_string(), format!("{} is", counted(&faults))),
             count => {
@@ -77,8 +88,14 @@ impl Session {
                 (title, format!("{} are", counted(&faults)))
             }
         };
-        let cause = if acts.is_empty() { "waiting is" } else { &cause };
-        let text = format!("With your settings, {cause} enough: {broken}.");
+        let cause = if acts.is_empty() && !is_scripted { "waiting is" } else { &cause };
+        let mut text = format!("With your settings, {cause} enough: {broken}.");
+        if let Err(excuse) = &verdict.promised
+            && promised_by(lesson, &self.link).contains(&verdict.name)
+        {
+            let excuse = excuse.trim_end_matches('.');
+            text += &format!(" Your settings do not allow for this case: {excuse}.");
+        }
         Some(FoundRun { title, text })
     }
 
@@ -115,7 +132,9 @@ impl Session {
             let trace = (is_rule || gains_promise).then(|| lesson.run(&link))?;
             let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name)?;
             let holds = !matches!(verdict.standing, PropertyStatus::Broken(..));
-            (holds && trace.complaints.is_empty())
+            // A run that still has the excuse holds only by chance.
+            let is_safe = holds && (is_rule || verdict.promised.is_ok());
+            (is_safe && trace.complaints.is_empty())
                 .then(|| (self.settings_text(&reset, &link), link))
         };
         singles.chain(pairs.map(|(first, second)| vec![own[first], own[second]])).find_map(attempt)

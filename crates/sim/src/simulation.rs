@@ -160,6 +160,8 @@ pub struct Simulation<'p, P: Protocol> {
     extended_until: Time,
     /// Number of steps before the first such extension.
     extended_after: Option<u32>,
+    /// Number of events that the lookahead has simulated.
+    events_ahead: u64,
 }
 
 impl<'p, P: Protocol> Simulation<'p, P> {
@@ -190,6 +192,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             runs_until_stuck: false,
             extended_until: Time(0),
             extended_after: None,
+            events_ahead: 0,
         }
     }
 
@@ -199,7 +202,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         self.seed = seed;
         self.world.clone_from(initial_world);
         (self.now, self.last_intervention, self.steps) = (Time(0), Time(0), 0);
-        (self.extended_until, self.extended_after) = (Time(0), None);
+        (self.extended_until, self.extended_after, self.events_ahead) = (Time(0), None, 0);
         self.queue.clear();
         self.timers.clear();
         self.envelopes.clear();

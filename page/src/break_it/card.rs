@@ -15,7 +15,6 @@ use patternscope::lesson::Group;
 use patternscope::lesson::algorithm::Line;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::run::trace::PropertyStatus;
 use patternscope::session::change::Change;
 use patternscope::session::{Action, Session};
 use yew::prelude::*;
@@ -149,12 +148,7 @@ fn headline<'r>(session: &Session, risk: &'r Risk) -> &'r str {
     if risk.names.is_empty() {
         return &risk.rules;
     }
-    let mut verdicts = session.trace.verdicts.iter();
-    let is_broken = verdicts.any(|verdict| {
-        matches!(verdict.standing, PropertyStatus::Broken(..))
-            && (verdict.promised.is_ok() || risk.names.iter().any(|name| name == verdict.name))
-    });
-    if is_broken || session.live.is_some() || session.withholds_outcome() {
+    if !session.is_run_fine() || session.live.is_some() || session.withholds_outcome() {
         "These settings are not safe."
     } else {
         "This run is fine, but the settings are not safe."

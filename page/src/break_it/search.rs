@@ -5,8 +5,7 @@ use crate::browser::{href, window};
 use crate::widgets::icon::icon;
 use crate::workers::{self, Job};
 use gloo_timers::callback::Timeout;
-use patternscope::fault_search::{FAULTS_TRIED, Finding, RUNS, Searched};
-use patternscope::lesson::with_thousands_separators;
+use patternscope::fault_search::{FAULTS_TRIED, FEWER_RUNS, Finding, NOT_COUNTED, RUNS, Searched};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::Session;
@@ -105,7 +104,7 @@ impl Component for BreakIt {
                 <div role="status">
                     { for result.map(|searched| match &searched.found {
                         Some(finding) => found(props, finding),
-                        None => none_found(&props.link, searched),
+                        None => none_found(props, searched),
                     }) }
                     if self.has_failed {
                         <p>{ "The test could not be loaded. Check your connection." }</p>
@@ -123,11 +122,11 @@ impl BreakIt {
         let onclick = ctx.link().callback(move |_| if is_running { Msg::Stop } else { Msg::Start });
         let size = if start == Start::Urged && !is_running { "danger" } else { "small" };
         let about = match &self.searched {
-            _ if !is_running => "Finds a run that fails with these settings.".to_string(),
+            _ if !is_running => "Looks for a run that fails with these settings.".to_string(),
             Some(Searched { found: Some(_), .. }) if start != Start::ByItself => {
-                "A run failed. Removing the faults that it does not need…".to_string()
+                "A run failed. Looking for a simpler one…".to_string()
             }
-            Some(searched) => format!("{TESTING}: {} runs", count(searched.runs)),
+            Some(searched) => format!("{TESTING}: {}", searched.runs_text()),
             None => format!("{TESTING}…"),
         };
         html! {
@@ -157,10 +156,6 @@ fn runs(start: Start) -> u32 {
     if start == Start::ByItself { RUNS_UNASKED } else { RUNS }
 }
 
-fn count(runs: u32) -> String {
-    with_thousands_separators(runs as usize)
-}
-
 fn bolt() -> Html {
     html! {
         <svg class="icon filled" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
@@ -176,7 +171,7 @@ fn found(props: &Props, finding: &Finding) -> Html {
         <>
             if props.start != Start::Urged {
                 <p><b>{ "These settings are not safe." }</b>
-                    { format!(" In one run with faults, {broken}.") }</p>
+                    { format!(" In one run, {broken}.") }</p>
             }
             <a class="button danger" data-test="show-found" href={href(&finding.link)}>
                 { bolt() }{ "Show the failing run" }</a>
@@ -184,29 +179,43 @@ fn found(props: &Props, finding: &Finding) -> Html {
     }
 }
 
-/// Says that no run failed, with the faults and the guarantees that were tried.
-fn none_found(link: &Link, searched: &Searched) -> Html {
-    let lesson = catalog().get(&link.pattern);
-    let mut all =
-        lesson.map_or_else(Vec::new, |it| it.guarantees(&it.params().resolve(&link.params).0));
-    all.retain(|verdict| verdict.when != "sometimes");
-    let (checked, others): (Vec<_>, Vec<_>) =
-        all.iter().partition(|verdict| searched.checked.iter().any(|name| name == verdict.name));
-    let others = others.into_iter().filter(|verdict| verdict.promised.is_err());
-    let others: Vec<&str> = others.map(|verdict| verdict.title).collect();
-    let what = if checked.len() == 1 { "this guarantee" } else { "a promised guarantee" };
+/// Says that no run failed, with the faults and the guarantees that were and were not tested.
+fn none_found(props: &Props, searched: &Searched) -> Html {
+    let Some(lesson) = catalog().get(&props.link.pattern) else { return html! {} };
+    let mut checked = lesson.guarantees(&lesson.params().resolve(&props.link.params).0);
+    checked.retain(|verdict| searched.checked.iter().any(|name| name == verdict.name));
+    let untested = searched.untested(lesson, &props.link);
+    let what = match (props.guarantees.as_slice(), checked.as_slice()) {
+        ([_, ..], [only]) => format!("“{}”", only.title),
+        _ if untested.is_empty() => "a guarantee".to_string(),
+        _ => "a tested guarantee".to_string(),
+    };
+    let mut named: Vec<String> = untested.iter().map(|(title, _)| format!("“{title}”")).collect();
+    // A search for chosen guarantees makes no claim about the others.
+    if !props.guarantees.is_empty() && !checked.is_empty() {
+        named.clear();
+    }
     html! {
         <>
             <p class="break-verdict" data-test="none-found">{ icon("check") }
-                <b>{ format!("{} runs with faults, and none broke {what}.", count(searched.runs)) }
+                <b>{ format!("{} with faults, and none broke {what}.", searched.runs_text()) }
                 </b></p>
+            if !named.is_empty() {
+                <p data-test="untested">{ format!("Not tested: {}.", named.join(", ")) }</p>
+            }
             <details>
                 <summary>{ "This is a test, not a proof. " }<u>{ "What was tried?" }</u></summary>
-                <p>{ format!("Each run had random requests, and {FAULTS_TRIED}. Checked:") }</p>
+                if searched.runs < runs(props.start) {
+                    <p>{ FEWER_RUNS }</p>
+                }
+                <p>{ format!("The runs had random requests, and {FAULTS_TRIED}. {NOT_COUNTED}") }
+                    { " Tested:" }</p>
                 <ul>{ for checked.iter().map(|verdict| html! { <li>{ verdict.title }</li> }) }</ul>
-                if !others.is_empty() {
-                    <p>{ "Not checked, because these settings do not promise it:" }</p>
-                    <ul>{ for others.iter().map(|title| html! { <li>{ *title }</li> }) }</ul>
+                if !untested.is_empty() {
+                    <p>{ "Not tested:" }</p>
+                    <ul>{ for untested.iter().map(|(title, reason)| html! {
+                        <li>{ format!("{title} ({reason})") }</li>
+                    }) }</ul>
                 }
             </details>
         </>

@@ -30,6 +30,32 @@ pub trait Trial {
     /// Returns the guarantees that the run has broken so far, without those that the pattern
     /// excuses because a fault went beyond its assumptions.
     fn breaches(&self) -> &[Breach];
+
+    /// Returns the violations so far that the pattern excuses.
+    fn excused(&self) -> &[Breach] {
+        &[]
+    }
+
+    /// Returns the size of the run so far.
+    fn size(&self) -> RunSize {
+        RunSize::default()
+    }
+}
+
+/// The figures from which the cost of simulating a run is estimated. They are the same on every
+/// platform.
+#[derive(Copy, Clone, Debug, Default)]
+pub struct RunSize {
+    /// Number of simulated events, including those of the lookahead.
+    pub events: u64,
+    /// Number of messages that were sent.
+    pub messages: u64,
+    /// The total size of those messages.
+    pub bytes: u64,
+    /// Number of values in the state of all nodes.
+    pub state: u64,
+    /// Number of values in the history by which guarantees are judged.
+    pub history: u64,
 }
 
 /// The outside view of one step.

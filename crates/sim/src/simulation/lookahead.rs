@@ -35,6 +35,12 @@ impl<P: Protocol> Simulation<'_, P> {
         self.extended_after
     }
 
+    /// Returns the number of events that were simulated, including those of the lookahead.
+    #[doc(hidden)]
+    pub fn simulated_events(&self) -> u64 {
+        u64::from(self.steps) + self.events_ahead
+    }
+
     /// Postpones the end of the run if that leaves fewer properties violated. `next` is the time of
     /// the next event. Returns whether the run continues.
     pub(super) fn extend(&mut self, next: Time) -> bool {
@@ -52,7 +58,7 @@ impl<P: Protocol> Simulation<'_, P> {
     }
 
     /// Returns the first time up to `horizon` at which fewer properties are violated than now.
-    fn recovery_time(&self, horizon: Time) -> Option<Time> {
+    fn recovery_time(&mut self, horizon: Time) -> Option<Time> {
         let protocol = self.protocol;
         let with_status = |property: Property<P>| {
             let is_violated = (property.holds)(protocol, &self.world).is_err();
@@ -66,19 +72,22 @@ impl<P: Protocol> Simulation<'_, P> {
         if violations == 0 {
             return None;
         }
-        self.fork().run_until(horizon, |future| {
+        let mut fork = self.fork();
+        let time = fork.run_until(horizon, |future| {
             // A violation that can merely no longer be judged has not been repaired.
             let is_open = |(property, was_violated): &&(Property<P>, bool)| {
                 (property.holds)(protocol, &future.world).is_err()
                     || *was_violated && (property.judged)(protocol, &future.world).is_err()
             };
             watched.iter().filter(is_open).count() < violations
-        })
+        });
+        self.events_ahead += u64::from(fork.steps - self.steps);
+        time
     }
 
     /// Runs until `is_reached`, and returns that time. Returns `None` if the cluster is stuck, or
     /// if `horizon` or a bound of the lookahead comes first.
-    fn run_until(mut self, horizon: Time, is_reached: impl Fn(&Self) -> bool) -> Option<Time> {
+    fn run_until(&mut self, horizon: Time, is_reached: impl Fn(&Self) -> bool) -> Option<Time> {
         let (mut events, mut idle_rounds) = (0, 0);
         let mut is_random = self.network.loss_ppm > 0;
         for _ in 0..ROUNDS_MAX {
@@ -93,7 +102,7 @@ impl<P: Protocol> Simulation<'_, P> {
                 self.now = key.0;
                 let Some(step) = self.dispatch(item) else { continue };
                 is_random |= !step.applied.rolls.is_empty();
-                if step.may_have_changed_world() && is_reached(&self) {
+                if step.may_have_changed_world() && is_reached(self) {
                     return Some(self.now);
                 }
             }

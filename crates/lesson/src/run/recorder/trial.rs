@@ -9,11 +9,12 @@ use crate::lesson::story::Moment;
 use crate::lesson::{Lesson, intervention};
 use crate::link::Link;
 use crate::run::trace::{Actor, PropertyStatus, Verdict};
-use crate::run::trial::{Breach, Observation, Sent, Trial};
+use crate::run::trial::{Breach, Observation, RunSize, Sent, Trial};
 use crate::sim::protocol::Effect;
 use crate::sim::simulation::{End, Priority, Simulation, Step};
 use crate::sim::time::NodeId;
 use crate::sim::world::{Event, Outcome, World};
+use std::hash::{Hash, Hasher};
 use std::mem::{Discriminant, discriminant};
 
 /// Calls `visit` with a simulator for the settings of `link`, whose runs have at most `events`
@@ -35,6 +36,7 @@ pub fn with_trial<L: Lesson>(link: &Link, events: u32, visit: &mut dyn FnMut(&mu
         waiting: Vec::new(),
         kinds: Vec::new(),
         breaches: Vec::new(),
+        excused: Vec::new(),
     });
 }
 
@@ -53,6 +55,7 @@ struct TypedTrial<'l, L: Lesson> {
     /// The kinds of message that this run has used, in order.
     kinds: Vec<Discriminant<L::Message>>,
     breaches: Vec<Breach>,
+    excused: Vec<Breach>,
 }
 
 impl<L: Lesson> Trial for TypedTrial<'_, L> {
@@ -78,6 +81,7 @@ impl<L: Lesson> Trial for TypedTrial<'_, L> {
         }
         self.kinds.clear();
         self.breaches.clear();
+        self.excused.clear();
     }
 
     fn post(&mut self, text: &str) -> bool {
@@ -104,6 +108,21 @@ impl<L: Lesson> Trial for TypedTrial<'_, L> {
 
     fn breaches(&self) -> &[Breach] {
         &self.breaches
+    }
+
+    fn excused(&self) -> &[Breach] {
+        &self.excused
+    }
+
+    fn size(&self) -> RunSize {
+        let (world, flights) = (self.simulation.world(), self.simulation.flights());
+        RunSize {
+            events: self.simulation.simulated_events(),
+            messages: flights.len() as u64,
+            bytes: flights.iter().map(|it| L::bytes(&it.message)).sum(),
+            state: count_values(&world.slots()),
+            history: count_values(world.history()),
+        }
     }
 }
 
@@ -134,11 +153,11 @@ impl<L: Lesson> TypedTrial<'_, L> {
 
     fn record_breach(&mut self, property: usize) {
         let Verdict { name, when, standing, .. } = &self.monitor.verdicts[property];
-        if let PropertyStatus::Broken(_, why) = standing
-            && self.lesson.excuse(self.simulation.world(), name).is_none()
-        {
+        if let PropertyStatus::Broken(_, why) = standing {
+            let is_excused = self.lesson.excuse(self.simulation.world(), name).is_some();
+            let list = if is_excused { &mut self.excused } else { &mut self.breaches };
             let (time, is_final) = (self.simulation.now(), *when == "finally");
-            self.breaches.push(Breach { guarantee: name, time, is_final, why: why.clone() });
+            list.push(Breach { guarantee: name, time, is_final, why: why.clone() });
         }
     }
 
@@ -179,4 +198,22 @@ impl<L: Lesson> TypedTrial<'_, L> {
             }
         }
     }
+}
+
+/// Returns the number of primitive values in `value`. Its size in bytes would depend on the
+/// platform.
+fn count_values(value: &impl Hash) -> u64 {
+    struct Counter(u64);
+    impl Hasher for Counter {
+        fn write(&mut self, _: &[u8]) {
+            self.0 += 1;
+        }
+
+        fn finish(&self) -> u64 {
+            self.0
+        }
+    }
+    let mut counter = Counter(0);
+    value.hash(&mut counter);
+    counter.finish()
 }

@@ -1,0 +1,212 @@
+//! Decides whether a violation counts, by replaying its run under other settings.
+//!
+//! With a rule off, a violation should disappear with that rule on. A violation that the pattern
+//! excuses counts only if the default settings tolerate the same faults: the changed settings are
+//! then its cause.
+
+use super::EVENTS;
+use super::targets::{Target, Targets};
+use super::work::Work;
+use crate::lesson::AnyLesson;
+use crate::link::Link;
+use crate::link::intervention::split_time;
+use crate::run::trace::PropertyStatus;
+use crate::run::trial::{Breach, Observation, Trial};
+use crate::sim::time::Time;
+
+/// The other paces at which an excused run is replayed, in percent of its own times.
+const PACES: [u64; 8] = [75, 150, 50, 200, 25, 400, 10, 2];
+/// The cost of `AnyLesson::measure`, in runs of a trial. It checks every guarantee, and repeats
+/// the run to test excuses.
+const MEASURE_COST: u64 = 3;
+const NO_DEADLINE: Time = Time(u64::MAX);
+
+/// The strength of a failure as evidence against the settings, strongest first.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Rank {
+    /// It has no excuse, and needs the rules that are off.
+    Plain,
+    /// The pattern excuses it, but the default settings tolerate its faults.
+    Excused,
+    /// It also happens with every rule on, because other settings give up the guarantee.
+    Blameless,
+}
+
+/// A violation that counts.
+pub(super) struct Failure {
+    pub(super) breach: Breach,
+    pub(super) rank: Rank,
+    /// The settings that tolerate the faults, if the violation is excused.
+    pub(super) tolerant: Option<Link>,
+}
+
+/// The targets of a search, and the work that it has done.
+pub(super) struct Judge<'l> {
+    lesson: &'l dyn AnyLesson,
+    pub(super) targets: Targets,
+    pub(super) work: Work,
+}
+
+impl<'l> Judge<'l> {
+    pub(super) fn new(lesson: &'l dyn AnyLesson, base: &Link, wanted: &[String]) -> Self {
+        Judge { lesson, targets: Targets::new(lesson, base, wanted), work: Work::default() }
+    }
+
+    /// Returns the strongest failure in the run of `link`, which `trial` has just simulated.
+    /// Ignores those that rank below `weakest`.
+    pub(super) fn failure(
+        &self,
+        trial: &mut dyn Trial,
+        link: &Link,
+        weakest: Rank,
+    ) -> Option<Failure> {
+        self.work.add(trial, 1);
+        let (plain, excused) = (trial.breaches().to_vec(), trial.excused().to_vec());
+        let (mut best, mut weakest) = (None::<Failure>, weakest);
+        for (breaches, least) in [(plain, Rank::Plain), (excused, Rank::Excused)] {
+            for target in &self.targets.all {
+                let Some(breach) = breaches.iter().find(|it| it.guarantee == target.name) else {
+                    continue;
+                };
+                let is_better =
+                    |rank| rank <= weakest && best.as_ref().is_none_or(|it| rank < it.rank);
+                if !is_better(least) {
+                    continue;
+                }
+                let tolerant = match least {
+                    Rank::Plain => None,
+                    _ => match self.tolerant_settings(trial, link, target, breach) {
+                        None => continue,
+                        found => found,
+                    },
+                };
+                let needs_rules = self.needs_rules(link, target.name);
+                let rank = if needs_rules { least } else { Rank::Blameless };
+                if is_better(rank) && (needs_rules || target.is_given_up || tolerant.is_some()) {
+                    (best, weakest) =
+                        (Some(Failure { breach: breach.clone(), rank, tolerant }), rank);
+                }
+            }
+        }
+        best
+    }
+
+    /// Runs `link`, and returns its violation if it fails by `deadline` in the way of `failure`.
+    pub(super) fn repeats(
+        &self,
+        trial: &mut dyn Trial,
+        link: &Link,
+        failure: &Failure,
+        deadline: Time,
+    ) -> Option<Breach> {
+        let name = failure.breach.guarantee;
+        let breach = self.breach_by(trial, link, name, deadline)?;
+        let counts = trial.breaches().contains(&breach)
+            || failure.tolerant.as_ref().is_some_and(|it| self.tolerates(it, link, name, &[]));
+        (counts && (failure.rank == Rank::Blameless || self.needs_rules(link, name)))
+            .then_some(breach)
+    }
+
+    /// Runs `link` until it breaks `guarantee`, with or without an excuse, but not beyond
+    /// `deadline`.
+    fn breach_by(
+        &self,
+        trial: &mut dyn Trial,
+        link: &Link,
+        guarantee: &str,
+        deadline: Time,
+    ) -> Option<Breach> {
+        trial.watch(&[guarantee]);
+        trial.restart(link);
+        let mut seen = Observation::default();
+        loop {
+            let goes_on = trial.step(&mut seen) && seen.time <= deadline;
+            let mut all = trial.breaches().iter().chain(trial.excused());
+            let breach = all.find(|it| it.guarantee == guarantee);
+            if breach.is_some() || !goes_on {
+                self.work.add(trial, 1);
+                return breach.cloned();
+            }
+        }
+    }
+
+    /// Whether the run of `link` keeps `guarantee` with every rule on, or no rule is off.
+    fn needs_rules(&self, link: &Link, guarantee: &str) -> bool {
+        let Some(settings) = &self.targets.with_rules_on else { return true };
+        let (link, mut holds) = (Link { params: settings.params.clone(), ..link.clone() }, true);
+        self.lesson.with_trial(&link, EVENTS, &mut |trial| {
+            holds = self.breach_by(trial, &link, guarantee, NO_DEADLINE).is_none();
+        });
+        holds
+    }
+
+    /// Returns settings closer to the defaults that tolerate the faults of an excused violation.
+    ///
+    /// Any setting shifts the timing of a run, so a single replay may hold by chance. If the
+    /// settings promise the guarantee, the difference must therefore show at other paces too.
+    fn tolerant_settings(
+        &self,
+        trial: &mut dyn Trial,
+        link: &Link,
+        target: &Target,
+        breach: &Breach,
+    ) -> Option<Link> {
+        // No setting lets a cluster finish its work while a node that it needs stays unreachable.
+        if breach.is_final && has_lasting_outage(link) {
+            return None;
+        }
+        let paces: &[u64] = if target.is_promised { &PACES } else { &[] };
+        let mut all = target.references.iter();
+        let tolerant = all.find(|it| self.tolerates(it, link, target.name, paces))?;
+        let fails = |pace: &&u64| {
+            self.breach_by(trial, &at_pace(link, **pace), target.name, NO_DEADLINE).is_some()
+        };
+        (paces.iter().filter(fails).count() * 2 >= paces.len()).then(|| tolerant.clone())
+    }
+
+    /// Whether `settings` keep and still promise `guarantee` under the interventions of `link`,
+    /// and keep it at each of the other `paces`.
+    fn tolerates(&self, settings: &Link, link: &Link, guarantee: &str, paces: &[u64]) -> bool {
+        let (link, mut holds) = (Link { params: settings.params.clone(), ..link.clone() }, false);
+        self.lesson.with_trial(&link, EVENTS, &mut |trial| {
+            let is_valid = link.acts.iter().all(|text| trial.post(text));
+            let others = paces.iter().map(|pace| at_pace(&link, *pace));
+            let mut runs = std::iter::once(link.clone()).chain(others);
+            holds = is_valid
+                && runs.all(|run| self.breach_by(trial, &run, guarantee, NO_DEADLINE).is_none());
+            self.work.add(trial, if holds { MEASURE_COST } else { 0 });
+        });
+        holds
+            && self.lesson.measure(&link).verdicts.iter().any(|it| {
+                it.name == guarantee && it.promised.is_ok() && it.standing == PropertyStatus::Held
+            })
+    }
+}
+
+/// Returns `link` with the times of its interventions scaled to `percent`. Faults of messages move
+/// to the start, where they wait for their message.
+fn at_pace(link: &Link, percent: u64) -> Link {
+    let scaled = |text: &String| {
+        let (time, rest) = split_time(text)?;
+        let waits = matches!(rest.split('.').next()?, "drop" | "dup" | "hold" | "delay");
+        let time = if waits { 0 } else { time.0.saturating_mul(percent) / 100 };
+        Some(format!("{}.{rest}", Time(time).exact()))
+    };
+    Link { acts: link.acts.iter().filter_map(scaled).collect(), ..link.clone() }
+}
+
+/// Whether a crash, a pause or a partition of `link` is never repaired.
+fn has_lasting_outage(link: &Link) -> bool {
+    let mut open: Vec<(&str, &str)> = Vec::new();
+    for (_, rest) in link.acts.iter().filter_map(|text| split_time(text)) {
+        match rest.split('.').collect::<Vec<_>>()[..] {
+            ["crash", node, ..] => open.push(("restart", node)),
+            ["pause", node] => open.push(("resume", node)),
+            ["split" | "cut", ..] => open.push(("heal", "")),
+            ["heal"] => open.retain(|(repair, _)| *repair != "heal"),
+            [verb, node] => open.retain(|it| *it != (verb, node)),
+            _ => {}
+        }
+    }
+    !open.is_empty()
+}

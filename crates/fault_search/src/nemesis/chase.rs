@@ -1,0 +1,126 @@
+//! Runs in which the faults follow the node that is in charge.
+//!
+//! Some failures need several leaders in a row to fail right after they take over, as in figure 8
+//! of the Raft paper. Independent faults almost never do that. A chase strikes a node that has just
+//! taken a new role or answered a client, and repairs its previous strike at the same time.
+
+use super::{GENERATOR, Nemesis, Run, one_of};
+use crate::link::Link;
+use crate::live::Dice;
+use crate::run::trial::{Observation, Trial};
+use crate::sim::time::{NodeId, Span};
+
+/// The random stream of the first chase. Ordinary runs use the streams below it.
+const FIRST_STREAM: u64 = 1 << 32;
+
+impl Nemesis {
+    /// Simulates chase `number` to its end. Returns `base` with its requests and faults.
+    pub(crate) fn chase(&self, trial: &mut dyn Trial, base: &Link, number: u64) -> Link {
+        let mut dice = Dice::new(self.seed, GENERATOR, FIRST_STREAM + number);
+        let start = if dice.one_in(2) { 0 } else { self.ready };
+        let period = (start, self.ready + self.scales.longest() * 12);
+        let mut chase = Chase {
+            after_role: one_of(&[50, 80, 100, 100], &mut dice),
+            after_answer: one_of(&[0, 50, 100], &mut dice),
+            stall: if self.scales.uses_disks { one_of(&[0, 30, 50], &mut dice) } else { 0 },
+            strikes_left: dice.between(2, 6),
+            broadcasts: vec![None; self.cast.len()],
+            isolated: None,
+            busy_until: start,
+            run: Run::start(self, trial, base, period, dice),
+        };
+        for _ in 0..chase.run.dice.between(1, 3) {
+            let time = self.ready + chase.run.duration();
+            chase.run.request(time);
+        }
+        let mut seen = Observation::default();
+        while chase.run.trial.step(&mut seen) {
+            chase.react(&seen);
+        }
+        chase.run.into_link(base)
+    }
+}
+
+/// A chase under construction. Rates are in percent, and times in microseconds.
+struct Chase<'r> {
+    run: Run<'r>,
+    /// The rate of strikes on a node that takes a new role.
+    after_role: u64,
+    /// The rate of strikes on a node that answers a client.
+    after_answer: u64,
+    /// The share of strikes that stall the disk instead of cutting the node off.
+    stall: u64,
+    strikes_left: u64,
+    /// The kind of message that each node last broadcast.
+    broadcasts: Vec<Option<usize>>,
+    /// The node that is cut off, and the time at which that ends.
+    isolated: Option<(NodeId, u64)>,
+    /// The time before which no strike begins.
+    busy_until: u64,
+}
+
+impl Chase<'_> {
+    fn react(&mut self, seen: &Observation) {
+        let now = seen.time.0;
+        if self.isolated.is_some_and(|(_, end)| end <= now) {
+            self.heal(now);
+        }
+        let Some(node) = seen.node else { return };
+        let rate = self.strike_rate(node, seen);
+        let is_open = self.strikes_left > 0 && (self.busy_until..self.run.period.1).contains(&now);
+        let is_isolated = self.isolated.is_some_and(|(other, _)| other == node);
+        if !is_open || is_isolated || !self.run.happens(rate) {
+            return;
+        }
+        self.strikes_left -= 1;
+        if self.run.happens(self.stall) {
+            self.stall_and_crash(now, node);
+        } else {
+            self.isolate(now, node);
+        }
+        for _ in 0..self.run.dice.between(0, 2) {
+            self.run.request(now + 1);
+        }
+    }
+
+    /// Returns the rate of a strike after the step `seen`. A node takes a new role when a message
+    /// makes it broadcast another kind of message than it did last time.
+    fn strike_rate(&mut self, node: NodeId, seen: &Observation) -> u64 {
+        let Some(first) = seen.sent.first() else { return 0 };
+        let cast = &self.run.nemesis.cast;
+        if seen.sent.iter().any(|it| it.kind == first.kind && it.name.to != first.name.to) {
+            let last = self.broadcasts[node.index()].replace(first.kind);
+            if last != Some(first.kind) && seen.arrived.is_some() {
+                return self.after_role;
+            }
+        }
+        let is_client = |to: NodeId| cast[to.index()].kind != cast[node.index()].kind;
+        let answers = seen.arrived.is_some() && seen.sent.iter().any(|it| is_client(it.name.to));
+        if answers && seen.has_note { self.after_answer } else { 0 }
+    }
+
+    fn heal(&mut self, time: u64) {
+        if self.isolated.take().is_some() {
+            self.run.add(time, "heal");
+        }
+    }
+
+    fn isolate(&mut self, now: u64, node: NodeId) {
+        self.heal(now);
+        self.run.add(now, &format!("split.{}", self.run.code(node)));
+        self.isolated = Some((node, now + self.run.nemesis.scales.longest() * 4));
+    }
+
+    /// Lets `node` act for a few round trips on writes that never reach its disk.
+    fn stall_and_crash(&mut self, now: u64, node: NodeId) {
+        let (scales, code) = (&self.run.nemesis.scales, self.run.code(node));
+        let wait = scales.rounded(scales.latency * self.run.dice.between(3, 10));
+        let back = scales.rounded(now + wait + scales.latency / 8);
+        self.run.add(now, &format!("disk.{code}.{}", Span(wait * 2).exact()));
+        self.run.add(now + wait, &format!("crash.{code}"));
+        self.run.add(back, &format!("disk.{code}.normal"));
+        self.run.add(back, &format!("restart.{code}"));
+        self.heal(back);
+        self.busy_until = back;
+    }
+}

@@ -10,7 +10,9 @@ use super::message::{Message, Note, Timer};
 use super::record::{Copy, Version};
 use super::replica::{Clinic, FALLBACK_NODES};
 use super::{Handoff, Quorum};
-use crate::sim::{Context, NodeId, OpId, Span};
+use crate::lesson::Moment;
+use crate::sim::fingerprint::fingerprint;
+use crate::sim::{Context, LocalTime, NodeId, OpId, Span};
 
 impl Quorum {
     /// The delay before hints are created, and the interval between attempts to deliver them.
@@ -70,12 +72,12 @@ impl Quorum {
         &self,
         clinic: &mut Clinic,
         owner: NodeId,
-        version: Version,
+        acknowledged: Version,
         io: &mut Context<'_, Self>,
     ) {
-        // Keep the hint if a newer write has been merged into it since this version was sent.
-        let done = clinic.hints.get(&owner).is_some_and(|hint| hint.newest() == version);
-        if done {
+        // Keep the hint if another write has been merged into it since it was sent.
+        let delivered = clinic.hints.get(&owner).filter(|hint| receipt(hint) == acknowledged);
+        if let Some(version) = delivered.map(Copy::newest) {
             clinic.hints.remove(&owner);
             io.note(Note::HandedOver { owner, version });
         }
@@ -83,4 +85,23 @@ impl Quorum {
             io.disarm(Timer::Replay);
         }
     }
+}
+
+/// Returns the version with which a replica acknowledges the hint `copy`.
+///
+/// The newest version identifies a single value, but not a set of siblings: a hint can gain an
+/// older sibling. So siblings are acknowledged with a checksum too. `Message::Replayed` is released
+/// and cannot gain a field, so the checksum takes the place of the timestamp, which siblings lack.
+pub(super) fn receipt(copy: &Copy) -> Version {
+    match copy.items() {
+        [only] => only.version,
+        _ => Version { time: Some(LocalTime(fingerprint(copy) as i64)), ..copy.newest() },
+    }
+}
+
+/// Whether this step keeps a hint that earlier releases dropped with an undelivered sibling.
+pub(super) fn keeps_undelivered_sibling(now: &Moment<'_, Quorum>) -> bool {
+    let Some((owner, keeper, Message::Replayed { version })) = now.arrived() else { return false };
+    let hint = now.world.node(keeper).hints.get(&owner);
+    now.protocol.keeps_siblings() && hint.is_some_and(|hint| hint.newest().id() == version.id())
 }

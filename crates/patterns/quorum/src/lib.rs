@@ -177,6 +177,7 @@ impl Lesson for Quorum {
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
         coordinator::keeps_write_for_handoff(moment)
+            || hinted_handoff::keeps_undelivered_sibling(moment)
     }
 
     fn algorithm(&self) -> Algorithm {

@@ -32,8 +32,8 @@ pub enum Message {
     Repair { copy: Copy },
     /// Hint delivery: a write that the replica missed while it was unresponsive.
     Replay { copy: Copy },
-    /// Hint acknowledgment. The node that keeps the hint drops it, unless the hint has been
-    /// replaced by another version in the meantime.
+    /// Hint acknowledgment. The node that keeps the hint drops it, unless the hint has changed in
+    /// the meantime. If the hint held several siblings, `version.time` is a checksum of them.
     Replayed { version: Version },
     /// Anti-entropy: carries the sender's copy. `answer` is true in the reply, which is not
     /// answered again.

@@ -11,6 +11,7 @@
 use super::Quorum;
 use super::algorithm::Line;
 use super::coordinator::Op;
+use super::hinted_handoff::receipt;
 use super::message::Message;
 use super::record::Copy;
 use crate::sim::sorted::SortedMap;
@@ -74,7 +75,7 @@ impl Quorum {
             Message::Replay { copy } => {
                 io.line(Line::OnCopy);
                 self.store(clinic, &copy, io);
-                io.send(from, Message::Replayed { version: copy.newest() });
+                io.send(from, Message::Replayed { version: receipt(&copy) });
             }
             Message::Replayed { version } => self.on_hint_ack(clinic, from, version, io),
             Message::Sync { copy, answer } => {

@@ -13,7 +13,10 @@ use crate::sim::Event;
 /// Whether a bug fix makes this step behave differently than in an earlier release.
 pub(super) fn is_corrected(now: &Now<'_>) -> bool {
     let lesson = now.protocol;
-    resumes_workload(now) || now.notes().any(|(_, note)| match note {
+    if resumes_workload(now) || ignores_rows_for_other_keys(now) {
+        return true;
+    }
+    now.notes().any(|(_, note)| match note {
         Note::Planned { .. } => is_first_plan(now) && had_another_plan(lesson),
         // A full cache used to evict the entry with the smallest key.
         Note::RowsReceived { .. } => {
@@ -47,4 +50,13 @@ fn resumes_workload(now: &Now<'_>) -> bool {
         && now.protocol.workload == super::Workload::Probe
         && manager.queries_sent > 1
         && manager.last.is_none()
+}
+
+/// The engine used to accept rows from an earlier execution of a query, whatever their keys.
+fn ignores_rows_for_other_keys(now: &Now<'_>) -> bool {
+    let Some((_, _, Message::Rows { id, rows, .. })) = now.arrived() else { return false };
+    let running = now.world.node(ENGINE).engine().and_then(|it| it.running.get(&id.query));
+    running.and_then(|it| it.sub_queries.get(usize::from(id.sub_query))).is_some_and(|sub| {
+        id.attempt_index() < sub.attempts.len() && sub.awaits_other_keys(rows.request_checksum)
+    })
 }

@@ -174,6 +174,12 @@ impl SubQueryRun {
         self.reply().into_iter().chain(&self.extra_replies)
     }
 
+    /// Returns whether the sub-query waits for rows, but not for those of the request with this
+    /// checksum. A query that is run again reuses its ids, and its bind joins may send other keys.
+    pub(super) fn awaits_other_keys(&self, request_checksum: Option<u64>) -> bool {
+        self.stage == Stage::Sent && self.query.checksum() != request_checksum
+    }
+
     /// Returns whether the sub-query is in a final state.
     pub fn is_closed(&self) -> bool {
         matches!(self.stage, Stage::Done(_) | Stage::Missing | Stage::Skipped)
@@ -355,6 +361,9 @@ impl Federation {
             return io.note(Note::Ignored { id, from: reply.from, had_rows });
         };
         let Some(sub) = running.sub_queries.get_mut(id.sub_query as usize) else { return };
+        if sub.awaits_other_keys(reply.rows.request_checksum.take()) {
+            return;
+        }
         let Some(attempt) = sub.attempts.get_mut(id.attempt_index()) else { return };
         let was_closed = std::mem::replace(&mut attempt.is_closed, true);
         let latency = now.since(attempt.sent);

@@ -259,7 +259,8 @@ impl Federation {
     }
 
     fn finish_job(&self, node: &mut Source, io: &mut Context<'_, Self>) {
-        if let Some((job, JobResult { rows, version, since, as_of })) = node.serving.take() {
+        if let Some((job, JobResult { mut rows, version, since, as_of })) = node.serving.take() {
+            rows.request_checksum = job.query.checksum();
             node.served += 1;
             let (id, served_at) = (job.id, io.now());
             let as_of = if io.line(Line::TimeAtSource) { as_of } else { served_at };

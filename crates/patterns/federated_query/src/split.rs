@@ -17,6 +17,7 @@ use super::evaluation_cache::{self, evaluate};
 use super::plan::{Catalog, Federated, Lineage, Plan, Range, Scan, SourceId};
 use super::relation::{Name, Relation, Row, Schema, Snapshot, Value};
 use super::sql::sql;
+use crate::sim::fingerprint::fingerprint;
 use std::rc::Rc;
 
 /// A sub-query as it is sent to a source.
@@ -35,6 +36,13 @@ pub struct Request {
     /// The nodes of the source that may serve the sub-query according to the catalog. Each is given
     /// by its number within the source, and the primary is number 0.
     pub replicas: Vec<u32>,
+}
+
+impl Request {
+    /// Returns a checksum of a bind join's request, which tells apart requests with different keys.
+    pub(super) fn checksum(&self) -> Option<u64> {
+        self.keys.map(|_| fingerprint(self))
+    }
 }
 
 /// A sub-query before it is sent.

@@ -1,11 +1,12 @@
 //! Regression tests for engine bugs of earlier releases, and for the rule that attributes a digest
 //! to such a release. The digests are those of release 0.3.0.
 
+use super::super::guarantees::EQUAL;
 use super::super::message::Note;
 use super::{Federation, results, run};
 use crate::run::Trace;
 use crate::run::digest::{DigestMatch, compare, digest, for_link};
-use testing::{notes, times_of};
+use testing::{assert_holds, notes, times_of};
 
 fn count(trace: &Trace, fact: &str) -> usize {
     times_of(trace, fact).len()
@@ -57,6 +58,15 @@ fn a_late_result_does_not_replace_one_with_newer_prices() {
         do=0.delay.E-M.1.1500ms~1s.ask.M~1.2s.tick.FA1.-50~2s.ask.M");
     assert_eq!(["receives-result", "keeps-newer"].map(|fact| count(&trace, fact)), [2, 1]);
     assert_earlier("f41-WoQTGqIiixvjY0W6NxhYfkR41LN9jfz7Eg9pZnm7OR4gg", &trace);
+}
+
+#[test]
+fn a_query_that_is_run_again_ignores_late_rows_for_other_keys() {
+    let trace = run("query=sectors&join=bind&replicas=1&latency=constant&skip=all&\
+        do=1s.ask.M~0.drop.E-FB1.1~0.hold.P1-E.1~1.6s.crash.E~1.7s.restart.E~6.25s.deliver.P1-E.1");
+    assert_holds(&trace, EQUAL);
+    assert_eq!(count(&trace, "receives-result"), 1);
+    assert_earlier("f47-aP08GT-EZI507I1Om7tTcpF08PtgFUFIA78ueU-mqEmfYLd7dRH", &trace);
 }
 
 #[test]

@@ -153,8 +153,9 @@ impl Raft {
                 if wants == operators.subscriber.wants {
                     operators.stop_awaiting_noted();
                     io.disarm(Timer::Subscribe);
-                } else if wants == Subscription::Nothing && !operators.awaits_noted() {
-                    // A late `Unsubscribe` may have canceled the newer subscription.
+                } else if wants == Subscription::Nothing {
+                    // A late `Unsubscribe` may have canceled the newer subscription, even if the
+                    // acknowledgment of that subscription is still to come.
                     self.send_subscription(operators, io);
                 }
             }

@@ -44,6 +44,14 @@ fn a_late_unsubscribe_does_not_cancel_a_newer_subscription() {
 }
 
 #[test]
+fn a_subscription_is_renewed_if_the_acknowledgments_are_reordered_too() {
+    let trace = resubscribed("0.delay.OP-ES.1.110ms~0.delay.ES-OP.1.50ms");
+    assert_eq!(sent_and_consumed(&trace), (4, 1));
+    let old = "f152-7wwSUuIgpKb8FQnMU5UVe79OV22NYBwC4UbgjejtA6KfIZLkJlKExq1ZQTYoMVMQLR8G";
+    assert_eq!(compare(old, &trace), DigestMatch::Earlier(152));
+}
+
+#[test]
 fn events_stay_published_if_the_stream_crashes_while_sending_the_first() {
     let commands = "384ms.alert.S1~384ms.reading.S2.energy.85";
     let trace = run(&format!("skip=all&do={commands}~449.519ms.crash.ES.1~523ms.restart.ES"));

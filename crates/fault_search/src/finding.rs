@@ -49,7 +49,7 @@ impl Finding {
 
     /// Returns a key that is lower for a run that is easier to follow.
     pub(super) fn size(&self) -> (usize, usize) {
-        (self.faults, self.link.acts.len())
+        (self.link.acts.len() + 2 * self.faults, self.faults)
     }
 
     /// Whether the run is so short that looking for a simpler one is not worth the wait.

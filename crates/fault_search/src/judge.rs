@@ -13,9 +13,14 @@ use crate::link::intervention::split_time;
 use crate::run::trace::PropertyStatus;
 use crate::run::trial::{Breach, Observation, Trial};
 use crate::sim::time::Time;
+use std::cell::Cell;
 
 /// The other paces at which an excused run is replayed, in percent of its own times.
 const PACES: [u64; 8] = [75, 150, 50, 200, 25, 400, 10, 2];
+/// The default settings must tolerate one in this many of the excused runs.
+const TOLERATED_SHARE: u32 = 8;
+/// Number of tolerated runs from which that share is trusted before the search ends.
+const TOLERATED_MIN: u32 = 3;
 /// The cost of `AnyLesson::measure`, in runs of a trial. It checks every guarantee, and repeats
 /// the run to test excuses.
 const MEASURE_COST: u64 = 3;
@@ -45,11 +50,22 @@ pub(super) struct Judge<'l> {
     lesson: &'l dyn AnyLesson,
     pub(super) targets: Targets,
     pub(super) work: Work,
+    /// Whether the random runs are over, so that no more evidence will come.
+    is_closing: bool,
+    /// The latest run that would have counted with more evidence.
+    postponed: Cell<Option<Link>>,
 }
 
 impl<'l> Judge<'l> {
     pub(super) fn new(lesson: &'l dyn AnyLesson, base: &Link, wanted: &[String]) -> Self {
-        Judge { lesson, targets: Targets::new(lesson, base, wanted), work: Work::default() }
+        let (targets, work) = (Targets::new(lesson, base, wanted), Work::new(lesson, base));
+        Judge { lesson, targets, work, is_closing: false, postponed: Cell::default() }
+    }
+
+    /// Judges further runs by the evidence so far. Returns a run that was waiting for that.
+    pub(super) fn close(&mut self) -> Option<Link> {
+        self.is_closing = true;
+        self.postponed.take()
     }
 
     /// Returns the strongest failure in the run of `link`, which `trial` has just simulated.
@@ -62,7 +78,7 @@ impl<'l> Judge<'l> {
     ) -> Option<Failure> {
         self.work.add(trial, 1);
         let (plain, excused) = (trial.breaches().to_vec(), trial.excused().to_vec());
-        let (mut best, mut weakest) = (None::<Failure>, weakest);
+        let mut best: Option<Failure> = None;
         for (breaches, least) in [(plain, Rank::Plain), (excused, Rank::Excused)] {
             for target in &self.targets.all {
                 let Some(breach) = breaches.iter().find(|it| it.guarantee == target.name) else {
@@ -75,7 +91,7 @@ impl<'l> Judge<'l> {
                 }
                 let tolerant = match least {
                     Rank::Plain => None,
-                    _ => match self.tolerant_settings(trial, link, target, breach) {
+                    _ => match self.tolerant_settings(trial, link, target) {
                         None => continue,
                         found => found,
                     },
@@ -83,8 +99,7 @@ impl<'l> Judge<'l> {
                 let needs_rules = self.needs_rules(link, target.name);
                 let rank = if needs_rules { least } else { Rank::Blameless };
                 if is_better(rank) && (needs_rules || target.is_given_up || tolerant.is_some()) {
-                    (best, weakest) =
-                        (Some(Failure { breach: breach.clone(), rank, tolerant }), rank);
+                    best = Some(Failure { breach: breach.clone(), rank, tolerant });
                 }
             }
         }
@@ -101,8 +116,10 @@ impl<'l> Judge<'l> {
     ) -> Option<Breach> {
         let name = failure.breach.guarantee;
         let breach = self.breach_by(trial, link, name, deadline)?;
+        let target = self.targets.all.iter().find(|target| target.name == name);
         let counts = trial.breaches().contains(&breach)
-            || failure.tolerant.as_ref().is_some_and(|it| self.tolerates(it, link, name, &[]));
+            || (failure.tolerant.as_ref().zip(target))
+                .is_some_and(|(settings, target)| self.tolerates(settings, link, target));
         (counts && (failure.rank == Rank::Blameless || self.needs_rules(link, name)))
             .then_some(breach)
     }
@@ -142,31 +159,45 @@ impl<'l> Judge<'l> {
 
     /// Returns settings closer to the defaults that tolerate the faults of an excused violation.
     ///
-    /// Any setting shifts the timing of a run, so a single replay may hold by chance. If the
-    /// settings promise the guarantee, the difference must therefore show at other paces too.
+    /// Any setting shifts the timing of a run, so a replay may hold by chance. If the settings
+    /// promise the guarantee, the difference must therefore show at other paces too, and in a fair
+    /// share of the excused runs.
     fn tolerant_settings(
         &self,
         trial: &mut dyn Trial,
         link: &Link,
         target: &Target,
-        breach: &Breach,
     ) -> Option<Link> {
-        // No setting lets a cluster finish its work while a node that it needs stays unreachable.
-        if breach.is_final && has_lasting_outage(link) {
+        if target.references.is_empty() || is_stuck(link, target) {
             return None;
         }
-        let paces: &[u64] = if target.is_promised { &PACES } else { &[] };
-        let mut all = target.references.iter();
-        let tolerant = all.find(|it| self.tolerates(it, link, target.name, paces))?;
+        let (excused, tolerated) = target.evidence.get();
+        target.evidence.set((excused + 1, tolerated));
+        let tolerant = target.references.iter().find(|it| self.tolerates(it, link, target))?;
+        if !target.is_promised {
+            return Some(tolerant.clone());
+        }
         let fails = |pace: &&u64| {
             self.breach_by(trial, &at_pace(link, **pace), target.name, NO_DEADLINE).is_some()
         };
-        (paces.iter().filter(fails).count() * 2 >= paces.len()).then(|| tolerant.clone())
+        if PACES.iter().filter(fails).count() < PACES.len() / 2 {
+            return None;
+        }
+        let tolerated = tolerated + 1;
+        target.evidence.set((excused + 1, tolerated));
+        if tolerated < TOLERATED_MIN && !self.is_closing {
+            self.postponed.set(Some(link.clone()));
+            return None;
+        }
+        (tolerated * TOLERATED_SHARE > excused).then(|| tolerant.clone())
     }
 
-    /// Whether `settings` keep and still promise `guarantee` under the interventions of `link`,
-    /// and keep it at each of the other `paces`.
-    fn tolerates(&self, settings: &Link, link: &Link, guarantee: &str, paces: &[u64]) -> bool {
+    /// Whether `settings` keep and still promise the guarantee under the interventions of `link`.
+    fn tolerates(&self, settings: &Link, link: &Link, target: &Target) -> bool {
+        if is_stuck(link, target) {
+            return false;
+        }
+        let (guarantee, paces) = (target.name, if target.is_promised { &PACES[..] } else { &[] });
         let (link, mut holds) = (Link { params: settings.params.clone(), ..link.clone() }, false);
         self.lesson.with_trial(&link, EVENTS, &mut |trial| {
             let is_valid = link.acts.iter().all(|text| trial.post(text));
@@ -195,12 +226,15 @@ fn at_pace(link: &Link, percent: u64) -> Link {
     Link { acts: link.acts.iter().filter_map(scaled).collect(), ..link.clone() }
 }
 
-/// Whether a crash, a pause or a partition of `link` is never repaired.
-fn has_lasting_outage(link: &Link) -> bool {
+/// Whether `target` is judged at the end, and an outage of `link` may last until then. No setting
+/// lets a cluster finish its work while a node that it needs stays unreachable.
+fn is_stuck(link: &Link, target: &Target) -> bool {
     let mut open: Vec<(&str, &str)> = Vec::new();
     for (_, rest) in link.acts.iter().filter_map(|text| split_time(text)) {
         match rest.split('.').collect::<Vec<_>>()[..] {
-            ["crash", node, ..] => open.push(("restart", node)),
+            // A crash in mid-step waits for that step, which may come after the restart.
+            ["crash", node, _] => open.push(("", node)),
+            ["crash", node] => open.push(("restart", node)),
             ["pause", node] => open.push(("resume", node)),
             ["split" | "cut", ..] => open.push(("heal", "")),
             ["heal"] => open.retain(|(repair, _)| *repair != "heal"),
@@ -208,5 +242,5 @@ fn has_lasting_outage(link: &Link) -> bool {
             _ => {}
         }
     }
-    !open.is_empty()
+    target.is_final && !open.is_empty()
 }

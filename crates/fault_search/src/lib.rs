@@ -30,6 +30,7 @@ use crate::run::trial::{Observation, Trial};
 use judge::{Judge, Rank};
 use serde::{Deserialize, Serialize};
 use shrink::Shrinker;
+use work::WORK_PER_RUN;
 
 /// Number of runs that **Break it** tries, unless they take more work than it allows.
 pub const RUNS: u32 = 5_000;
@@ -48,11 +49,8 @@ pub const FEWER_RUNS: &str = "Runs with these settings take long, so the search 
 /// Event limit of each run.
 pub const EVENTS: u32 = 4_000;
 
-/// The average work that a search allows for each of its runs, in the units of `work.rs`.
-const WORK_PER_RUN: u64 = 1_100_000;
-
-/// The further work that it allows for shortening a failure.
-const WORK_TO_SHRINK: u64 = 1_000 * WORK_PER_RUN;
+/// The work beyond its budget that a search may use to shorten a failure.
+const WORK_TO_SHRINK: u64 = 1_500 * WORK_PER_RUN;
 
 /// Once the search has used one part in this many of its runs or its work, one run in this many is
 /// a chase.
@@ -183,12 +181,16 @@ impl<'l> Search<'l> {
     }
 
     fn has_runs_left(&self) -> bool {
-        self.tried < self.end && self.judge.work.done() < self.budget
+        self.tried < self.end && self.work() < self.budget
+    }
+
+    fn work(&self) -> u64 {
+        self.judge.work.charged(self.tried)
     }
 
     fn step(&mut self, trial: &mut dyn Trial) {
+        let has_work_left = self.work() < self.budget + WORK_TO_SHRINK;
         let Some(shrinker) = &mut self.shrinker else { return self.try_next_run(trial) };
-        let has_work_left = self.judge.work.done() < self.budget + WORK_TO_SHRINK;
         if has_work_left && shrinker.step(trial, &self.judge) {
             return;
         }
@@ -219,11 +221,11 @@ impl<'l> Search<'l> {
         let link = if self.has_runs_left() {
             self.random_run(trial)
         } else {
-            let Some(link) = self.prepared.pop() else { return };
+            let Some(link) = self.judge.close().or_else(|| self.prepared.pop()) else { return };
             trial.restart(&link);
             while trial.step(&mut Observation::default()) {}
             // A failure of a prepared run is the last resort, so no random run follows it.
-            self.budget = self.budget.min(self.judge.work.done());
+            self.budget = self.budget.min(self.work());
             link
         };
         if let Some(failure) = self.judge.failure(trial, &link, self.weakest) {
@@ -234,13 +236,13 @@ impl<'l> Search<'l> {
     }
 
     fn random_run(&mut self, trial: &mut dyn Trial) -> Link {
+        let used = self.work().max(u64::from(self.tried) * WORK_PER_RUN);
         let (lesson, base, work) = (self.lesson, &self.base, &self.judge.work);
         let nemesis = self.nemesis.get_or_insert_with(|| {
             let nemesis = Nemesis::new(lesson, base, trial);
             work.add(trial, 1);
             nemesis
         });
-        let used = work.done().max(u64::from(self.tried) * WORK_PER_RUN);
         let is_chase = self.tried % CHASE_SHARE == 1 && used * u64::from(CHASE_SHARE) > self.budget;
         let link = if is_chase {
             nemesis.chase(trial, base, self.chases.into())

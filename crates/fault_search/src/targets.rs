@@ -7,6 +7,7 @@ use crate::lesson::algorithm::Rule;
 use crate::lesson::{AnyLesson, Group};
 use crate::link::Link;
 use crate::run::trace::Verdict;
+use std::cell::Cell;
 
 /// Returns the guarantees of a run with the settings of `link`, before its first event.
 pub(super) fn guarantees(lesson: &dyn AnyLesson, link: &Link) -> Vec<Verdict> {
@@ -39,6 +40,8 @@ pub(super) struct Target {
     pub(super) is_given_up: bool,
     /// The settings closer to the defaults that promise it.
     pub(super) references: Vec<Link>,
+    /// Number of runs so far that broke it with an excuse, and of those that a reference tolerates.
+    pub(super) evidence: Cell<(u32, u32)>,
 }
 
 /// The guarantees that a search tests.
@@ -80,6 +83,7 @@ impl Targets {
                 is_promised: verdict.promised.is_ok(),
                 is_given_up: by_default.contains(&name) && !with_rules.contains(&name),
                 references: promising.map(|(link, _)| link.clone()).collect(),
+                evidence: Cell::default(),
             })
         };
         let all = verdicts.iter().filter_map(target).collect();

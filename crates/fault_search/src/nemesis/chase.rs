@@ -22,6 +22,8 @@ impl Nemesis {
         let mut chase = Chase {
             after_role: one_of(&[50, 80, 100, 100], &mut dice),
             after_answer: one_of(&[0, 50, 100], &mut dice),
+            after_note: one_of(&[0, 0, 30], &mut dice),
+            clock: one_of(&[100, 100, 100, 70, 80, 90, 99], &mut dice),
             stall: if self.scales.uses_disks { one_of(&[0, 30, 50], &mut dice) } else { 0 },
             strikes_left: dice.between(2, 6),
             broadcasts: vec![None; self.cast.len()],
@@ -48,6 +50,10 @@ struct Chase<'r> {
     after_role: u64,
     /// The rate of strikes on a node that answers a client.
     after_answer: u64,
+    /// The rate of strikes on a node that reports anything else after a message.
+    after_note: u64,
+    /// The rate to which a node's clock slows down when it is cut off.
+    clock: u64,
     /// The share of strikes that stall the disk instead of cutting the node off.
     stall: u64,
     strikes_left: u64,
@@ -86,7 +92,9 @@ impl Chase<'_> {
     /// Returns the rate of a strike after the step `seen`. A node takes a new role when a message
     /// makes it broadcast another kind of message than it did last time.
     fn strike_rate(&mut self, node: NodeId, seen: &Observation) -> u64 {
-        let Some(first) = seen.sent.first() else { return 0 };
+        let Some(first) = seen.sent.first() else {
+            return if seen.has_note && seen.arrived.is_some() { self.after_note } else { 0 };
+        };
         let cast = &self.run.nemesis.cast;
         if seen.sent.iter().any(|it| it.kind == first.kind && it.name.to != first.name.to) {
             let last = self.broadcasts[node.index()].replace(first.kind);
@@ -94,9 +102,12 @@ impl Chase<'_> {
                 return self.after_role;
             }
         }
+        if !seen.has_note || seen.arrived.is_none() {
+            return 0;
+        }
         let is_client = |to: NodeId| cast[to.index()].kind != cast[node.index()].kind;
-        let answers = seen.arrived.is_some() && seen.sent.iter().any(|it| is_client(it.name.to));
-        if answers && seen.has_note { self.after_answer } else { 0 }
+        let answers = seen.sent.iter().any(|it| is_client(it.name.to));
+        if answers { self.after_answer } else { self.after_note }
     }
 
     fn heal(&mut self, time: u64) {
@@ -107,7 +118,11 @@ impl Chase<'_> {
 
     fn isolate(&mut self, now: u64, node: NodeId) {
         self.heal(now);
-        self.run.add(now, &format!("split.{}", self.run.code(node)));
+        let code = self.run.code(node);
+        if self.clock < 100 {
+            self.run.add(now, &format!("clock.{code}.0,{}%", self.clock));
+        }
+        self.run.add(now, &format!("split.{code}"));
         self.isolated = Some((node, now + self.run.nemesis.scales.longest() * 4));
     }
 

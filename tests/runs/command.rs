@@ -39,6 +39,8 @@ fn break_prints_a_failing_link_or_says_that_it_found_none() {
     assert!(trace.verdicts.iter().any(|it| it.name == "fresh" && is_broken(&it.standing)));
     let none = stdout(&command(&["--break", "quorum?n=1"]));
     assert!(none.starts_with("Found none: 5,000 runs") && none.contains("not a proof"), "{none}");
+    let partly = stdout(&command(&["--break", "leader-follower"]));
+    assert!(partly.contains("\nNot tested: "), "{partly}");
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Tests **Break it**, the search for a short run that breaks a guarantee.
 
+mod settings;
+
 use effort::Effort;
 use patternscope::fault_search::{Finding, RUNS, Search, faults_of, promised_by};
 use patternscope::lesson::algorithm::Rule;

@@ -125,9 +125,11 @@ pub struct Search<'l> {
 }
 
 impl<'l> Search<'l> {
-    /// Prepares a search of at most `runs` runs with the settings of `link`. It looks for a
-    /// violation of one of `guarantees`. If that list is empty, it looks for those that these
-    /// settings or the default settings promise, and for those that a switched-off rule protects.
+    /// Prepares a search of `runs` runs with the settings of `link`. It looks for a violation of
+    /// one of `guarantees`. If that list is empty, it looks for those that these settings or the
+    /// default settings promise, and for those that a switched-off rule protects.
+    ///
+    /// It tries fewer runs if they are costly, and a few more if it expects a failure.
     pub fn new(lesson: &'l dyn AnyLesson, link: &Link, guarantees: &[String], runs: u32) -> Self {
         let base = settings_of(link);
         let story = Link { skips: Vec::new(), ..base.clone() };
@@ -251,6 +253,8 @@ impl<'l> Search<'l> {
         };
         self.tried += 1;
         self.chases += u32::from(is_chase);
+        // Where a failure is expected, chases do not take the place of ordinary runs.
+        self.end += u32::from(is_chase && self.best.is_none() && self.judge.targets.is_at_risk());
         if self.best.is_none() {
             self.progress.runs = self.tried;
         }

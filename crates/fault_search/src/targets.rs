@@ -90,6 +90,11 @@ impl Targets {
         Targets { all, with_rules_on: (!off.is_empty()).then(|| with_rules_on(base, &off)) }
     }
 
+    /// Whether a rule is off, or the settings do not promise one of the guarantees.
+    pub(super) fn is_at_risk(&self) -> bool {
+        self.with_rules_on.is_some() || self.all.iter().any(|target| !target.is_promised)
+    }
+
     /// Returns the names of the guarantees.
     pub(super) fn guarantees(&self) -> Vec<&'static str> {
         self.all.iter().map(|target| target.name).collect()

@@ -17,15 +17,18 @@ impl Nemesis {
     /// Simulates chase `number` to its end. Returns `base` with its requests and faults.
     pub(crate) fn chase(&self, trial: &mut dyn Trial, base: &Link, number: u64) -> Link {
         let mut dice = Dice::new(self.seed, GENERATOR, FIRST_STREAM + number);
-        let start = if dice.one_in(2) { 0 } else { self.ready };
+        // Half of the chases strike every new role from the start, and nothing else.
+        let is_mixed = dice.one_in(2);
+        let start = if is_mixed && dice.one_in(2) { self.ready } else { 0 };
         let period = (start, self.ready + self.scales.longest() * 12);
+        let mut draw = |all: &[u64]| if is_mixed { one_of(all, &mut dice) } else { all[0] };
         let mut chase = Chase {
-            after_role: one_of(&[50, 80, 100, 100], &mut dice),
-            after_answer: one_of(&[0, 50, 100], &mut dice),
-            after_note: one_of(&[0, 0, 30], &mut dice),
-            clock: one_of(&[100, 100, 100, 70, 80, 90, 99], &mut dice),
-            stall: if self.scales.uses_disks { one_of(&[0, 30, 50], &mut dice) } else { 0 },
-            strikes_left: dice.between(2, 6),
+            after_role: draw(&[100, 80, 50]),
+            after_answer: draw(&[0, 50, 100]),
+            after_note: draw(&[0, 30]),
+            clock: draw(&[100, 100, 99, 90, 80, 70]),
+            stall_at: draw(&[2, 1, 0, 0]) * u64::from(self.scales.uses_disks),
+            strikes_left: dice.between(3, 5),
             broadcasts: vec![None; self.cast.len()],
             isolated: None,
             busy_until: start,
@@ -54,8 +57,9 @@ struct Chase<'r> {
     after_note: u64,
     /// The rate to which a node's clock slows down when it is cut off.
     clock: u64,
-    /// The share of strikes that stall the disk instead of cutting the node off.
-    stall: u64,
+    /// The strike that stalls the disk instead of cutting the node off, counted from the last one,
+    /// or 0 for none.
+    stall_at: u64,
     strikes_left: u64,
     /// The kind of message that each node last broadcast.
     broadcasts: Vec<Option<usize>>,
@@ -78,12 +82,12 @@ impl Chase<'_> {
         if !is_open || is_isolated || !self.run.happens(rate) {
             return;
         }
-        self.strikes_left -= 1;
-        if self.run.happens(self.stall) {
+        if self.strikes_left == self.stall_at {
             self.stall_and_crash(now, node);
         } else {
             self.isolate(now, node);
         }
+        self.strikes_left -= 1;
         for _ in 0..self.run.dice.between(0, 2) {
             self.run.request(now + 1);
         }
@@ -129,7 +133,7 @@ impl Chase<'_> {
     /// Lets `node` act for a few round trips on writes that never reach its disk.
     fn stall_and_crash(&mut self, now: u64, node: NodeId) {
         let (scales, code) = (&self.run.nemesis.scales, self.run.code(node));
-        let wait = scales.rounded(scales.latency * self.run.dice.between(3, 10));
+        let wait = scales.rounded(scales.latency * self.run.dice.between(4, 10));
         let back = scales.rounded(now + wait + scales.latency / 8);
         self.run.add(now, &format!("disk.{code}.{}", Span(wait * 2).exact()));
         self.run.add(now + wait, &format!("crash.{code}"));

@@ -1,0 +1,120 @@
+//! Tests what **Break it** finds and reports for changed settings, and its limit of work.
+
+use super::{is_broken, search};
+use patternscope::fault_search::{Finding, RUNS, Search, Searched};
+use patternscope::lesson::AnyLesson;
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::session::Session;
+
+fn parse(text: &str) -> (&'static dyn AnyLesson, Link) {
+    let link = catalog().normalize(Link::parse(text));
+    (catalog().get(&link.pattern).unwrap(), link)
+}
+
+fn searched(text: &str, runs: u32) -> Searched {
+    let (lesson, link) = parse(text);
+    Search::new(lesson, &link, &[], runs).finish()
+}
+
+/// Returns the finding for `text`, after checking that its link shows the violation.
+fn found(text: &str) -> Finding {
+    let (lesson, link) = parse(text);
+    let found = search(&link, RUNS).unwrap_or_else(|| panic!("nothing found for {text}"));
+    assert!(is_broken(&lesson.run(&found.link).verdicts, &found.guarantee), "{}", found.link);
+    found
+}
+
+#[test]
+fn a_fault_that_the_defaults_tolerate_counts_against_the_setting() {
+    for text in [
+        "idempotency?key_ttl=1s",
+        "idempotency?attempts=1",
+        "idempotency?attempts=2",
+        "lease?skew=-50%",
+        "lease?deadline=5s",
+    ] {
+        let lesson = parse(text).0;
+        let session = Session::open(&catalog(), found(text).link).unwrap();
+        assert!(session.found_time().is_some(), "{}", session.link);
+        let (_, remedy) = session.remedy(lesson).unwrap_or_else(|| panic!("{}", session.link));
+        assert_eq!(Session::open(&catalog(), remedy).unwrap().found_time(), None, "{text}");
+    }
+}
+
+#[test]
+fn a_setting_that_only_shifts_the_timing_is_not_blamed() {
+    for text in [
+        "lease?lease=4s",
+        "lease?deadline=3s",
+        "idempotency?attempts=6",
+        "idempotency?work=600ms",
+        "idempotency?customers=2",
+        "sharding?nodes=4",
+        "sharding?carts=13",
+        "leader-follower?lag=400ms",
+    ] {
+        assert_eq!(searched(text, effort::by_level(500, 1_000, RUNS)).found, None, "{text}");
+    }
+}
+
+#[test]
+fn the_story_is_tried_if_no_random_run_fails() {
+    let (lesson, link) = parse("idempotency?keys=off");
+    let found = search(&link, 0).unwrap();
+    assert!(found.link.skips.is_empty() && found.link.acts.is_empty(), "{}", found.link);
+    let session = Session::open(&catalog(), found.link).unwrap();
+    assert_eq!(session.found_run(lesson).unwrap().title, "The story breaks it");
+}
+
+#[test]
+fn each_guarantee_is_tested_or_named_as_untested() {
+    for text in ["saga", "phi?phi=0.5", "leader-follower"] {
+        let ((lesson, link), searched) = (parse(text), searched(text, 10));
+        let mut all = lesson.guarantees(&lesson.params().resolve(&link.params).0);
+        all.retain(|it| it.when != "sometimes");
+        let untested = searched.untested(lesson, &link);
+        assert!(!untested.is_empty(), "{text}");
+        for verdict in all {
+            let is_named = untested.iter().any(|(title, _)| *title == verdict.title);
+            assert_ne!(is_named, searched.checked.iter().any(|name| name == verdict.name));
+        }
+    }
+}
+
+#[test]
+fn costly_settings_get_fewer_runs_however_the_work_is_sliced() {
+    for text in ["swim?members=50", "raft?delay=200ms", "sql?rows=10000"] {
+        let ((lesson, link), whole) = (parse(text), searched(text, 100));
+        assert!(whole.is_over && (1..25).contains(&whole.runs), "{text}: {whole:?}");
+        let mut sliced = Search::new(lesson, &link, &[], 100);
+        let last = std::iter::repeat_with(|| sliced.advance(&|| false)).find(|it| it.is_over);
+        assert_eq!(last, Some(whole), "{text}");
+    }
+}
+
+#[test]
+fn a_final_guarantee_is_untested_if_no_run_comes_to_its_end() {
+    let (lesson, link) = parse("swim?members=50");
+    let searched = searched("swim?members=50", 50);
+    let all = lesson.guarantees(&lesson.params().resolve(&link.params).0);
+    let mut checked = all.iter().filter(|it| searched.checked.iter().any(|name| name == it.name));
+    assert!(searched.is_cut_short && checked.all(|it| it.when == "always"));
+}
+
+#[test]
+fn a_run_that_needs_the_rule_is_preferred_to_one_that_the_settings_explain() {
+    for text in ["quorum?w=2&off=count-once", "raft?nodes=3&off=own-term"] {
+        let found = found(text);
+        let verdicts = parse(text).0.run(&found.link.clone().with_param("off", None)).verdicts;
+        assert!(!is_broken(&verdicts, &found.guarantee), "{}", found.link);
+    }
+}
+
+#[test]
+fn a_found_run_has_few_interventions() {
+    for (text, most) in [("raft?check_quorum=off", 1), ("quorum?n=9&r=4&w=5", 3)] {
+        let link = found(text).link;
+        assert!(link.acts.len() <= most, "{link}");
+    }
+}

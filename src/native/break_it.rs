@@ -15,7 +15,7 @@ pub(super) fn break_it(
     let Some(found) = &searched.found else {
         writeln!(out, "Found none: {} with faults broke no guarantee.", searched.runs_text())?;
         for (title, reason) in searched.untested(lesson, link) {
-            writeln!(out, "Not tested: {title} ({reason}).")?;
+            writeln!(out, "Not tested: {title}. {reason}")?;
         }
         if searched.runs < RUNS {
             writeln!(out, "{FEWER_RUNS}")?;

@@ -137,7 +137,6 @@ const MISSED: &[&str] = &[
     "state-machine-replication/lease-margin",
     "state-machine-replication/own-term",
     "state-machine-replication/wait-after-restart",
-    "two-phase-commit/one-precommitted",
 ];
 
 #[test]

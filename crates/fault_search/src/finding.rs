@@ -28,21 +28,29 @@ pub struct Finding {
 
 impl Finding {
     pub(super) fn new(lesson: &dyn AnyLesson, run: &Link, breach: &Breach) -> Finding {
-        let mut link = Link { notes: vec![format!("{FOUND}{}", breach.guarantee)], ..run.clone() };
-        if breach.is_final || !run.skips.iter().any(|it| it == "all") {
-            let trace = lesson.run(run);
-            let verdict = trace.verdicts.iter().find(|it| it.name == breach.guarantee);
-            let event = match verdict.map(|it| &it.standing) {
-                Some(PropertyStatus::Broken(event, _)) => *event,
-                _ => trace.last(),
-            };
-            link.at = Some(event.to_string());
-        } else {
-            // A later intervention only kept the run going, which free play does anyway.
-            link.acts.retain(|text| split_time(text).is_some_and(|(time, _)| time <= breach.time));
-            link = link.with_param(MODE.0, Some(MODE.1));
-            link.at = Some(breach.time.max(Time(1)).exact().to_string());
+        if breach.is_final {
+            return Finding::recorded(lesson, run, breach);
         }
+        let mut link = run.clone().with_param(MODE.0, Some(MODE.1));
+        // A later intervention only kept the run going, which free play does anyway.
+        link.acts.retain(|text| split_time(text).is_some_and(|(time, _)| time <= breach.time));
+        link.at = Some(breach.time.max(Time(1)).exact().to_string());
+        Finding::at(lesson, link, breach)
+    }
+
+    /// Returns a finding that opens as a recorded run, at the event of the violation.
+    pub(super) fn recorded(lesson: &dyn AnyLesson, run: &Link, breach: &Breach) -> Finding {
+        let trace = lesson.run(run);
+        let verdict = trace.verdicts.iter().find(|it| it.name == breach.guarantee);
+        let event = match verdict.map(|it| &it.standing) {
+            Some(PropertyStatus::Broken(event, _)) => *event,
+            _ => trace.last(),
+        };
+        Finding::at(lesson, Link { at: Some(event.to_string()), ..run.clone() }, breach)
+    }
+
+    fn at(lesson: &dyn AnyLesson, mut link: Link, breach: &Breach) -> Finding {
+        link.notes = vec![format!("{FOUND}{}", breach.guarantee)];
         let (guarantee, why) = (breach.guarantee.to_string(), breach.why.clone());
         Finding { faults: faults_of(lesson, &link.acts).len(), link, guarantee, why }
     }

@@ -183,7 +183,8 @@ impl<'l> Judge<'l> {
         if PACES.iter().filter(fails).count() < PACES.len() / 2 {
             return None;
         }
-        let tolerated = tolerated + 1;
+        // A postponed run has been counted already.
+        let tolerated = if self.is_closing { tolerated.max(1) } else { tolerated + 1 };
         target.evidence.set((excused + 1, tolerated));
         if tolerated < TOLERATED_MIN && !self.is_closing {
             self.postponed.set(Some(link.clone()));

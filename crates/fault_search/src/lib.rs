@@ -87,16 +87,18 @@ impl Searched {
         format!("{} {noun}", with_thousands_separators(self.runs as usize))
     }
 
-    /// Returns the title of each guarantee of `link` that was not tested, with the reason.
+    /// Returns the title of each guarantee of `link` that was not tested, with the reason as a
+    /// sentence.
     pub fn untested(&self, lesson: &dyn AnyLesson, link: &Link) -> Vec<(&'static str, String)> {
         let mut all = targets::guarantees(lesson, link);
         all.retain(|verdict| !self.checked.iter().any(|name| name == verdict.name));
         let reason = |promised: Result<(), String>, when| match promised {
-            Err(why) => format!("not guaranteed here: {why}"),
+            Err(why) => format!("Not guaranteed here: {}.", why.trim_end_matches('.')),
             Ok(()) if when == "finally" && self.is_cut_short => {
-                "judged at the end of a run, and every run reached the event limit".to_string()
+                "It is judged at the end of a run, and every run reached the event limit."
+                    .to_string()
             }
-            Ok(()) => "not part of this search".to_string(),
+            Ok(()) => "This search was for another guarantee.".to_string(),
         };
         all.into_iter().map(|it| (it.title, reason(it.promised, it.when))).collect()
     }
@@ -196,7 +198,12 @@ impl<'l> Search<'l> {
         if has_work_left && shrinker.step(trial, &self.judge) {
             return;
         }
-        let (finding, rank) = (shrinker.finding(self.lesson), shrinker.failure.rank);
+        let finding = if shrinker.link.skips == self.base.skips {
+            shrinker.finding(self.lesson)
+        } else {
+            Finding::recorded(self.lesson, &shrinker.link, &shrinker.failure.breach)
+        };
+        let rank = shrinker.failure.rank;
         self.shrinker = None;
         let shrinks = self.best.filter(|best| best.0 == rank).map_or(1, |best| best.1 + 1);
         (self.best, self.weakest) = (Some((rank, shrinks)), rank);

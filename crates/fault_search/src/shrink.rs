@@ -37,7 +37,7 @@ enum Pass {
 
 /// A failing run that is being shortened.
 pub(super) struct Shrinker {
-    link: Link,
+    pub(super) link: Link,
     pub(super) failure: Failure,
     pass: Pass,
     /// The next position that the pass tries.

@@ -214,7 +214,7 @@ fn none_found(props: &Props, searched: &Searched) -> Html {
                 if !untested.is_empty() {
                     <p>{ "Not tested:" }</p>
                     <ul>{ for untested.iter().map(|(title, reason)| html! {
-                        <li>{ format!("{title} ({reason})") }</li>
+                        <li>{ format!("{title}. {reason}") }</li>
                     }) }</ul>
                 }
             </details>

@@ -1,5 +1,7 @@
 //! Tests **Break it**, the search for a short run that breaks a guarantee.
 
+mod settings;
+
 use effort::Effort;
 use patternscope::fault_search::{Finding, RUNS, Search, faults_of, promised_by};
 use patternscope::lesson::algorithm::Rule;
@@ -135,7 +137,6 @@ const MISSED: &[&str] = &[
     "state-machine-replication/lease-margin",
     "state-machine-replication/own-term",
     "state-machine-replication/wait-after-restart",
-    "two-phase-commit/one-precommitted",
 ];
 
 #[test]

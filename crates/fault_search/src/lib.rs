@@ -30,6 +30,7 @@ use crate::run::trial::{Observation, Trial};
 use judge::{Judge, Rank};
 use serde::{Deserialize, Serialize};
 use shrink::Shrinker;
+use work::WORK_PER_RUN;
 
 /// Number of runs that **Break it** tries, unless they take more work than it allows.
 pub const RUNS: u32 = 5_000;
@@ -48,11 +49,8 @@ pub const FEWER_RUNS: &str = "Runs with these settings take long, so the search 
 /// Event limit of each run.
 pub const EVENTS: u32 = 4_000;
 
-/// The average work that a search allows for each of its runs, in the units of `work.rs`.
-const WORK_PER_RUN: u64 = 1_100_000;
-
-/// The further work that it allows for shortening a failure.
-const WORK_TO_SHRINK: u64 = 1_000 * WORK_PER_RUN;
+/// The work beyond its budget that a search may use to shorten a failure.
+const WORK_TO_SHRINK: u64 = 1_500 * WORK_PER_RUN;
 
 /// Once the search has used one part in this many of its runs or its work, one run in this many is
 /// a chase.
@@ -89,16 +87,18 @@ impl Searched {
         format!("{} {noun}", with_thousands_separators(self.runs as usize))
     }
 
-    /// Returns the title of each guarantee of `link` that was not tested, with the reason.
+    /// Returns the title of each guarantee of `link` that was not tested, with the reason as a
+    /// sentence.
     pub fn untested(&self, lesson: &dyn AnyLesson, link: &Link) -> Vec<(&'static str, String)> {
         let mut all = targets::guarantees(lesson, link);
         all.retain(|verdict| !self.checked.iter().any(|name| name == verdict.name));
         let reason = |promised: Result<(), String>, when| match promised {
-            Err(why) => format!("not guaranteed here: {why}"),
+            Err(why) => format!("Not guaranteed here: {}.", why.trim_end_matches('.')),
             Ok(()) if when == "finally" && self.is_cut_short => {
-                "judged at the end of a run, and every run reached the event limit".to_string()
+                "It is judged at the end of a run, and every run reached the event limit."
+                    .to_string()
             }
-            Ok(()) => "not part of this search".to_string(),
+            Ok(()) => "This search was for another guarantee.".to_string(),
         };
         all.into_iter().map(|it| (it.title, reason(it.promised, it.when))).collect()
     }
@@ -127,9 +127,11 @@ pub struct Search<'l> {
 }
 
 impl<'l> Search<'l> {
-    /// Prepares a search of at most `runs` runs with the settings of `link`. It looks for a
-    /// violation of one of `guarantees`. If that list is empty, it looks for those that these
-    /// settings or the default settings promise, and for those that a switched-off rule protects.
+    /// Prepares a search of `runs` runs with the settings of `link`. It looks for a violation of
+    /// one of `guarantees`. If that list is empty, it looks for those that these settings or the
+    /// default settings promise, and for those that a switched-off rule protects.
+    ///
+    /// It tries fewer runs if they are costly, and a few more if it expects a failure.
     pub fn new(lesson: &'l dyn AnyLesson, link: &Link, guarantees: &[String], runs: u32) -> Self {
         let base = settings_of(link);
         let story = Link { skips: Vec::new(), ..base.clone() };
@@ -183,16 +185,25 @@ impl<'l> Search<'l> {
     }
 
     fn has_runs_left(&self) -> bool {
-        self.tried < self.end && self.judge.work.done() < self.budget
+        self.tried < self.end && self.work() < self.budget
+    }
+
+    fn work(&self) -> u64 {
+        self.judge.work.charged(self.tried)
     }
 
     fn step(&mut self, trial: &mut dyn Trial) {
+        let has_work_left = self.work() < self.budget + WORK_TO_SHRINK;
         let Some(shrinker) = &mut self.shrinker else { return self.try_next_run(trial) };
-        let has_work_left = self.judge.work.done() < self.budget + WORK_TO_SHRINK;
         if has_work_left && shrinker.step(trial, &self.judge) {
             return;
         }
-        let (finding, rank) = (shrinker.finding(self.lesson), shrinker.failure.rank);
+        let finding = if shrinker.link.skips == self.base.skips {
+            shrinker.finding(self.lesson)
+        } else {
+            Finding::recorded(self.lesson, &shrinker.link, &shrinker.failure.breach)
+        };
+        let rank = shrinker.failure.rank;
         self.shrinker = None;
         let shrinks = self.best.filter(|best| best.0 == rank).map_or(1, |best| best.1 + 1);
         (self.best, self.weakest) = (Some((rank, shrinks)), rank);
@@ -219,11 +230,11 @@ impl<'l> Search<'l> {
         let link = if self.has_runs_left() {
             self.random_run(trial)
         } else {
-            let Some(link) = self.prepared.pop() else { return };
+            let Some(link) = self.judge.close().or_else(|| self.prepared.pop()) else { return };
             trial.restart(&link);
             while trial.step(&mut Observation::default()) {}
             // A failure of a prepared run is the last resort, so no random run follows it.
-            self.budget = self.budget.min(self.judge.work.done());
+            self.budget = self.budget.min(self.work());
             link
         };
         if let Some(failure) = self.judge.failure(trial, &link, self.weakest) {
@@ -234,13 +245,13 @@ impl<'l> Search<'l> {
     }
 
     fn random_run(&mut self, trial: &mut dyn Trial) -> Link {
+        let used = self.work().max(u64::from(self.tried) * WORK_PER_RUN);
         let (lesson, base, work) = (self.lesson, &self.base, &self.judge.work);
         let nemesis = self.nemesis.get_or_insert_with(|| {
             let nemesis = Nemesis::new(lesson, base, trial);
             work.add(trial, 1);
             nemesis
         });
-        let used = work.done().max(u64::from(self.tried) * WORK_PER_RUN);
         let is_chase = self.tried % CHASE_SHARE == 1 && used * u64::from(CHASE_SHARE) > self.budget;
         let link = if is_chase {
             nemesis.chase(trial, base, self.chases.into())
@@ -249,6 +260,8 @@ impl<'l> Search<'l> {
         };
         self.tried += 1;
         self.chases += u32::from(is_chase);
+        // Where a failure is expected, chases do not take the place of ordinary runs.
+        self.end += u32::from(is_chase && self.best.is_none() && self.judge.targets.is_at_risk());
         if self.best.is_none() {
             self.progress.runs = self.tried;
         }

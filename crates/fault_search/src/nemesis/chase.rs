@@ -17,13 +17,18 @@ impl Nemesis {
     /// Simulates chase `number` to its end. Returns `base` with its requests and faults.
     pub(crate) fn chase(&self, trial: &mut dyn Trial, base: &Link, number: u64) -> Link {
         let mut dice = Dice::new(self.seed, GENERATOR, FIRST_STREAM + number);
-        let start = if dice.one_in(2) { 0 } else { self.ready };
+        // Half of the chases strike every new role from the start, and nothing else.
+        let is_mixed = dice.one_in(2);
+        let start = if is_mixed && dice.one_in(2) { self.ready } else { 0 };
         let period = (start, self.ready + self.scales.longest() * 12);
+        let mut draw = |all: &[u64]| if is_mixed { one_of(all, &mut dice) } else { all[0] };
         let mut chase = Chase {
-            after_role: one_of(&[50, 80, 100, 100], &mut dice),
-            after_answer: one_of(&[0, 50, 100], &mut dice),
-            stall: if self.scales.uses_disks { one_of(&[0, 30, 50], &mut dice) } else { 0 },
-            strikes_left: dice.between(2, 6),
+            after_role: draw(&[100, 80, 50]),
+            after_answer: draw(&[0, 50, 100]),
+            after_note: draw(&[0, 30]),
+            clock: draw(&[100, 100, 99, 90, 80, 70]),
+            stall_at: draw(&[2, 1, 0, 0]) * u64::from(self.scales.uses_disks),
+            strikes_left: dice.between(3, 5),
             broadcasts: vec![None; self.cast.len()],
             isolated: None,
             busy_until: start,
@@ -48,8 +53,13 @@ struct Chase<'r> {
     after_role: u64,
     /// The rate of strikes on a node that answers a client.
     after_answer: u64,
-    /// The share of strikes that stall the disk instead of cutting the node off.
-    stall: u64,
+    /// The rate of strikes on a node that reports anything else after a message.
+    after_note: u64,
+    /// The rate to which a node's clock slows down when it is cut off.
+    clock: u64,
+    /// The strike that stalls the disk instead of cutting the node off, counted from the last one,
+    /// or 0 for none.
+    stall_at: u64,
     strikes_left: u64,
     /// The kind of message that each node last broadcast.
     broadcasts: Vec<Option<usize>>,
@@ -72,12 +82,12 @@ impl Chase<'_> {
         if !is_open || is_isolated || !self.run.happens(rate) {
             return;
         }
-        self.strikes_left -= 1;
-        if self.run.happens(self.stall) {
+        if self.strikes_left == self.stall_at {
             self.stall_and_crash(now, node);
         } else {
             self.isolate(now, node);
         }
+        self.strikes_left -= 1;
         for _ in 0..self.run.dice.between(0, 2) {
             self.run.request(now + 1);
         }
@@ -86,7 +96,9 @@ impl Chase<'_> {
     /// Returns the rate of a strike after the step `seen`. A node takes a new role when a message
     /// makes it broadcast another kind of message than it did last time.
     fn strike_rate(&mut self, node: NodeId, seen: &Observation) -> u64 {
-        let Some(first) = seen.sent.first() else { return 0 };
+        let Some(first) = seen.sent.first() else {
+            return if seen.has_note && seen.arrived.is_some() { self.after_note } else { 0 };
+        };
         let cast = &self.run.nemesis.cast;
         if seen.sent.iter().any(|it| it.kind == first.kind && it.name.to != first.name.to) {
             let last = self.broadcasts[node.index()].replace(first.kind);
@@ -94,9 +106,12 @@ impl Chase<'_> {
                 return self.after_role;
             }
         }
+        if !seen.has_note || seen.arrived.is_none() {
+            return 0;
+        }
         let is_client = |to: NodeId| cast[to.index()].kind != cast[node.index()].kind;
-        let answers = seen.arrived.is_some() && seen.sent.iter().any(|it| is_client(it.name.to));
-        if answers && seen.has_note { self.after_answer } else { 0 }
+        let answers = seen.sent.iter().any(|it| is_client(it.name.to));
+        if answers { self.after_answer } else { self.after_note }
     }
 
     fn heal(&mut self, time: u64) {
@@ -107,14 +122,18 @@ impl Chase<'_> {
 
     fn isolate(&mut self, now: u64, node: NodeId) {
         self.heal(now);
-        self.run.add(now, &format!("split.{}", self.run.code(node)));
+        let code = self.run.code(node);
+        if self.clock < 100 {
+            self.run.add(now, &format!("clock.{code}.0,{}%", self.clock));
+        }
+        self.run.add(now, &format!("split.{code}"));
         self.isolated = Some((node, now + self.run.nemesis.scales.longest() * 4));
     }
 
     /// Lets `node` act for a few round trips on writes that never reach its disk.
     fn stall_and_crash(&mut self, now: u64, node: NodeId) {
         let (scales, code) = (&self.run.nemesis.scales, self.run.code(node));
-        let wait = scales.rounded(scales.latency * self.run.dice.between(3, 10));
+        let wait = scales.rounded(scales.latency * self.run.dice.between(4, 10));
         let back = scales.rounded(now + wait + scales.latency / 8);
         self.run.add(now, &format!("disk.{code}.{}", Span(wait * 2).exact()));
         self.run.add(now + wait, &format!("crash.{code}"));

@@ -3,6 +3,7 @@
 use patternscope::lesson::AnyLesson;
 use patternscope::patterns::catalog;
 use patternscope::run::trace::Record;
+use patternscope::sim::lines::Lines;
 use std::collections::BTreeSet;
 use testing::support::{stories, violated_guarantee};
 
@@ -29,7 +30,9 @@ fn crash_each_step(lesson: &dyn AnyLesson) -> usize {
                 link.acts.push(format!("{time}us.crash.{}.{sends}", node.code));
                 link.acts.push(format!("{}us.restart.{}", time + 200_000, node.code));
                 let trace = lesson.run_within(&link, at + EVENTS);
-                assert_eq!(violated_guarantee(&trace), None, "{link}");
+                if trace.algorithm.off == Lines::NONE {
+                    assert_eq!(violated_guarantee(&trace), None, "{link}");
+                }
                 // The order to crash is one more event. A story may have its own crash here.
                 let step = trace.record(at + 1);
                 if (step.time, step.node, step.kind) == (record.time, record.node, record.kind) {

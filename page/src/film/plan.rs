@@ -423,7 +423,7 @@ mod tests {
             // Event 12 is a doctor's request, so the range extends forward to the responses.
             ("quorum?seed=1&at=12", (12, 20)),
             ("quorum?seed=1&at=20", (12, 20)),
-            ("quorum?seed=1&at=end", (20, 24)),
+            ("quorum?seed=1&at=end", (24, 26)),
             // In a chapter, two parts may share an event.
             ("quorum?at=20", (19, 20)),
         ] {

@@ -82,7 +82,8 @@ pub fn save(session: &Session, format: Format, notify: Callback<String>) {
             // A chapter's trace has the chapter attached. Run the link again without it, so that
             // the JSON equals the command line's output.
             let plain = session.chapter().and_then(|_| catalog().run(link));
-            let text = serde_json::to_string(&WithQuestions::new(link, plain.as_ref().unwrap_or(trace)));
+            let text =
+                serde_json::to_string(&WithQuestions::new(link, plain.as_ref().unwrap_or(trace)));
             ("application/json", text.unwrap_or_default())
         }
         Format::Mermaid => ("text/plain", mermaid(link, trace)),

@@ -138,8 +138,8 @@ pub use settings::{
 };
 
 use crate::draw::{Item, Room, Scene};
-use crate::lesson::narration::Narration;
 use crate::lesson::inspect::Lasting;
+use crate::lesson::narration::Narration;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{

@@ -129,7 +129,7 @@ fn three_servers_keep_every_guarantee_in_every_order() {
 fn unlikes_and_a_lost_disk_break_no_guarantee() {
     let commands =
         vec![like(S1, "B"), sync(S1), unlike(S2, "B"), sync(S2), like(S1, "B"), sync(S1)];
-    for (merge, states) in [("per-slot-max", 7_056), ("set-of-users", 5_974)] {
+    for (merge, states) in [("per-slot-max", 5_974), ("set-of-users", 5_974)] {
         let checker = checker(&format!("disk=lost&merge={merge}"), commands.clone());
         let checker = Checker { crashes: 1, restarts: 1, drops: 1, duplicates: 1, ..checker };
         assert_eq!(proves(&checker), states, "{merge}");

@@ -221,3 +221,10 @@ fn the_first_and_last_chapter_make_their_point_with_swim() {
         }
     }
 }
+
+#[test]
+fn an_ending_with_a_crash_does_not_deny_a_death() {
+    let trace = &open("detector=swim&members=3&k=0").trace;
+    let ending = &told(trace, "ending")[0].text;
+    assert!(ending.contains("crashed, and was declared dead") && !ending.contains("none was"));
+}

@@ -154,3 +154,9 @@ fn a_node_takes_no_token_below_one_that_it_has_used() {
     let mut verdicts = session.trace.verdicts.iter();
     assert!(!verdicts.any(|it| matches!(it.standing, PropertyStatus::Broken(..))));
 }
+
+#[test]
+fn a_drifting_clock_is_not_told_as_safe_or_as_true_time() {
+    assert!(!told(&open("lease?deadline=5s&skew=-1%"), "takeover").contains("safely"));
+    assert!(told(&open("lease?deadline=2s&skew=50%"), "step-down").contains("own clock"));
+}

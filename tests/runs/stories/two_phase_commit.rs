@@ -230,3 +230,9 @@ fn an_audit_runs_no_line_about_a_debit_or_a_credit() {
         assert!(code.iter().all(|line| line.to_lowercase().contains("read")), "{code:?}");
     }
 }
+
+#[test]
+fn the_wait_of_a_precommitted_node_is_not_told_as_its_time_in_doubt() {
+    let trace = &open("protocol=three-phase&latency=constant&do=55ms.crash.C").trace;
+    assert!(!told(trace, "peer-knows").text.contains("in doubt"));
+}

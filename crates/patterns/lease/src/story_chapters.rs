@@ -54,7 +54,12 @@ pub(super) fn keep_true_texts(narration: Narration<Lease>) -> Narration<Lease> {
         })
         .keeps("crash", "holder-crashes", |now| crashed(now) == Some(A))
         .keeps("takeover", "next-holder", |now| {
-            now.protocol.lease == LEASE && !now.world.is_up(A) && new_holder(now) == Some((B, 34))
+            let lease = now.protocol;
+            let is_safe = true_span(lease.term(), lease.skewed_rate_ppm()) <= LEASE;
+            is_safe
+                && lease.lease == LEASE
+                && !now.world.is_up(A)
+                && new_holder(now) == Some((B, 34))
         })
         .keeps("asks", "from-the-start", |now| now.protocol.skew_ppm == 0)
         .keeps("pause", "worst-pause", |now| {

@@ -7,15 +7,14 @@ use super::member_status::State;
 use super::story::members;
 use super::text::story_ending as text;
 use crate::FailureDetector;
-use crate::algorithm::Line;
 use crate::lesson::narration::{Epilogue, Finished};
 
 pub(super) fn ending(run: &Finished<'_, FailureDetector>) -> Epilogue {
     let (history, mut epilogue) = (&run.world.history().swim, Epilogue::default());
     if let Some((_, about)) = history.offences.false_death {
         epilogue.harm(&[LIVE], &text::false_deaths(about, history.false_deaths));
-    } else if history.refutations > 0 && run.protocol.is_enabled(Line::NewInstance) {
-        // Without that rule, a restarted member also refutes the news of its real crash.
+    } else if history.refutations > 0 && history.crash.is_none() {
+        // After a crash, a member may have been declared dead, or have refuted its real crash.
         epilogue.state(text::NO_FALSE_DEATH.to_string());
     }
     if let Some(sentence) = first_crash(history) {

@@ -356,8 +356,8 @@ pub(crate) fn step_down(who: NodeId, token: u32, why: Loss, dropped: &[i64]) -> 
 /// Narrates that a holder steps down, if its deadline does not exceed the renewal interval.
 pub(crate) fn expires_before_renewal(lease: &Lease, (who, token): Holder) -> String {
     format!(
-        "{} stops using token {token} after {}. A renewal is due only after {}, so every lease \
-         ends before it is renewed.",
+        "{} stops using token {token} after {} on its own clock. A renewal is due only after {}, \
+         so every lease ends before it is renewed.",
         node(who),
         lease.term(),
         lease.renew

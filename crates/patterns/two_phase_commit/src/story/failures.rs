@@ -65,7 +65,10 @@ pub(super) fn back_in_doubt(now: &Now) -> Option<String> {
 pub(super) fn peer_knows(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
         Note::Applied { tx, decision, why: Why::Told(peer), .. } if *peer != COORDINATOR => {
-            let doubt = tx_history(now, *tx)?.doubt.get(&who).map(|it| it.until(now.step.time));
+            let history = tx_history(now, *tx)?;
+            // PRECOMMIT ends the doubt but not the wait, so that time would understate the wait.
+            let doubt = history.doubt.get(&who).filter(|_| !history.precommitted.contains(&who));
+            let doubt = doubt.map(|it| it.until(now.step.time));
             let status = now.world.slot(COORDINATOR).status;
             Some(text::peer_knows(*peer, who, &name(now, *tx), *decision, doubt, status))
         }

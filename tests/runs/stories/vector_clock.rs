@@ -76,9 +76,16 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     }
 }
 
+fn run(query: &str) -> Trace {
+    catalog().run(&Link::parse(&format!("vector-clock?{query}"))).unwrap()
+}
+
+fn says(query: &str, words: &str) -> bool {
+    run(query).beats.iter().any(|part| part.at.is_some() && part.text.contains(words))
+}
+
 fn ending(query: &str) -> String {
-    let trace = catalog().run(&Link::parse(&format!("vector-clock?{query}"))).unwrap();
-    trace.beats.into_iter().find(|part| part.name == "ending").unwrap().text
+    run(query).beats.into_iter().find(|part| part.name == "ending").unwrap().text
 }
 
 #[test]
@@ -106,4 +113,26 @@ fn the_ending_compares_the_counts_with_the_right_one() {
     ] {
         assert!(ending(query).contains(words), "{query}: {}", ending(query));
     }
+}
+
+#[test]
+fn a_question_about_a_lost_copy_is_not_settled_by_a_later_one() {
+    let trace = run("disk=lost&do=15ms.crash.S2~100ms.restart.S2");
+    let part = trace.beats.iter().find(|part| part.name == "sends").unwrap();
+    assert!(part.predict.as_ref().is_none_or(|it| it.answer.is_none()));
+}
+
+#[test]
+fn only_one_list_is_called_the_vector_clock() {
+    assert!(says("users=4", "also carries a vector clock"));
+    for (query, is_kept) in [("users=4", false), ("merge=set-of-users", true)] {
+        let trace = run(query);
+        let part = trace.beats.iter().find(|part| part.name == "post").unwrap();
+        assert_eq!(trace.chapter_parts_for(part).contains(&"counters"), is_kept, "{query}");
+    }
+}
+
+#[test]
+fn a_count_that_goes_wrong_later_is_only_right_so_far() {
+    assert!(says("merge=add&skip=all&do=10ms.like.S1.C~20ms.sync.S1~40ms.like.S1.B", "So far"));
 }

@@ -17,9 +17,9 @@ pub(super) fn keep_texts(narration: Narration<VectorClocks>) -> Narration<Vector
         .keeps("post", "two-servers", has_two_servers)
         .keeps("apart", "two-likes", |now| both_show(now, 1))
         .keeps("merge", "later-write", |now| merges(now, Merge::LastWriterWins, 2))
-        .keeps("post", "counters", has_two_servers)
-        .keeps("like", "own-entry", has_two_servers)
-        .keeps("apart", "other-entry", |now| both_show(now, 1))
+        .keeps("post", "counters", says_clock)
+        .keeps("like", "own-entry", says_clock)
+        .keeps("apart", "other-entry", |now| says_clock(now) && both_show(now, 1))
         .keeps("sends", "travels", has_two_likes)
         .keeps("clock", "compare", has_two_likes)
         .keeps("newer", "catch-up", |now| has_two_likes(now) && both_show(now, 2))
@@ -33,6 +33,12 @@ pub(super) fn keep_texts(narration: Narration<VectorClocks>) -> Narration<Vector
 
 fn has_two_servers(now: &Now) -> bool {
     now.protocol.servers == 2
+}
+
+/// Whether the story can call a version vector a clock, as the second chapter does. With other
+/// users, it has the general part about the vector clock, which is a different list.
+fn says_clock(now: &Now) -> bool {
+    has_two_servers(now) && now.protocol.users == 3
 }
 
 /// Whether Users B and C have each liked the post on one of two servers, and no other user has.

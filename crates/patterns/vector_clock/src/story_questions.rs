@@ -29,6 +29,12 @@ impl SentCopy {
         let (node, it) = compared(now)?;
         (node == self.to && it.from == self.from && it.theirs == self.version).then_some(it)
     }
+
+    /// Whether the copy arrives or may be lost in this step. A later copy must not stand in for it.
+    fn is_over(&self, now: &Now) -> bool {
+        let is_lost = now.lost().is_some_and(|(from, to, _)| (from, to) == (self.from, self.to));
+        is_lost || self.arrival(now).is_some()
+    }
 }
 
 /// Asks how a receiver compares the copy that is being sent, once two servers have counted likes
@@ -48,7 +54,7 @@ pub(super) fn which_is_newer(now: &Now) -> Asked {
         .answer(text::THE_SENDERS, finds(VersionOrder::Newer))
         .answer(text::NEITHER, finds(VersionOrder::Concurrent))
         .answer(text::THE_SAME, finds(VersionOrder::Same));
-    Some(question.until(move |now| copy.arrival(now).is_some()))
+    Some(question.until(move |now| copy.is_over(now)))
 }
 
 /// Asks for the count at the sender of a concurrent copy, when it next receives a newer one.
@@ -90,7 +96,7 @@ pub(super) fn what_changes(now: &Now) -> Asked {
         .answer(text::NOTHING, changes(Ordering::Equal))
         .answer(text::SOME_ADDED, changes(Ordering::Greater))
         .answer(text::SOME_LOST, changes(Ordering::Less));
-    Some(question.until(move |now| copy.arrival(now).is_some()))
+    Some(question.until(move |now| copy.is_over(now)))
 }
 
 /// Asks what a server that lacks a comment does with the reply that has just been written.

@@ -203,7 +203,7 @@ pub fn all_converged(version: &PostClock, shown: &[i128], expected: i128, merge:
         let why = match merge {
             Merge::SetOfUsers => "Each user who likes the post counts once",
             Merge::PerSlotMax => "No click is lost, and none counts twice",
-            Merge::LastWriterWins | Merge::Add => "In this run, that is the right number",
+            Merge::LastWriterWins | Merge::Add => "So far, that is the right number",
         };
         return format!(
             "{everybody} are at version {version} and show {}. {why}.",

@@ -141,3 +141,18 @@ fn agreement_is_told_again_if_the_stock_is_then_wrong() {
     let told = trace.beats.iter().filter(|part| part.name == "agree");
     assert_eq!(told.map(|part| part.text.contains("But")).collect::<Vec<_>>(), [false, true]);
 }
+
+#[test]
+fn a_rejection_is_blamed_on_unheard_deliveries_only_if_they_would_suffice() {
+    for (query, is_blamed) in [("opening=0", false), ("opening=39", true)] {
+        let part = run(query).beats.into_iter().find(|part| part.name == "rejected").unwrap();
+        assert_eq!(part.text.contains("not heard of"), is_blamed, "{query}");
+    }
+}
+
+#[test]
+fn a_question_about_a_lost_record_is_not_settled_by_a_later_one() {
+    let trace = run("loss=40%&seed=5");
+    let part = trace.beats.iter().find(|part| part.name == "sends").unwrap();
+    assert!(part.predict.as_ref().is_none_or(|it| it.answer.is_none()));
+}

@@ -427,8 +427,15 @@ fn rejected(now: &Now) -> Option<String> {
         Note::TooFew { asked, known } => {
             let is_blind = now.world.node(node).as_warehouse().is_some()
                 && shown_stock(now, node) != ShownStock::One(*known);
-            let text = if is_blind { text::rejected_blindly } else { text::rejected };
-            Some(text(now.protocol.writer(node), *asked, *known))
+            let (who, history) = (now.protocol.writer(node), now.world.history());
+            if is_blind {
+                return Some(text::rejected_blindly(who, *asked, *known));
+            }
+            let mut deliveries = history.movements().iter().filter(|(_, delta)| **delta > 0);
+            let is_needless = history.true_stock(now.protocol.opening) >= *asked
+                && deliveries.any(|(dot, _)| !history.has_seen(node, *dot));
+            let cause = if is_needless { text::UNHEARD_DELIVERIES } else { "" };
+            Some(text::rejected(who, *asked, *known) + cause)
         }
         _ => None,
     })

@@ -68,10 +68,10 @@ pub(super) fn movements(now: &Now) -> Asked {
         .answer(text::ALL_ONCE, shows(|shown, right| *shown == ShownStock::One(right)))
         .answer(text::NOT_ALL_OR_TWICE, shows(is_wrong))
         .answer(text::NONE_YET, shows(|shown, _| matches!(shown, ShownStock::Open(_))));
-    Some(
-        question
-            .until(move |now| compared(now).is_some_and(|(id, it)| (id, it.from) == (to, from))),
-    )
+    Some(question.until(move |now| {
+        now.lost().is_some_and(|(sender, receiver, _)| (sender, receiver) == (from, to))
+            || compared(now).is_some_and(|(id, it)| (id, it.from) == (to, from))
+    }))
 }
 
 /// Asks what the next write does to the siblings that every warehouse holds.

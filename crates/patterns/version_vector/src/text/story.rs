@@ -552,13 +552,10 @@ pub fn restart(who: NodeId, shows: &ShownStock, period: Option<Span>) -> String 
 }
 
 pub fn rejected(who: Writer, asked: i64, known: i64) -> String {
-    format!(
-        "{who} sees a stock of {}, so it rejects {}. It cannot count deliveries that it has not \
-         heard of.",
-        items(known),
-        shipment(asked)
-    )
+    format!("{who} sees a stock of {}, so it rejects {}.", items(known), shipment(asked))
 }
+
+pub const UNHEARD_DELIVERIES: &str = " It cannot count deliveries that it has not heard of.";
 
 /// Like `rejected`, for a blind write, which is checked against the opening stock.
 pub fn rejected_blindly(who: Writer, asked: i64, opening: i64) -> String {

@@ -259,3 +259,10 @@ fn a_stale_read_is_told_after_a_fresh_one() {
     let is_stale: Vec<bool> = told(&trace, "read").iter().map(|it| it.contains("stale")).collect();
     assert_eq!(is_stale, [false, true]);
 }
+
+#[test]
+fn a_read_that_a_shutdown_overtakes_says_so() {
+    let trace = run("nodes=2&election=1.3s&latency=constant&skip=all&\
+                     do=100ms.reading.S1.temperature.71~200ms.alert.S1~400ms.read.OP");
+    assert!(told(&trace, "read")[0].ends_with("while the answer was on its way."));
+}

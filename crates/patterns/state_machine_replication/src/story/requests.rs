@@ -159,7 +159,10 @@ pub(super) fn read(now: &Now<'_>) -> Option<String> {
             if now.world.history().calls.is_stale(*op) {
                 return Some(text::stale_read(view.status, by, how(*op, by)));
             }
-            Some(text::read(view.status, by, how(*op, by)))
+            let server = now.world.node(by).server().filter(|_| now.world.is_up(by));
+            let has_changed = server.is_some_and(|it| it.machine.view.status != view.status);
+            let remark = if has_changed { text::CHANGED_SINCE } else { "" };
+            Some(text::read(view.status, by, how(*op, by)) + remark)
         }
         _ => None,
     })

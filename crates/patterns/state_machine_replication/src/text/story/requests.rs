@@ -322,6 +322,8 @@ pub fn read(status: Status, by: NodeId, how: ReadMethod) -> String {
     )
 }
 
+pub const CHANGED_SINCE: &str = " The copy changed while the answer was on its way.";
+
 /// Narrates a read that misses an alert which was confirmed before it began.
 pub fn stale_read(status: Status, by: NodeId, how: ReadMethod) -> String {
     format!("{} That copy is stale: it lacks a confirmed alert.", read(status, by, how))

@@ -138,3 +138,11 @@ fn the_ending_names_failed_queries_and_orders() {
         assert!(ending.contains(words), "{query}: {ending}");
     }
 }
+
+#[test]
+fn a_result_without_rows_is_not_praised_for_its_prices() {
+    let trace = run("centralised=on&loss=40%&seed=3");
+    let mut empty = trace.beats.iter().filter(|part| part.text.contains("no rows, $0"));
+    assert!(!empty.next().unwrap().text.contains("its prices"));
+    assert!(!trace.beats.iter().any(|part| part.text.contains("the total is the same")));
+}

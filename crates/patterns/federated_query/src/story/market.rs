@@ -49,8 +49,10 @@ pub(super) fn old_prices(now: &Now) -> Option<String> {
     })?;
     let history = now.world.history();
     // Compare the total with the total at current prices only if the result has no other error.
-    // Otherwise, old prices would not be the only cause of the difference.
-    let is_right = now.protocol.check_result(result, history).is_ok();
+    // Otherwise, old prices would not be the only cause of the difference. Without rows, the total
+    // does not depend on prices.
+    let is_right =
+        !result.rows.rows().is_empty() && now.protocol.check_result(result, history).is_ok();
     let current = now.protocol.current_total(result, history).filter(|_| is_right);
     let is_reported = result.stale.contains(&feed);
     Some(text::old_prices(

@@ -27,7 +27,7 @@ pub(super) fn result_caption(now: &Now, result: &Answer, parallelism: Parallelis
         age: (!result.reads.is_empty()).then(|| result.age()),
         age_verb: text::age_verb(it),
         prices: match result.consistency {
-            _ if feed_reads < 2 => PriceConsistency::AtMostOneFeed,
+            _ if feed_reads < 2 || result.rows.rows().is_empty() => PriceConsistency::AtMostOneFeed,
             Consistency::Skewed(span) => PriceConsistency::Skewed(span),
             Consistency::Consistent if check_snapshot(it, now.world, result).is_ok() => {
                 PriceConsistency::Consistent

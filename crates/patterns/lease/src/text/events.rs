@@ -200,7 +200,7 @@ impl fmt::Display for Note {
                 write!(f, "It remembers {token} as the highest token it has seen.")
             }
             Note::Updated { price: to, .. } => {
-                write!(f, "The store has accepted its price of {}.", price(*to))
+                write!(f, "The store has acknowledged its price of {}.", price(*to))
             }
             Note::Failed { price: to, .. } => {
                 write!(f, "The store has rejected its price of {}.", price(*to))

@@ -328,7 +328,7 @@ pub fn write_lost(who: NodeId, dot: Dot, left: &[Dot], why: LossCause) -> String
         [one] => format!("The author of {} had not read {lost}", dotted(*one)),
         _ => format!("No author of {left_over} had read {lost}"),
     };
-    format!("{lost} was confirmed, but {} no longer has it: {why}. {unread}.", warehouse(who))
+    format!("{lost} was confirmed, but {} does not keep it: {why}. {unread}.", warehouse(who))
 }
 
 pub fn wrong_stock(

@@ -153,3 +153,17 @@ fn a_found_run_is_explained_and_holds_with_its_remedy() {
     assert_eq!(settings, "W = 3");
     assert_eq!(open(remedy).found_run(quorum).unwrap().title, "Now it holds");
 }
+
+#[test]
+fn an_adapted_script_is_announced_and_both_settings_are_compared_on_it() {
+    let chapter =
+        open(Link::parse("two-phase-commit?latency=constant&do=30ms.crash.C~400ms.restart.C"));
+    let adapted = set(&chapter, "protocol", "three-phase");
+    assert_ne!(adapted.link.acts, chapter.link.acts);
+    let change = adapted.change().unwrap();
+    assert!(change.title.contains("adjusted"), "{}", change.title);
+    assert_eq!(change.undo.acts, chapter.link.acts);
+    let same_faults = open(Link { acts: adapted.link.acts.clone(), ..chapter.link.clone() });
+    let fair = set(&same_faults, "protocol", "three-phase").change().unwrap();
+    assert!(change.facts.is_ok() && change.facts == fair.facts, "{change:?}");
+}

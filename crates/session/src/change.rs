@@ -71,10 +71,26 @@ impl Session {
             Some(first) => (first.link.clone(), first.values.clone(), first.trace.clone()),
             None => (earlier.link.clone(), earlier.declared.values.clone(), earlier.trace.clone()),
         };
+        let trace = self.with_own_script(catalog, &link).unwrap_or(trace);
         let (acts, changed_at) = (self.link.acts.clone(), self.act_time());
         self.before =
             Some(Rc::new(Before { link, values, trace, acts, changed_at, interrupted_at }));
         self
+    }
+
+    /// Whether a change of settings adapted the script, which was that of `earlier`.
+    fn has_other_script(&self, earlier: &Link) -> bool {
+        let is_same = earlier.acts == self.link.acts && earlier.skips == self.link.skips;
+        self.live.is_none() && !is_same
+    }
+
+    /// Runs this run's adapted script under the settings of `earlier`, so that a comparison shows
+    /// the effect of the settings alone. Returns `None` if the script does not fit them.
+    fn with_own_script(&self, catalog: &Catalog, earlier: &Link) -> Option<Rc<Trace>> {
+        let (acts, skips) = (self.link.acts.clone(), self.link.skips.clone());
+        let link =
+            self.has_other_script(earlier).then(|| Link { acts, skips, ..earlier.clone() })?;
+        catalog.run(&link).filter(|trace| trace.complaints.is_empty()).map(Rc::new)
     }
 
     fn before(&self) -> Option<&Before> {
@@ -127,7 +143,11 @@ impl Session {
             [param] => self.meaning(param),
             _ => String::new(),
         };
-        Some(Change { title: self.change_title(before, &typed, &moved), meaning, facts, undo })
+        let mut title = self.change_title(before, &typed, &moved);
+        if self.has_other_script(&before.link) {
+            title.push_str(" The chapter's requests and faults were adjusted to fit.");
+        }
+        Some(Change { title, meaning, facts, undo })
     }
 
     /// Returns the figures on the scoreboard of the run before, if they differed at the time of

@@ -82,7 +82,7 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
         ("write", "The other clinics are enough") => {
             acks.is_some_and(|it| !it.iter().any(was_down))
         }
-        ("write", "It waits for every clinic") => {
+        ("write", "It succeeds once every clinic has it") => {
             acks.is_some_and(|it| it.len() == trace.cast.len())
         }
         ("write", "It fails") => end(trace, event, "write-fails").is_some(),

@@ -83,8 +83,8 @@ pub(crate) mod unless {
     pub fn drift(coordinator_ppm: u32, node_ppm: u32, lease: Span, deadline: Span) -> String {
         let percent = |ppm: u32| f64::from(ppm) / 10_000.0;
         format!(
-            "a coordinator's clock runs at {}% and a node's at {}%, which differ by more than the \
-             ratio {lease} / {deadline}",
+            "a coordinator's clock runs at {}% and a node's at {}%, so the node's {deadline} can \
+             outlast the coordinator's {lease}",
             percent(coordinator_ppm),
             percent(node_ppm)
         )

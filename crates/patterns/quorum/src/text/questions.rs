@@ -15,7 +15,7 @@ pub(crate) fn write(down: &[NodeId], at: NodeId) -> Option<String> {
 }
 
 pub(crate) const WRITE_ANSWERS: [&str; 3] =
-    ["The other clinics are enough", "It waits for every clinic", "It fails"];
+    ["The other clinics are enough", "It succeeds once every clinic has it", "It fails"];
 
 pub(crate) fn restart(node: NodeId) -> String {
     format!("{} lacks the newest version. Will it get it before the next read?", clinic(node))

@@ -21,8 +21,8 @@ pub fn introduction(variant: Variant) -> Option<&'static str> {
              helps only if one of them is not in doubt. Otherwise this is plain two-phase commit."
         }
         Variant::ThreePhase => {
-            "Three-phase commit adds a round, PRECOMMIT, between the votes and the commit. It \
-             costs time and messages, but lets the participants finish without the coordinator."
+            "Three-phase commit adds a round, PRECOMMIT, between the votes and the commit. Each \
+             commit takes longer, but the participants can finish without the coordinator."
         }
         Variant::Saga => {
             "A saga has no votes and no locks. The coordinator runs the steps of a transfer one at \

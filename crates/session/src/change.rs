@@ -71,7 +71,9 @@ impl Session {
             Some(first) => (first.link.clone(), first.values.clone(), first.trace.clone()),
             None => (earlier.link.clone(), earlier.declared.values.clone(), earlier.trace.clone()),
         };
-        let trace = self.with_own_script(catalog, &link).unwrap_or(trace);
+        let is_adapted = self.has_other_script(&link) || self.has_other_script(&earlier.link);
+        let comparable = is_adapted.then(|| self.with_own_script(catalog, &link));
+        let trace = comparable.flatten().unwrap_or(trace);
         let (acts, changed_at) = (self.link.acts.clone(), self.act_time());
         self.before =
             Some(Rc::new(Before { link, values, trace, acts, changed_at, interrupted_at }));
@@ -88,8 +90,7 @@ impl Session {
     /// the effect of the settings alone. Returns `None` if the script does not fit them.
     fn with_own_script(&self, catalog: &Catalog, earlier: &Link) -> Option<Rc<Trace>> {
         let (acts, skips) = (self.link.acts.clone(), self.link.skips.clone());
-        let link =
-            self.has_other_script(earlier).then(|| Link { acts, skips, ..earlier.clone() })?;
+        let link = Link { acts, skips, ..earlier.clone() };
         catalog.run(&link).filter(|trace| trace.complaints.is_empty()).map(Rc::new)
     }
 

@@ -120,9 +120,7 @@ impl Address {
     /// Writes any pending update, then moves `by` entries through the history.
     pub fn go(&self, by: i32) {
         let mut state = self.state.borrow_mut();
-        if let Some((_, pending_text)) = state.pending.take() {
-            write(&mut state, &pending_text, HistoryMode::Replace);
-        }
+        write_pending(&mut state);
         if let Ok(history) = window().history() {
             let _ = history.go_with_delta(by);
         }
@@ -160,9 +158,7 @@ impl Address {
             drop(state);
             return self.replace_soon(link);
         }
-        if let Some((_, pending_text)) = state.pending.take() {
-            write(&mut state, &pending_text, HistoryMode::Replace);
-        }
+        write_pending(&mut state);
         write(&mut state, &href(link), HistoryMode::Push);
     }
 
@@ -182,9 +178,7 @@ impl Address {
             return;
         }
         state.released_at = now;
-        if let Some((_, text)) = state.pending.take() {
-            write(&mut state, &text, HistoryMode::Replace);
-        }
+        write_pending(&mut state);
     }
 
     /// Replaces the current entry with the latest link after a short delay. Updates are throttled
@@ -198,9 +192,7 @@ impl Address {
         let state = self.state.clone();
         let timeout = Timeout::new(THROTTLE_MS, move || {
             let mut state = state.borrow_mut();
-            if let Some((_, text)) = state.pending.take() {
-                write(&mut state, &text, HistoryMode::Replace);
-            }
+            write_pending(&mut state);
         });
         self.state.borrow_mut().pending = Some((timeout, text));
     }
@@ -239,6 +231,14 @@ fn push_entry(state: &mut State) {
 enum HistoryMode {
     Push,
     Replace,
+}
+
+/// Writes the pending update, unless the user has navigated and the page has yet to follow. The
+/// update would undo that navigation.
+fn write_pending(state: &mut State) {
+    if let Some((_, text)) = state.pending.take().filter(|_| state.known == hash()) {
+        write(state, &text, HistoryMode::Replace);
+    }
 }
 
 fn write(state: &mut State, text: &str, mode: HistoryMode) {

@@ -65,6 +65,7 @@ fn colored(panel: &Panel, word: Passage, color: Color) -> Html {
     let (ink, tint) = (color.variable(), tint.variable());
     html! {
         <span class={classes!("word", class)} onpointerenter={enter} onpointerleave={leave}
-            style={format!("color:var({ink});background:var({tint})")}>{ word.text.to_string() }</span>
+            style={format!("color:var({ink});background:var({tint})")}>
+            { word.text.to_string() }</span>
     }
 }

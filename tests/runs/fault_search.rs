@@ -3,7 +3,7 @@
 mod settings;
 
 use effort::Effort;
-use patternscope::fault_search::{Finding, RUNS, Search, faults_of, promised_by};
+use patternscope::fault_search::{Finding, RUNS, Scenario, Search, promised_by};
 use patternscope::lesson::algorithm::Rule;
 use patternscope::lesson::{AnyLesson, Group};
 use patternscope::link::Link;
@@ -31,8 +31,9 @@ fn check_finding(lesson: &dyn AnyLesson, asked: &Link, found: &Finding) {
         verdicts.iter().any(|it| it.name == found.guarantee && it.promised.is_ok())
     };
     let with_all_rules = recorded.clone().with_param("off", None);
+    let run = Scenario::parse(lesson, &link, &trace.cast);
     for (index, text) in link.acts.iter().enumerate() {
-        if faults_of(lesson, std::slice::from_ref(text)).is_empty() {
+        if run.with_acts(vec![run.acts[index].clone()]).faults(lesson).is_empty() {
             continue;
         }
         let breaks_without = |base: &Link| {

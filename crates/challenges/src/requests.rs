@@ -5,6 +5,7 @@
 
 use crate::challenge::Challenge;
 use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+use crate::live::Act;
 use crate::protocol::Command;
 use crate::sim::NodeId;
 use serde_json::Value;
@@ -39,26 +40,21 @@ impl RequestKind {
         }
     }
 
-    /// Returns a request as in a link, without its time. Its values are readable, and are the
+    /// Returns a request from a client to a server. Its values are readable, and are the
     /// `serial`-th of their kind, counted from 0. Keys, texts, prices and entries never repeat.
-    pub fn text(&self, challenge: Challenge, route: (NodeId, NodeId), serial: usize) -> String {
-        let (client, server) = route;
-        let mut text = format!("{}.{}", self.verb, challenge.code(client));
-        for arg in self.args {
-            text.push('.');
-            text += &match (arg.label, arg.kind) {
-                ("payer", _) => challenge.code(NodeId((serial % 2) as u16)).to_string(),
-                ("key", _) => format!("k{}", serial + 1),
-                ("price", _) => (FIRST_PRICE + serial as i64).to_string(),
-                (_, ArgKind::Word(words)) => match serial / words.len() {
-                    0 => words[serial].to_string(),
-                    round => format!("{}{}", words[serial % words.len()], round + 1),
-                },
-                (_, ArgKind::Number(_, _, usual)) => usual.to_string(),
-                (_, ArgKind::Node(_) | ArgKind::Row(..)) => challenge.code(server).to_string(),
-            };
-        }
-        text
+    pub(crate) fn act(&self, (client, server): (NodeId, NodeId), serial: usize) -> Act {
+        let value = |arg: &Field| match (arg.label, arg.kind) {
+            ("payer", _) => Arg::Node(NodeId((serial % 2) as u16)),
+            ("key", _) => Arg::Word(format!("k{}", serial + 1)),
+            ("price", _) => Arg::Number(FIRST_PRICE + serial as i64),
+            (_, ArgKind::Word(words)) => Arg::Word(match serial / words.len() {
+                0 => words[serial].to_string(),
+                round => format!("{}{}", words[serial % words.len()], round + 1),
+            }),
+            (_, ArgKind::Number(_, _, usual)) => Arg::Number(usual),
+            (_, ArgKind::Node(_) | ArgKind::Row(..)) => Arg::Node(server),
+        };
+        Act::command(client, self.verb, self.args.iter().map(value).collect::<Vec<_>>())
     }
 
     pub(crate) fn command_spec(&self) -> CommandSpec {

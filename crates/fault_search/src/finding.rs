@@ -1,9 +1,9 @@
-//! A failing run that the search found, and the faults in it.
+//! A failing run that the search found.
 
+use super::scenario::Scenario;
 use crate::lesson::AnyLesson;
 use crate::link::Link;
-use crate::link::intervention::split_time;
-use crate::live::{FaultName, MODE};
+use crate::live::MODE;
 use crate::run::trace::PropertyStatus;
 use crate::run::trial::Breach;
 use crate::sim::time::Time;
@@ -27,32 +27,29 @@ pub struct Finding {
 }
 
 impl Finding {
-    pub(super) fn new(lesson: &dyn AnyLesson, run: &Link, breach: &Breach) -> Finding {
+    pub(super) fn new(lesson: &dyn AnyLesson, run: &Scenario, breach: &Breach) -> Finding {
         if breach.is_final {
             return Finding::recorded(lesson, run, breach);
         }
-        let mut link = run.clone().with_param(MODE.0, Some(MODE.1));
-        // A later intervention only kept the run going, which free play does anyway.
-        link.acts.retain(|text| split_time(text).is_some_and(|(time, _)| time <= breach.time));
-        link.at = Some(breach.time.max(Time(1)).exact().to_string());
-        Finding::at(lesson, link, breach)
+        Finding::of(lesson, &live_at(run, breach), breach)
     }
 
     /// Returns a finding that opens as a recorded run, at the event of the violation.
-    pub(super) fn recorded(lesson: &dyn AnyLesson, run: &Link, breach: &Breach) -> Finding {
-        let trace = lesson.run(run);
+    pub(super) fn recorded(lesson: &dyn AnyLesson, run: &Scenario, breach: &Breach) -> Finding {
+        let mut finding = Finding::of(lesson, run, breach);
+        let trace = lesson.run(&finding.link);
         let verdict = trace.verdicts.iter().find(|it| it.name == breach.guarantee);
         let event = match verdict.map(|it| &it.standing) {
             Some(PropertyStatus::Broken(event, _)) => *event,
             _ => trace.last(),
         };
-        Finding::at(lesson, Link { at: Some(event.to_string()), ..run.clone() }, breach)
+        (finding.link.at, finding.link.notes) = (Some(event.to_string()), notes(breach));
+        finding
     }
 
-    fn at(lesson: &dyn AnyLesson, mut link: Link, breach: &Breach) -> Finding {
-        link.notes = vec![format!("{FOUND}{}", breach.guarantee)];
+    fn of(lesson: &dyn AnyLesson, run: &Scenario, breach: &Breach) -> Finding {
         let (guarantee, why) = (breach.guarantee.to_string(), breach.why.clone());
-        Finding { faults: faults_of(lesson, &link.acts).len(), link, guarantee, why }
+        Finding { link: run.link(), guarantee, why, faults: run.faults(lesson).len() }
     }
 
     /// Returns a key that is lower for a run that is easier to follow.
@@ -66,22 +63,17 @@ impl Finding {
     }
 }
 
-/// Returns the kind of each fault among `interventions`. Requests and repairs are left out.
-pub fn faults_of(lesson: &dyn AnyLesson, interventions: &[String]) -> Vec<FaultName> {
-    let fault = |text: &String| {
-        let (_, rest) = split_time(text)?;
-        Some(match rest.split('.').next()? {
-            "crash" => ("crash", "crashes"),
-            "pause" => ("pause", "pauses"),
-            "split" => ("split of the network", "splits of the network"),
-            "cut" => ("one-way cut", "one-way cuts"),
-            "clock" => ("wrong clock", "wrong clocks"),
-            "disk" if !rest.ends_with("normal") => ("slow disk", "slow disks"),
-            "drop" => ("lost message", "lost messages"),
-            "dup" => ("repeated message", "repeated messages"),
-            "hold" | "delay" => ("late message", "late messages"),
-            verb => lesson.fault_commands().iter().find(|(it, _)| *it == verb)?.1,
-        })
-    };
-    interventions.iter().filter_map(fault).collect()
+/// Returns `run` as free play, at the moment of `breach`.
+pub(super) fn live_at(run: &Scenario, breach: &Breach) -> Scenario {
+    let mut run = run.clone();
+    run.base = run.base.with_param(MODE.0, Some(MODE.1));
+    // A later intervention only kept the run going, which free play does anyway.
+    run.acts.retain(|(time, _)| *time <= breach.time);
+    run.base.at = Some(breach.time.max(Time(1)).exact().to_string());
+    run.base.notes = notes(breach);
+    run
+}
+
+fn notes(breach: &Breach) -> Vec<String> {
+    vec![format!("{FOUND}{}", breach.guarantee)]
 }

@@ -5,13 +5,15 @@
 //! then its cause.
 
 use super::EVENTS;
+use super::scenario::Scenario;
 use super::targets::{Target, Targets};
 use super::work::Work;
 use crate::lesson::AnyLesson;
 use crate::link::Link;
-use crate::link::intervention::split_time;
+use crate::link::intervention::Act;
 use crate::run::trace::PropertyStatus;
 use crate::run::trial::{Breach, Observation, Trial};
+use crate::sim::fault::MessageFault;
 use crate::sim::time::Time;
 use std::cell::Cell;
 
@@ -53,7 +55,7 @@ pub(super) struct Judge<'l> {
     /// Whether the random runs are over, so that no more evidence will come.
     is_closing: bool,
     /// The latest run that would have counted with more evidence.
-    postponed: Cell<Option<Link>>,
+    postponed: Cell<Option<Scenario>>,
 }
 
 impl<'l> Judge<'l> {
@@ -63,17 +65,17 @@ impl<'l> Judge<'l> {
     }
 
     /// Judges further runs by the evidence so far. Returns a run that was waiting for that.
-    pub(super) fn close(&mut self) -> Option<Link> {
+    pub(super) fn close(&mut self) -> Option<Scenario> {
         self.is_closing = true;
         self.postponed.take()
     }
 
-    /// Returns the strongest failure in the run of `link`, which `trial` has just simulated.
+    /// Returns the strongest failure in `run`, which `trial` has just simulated.
     /// Ignores those that rank below `weakest`.
     pub(super) fn failure(
         &self,
         trial: &mut dyn Trial,
-        link: &Link,
+        run: &Scenario,
         weakest: Rank,
     ) -> Option<Failure> {
         self.work.add(trial, 1);
@@ -91,12 +93,12 @@ impl<'l> Judge<'l> {
                 }
                 let tolerant = match least {
                     Rank::Plain => None,
-                    _ => match self.tolerant_settings(trial, link, target) {
+                    _ => match self.tolerant_settings(trial, run, target) {
                         None => continue,
                         found => found,
                     },
                 };
-                let needs_rules = self.needs_rules(link, target.name);
+                let needs_rules = self.needs_rules(run, target.name);
                 let rank = if needs_rules { least } else { Rank::Blameless };
                 if is_better(rank) && (needs_rules || target.is_given_up || tolerant.is_some()) {
                     best = Some(Failure { breach: breach.clone(), rank, tolerant });
@@ -106,35 +108,35 @@ impl<'l> Judge<'l> {
         best
     }
 
-    /// Runs `link`, and returns its violation if it fails by `deadline` in the way of `failure`.
+    /// Simulates `run`, and returns its violation if it fails by `deadline` in the way of `failure`.
     pub(super) fn repeats(
         &self,
         trial: &mut dyn Trial,
-        link: &Link,
+        run: &Scenario,
         failure: &Failure,
         deadline: Time,
     ) -> Option<Breach> {
         let name = failure.breach.guarantee;
-        let breach = self.breach_by(trial, link, name, deadline)?;
+        let breach = self.breach_by(trial, run, name, deadline)?;
         let target = self.targets.all.iter().find(|target| target.name == name);
         let counts = trial.breaches().contains(&breach)
             || (failure.tolerant.as_ref().zip(target))
-                .is_some_and(|(settings, target)| self.tolerates(settings, link, target));
-        (counts && (failure.rank == Rank::Blameless || self.needs_rules(link, name)))
+                .is_some_and(|(settings, target)| self.tolerates(settings, run, target));
+        (counts && (failure.rank == Rank::Blameless || self.needs_rules(run, name)))
             .then_some(breach)
     }
 
-    /// Runs `link` until it breaks `guarantee`, with or without an excuse, but not beyond
+    /// Simulates `run` until it breaks `guarantee`, with or without an excuse, but not beyond
     /// `deadline`.
     fn breach_by(
         &self,
         trial: &mut dyn Trial,
-        link: &Link,
+        run: &Scenario,
         guarantee: &str,
         deadline: Time,
     ) -> Option<Breach> {
         trial.watch(&[guarantee]);
-        trial.restart(link);
+        run.start(trial);
         let mut seen = Observation::default();
         loop {
             let goes_on = trial.step(&mut seen) && seen.time <= deadline;
@@ -147,12 +149,13 @@ impl<'l> Judge<'l> {
         }
     }
 
-    /// Whether the run of `link` keeps `guarantee` with every rule on, or no rule is off.
-    fn needs_rules(&self, link: &Link, guarantee: &str) -> bool {
+    /// Whether `run` keeps `guarantee` with every rule on, or no rule is off.
+    fn needs_rules(&self, run: &Scenario, guarantee: &str) -> bool {
         let Some(settings) = &self.targets.with_rules_on else { return true };
-        let (link, mut holds) = (Link { params: settings.params.clone(), ..link.clone() }, true);
-        self.lesson.with_trial(&link, EVENTS, &mut |trial| {
-            holds = self.breach_by(trial, &link, guarantee, NO_DEADLINE).is_none();
+        let mut holds = true;
+        self.lesson.with_trial(settings, EVENTS, &mut |trial| {
+            let run = run.under(settings, trial.cast());
+            holds = self.breach_by(trial, &run, guarantee, NO_DEADLINE).is_none();
         });
         holds
     }
@@ -165,20 +168,20 @@ impl<'l> Judge<'l> {
     fn tolerant_settings(
         &self,
         trial: &mut dyn Trial,
-        link: &Link,
+        run: &Scenario,
         target: &Target,
     ) -> Option<Link> {
-        if target.references.is_empty() || is_stuck(link, target) {
+        if target.references.is_empty() || is_stuck(run, target) {
             return None;
         }
         let (excused, tolerated) = target.evidence.get();
         target.evidence.set((excused + 1, tolerated));
-        let tolerant = target.references.iter().find(|it| self.tolerates(it, link, target))?;
+        let tolerant = target.references.iter().find(|it| self.tolerates(it, run, target))?;
         if !target.is_promised {
             return Some(tolerant.clone());
         }
         let fails = |pace: &&u64| {
-            self.breach_by(trial, &at_pace(link, **pace), target.name, NO_DEADLINE).is_some()
+            self.breach_by(trial, &at_pace(run, **pace), target.name, NO_DEADLINE).is_some()
         };
         if PACES.iter().filter(fails).count() < PACES.len() / 2 {
             return None;
@@ -187,61 +190,62 @@ impl<'l> Judge<'l> {
         let tolerated = if self.is_closing { tolerated.max(1) } else { tolerated + 1 };
         target.evidence.set((excused + 1, tolerated));
         if tolerated < TOLERATED_MIN && !self.is_closing {
-            self.postponed.set(Some(link.clone()));
+            self.postponed.set(Some(run.clone()));
             return None;
         }
         (tolerated * TOLERATED_SHARE > excused).then(|| tolerant.clone())
     }
 
-    /// Whether `settings` keep and still promise the guarantee under the interventions of `link`.
-    fn tolerates(&self, settings: &Link, link: &Link, target: &Target) -> bool {
-        if is_stuck(link, target) {
+    /// Whether `settings` keep and still promise the guarantee under the interventions of `run`.
+    fn tolerates(&self, settings: &Link, run: &Scenario, target: &Target) -> bool {
+        if is_stuck(run, target) {
             return false;
         }
         let (guarantee, paces) = (target.name, if target.is_promised { &PACES[..] } else { &[] });
-        let (link, mut holds) = (Link { params: settings.params.clone(), ..link.clone() }, false);
-        self.lesson.with_trial(&link, EVENTS, &mut |trial| {
-            let is_valid = link.acts.iter().all(|text| trial.post(text));
-            let others = paces.iter().map(|pace| at_pace(&link, *pace));
-            let mut runs = std::iter::once(link.clone()).chain(others);
-            holds = is_valid
-                && runs.all(|run| self.breach_by(trial, &run, guarantee, NO_DEADLINE).is_none());
-            self.work.add(trial, if holds { MEASURE_COST } else { 0 });
+        let mut tolerated = None;
+        self.lesson.with_trial(settings, EVENTS, &mut |trial| {
+            let same = run.under(settings, trial.cast());
+            let is_valid = same.acts.len() == run.acts.len() && same.start(trial);
+            let others = paces.iter().map(|pace| at_pace(&same, *pace));
+            let mut runs = std::iter::once(same.clone()).chain(others);
+            if is_valid
+                && runs.all(|run| self.breach_by(trial, &run, guarantee, NO_DEADLINE).is_none())
+            {
+                self.work.add(trial, MEASURE_COST);
+                tolerated = Some(same.link());
+            }
         });
-        holds
-            && self.lesson.measure(&link).verdicts.iter().any(|it| {
+        tolerated.is_some_and(|link| {
+            self.lesson.measure(&link).verdicts.iter().any(|it| {
                 it.name == guarantee && it.promised.is_ok() && it.standing == PropertyStatus::Held
             })
+        })
     }
 }
 
-/// Returns `link` with the times of its interventions scaled to `percent`. Faults of messages move
+/// Returns `run` with the times of its interventions scaled to `percent`. Faults of messages move
 /// to the start, where they wait for their message.
-fn at_pace(link: &Link, percent: u64) -> Link {
-    let scaled = |text: &String| {
-        let (time, rest) = split_time(text)?;
-        let waits = matches!(rest.split('.').next()?, "drop" | "dup" | "hold" | "delay");
-        let time = if waits { 0 } else { time.0.saturating_mul(percent) / 100 };
-        Some(format!("{}.{rest}", Time(time).exact()))
+fn at_pace(run: &Scenario, percent: u64) -> Scenario {
+    let scaled = |(time, act): &(Time, Act)| {
+        let waits = matches!(act, Act::Message(_, fault) if *fault != MessageFault::Deliver);
+        (Time(if waits { 0 } else { time.0.saturating_mul(percent) / 100 }), act.clone())
     };
-    Link { acts: link.acts.iter().filter_map(scaled).collect(), ..link.clone() }
+    run.with_acts(run.acts.iter().map(scaled).collect())
 }
 
-/// Whether `target` is judged at the end, and an outage of `link` may last until then. No setting
+/// Whether `target` is judged at the end, and an outage of `run` may last until then. No setting
 /// lets a cluster finish its work while a node that it needs stays unreachable.
-fn is_stuck(link: &Link, target: &Target) -> bool {
-    let mut open: Vec<(&str, &str)> = Vec::new();
-    for (_, rest) in link.acts.iter().filter_map(|text| split_time(text)) {
-        match rest.split('.').collect::<Vec<_>>()[..] {
+fn is_stuck(run: &Scenario, target: &Target) -> bool {
+    let mut missing_repairs = Vec::new();
+    for (_, act) in &run.acts {
+        match act {
             // A crash in mid-step waits for that step, which may come after the restart.
-            ["crash", node, _] => open.push(("", node)),
-            ["crash", node] => open.push(("restart", node)),
-            ["pause", node] => open.push(("resume", node)),
-            ["split" | "cut", ..] => open.push(("heal", "")),
-            ["heal"] => open.retain(|(repair, _)| *repair != "heal"),
-            [verb, node] => open.retain(|it| *it != (verb, node)),
-            _ => {}
+            Act::CrashAfter(..) => return target.is_final,
+            Act::Crash(_) | Act::Pause(_) | Act::Split(_) | Act::Cut(..) => {
+                missing_repairs.push(act.undo());
+            }
+            _ => missing_repairs.retain(|repair| repair != act),
         }
     }
-    target.is_final && !open.is_empty()
+    target.is_final && !missing_repairs.is_empty()
 }

@@ -13,13 +13,15 @@ mod judge;
 mod nemesis;
 mod requests;
 mod scales;
+mod scenario;
 mod shortening;
 mod shrink;
 mod targets;
 mod work;
 
-pub use finding::{FOUND, Finding, faults_of};
+pub use finding::{FOUND, Finding};
 pub use nemesis::Nemesis;
+pub use scenario::Scenario;
 pub use shortening::Shortening;
 pub use targets::{given_up, promised_by};
 
@@ -198,10 +200,10 @@ impl<'l> Search<'l> {
         if has_work_left && shrinker.step(trial, &self.judge) {
             return;
         }
-        let finding = if shrinker.link.skips == self.base.skips {
-            shrinker.finding(self.lesson)
+        let finding = if shrinker.run.base.skips == self.base.skips {
+            Finding::new(self.lesson, &shrinker.run, &shrinker.failure.breach)
         } else {
-            Finding::recorded(self.lesson, &shrinker.link, &shrinker.failure.breach)
+            Finding::recorded(self.lesson, &shrinker.run, &shrinker.failure.breach)
         };
         let rank = shrinker.failure.rank;
         self.shrinker = None;
@@ -227,24 +229,26 @@ impl<'l> Search<'l> {
 
     fn try_next_run(&mut self, trial: &mut dyn Trial) {
         trial.watch(&self.judge.targets.guarantees());
-        let link = if self.has_runs_left() {
+        let run = if self.has_runs_left() {
             self.random_run(trial)
         } else {
-            let Some(link) = self.judge.close().or_else(|| self.prepared.pop()) else { return };
-            trial.restart(&link);
+            let parse = |link| Scenario::parse(self.lesson, &link, trial.cast());
+            let next = self.judge.close().or_else(|| self.prepared.pop().map(parse));
+            let Some(run) = next else { return };
+            run.start(trial);
             while trial.step(&mut Observation::default()) {}
             // A failure of a prepared run is the last resort, so no random run follows it.
             self.budget = self.budget.min(self.work());
-            link
+            run
         };
-        if let Some(failure) = self.judge.failure(trial, &link, self.weakest) {
+        if let Some(failure) = self.judge.failure(trial, &run, self.weakest) {
             self.prepared.clear();
-            let shrinker = Shrinker::new(self.lesson, link, failure);
-            self.shrinker = Some(shrinker.narrowing_partitions(trial.cast().len()));
+            let shrinker = Shrinker::new(self.lesson, run, failure);
+            self.shrinker = Some(shrinker.narrowing_partitions());
         }
     }
 
-    fn random_run(&mut self, trial: &mut dyn Trial) -> Link {
+    fn random_run(&mut self, trial: &mut dyn Trial) -> Scenario {
         let used = self.work().max(u64::from(self.tried) * WORK_PER_RUN);
         let (lesson, base, work) = (self.lesson, &self.base, &self.judge.work);
         let nemesis = self.nemesis.get_or_insert_with(|| {
@@ -253,7 +257,7 @@ impl<'l> Search<'l> {
             nemesis
         });
         let is_chase = self.tried % CHASE_SHARE == 1 && used * u64::from(CHASE_SHARE) > self.budget;
-        let link = if is_chase {
+        let run = if is_chase {
             nemesis.chase(trial, base, self.chases.into())
         } else {
             nemesis.run(trial, base, (self.tried - self.chases).into())
@@ -268,7 +272,7 @@ impl<'l> Search<'l> {
         if self.progress.is_cut_short {
             self.progress.is_cut_short = trial.size().events >= EVENTS.into();
         }
-        link
+        run
     }
 }
 

@@ -8,14 +8,15 @@ mod chase;
 
 use super::requests::Requests;
 use super::scales::Scales;
+use super::scenario::Scenario;
 use crate::lesson::AnyLesson;
 use crate::link::Link;
-use crate::link::intervention::CommandSpec;
+use crate::link::intervention::{Act, CommandSpec};
 use crate::live::Dice;
 use crate::run::trace::Actor;
 use crate::run::trial::{Observation, Sent, Trial};
-use crate::sim::fault::MessageName;
-use crate::sim::time::{NodeId, Span, Time};
+use crate::sim::fault::{MessageFault, MessageName};
+use crate::sim::time::{NodeId, Span, TRUE_RATE_PPM, Time};
 
 /// The nemesis's number among the generators that share the link's seed.
 const GENERATOR: u64 = 2;
@@ -46,7 +47,7 @@ impl Nemesis {
     }
 
     /// Simulates run `number` to its end. Returns `base` with that run's requests and faults.
-    pub fn run(&self, trial: &mut dyn Trial, base: &Link, number: u64) -> Link {
+    pub fn run(&self, trial: &mut dyn Trial, base: &Link, number: u64) -> Scenario {
         let mut dice = Dice::new(self.seed, GENERATOR, number);
         let start = if dice.one_in(8) { 0 } else { self.ready };
         let length = self.scales.duration(&mut dice) * dice.between(1, 5);
@@ -59,7 +60,7 @@ impl Nemesis {
                 run.react(&seen);
             }
         }
-        run.into_link(base)
+        run.into_scenario(base)
     }
 }
 
@@ -121,11 +122,16 @@ fn one_of(all: &[u64], dice: &mut Dice) -> u64 {
     dice.pick(all).copied().unwrap_or_default()
 }
 
+/// Returns the intervention that lets the clock of `node` run at `percent` of the true rate.
+fn drift(node: NodeId, percent: u64) -> Act {
+    Act::Clock(node.into(), 0, percent as u32 * (TRUE_RATE_PPM / 100))
+}
+
 /// A run under construction. Times are in microseconds.
 struct Run<'r> {
     nemesis: &'r Nemesis,
     trial: &'r mut dyn Trial,
-    acts: Vec<(u64, String)>,
+    acts: Vec<(Time, Act)>,
     dice: Dice,
     requests: Requests<'r>,
     /// The start and the end of the time in which faults begin.
@@ -161,17 +167,15 @@ impl<'r> Run<'r> {
         }
     }
 
-    fn into_link(mut self, base: &Link) -> Link {
+    fn into_scenario(mut self, base: &Link) -> Scenario {
         crate::sim::sorted::sort_by_key(&mut self.acts, |(time, _)| *time);
-        let mut link = base.clone();
-        link.acts.extend(self.acts.into_iter().map(|(_, text)| text));
-        link
+        Scenario { base: base.clone(), cast: self.nemesis.cast.clone(), acts: self.acts }
     }
 
-    fn add(&mut self, time: u64, intervention: &str) {
-        let text = format!("{}.{intervention}", Time(time).exact());
-        if self.trial.post(&text) {
-            self.acts.push((time, text));
+    /// Adds `act` to the run, unless the pattern refuses a request with these random arguments.
+    fn add(&mut self, time: u64, act: Act) {
+        if self.trial.post(Time(time), &act) {
+            self.acts.push((Time(time), act));
         }
     }
 
@@ -191,13 +195,9 @@ impl<'r> Run<'r> {
         NodeId(self.dice.between(0, self.nemesis.cast.len() as u64 - 1) as u16)
     }
 
-    fn code(&self, node: NodeId) -> &'r str {
-        &self.nemesis.cast[node.index()].code
-    }
-
     fn request(&mut self, time: u64) {
         if let Some(request) = self.requests.draw(&mut self.dice) {
-            self.add(self.nemesis.scales.rounded(time), &request);
+            self.add(self.nemesis.scales.rounded(time), request);
         }
     }
 
@@ -237,8 +237,8 @@ impl<'r> Run<'r> {
 
     fn slow_disk(&mut self) {
         let (time, node, latency) = (self.moment(), self.any_node(), self.duration());
-        self.add(time, &format!("disk.{}.{}", self.code(node), Span(latency).exact()));
-        self.add(time.max(self.period.1) + latency, &format!("disk.{}.normal", self.code(node)));
+        self.add(time, Act::Disk(node.into(), Some(Span(latency))));
+        self.add(time.max(self.period.1) + latency, Act::Disk(node.into(), None));
     }
 
     /// Makes a clock drift, or sets a clock that tells the time of day. A pattern excuses the
@@ -247,12 +247,12 @@ impl<'r> Run<'r> {
         let node = self.any_node();
         let time = if self.dice.one_in(2) { 0 } else { self.moment() };
         let change = if self.trial.keeps_time(node) && self.dice.one_in(2) {
-            let sign = if self.dice.one_in(2) { "-" } else { "" };
-            format!("{sign}{},100%", Span(self.duration()).exact())
+            let sign = if self.dice.one_in(2) { -1 } else { 1 };
+            Act::Clock(node.into(), sign * self.duration().cast_signed(), TRUE_RATE_PPM)
         } else {
-            format!("0,{}%", one_of(&[50, 70, 90, 95, 99, 101, 105, 110], &mut self.dice))
+            drift(node, one_of(&[50, 70, 90, 95, 99, 101, 105, 110], &mut self.dice))
         };
-        self.add(time, &format!("clock.{}.{change}", self.code(node)));
+        self.add(time, change);
     }
 
     fn rates(&mut self, kind: usize) -> Rates {
@@ -281,28 +281,24 @@ impl<'r> Run<'r> {
         }
     }
 
-    fn message(&self, name: MessageName) -> String {
-        format!("{}-{}.{}", self.code(name.from), self.code(name.to), name.ordinal)
-    }
-
     /// Drops, delays or duplicates a message, or leaves it alone.
     fn tamper(&mut self, now: u64, Sent { name, kind }: Sent) {
         let Rates { loss, delay, copy, .. } = self.rates(kind);
         if self.happens(loss) {
-            return self.add(now, &format!("drop.{}", self.message(name)));
+            return self.add(now, Act::Message(name, MessageFault::Drop));
         }
         if self.happens(copy) {
-            self.add(now, &format!("dup.{}", self.message(name)));
+            self.add(now, Act::Message(name, MessageFault::Duplicate));
         }
         if !self.happens(delay) {
             return;
         }
         if self.mix.release > 0 && self.dice.one_in(2) {
             self.held.push(name);
-            self.add(now, &format!("hold.{}", self.message(name)));
+            self.add(now, Act::Message(name, MessageFault::Hold));
         } else {
-            let delay = Span(self.duration()).exact();
-            self.add(now, &format!("delay.{}.{delay}", self.message(name)));
+            let delay = Span(self.duration());
+            self.add(now, Act::Message(name, MessageFault::Delay(delay)));
         }
     }
 
@@ -313,7 +309,7 @@ impl<'r> Run<'r> {
         let is_news = seen.has_note || seen.arrived.is_some();
         for name in std::mem::take(&mut self.held) {
             if is_over || is_news && seen.node == Some(name.to) && self.happens(self.mix.release) {
-                self.add(seen.time.0, &format!("deliver.{}", self.message(name)));
+                self.add(seen.time.0, Act::Message(name, MessageFault::Deliver));
             } else {
                 self.held.push(name);
             }
@@ -327,14 +323,13 @@ impl<'r> Run<'r> {
         if self.outages.iter().any(|(other, end)| *other == victim && *end > time) {
             return;
         }
-        let code = self.code(node);
-        let (start, repair) = match kind {
+        let fault = match kind {
             Outage::Crash if self.dice.one_in(5) => {
-                (format!("crash.{code}.{}", self.dice.between(0, 3)), format!("restart.{code}"))
+                Act::CrashAfter(node.into(), self.dice.between(0, 3) as u32)
             }
-            Outage::Crash => (format!("crash.{code}"), format!("restart.{code}")),
-            Outage::Pause => (format!("pause.{code}"), format!("resume.{code}")),
-            Outage::Partition => (self.partition(node), "heal".to_string()),
+            Outage::Crash => Act::crash(node),
+            Outage::Pause => Act::pause(node),
+            Outage::Partition => self.partition(node),
         };
         let scales = &self.nemesis.scales;
         let length = match self.dice.between(0, 4) {
@@ -346,29 +341,28 @@ impl<'r> Run<'r> {
         let end = if self.dice.one_in(10) { u64::MAX } else { scales.rounded(time + length) };
         self.outages.retain(|(other, _)| *other != victim);
         self.outages.push((victim, end));
-        self.add(time, &start);
+        let repair = fault.undo();
+        self.add(time, fault);
         if end < u64::MAX {
-            self.add(end, &repair);
+            self.add(end, repair);
         }
     }
 
     /// Returns a partition that separates `node` and some others from the rest, in one direction
     /// or in both.
-    fn partition(&mut self, node: NodeId) -> String {
+    fn partition(&mut self, node: NodeId) -> Act {
         let (victim, share) =
             (&self.nemesis.cast[node.index()], one_of(&[0, 25, 50], &mut self.dice));
         let (mut near, mut far) = (Vec::new(), Vec::new());
-        for actor in &self.nemesis.cast {
+        for (other, actor) in (0..).map(NodeId).zip(&self.nemesis.cast) {
             let stays = self.happens(if actor.kind == victim.kind { share } else { 40 });
-            if stays || actor.code == victim.code { &mut near } else { &mut far }
-                .push(&*actor.code);
+            if stays || other == node { &mut near } else { &mut far }.push(other);
         }
-        let (near, far) = (near.join(","), far.join(","));
         match self.dice.between(0, 5) {
-            _ if far.is_empty() => format!("split.{}", victim.code),
-            0 => format!("cut.{near}-{far}"),
-            1 => format!("cut.{far}-{near}"),
-            _ => format!("split.{near}"),
+            _ if far.is_empty() => Act::split([node]),
+            0 => Act::cut(near, far),
+            1 => Act::cut(far, near),
+            _ => Act::split(near),
         }
     }
 }

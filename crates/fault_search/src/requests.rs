@@ -1,8 +1,9 @@
 //! Draws requests from the declarations of a pattern's commands.
 
-use crate::link::intervention::{ArgKind, CommandSpec};
+use crate::link::intervention::{Act, Arg, ArgKind, CommandSpec};
 use crate::live::Dice;
 use crate::run::trace::Actor;
+use crate::sim::time::NodeId;
 
 /// The requests of one run. Each run uses only some of the commands (swarm testing), so that rare
 /// combinations become frequent in some runs.
@@ -24,28 +25,29 @@ impl<'n> Requests<'n> {
         Requests { cast, commands, has_small_numbers: dice.one_in(2), count: 0 }
     }
 
-    /// Returns a request without its time, or `None` if this run has no commands.
-    pub(super) fn draw(&mut self, dice: &mut Dice) -> Option<String> {
+    /// Returns a request, or `None` if this run has no commands.
+    pub(super) fn draw(&mut self, dice: &mut Dice) -> Option<Act> {
         let spec = *dice.pick(&self.commands)?;
         self.count += 1;
-        let mut parts = vec![spec.verb.to_string(), self.node(spec.to, dice)?];
+        let (to, mut args) = (self.node(spec.to, dice)?, Vec::new());
+        let word = |word: &str| Arg::Word(word.to_string());
         for arg in spec.args {
-            parts.push(match arg.kind {
-                ArgKind::Word(words) if dice.one_in(3) => dice.pick(words)?.to_string(),
-                ArgKind::Word(words) => words.get(self.count % words.len().max(1))?.to_string(),
+            args.push(match arg.kind {
+                ArgKind::Word(words) if dice.one_in(3) => word(dice.pick(words)?),
+                ArgKind::Word(words) => word(words.get(self.count % words.len().max(1))?),
                 ArgKind::Number(least, most, usual) => {
-                    self.number(usual, dice).clamp(least, most).to_string()
+                    Arg::Number(self.number(usual, dice).clamp(least, most))
                 }
-                ArgKind::Node(kind) => self.node(kind, dice)?,
-                ArgKind::Row(_, sample) => sample.to_string(),
+                ArgKind::Node(kind) => Arg::Node(self.node(kind, dice)?),
+                ArgKind::Row(_, sample) => word(sample),
             });
         }
-        Some(parts.join("."))
+        Some(Act::command(to, spec.verb, args))
     }
 
-    fn node(&self, kind: &str, dice: &mut Dice) -> Option<String> {
-        let all: Vec<&Actor> = self.cast.iter().filter(|actor| actor.kind == kind).collect();
-        dice.pick(&all).map(|actor| actor.code.clone())
+    fn node(&self, kind: &str, dice: &mut Dice) -> Option<NodeId> {
+        let all = (0..).map(NodeId).zip(self.cast).filter(|(_, actor)| actor.kind == kind);
+        dice.pick(&all.map(|(node, _)| node).collect::<Vec<_>>()).copied()
     }
 
     /// Draws a number near `usual`, the default of the command's form.
@@ -59,23 +61,23 @@ impl<'n> Requests<'n> {
     }
 }
 
-/// Returns the request `text` with the first command that is listed before its own and takes the
-/// same arguments, such as a like instead of its removal.
-pub(super) fn with_earlier_verb(text: &str, commands: &[CommandSpec]) -> Option<String> {
-    let (verb, rest) = text.split_once('.')?;
-    let own = commands.iter().find(|spec| spec.verb == verb)?;
+/// Returns `request` with the first command that is listed before its own and takes the same
+/// arguments, such as a like instead of its removal.
+pub(super) fn with_earlier_verb(request: &Act, commands: &[CommandSpec]) -> Option<Act> {
+    let Act::Command(to, verb, args) = request else { return None };
+    let own = commands.iter().find(|spec| spec.verb == *verb)?;
     let first = commands.iter().find(|spec| (spec.to, spec.args) == (own.to, own.args))?;
-    (first.verb != verb).then(|| format!("{}.{rest}", first.verb))
+    (first.verb != *verb).then(|| Act::command(to.clone(), first.verb, args.clone()))
 }
 
-/// Returns the request `text` with the default of its first number.
-pub(super) fn with_usual_number(text: &str, commands: &[CommandSpec]) -> Option<String> {
-    let mut parts: Vec<String> = text.split('.').map(String::from).collect();
-    let spec = commands.iter().find(|spec| spec.verb == parts[0])?;
-    let (index, usual) = (2..).zip(spec.args).find_map(|(index, arg)| match arg.kind {
-        ArgKind::Number(_, _, usual) => Some((index, usual)),
+/// Returns `request` with the default of its first number.
+pub(super) fn with_usual_number(request: &Act, commands: &[CommandSpec]) -> Option<Act> {
+    let Act::Command(to, verb, mut args) = request.clone() else { return None };
+    let spec = commands.iter().find(|spec| spec.verb == verb)?;
+    let (arg, usual) = args.iter_mut().zip(spec.args).find_map(|(arg, spec)| match spec.kind {
+        ArgKind::Number(_, _, usual) => Some((arg, usual)),
         _ => None,
     })?;
-    *parts.get_mut(index)? = usual.to_string();
-    Some(parts.join(".")).filter(|plainer| plainer != text)
+    *arg = Arg::Number(usual);
+    Some(Act::Command(to, verb, args)).filter(|plainer| plainer != request)
 }

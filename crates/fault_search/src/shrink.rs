@@ -2,13 +2,13 @@
 //! simplifies the remaining ones, and closes the gaps between them. It ends when removing any one
 //! intervention makes the failure go away.
 
-use super::finding::Finding;
 use super::judge::{Failure, Judge};
 use super::requests::{with_earlier_verb, with_usual_number};
+use super::scenario::Scenario;
 use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::link::intervention::{CommandSpec, split_time};
+use crate::link::intervention::{Act, CommandSpec};
 use crate::run::trial::Trial;
+use crate::sim::fault::{MessageFault, MessageName};
 use crate::sim::time::Time;
 
 /// Pairs are removed only from runs with at most this many interventions.
@@ -37,7 +37,7 @@ enum Pass {
 
 /// A failing run that is being shortened.
 pub(super) struct Shrinker {
-    pub(super) link: Link,
+    pub(super) run: Scenario,
     pub(super) failure: Failure,
     pass: Pass,
     /// The next position that the pass tries.
@@ -53,27 +53,23 @@ pub(super) struct Shrinker {
 }
 
 impl Shrinker {
-    pub(super) fn new(lesson: &dyn AnyLesson, link: Link, failure: Failure) -> Shrinker {
+    pub(super) fn new(lesson: &dyn AnyLesson, run: Scenario, failure: Failure) -> Shrinker {
         Shrinker {
-            pass: Pass::Remove(link.acts.len().div_ceil(2).max(1)),
+            pass: Pass::Remove(run.acts.len().div_ceil(2).max(1)),
             position: 0,
             has_changed: false,
             gap_rounds: 0,
             ready: lesson.play_setup().opens_at,
-            commands: lesson.commands(&lesson.params().resolve(&link.params).0),
-            link,
+            commands: lesson.commands(&lesson.params().resolve(&run.base.params).0),
+            run,
             failure,
             group_max: 0,
         }
     }
 
-    /// Also removes nodes from partitions, in a cluster of `nodes` nodes.
-    pub(super) fn narrowing_partitions(self, nodes: usize) -> Shrinker {
-        Shrinker { group_max: nodes, ..self }
-    }
-
-    pub(super) fn finding(&self, lesson: &dyn AnyLesson) -> Finding {
-        Finding::new(lesson, &self.link, &self.failure.breach)
+    /// Also removes nodes from partitions.
+    pub(super) fn narrowing_partitions(self) -> Shrinker {
+        Shrinker { group_max: self.run.cast.len(), ..self }
     }
 
     /// Tries at most one simpler run. Returns false once there is nothing left to try.
@@ -81,16 +77,16 @@ impl Shrinker {
         if self.position >= self.positions() {
             return self.next_pass();
         }
-        let simpler = self.candidate().map(|acts| Link { acts, ..self.link.clone() });
-        let failure = simpler.and_then(|link| {
-            let breach = judge.repeats(trial, &link, &self.failure, self.deadline())?;
-            Some((link, breach))
+        let simpler = self.candidate().map(|acts| self.run.with_acts(acts));
+        let failure = simpler.and_then(|run| {
+            let breach = judge.repeats(trial, &run, &self.failure, self.deadline())?;
+            Some((run, breach))
         });
         if failure.is_none() || matches!(self.pass, Pass::CloseGap) {
             self.position += if let Pass::Remove(count) = self.pass { count } else { 1 };
         }
-        if let Some((link, breach)) = failure {
-            (self.link, self.failure.breach, self.has_changed) = (link, breach, true);
+        if let Some((run, breach)) = failure {
+            (self.run, self.failure.breach, self.has_changed) = (run, breach, true);
         }
         true
     }
@@ -98,13 +94,13 @@ impl Shrinker {
     /// Returns the time by which a simpler run must fail. Most attempts do not fail at all, and
     /// would go on for long. The last removals wait for the end, so that the result is minimal.
     fn deadline(&self) -> Time {
-        let is_last = matches!(self.pass, Pass::Remove(1)) && self.link.acts.len() <= PAIRS_UP_TO;
+        let is_last = matches!(self.pass, Pass::Remove(1)) && self.run.acts.len() <= PAIRS_UP_TO;
         let time = self.failure.breach.time.0;
         Time(if is_last || self.failure.breach.is_final { u64::MAX } else { time + time / 4 })
     }
 
     fn positions(&self) -> usize {
-        let count = self.link.acts.len();
+        let count = self.run.acts.len();
         match self.pass {
             Pass::RemovePair if count > PAIRS_UP_TO => 0,
             Pass::RemovePair => count * count,
@@ -134,8 +130,8 @@ impl Shrinker {
     }
 
     /// Returns the interventions of the next run to try, or `None` if this position has none.
-    fn candidate(&self) -> Option<Vec<String>> {
-        let (mut acts, at) = (self.link.acts.clone(), self.position);
+    fn candidate(&self) -> Option<Vec<(Time, Act)>> {
+        let (mut acts, at) = (self.run.acts.clone(), self.position);
         let count = acts.len();
         match self.pass {
             Pass::Remove(group) => drop(acts.drain(at..count.min(at + group))),
@@ -146,70 +142,58 @@ impl Shrinker {
             }
             Pass::RemoveAndAim => {
                 acts.remove(at / 2);
-                let later = &mut acts[at / 2..];
-                let aimed: Vec<_> = later.iter().map(|it| aimed_earlier(it, 1 + at % 2)).collect();
-                aimed.iter().find(|it| it.is_some())?;
-                for (text, aimed) in later.iter_mut().zip(aimed) {
-                    *text = aimed.unwrap_or_else(|| text.clone());
+                let later = acts[at / 2..].iter_mut();
+                let aimed = later.filter_map(|(_, act)| aim_earlier(act, 1 + at as u32 % 2));
+                if aimed.count() == 0 {
+                    return None;
                 }
             }
             Pass::Simplify => {
-                let (time, text) = split_time(&acts[at / 2])?;
-                let plainer = match at % 2 {
-                    0 => plainer_fault(text).or_else(|| with_earlier_verb(text, &self.commands)),
-                    _ => with_usual_number(text, &self.commands),
-                };
-                acts[at / 2] = format!("{}.{}", time.exact(), plainer?);
+                let (_, act) = &mut acts[at / 2];
+                *act = match at % 2 {
+                    0 => plainer_fault(act).or_else(|| with_earlier_verb(act, &self.commands)),
+                    _ => with_usual_number(act, &self.commands),
+                }?;
             }
-            Pass::Narrow => {
-                let text = &mut acts[at / self.group_max];
-                *text = without_node(text, at % self.group_max)?;
-            }
+            Pass::Narrow => remove_node(&mut acts[at / self.group_max].1, at % self.group_max)?,
             Pass::CloseGap => close_gap(&mut acts, at, self.ready)?,
         }
         Some(acts)
     }
 }
 
-/// Returns the partition `text` without the node at `index` of its group, if others remain.
-fn without_node(text: &str, index: usize) -> Option<String> {
-    let (time, group) = text.split_once(".split.")?;
-    let mut nodes: Vec<&str> = group.split(',').collect();
-    (index < nodes.len() && nodes.len() > 1).then(|| nodes.remove(index))?;
-    Some(format!("{time}.split.{}", nodes.join(",")))
+/// Removes the node at `index` from the first group of a partition, if others remain.
+fn remove_node(act: &mut Act, index: usize) -> Option<()> {
+    let Act::Split(groups) = act else { return None };
+    let nodes = groups.first_mut()?;
+    (index < nodes.len() && nodes.len() > 1).then(|| drop(nodes.remove(index)))
 }
 
-/// Returns a message fault that targets the message `by` places earlier on the same link.
-fn aimed_earlier(text: &str, by: usize) -> Option<String> {
-    let (time, rest) = split_time(text)?;
-    let mut parts: Vec<String> = rest.split('.').map(String::from).collect();
-    if !matches!(&*parts[0], "drop" | "dup" | "hold" | "deliver" | "delay") {
-        return None;
-    }
-    let ordinal = parts.get(2)?.parse::<usize>().ok()?.checked_sub(by).filter(|it| *it > 0)?;
-    parts[2] = ordinal.to_string();
-    Some(format!("{}.{}", time.exact(), parts.join(".")))
+/// Aims a message fault at the message `by` places earlier on the same connection.
+fn aim_earlier(act: &mut Act, by: u32) -> Option<()> {
+    let Act::Message(MessageName { ordinal, .. }, _) = act else { return None };
+    (*ordinal > by).then(|| *ordinal -= by)
 }
 
-/// Returns a fault that is easier to follow than `text`, and may have the same effect.
-fn plainer_fault(text: &str) -> Option<String> {
-    Some(match text.split('.').collect::<Vec<_>>()[..] {
-        ["hold" | "delay", link, ordinal, ..] => format!("drop.{link}.{ordinal}"),
-        ["crash", node, _] | ["pause", node] => format!("crash.{node}"),
-        ["cut", sides] => format!("split.{}", sides.split_once('-')?.0),
+/// Returns a fault that is easier to follow than `act`, and may have the same effect.
+fn plainer_fault(act: &Act) -> Option<Act> {
+    Some(match act {
+        Act::Message(name, MessageFault::Hold | MessageFault::Delay(_)) => {
+            Act::Message(*name, MessageFault::Drop)
+        }
+        Act::CrashAfter(node, _) | Act::Pause(node) => Act::Crash(node.clone()),
+        Act::Cut(from, _) => Act::split(from.clone()),
         _ => return None,
     })
 }
 
 /// Moves the interventions from `first` on earlier, by half of the wait before them.
-fn close_gap(acts: &mut [String], first: usize, ready: Time) -> Option<()> {
-    let time_of = |text: &str| split_time(text).map(|(time, _)| time.0);
-    let before = acts[..first].last().map_or(Some(ready.0), |text| time_of(text))?;
-    let gap = time_of(&acts[first])?.checked_sub(before)?;
+fn close_gap(acts: &mut [(Time, Act)], first: usize, ready: Time) -> Option<()> {
+    let before = acts[..first].last().map_or(ready, |(time, _)| *time);
+    let gap = acts[first].0.0.checked_sub(before.0)?;
     let by = (gap >= GAP_MIN * 2).then_some(gap / 2 / 1_000 * 1_000)?;
-    for text in &mut acts[first..] {
-        let (time, rest) = split_time(text)?;
-        *text = format!("{}.{rest}", Time(time.0 - by).exact());
+    for (time, _) in &mut acts[first..] {
+        *time = Time(time.0.checked_sub(by)?);
     }
     Some(())
 }

@@ -10,7 +10,7 @@ use crate::lesson::statement::{Quantity, Unit};
 use crate::lesson::text::capitalize;
 use crate::lesson::{Group, Metric, Param, Value, Values, format_rounded};
 use crate::link::Link;
-use crate::live::{Figure, Score, duration};
+use crate::live::{Figure, Score, ScoreName, duration};
 use crate::run::trace::{PropertyStatus, Trace, Verdict};
 use crate::sim::time::{Span, Time};
 use course::catalog::Catalog;
@@ -154,8 +154,8 @@ impl Session {
     /// Returns the figures on the scoreboard of the run before, if they differed at the time of
     /// the change. The others are `None`.
     pub fn scores_before(&self) -> Vec<Option<String>> {
-        let Some(Before { trace, changed_at, .. }) = self.before() else { return Vec::new() };
-        let pairs = scores(trace, *changed_at).into_iter().zip(scores(&self.trace, *changed_at));
+        let Some(before @ Before { changed_at, .. }) = self.before() else { return Vec::new() };
+        let pairs = self.score_pairs(before).map(|(_, pair)| pair);
         let was = |(then, now): (Score, Score)| {
             let text = then.text(*changed_at).0;
             (then.figure != Figure::None && text != now.text(*changed_at).0).then_some(text)
@@ -282,9 +282,8 @@ impl Session {
 
     /// Compares the figures of the scoreboard, first those whose tone changed.
     fn changed_scores(&self, before: &Before) -> Vec<Fact> {
-        let (time, labels) = (before.changed_at, self.trace.live().map(|run| run.setup.scores));
-        let pairs = scores(&before.trace, time).into_iter().zip(scores(&self.trace, time));
-        let mut all: Vec<_> = labels.unwrap_or_default().iter().zip(pairs).collect();
+        let time = before.changed_at;
+        let mut all: Vec<_> = self.score_pairs(before).map(|(it, pair)| (it.label, pair)).collect();
         all.retain(|(_, (then, now))| then.text(time).0 != now.text(time).0);
         crate::sim::sorted::sort_by_key(&mut all, |(_, (then, now))| then.tone == now.tone);
         let state = |label: &str, score: &Score| match score.text(time) {
@@ -294,10 +293,17 @@ impl Session {
         };
         all.iter().map(|(label, (then, now))| (state(label, then), state(label, now))).collect()
     }
-}
 
-fn scores(trace: &Trace, time: Time) -> Vec<Score> {
-    trace.live().map_or_else(Vec::new, |run| run.journal.scores_at(trace.event_at(time)))
+    /// Returns each figure of the scoreboard at the time of the change, before it and now.
+    fn score_pairs(&self, before: &Before) -> impl Iterator<Item = (ScoreName, (Score, Score))> {
+        let score = |trace: &Trace, name| {
+            Some(trace.live()?.journal.score_at(name, trace.event_at(before.changed_at)))
+        };
+        let names = self.trace.live().map_or(&[][..], |run| run.setup.scores).iter();
+        names.filter_map(move |it| {
+            Some((*it, score(&before.trace, *it).zip(score(&self.trace, *it))?))
+        })
+    }
 }
 
 /// Compares the metrics that have a statement. If those are all the same, compares the others.

@@ -2,6 +2,7 @@
 //! the messages that it sends, or after the event.
 
 use super::Session;
+use crate::link::intervention::Act;
 use crate::sim::time::Time;
 
 /// A point within an event at which its node can crash.
@@ -38,20 +39,22 @@ impl Session {
         let earlier = (0..event).rev().take_while(|at| trace.record(*at).time == record.time);
         let sent_earlier: usize = earlier.filter(same).map(sent).sum();
         let count = sent(event);
-        let code = &trace.cast[node.index()].code;
         let mut points = Vec::new();
-        let mut point = |words: String, text: String| points.push(CrashPoint { words, act: text });
-        if let Some(before) = record.time.0.checked_sub(1).map(|us| Time(us).exact()) {
-            point("before it".to_string(), format!("{before}.crash.{code}"));
+        let mut point = |words: String, time: Time, act: Act| {
+            points.push(CrashPoint { words, act: act.text_at(time, &trace.cast) });
+        };
+        if let Some(before) = record.time.0.checked_sub(1).map(Time) {
+            point("before it".to_string(), before, Act::crash(node));
             for sent_count in 0..count {
                 let words = match sent_count {
                     0 => "in it, before it sends anything".to_string(),
                     _ => format!("after {sent_count} of {count} messages"),
                 };
-                point(words, format!("{before}.crash.{code}.{}", sent_earlier + sent_count));
+                let sends = (sent_earlier + sent_count) as u32;
+                point(words, before, Act::CrashAfter(node.into(), sends));
             }
         }
-        point("after it".to_string(), format!("{}.crash.{code}", record.time.exact()));
+        point("after it".to_string(), record.time, Act::crash(node));
         points
     }
 }

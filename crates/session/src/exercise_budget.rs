@@ -4,6 +4,8 @@
 
 use super::Session;
 use crate::link::Link;
+use crate::link::intervention::Act;
+use crate::sim::fault::MessageFault::Delay;
 use course::exercise::Vocabulary;
 
 impl Session {
@@ -38,23 +40,23 @@ impl Session {
         self.exercise.as_ref().is_none_or(|exercise| exercise.allows(verb))
     }
 
-    /// Whether the exercise's budget has room for `intervention`, such as `crash.B` or `dup.A-B.1`.
-    /// Outside an exercise, every intervention is accepted.
-    pub fn accepts(&self, intervention: &str) -> bool {
+    /// Whether the exercise's budget has room for `act`. Outside an exercise, it always has.
+    pub fn accepts(&self, act: &Act) -> bool {
         let Some(exercise) = &self.exercise else { return true };
         // Adjusting a clock or a delay replaces the earlier intervention, which costs nothing.
-        let is_adjustable =
-            intervention.starts_with("clock.") || intervention.starts_with("delay.");
-        if is_adjustable
-            && self.link.acts.iter().any(|it| it.contains(&format!(".{intervention}.")))
-        {
+        let is_adjusted = |_, earlier: &Act| match (earlier, act) {
+            (Act::Clock(one, ..), Act::Clock(other, ..)) => one == other,
+            (Act::Message(one, Delay(_)), Act::Message(other, Delay(_))) => one == other,
+            _ => false,
+        };
+        if self.position_of(&is_adjusted) < self.link.acts.len() {
             return true;
         }
         let (params, commands) = (&self.declared.params, &self.declared.commands);
         let vocabulary = Vocabulary { params, commands, cast: &self.trace.cast };
         let refusals = |link: &Link| exercise.spent(link, &vocabulary).refused.len();
-        refusals(&self.with_appended_intervention(self.intervention(intervention).1))
-            <= refusals(&self.link)
+        let text = act.text_at(self.act_time(), &self.trace.cast);
+        refusals(&self.with_appended_intervention(text)) <= refusals(&self.link)
     }
 
     /// Whether this is an exercise whose budget is used up. Interventions that repair a fault, such

@@ -2,8 +2,9 @@
 //! that come with the exercise, and their effects.
 
 use super::Session;
-use super::target_text::message_name;
+use crate::link::intervention::Act;
 use crate::run::trace::{RecordKind, Source};
+use crate::sim::fault::MessageFault::Delay;
 use course::exercise::{Allowed, Exercise};
 
 impl Session {
@@ -32,11 +33,12 @@ impl Session {
         };
         let may_interfere = exercise.may.iter().any(is_fault);
         let is_given = |index: u32| matches!(trace.acts[index as usize].source, Source::Given(_));
-        let is_delayed = |message: u32| {
-            let delay =
-                format!(".delay.{}.", message_name(trace, &trace.letters[message as usize]));
-            exercise.start.given.iter().any(|intervention| intervention.contains(&delay))
+        let delayed = |text: &String| match Act::parse(&[], &trace.cast, text) {
+            Ok((_, Act::Message(name, Delay(_)))) => Some(name),
+            _ => None,
         };
+        let delayed: Vec<_> = exercise.start.given.iter().filter_map(delayed).collect();
+        let is_delayed = |message: u32| delayed.contains(&trace.letters[message as usize].name);
         let mut setup: Vec<u32> = Vec::new();
         for (event, record) in (0..).zip(&trace.records) {
             let belongs = match record.kind {

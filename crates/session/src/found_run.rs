@@ -10,7 +10,7 @@ use crate::link::intervention::split_time;
 use crate::live::{FaultName, FeedItem, Style};
 use crate::run::trace::{PropertyStatus, Source, Verdict};
 use crate::sim::time::Time;
-use fault_search::{FOUND, faults_of, promised_by};
+use fault_search::{FOUND, Scenario, promised_by};
 
 /// The preferred length of a replay on the screen, in milliseconds.
 const REPLAY_MS: u64 = 12_000;
@@ -65,10 +65,10 @@ impl Session {
             let text = format!("In this run, {kept}.");
             return Some(FoundRun { title: "Now it holds".to_string(), text });
         };
-        let mut acts = self.link.acts.clone();
-        acts.retain(|text| split_time(text).is_some_and(|(at, _)| at <= time));
-        let (faults, broken) =
-            (faults_of(lesson, &acts), statements.violation(verdict.name, verdict.title));
+        let mut run = Scenario::parse(lesson, &self.link, &self.trace.cast);
+        run.acts.retain(|(at, _)| *at <= time);
+        let (faults, acts) = (run.faults(lesson), run.acts);
+        let broken = statements.violation(verdict.name, verdict.title);
         let is_scripted = self.trace.acts.iter().any(|it| {
             let has_happened = it.event.is_some_and(|event| self.trace.record(event).time <= time);
             matches!(it.source, Source::Script(_)) && has_happened

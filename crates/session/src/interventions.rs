@@ -6,13 +6,21 @@
 //! Dragging the same arrowhead again replaces the earlier intervention. So does setting the same
 //! clock again at the same moment.
 
-use super::{Session, target_text};
-use crate::link::{Link, intervention};
+use super::{Action, Session};
+use crate::link::Link;
+use crate::link::intervention::Act;
 use crate::run::trace::{RecordKind, Source};
+use crate::sim::fault::MessageFault;
 use crate::sim::time::{NodeId, Span, Time};
 use course::catalog::Catalog;
 
 impl Session {
+    /// Returns the action that makes the intervention `act` at the current moment.
+    #[doc(hidden)]
+    pub fn add(&self, act: &Act) -> Action {
+        Action::AddAct(act.text(&self.trace.cast))
+    }
+
     pub(super) fn with_edited_intervention(&self, index: u32, text: Option<String>) -> Link {
         let mut link = self.link.clone();
         let index = index as usize;
@@ -62,14 +70,20 @@ impl Session {
         rate_ppm: u32,
     ) -> (usize, String) {
         let time = self.act_time();
-        let prefix = format!("clock.{}.", self.trace.cast[node.index()].code);
-        let intervention = format!("{}.{prefix}{}", time.exact(), clock_text(offset_us, rate_ppm));
-        let earlier = |text: &String| {
-            intervention::split_time(text)
-                .is_some_and(|(at, rest)| at == time && rest.starts_with(&prefix))
+        let index = self.position_of(&|at, act| {
+            at == time && matches!(act, Act::Clock(target, ..) if target.node() == Some(node))
+        });
+        (index, Act::Clock(node.into(), offset_us, rate_ppm).text_at(time, &self.trace.cast))
+    }
+
+    /// Returns the index of the link's first intervention that `is_wanted` accepts, or else the
+    /// index that a new one would get.
+    pub(super) fn position_of(&self, is_wanted: &dyn Fn(Time, &Act) -> bool) -> usize {
+        let matches = |text: &String| {
+            let parsed = Act::parse(&self.declared.commands, &self.trace.cast, text);
+            parsed.is_ok_and(|(time, act)| is_wanted(time, &act))
         };
-        let index = self.link.acts.iter().position(earlier);
-        (index.unwrap_or(self.link.acts.len()), intervention)
+        self.link.acts.iter().position(matches).unwrap_or(self.link.acts.len())
     }
 
     /// Returns the link with `intervention` at position `index` of its interventions. It replaces
@@ -118,26 +132,11 @@ impl Session {
         let Some(message) = self.trace.letters.get(message as usize) else {
             return self.link.clone();
         };
-        let name = target_text::message_name(&self.trace, message);
-        let span = Span(time.since(message.sent).0.max(1)).exact();
-        let prefix = format!("delay.{name}.");
-        let intervention = format!("{}.{prefix}{span}", message.sent.exact());
-        let mut link = self.link.clone();
-        let earlier = |intervention: &&mut String| {
-            intervention::split_time(intervention)
-                .is_some_and(|(_, rest)| rest.starts_with(&prefix))
-        };
-        match link.acts.iter_mut().find(earlier) {
-            Some(existing) => *existing = intervention,
-            None => link.acts.push(intervention),
-        }
-        link
+        let delay = MessageFault::Delay(Span(time.since(message.sent).0.max(1)));
+        let index = self.position_of(&|_, act| {
+            matches!(act, Act::Message(name, MessageFault::Delay(_)) if *name == message.name)
+        });
+        let text = Act::Message(message.name, delay).text_at(message.sent, &self.trace.cast);
+        self.with_intervention((index, text))
     }
-}
-
-/// Formats a clock's offset and rate as in an intervention: `-5ms,120%`.
-fn clock_text(offset_us: i64, rate_ppm: u32) -> String {
-    let sign = if offset_us < 0 { "-" } else { "" };
-    let offset = Span(offset_us.unsigned_abs()).exact();
-    format!("{sign}{offset},{}%", f64::from(rate_ppm) / 10_000.0)
 }

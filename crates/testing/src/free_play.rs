@@ -6,7 +6,7 @@
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::AnyLesson;
 use crate::link::Link;
-use crate::live::{Button, Click, LiveRun, Outcome, Style};
+use crate::live::{Act, Button, Click, LiveRun, Outcome, Style};
 use crate::run::Trace;
 use crate::sim::Time;
 use crate::support::violated_guarantee;
@@ -65,6 +65,11 @@ impl Game {
         self.update()
     }
 
+    fn apply(&mut self, act: &Act) -> &mut Game {
+        let text = act.text(&self.trace.cast);
+        self.act(&text)
+    }
+
     /// Changes a setting, which replays the run.
     pub fn set(&mut self, name: &str, value: &str) -> &mut Game {
         self.link = self.link.clone().with_param(name, Some(value));
@@ -81,7 +86,7 @@ impl Game {
     pub fn press(&mut self, id: &str) -> &mut Game {
         let buttons = self.buttons();
         let action = buttons.iter().find(|it| it.id == id).and_then(|it| it.action.as_ref());
-        self.act(action.unwrap_or_else(|| panic!("{id} cannot be pressed: {buttons:?}")))
+        self.apply(action.unwrap_or_else(|| panic!("{id} cannot be pressed: {buttons:?}")))
     }
 
     /// Clicks an item of the scene that acts or changes a setting.
@@ -89,7 +94,7 @@ impl Game {
     pub fn click(&mut self, key: &str) -> &mut Game {
         let clicks = self.clicks(Room::Wide);
         match clicks.iter().find(|(item, _)| item == key) {
-            Some((_, Click::Act(_, action))) => self.act(action),
+            Some((_, Click::Act(_, action))) => self.apply(action),
             Some((_, Click::Set(_, name, value))) => self.set(name, value),
             _ => panic!("a click on {key} does not act: {clicks:?}"),
         }
@@ -137,14 +142,19 @@ impl Game {
 
     /// Returns whether each task is complete.
     pub fn tasks(&self) -> Vec<bool> {
-        self.live().journal.tasks_at(self.event())
+        let (LiveRun { setup, journal, .. }, event) = (self.live(), self.event());
+        setup
+            .tasks
+            .iter()
+            .map(|it| journal.completed_by(*it).is_some_and(|at| at <= event))
+            .collect()
     }
 
-    /// Returns the text of the scoreboard's figure with this label.
+    /// Returns the text of the scoreboard's figure with this id.
     #[track_caller]
-    pub fn score(&self, label: &str) -> String {
-        let index = self.live().setup.scores.iter().position(|it| *it == label).expect("a label");
-        self.live().journal.scores_at(self.event())[index].text(self.now).0.replace('\u{a0}', " ")
+    pub fn score(&self, id: &str) -> String {
+        let (_, score) = self.live().scores_at(self.event()).find(|(it, _)| it.id == id).expect(id);
+        score.text(self.now).0.replace('\u{a0}', " ")
     }
 
     /// Returns each entry of the feed as one line, oldest first.
@@ -194,11 +204,11 @@ pub fn check_controls(lesson: &'static dyn AnyLesson, settings: &str) {
     });
     for action in buttons.chain(clicks) {
         let mut game = Game::open(lesson, settings);
-        game.act(&action).wait(30.0);
+        game.apply(&action).wait(30.0);
         let feed = game.live().journal.feed_at(game.event(), game.now, usize::MAX);
         let own = feed.iter().find(|item| item.title.starts_with("You "));
         let is_told = own.is_some_and(|it| it.style != Style::Notice && !it.outcomes.is_empty());
-        assert!(is_told, "{action} has no outcome: {:#?}", game.feed());
+        assert!(is_told, "{action:?} has no outcome: {:#?}", game.feed());
     }
 }
 

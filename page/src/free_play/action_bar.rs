@@ -3,8 +3,7 @@
 use super::icons::{glyph, tone};
 use crate::code;
 use crate::panel::Panel;
-use patternscope::live::{Button, Style};
-use patternscope::session::Action;
+use patternscope::live::{Act, Button, Style};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -42,17 +41,19 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
     let has_clients = !is_challenge || buttons.iter().any(|it| it.style == Style::Request);
     // The bar beside the code editor is narrow.
     if let Some(repair) = buttons.last_mut().filter(|_| is_challenge) {
-        repair.label = "Repair";
+        repair.label = "Repair".into();
     }
+    let flip_traffic = Act::Traffic((!traffic).then_some(1));
+    let flip_chaos = if chaos { Act::ChaosOff } else { Act::ChaosOn };
     let class = classes!("live-bar", (buttons.len() > 4).then_some("five"));
     html! {
         <div {class} role="group" aria-label="Actions" data-test="actions">
             { for buttons.into_iter().map(|it| button(panel, it)) }
             <div class="live-switches">
                 if run.setup.traffic.is_some() && has_clients {
-                    { switch(panel, ("traffic", "Traffic"), traffic) }
+                    { switch(panel, ("traffic", "Traffic"), traffic, &flip_traffic) }
                 }
-                { switch(panel, ("chaos", "Chaos"), chaos) }
+                { switch(panel, ("chaos", "Chaos"), chaos, &flip_chaos) }
             </div>
         </div>
     }
@@ -64,14 +65,19 @@ fn button(panel: &Panel, Button { id, label, detail, style, action }: Button) ->
     html! {
         <button class={classes!("live-action", tone(style))} data-test={format!("press-{id}")}
             aria-disabled={action.is_none().to_string()}
-            onclick={action.map(|text| panel.on(Action::AddAct(text)))}>
+            onclick={action.map(|act| panel.on(panel.session.add(&act)))}>
             { glyph(style) }<span><b>{ label }</b><small>{ detail }</small></span>
         </button>
     }
 }
 
-fn switch(panel: &Panel, (id, label): (&'static str, &'static str), is_on: bool) -> Html {
-    let action = Action::AddAct(format!("{id}.{}", if is_on { "off" } else { "on" }));
+fn switch(
+    panel: &Panel,
+    (id, label): (&'static str, &'static str),
+    is_on: bool,
+    flip: &Act,
+) -> Html {
+    let action = panel.session.add(flip);
     html! {
         <label>
             <input type="checkbox" role="switch" class="switch" data-test={id} checked={is_on}

@@ -1,7 +1,7 @@
 //! The scoreboard: the pattern's figures, and a bar for each of the latest requests.
 
 use patternscope::lesson::Tone;
-use patternscope::live::{Journal, Request, Score, duration};
+use patternscope::live::{Journal, Request, Score, ScoreName, duration};
 use patternscope::session::Session;
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ pub fn scoreboard(session: &Session) -> Html {
         return html! {};
     };
     let before = session.scores_before();
-    let figure = |(index, (label, score)): (usize, (&&'static str, Score))| {
+    let figure = |(index, (name, score)): (usize, (ScoreName, Score))| {
         let (value, remark) = score.text(session.act_time());
         let was = before.get(index).and_then(Option::as_ref);
         let remark = was.map_or(remark, |was| format!("was {was}"));
@@ -27,11 +27,11 @@ pub fn scoreboard(session: &Session) -> Html {
         };
         html! {
             <div class="live-figure">
-                <span>{ *label }</span><b class={tone}>{ value }</b><small>{ remark }</small>
+                <span>{ name.label }</span><b class={tone}>{ value }</b><small>{ remark }</small>
             </div>
         }
     };
-    let scores = run.setup.scores.iter().zip(run.journal.scores_at(session.cursor));
+    let scores = run.scores_at(session.cursor);
     let requests: Vec<Request> = run.journal.requests_at(session.cursor).collect();
     html! {
         <section class="live-score" aria-label="Scoreboard" data-test="scoreboard">

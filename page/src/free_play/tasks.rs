@@ -2,6 +2,7 @@
 //! a task. Such a task stays ticked until the learner starts over.
 
 use crate::widgets::icon::icon;
+use patternscope::live::Task;
 use patternscope::session::Session;
 use yew::prelude::*;
 
@@ -26,14 +27,18 @@ pub fn use_ticks(session: &Session) -> Vec<bool> {
     }
     memory.params.clone_from(&session.link.params);
     let run = session.trace.live();
-    memory.shown = run.map_or_else(Vec::new, |run| run.journal.tasks_at(session.cursor));
+    memory.shown = run.map_or_else(Vec::new, |run| {
+        let is_done =
+            |it: &Task| run.journal.completed_by(*it).is_some_and(|at| at <= session.cursor);
+        run.setup.tasks.iter().map(is_done).collect()
+    });
     memory.shown.iter_mut().zip(&memory.earned).for_each(|(shown, earned)| *shown |= earned);
     memory.shown.clone()
 }
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub titles: &'static [&'static str],
+    pub titles: &'static [Task],
     pub ticks: Vec<bool>,
 }
 
@@ -44,11 +49,11 @@ pub fn Tasks(Props { titles, ticks }: &Props) -> Html {
         return html! {};
     }
     let count = format!("{} of {}", ticks.iter().filter(|it| **it).count(), titles.len());
-    let task = |(title, is_done): (&&'static str, &bool)| {
+    let task = |(task, is_done): (&Task, &bool)| {
         html! {
             <li class={is_done.then_some("done")}>
                 <i>if *is_done { { icon("check") }<span class="hidden">{ "Done:" }</span> }</i>
-                { *title }
+                { task.title }
             </li>
         }
     };

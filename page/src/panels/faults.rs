@@ -23,6 +23,10 @@ pub fn faults(panel: &Panel) -> Html {
         _ => patternscope::session::NodeId(0),
     };
     let pick = panel.send.reform(|node| Action::Select(Some(Target::Node(node))));
+    let add = panel.send.reform({
+        let session = session.clone();
+        move |act| session.add(&act)
+    });
     let commands = session.declared.commands.iter();
     html! {
         <section class="block" aria-labelledby="faults-title" data-test="faults">
@@ -38,8 +42,7 @@ pub fn faults(panel: &Panel) -> Html {
             </div>
             <Partition ..panel.clone() />
             { for commands.map(|spec| html! {
-                <Command key={spec.verb} spec={*spec} session={session.clone()}
-                    send={panel.send.clone()} />
+                <Command key={spec.verb} spec={*spec} session={session.clone()} send={&add} />
             }) }
             <Interventions ..panel.clone() />
         </section>

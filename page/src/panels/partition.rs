@@ -4,7 +4,8 @@
 use crate::panel::Panel;
 use crate::widgets::node_picker::{has_many_nodes, node_field, nodes};
 use patternscope::lesson::SortedSet;
-use patternscope::session::{Action, NodeId};
+use patternscope::live::Act;
+use patternscope::session::NodeId;
 use yew::prelude::*;
 
 /// The controls that create and heal a partition.
@@ -30,11 +31,7 @@ pub fn Partition(panel: &Panel) -> Html {
             </button>
         }
     };
-    let codes: Vec<&str> = side
-        .iter()
-        .filter_map(|node| trace.cast.get(node.index()))
-        .map(|actor| actor.code.as_str())
-        .collect();
+    let (chosen, others): (Vec<_>, Vec<_>) = nodes(trace).partition(|node| side.contains(node));
     let add = {
         let side = side.clone();
         Callback::from(move |node: Option<NodeId>| {
@@ -43,16 +40,11 @@ pub fn Partition(panel: &Panel) -> Html {
             side.set(next);
         })
     };
-    let has_two_sides = !codes.is_empty() && codes.len() < trace.cast.len();
-    let others: Vec<&str> = nodes(trace)
-        .filter(|node| !side.contains(node))
-        .map(|node| trace.cast[node.index()].code.as_str())
-        .collect();
-    let (codes, others) = (codes.join(","), others.join(","));
-    let button = |label: &'static str, test: &'static str, intervention: String| {
+    let has_two_sides = !chosen.is_empty() && !others.is_empty();
+    let button = |label: &'static str, test: &'static str, act: Act| {
         html! {
             <button class="button small" disabled={!has_two_sides} data-test={test}
-                onclick={panel.on(Action::AddAct(intervention))}>{ label }</button>
+                onclick={panel.on(session.add(&act))}>{ label }</button>
         }
     };
     html! {
@@ -69,11 +61,11 @@ pub fn Partition(panel: &Panel) -> Html {
                 }
             </div>
             <div class="row">
-                { button("Split", "split", format!("split.{codes}")) }
-                { button("Nothing gets out", "cut-out", format!("cut.{codes}-{others}")) }
-                { button("Nothing gets in", "cut-in", format!("cut.{others}-{codes}")) }
+                { button("Split", "split", Act::split(chosen.clone())) }
+                { button("Nothing gets out", "cut-out", Act::cut(chosen.clone(), others.clone())) }
+                { button("Nothing gets in", "cut-in", Act::cut(others, chosen)) }
                 <button class="button small" disabled={!is_cut} data-test="heal"
-                    onclick={panel.on(Action::AddAct("heal".to_string()))}>{ "Heal" }</button>
+                    onclick={panel.on(session.add(&Act::Heal))}>{ "Heal" }</button>
             </div>
         </details>
     }

@@ -3,10 +3,10 @@
 
 use crate::browser::{href, window};
 use crate::panel::Panel;
-use patternscope::live::{Style, duration};
+use patternscope::live::{Act, Style, duration};
 use patternscope::run::trace::Message;
-use patternscope::session::target_text::message_name;
 use patternscope::session::{Action, NodeId, Session, Span, Status, Time};
+use patternscope::sim::fault::MessageFault;
 use yew::prelude::*;
 
 /// In free play, a delayed message arrives this many milliseconds later on the screen.
@@ -19,38 +19,32 @@ pub struct Choice {
     pub label: String,
     pub style: Style,
     pub test_id: String,
-    /// The intervention, without its time.
-    text: String,
+    pub act: Act,
     /// Its time, if that is earlier than the current one.
-    time: Option<Time>,
+    pub time: Option<Time>,
 }
 
 impl Choice {
-    fn new(label: &str, style: Style, text: String) -> Choice {
-        let test_id = verb(&text).to_string();
-        Choice { label: label.to_string(), style, test_id, text, time: None }
-    }
-
-    /// Returns the action that adds this intervention to the run.
-    pub fn action(&self) -> Action {
-        match self.time {
-            Some(time) => Action::Insert(format!("{}.{}", time.exact(), self.text)),
-            None => Action::AddAct(self.text.clone()),
-        }
+    fn new(label: &str, style: Style, act: Act) -> Choice {
+        let test_id = act.verb().to_string();
+        Choice { label: label.to_string(), style, test_id, act, time: None }
     }
 
     /// The choice as a button of a panel.
     pub fn button(self, panel: &Panel) -> Html {
+        let onclick = panel.on(action(&panel.session, &self.act, self.time));
         html! {
-            <button class="button small" data-test={self.test_id.clone()}
-                onclick={panel.on(self.action())}>{ self.label }</button>
+            <button class="button small" data-test={self.test_id} {onclick}>{ self.label }</button>
         }
     }
 }
 
-/// Returns the first word of an intervention that has no time.
-pub fn verb(intervention: &str) -> &str {
-    intervention.split('.').next().unwrap_or_default()
+/// Returns the action that adds `act` to the run, at `time` or else at the current moment.
+fn action(session: &Session, act: &Act, time: Option<Time>) -> Action {
+    match time {
+        Some(time) => Action::Insert(act.text_at(time, &session.trace.cast)),
+        None => session.add(act),
+    }
 }
 
 /// Where an action on the scene takes effect.
@@ -62,47 +56,43 @@ pub enum Effect {
     Branch,
 }
 
-/// Closes the menu and carries out `action`, which adds an intervention.
-pub fn perform(panel: &Panel, effect: Effect, action: Action) {
+/// Closes the menu and carries out `act`, at `time` or else at the current moment.
+pub fn perform(panel: &Panel, effect: Effect, act: &Act, time: Option<Time>) {
     let session = &panel.session;
     panel.send.emit(Action::Select(None));
-    let timed = match &action {
-        _ if effect == Effect::InPlace => None,
-        Action::AddAct(text) => Some((session.act_time(), text.as_str())),
-        Action::Insert(text) => patternscope::link::intervention::split_time(text),
-        _ => None,
-    };
-    match timed {
-        // Going through the address loads the code of free play.
-        Some((time, text)) => _ = window().location().set_hash(&href(&session.branch(time, text))),
-        None => panel.send.emit(action),
+    match effect {
+        Effect::InPlace => panel.send.emit(action(session, act, time)),
+        Effect::Branch => {
+            let time = time.unwrap_or_else(|| session.act_time());
+            let link = session.branch(time, &act.text(&session.trace.cast));
+            // Going through the address loads the code of free play.
+            let _ = window().location().set_hash(&href(&link));
+        }
     }
 }
 
 /// Returns the choices that apply to the node's status: crash, pause, resume or restart.
 pub fn status_choices(session: &Session, node: NodeId) -> Vec<Choice> {
-    let crash = ("Crash", Style::Crash, "crash");
-    let all = match session.trace.stage().statuses(session.cursor)[node.index()] {
-        Status::Up => &[crash, ("Pause", Style::Pause, "pause")][..],
-        Status::Paused => &[crash, ("Resume", Style::Repair, "resume")],
-        Status::Down => &[("Restart", Style::Repair, "restart")],
+    let crash = Choice::new("Crash", Style::Crash, Act::crash(node));
+    let mut all = match session.trace.stage().statuses(session.cursor)[node.index()] {
+        Status::Up => vec![crash, Choice::new("Pause", Style::Pause, Act::pause(node))],
+        Status::Paused => vec![crash, Choice::new("Resume", Style::Repair, Act::resume(node))],
+        Status::Down => vec![Choice::new("Restart", Style::Repair, Act::restart(node))],
     };
-    let code = &session.trace.cast[node.index()].code;
-    let choice = |&(label, style, verb)| Choice::new(label, style, format!("{verb}.{code}"));
-    all.iter().map(choice).filter(|choice| session.accepts(&choice.text)).collect()
+    all.retain(|choice| session.accepts(&choice.act));
+    all
 }
 
 /// Returns the choices for a node's status and for its connections.
 pub fn node_choices(session: &Session, node: NodeId) -> Vec<Choice> {
     let (cast, cuts) = (&session.trace.cast, session.trace.stage().cuts(session.cursor));
     let is_connected = cuts.iter().filter(|(from, _)| *from == node).count() + 1 < cast.len();
-    let split = format!("split.{}", cast[node.index()].code);
     let network = [
-        is_connected.then(|| Choice::new("Cut off", Style::Split, split)),
-        (!cuts.is_empty()).then(|| Choice::new("Heal the network", Style::Repair, "heal".into())),
+        is_connected.then(|| Choice::new("Cut off", Style::Split, Act::split([node]))),
+        (!cuts.is_empty()).then(|| Choice::new("Heal the network", Style::Repair, Act::Heal)),
     ];
     let mut all = status_choices(session, node);
-    all.extend(network.into_iter().flatten().filter(|choice| session.accepts(&choice.text)));
+    all.extend(network.into_iter().flatten().filter(|choice| session.accepts(&choice.act)));
     all
 }
 
@@ -114,29 +104,28 @@ pub fn is_in_flight(session: &Session, id: u32) -> bool {
 /// Returns the choices for the message with index `id`. Unless the message is in flight, they apply
 /// at the moment when it is sent. Free play cannot go back to that moment, so it then has none.
 pub fn message_choices(session: &Session, id: u32, message: &Message) -> Vec<Choice> {
-    let (name, is_in_flight) = (message_name(&session.trace, message), is_in_flight(session, id));
+    let is_in_flight = is_in_flight(session, id);
     if session.live.is_some() && !is_in_flight {
         return Vec::new();
     }
     let time = fault_time(session, id, message).filter(|_| session.live.is_none());
-    let fault = |label: &str, style, verb: &str| Choice {
+    let fault = |label: &str, style, fault| Choice {
         time,
-        ..Choice::new(label, style, format!("{verb}.{name}"))
+        ..Choice::new(label, style, Act::Message(message.name, fault))
     };
     // In an exercise the length of a delay matters, so the learner sets it in the diagram.
-    let delay = delay(session, message).filter(|_| session.exercise.is_none()).map(|span| Choice {
-        text: format!("delay.{name}.{}", span.exact()),
-        ..fault(&format!("Delay by {}", duration(span)), Style::Pause, "delay")
+    let delay = delay(session, message).filter(|_| session.exercise.is_none()).map(|span| {
+        fault(&format!("Delay by {}", duration(span)), Style::Pause, MessageFault::Delay(span))
     });
-    let deliver = Choice { time: None, ..fault("Deliver now", Style::Request, "deliver") };
+    let deliver = fault("Deliver now", Style::Request, MessageFault::Deliver);
     let all = [
-        Some(fault("Drop", Style::Crash, "drop")),
+        Some(fault("Drop", Style::Crash, MessageFault::Drop)),
         delay,
-        Some(fault("Duplicate", Style::Split, "dup")),
-        Some(fault("Hold", Style::Pause, "hold")),
-        is_in_flight.then_some(deliver),
+        Some(fault("Duplicate", Style::Split, MessageFault::Duplicate)),
+        Some(fault("Hold", Style::Pause, MessageFault::Hold)),
+        is_in_flight.then_some(Choice { time: None, ..deliver }),
     ];
-    let allowed = all.into_iter().flatten().filter(|choice| session.accepts(&choice.text));
+    let allowed = all.into_iter().flatten().filter(|choice| session.accepts(&choice.act));
     allowed
         .map(|choice| Choice { test_id: format!("letter-{}", choice.test_id), ..choice })
         .collect()

@@ -4,7 +4,8 @@
 
 use crate::stage::clock_dial::{ClockDial, Setting, format_offset};
 use crate::text;
-use patternscope::session::{Action, LocalTime, NodeId, Session};
+use patternscope::live::Act;
+use patternscope::session::{Action, LocalTime, NodeId, Session, parse_us};
 use patternscope::view::diagram::dial::Dial;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -73,22 +74,30 @@ struct ExactFieldsProps {
     preview: Setting,
 }
 
+/// Reads an offset such as "-1.5s" and a rate such as "120%".
+fn read(offset: &str, rate: &str) -> Option<Setting> {
+    let size = i64::try_from(parse_us(offset.trim_start_matches(['+', '-']))?).ok()?;
+    // Read as seconds, 100% gives 100,000,000 µs.
+    let rate_ppm = parse_us(&format!("{}s", rate.trim_end_matches('%')))? / 100;
+    Some((if offset.starts_with('-') { -size } else { size }, u32::try_from(rate_ppm).ok()?))
+}
+
 /// Text fields for the exact offset and rate.
 #[component]
 fn ExactFields(ExactFieldsProps { props, preview }: &ExactFieldsProps) -> Html {
     let (offset, rate) = (use_node_ref(), use_node_ref());
     let onsubmit = {
         let (send, offset, rate) = (props.send.clone(), offset.clone(), rate.clone());
-        let code = props.session.trace.cast[props.node.index()].code.clone();
+        let (session, node) = (props.session.clone(), props.node);
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let value = |field: &NodeRef| {
                 let field = field.cast::<HtmlInputElement>();
                 field.map_or_else(String::new, |field| field.value().trim().replace('−', "-"))
             };
-            let (offset, rate) = (value(&offset), value(&rate));
-            let offset = offset.trim_start_matches('+');
-            send.emit(Action::AddAct(format!("clock.{code}.{offset},{rate}")));
+            if let Some((offset_us, rate_ppm)) = read(&value(&offset), &value(&rate)) {
+                send.emit(session.add(&Act::Clock(node.into(), offset_us, rate_ppm)));
+            }
         })
     };
     html! {

@@ -5,9 +5,10 @@
 //! The fields are generated from the command's declaration (`CommandSpec`).
 
 use crate::widgets::node_picker::{node_select, nodes};
-use patternscope::lesson::{ArgKind, ArgSpec, CommandSpec, Row};
+use patternscope::lesson::{Arg, ArgKind, ArgSpec, CommandSpec, Row};
+use patternscope::live::Act;
 use patternscope::run::Trace;
-use patternscope::session::{Action, NodeId, Session};
+use patternscope::session::{NodeId, Session};
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -15,7 +16,7 @@ use yew::prelude::*;
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub session: Rc<Session>,
-    pub send: Callback<Action>,
+    pub send: Callback<Act>,
     pub spec: CommandSpec,
     /// The node that receives the command. With `None`, the form has a field for choosing it.
     #[prop_or_default]
@@ -81,22 +82,13 @@ pub fn Command(props: &Props) -> Html {
     let lacks_option = (spec.args.iter().zip(&options))
         .any(|(arg, options)| matches!(arg.kind, ArgKind::Row(..)) && options.is_empty());
     let onsubmit = {
-        let (send, verb, args) = (send.clone(), spec.verb, spec.args);
-        let values = values.clone();
-        let code = trace.cast[to.index()].code.clone();
-        Callback::from(move |event: SubmitEvent| {
+        let args = spec.args.iter().zip(&values).map(|(arg, text)| read(trace, arg, text));
+        let act = args.collect::<Option<Vec<Arg>>>().map(|args| Act::command(to, spec.verb, args));
+        let send = send.clone();
+        move |event: SubmitEvent| {
             event.prevent_default();
-            let mut text = format!("{verb}.{code}");
-            for (arg, value) in args.iter().zip(&values) {
-                text.push('.');
-                match arg.kind {
-                    ArgKind::Row(..) => text.push_str(value),
-                    // Replace dots, which separate arguments in a link.
-                    _ => text.push_str(&value.trim().replace('.', " ")),
-                }
-            }
-            send.emit(Action::AddAct(text));
-        })
+            act.iter().for_each(|act| send.emit(act.clone()));
+        }
     };
     let (is_in_menu, is_short) = (props.fields != Fields::All, props.fields == Fields::Values);
     if is_short && lacks_option {
@@ -124,6 +116,17 @@ pub fn Command(props: &Props) -> Html {
                 _ => field(trace, (arg, &id_prefix), &values[at], set(at)),
             }) }
         </form>
+    }
+}
+
+/// Returns the argument that the text of its field stands for.
+fn read(trace: &Trace, arg: &ArgSpec, text: &str) -> Option<Arg> {
+    match arg.kind {
+        ArgKind::Row(..) => Some(Arg::Word(text.to_string())),
+        // Replace dots, which separate arguments in a link.
+        ArgKind::Word(_) => Some(Arg::Word(text.trim().replace('.', " "))),
+        ArgKind::Number(..) => text.trim().parse().ok().map(Arg::Number),
+        ArgKind::Node(_) => trace.node(text).map(Arg::Node),
     }
 }
 

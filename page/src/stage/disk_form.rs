@@ -2,7 +2,8 @@
 //! and the buttons "Set disk" and "As usual".
 
 use crate::stage::clock_form::Props;
-use patternscope::session::Action;
+use patternscope::live::Act;
+use patternscope::session::{Span, parse_us};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -10,12 +11,15 @@ use yew::prelude::*;
 #[component]
 pub fn Disk(props: &Props) -> Html {
     let latency = use_state(|| "500ms".to_string());
-    let code = props.session.trace.cast[props.node.index()].code.clone();
+    let (session, node) = (props.session.clone(), props.node);
+    let set = props.send.reform(move |latency| session.add(&Act::Disk(node.into(), latency)));
     let onsubmit = {
-        let (send, latency, code) = (props.send.clone(), latency.clone(), code.clone());
+        let (set, latency) = (set.clone(), parse_us(&latency));
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            send.emit(Action::AddAct(format!("disk.{code}.{}", latency.trim())));
+            if let Some(us) = latency {
+                set.emit(Some(Span(us)));
+            }
         })
     };
     let oninput = {
@@ -26,7 +30,7 @@ pub fn Disk(props: &Props) -> Html {
     };
     let stage = props.session.trace.stage();
     let is_set = stage.disks(props.session.cursor)[props.node.index()].is_some();
-    let reset = props.send.reform(move |_| Action::AddAct(format!("disk.{code}.normal")));
+    let reset = set.reform(|_| None);
     html! {
         <form class="row command" {onsubmit} data-test="disk">
             <button class="button small">{ "Set disk" }</button>

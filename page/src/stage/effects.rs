@@ -3,7 +3,7 @@
 //! A pattern declares them for free play. A story or an exercise reads them from a live twin of its
 //! run, which is loaded and computed when the user first points at the scene.
 
-use super::choices::{Effect, perform, verb};
+use super::choices::{Effect, perform};
 use super::clicks::{Acting, part_name};
 use super::scene::handles;
 use super::scene_patch::{Handle, Handled};
@@ -12,11 +12,11 @@ use crate::browser::window;
 use crate::chunks::when_loaded;
 use crate::panel::Panel;
 use patternscope::draw::{Item, Scene, Subject};
-use patternscope::live::Click;
+use patternscope::live::{Act, Click, Target as Aim};
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
 use patternscope::run::trace::Source;
-use patternscope::session::{Action, NodeId, Session};
+use patternscope::session::{Action, Session};
 use patternscope::view::Target;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -64,7 +64,7 @@ fn effects(twin: Trace) -> Effects {
         let is_twin = twin.record(event).chain == session.trace.record(event).chain;
         let mut clicks = if is_twin { clicks_in(&twin, event, &scene) } else { Vec::new() };
         clicks.retain(|(_, click)| match click {
-            Click::Act(_, text) => session.offers(verb(text)),
+            Click::Act(_, act) => session.offers(act.verb()),
             Click::Set(..) => session.exercise.is_none(),
             Click::Menu(_) => true,
             // In a story, these parts of a node open its menu.
@@ -112,16 +112,16 @@ pub fn apply(panel: &Panel, effect: Effect, click: &Click) {
     let open_menu = |node| panel.send.emit(Action::Select(Some(Target::Node(node))));
     let session = &panel.session;
     match click {
-        Click::Act(_, text) if effect == Effect::Branch || session.live.is_some() => {
-            perform(panel, effect, Action::AddAct(text.clone()));
+        Click::Act(_, act) if effect == Effect::Branch || session.live.is_some() => {
+            perform(panel, effect, act, None);
         }
-        Click::Act(_, text) => {
-            let (node, text) = without_role(session, text);
+        Click::Act(_, act) => {
+            let act = without_role(session, act);
             // A preset argument could waste one of an exercise's few interventions.
-            let has_choice = session.exercise.is_some() && text.split('.').count() > 2;
-            match node {
-                Some(node) if has_choice || !session.accepts(&text) => open_menu(node),
-                _ => perform(panel, effect, Action::AddAct(text)),
+            let has_choice = session.exercise.is_some() && has_arguments(&act);
+            match aim(&act).and_then(Aim::node) {
+                Some(node) if has_choice || !session.accepts(&act) => open_menu(node),
+                _ => perform(panel, effect, &act, None),
             }
         }
         Click::Set(_, name, value) => {
@@ -151,23 +151,38 @@ fn focus_setting(name: &str) {
     }
 }
 
-/// Returns the node that `intervention` is aimed at, and the intervention with that node's code in
-/// place of a role such as `@leader`. Only a live run resolves roles, so one is tried out.
-fn without_role(session: &Session, intervention: &str) -> (Option<NodeId>, String) {
-    let target = intervention.split('.').nth(1).unwrap_or_default();
-    let resolve = || {
-        let link = session.branch(session.act_time(), intervention);
+/// Returns the single node or role that `act` is aimed at.
+fn aim(act: &Act) -> Option<&Aim> {
+    match act {
+        Act::Command(it, ..) | Act::CrashAfter(it, _) | Act::Clock(it, ..) | Act::Disk(it, _) => {
+            Some(it)
+        }
+        Act::Crash(it) | Act::Restart(it) | Act::Pause(it) | Act::Resume(it) => Some(it),
+        Act::Split(groups) => groups.first().filter(|it| it.len() == 1)?.first(),
+        _ => None,
+    }
+}
+
+/// Whether `act` has a value besides its target.
+fn has_arguments(act: &Act) -> bool {
+    match act {
+        Act::Command(.., args) => !args.is_empty(),
+        Act::Split(groups) => groups.len() > 1,
+        _ => matches!(act, Act::CrashAfter(..) | Act::Clock(..) | Act::Disk(..)),
+    }
+}
+
+/// Returns `act` with a node in place of a role such as `@leader`. Only a live run resolves roles,
+/// so one is tried out.
+fn without_role(session: &Session, act: &Act) -> Act {
+    let resolve = |role: &Aim| {
+        let link = session.branch(session.act_time(), &act.text(&session.trace.cast));
         let trace = catalog().get(&link.pattern)?.run(&link);
         let source = Source::Link(link.acts.len() as u32 - 1);
-        trace.record(trace.acts.iter().find(|it| it.source == source)?.event?).node
+        let node = trace.record(trace.acts.iter().find(|it| it.source == source)?.event?).node?;
+        act.map_targets(&|it| Some(if it == role { node.into() } else { it.clone() }))
     };
-    match if target.starts_with('@') { resolve() } else { session.trace.node(target) } {
-        Some(node) => {
-            let code = &session.trace.cast[node.index()].code;
-            (Some(node), intervention.replacen(target, code, 1))
-        }
-        None => (None, intervention.to_string()),
-    }
+    aim(act).filter(|it| it.node().is_none()).and_then(resolve).unwrap_or_else(|| act.clone())
 }
 
 /// Returns the handles of the items that act, and those of the nodes and messages.

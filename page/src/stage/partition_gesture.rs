@@ -10,8 +10,9 @@ use crate::panel::Panel;
 use crate::widgets::gesture::{Drag, Phase};
 use crate::widgets::icon::icon;
 use crate::widgets::svg::number;
+use patternscope::live::Act;
 use patternscope::run::Trace;
-use patternscope::session::{Action, NodeId};
+use patternscope::session::NodeId;
 use patternscope::view::ring::overlay::Side;
 use patternscope::view::{Point, TopologyOptions};
 use std::rc::Rc;
@@ -83,38 +84,33 @@ pub fn cut_menu(
     set: UseStateSetter<Option<CutLine>>,
 ) -> Html {
     let trace = &panel.session.trace;
-    let codes = |ids: &[NodeId]| {
-        let codes: Vec<&str> = ids.iter().map(|id| trace.cast[id.index()].code.as_str()).collect();
-        codes.join(",")
-    };
-    let (left, right) = (codes(&line.sides.0), codes(&line.sides.1));
+    let (left, right) = (line.sides.0.iter().copied(), line.sides.1.iter().copied());
     let close = {
         let set = set.clone();
         Callback::from(move |_: MouseEvent| set.set(None))
     };
-    let button = |label: &'static str, title: String, test: &'static str, intervention: String| {
+    let button = |label: &'static str, title: String, test: &'static str, act: Act| {
         let (panel, set) = (panel.clone(), set.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             set.set(None);
-            perform(&panel, effect, Action::AddAct(intervention.clone()));
+            perform(&panel, effect, &act, None);
         });
         html! {
             <button class="button small" data-test={test} aria-label={format!("{label}: {title}")}
                 {title} {onclick}>{ label }</button>
         }
     };
-    let (one, other) = (abbreviate(&left), abbreviate(&right));
+    let (one, other) = (abbreviate(trace, &line.sides.0), abbreviate(trace, &line.sides.1));
     let lost = |from: &str, to: &str| format!("messages from {from} to {to} are lost");
     html! {
         <div class="picked" role="group" aria-label="Split the network" data-test="knife"
             data-side={at.word()}>
             <span class="name">{ format!("{one} | {other}") }</span>
             { button("Split", "messages are lost both ways".to_string(), "knife-split",
-                format!("split.{left}")) }
+                Act::split(left.clone())) }
             { button("Cut only →", lost(&one, &other), "knife-there",
-                format!("cut.{left}-{right}")) }
-            { button("Cut only ←", lost(&other, &one), "knife-back",
-                format!("cut.{right}-{left}")) }
+                Act::cut(left.clone(), right.clone())) }
+            { button("Cut only ←", lost(&other, &one), "knife-back", Act::cut(right, left)) }
             <button class="button square small bare close" aria-label="Cut nothing"
                 title="Cut nothing" onclick={close}>{ icon("cross") }</button>
         </div>
@@ -122,8 +118,8 @@ pub fn cut_menu(
 }
 
 /// Joins node codes with spaces, abbreviating a long list.
-fn abbreviate(codes: &str) -> String {
-    let all: Vec<&str> = codes.split(',').collect();
+fn abbreviate(trace: &Trace, nodes: &[NodeId]) -> String {
+    let all: Vec<&str> = nodes.iter().map(|id| trace.cast[id.index()].code.as_str()).collect();
     match all.len() {
         0..=4 => all.join(" "),
         many => format!("{} and {} more", all[..3].join(" "), many - 3),

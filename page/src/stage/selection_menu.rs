@@ -14,12 +14,14 @@ use crate::chunks::{missing_chunk, when_loaded};
 use crate::free_play::icons::{glyph, tone};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
+use crate::widgets::node_picker::nodes;
 use patternscope::lesson::CommandSpec;
 use patternscope::link::Link;
-use patternscope::live::{Click, Style};
-use patternscope::run::trace::{Actor, Message};
-use patternscope::session::target_text::message_name;
-use patternscope::session::{Action, NodeId, Session};
+use patternscope::live::{Act, Click, Style};
+use patternscope::run::trace::Message;
+use patternscope::session::{Action, NodeId, Session, Span, Time};
+use patternscope::sim::fault::MessageFault;
+use patternscope::sim::time::TRUE_RATE_PPM;
 use patternscope::view::Target;
 use patternscope::view::ring::overlay::Side;
 use std::sync::Once;
@@ -29,6 +31,9 @@ use yew::prelude::*;
 const QUICK_COMMANDS: usize = 2;
 /// The menu's approximate width and height, in CSS pixels.
 pub const SIZE: (f64, f64) = (250.0, 270.0);
+
+/// Carries out an intervention, at its own time if it has one.
+type Choose = Callback<(Act, Option<Time>)>;
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
@@ -68,7 +73,7 @@ fn Menu(Props { panel, target, effect, place, side, inspect }: &Props) -> Html {
     };
     let choose = {
         let panel = panel.clone();
-        Callback::from(move |action| perform(&panel, effect, action))
+        Callback::from(move |(act, time)| perform(&panel, effect, &act, time))
     };
     let (title, lines, more) = match *target {
         _ if *is_inspected => return html! {},
@@ -118,11 +123,11 @@ fn prefetch(link: Link) {
     }
 }
 
-fn line(choice: Choice, choose: &Callback<Action>) -> Html {
-    let action = choice.action();
+fn line(choice: Choice, choose: &Choose) -> Html {
+    let chosen = (choice.act, choice.time);
     html! {
         <button class={classes!("choice", tone(choice.style))} data-test={choice.test_id}
-            onclick={choose.reform(move |_: MouseEvent| action.clone())}>
+            onclick={choose.reform(move |_: MouseEvent| chosen.clone())}>
             { glyph(choice.style) }{ choice.label }</button>
     }
 }
@@ -137,25 +142,24 @@ fn own_line(panel: &Panel, click: Click) -> Html {
     }
 }
 
-/// Returns the commands that `actor` takes, and that the session allows.
-fn commands<'s>(session: &'s Session, actor: &'s Actor) -> impl Iterator<Item = &'s CommandSpec> {
-    let is_accepted =
-        |spec: &CommandSpec| session.accepts(&format!("{}.{}", spec.verb, actor.code));
-    session.declared.commands.iter().filter(move |spec| spec.to == actor.kind && is_accepted(spec))
+/// Returns the commands that `node` takes, and that the session allows.
+fn commands(session: &Session, node: NodeId) -> impl Iterator<Item = &CommandSpec> {
+    let kind = session.trace.cast[node.index()].kind;
+    let all = session.declared.commands.iter().filter(move |spec| spec.to == kind);
+    all.filter(move |spec| session.accepts(&Act::command(node, spec.verb, [])))
 }
 
-/// Returns whether the session allows the forms for the clock and for the disk of `actor`.
-fn has_clock_and_disk(session: &Session, actor: &Actor) -> (bool, bool) {
-    let accepts = |verb: &str| session.accepts(&format!("{verb}.{}", actor.code));
+/// Returns whether the session allows the forms for the clock and for the disk of `node`.
+fn has_clock_and_disk(session: &Session, node: NodeId) -> (bool, bool) {
     // Disk speed is irrelevant in a run without an fsync.
     let uses_disk = session.trace.costs.forced_writes > 0 || session.live.is_some();
-    (accepts("clock"), uses_disk && accepts("disk"))
+    let (clock, disk) = (Act::Clock(node.into(), 0, TRUE_RATE_PPM), Act::Disk(node.into(), None));
+    (session.accepts(&clock), uses_disk && session.accepts(&disk))
 }
 
 /// The faults and the first commands of a node, or `None` if nothing can be done with it.
-fn node_lines(panel: &Panel, node: NodeId, choose: &Callback<Action>) -> Option<Html> {
+fn node_lines(panel: &Panel, node: NodeId, choose: &Choose) -> Option<Html> {
     let session = &panel.session;
-    let actor = &session.trace.cast[node.index()];
     // An exercise allows few commands, so they all fit into the menu with all of their arguments.
     let (most, fields) = match session.exercise {
         Some(_) => (usize::MAX, Fields::Inline),
@@ -167,22 +171,21 @@ fn node_lines(panel: &Panel, node: NodeId, choose: &Callback<Action>) -> Option<
     let form = |spec: &CommandSpec| {
         html! {
             <Command key={spec.verb} spec={*spec} {fields} session={session.clone()}
-                send={choose.clone()} to={node} />
+                send={choose.reform(|act| (act, None))} to={node} />
         }
     };
     let (faults, forms): (Vec<Html>, Vec<Html>) =
-        (faults.collect(), commands(session, actor).take(most).map(form).collect());
-    let has_more = has_clock_and_disk(session, actor) != (false, false);
+        (faults.collect(), commands(session, node).take(most).map(form).collect());
+    let has_more = has_clock_and_disk(session, node) != (false, false);
     (has_more || faults.len() + forms.len() > 0).then(|| html! { <>{ for faults }{ for forms }</> })
 }
 
 /// The line that unfolds the node's commands, its clock and its disk. Outside free play, the clock
 /// and the disk are set in the recorded run, and the menu stays open for further adjustments.
-fn forms(panel: &Panel, node: NodeId, choose: &Callback<Action>) -> Option<Html> {
+fn forms(panel: &Panel, node: NodeId, choose: &Choose) -> Option<Html> {
     let session = &panel.session;
-    let actor = &session.trace.cast[node.index()];
-    let (has_clock, has_disk) = has_clock_and_disk(session, actor);
-    let folded: Vec<_> = commands(session, actor).filter(|_| session.exercise.is_none()).collect();
+    let (has_clock, has_disk) = has_clock_and_disk(session, node);
+    let folded: Vec<_> = commands(session, node).filter(|_| session.exercise.is_none()).collect();
     let parts = [(!folded.is_empty(), "commands"), (has_clock, "clock"), (has_disk, "disk")];
     let parts: Vec<&str> = parts.into_iter().filter(|(has, _)| *has).map(|(_, it)| it).collect();
     parts.first()?;
@@ -193,7 +196,8 @@ fn forms(panel: &Panel, node: NodeId, choose: &Callback<Action>) -> Option<Html>
             <div class="forms">
                 { for folded.into_iter().map(|spec| html! {
                     <Command key={spec.verb} spec={*spec} fields={Fields::All}
-                        session={session.clone()} send={choose.clone()} to={node} />
+                        session={session.clone()} send={choose.reform(|act| (act, None))}
+                        to={node} />
                 }) }
                 if has_clock {
                     <Clock session={session.clone()} send={panel.send.clone()} {node} />
@@ -207,16 +211,11 @@ fn forms(panel: &Panel, node: NodeId, choose: &Callback<Action>) -> Option<Html>
 }
 
 /// The faults of a message, or `None` if an exercise allows none.
-fn message_lines(
-    session: &Session,
-    id: u32,
-    message: &Message,
-    choose: &Callback<Action>,
-) -> Option<Html> {
+fn message_lines(session: &Session, id: u32, message: &Message, choose: &Choose) -> Option<Html> {
     let choices = message_choices(session, id, message);
     let is_exercise = session.exercise.is_some();
-    let can_drag =
-        is_exercise && session.accepts(&format!("delay.{}", message_name(&session.trace, message)));
+    let delay = Act::Message(message.name, MessageFault::Delay(Span(1)));
+    let can_drag = is_exercise && session.accepts(&delay);
     (!is_exercise || can_drag || !choices.is_empty()).then(|| {
         html! {
             <>
@@ -234,10 +233,10 @@ fn message_lines(
 
 /// Explains why an exercise offers no action for the selected node or message.
 fn nothing_allowed(session: &Session) -> Html {
-    let takes_command = |actor: &&Actor| commands(session, actor).next().is_some();
-    let text = match session.trace.cast.iter().filter(takes_command).collect::<Vec<_>>()[..] {
+    let takes_command = |node: &NodeId| commands(session, *node).next().is_some();
+    let text = match nodes(&session.trace).filter(takes_command).collect::<Vec<_>>()[..] {
         _ if session.is_budget_spent() => "No interventions left. Remove one first.".to_string(),
-        [only] => format!("This exercise allows nothing here. Click {}.", only.name),
+        [only] => format!("This exercise allows nothing here. Click {}.", session.trace.name(only)),
         _ => "This exercise allows nothing here.".to_string(),
     };
     html! { <p class="hint" data-test="nothing-allowed">{ text }</p> }

@@ -8,12 +8,15 @@ use super::runner::Runner;
 use super::workloads::{self, chance, one_of};
 use crate::challenge::Challenge;
 use crate::link::Link;
-use crate::live::Dice;
+use crate::live::{Act, Dice};
 use crate::protocol::{HOP, Scripted};
 use crate::run::limits::ACTS_MAX;
 use crate::run::trial::Trial;
+use crate::sim::fault::MessageFault;
 use crate::sim::sorted::sort_by_key;
+use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{Event, MessageName, NodeId, Outcome, Span, Step, Time};
+use fault_search::Scenario;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
@@ -99,16 +102,17 @@ struct Rates {
     crash: u64,
 }
 
-/// Plays the run of `seed` to its end or its failure. Returns its link and what it tried.
-pub(super) fn play(runner: &mut Runner<'_>, base: &Link, seed: u32) -> (Link, Tried) {
+/// Plays the run of `seed` to its end or its failure. Returns that run and what it tried.
+pub(super) fn play(runner: &mut Runner<'_>, base: &Link, seed: u32) -> (Scenario, Tried) {
     let link = base.clone().with_param("seed", Some(&seed.to_string()));
     runner.restart(&link);
     let mut nemesis = Nemesis::new(runner.challenge(), seed);
     nemesis.plan();
     let mut posted = 0;
     loop {
-        for (_, text) in &nemesis.interventions[posted..] {
-            runner.post(text);
+        for (time, act) in &nemesis.interventions[posted..] {
+            let is_valid = runner.post(*time, act);
+            debug_assert!(is_valid, "{act:?}");
         }
         posted = nemesis.interventions.len();
         let Some(step) = runner.next_step() else { break };
@@ -118,15 +122,14 @@ pub(super) fn play(runner: &mut Runner<'_>, base: &Link, seed: u32) -> (Link, Tr
     }
     // The sort is stable, so simultaneous interventions keep the order in which they were posted.
     sort_by_key(&mut nemesis.interventions, |(time, _)| *time);
-    let acts = nemesis.interventions.into_iter().map(|(_, text)| text).collect();
-    (Link { acts, ..link }, nemesis.tried)
+    (runner.scenario(link, nemesis.interventions), nemesis.tried)
 }
 
 struct Nemesis {
     challenge: Challenge,
     mix: Mix,
     dice: Dice,
-    interventions: Vec<(Time, String)>,
+    interventions: Vec<(Time, Act)>,
     tried: Tried,
     /// The server that fails for good, and the time.
     death: Option<(NodeId, Time)>,
@@ -163,14 +166,14 @@ impl Nemesis {
     }
 
     /// Adds a request or a fault.
-    fn add(&mut self, kind: Kind, time: Time, text: &str) {
+    fn add(&mut self, kind: Kind, time: Time, act: Act) {
         self.tried.0[kind as usize] += 1;
-        self.follow_up(time, text);
+        self.follow_up(time, act);
     }
 
     /// Adds a further part of a fault, such as its repair.
-    fn follow_up(&mut self, time: Time, text: &str) {
-        self.interventions.push((time, format!("{}.{text}", time.exact())));
+    fn follow_up(&mut self, time: Time, act: Act) {
+        self.interventions.push((time, act));
     }
 
     fn plan(&mut self) {
@@ -187,8 +190,8 @@ impl Nemesis {
         }
         let victim = self.death.map(|(server, _)| server);
         let survivors: Vec<NodeId> = challenge.servers().filter(|it| Some(*it) != victim).collect();
-        for (time, text) in workloads::random(challenge, &mut self.dice, end, &survivors) {
-            self.add(Kind::Request, time, &text);
+        for (time, request) in workloads::random(challenge, &mut self.dice, end, &survivors) {
+            self.add(Kind::Request, time, request);
         }
     }
 
@@ -197,8 +200,9 @@ impl Nemesis {
             let rates =
                 if self.challenge == Challenge::FencedLease { &[80, 100, 125][..] } else { &[100] };
             let (offset, rate) = (self.dice.between(1, 5_000), one_of(&mut self.dice, rates));
-            let code = self.challenge.code(server);
-            self.add(Kind::Clock, Time(0), &format!("clock.{code}.{offset}ms,{rate}%"));
+            let (offset_us, rate_ppm) =
+                (offset.cast_signed() * 1_000, rate * (TRUE_RATE_PPM / 100));
+            self.add(Kind::Clock, Time(0), Act::Clock(server.into(), offset_us, rate_ppm));
         }
     }
 
@@ -206,12 +210,12 @@ impl Nemesis {
         let (mortal, end) = (self.challenge.spec().mortal.clone(), self.mix.end);
         if self.challenge == Challenge::Transfer && chance(&mut self.dice, 30) {
             // This is just before the last balance, which a bank must then show without help.
-            self.add(Kind::Death, at(end + 3_550), "crash.C");
+            self.add(Kind::Death, at(end + 3_550), Act::crash(NodeId(2)));
         } else if !mortal.is_empty() && chance(&mut self.dice, 40) {
             let server = NodeId(self.dice.between(0, u64::from(mortal.end) - 1) as u16);
             let time = at(if self.dice.one_in(2) { end } else { self.dice.between(1, end) });
             self.death = Some((server, time));
-            self.add(Kind::Death, time, &format!("crash.{}", self.challenge.code(server)));
+            self.add(Kind::Death, time, Act::crash(server));
         }
     }
 
@@ -227,20 +231,19 @@ impl Nemesis {
             }
             _ => self.mostly_short(5, 1_200),
         };
-        let (from, to, code) = (at(start), at(start + length.min(longest)), challenge.code(server));
+        let (from, to) = (at(start), at(start + length.min(longest)));
         match kind {
             Kind::Split => {
                 let joins = |it: &&NodeId| {
                     **it == server || servers.len() > 3 && chance(&mut self.dice, 30)
                 };
-                let group: Vec<&str> =
-                    servers.iter().filter(joins).map(|it| challenge.code(*it)).collect();
-                self.add(kind, from, &format!("split.{}", group.join(",")));
-                self.follow_up(to, "heal");
+                let split = Act::split(servers.iter().filter(joins).copied());
+                self.add(kind, from, split);
+                self.follow_up(to, Act::Heal);
             }
             Kind::Pause => {
-                self.add(kind, from, &format!("pause.{code}"));
-                self.follow_up(to, &format!("resume.{code}"));
+                self.add(kind, from, Act::pause(server));
+                self.follow_up(to, Act::resume(server));
             }
             _ if self.may_restart(server, to) => self.crash(server, from, to),
             _ => {}
@@ -252,9 +255,8 @@ impl Nemesis {
     }
 
     fn crash(&mut self, server: NodeId, from: Time, to: Time) {
-        let code = self.challenge.code(server);
-        self.add(Kind::Crash, from, &format!("crash.{code}"));
-        self.follow_up(to, &format!("restart.{code}"));
+        self.add(Kind::Crash, from, Act::crash(server));
+        self.follow_up(to, Act::restart(server));
     }
 
     /// Draws a number whose order of magnitude is uniform.
@@ -303,18 +305,18 @@ impl Nemesis {
     }
 
     fn disturb(&mut self, name: MessageName, rates: Rates, sent: Time) {
-        let text = message_text(self.challenge, name);
+        let fault = |fault| Act::Message(name, fault);
         if chance(&mut self.dice, rates.loss) && self.may_lose(name) {
             self.lost.push(name);
-            self.add(Kind::Loss, sent, &format!("drop.{text}"));
+            self.add(Kind::Loss, sent, fault(MessageFault::Drop));
         } else if chance(&mut self.dice, rates.delay) {
             let delay = Span(HOP.0 + self.draw_lateness(name, sent).0);
-            self.add(Kind::Delay, sent, &format!("delay.{text}.{}", delay.exact()));
+            self.add(Kind::Delay, sent, fault(MessageFault::Delay(delay)));
         } else if chance(&mut self.dice, rates.copy) {
-            self.add(Kind::Copy, sent.after(Span::ms(1)), &format!("dup.{text}"));
+            self.add(Kind::Copy, sent.after(Span::ms(1)), fault(MessageFault::Duplicate));
             // The original has arrived by then, so the delay applies only to the copy.
             let delay = self.draw_lateness(name, sent);
-            self.follow_up(sent.after(HOP), &format!("delay.{text}.{}", delay.exact()));
+            self.follow_up(sent.after(HOP), fault(MessageFault::Delay(delay)));
         }
     }
 
@@ -351,7 +353,7 @@ impl Nemesis {
                 && now >= earliest
                 && chance(&mut self.dice, self.release_percent)
             {
-                self.follow_up(arrival, &format!("deliver.{}", message_text(self.challenge, name)));
+                self.follow_up(arrival, Act::Message(name, MessageFault::Deliver));
             } else {
                 self.lurking.push((name, earliest, latest));
             }
@@ -365,16 +367,11 @@ impl Nemesis {
         }
         if chance(&mut self.dice, 30) {
             // Crash in mid-step. If the handler sends too few messages, the plain crash follows.
-            let text = format!("crash.{}.{}", self.challenge.code(server), self.dice.between(0, 1));
-            self.follow_up(Time(arrival.0 - 1_000), &text);
+            let crash = Act::CrashAfter(server.into(), self.dice.between(0, 1) as u32);
+            self.follow_up(Time(arrival.0 - 1_000), crash);
         }
         self.crash(server, arrival, restart);
     }
-}
-
-/// Returns the name of a message in links, such as `A-B.3`.
-pub(super) fn message_text(challenge: Challenge, name: MessageName) -> String {
-    format!("{}-{}.{}", challenge.code(name.from), challenge.code(name.to), name.ordinal)
 }
 
 fn at(ms: u64) -> Time {

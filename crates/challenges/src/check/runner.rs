@@ -6,13 +6,14 @@ use crate::guarantees::LIMIT;
 use crate::history::{History, Violation};
 use crate::lesson::{Lesson, intervention, limits};
 use crate::link::Link;
-use crate::live::shown_time;
+use crate::live::{Act, shown_time};
 use crate::protocol::{Note, PATIENCE, Scripted};
 use crate::run::recorder::cast;
 use crate::run::trace::Actor;
 use crate::run::trial::{Breach, Observation, Trial};
 use crate::sim::simulation::Priority;
 use crate::sim::{Effect, Envelope, Intervention, NodeId, Simulation, Span, Step, Time, World};
+use fault_search::Scenario;
 
 /// An idle call counts for this fraction of its steps. Nearly all of them come from the cache, and
 /// a fast timer with nothing to do should not fail a right solution.
@@ -79,9 +80,15 @@ impl<'p> Runner<'p> {
         self.failure.as_ref()
     }
 
-    /// Plays the whole run of `link`, and returns its failure.
-    pub(super) fn play(&mut self, link: &Link) -> Option<&(Violation, Breach)> {
-        self.restart(link);
+    /// Returns the run of `base` with these interventions.
+    pub(super) fn scenario(&self, base: Link, acts: Vec<(Time, Act)>) -> Scenario {
+        Scenario { base, cast: self.cast.clone(), acts }
+    }
+
+    /// Plays all of `run`, and returns its failure.
+    pub(super) fn play(&mut self, run: &Scenario) -> Option<&(Violation, Breach)> {
+        let is_valid = run.start(self);
+        debug_assert!(is_valid, "{:?}", run.acts);
         while self.next_step().is_some() {}
         self.failure()
     }
@@ -153,13 +160,11 @@ impl Trial for Runner<'_> {
         self.simulation.restart(&self.initial_world, seed);
         (self.failure, self.disk_writes, self.steps) = (None, 0, 0);
         self.horizon = shown_time(link).unwrap_or_default();
-        for text in &link.acts {
-            self.post(text);
-        }
+        debug_assert!(link.acts.is_empty(), "a test posts all its interventions");
     }
 
-    fn post(&mut self, text: &str) -> bool {
-        let Ok((time, intervention)) = intervention::parse(self.protocol, &self.cast, text) else {
+    fn post(&mut self, time: Time, act: &Act) -> bool {
+        let Ok(intervention) = intervention::resolve(self.protocol, &self.cast, act) else {
             return false;
         };
         let is_request = matches!(intervention, Intervention::Command(..));

@@ -1,15 +1,16 @@
 //! Shortens a failing run with the general shrinker, within a limit on its work.
 
-use super::nemesis::message_text;
 use super::runner::Runner;
 use super::verdict::Failed;
 use crate::entry::lesson;
 use crate::guarantees::LIMIT;
 use crate::link::Link;
-use crate::link::intervention::{VERBS, message, split_time};
+use crate::live::{Act, Target};
 use crate::run::trial::Breach;
+use crate::sim::Time;
+use crate::sim::fault::MessageFault;
 use crate::sim::sorted::sort_by_key;
-use fault_search::{Shortening, faults_of};
+use fault_search::{Scenario, Shortening};
 
 /// Maximum number of events and of engine steps for shortening one run.
 const EVENTS_MAX: u64 = 300_000;
@@ -34,14 +35,14 @@ pub(super) struct Shortener {
 }
 
 impl Shortener {
-    /// Starts with `link`, whose run `runner` has just played to its failure.
-    pub(super) fn new(runner: &mut Runner<'_>, link: Link) -> Shortener {
+    /// Starts with `run`, which `runner` has just played to its failure.
+    pub(super) fn new(runner: &mut Runner<'_>, run: Scenario) -> Shortener {
         let (_, breach) = runner.failure().expect("the run has failed").clone();
         // Runs that reach the limit on events are too long to play many times.
         let is_done = breach.guarantee == LIMIT;
-        let (link, breach) = if is_done { (link, breach) } else { prune(runner, link, breach) };
+        let (run, breach) = if is_done { (run, breach) } else { prune(runner, run, breach) };
         Shortener {
-            shortening: Shortening::new(lesson(), link, breach),
+            shortening: Shortening::new(lesson(), run, breach),
             is_done,
             events: 0,
             steps: 0,
@@ -62,75 +63,77 @@ impl Shortener {
     }
 
     fn result(&self, runner: &mut Runner<'_>) -> Failed {
-        let link = with_timely_faults(runner, self.shortening.finding().link);
-        let (violation, _) = runner.play(&link).expect("a link replays its run").clone();
-        let requests = link.acts.iter().filter(|text| !VERBS.contains(&verb(text))).count() as u32;
-        let faults = faults_of(lesson(), &link.acts).len() as u32;
-        Failed { requests, faults, ..Failed::new(violation, link) }
+        let run = with_timely_faults(runner, self.shortening.simplest());
+        let (violation, _) = runner.play(&run).expect("a link replays its run").clone();
+        let requests = run.acts.iter().filter(|(_, act)| matches!(act, Act::Command(..))).count();
+        let (requests, faults) = (requests as u32, run.faults(lesson()).len() as u32);
+        Failed { requests, faults, ..Failed::new(violation, link(&run)) }
     }
 }
 
-fn verb(text: &str) -> &str {
-    split_time(text).and_then(|(_, rest)| rest.split('.').next()).unwrap_or_default()
+/// Returns the link of `run`. Released verdicts give a clock's offset in milliseconds, even if it
+/// is more than a second.
+fn link(run: &Scenario) -> Link {
+    let text = |(time, act): &(Time, Act)| match act {
+        Act::Clock(Target::Node(node), offset_us, rate_ppm) => {
+            let (code, percent) = (&run.cast[node.index()].code, rate_ppm / 10_000);
+            format!("{}.clock.{code}.{}ms,{percent}%", time.exact(), offset_us / 1_000)
+        }
+        _ => act.text_at(*time, &run.cast),
+    };
+    Link { acts: run.acts.iter().map(text).collect(), ..run.base.clone() }
 }
 
 /// Makes the large simplifications that the general shrinker would need many runs for.
-fn prune(runner: &mut Runner<'_>, mut link: Link, mut breach: Breach) -> (Link, Breach) {
-    let mut attempt = |edit: &dyn Fn(&[String], &Breach) -> Vec<String>| {
-        let simpler = Link { acts: edit(&link.acts, &breach), ..link.clone() };
-        if simpler.acts != link.acts
+fn prune(runner: &mut Runner<'_>, mut run: Scenario, mut breach: Breach) -> (Scenario, Breach) {
+    let mut attempt = |edit: &dyn Fn(&mut Scenario, &Breach)| {
+        let mut simpler = run.clone();
+        edit(&mut simpler, &breach);
+        if simpler.acts != run.acts
             && let Some((_, other)) = runner.play(&simpler)
             && other.guarantee == breach.guarantee
         {
-            (link, breach) = (simpler, other.clone());
+            (run, breach) = (simpler, other.clone());
         }
     };
-    let without = |acts: &[String], is_dropped: &dyn Fn(&str) -> bool| {
-        acts.iter().filter(|text| !is_dropped(text)).cloned().collect()
-    };
-    attempt(&|acts, breach| {
-        without(acts, &|text| split_time(text).is_some_and(|(time, _)| time > breach.time))
-    });
-    attempt(&|acts, _| with_plain_delays(acts));
+    attempt(&|run, breach| run.acts.retain(|(time, _)| *time <= breach.time));
+    attempt(&|run, _| run.acts = with_plain_delays(&run.acts));
     for verbs in KINDS {
-        attempt(&|acts, _| without(acts, &|text| verbs.contains(&verb(text))));
+        attempt(&|run, _| run.acts.retain(|(_, act)| !verbs.contains(&act.verb())));
     }
-    (link, breach)
+    (run, breach)
 }
 
 /// Moves each fault that waits for its message to the moment at which the message is sent, so that
 /// a replay shows both together.
-fn with_timely_faults(runner: &mut Runner<'_>, link: Link) -> Link {
-    let before = runner.play(&link).map(|(_, breach)| breach.clone());
-    let challenge = runner.challenge();
-    let sent = |name: &str| {
-        let mut all = runner.messages().iter();
-        all.find(|it| message_text(challenge, it.name) == name).map(|envelope| envelope.sent)
-    };
-    let timely = |text: &String| {
-        let (time, rest) = split_time(text)?;
-        Some((message(text).and_then(sent).map_or(time, |sent| sent.max(time)), rest.to_string()))
-    };
-    let mut all: Vec<_> = link.acts.iter().filter_map(timely).collect();
-    sort_by_key(&mut all, |(time, _)| *time);
-    let acts = all.iter().map(|(time, rest)| format!("{}.{rest}", time.exact())).collect();
-    let moved = Link { acts, ..link.clone() };
-    if runner.play(&moved).map(|(_, breach)| breach) == before.as_ref() { moved } else { link }
+fn with_timely_faults(runner: &mut Runner<'_>, run: Scenario) -> Scenario {
+    let before = runner.play(&run).map(|(_, breach)| breach.clone());
+    let mut moved = run.clone();
+    for (time, act) in &mut moved.acts {
+        if let Act::Message(name, _) = act
+            && let Some(envelope) = runner.messages().iter().find(|it| it.name == *name)
+        {
+            *time = envelope.sent.max(*time);
+        }
+    }
+    sort_by_key(&mut moved.acts, |(time, _)| *time);
+    if runner.play(&moved).map(|(_, breach)| breach) == before.as_ref() { moved } else { run }
 }
 
 /// Replaces each delay that a `deliver` ends early with a shorter delay.
-fn with_plain_delays(acts: &[String]) -> Vec<String> {
-    let mut plain: Vec<String> = Vec::new();
-    for text in acts {
-        let is_its_delay = |it: &&mut String| verb(it) == "delay" && message(it) == message(text);
-        let delay =
-            (verb(text) == "deliver").then(|| plain.iter_mut().rfind(is_its_delay)).flatten();
-        match (delay, split_time(text), message(text)) {
-            (Some(delay), Some((end, _)), Some(name)) => {
-                let start = split_time(delay).map_or(end, |(start, _)| start);
-                *delay = format!("{}.delay.{name}.{}", start.exact(), end.since(start).exact());
-            }
-            _ => plain.push(text.clone()),
+fn with_plain_delays(acts: &[(Time, Act)]) -> Vec<(Time, Act)> {
+    let mut plain: Vec<(Time, Act)> = Vec::new();
+    for (time, act) in acts {
+        let its_delay = plain.iter_mut().rev().find_map(|(start, earlier)| match (earlier, act) {
+            (
+                Act::Message(delayed, MessageFault::Delay(delay)),
+                Act::Message(name, MessageFault::Deliver),
+            ) if delayed == name => Some((*start, delay)),
+            _ => None,
+        });
+        match its_delay {
+            Some((start, delay)) => *delay = time.since(start),
+            None => plain.push((*time, act.clone())),
         }
     }
     plain

@@ -96,20 +96,20 @@ impl Progress {
     fn step(&mut self, runner: &mut Runner<'_>) -> Option<TaskResult> {
         match (&self.task, &mut self.shortener) {
             (Task::Measure(link), None) => {
-                let link = Link { acts: workloads::steady(runner.challenge()), ..link.clone() };
-                if runner.play(&link).is_none() {
-                    let (costs, failed) = costs::measure(runner, link);
+                let run = runner.scenario(link.clone(), workloads::steady(runner.challenge()));
+                if runner.play(&run).is_none() {
+                    let (costs, failed) = costs::measure(runner, run.link());
                     return Some(TaskResult::Measured(costs, failed));
                 }
-                self.shortener = Some(Shortener::new(runner, link));
+                self.shortener = Some(Shortener::new(runner, run));
                 None
             }
             (Task::Measure(_), Some(shortener)) => {
                 Some(TaskResult::Measured(Vec::new(), Some(shortener.step(runner)?)))
             }
             (Task::Shorten(link, seed), None) => {
-                let (link, _) = nemesis::play(runner, link, *seed);
-                self.shortener = Some(Shortener::new(runner, link));
+                let (run, _) = nemesis::play(runner, link, *seed);
+                self.shortener = Some(Shortener::new(runner, run));
                 None
             }
             (Task::Shorten(_, seed), Some(shortener)) => {

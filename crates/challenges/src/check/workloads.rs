@@ -4,7 +4,8 @@
 //! Times are in milliseconds.
 
 use crate::challenge::Challenge;
-use crate::live::Dice;
+use crate::lesson::Arg;
+use crate::live::{Act, Dice};
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Time};
 
@@ -30,25 +31,26 @@ fn request(ms: u64, kind: usize, server: NodeId) -> Planned {
 }
 
 /// Returns the requests as interventions, in time order.
-fn interventions(challenge: Challenge, mut all: Vec<Planned>) -> Vec<(Time, String)> {
+fn interventions(challenge: Challenge, mut all: Vec<Planned>) -> Vec<(Time, Act)> {
     sort_by_key(&mut all, |planned| planned.ms);
     let (spec, mut counts) = (challenge.spec(), [0; 2]);
     let intervention = |(turn, planned): (usize, Planned)| {
         let client = challenge.client(planned.client.unwrap_or(turn % spec.clients.len()));
         let serial = planned.serial.unwrap_or(counts[planned.kind]);
         counts[planned.kind] += 1;
-        let mut text =
-            spec.requests[planned.kind].text(challenge, (client, planned.server), serial);
-        if let (Some(amount), Some((start, _))) = (planned.amount, text.rsplit_once('.')) {
-            text = format!("{start}.{amount}");
+        let mut act = spec.requests[planned.kind].act((client, planned.server), serial);
+        if let (Some(amount), Act::Command(_, _, args)) = (planned.amount, &mut act)
+            && let Some(last) = args.last_mut()
+        {
+            *last = Arg::Number(amount.cast_signed());
         }
-        (Time(planned.ms * 1_000), text)
+        (Time(planned.ms * 1_000), act)
     };
     all.into_iter().enumerate().map(intervention).collect()
 }
 
 /// Returns the interventions of the run without faults.
-pub(super) fn steady(challenge: Challenge) -> Vec<String> {
+pub(super) fn steady(challenge: Challenge) -> Vec<(Time, Act)> {
     let servers = challenge.spec().servers.len() as u64;
     let server = |turn: u64| NodeId((turn % servers) as u16);
     let changes = |count: u64, first: u64, gap: u64, target: &dyn Fn(u64) -> u64| -> Vec<Planned> {
@@ -78,8 +80,7 @@ pub(super) fn steady(challenge: Challenge) -> Vec<String> {
         Challenge::ReplicatedLog => changes(20, 1_500, 100, &|turn| turn),
         Challenge::FailureDetector | Challenge::Election => Vec::new(),
     };
-    let all = interventions(challenge, all).into_iter();
-    all.map(|(time, text)| format!("{}.{text}", time.exact())).collect()
+    interventions(challenge, all)
 }
 
 /// Returns the requests of a run whose faults end at `end`, and in which `survivors` stay alive.
@@ -88,7 +89,7 @@ pub(super) fn random(
     dice: &mut Dice,
     end: u64,
     survivors: &[NodeId],
-) -> Vec<(Time, String)> {
+) -> Vec<(Time, Act)> {
     let mut workload = Workload {
         challenge,
         end,

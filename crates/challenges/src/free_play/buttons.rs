@@ -3,15 +3,16 @@
 //! Data is written at the first running server and read at the last one, so that two presses show
 //! whether it has spread. A client's menu sends a request to any server.
 
-use super::{is_waiting, request_text};
+use super::{is_waiting, next_request};
 use crate::challenge::Challenge;
 use crate::lesson::Shot;
-use crate::live::{Button, Style, split_off};
+use crate::live::{Act, Button, Style, split_off};
 use crate::protocol::{Node, Scripted};
 use crate::requests::RequestKind;
 use crate::run::trace::Ending;
 use crate::scene::values::{member, unquoted};
-use crate::sim::{NodeId, World};
+use crate::sim::fault::MessageFault;
+use crate::sim::{MessageName, NodeId, World};
 
 const NONE_RUNS: &str = "none is running";
 
@@ -20,16 +21,16 @@ pub(super) fn all(challenge: Challenge, shot: &Shot<'_, Scripted>) -> Vec<Button
     let mut buttons = Vec::new();
     buttons.extend(kinds.first().map(|kind| request(challenge, world, kind, Style::Request)));
     buttons.extend(kinds.get(1).map(|kind| request(challenge, world, kind, Style::Read)));
-    let stop = |verb, label, style| match target(challenge, world) {
-        Some(node) => {
-            let code = challenge.code(node);
-            Button::new(verb, label, style).does(format!("{verb}.{code}"), format!("stop {code}"))
+    let stop = |id, label, style, fault: fn(NodeId) -> Act| {
+        let button = Button::new(id, label, style);
+        match target(challenge, world) {
+            Some(node) => button.does(fault(node), format!("stop {}", challenge.code(node))),
+            None => button.unavailable(NONE_RUNS),
         }
-        None => Button::new(verb, label, style).unavailable(NONE_RUNS),
     };
-    buttons.push(stop("crash", "Crash", Style::Crash));
+    buttons.push(stop("crash", "Crash", Style::Crash, Act::crash));
     if matches!(challenge, Challenge::FencedLease | Challenge::Election) {
-        buttons.push(stop("pause", "Pause", Style::Pause));
+        buttons.push(stop("pause", "Pause", Style::Pause, Act::pause));
     }
     buttons.push(match challenge {
         Challenge::ChargeOnce => lose("Lose a reply", shot, (NodeId(0), challenge.client(0))),
@@ -61,8 +62,8 @@ fn request(
     let running = servers.iter().find(|server| world.is_up(**server));
     match running.or(servers.first()) {
         Some(&server) => {
-            let text = request_text(challenge, world, kind, (client, server));
-            button.does(text, format!("at {}", challenge.code(server)))
+            let request = next_request(world, kind, (client, server));
+            button.does(request, format!("at {}", challenge.code(server)))
         }
         None => button.unavailable(NONE_RUNS),
     }
@@ -101,7 +102,7 @@ fn split(challenge: Challenge, shot: &Shot<'_, Scripted>) -> Button {
 
 /// Returns the button that drops the message in flight on a connection, or else the next one.
 fn lose(label: &'static str, shot: &Shot<'_, Scripted>, (from, to): (NodeId, NodeId)) -> Button {
-    let (all, cast) = (&shot.trace.letters, &shot.trace.cast);
+    let all = &shot.trace.letters;
     let mut sent = all[..all.partition_point(|it| it.sent_by <= shot.event)].iter();
     let latest = sent.rfind(|it| (it.name.from, it.name.to, it.copy_of) == (from, to, None));
     let (ordinal, which) = match latest.map(|it| (it.name.ordinal, it.ending)) {
@@ -111,6 +112,6 @@ fn lose(label: &'static str, shot: &Shot<'_, Scripted>, (from, to): (NodeId, Nod
         }
         Some((ordinal, _)) => (ordinal, "the one in flight"),
     };
-    let (from, to) = (&cast[from.index()].code, &cast[to.index()].code);
-    Button::new("lose", label, Style::Split).does(format!("drop.{from}-{to}.{ordinal}"), which)
+    let loss = Act::Message(MessageName { from, to, ordinal }, MessageFault::Drop);
+    Button::new("lose", label, Style::Split).does(loss, which)
 }

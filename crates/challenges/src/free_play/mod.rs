@@ -9,7 +9,7 @@ pub(crate) mod tests;
 
 use crate::challenge::Challenge;
 use crate::lesson::{Moment, Shot};
-use crate::live::{Button, Dice, Journal, Play, Setup};
+use crate::live::{Act, Button, Dice, Journal, Play, Setup};
 use crate::protocol::{Node, Scripted};
 use crate::requests::RequestKind;
 use crate::sim::{Intervention, NodeId, Span, Time, World};
@@ -50,25 +50,26 @@ impl Play<Scripted> for FreePlay {
         protocol: &Scripted,
         world: &World<Scripted>,
         dice: &mut Dice,
-    ) -> Vec<String> {
+    ) -> Vec<Act> {
         random_request(protocol.challenge, world, dice).into_iter().collect()
     }
 
     /// Makes one fault at a time. It lasts long enough for the usual timeouts to expire.
-    fn chaos(protocol: &Scripted, world: &World<Scripted>, dice: &mut Dice) -> Vec<(Span, String)> {
+    fn chaos(protocol: &Scripted, world: &World<Scripted>, dice: &mut Dice) -> Vec<(Span, Act)> {
         let challenge = protocol.challenge;
         if !world.cuts().is_empty() || challenge.servers().any(|node| !world.is_up(node)) {
             return Vec::new();
         }
         let last = challenge.spec().servers.len() as u64 - 1;
-        let code = challenge.code(NodeId(dice.between(0, last) as u16));
-        let (fault, repair) = match dice.between(0, 2) {
-            0 if challenge != Challenge::FailureDetector => ("split", "heal".to_string()),
-            1 if has_pauses(challenge) => ("pause", format!("resume.{code}")),
-            _ => ("crash", format!("restart.{code}")),
+        let node = NodeId(dice.between(0, last) as u16);
+        let fault = match dice.between(0, 2) {
+            0 if challenge != Challenge::FailureDetector => Act::split([node]),
+            1 if has_pauses(challenge) => Act::pause(node),
+            _ => Act::crash(node),
         };
+        let repair = fault.undo();
         let (least, most) = if challenge.is_watched() { (500, 1_800) } else { (100, 500) };
-        vec![(Span(0), format!("{fault}.{code}")), (Span::ms(dice.between(least, most)), repair)]
+        vec![(Span(0), fault), (Span::ms(dice.between(least, most)), repair)]
     }
 
     fn observe(&mut self, moment: &Moment<'_, Scripted>, journal: &mut Journal) {
@@ -86,24 +87,15 @@ fn is_waiting(world: &World<Scripted>, client: NodeId) -> bool {
 }
 
 /// Returns a request with fresh values. `route` is its client and its server.
-fn request_text(
-    challenge: Challenge,
-    world: &World<Scripted>,
-    kind: &RequestKind,
-    route: (NodeId, NodeId),
-) -> String {
-    kind.text(challenge, route, world.history().of_kind(kind.verb).count())
+fn next_request(world: &World<Scripted>, kind: &RequestKind, route: (NodeId, NodeId)) -> Act {
+    kind.act(route, world.history().of_kind(kind.verb).count())
 }
 
-fn random_request(
-    challenge: Challenge,
-    world: &World<Scripted>,
-    dice: &mut Dice,
-) -> Option<String> {
+fn random_request(challenge: Challenge, world: &World<Scripted>, dice: &mut Dice) -> Option<Act> {
     let is_free = |client: &NodeId| world.is_up(*client) && !is_waiting(world, *client);
     let clients: Vec<NodeId> = challenge.clients().filter(is_free).collect();
     let kind = dice.pick(challenge.spec().requests)?;
     let mut servers = kind.servers(challenge);
     servers.retain(|server| world.is_up(*server));
-    Some(request_text(challenge, world, kind, (*dice.pick(&clients)?, *dice.pick(&servers)?)))
+    Some(next_request(world, kind, (*dice.pick(&clients)?, *dice.pick(&servers)?)))
 }

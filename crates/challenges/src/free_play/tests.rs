@@ -45,7 +45,8 @@ impl Game {
     pub(crate) fn press(&mut self, id: &str) -> &mut Game {
         let buttons = self.trace.live_buttons(self.event());
         let action = buttons.iter().find(|it| it.id == id).and_then(|it| it.action.as_ref());
-        self.act(action.unwrap_or_else(|| panic!("{id} cannot be pressed: {buttons:?}")))
+        let action = action.unwrap_or_else(|| panic!("{id} cannot be pressed: {buttons:?}"));
+        self.act(&action.text(&self.trace.cast))
     }
 
     /// Returns each entry of the feed as its lines, newest first.

@@ -4,9 +4,9 @@
 //! of the Raft paper. Independent faults almost never do that. A chase strikes a node that has just
 //! taken a new role or answered a client, and repairs its previous strike at the same time.
 
-use super::{GENERATOR, Nemesis, Run, one_of};
+use super::{GENERATOR, Nemesis, Run, Scenario, drift, one_of};
 use crate::link::Link;
-use crate::live::Dice;
+use crate::live::{Act, Dice};
 use crate::run::trial::{Observation, Trial};
 use crate::sim::time::{NodeId, Span};
 
@@ -15,7 +15,7 @@ const FIRST_STREAM: u64 = 1 << 32;
 
 impl Nemesis {
     /// Simulates chase `number` to its end. Returns `base` with its requests and faults.
-    pub(crate) fn chase(&self, trial: &mut dyn Trial, base: &Link, number: u64) -> Link {
+    pub(crate) fn chase(&self, trial: &mut dyn Trial, base: &Link, number: u64) -> Scenario {
         let mut dice = Dice::new(self.seed, GENERATOR, FIRST_STREAM + number);
         // Half of the chases strike every new role from the start, and nothing else.
         let is_mixed = dice.one_in(2);
@@ -42,7 +42,7 @@ impl Nemesis {
         while chase.run.trial.step(&mut seen) {
             chase.react(&seen);
         }
-        chase.run.into_link(base)
+        chase.run.into_scenario(base)
     }
 }
 
@@ -116,29 +116,28 @@ impl Chase<'_> {
 
     fn heal(&mut self, time: u64) {
         if self.isolated.take().is_some() {
-            self.run.add(time, "heal");
+            self.run.add(time, Act::Heal);
         }
     }
 
     fn isolate(&mut self, now: u64, node: NodeId) {
         self.heal(now);
-        let code = self.run.code(node);
         if self.clock < 100 {
-            self.run.add(now, &format!("clock.{code}.0,{}%", self.clock));
+            self.run.add(now, drift(node, self.clock));
         }
-        self.run.add(now, &format!("split.{code}"));
+        self.run.add(now, Act::split([node]));
         self.isolated = Some((node, now + self.run.nemesis.scales.longest() * 4));
     }
 
     /// Lets `node` act for a few round trips on writes that never reach its disk.
     fn stall_and_crash(&mut self, now: u64, node: NodeId) {
-        let (scales, code) = (&self.run.nemesis.scales, self.run.code(node));
+        let scales = &self.run.nemesis.scales;
         let wait = scales.rounded(scales.latency * self.run.dice.between(4, 10));
         let back = scales.rounded(now + wait + scales.latency / 8);
-        self.run.add(now, &format!("disk.{code}.{}", Span(wait * 2).exact()));
-        self.run.add(now + wait, &format!("crash.{code}"));
-        self.run.add(back, &format!("disk.{code}.normal"));
-        self.run.add(back, &format!("restart.{code}"));
+        self.run.add(now, Act::Disk(node.into(), Some(Span(wait * 2))));
+        self.run.add(now + wait, Act::crash(node));
+        self.run.add(back, Act::Disk(node.into(), None));
+        self.run.add(back, Act::restart(node));
         self.heal(back);
         self.busy_until = back;
     }

@@ -3,9 +3,9 @@
 
 use super::interface::Lesson;
 use crate::link::actor::Actor;
-use crate::link::intervention::{Parsed, RawIntervention, parse_with_fallback};
+use crate::link::intervention::{Act, Parsed, Target, parse_with_fallback};
 use crate::sim::fault::{Fault, Intervention};
-use crate::sim::time::Time;
+use crate::sim::time::{NodeId, Time};
 
 /// Parses one intervention. The error is a message for the user, and does not repeat `text`.
 pub fn parse<L: Lesson>(
@@ -22,17 +22,63 @@ pub fn parse_with_warning<L: Lesson>(
     cast: &[Actor],
     text: &str,
 ) -> Result<(Time, Intervention<L>, Option<String>), String> {
-    let Parsed { time, raw, warning, .. } = parse_with_fallback(&|| lesson.commands(), cast, text)?;
-    let intervention = match raw {
-        RawIntervention::Command(node, verb, args) => {
-            Intervention::Command(node, lesson.command(verb, &args)?)
+    let Parsed { time, act, warning, .. } = parse_with_fallback(&|| lesson.commands(), cast, text)?;
+    Ok((time, convert(lesson, cast, &act)?, warning))
+}
+
+/// Returns `act` in the pattern's types. The error is a message for the user.
+pub fn resolve<L: Lesson>(
+    lesson: &L,
+    cast: &[Actor],
+    act: &Act,
+) -> Result<Intervention<L>, String> {
+    let commands = if matches!(act, Act::Command(..)) { lesson.commands() } else { Vec::new() };
+    if !act.is_valid(&commands, cast) {
+        return Err("it does not apply with these settings".to_string());
+    }
+    convert(lesson, cast, act)
+}
+
+fn convert<L: Lesson>(lesson: &L, cast: &[Actor], act: &Act) -> Result<Intervention<L>, String> {
+    Ok(match act {
+        Act::Command(Target::Node(node), verb, args) => {
+            Intervention::Command(*node, lesson.command(verb, args)?)
         }
-        RawIntervention::Fault(Fault::Cut(mut pairs)) => {
-            pairs.retain(|(from, to)| lesson.can_be_cut(*from, *to));
-            Intervention::Fault(Fault::Cut(pairs))
+        Act::Message(message, fate) => Intervention::Fate(*message, *fate),
+        _ => Intervention::Fault(match fault(act, cast).ok_or("it works only in free play")? {
+            Fault::Cut(mut pairs) => {
+                pairs.retain(|(from, to)| lesson.can_be_cut(*from, *to));
+                Fault::Cut(pairs)
+            }
+            other => other,
+        }),
+    })
+}
+
+fn fault(act: &Act, cast: &[Actor]) -> Option<Fault> {
+    let nodes = |all: &[Target]| all.iter().map(Target::node).collect::<Option<Vec<_>>>();
+    Some(match act {
+        Act::Crash(it) => Fault::Crash(it.node()?),
+        Act::CrashAfter(it, sends) => Fault::CrashAfter(it.node()?, *sends),
+        Act::Restart(it) => Fault::Restart(it.node()?),
+        Act::Pause(it) => Fault::Pause(it.node()?),
+        Act::Resume(it) => Fault::Resume(it.node()?),
+        Act::Heal => Fault::Heal,
+        Act::Clock(it, offset_us, rate_ppm) => Fault::Clock(it.node()?, *offset_us, *rate_ppm),
+        Act::Disk(it, latency) => Fault::Disk(it.node()?, *latency),
+        Act::Cut(from, to) => Fault::Cut(pairs(&nodes(from)?, &nodes(to)?)),
+        Act::Split(groups) => {
+            let groups = groups.iter().map(|it| nodes(it)).collect::<Option<Vec<_>>>()?;
+            let group = |node: &NodeId| groups.iter().rposition(|all| all.contains(node));
+            let all: Vec<NodeId> = (0..).map(NodeId).take(cast.len()).collect();
+            let mut cut = pairs(&all, &all);
+            cut.retain(|(from, to)| group(from) != group(to));
+            Fault::Cut(cut)
         }
-        RawIntervention::Fault(fault) => Intervention::Fault(fault),
-        RawIntervention::MessageFault(message, fate) => Intervention::Fate(message, fate),
-    };
-    Ok((time, intervention, warning))
+        _ => return None,
+    })
+}
+
+fn pairs(from: &[NodeId], to: &[NodeId]) -> Vec<(NodeId, NodeId)> {
+    from.iter().flat_map(|a| to.iter().map(|b| (*a, *b))).collect()
 }

@@ -7,7 +7,7 @@ use super::journal::Source;
 use super::play::Play;
 use crate::lesson::{Lesson, intervention};
 use crate::link::Link;
-use crate::link::intervention::split_time;
+use crate::link::intervention::{Act, Target, split_time};
 use crate::run::clocks::ClockHistory;
 use crate::run::limits::ACTS_MAX;
 use crate::run::trace::Actor;
@@ -15,6 +15,7 @@ use crate::sim::fault::{Fault, Intervention};
 use crate::sim::sorted::sort_by_key;
 use crate::sim::time::{NodeId, Time};
 use crate::sim::world::{Status, World};
+use std::cell::OnceCell;
 
 /// A generator that the learner can switch on.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -33,62 +34,61 @@ pub(crate) enum Action<L: Lesson> {
 }
 
 impl<L: Lesson> Action<L> {
-    /// Interprets `text`, which has no time, in the state `world`.
+    /// Interprets `act` in the state `world`.
     pub(crate) fn read<P: Play<L>>(
         lesson: &L,
         cast: &[Actor],
         world: &World<L>,
-        text: &str,
+        act: &Act,
     ) -> Result<Action<L>, String> {
-        let parse = |text: &str| Ok(intervention::parse(lesson, cast, &format!("0.{text}"))?.1);
-        match text {
-            "traffic.on" | "traffic.off" if P::SETUP.traffic.is_none() => {
+        let resolve = |act: &Act| intervention::resolve(lesson, cast, act);
+        match act {
+            Act::Traffic(_) if P::SETUP.traffic.is_none() => {
                 Err("this pattern has no switch for traffic".to_string())
             }
-            "traffic.on" | "traffic.off" => {
-                Ok(Action::Switch(Switch::Traffic, text.ends_with('n')))
+            Act::Traffic(version) => Ok(Action::Switch(Switch::Traffic, version.is_some())),
+            Act::ChaosOn | Act::ChaosOff => Ok(Action::Switch(Switch::Chaos, *act == Act::ChaosOn)),
+            Act::Repair => {
+                let all = repair_all::<L, P>(lesson, world);
+                all.iter().map(resolve).collect::<Result<_, String>>().map(Action::Repair)
             }
-            "chaos.on" | "chaos.off" => Ok(Action::Switch(Switch::Chaos, text.ends_with('n'))),
-            "repair" => {
-                let all = repair_all(cast, world).into_iter().chain(P::repairs(lesson, world));
-                all.map(|text| parse(&text)).collect::<Result<_, String>>().map(Action::Repair)
-            }
-            _ => match with_roles(text, |role| {
-                P::role(lesson, world, role).map(|node| cast[node.index()].code.as_str())
-            }) {
-                Ok(text) => parse(&text).map(Action::One),
-                Err(role) => Ok(Action::NoTarget(role.to_string())),
+            _ => match with_roles(act, &|role| P::role(lesson, world, role)) {
+                Ok(act) => resolve(&act).map(Action::One),
+                Err(role) => Ok(Action::NoTarget(role)),
             },
         }
     }
 }
 
-/// Replaces each `@role` among the nodes that follow the verb. The error is a role without a node.
-/// Later arguments may be free text, in which `@` is an ordinary character.
-fn with_roles<'t, 'c>(
-    text: &'t str,
-    code: impl Fn(&str) -> Option<&'c str>,
-) -> Result<String, &'t str> {
-    let Some((verb, arguments)) = text.split_once('.') else { return Ok(text.to_string()) };
-    let (nodes, rest) = arguments.split_at(arguments.find('.').unwrap_or(arguments.len()));
-    let mut codes = Vec::new();
-    for node in nodes.split(',') {
-        codes.push(match node.strip_prefix('@') {
-            Some(role) => code(role).ok_or(role)?.to_string(),
-            None => node.to_string(),
-        });
-    }
-    Ok(format!("{verb}.{}{rest}", codes.join(",")))
+/// Replaces each role by its node. The error is a role without a node.
+pub(crate) fn with_roles(act: &Act, node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Act, String> {
+    let vacant = OnceCell::new();
+    let fixed = act.map_targets(&|target| match target {
+        Target::Role(role) => node(role).map(Target::Node).or_else(|| {
+            vacant.get_or_init(|| role.to_string());
+            None
+        }),
+        Target::Node(_) => Some(target.clone()),
+    });
+    fixed.filter(|_| vacant.get().is_none()).ok_or_else(|| vacant.into_inner().unwrap_or_default())
 }
 
-/// Returns the interventions that restart and resume every node, and heal the network.
-pub(crate) fn repair_all<L: Lesson>(cast: &[Actor], world: &World<L>) -> Vec<String> {
-    let nodes = cast.iter().zip(world.slots()).filter_map(|(actor, slot)| match slot.status {
+/// Returns the interventions that heal the network, restart and resume every node, and undo the
+/// pattern's own faults.
+pub(crate) fn repair_all<L: Lesson, P: Play<L>>(lesson: &L, world: &World<L>) -> Vec<Act> {
+    let nodes = (0..).map(NodeId).zip(world.slots());
+    let nodes = nodes.filter_map(|(node, slot)| repair_node(node, slot.status));
+    let network = (!world.cuts().is_empty()).then_some(Act::Heal);
+    network.into_iter().chain(nodes).chain(P::repairs(lesson, world)).collect()
+}
+
+/// Returns the intervention that makes a node with this status run again.
+pub(crate) fn repair_node(node: NodeId, status: Status) -> Option<Act> {
+    match status {
         Status::Up => None,
-        Status::Down => Some(format!("restart.{}", actor.code)),
-        Status::Paused => Some(format!("resume.{}", actor.code)),
-    });
-    (!world.cuts().is_empty()).then(|| "heal".to_string()).into_iter().chain(nodes).collect()
+        Status::Down => Some(Act::restart(node)),
+        Status::Paused => Some(Act::resume(node)),
+    }
 }
 
 /// Returns the faults that set every changed clock and disk as it was at the start of the run.
@@ -129,7 +129,7 @@ pub(crate) struct Schedule {
     /// Number of the link's actions that have been taken.
     taken: usize,
     /// The actions that Traffic and Chaos have planned, in time order.
-    generated: Vec<(Time, Source, String)>,
+    generated: Vec<(Time, Source, Act)>,
     /// The next turn of each generator that is on, by `Switch`.
     turns: [Option<Time>; 2],
 }
@@ -138,7 +138,7 @@ pub(crate) struct Schedule {
 pub(crate) enum Due {
     /// The link's action with this index and this whole text.
     Listed(u32, String),
-    Generated(Source, String),
+    Generated(Source, Act),
     Turn(Switch),
 }
 
@@ -173,9 +173,9 @@ impl Schedule {
         self.turns[switch as usize] = turn;
     }
 
-    pub(crate) fn generate(&mut self, time: Time, source: Source, text: String) {
+    pub(crate) fn generate(&mut self, time: Time, source: Source, act: Act) {
         let index = self.generated.partition_point(|(other, ..)| *other <= time);
-        self.generated.insert(index, (time, source, text));
+        self.generated.insert(index, (time, source, act));
     }
 
     /// Returns the time of the next action or turn.
@@ -189,8 +189,8 @@ impl Schedule {
     /// apply to the state that the learner sees.
     pub(crate) fn take(&mut self, time: Time) -> Option<Due> {
         if self.generated.first().is_some_and(|(due, ..)| *due == time) {
-            let (_, source, text) = self.generated.remove(0);
-            return Some(Due::Generated(source, text));
+            let (_, source, act) = self.generated.remove(0);
+            return Some(Due::Generated(source, act));
         }
         for switch in [Switch::Traffic, Switch::Chaos] {
             if self.turns[switch as usize] == Some(time) {
@@ -209,11 +209,14 @@ mod tests {
 
     #[test]
     fn roles_are_replaced_only_among_the_target_nodes() {
-        let code = |role: &str| (role == "leader").then_some("C");
-        assert_eq!(with_roles("split.@leader,D", code).as_deref(), Ok("split.C,D"));
-        assert_eq!(with_roles("write.A.@leader", code).as_deref(), Ok("write.A.@leader"));
-        assert_eq!(with_roles("heal", code).as_deref(), Ok("heal"));
-        assert_eq!(with_roles("crash.@holder", code), Err("holder"));
+        let (leader, c, d) = (Target::role("leader"), NodeId(2), NodeId(3));
+        let node = |role: &str| (role == "leader").then_some(c);
+        assert_eq!(with_roles(&Act::split([leader, d.into()]), &node), Ok(Act::split([c, d])));
+        let write = Act::command(d, "write", [crate::lesson::Arg::Word("@leader".into())]);
+        assert_eq!(with_roles(&write, &node), Ok(write));
+        assert_eq!(with_roles(&Act::Heal, &node), Ok(Act::Heal));
+        let vacant = Act::split([Target::role("holder"), d.into()]);
+        assert_eq!(with_roles(&vacant, &node), Err("holder".to_string()));
     }
 
     #[test]

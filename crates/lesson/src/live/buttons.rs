@@ -1,8 +1,10 @@
 //! The buttons of the action bar, and the effects of clicks on the scene.
 
 use crate::kit::words::listed;
+use crate::link::intervention::Act;
 use crate::run::trace::{Actor, Trace};
 use crate::sim::time::NodeId;
+use std::borrow::Cow;
 
 /// The look of a button or of a feed entry: its color and its icon.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -31,25 +33,25 @@ pub struct Button {
     /// A stable id.
     pub id: &'static str,
     /// The first line.
-    pub label: &'static str,
+    pub label: Cow<'static, str>,
     /// The second line: the target, or the reason why there is none.
     pub detail: String,
     /// The look.
     pub style: Style,
-    /// The intervention, without its time. `None` disables the button.
-    pub action: Option<String>,
+    /// The intervention. `None` disables the button.
+    pub action: Option<Act>,
 }
 
 impl Button {
     /// Creates a button. Follow this with [`does`](Self::does) or
     /// [`unavailable`](Self::unavailable).
-    pub fn new(id: &'static str, label: &'static str, style: Style) -> Button {
-        Button { id, label, detail: String::new(), style, action: None }
+    pub fn new(id: &'static str, label: impl Into<Cow<'static, str>>, style: Style) -> Button {
+        Button { id, label: label.into(), detail: String::new(), style, action: None }
     }
 
     /// Sets the intervention, and the line that names its target.
-    pub fn does(self, action: impl Into<String>, target: impl Into<String>) -> Button {
-        Button { action: Some(action.into()), detail: target.into(), ..self }
+    pub fn does(self, action: Act, target: impl Into<String>) -> Button {
+        Button { action: Some(action), detail: target.into(), ..self }
     }
 
     /// Disables the button, and says why.
@@ -61,8 +63,8 @@ impl Button {
 /// The effect of a click on an item of the scene.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Click {
-    /// Makes an intervention at once. The fields are its tooltip and its text.
-    Act(String, String),
+    /// Makes an intervention at once. The fields are its tooltip and the intervention.
+    Act(String, Act),
     /// Changes a setting. The fields are the tooltip, the setting's name and its new value.
     Set(String, &'static str, &'static str),
     /// Opens the menu of this node.
@@ -105,5 +107,5 @@ pub fn nodes_of_kind<'t>(
 /// Sets `button` to cut off `nodes` from all others.
 pub fn split_off(button: Button, trace: &Trace, nodes: &[NodeId]) -> Button {
     let codes: Vec<&str> = nodes.iter().map(|id| trace.cast[id.index()].code.as_str()).collect();
-    button.does(format!("split.{}", codes.join(",")), format!("cut off {}", listed(&codes)))
+    button.does(Act::split(nodes.iter().copied()), format!("cut off {}", listed(&codes)))
 }

@@ -4,6 +4,7 @@
 
 use super::buttons::Style;
 use super::scoreboard::{Request, Score};
+use crate::link::intervention::Act;
 use crate::sim::time::{Span, Time};
 use std::rc::Rc;
 
@@ -16,6 +17,17 @@ pub enum Source {
     Traffic,
     /// Chaos.
     Chaos,
+}
+
+/// A task of **Try this**.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct Task {
+    /// A stable id, under which progress is saved.
+    pub id: &'static str,
+    /// The goal, such as "Make a transfer abort".
+    pub title: &'static str,
+    /// A sentence or two about a way to reach it.
+    pub hint: &'static str,
 }
 
 /// Identifies an entry of the feed.
@@ -65,10 +77,10 @@ pub struct FeedItem {
 #[derive(Clone, Default)]
 pub struct Journal {
     entries: Vec<Entry>,
-    /// The event that completed each task.
-    tasks: Vec<Option<u32>>,
-    /// The changes of each figure, with their events.
-    pub(super) scores: Vec<Vec<(u32, Score)>>,
+    /// The id of each completed task, and the event that completed it.
+    tasks: Vec<(&'static str, u32)>,
+    /// The id of each figure, and its changes with their events.
+    pub(super) scores: Vec<(&'static str, Vec<(u32, Score)>)>,
     pub(super) requests: Vec<(u32, Request)>,
     /// The changes of the switches: the time, and whether Traffic and Chaos are on from then.
     pub(crate) switches: Vec<(Time, [bool; 2])>,
@@ -77,16 +89,12 @@ pub struct Journal {
     time: Time,
     action: Option<EntryId>,
     /// The requests that Traffic should make because of this step, with their delays.
-    pub(crate) follow_ups: Vec<(Span, String)>,
+    pub(crate) follow_ups: Vec<(Span, Act)>,
 }
 
 impl Journal {
     /// The feed's first entry, which greets the learner.
     pub const GREETING: EntryId = EntryId(0);
-
-    pub(crate) fn new(tasks: usize, scores: usize) -> Journal {
-        Journal { tasks: vec![None; tasks], scores: vec![Vec::new(); scores], ..Journal::default() }
-    }
 
     /// Moves on to a step. `action` is the entry of the action that the step carries out.
     pub(crate) fn begin_step(&mut self, event: u32, time: Time, action: Option<EntryId>) {
@@ -160,21 +168,21 @@ impl Journal {
         self.tell(entry, reason);
     }
 
-    /// Completes the task with this index if `is_done`.
-    pub fn task(&mut self, index: usize, is_done: bool) {
-        if is_done {
-            self.tasks[index].get_or_insert(self.event);
+    /// Completes `task` if `is_done`.
+    pub fn task(&mut self, task: Task, is_done: bool) {
+        if is_done && self.completed_by(task).is_none() {
+            self.tasks.push((task.id, self.event));
         }
     }
 
     /// Lets Traffic make a request after `delay`. Does nothing while Traffic is off.
-    pub fn follow_up(&mut self, delay: Span, action: String) {
+    pub fn follow_up(&mut self, delay: Span, action: Act) {
         self.follow_ups.push((delay, action));
     }
 
-    /// Returns whether each task is complete after `event`.
-    pub fn tasks_at(&self, event: u32) -> Vec<bool> {
-        self.tasks.iter().map(|done| done.is_some_and(|at| at <= event)).collect()
+    /// Returns the event that completes `task`, if the run has one.
+    pub fn completed_by(&self, task: Task) -> Option<u32> {
+        self.tasks.iter().find(|(id, _)| *id == task.id).map(|(_, event)| *event)
     }
 
     /// Returns whether Traffic and Chaos are on at `now`.
@@ -225,20 +233,22 @@ impl Entry {
 mod tests {
     use super::*;
 
+    const TASK: Task = Task { id: "elect", title: "Elect a leader", hint: "Crash it." };
+
     #[test]
     fn the_feed_shows_only_what_has_happened() {
-        let mut journal = Journal::new(1, 0);
+        let mut journal = Journal::default();
         let crash = journal.add(Time(10), Style::Crash, "You crashed Node C.");
         journal.begin_step(1, Time(10), Some(crash));
         journal.pend(crash, "No leader");
         journal.begin_step(2, Time(30), None);
         journal.tell(crash, "Node A leads.");
-        journal.task(0, true);
+        journal.task(TASK, true);
         assert_eq!(journal.feed_at(0, Time(9), 5), []);
         let outcomes = |event, now| journal.feed_at(event, Time(now), 5).remove(0).outcomes;
         assert_eq!(outcomes(1, 20), [Outcome::Pending("No leader".into(), Time(10))]);
         assert_eq!(outcomes(2, 30), [Outcome::Told("Node A leads.".into())]);
-        assert_eq!((journal.tasks_at(1), journal.tasks_at(2)), (vec![false], vec![true]));
+        assert_eq!(journal.completed_by(TASK), Some(2));
     }
 
     #[test]

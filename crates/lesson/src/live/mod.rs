@@ -17,17 +17,18 @@ mod run;
 mod scoreboard;
 mod wording;
 
+pub use crate::link::intervention::{Act, Target};
 pub(crate) use action::{
-    Action, Due, Schedule, Switch, hardware_resets, lasting_faults, repair_all,
+    Action, Due, Schedule, Switch, hardware_resets, lasting_faults, repair_all, repair_node,
 };
 pub use buttons::{Button, Click, Style, nodes_of_kind, split_off};
 pub use engine::{Engine, engine};
-pub use journal::{EntryId, FeedItem, Journal, Outcome, Source};
+pub use journal::{EntryId, FeedItem, Journal, Outcome, Source, Task};
 pub(crate) use picture::Typed;
 pub use play::{Dice, FaultName, Plain, Play, Setup, fault_and_repair};
 pub(crate) use run::Continue;
 pub use run::{LOOKAHEAD_S, LiveRun};
-pub use scoreboard::{Figure, Request, Score};
+pub use scoreboard::{Figure, Request, Score, ScoreName};
 pub use wording::duration;
 pub(crate) use wording::{repair_title, title};
 

@@ -4,7 +4,7 @@
 
 use super::buttons::{Button, Click, Style};
 use super::play::Play;
-use super::{CUE, hardware_resets, lasting_faults, repair_all};
+use super::{Act, CUE, Target, hardware_resets, lasting_faults, repair_all, repair_node};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Capsule, Color, Form, Item, Point, Progress, Rect, Room, Scene, Shape};
 use crate::lesson::{Direction, Lesson};
@@ -58,8 +58,7 @@ impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
     fn buttons(&self, trace: &Trace, event: u32) -> Vec<Button> {
         let lesson = &self.0.lesson;
         self.0.with_shot(trace, event, &Direction::default(), |shot| {
-            let mut repairs = repair_all(&trace.cast, shot.world);
-            repairs.extend(P::repairs(lesson, shot.world));
+            let repairs = repair_all::<L, P>(lesson, shot.world);
             let mut buttons = P::buttons(lesson, shot);
             let lasting = lasting_faults::<L, P>(lesson, &trace.cast, shot.world);
             let resets = hardware_resets(shot.world, &trace.dials).len();
@@ -90,21 +89,20 @@ impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
 }
 
 /// Returns **Repair everything**. `resets` is the number of changed clocks and disks.
-fn repair_button(trace: &Trace, repairs: &[String], resets: usize, lasting: &[String]) -> Button {
+fn repair_button(trace: &Trace, repairs: &[Act], resets: usize, lasting: &[String]) -> Button {
     let button = Button::new("repair", "Repair everything", Style::Repair);
     let detail = match repairs {
         [] if resets > 0 => "reset clocks and disks".to_string(),
         all if resets > 0 => format!("undo {} faults", all.len() + resets),
         [] if lasting.is_empty() => return button.unavailable("nothing is broken"),
         [] => "see what remains".to_string(),
-        [only] if only == "heal" => "heal the network".to_string(),
-        [only] => match only.split_once('.').and_then(|(verb, to)| Some((verb, trace.node(to)?))) {
-            Some((verb @ ("restart" | "resume"), node)) => format!("{verb} {}", trace.name(node)),
-            _ => "undo 1 fault".to_string(),
-        },
+        [Act::Heal] => "heal the network".to_string(),
+        [Act::Restart(Target::Node(node))] => format!("restart {}", trace.name(*node)),
+        [Act::Resume(Target::Node(node))] => format!("resume {}", trace.name(*node)),
+        [_] => "undo 1 fault".to_string(),
         all => format!("undo {} faults", all.len()),
     };
-    button.does("repair", detail)
+    button.does(Act::Repair, detail)
 }
 
 /// Returns the word that repairs a node with this status.
@@ -119,15 +117,15 @@ fn repair_word(status: Status) -> Option<&'static str> {
 /// Returns the repair that a click on a stopped node, on its label or on a cut makes.
 fn repair_click(trace: &Trace, statuses: &[Status], scene: &Scene, item: &Item) -> Option<Click> {
     if item.key.starts_with("cut-") {
-        return Some(Click::Act("Heal the network".to_string(), "heal".to_string()));
+        return Some(Click::Act("Heal the network".to_string(), Act::Heal));
     }
     let labeled = item.key.strip_prefix(REPAIR_KEY).and_then(|index| index.parse().ok());
     let mut ids = (0..).map(NodeId).take(statuses.len());
     let drawn = || ids.find(|id| scene.node(*id).is_some_and(|it| it.key == item.key));
     let node = labeled.map(NodeId).or_else(drawn)?;
-    let (word, actor) = (repair_word(statuses[node.index()])?, &trace.cast[node.index()]);
-    let action = format!("{}.{}", word.to_ascii_lowercase(), actor.code);
-    Some(Click::Act(format!("{word} {}", actor.name), action))
+    let status = statuses[node.index()];
+    let label = format!("{} {}", repair_word(status)?, trace.name(node));
+    Some(Click::Act(label, repair_node(node, status)?))
 }
 
 /// Puts a label beside each stopped node, on the first side that has room.

@@ -2,11 +2,12 @@
 //! pattern that declares nothing.
 
 use super::buttons::{Button, Click, Style};
-use super::journal::Journal;
+use super::journal::{Journal, Task};
+use super::scoreboard::ScoreName;
 use crate::draw::{Point, Room};
 use crate::lesson::story::Moment;
-use crate::lesson::{ArgKind, CommandSpec, Lesson, Shot};
-use crate::run::recorder::cast;
+use crate::lesson::{Arg, ArgKind, CommandSpec, Lesson, Shot};
+use crate::link::intervention::Act;
 use crate::run::trace::Actor;
 use crate::sim::fault::Intervention;
 use crate::sim::random::{Random, Tag, below};
@@ -29,9 +30,9 @@ pub struct Setup {
     /// `None` hides the switch.
     pub traffic: Option<(u64, &'static str)>,
     /// The tasks of **Try this**.
-    pub tasks: &'static [&'static str],
-    /// The labels of the scoreboard's figures.
-    pub scores: &'static [&'static str],
+    pub tasks: &'static [Task],
+    /// The scoreboard's figures.
+    pub scores: &'static [ScoreName],
     /// The label of the bars that show the latest requests, or "" for no bars.
     pub requests: &'static str,
 }
@@ -47,9 +48,6 @@ impl Setup {
 pub type FaultName = (&'static str, &'static str);
 
 /// A pattern's part of free play. The value is the state of its observer, which sees every step.
-///
-/// Interventions are written as in a link, without the time: `crash.C`. `@name` stands for the node
-/// that has this [role](Play::role) when the intervention is due.
 pub trait Play<L: Lesson>: Clone + Default + 'static {
     /// The pattern's constants.
     const SETUP: Setup;
@@ -84,7 +82,7 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
 
     /// Returns the commands that undo the pattern's own faults. **Repair everything** adds them to
     /// restarting, resuming and healing.
-    fn repairs(_lesson: &L, _world: &World<L>) -> Vec<String> {
+    fn repairs(_lesson: &L, _world: &World<L>) -> Vec<Act> {
         Vec::new()
     }
 
@@ -105,15 +103,16 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
     }
 
     /// Returns the requests that Traffic makes now.
-    fn traffic(&mut self, _lesson: &L, _world: &World<L>, _dice: &mut Dice) -> Vec<String> {
+    fn traffic(&mut self, _lesson: &L, _world: &World<L>, _dice: &mut Dice) -> Vec<Act> {
         Vec::new()
     }
 
     /// Returns the next episode of Chaos: interventions with their delays from now.
-    fn chaos(lesson: &L, _world: &World<L>, dice: &mut Dice) -> Vec<(Span, String)> {
-        let cast = cast(lesson);
-        let verb = dice.pick(&["crash", "split"]).copied().unwrap_or_default();
-        let fault = dice.pick(&cast).map(|actor| format!("{verb}.{}", actor.code));
+    fn chaos(_lesson: &L, world: &World<L>, dice: &mut Dice) -> Vec<(Span, Act)> {
+        let nodes: Vec<NodeId> = world.nodes().map(|(id, _)| id).collect();
+        let is_crash = dice.one_in(2);
+        let fault = |node: &NodeId| if is_crash { Act::crash(*node) } else { Act::split([*node]) };
+        let fault = dice.pick(&nodes).map(fault);
         fault.map_or_else(Vec::new, |fault| fault_and_repair(&Self::SETUP, fault, dice))
     }
 
@@ -122,14 +121,8 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
 }
 
 /// Returns the usual episode of Chaos: `fault` now, and its repair 8 to 12 seconds later.
-pub fn fault_and_repair(setup: &Setup, fault: String, dice: &mut Dice) -> Vec<(Span, String)> {
-    let node = fault.split('.').nth(1).unwrap_or_default();
-    let repair = match fault.split('.').next() {
-        Some("crash") => format!("restart.{node}"),
-        Some("pause") => format!("resume.{node}"),
-        Some("split" | "cut") => "heal".to_string(),
-        _ => "repair".to_string(),
-    };
+pub fn fault_and_repair(setup: &Setup, fault: Act, dice: &mut Dice) -> Vec<(Span, Act)> {
+    let repair = fault.undo();
     vec![(Span(0), fault), (setup.screen_ms(dice.between(8_000, 12_000)), repair)]
 }
 
@@ -181,17 +174,17 @@ impl<L: Lesson> Play<L> for Plain {
 
     fn buttons(lesson: &L, shot: &Shot<'_, L>) -> Vec<Button> {
         let running = shot.world.nodes().filter(|(id, _)| shot.world.is_up(*id));
-        let running: Vec<&Actor> = running.map(|(id, _)| &shot.trace.cast[id.index()]).collect();
+        let running: Vec<_> = running.map(|(id, _)| (id, &shot.trace.cast[id.index()])).collect();
         let request = |spec: &CommandSpec| {
             let button = Button::new(spec.verb, spec.label, Style::Request);
             match default_command(spec, &running) {
-                Some((text, to)) => button.does(text, &to.name),
+                Some((act, to)) => button.does(act, &to.name),
                 None => button.unavailable("no node is running"),
             }
         };
         let crash = Button::new("crash", "Crash a node", Style::Crash);
         let crash = match running.last() {
-            Some(actor) => crash.does(format!("crash.{}", actor.code), &actor.name),
+            Some((id, actor)) => crash.does(Act::crash(*id), &actor.name),
             None => crash.unavailable("no node is running"),
         };
         lesson.commands().iter().take(3).map(request).chain([crash]).collect()
@@ -201,16 +194,19 @@ impl<L: Lesson> Play<L> for Plain {
 }
 
 /// Returns a command with its default arguments, and the first running node that accepts it.
-fn default_command<'a>(spec: &CommandSpec, running: &[&'a Actor]) -> Option<(String, &'a Actor)> {
-    let to = running.iter().find(|actor| actor.kind == spec.to)?;
-    let mut parts = vec![spec.verb.to_string(), to.code.clone()];
+fn default_command<'a>(
+    spec: &CommandSpec,
+    running: &[(NodeId, &'a Actor)],
+) -> Option<(Act, &'a Actor)> {
+    let (id, to) = running.iter().find(|(_, actor)| actor.kind == spec.to)?;
+    let mut args = Vec::new();
     for arg in spec.args {
-        parts.push(match arg.kind {
-            ArgKind::Word(words) => words.first()?.to_string(),
-            ArgKind::Number(_, _, usual) => usual.to_string(),
-            ArgKind::Node(kind) => running.iter().rfind(|it| it.kind == kind)?.code.clone(),
-            ArgKind::Row(_, sample) => sample.to_string(),
+        args.push(match arg.kind {
+            ArgKind::Word(words) => Arg::Word(words.first()?.to_string()),
+            ArgKind::Number(_, _, usual) => Arg::Number(usual),
+            ArgKind::Node(kind) => Arg::Node(running.iter().rfind(|(_, it)| it.kind == kind)?.0),
+            ArgKind::Row(_, sample) => Arg::Word(sample.to_string()),
         });
     }
-    Some((parts.join("."), to))
+    Some((Act::command(*id, spec.verb, args), to))
 }

@@ -4,6 +4,7 @@ use super::buttons::{Button, Click};
 use super::journal::Journal;
 use super::picture::{Controls, Cue};
 use super::play::Setup;
+use super::scoreboard::{Score, ScoreName};
 use crate::draw::{Point, Room, Scene};
 use crate::link::Link;
 use crate::run::Trace;
@@ -40,6 +41,13 @@ pub struct LiveRun {
     pub(crate) past_messages: usize,
     /// The trace that was shown before this one, until its memory is reused.
     pub(crate) replaced: Cell<Option<Rc<Trace>>>,
+}
+
+impl LiveRun {
+    /// Returns the scoreboard after `event`.
+    pub fn scores_at(&self, event: u32) -> impl Iterator<Item = (ScoreName, Score)> {
+        self.setup.scores.iter().map(move |name| (*name, self.journal.score_at(*name, event)))
+    }
 }
 
 impl Trace {

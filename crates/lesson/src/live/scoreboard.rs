@@ -7,6 +7,15 @@ use crate::lesson::inspect::Tone;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::time::{Span, Time};
 
+/// The declaration of a figure on the scoreboard.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct ScoreName {
+    /// A stable id.
+    pub id: &'static str,
+    /// The label.
+    pub label: &'static str,
+}
+
 /// The value of a figure.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Figure {
@@ -64,17 +73,21 @@ impl Journal {
     /// Number of requests that rates, typical values and the bars cover.
     pub const RECENT: usize = 20;
 
-    /// Sets the figure with this index.
-    pub fn score(&mut self, index: usize, figure: Figure, tone: Tone) {
-        let (score, changes) = (Score { figure, tone }, &mut self.scores[index]);
+    /// Sets a figure. The scoreboard shows those that `Setup::scores` lists.
+    pub fn score(&mut self, name: ScoreName, figure: Figure, tone: Tone) {
+        let index = self.scores.iter().position(|(id, _)| *id == name.id).unwrap_or_else(|| {
+            self.scores.push((name.id, Vec::new()));
+            self.scores.len() - 1
+        });
+        let (score, changes) = (Score { figure, tone }, &mut self.scores[index].1);
         if changes.last().is_none_or(|(_, last)| *last != score) {
             changes.push((self.event, score));
         }
     }
 
     /// Sets a figure to a count, which has `tone` unless it is zero.
-    pub fn count(&mut self, index: usize, count: u64, tone: Tone) {
-        self.score(index, Figure::Count(count), if count == 0 { Tone::Plain } else { tone });
+    pub fn count(&mut self, name: ScoreName, count: u64, tone: Tone) {
+        self.score(name, Figure::Count(count), if count == 0 { Tone::Plain } else { tone });
     }
 
     /// Records a finished request, which becomes a bar.
@@ -101,13 +114,12 @@ impl Journal {
         self.requests[end.saturating_sub(Journal::RECENT)..end].iter().map(|(_, it)| *it)
     }
 
-    /// Returns every figure after `event`.
-    pub fn scores_at(&self, event: u32) -> Vec<Score> {
-        let latest = |changes: &Vec<(u32, Score)>| {
-            let past = &changes[..changes.partition_point(|(at, _)| *at <= event)];
-            let none = || Score { figure: Figure::None, tone: Tone::Plain };
-            past.last().map_or_else(none, |(_, score)| score.clone())
-        };
-        self.scores.iter().map(latest).collect()
+    /// Returns a figure after `event`.
+    pub fn score_at(&self, name: ScoreName, event: u32) -> Score {
+        let changes = self.scores.iter().find(|(id, _)| *id == name.id).map(|(_, all)| &all[..]);
+        let changes = changes.unwrap_or_default();
+        let past = &changes[..changes.partition_point(|(at, _)| *at <= event)];
+        let none = || Score { figure: Figure::None, tone: Tone::Plain };
+        past.last().map_or_else(none, |(_, score)| score.clone())
     }
 }

@@ -2,6 +2,7 @@
 //! interventions while it runs. `recorder/trial.rs` implements it.
 
 use crate::link::Link;
+use crate::link::intervention::Act;
 use crate::run::trace::Actor;
 use crate::sim::fault::MessageName;
 use crate::sim::time::{NodeId, Span, Time};
@@ -21,8 +22,8 @@ pub trait Trial {
     /// Starts a new run with the interventions and the script of `link`.
     fn restart(&mut self, link: &Link);
 
-    /// Schedules an intervention, which is written as in a link. Returns false if it is invalid.
-    fn post(&mut self, intervention: &str) -> bool;
+    /// Schedules an intervention. Returns false if the pattern refuses it.
+    fn post(&mut self, time: Time, act: &Act) -> bool;
 
     /// Executes the next step, and describes it in `seen`. Returns false if the run has ended.
     fn step(&mut self, seen: &mut Observation) -> bool;

@@ -10,18 +10,53 @@ use super::cast::{ENGINE, MANAGER, Node};
 use super::manager::Manager;
 use super::message::Command;
 use super::tree::operator_of_step;
-use crate::lesson::{Moment, Shot};
-use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
+use crate::lesson::{Arg, Moment, Shot};
+use crate::live::{
+    Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
+};
 use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
 
 type Cluster = World<Federation>;
 type Now<'m> = Moment<'m, Federation>;
 
 /// The speed of a slowed node, in percent.
-const SLOW: i32 = 10;
+const SLOW: i64 = 10;
 /// Traffic sends a query once the manager has been idle for this many turns of one second. At this
 /// pace, the limit on the number of queries lasts for about an hour.
 const IDLE_TURNS: u8 = 4;
+
+/// The scoreboard's figures.
+mod score {
+    use crate::live::ScoreName;
+
+    pub(super) const RESULTS: ScoreName = ScoreName { id: "results", label: "Results" };
+    pub(super) const PARTIAL: ScoreName = ScoreName { id: "partial", label: "Partial" };
+    pub(super) const WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
+    pub(super) const AGE: ScoreName = ScoreName { id: "age", label: "Age of the oldest data" };
+}
+
+/// The tasks.
+mod task {
+    use crate::live::Task;
+
+    pub(super) const FAILOVER: Task = Task {
+        id: "failover",
+        title: "Make the engine ask another node",
+        hint: "Press “Crash a feed” once, then send the query. The engine still tries the crashed \
+            replica first.",
+    };
+    pub(super) const PARTIAL: Task = Task {
+        id: "partial",
+        title: "Get a result with a part missing",
+        hint: "Press “Crash a feed” until none of its nodes is left, then send the query.",
+    };
+    pub(super) const LOSS: Task = Task {
+        id: "loss",
+        title: "Click the total to sell at a price that is gone",
+        hint: "Send the query and wait for its result. Then drop the prices, and click the total \
+            on the manager's screen.",
+    };
+}
 
 /// The observer of a live run.
 #[derive(Clone, Default)]
@@ -39,12 +74,8 @@ impl Play<Federation> for FreePlay {
         slowdown_tenths: 100,
         greeting: "The market is open.",
         traffic: Some((1, "The manager now repeats the query a few seconds after each result.")),
-        tasks: &[
-            "Make the engine ask another node",
-            "Get a result with a part missing",
-            "Click the total to sell at a price that is gone",
-        ],
-        scores: &["Results", "Partial", "Typical wait", "Age of the oldest data"],
+        tasks: &[task::FAILOVER, task::PARTIAL, task::LOSS],
+        scores: &[score::RESULTS, score::PARTIAL, score::WAIT, score::AGE],
         requests: "Wait for each result",
     };
 
@@ -59,13 +90,13 @@ impl Play<Federation> for FreePlay {
         } else if has_reached_limit(lesson, world) {
             ask.unavailable("limit reached")
         } else {
-            ask.does("ask.M", "from the manager")
+            ask.does(query(), "from the manager")
         };
         let fall = Button::new("drop-prices", "Drop prices by 10%", Style::Request);
         let fall = if is_down(world, lesson.replica(feed, 0)) {
             fall.unavailable("primary is down")
         } else {
-            let action = format!("tick.{}.-10", code(lesson, lesson.replica(feed, 0)));
+            let action = move_prices(lesson.replica(feed, 0), -10);
             fall.does(action, format!("on {}", lesson.source_name(feed)))
         };
         let slow = Button::new("slow", "Slow a feed", Style::Pause);
@@ -75,7 +106,7 @@ impl Play<Federation> for FreePlay {
         };
         let crash = Button::new("crash", "Crash a feed", Style::Crash);
         let crash = match running_nodes(lesson, world).next() {
-            Some(node) => crash.does("crash.@feed", label(lesson, node)),
+            Some(node) => crash.does(Act::crash(Target::role("feed")), label(lesson, node)),
             None => crash.unavailable(format!("{} is down", lesson.source_name(feed))),
         };
         vec![ask, fall, slow, crash]
@@ -86,10 +117,10 @@ impl Play<Federation> for FreePlay {
         match key {
             "total" if lesson.is_sellable() => Some(Click::Act(
                 format!("Sell the largest holding on {}", lesson.source_name(feed)),
-                format!("sell.M.{}", code(lesson, lesson.replica(feed, 0))),
+                Act::command(MANAGER, "sell", [Arg::Node(lesson.replica(feed, 0))]),
             )),
             "manager" | "bubble" | "screen" | "total" => {
-                Some(Click::Act(super::text::ASK.to_string(), "ask.M".to_string()))
+                Some(Click::Act(super::text::ASK.to_string(), query()))
             }
             // A click on a stopped engine starts it again.
             _ if !shot.world.is_up(ENGINE) => None,
@@ -113,7 +144,7 @@ impl Play<Federation> for FreePlay {
         running_nodes(lesson, world).next().filter(|_| role == "feed")
     }
 
-    fn repairs(lesson: &Federation, world: &Cluster) -> Vec<String> {
+    fn repairs(lesson: &Federation, world: &Cluster) -> Vec<Act> {
         let slow = world.nodes().filter(|(node, _)| is_slow(world, *node));
         slow.map(|(node, _)| set_speed(lesson, node, 100)).collect()
     }
@@ -143,7 +174,7 @@ impl Play<Federation> for FreePlay {
         })
     }
 
-    fn traffic(&mut self, lesson: &Federation, world: &Cluster, _: &mut Dice) -> Vec<String> {
+    fn traffic(&mut self, lesson: &Federation, world: &Cluster, _: &mut Dice) -> Vec<Act> {
         let is_idle = manager(world).is_some_and(|it| it.open.is_empty()) && world.is_up(MANAGER);
         if !is_idle || self.requests.has_reported_limit && has_reached_limit(lesson, world) {
             return Vec::new();
@@ -153,17 +184,17 @@ impl Play<Federation> for FreePlay {
             return Vec::new();
         }
         self.pause = IDLE_TURNS - 1;
-        vec!["ask.M".to_string()]
+        vec![query()]
     }
 
-    fn chaos(lesson: &Federation, _: &Cluster, dice: &mut Dice) -> Vec<(Span, String)> {
+    fn chaos(lesson: &Federation, _: &Cluster, dice: &mut Dice) -> Vec<(Span, Act)> {
         let feed = target_feed(lesson);
         let source = dice.pick(&lesson.split.queried).copied().unwrap_or(feed);
         // The engine asks the replicas first, so a fault of the primary would rarely show.
         let last = u64::from(lesson.replicas - 1);
         let node = lesson.replica(source, dice.between(last.min(1), last) as u16);
         match dice.between(1, 3) {
-            1 => fault_and_repair(&Self::SETUP, format!("crash.{}", code(lesson, node)), dice),
+            1 => fault_and_repair(&Self::SETUP, Act::crash(node), dice),
             2 => {
                 let lasts = Self::SETUP.screen_ms(dice.between(8_000, 12_000));
                 let [slow, restore] = [SLOW, 100].map(|it| set_speed(lesson, node, it));
@@ -171,9 +202,8 @@ impl Play<Federation> for FreePlay {
             }
             _ => {
                 let primary = lesson.replica(*dice.pick(&lesson.feeds()).unwrap_or(&feed), 0);
-                let sign = if dice.one_in(2) { "-" } else { "" };
-                let by = dice.between(3, 10);
-                vec![(Span(0), format!("tick.{}.{sign}{by}", code(lesson, primary)))]
+                let sign = if dice.one_in(2) { -1 } else { 1 };
+                vec![(Span(0), move_prices(primary, sign * dice.between(3, 10) as i64))]
             }
         }
     }
@@ -222,14 +252,17 @@ fn is_slow(world: &Cluster, node: NodeId) -> bool {
     world.node(node).source().is_some_and(|it| (1..100).contains(&it.speed))
 }
 
-/// Returns the code of a source's node in links, such as `FA2`.
-fn code(lesson: &Federation, node: NodeId) -> String {
-    format!("{}{}", lesson.code(lesson.source_of(node)), lesson.replica_of(node) + 1)
+fn query() -> Act {
+    Act::command(MANAGER, "ask", [])
 }
 
-fn set_speed(lesson: &Federation, node: NodeId, percent: i32) -> String {
+fn move_prices(primary: NodeId, percent: i64) -> Act {
+    Act::command(primary, "tick", [Arg::Number(percent)])
+}
+
+fn set_speed(lesson: &Federation, node: NodeId, percent: i64) -> Act {
     let verb = if lesson.feed_of(node).is_some() { "slow" } else { "speed" };
-    format!("{verb}.{}.{percent}", code(lesson, node))
+    Act::command(node, verb, [Arg::Number(percent)])
 }
 
 /// Returns the name of a source's node for a button.

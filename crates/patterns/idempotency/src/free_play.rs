@@ -8,12 +8,14 @@ use super::Idempotency;
 use super::message::PRICE;
 use super::protocol::{ANA, SERVICE, WAREHOUSE, phone};
 use crate::lesson::{Moment, Shot};
-use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
+use crate::live::{Act, Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
 use crate::run::trace::Ending;
-use crate::sim::{Fault, Intervention, MessageFault, NodeId, Span, Status, Time, World};
-use observer::Observer;
+use crate::sim::{Fault, Intervention, MessageFault, MessageName, NodeId};
+use crate::sim::{Span, Status, Time, World};
+use observer::{
+    CHARGE_TWICE, CHARGES, Observer, PARCELS, PAY_THROUGH_CRASH, PURCHASES, RETRY, WAIT,
+};
 
-const PAY: &str = "pay.Ana";
 /// Number of Traffic's turns, one a second, from the end of a purchase to the next.
 const TURNS_BETWEEN_PURCHASES: u32 = 3;
 
@@ -32,13 +34,13 @@ impl Play<Idempotency> for FreePlay {
         slowdown_tenths: 150,
         greeting: "The shop is open.",
         traffic: Some((1, "Ana now pays again about 3 seconds after each purchase ends.")),
-        tasks: &["Make the phone retry", "Pay through a crash", "Charge Ana twice"],
-        scores: &["Purchases", "Charges", "Parcels", "Typical wait"],
+        tasks: &[RETRY, PAY_THROUGH_CRASH, CHARGE_TWICE],
+        scores: &[PURCHASES, CHARGES, PARCELS, WAIT],
         requests: "Wait for each purchase",
     };
 
     fn buttons(_: &Idempotency, shot: &Shot<'_, Idempotency>) -> Vec<Button> {
-        let unless_down = |button: Button, node, action: &str, target: &str| {
+        let unless_down = |button: Button, node, action: Act, target: &str| {
             if shot.status(node) == Status::Down {
                 let name = if node == ANA { "phone" } else { "service" };
                 return button.unavailable(format!("{name} is down"));
@@ -50,20 +52,18 @@ impl Play<Idempotency> for FreePlay {
         let (reply, which_reply) = current_message(shot, SERVICE, ANA);
         let (request, which_request) = current_message(shot, ANA, SERVICE);
         vec![
-            unless_down(pay, ANA, PAY, "on Ana’s phone"),
+            unless_down(pay, ANA, self::pay(), "on Ana’s phone"),
             Button::new("lose", "Lose the reply", Style::Split)
-                .does(format!("drop.S-Ana.{reply}"), which_reply),
+                .does(disturb(SERVICE, ANA, reply, MessageFault::Drop), which_reply),
             Button::new("double", "Double the request", Style::Split)
-                .does(format!("dup.Ana-S.{request}"), which_request),
-            unless_down(crash, SERVICE, "crash.S", "payment service"),
+                .does(disturb(ANA, SERVICE, request, MessageFault::Duplicate), which_request),
+            unless_down(crash, SERVICE, Act::crash(SERVICE), "payment service"),
         ]
     }
 
     fn click(settings: &Idempotency, shot: &Shot<'_, Idempotency>, key: &str) -> Option<Click> {
         match key {
-            "ana" | "speech" | "phone" => {
-                Some(Click::Act(format!("Pay ${PRICE}"), PAY.to_string()))
-            }
+            "ana" | "speech" | "phone" => Some(Click::Act(format!("Pay ${PRICE}"), pay())),
             "key" => {
                 let value = if settings.keys { "off" } else { "on" };
                 Some(Click::Set(format!("Turn idempotency keys {value}"), "keys", value))
@@ -102,39 +102,42 @@ impl Play<Idempotency> for FreePlay {
         Some(title.to_string())
     }
 
-    fn traffic(
-        &mut self,
-        _: &Idempotency,
-        world: &World<Idempotency>,
-        _: &mut Dice,
-    ) -> Vec<String> {
+    fn traffic(&mut self, _: &Idempotency, world: &World<Idempotency>, _: &mut Dice) -> Vec<Act> {
         if self.observer.is_ana_waiting() || !world.is_up(ANA) {
             self.turns_to_skip = TURNS_BETWEEN_PURCHASES - 1;
         } else if self.turns_to_skip > 0 {
             self.turns_to_skip -= 1;
         } else {
-            return vec![PAY.to_string()];
+            return vec![pay()];
         }
         Vec::new()
     }
 
     /// The world does not tell how many replies have been sent, so Chaos cannot name the next one.
     /// It loses replies by cutting their direction of the connection instead.
-    fn chaos(_: &Idempotency, world: &World<Idempotency>, dice: &mut Dice) -> Vec<(Span, String)> {
+    fn chaos(_: &Idempotency, world: &World<Idempotency>, dice: &mut Dice) -> Vec<(Span, Act)> {
         let sent: u32 = phone(world, ANA).purchases.iter().map(|it| it.request.attempt).sum();
         let fault = match dice.between(0, 4) {
-            0 => return vec![(Span(0), format!("drop.Ana-S.{}", sent + 1))],
-            1 => return vec![(Span(0), format!("dup.Ana-S.{}", sent + 1))],
-            2 => "cut.S-Ana",
-            3 => "crash.S",
-            _ => "crash.W",
+            0 => return vec![(Span(0), disturb(ANA, SERVICE, sent + 1, MessageFault::Drop))],
+            1 => return vec![(Span(0), disturb(ANA, SERVICE, sent + 1, MessageFault::Duplicate))],
+            2 => Act::cut([SERVICE], [ANA]),
+            3 => Act::crash(SERVICE),
+            _ => Act::crash(WAREHOUSE),
         };
-        fault_and_repair(&Self::SETUP, fault.to_string(), dice)
+        fault_and_repair(&Self::SETUP, fault, dice)
     }
 
     fn observe(&mut self, moment: &Moment<'_, Idempotency>, journal: &mut Journal) {
         self.observer.observe(moment, journal);
     }
+}
+
+fn pay() -> Act {
+    Act::command(ANA, "pay", [])
+}
+
+fn disturb(from: NodeId, to: NodeId, ordinal: u32, fault: MessageFault) -> Act {
+    Act::Message(MessageName { from, to, ordinal }, fault)
 }
 
 /// Returns the number of the latest message on a connection if it is in flight, and otherwise that

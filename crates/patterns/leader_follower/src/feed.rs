@@ -12,19 +12,41 @@ use super::protocol::{Cluster, Node, can_communicate, newest_leader, user};
 use super::story::Now;
 use crate::kit::words::pluralize;
 use crate::lesson::Tone;
-use crate::live::{EntryId, Figure, Journal, Request, duration};
+use crate::live::{Act, EntryId, Figure, Journal, Request, ScoreName, Task, duration};
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{Event, Fault, MessageFault, NodeId, OpId, Outcome, SortedMap, Span, Status};
 
-const TASK_OLD_ADDRESS: usize = 0;
-const TASK_WAITING_RELOAD: usize = 1;
-const TASK_LOST_CHANGE: usize = 2;
+const TASK_OLD_ADDRESS: Task = Task {
+    id: "old-address",
+    title: "Show Ben an old address",
+    hint: "Save an address. Once Ana hears “Saved”, reload Ben’s page before the change reaches \
+           the followers.",
+};
+const TASK_WAITING_RELOAD: Task = Task {
+    id: "waiting-reload",
+    title: "Make Ana’s reload wait",
+    hint: "Use asynchronous replication and reads with a session. Save an address, and click \
+           Ana’s phone as soon as she hears “Saved”.",
+};
+const TASK_LOST_CHANGE: Task = Task {
+    id: "lost-change",
+    title: "Lose a saved change",
+    hint: "With asynchronous replication, cut off the leader and save an address. Then start a \
+           failover.",
+};
+pub(super) const TASKS: &[Task] = &[TASK_OLD_ADDRESS, TASK_WAITING_RELOAD, TASK_LOST_CHANGE];
+
+const SAVED: ScoreName = ScoreName { id: "saved", label: "Saved" };
+const OUTDATED: ScoreName = ScoreName { id: "outdated", label: "Outdated reloads" };
+const LOST: ScoreName = ScoreName { id: "lost", label: "Saved changes lost" };
+const SAVE_WAIT: ScoreName = ScoreName { id: "save-wait", label: "Typical save" };
+pub(super) const SCORES: &[ScoreName] = &[SAVED, OUTDATED, LOST, SAVE_WAIT];
 
 /// The state of the observer.
 #[derive(Clone, Default)]
 pub(super) struct Feed {
     /// The reloads that Traffic makes once its save is confirmed, with their delays.
-    pub(super) reloads_after_save: Vec<(Span, String)>,
+    pub(super) reloads_after_save: Vec<(Span, Act)>,
     /// The unanswered requests, with their entries in the feed. Traffic's requests have none.
     open: SortedMap<OpId, Option<EntryId>>,
     failover: Option<Failover>,
@@ -242,16 +264,17 @@ impl Feed {
         let mut waits: Vec<Span> = recent.map(|save| save.latency).collect();
         sort_by_key(&mut waits, |wait| *wait);
         let typical = waits.get(waits.len() / 2).map_or(Figure::None, |it| Figure::Span(*it));
-        journal.count(0, history.saves.len() as u64, Tone::Plain);
-        journal.count(2, self.lost as u64, Tone::Bad);
-        journal.score(3, typical, Tone::Plain);
+        journal.count(SAVED, history.saves.len() as u64, Tone::Plain);
+        journal.count(LOST, self.lost as u64, Tone::Bad);
+        journal.score(SAVE_WAIT, typical, Tone::Plain);
         journal.task(TASK_LOST_CHANGE, self.lost > 0);
     }
 }
 
 fn score_reloads(journal: &mut Journal) {
     let (stale, all) = journal.bad_requests();
-    journal.score(1, Figure::Rate(stale, all), if stale > 0 { Tone::Bad } else { Tone::Plain });
+    let tone = if stale > 0 { Tone::Bad } else { Tone::Plain };
+    journal.score(OUTDATED, Figure::Rate(stale, all), tone);
 }
 
 /// Tells a bad outcome under its entry, or as an incident if the request came from Traffic.

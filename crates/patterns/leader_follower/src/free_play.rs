@@ -3,17 +3,19 @@
 
 use super::LeaderFollower;
 use super::address::Address;
-use super::cast::{ANA, BEN, USERS, letter, name};
-use super::feed::Feed;
+use super::cast::{ANA, BEN, USERS, name};
+use super::feed::{self, Feed};
 use super::manager::Phase;
 use super::message::Command;
 use super::protocol::{Cluster, Node, can_communicate, newest_leader, replicas, user};
 use super::settings::Reads;
-use crate::lesson::{Moment, Shot};
-use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
+use crate::lesson::{Arg, Moment, Shot};
+use crate::live::{
+    Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
+};
 use crate::sim::{Fault, Intervention, NodeId, Span, Time};
 
-const FAILOVER: &str = "failover.M";
+const LEADER: Target = Target::role("leader");
 
 /// The observer of a live run.
 #[derive(Clone, Default)]
@@ -28,14 +30,14 @@ impl Play<LeaderFollower> for FreePlay {
         slowdown_tenths: 600,
         greeting: "The shop is open.",
         traffic: Some((10, "Ana keeps changing the address. After each save, both users reload.")),
-        tasks: &["Show Ben an old address", "Make Ana’s reload wait", "Lose a saved change"],
-        scores: &["Saved", "Outdated reloads", "Saved changes lost", "Typical save"],
+        tasks: feed::TASKS,
+        scores: feed::SCORES,
         requests: "Wait for each reload",
     };
 
     fn buttons(config: &LeaderFollower, shot: &Shot<'_, LeaderFollower>) -> Vec<Button> {
         let world = shot.world;
-        let request = |button: Button, id: NodeId, action: String, detail: String| {
+        let request = |button: Button, id: NodeId, action: Act, detail: String| {
             if world.is_up(id) {
                 button.does(action, detail)
             } else {
@@ -64,10 +66,13 @@ impl Play<LeaderFollower> for FreePlay {
             } else if config.peers(leader).all(|peer| shot.is_cut(leader, peer)) {
                 split.unavailable("already cut off")
             } else {
-                split.does("split.@leader,Ana", format!("{} with Ana", name(leader)))
+                split.does(Act::split([LEADER, ANA.into()]), format!("{} with Ana", name(leader)))
             },
             if world.is_up(config.manager()) {
-                failover.does(FAILOVER, format!("to epoch {}", manager_epoch(config, world) + 1))
+                failover.does(
+                    fail_over(config),
+                    format!("to epoch {}", manager_epoch(config, world) + 1),
+                )
             } else {
                 failover.unavailable("manager is offline")
             },
@@ -76,7 +81,7 @@ impl Play<LeaderFollower> for FreePlay {
 
     fn click(config: &LeaderFollower, shot: &Shot<'_, LeaderFollower>, key: &str) -> Option<Click> {
         if key == "manager" {
-            return Some(Click::Act("Start a failover".to_string(), FAILOVER.to_string()));
+            return Some(Click::Act("Start a failover".to_string(), fail_over(config)));
         }
         let id = USERS.into_iter().find(|id| key.ends_with(&name(*id)))?;
         Some(if key.starts_with("phone-") {
@@ -93,7 +98,7 @@ impl Play<LeaderFollower> for FreePlay {
 
     /// An app that was cut off during a failover learns of the new leader only after a timeout. The
     /// repair includes another failover, so that the next save works at once.
-    fn repairs(config: &LeaderFollower, world: &Cluster) -> Vec<String> {
+    fn repairs(config: &LeaderFollower, world: &Cluster) -> Vec<Act> {
         let Node::Manager(manager) = world.node(config.manager()) else { return Vec::new() };
         let (leader, state) = newest_leader(world);
         let reached = config.replicas().filter(|id| can_communicate(world, config.manager(), *id));
@@ -106,7 +111,7 @@ impl Play<LeaderFollower> for FreePlay {
                 Phase::Promoted(chosen) => !can_communicate(world, config.manager(), chosen),
             }
         };
-        needs_failover.then(|| FAILOVER.to_string()).into_iter().collect()
+        needs_failover.then(|| fail_over(config)).into_iter().collect()
     }
 
     fn title(
@@ -131,12 +136,7 @@ impl Play<LeaderFollower> for FreePlay {
         })
     }
 
-    fn traffic(
-        &mut self,
-        config: &LeaderFollower,
-        world: &Cluster,
-        dice: &mut Dice,
-    ) -> Vec<String> {
+    fn traffic(&mut self, config: &LeaderFollower, world: &Cluster, dice: &mut Dice) -> Vec<Act> {
         let running: Vec<NodeId> = config.replicas().filter(|id| world.is_up(*id)).collect();
         let plan = |id| {
             let asked = *dice.pick(&running)?;
@@ -147,14 +147,14 @@ impl Play<LeaderFollower> for FreePlay {
     }
 
     /// Cuts off the leader without Ana, so that her app hears of the next leader.
-    fn chaos(config: &LeaderFollower, world: &Cluster, dice: &mut Dice) -> Vec<(Span, String)> {
+    fn chaos(config: &LeaderFollower, world: &Cluster, dice: &mut Dice) -> Vec<(Span, Act)> {
         let leader = newest_leader(world).0;
         let followers: Vec<NodeId> = config.peers(leader).filter(|id| world.is_up(*id)).collect();
         if let Some(follower) = dice.pick(&followers).filter(|_| dice.one_in(2)) {
-            return fault_and_repair(&Self::SETUP, format!("crash.{}", letter(*follower)), dice);
+            return fault_and_repair(&Self::SETUP, Act::crash(*follower), dice);
         }
-        let mut episode = fault_and_repair(&Self::SETUP, "split.@leader".to_string(), dice);
-        episode.push((Self::SETUP.screen_ms(5_000), FAILOVER.to_string()));
+        let mut episode = fault_and_repair(&Self::SETUP, Act::split([LEADER]), dice);
+        episode.push((Self::SETUP.screen_ms(5_000), fail_over(config)));
         episode
     }
 
@@ -190,10 +190,14 @@ fn node_to_ask(config: &LeaderFollower, world: &Cluster, id: NodeId) -> NodeId {
     slowest.filter(|_| config.reads != Reads::Leader).map_or(user(world, id).leader, |it| it.0)
 }
 
-fn save(world: &Cluster, id: NodeId) -> String {
-    format!("save.{}.{}", name(id), next_address(world, id).street().to_ascii_lowercase())
+fn save(world: &Cluster, id: NodeId) -> Act {
+    Act::command(id, "save", [Arg::Word(next_address(world, id).street().to_ascii_lowercase())])
 }
 
-fn reload(id: NodeId, asked: NodeId) -> String {
-    format!("reload.{}.{}", name(id), letter(asked))
+fn reload(id: NodeId, asked: NodeId) -> Act {
+    Act::command(id, "reload", [Arg::Node(asked)])
+}
+
+fn fail_over(config: &LeaderFollower) -> Act {
+    Act::command(config.manager(), "failover", [])
 }

@@ -3,12 +3,12 @@
 
 use super::Quorum;
 use super::message::{Command, Note, OpKind};
-use super::record::{Copy, Version, clinic, letter};
+use super::record::{Copy, Version, clinic};
 use super::text::free_play as feed;
-use crate::lesson::{Moment, Shot, Tone};
+use crate::lesson::{Arg, Moment, Shot, Tone};
 use crate::live::{
-    Button, Click, Dice, EntryId, Figure, Journal, Play, Request, Setup, Style, fault_and_repair,
-    split_off,
+    Act, Button, Click, Dice, EntryId, Figure, Journal, Play, Request, ScoreName, Setup, Style,
+    Target, Task, fault_and_repair, split_off,
 };
 use crate::sim::{
     Event, Fault, Intervention, NodeId, OpId, Outcome, SortedMap, Span, Status, Time, World,
@@ -16,11 +16,30 @@ use crate::sim::{
 
 /// The allergies that Doctor 1 records, in turn.
 const ALLERGIES: [&str; 7] = ["penicillin", "latex", "aspirin", "pollen", "iodine", "soy", "sulfa"];
-const READ: &str = "read.@reader";
+const READ: Act = Act::Command(Target::role("reader"), "read", Vec::new());
 
-const TASK_TWO_DOWN: usize = 0;
-const TASK_OUTDATED: usize = 1;
-const TASK_FAILED_WRITE: usize = 2;
+const TASK_TWO_DOWN: Task = Task {
+    id: "two-down",
+    title: "Read the chart with two clinics down",
+    hint: "Crash two clinics, then read the chart. At least R clinics must still be running.",
+};
+const TASK_OUTDATED: Task = Task {
+    id: "outdated",
+    title: "Show a doctor an outdated chart",
+    hint: "Set R to 1 and split the network. Record an allergy, wait until it is saved, then read \
+           the chart.",
+};
+const TASK_FAILED_WRITE: Task = Task {
+    id: "failed-write",
+    title: "Make a write fail",
+    hint: "Crash clinics until fewer than W are running. Then record an allergy, and wait for the \
+           timeout.",
+};
+
+const ANSWERED: ScoreName = ScoreName { id: "answered", label: "Reads answered" };
+const OUTDATED: ScoreName = ScoreName { id: "outdated", label: "Outdated" };
+const FAILED: ScoreName = ScoreName { id: "failed", label: "Failed requests" };
+const READ_WAIT: ScoreName = ScoreName { id: "read-wait", label: "Typical read" };
 
 /// The observer of a live run.
 #[derive(Clone, Default)]
@@ -43,18 +62,14 @@ impl Play<Quorum> for FreePlay {
             7,
             "Doctor 1 keeps recording allergies, and Doctor 2 reads after each one.",
         )),
-        tasks: &[
-            "Read the chart with two clinics down",
-            "Show a doctor an outdated chart",
-            "Make a write fail",
-        ],
-        scores: &["Reads answered", "Outdated", "Failed requests", "Typical read"],
+        tasks: &[TASK_TWO_DOWN, TASK_OUTDATED, TASK_FAILED_WRITE],
+        scores: &[ANSWERED, OUTDATED, FAILED, READ_WAIT],
         requests: "Wait for each read",
     };
 
     fn buttons(quorum: &Quorum, shot: &Shot<'_, Quorum>) -> Vec<Button> {
         let world = shot.world;
-        let request = |button: Button, kind, action: String| match workplace(quorum, world, kind) {
+        let request = |button: Button, kind, action: Act| match workplace(quorum, world, kind) {
             Some(node) => button.does(action, format!("at {}", clinic(node))),
             None => button.unavailable("no clinic runs"),
         };
@@ -64,9 +79,9 @@ impl Play<Quorum> for FreePlay {
         let split = Button::new("split", "Split the network", Style::Split);
         vec![
             request(write, OpKind::Write, next_write(world)),
-            request(read, OpKind::Read, READ.to_string()),
+            request(read, OpKind::Read, READ),
             match next_to_crash(quorum, world) {
-                Some(node) => crash.does("crash.@next", clinic(node)),
+                Some(node) => crash.does(Act::crash(Target::role("next")), clinic(node)),
                 None => crash.unavailable("no clinic runs"),
             },
             match minority(quorum).collect::<Vec<_>>() {
@@ -84,7 +99,7 @@ impl Play<Quorum> for FreePlay {
             begun.max().is_some_and(|(_, kind)| kind == OpKind::Read)
         };
         if key.starts_with("reader") || (key == "seat" && shows_read()) {
-            Some(Click::Act("Read the chart".to_string(), READ.to_string()))
+            Some(Click::Act("Read the chart".to_string(), READ))
         } else if key.starts_with("writer") || key == "seat" {
             Some(Click::Act("Record an allergy".to_string(), next_write(shot.world)))
         } else {
@@ -111,25 +126,25 @@ impl Play<Quorum> for FreePlay {
         })
     }
 
-    fn traffic(&mut self, _: &Quorum, world: &World<Quorum>, _: &mut Dice) -> Vec<String> {
+    fn traffic(&mut self, _: &Quorum, world: &World<Quorum>, _: &mut Dice) -> Vec<Act> {
         vec![next_write(world)]
     }
 
-    fn chaos(quorum: &Quorum, world: &World<Quorum>, dice: &mut Dice) -> Vec<(Span, String)> {
+    fn chaos(quorum: &Quorum, world: &World<Quorum>, dice: &mut Dice) -> Vec<(Span, Act)> {
         let mut running: Vec<NodeId> = quorum.replicas().filter(|id| world.is_up(*id)).collect();
         let is_split = running.len() > 1 && world.cuts().is_empty() && dice.one_in(3);
         let most = minority(quorum).len() as u64;
         let count = if is_split { most } else { dice.between(1, most.min(2)) };
-        let mut codes = Vec::new();
+        let mut chosen = Vec::new();
         for _ in 0..count.min(running.len() as u64) {
             let index = dice.between(0, running.len() as u64 - 1) as usize;
-            codes.push(letter(running.swap_remove(index).0).to_string());
+            chosen.push(running.swap_remove(index));
         }
         if is_split {
-            return fault_and_repair(&Self::SETUP, format!("split.{}", codes.join(",")), dice);
+            return fault_and_repair(&Self::SETUP, Act::split(chosen), dice);
         }
-        let crash = |code| fault_and_repair(&Self::SETUP, format!("crash.{code}"), dice);
-        codes.iter().flat_map(crash).collect()
+        let crash = |node| fault_and_repair(&Self::SETUP, Act::crash(node), dice);
+        chosen.into_iter().flat_map(crash).collect()
     }
 
     fn observe(&mut self, moment: &Moment<'_, Quorum>, journal: &mut Journal) {
@@ -156,8 +171,8 @@ impl Play<Quorum> for FreePlay {
             let kind = moment.world.history().entries[&op].ask;
             self.fail(entry, &feed::interrupted(op.at, kind), journal);
         }
-        journal.count(0, self.answered, Tone::Plain);
-        journal.count(2, self.failed, Tone::Warn);
+        journal.count(ANSWERED, self.answered, Tone::Plain);
+        journal.count(FAILED, self.failed, Tone::Warn);
         if step.index == 0 {
             score_reads(journal);
         }
@@ -208,7 +223,7 @@ impl FreePlay {
     fn finish(&mut self, op: OpId, kind: OpKind, journal: &mut Journal) -> Option<EntryId> {
         let entry = self.open.remove(&op).flatten();
         if entry.is_none() && kind == OpKind::Write {
-            journal.follow_up(Span(0), READ.to_string());
+            journal.follow_up(Span(0), READ);
         }
         entry
     }
@@ -260,8 +275,8 @@ fn score_reads(journal: &mut Journal) {
         (0, _) => Tone::Good,
         _ => Tone::Bad,
     };
-    journal.score(1, Figure::Rate(stale, all), tone);
-    journal.score(3, journal.typical_wait(), Tone::Plain);
+    journal.score(OUTDATED, Figure::Rate(stale, all), tone);
+    journal.score(READ_WAIT, journal.typical_wait(), Tone::Plain);
 }
 
 fn fault_outcome(moment: &Moment<'_, Quorum>, fault: &Fault) -> String {
@@ -311,7 +326,8 @@ fn next_to_crash(quorum: &Quorum, world: &World<Quorum>) -> Option<NodeId> {
     quorum.replicas().filter(|id| !homes.contains(id)).chain(homes).find(|id| world.is_up(*id))
 }
 
-fn next_write(world: &World<Quorum>) -> String {
+fn next_write(world: &World<Quorum>) -> Act {
     let writes = world.history().entries().filter(|(_, it)| it.ask == OpKind::Write).count();
-    format!("write.@writer.{}", ALLERGIES[writes % ALLERGIES.len()])
+    let allergy = ALLERGIES[writes % ALLERGIES.len()];
+    Act::command(Target::role("writer"), "write", [Arg::Word(allergy.to_string())])
 }

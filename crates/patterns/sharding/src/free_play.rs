@@ -8,8 +8,10 @@ use super::message::{Change, Command};
 use super::placement::{APP, COORDINATOR, Key, NodeSet, letter, name};
 use super::protocol::coordinator;
 use super::scene::cart_on_phone;
-use crate::lesson::{Moment, Shot};
-use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
+use crate::lesson::{Arg, Moment, Shot};
+use crate::live::{
+    Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
+};
 use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
 use observer::Observer;
 
@@ -29,14 +31,14 @@ impl Play<Sharding> for FreePlay {
         slowdown_tenths: 600,
         greeting: "The store is open.",
         traffic: Some((4, "Other shoppers now view a cart or add an item every 4 seconds.")),
-        tasks: &["Add a node", "View a cart while it moves", "Make most carts move"],
-        scores: &["Answered", "Unanswered", "Carts moved", "Carts on the fullest node"],
+        tasks: observer::TASKS,
+        scores: observer::SCORES,
         requests: "Wait for each request",
     };
 
     fn buttons(store: &Sharding, shot: &Shot<'_, Sharding>) -> Vec<Button> {
         let (world, key) = (shot.world, cart_on_phone(store, shot));
-        let request = |button: Button, action: String, target: String| {
+        let request = |button: Button, action: Act, target: String| {
             if shot.status(APP) == Status::Down {
                 return button.unavailable("app server is down");
             }
@@ -48,18 +50,18 @@ impl Play<Sharding> for FreePlay {
         let crash = Button::new("crash", "Crash the cart’s node", Style::Crash);
         vec![
             request(add, add_item(world, key), format!("{} to cart {key}", next_item(world, key))),
-            request(view, format!("view.R.{key}"), format!("cart {key}")),
+            request(view, view_cart(key), format!("cart {key}")),
             resize_button(store, world),
             if shot.status(owner) == Status::Down {
                 crash.unavailable(format!("{} is down", name(owner)))
             } else {
-                crash.does(format!("crash.@owner{key}"), name(owner))
+                crash.does(Act::crash(Target::Role(format!("owner{key}").into())), name(owner))
             },
         ]
     }
 
     fn click(store: &Sharding, shot: &Shot<'_, Sharding>, key: &str) -> Option<Click> {
-        let view = |cart: Key| Click::Act(format!("View cart {cart}"), format!("view.R.{cart}"));
+        let view = |cart: Key| Click::Act(format!("View cart {cart}"), view_cart(cart));
         let mut words = key.split('-');
         match (words.next()?, words.next()) {
             ("ana", None) => {
@@ -72,7 +74,7 @@ impl Play<Sharding> for FreePlay {
             ("node", Some(code)) => {
                 let node =
                     unused_nodes(store, shot.world).find(|it| code.starts_with(letter(*it)))?;
-                Some(Click::Act(format!("Add {}", name(node)), format!("join.K.{code}")))
+                Some(Click::Act(format!("Add {}", name(node)), change("join", node)))
             }
             _ => None,
         }
@@ -88,7 +90,7 @@ impl Play<Sharding> for FreePlay {
         } else {
             return Vec::new();
         };
-        vec![Click::Act(format!("{label} {}", name(node)), format!("{verb}.K.{}", letter(node)))]
+        vec![Click::Act(format!("{label} {}", name(node)), change(verb, node))]
     }
 
     /// `owner63` is the node that owns cart 63 in the newest map.
@@ -111,29 +113,24 @@ impl Play<Sharding> for FreePlay {
         })
     }
 
-    fn traffic(
-        &mut self,
-        store: &Sharding,
-        world: &World<Sharding>,
-        dice: &mut Dice,
-    ) -> Vec<String> {
+    fn traffic(&mut self, store: &Sharding, world: &World<Sharding>, dice: &mut Dice) -> Vec<Act> {
         let Some(&key) = dice.pick(&store.hashing.carts) else { return Vec::new() };
-        vec![if dice.one_in(4) { add_item(world, key) } else { format!("view.R.{key}") }]
+        vec![if dice.one_in(4) { add_item(world, key) } else { view_cart(key) }]
     }
 
-    fn chaos(store: &Sharding, world: &World<Sharding>, dice: &mut Dice) -> Vec<(Span, String)> {
+    fn chaos(store: &Sharding, world: &World<Sharding>, dice: &mut Dice) -> Vec<(Span, Act)> {
         let members = planned_nodes(world);
         let running: Vec<NodeId> = members.iter().filter(|node| world.is_up(*node)).collect();
-        let Some(code) = dice.pick(&running).map(|node| letter(*node)) else { return Vec::new() };
+        let Some(&victim) = dice.pick(&running) else { return Vec::new() };
         let can_change = world.is_up(COORDINATOR) && coordinator(world).pending.is_empty();
         if !can_change || dice.one_in(2) {
-            return fault_and_repair(&Self::SETUP, format!("crash.{code}"), dice);
+            return fault_and_repair(&Self::SETUP, Act::crash(victim), dice);
         }
-        let change = match unused_nodes(store, world).next() {
-            Some(node) => format!("join.K.{}", letter(node)),
-            None => format!("leave.K.{code}"),
+        let act = match unused_nodes(store, world).next() {
+            Some(node) => change("join", node),
+            None => change("leave", victim),
         };
-        vec![(Span(0), change)]
+        vec![(Span(0), act)]
     }
 
     fn observe(&mut self, moment: &Moment<'_, Sharding>, journal: &mut Journal) {
@@ -147,8 +144,17 @@ fn next_item(world: &World<Sharding>, key: Key) -> &'static str {
     ITEMS.into_iter().find(is_new).unwrap_or(ITEMS[0])
 }
 
-fn add_item(world: &World<Sharding>, key: Key) -> String {
-    format!("add.R.{key}.{}", next_item(world, key))
+fn add_item(world: &World<Sharding>, key: Key) -> Act {
+    Act::command(APP, "add", [Arg::Number(key.into()), Arg::Word(next_item(world, key).into())])
+}
+
+fn view_cart(key: Key) -> Act {
+    Act::command(APP, "view", [Arg::Number(key.into())])
+}
+
+/// Returns the command `join` or `leave` for `node`.
+fn change(verb: &'static str, node: NodeId) -> Act {
+    Act::command(COORDINATOR, verb, [Arg::Node(node)])
 }
 
 /// Returns the nodes of the map once the postponed changes are made.
@@ -174,7 +180,7 @@ fn resize_button(store: &Sharding, world: &World<Sharding>) -> Button {
     };
     let button = Button::new("resize", label, Style::Request);
     match node.filter(|_| world.slot(COORDINATOR).status != Status::Down) {
-        Some(node) => button.does(format!("{verb}.K.{}", letter(node)), name(node)),
+        Some(node) => button.does(change(verb, node), name(node)),
         None => button.unavailable("no coordinator"),
     }
 }

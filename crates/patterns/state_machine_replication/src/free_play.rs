@@ -6,15 +6,16 @@
 mod requests;
 mod watches;
 
-use crate::lesson::{Moment, Shot, Tone};
+use crate::lesson::{Arg, Moment, Shot, Tone};
 use crate::live::{
-    Button, Click, Dice, Figure, Journal, Play, Setup, Style, fault_and_repair, split_off,
+    Act, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Target, Task,
+    fault_and_repair, split_off,
 };
 use crate::machine::{self, Action};
 use crate::message::Command;
 use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
 use crate::state::{Health, Role, Server};
-use crate::text::{self, letter, names};
+use crate::text::{self, names};
 use crate::voters::Change;
 use crate::{Raft, Replication};
 use requests::Requests;
@@ -22,6 +23,30 @@ use watches::Watches;
 
 /// Traffic skips a sensor that has this many requests queued, so that a backlog clears quickly.
 const QUEUE_MAX: usize = 2;
+
+const LEADER: Target = Target::role("leader");
+const NEIGHBOR: Target = Target::role("neighbor");
+
+const ANSWERED: ScoreName = ScoreName { id: "answered", label: "Answered" };
+const WAITING: ScoreName = ScoreName { id: "waiting", label: "Waiting" };
+const TYPICAL_WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
+const LEADERLESS: ScoreName = ScoreName { id: "leaderless", label: "Without a leader" };
+
+const NEW_LEADER: Task = Task {
+    id: "new-leader",
+    title: "Make the nodes elect a new leader",
+    hint: "Crash the leader, and wait until another node's election timer runs out.",
+};
+const TWO_LEADERS: Task = Task {
+    id: "two-leaders",
+    title: "Get two leaders at the same time",
+    hint: "Split the network. The majority can elect a new leader before the old one steps down.",
+};
+const NO_COMMIT: Task = Task {
+    id: "no-commit",
+    title: "Stop the cluster from committing",
+    hint: "Crash each new leader until fewer than a majority of the nodes run. Then send a reading.",
+};
 
 /// The observer of a live run.
 #[derive(Clone, Default)]
@@ -43,12 +68,8 @@ impl Play<Raft> for FreePlay {
         slowdown_tenths: 300,
         greeting: "The cluster is running.",
         traffic: Some((4, "The sensors now take turns to send a reading every 4 seconds.")),
-        tasks: &[
-            "Make the nodes elect a new leader",
-            "Get two leaders at the same time",
-            "Stop the cluster from committing",
-        ],
-        scores: &["Answered", "Waiting", "Typical wait", "Without a leader"],
+        tasks: &[NEW_LEADER, TWO_LEADERS, NO_COMMIT],
+        scores: &[ANSWERED, WAITING, TYPICAL_WAIT, LEADERLESS],
         requests: "Wait for each request",
     };
 
@@ -58,7 +79,9 @@ impl Play<Raft> for FreePlay {
     fn buttons(raft: &Raft, shot: &Shot<'_, Raft>) -> Vec<Button> {
         let send = Button::new("reading", "Send a reading", Style::Request);
         let send = match running_sensor(raft, shot.world) {
-            Some(number) => send.does(reading(shot.world, number), format!("from Sensor {number}")),
+            Some(number) => {
+                send.does(reading(raft, shot.world, number), format!("from Sensor {number}"))
+            }
             None => send.unavailable("no sensor is up"),
         };
         vec![send, crash_button(raft, shot.world), split_button(raft, shot)]
@@ -66,23 +89,27 @@ impl Play<Raft> for FreePlay {
 
     fn click(raft: &Raft, shot: &Shot<'_, Raft>, key: &str) -> Option<Click> {
         let world = shot.world;
-        let act = |tooltip: &str, action: String| Some(Click::Act(tooltip.to_string(), action));
+        let act = |tooltip: &str, action: Act| Some(Click::Act(tooltip.to_string(), action));
         if let Some(number) = key.strip_prefix("sensor-") {
-            return act(text::SEND_READING, reading(world, number.parse().ok()?));
+            return act(text::SEND_READING, reading(raft, world, number.parse().ok()?));
         }
         match key {
-            "crack" => act("Heal the network", "heal".to_string()),
+            "crack" => act("Heal the network", Act::Heal),
             // The operator reads the machine's state, resets it and subscribes to its events.
             "/machine/state/" => Some(Click::Menu(raft.operators())),
-            "machine" if is_shut_down(raft, world) => act(text::RESET, "reset.OP".to_string()),
+            "machine" if is_shut_down(raft, world) => {
+                act(text::RESET, Act::command(raft.operators(), "reset", []))
+            }
             "machine" => {
-                act("Overheat the machine", format!("alert.S{}", running_sensor(raft, world)?))
+                let sensor = raft.sensor(running_sensor(raft, world)?);
+                act("Overheat the machine", Act::command(sensor, "alert", []))
             }
             _ => {
                 let code = key.strip_prefix("node-")?;
                 let id = shot.trace.node(code).filter(|id| !raft.latest_voters(world).has(*id))?;
                 raft.newest_leader(world)?;
-                act(&format!("Make {} a voter", text::node(id)), format!("add.@leader.{code}"))
+                let add = Act::command(LEADER, "add", [Arg::Node(id)]);
+                act(&format!("Make {} a voter", text::node(id)), add)
             }
         }
     }
@@ -96,9 +123,9 @@ impl Play<Raft> for FreePlay {
         }
     }
 
-    fn repairs(raft: &Raft, world: &World<Raft>) -> Vec<String> {
+    fn repairs(raft: &Raft, world: &World<Raft>) -> Vec<Act> {
         let noticed = damaged(raft, world).filter(|id| can_get_disk(world, *id));
-        noticed.map(|id| format!("repair.{}", letter(id))).collect()
+        noticed.map(|id| Act::command(id, "repair", [])).collect()
     }
 
     fn lasting_faults(raft: &Raft, world: &World<Raft>) -> Vec<String> {
@@ -134,32 +161,29 @@ impl Play<Raft> for FreePlay {
         }
     }
 
-    fn traffic(&mut self, raft: &Raft, world: &World<Raft>, _: &mut Dice) -> Vec<String> {
+    fn traffic(&mut self, raft: &Raft, world: &World<Raft>, _: &mut Dice) -> Vec<Act> {
         let number = (self.turns % u32::from(raft.sensors)) as u16 + 1;
         self.turns += 1;
         let id = raft.sensor(number);
         let has_room = world.node(id).client().is_some_and(|it| it.queued().len() < QUEUE_MAX);
-        Vec::from_iter((has_room && world.is_up(id)).then(|| reading(world, number)))
+        Vec::from_iter((has_room && world.is_up(id)).then(|| reading(raft, world, number)))
     }
 
-    fn chaos(raft: &Raft, world: &World<Raft>, dice: &mut Dice) -> Vec<(Span, String)> {
+    fn chaos(raft: &Raft, world: &World<Raft>, dice: &mut Dice) -> Vec<(Span, Act)> {
         let running: Vec<NodeId> = raft.servers().filter(|id| world.is_up(*id)).collect();
         let leader = raft.newest_leader(world).filter(|id| world.is_up(*id) && dice.one_in(2));
         let Some(target) = leader.or_else(|| dice.pick(&running).copied()) else {
             return Vec::new();
         };
-        let code = letter(target);
         let fault = match dice.between(0, 3) {
             // Without replication a sensor never retries, so a lost request would block it forever.
-            _ if raft.replication == Replication::None => format!("pause.{code}"),
-            0 => format!("pause.{code}"),
+            _ if raft.replication == Replication::None => Act::pause(target),
+            0 => Act::pause(target),
             1 if world.cuts().is_empty() => match neighbor(raft, world, target) {
-                Some(other) if has_room_for_two(raft, world) => {
-                    format!("split.{code},{}", letter(other))
-                }
-                _ => format!("split.{code}"),
+                Some(other) if has_room_for_two(raft, world) => Act::split([target, other]),
+                _ => Act::split([target]),
             },
-            _ => format!("crash.{code}"),
+            _ => Act::crash(target),
         };
         fault_and_repair(&Self::SETUP, fault, dice)
     }
@@ -168,16 +192,20 @@ impl Play<Raft> for FreePlay {
         let (raft, world) = (moment.protocol, moment.world);
         self.requests.observe(moment, journal);
         self.watches.observe(moment, journal);
-        journal.count(0, self.requests.answered, Tone::Plain);
-        journal.count(1, self.requests.waiting() as u64, Tone::Warn);
+        journal.count(ANSWERED, self.requests.answered, Tone::Plain);
+        journal.count(WAITING, self.requests.waiting() as u64, Tone::Warn);
         if raft.replication == Replication::None {
             return;
         }
         let is_leaderless = raft.working_leader(world).is_none();
         self.time_leaderless(moment, journal);
-        journal.task(0, world.history().leaders.len() > 1);
-        journal.task(1, raft.leaders(world).filter(|(id, _)| world.is_up(*id)).count() > 1);
-        journal.task(2, is_leaderless && self.requests.waiting() > 0 && !raft.has_majority(world));
+        journal.task(NEW_LEADER, world.history().leaders.len() > 1);
+        journal
+            .task(TWO_LEADERS, raft.leaders(world).filter(|(id, _)| world.is_up(*id)).count() > 1);
+        journal.task(
+            NO_COMMIT,
+            is_leaderless && self.requests.waiting() > 0 && !raft.has_majority(world),
+        );
     }
 }
 
@@ -187,12 +215,12 @@ impl FreePlay {
         let (world, now) = (moment.world, moment.step.time);
         if !world.history().leaders.is_empty() && moment.protocol.working_leader(world).is_none() {
             let since = *self.leaderless_since.get_or_insert(now);
-            return journal.score(3, Figure::Running(self.leaderless, since), Tone::Warn);
+            return journal.score(LEADERLESS, Figure::Running(self.leaderless, since), Tone::Warn);
         }
         if let Some(since) = self.leaderless_since.take() {
             self.leaderless.0 += now.since(since).0;
         }
-        journal.score(3, Figure::Span(self.leaderless), Tone::Plain);
+        journal.score(LEADERLESS, Figure::Span(self.leaderless), Tone::Plain);
     }
 }
 
@@ -215,10 +243,11 @@ fn running_sensor(raft: &Raft, world: &World<Raft>) -> Option<u16> {
 
 /// Returns the next reading of a sensor. Consecutive readings differ, so that they can be told
 /// apart in the logs, and none is high enough to slow the machine.
-fn reading(world: &World<Raft>, sensor: u16) -> String {
+fn reading(raft: &Raft, world: &World<Raft>, sensor: u16) -> Act {
     let clients = world.nodes().filter_map(|(_, node)| node.client());
     let sent: usize = clients.map(|it| it.sequence as usize + it.queued().len()).sum();
-    format!("reading.S{sensor}.temperature.{}", 70 + (1 + 3 * sent) % 10)
+    let degrees = Arg::Number(70 + (1 + 3 * sent as i64) % 10);
+    Act::command(raft.sensor(sensor), "reading", [Arg::Word("temperature".into()), degrees])
 }
 
 /// Whether the machine is shut down. With replication, the node that is furthest ahead decides.
@@ -247,13 +276,13 @@ fn crash_button(raft: &Raft, world: &World<Raft>) -> Button {
     if raft.replication == Replication::None {
         let button = Button::new("crash", "Crash a node", Style::Crash);
         return match raft.servers().find(|id| world.is_up(*id)) {
-            Some(id) => button.does(format!("crash.{}", letter(id)), text::node(id)),
+            Some(id) => button.does(Act::crash(id), text::node(id)),
             None => button.unavailable("no node is running"),
         };
     }
     let button = Button::new("crash", "Crash the leader", Style::Crash);
     match raft.newest_leader(world) {
-        Some(id) => button.does("crash.@leader", text::node(id)),
+        Some(id) => button.does(Act::crash(LEADER), text::node(id)),
         None => button.unavailable("no leader now"),
     }
 }
@@ -270,8 +299,8 @@ fn split_button(raft: &Raft, shot: &Shot<'_, Raft>) -> Button {
     let second = neighbor(raft, world, first).filter(|_| has_room_for_two(raft, world));
     let nodes = second.map_or(vec![first], |second| vec![first.min(second), first.max(second)]);
     let button = split_off(button, shot.trace, &nodes);
-    let by_role = if second.is_some() { "split.@leader,@neighbor" } else { "split.@leader" };
-    Button { action: leader.map(|_| by_role.to_string()).or(button.action), ..button }
+    let by_role = Act::split([LEADER].into_iter().chain(second.map(|_| NEIGHBOR)));
+    Button { action: leader.map(|_| by_role).or(button.action), ..button }
 }
 
 fn command_title(node: NodeId, command: Command) -> String {

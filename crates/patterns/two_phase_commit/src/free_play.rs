@@ -8,9 +8,10 @@ use super::TwoPhaseCommit;
 use super::balances::{bank_state, bank_states};
 use super::message::Command;
 use super::nodes::COORDINATOR;
-use super::record::{Task, account, money, node};
-use crate::lesson::{Moment, Shot, Tone};
-use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
+use super::record::{self, account, money, node};
+use crate::lesson::{Arg, Moment, Shot, Tone};
+use crate::live::{Act, Button, Click, Dice, Journal, Play, ScoreName, Setup, Style};
+use crate::live::{Target, Task, fault_and_repair};
 use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
 
 type Cluster = World<TwoPhaseCommit>;
@@ -24,10 +25,26 @@ const TRAFFIC_AMOUNT: i64 = 500;
 /// decision until the banks reply, so a long outage would otherwise flood the run with retries.
 const OPEN_MAX: usize = 4;
 
-// Indices into `Setup::tasks`.
-const ABORT_TASK: usize = 0;
-const BLOCK_TASK: usize = 1;
-const SURVIVE_TASK: usize = 2;
+const ABORT_TASK: Task = Task {
+    id: "abort",
+    title: "Make a transfer abort",
+    hint: "Crash a bank and then send money, or keep sending until the account is empty.",
+};
+const BLOCK_TASK: Task = Task {
+    id: "block",
+    title: "Block both accounts after the banks vote yes",
+    hint: "Send money, and crash the coordinator while the YES votes are on their way.",
+};
+const SURVIVE_TASK: Task = Task {
+    id: "survive",
+    title: "Get a transfer committed in spite of a crash",
+    hint: "Send money, crash a bank right after it has replied, and then repair everything.",
+};
+
+const COMMITTED: ScoreName = ScoreName { id: "committed", label: "Committed" };
+const ABORTED: ScoreName = ScoreName { id: "aborted", label: "Aborted" };
+const LOCKED: ScoreName = ScoreName { id: "locked", label: "Accounts locked" };
+const WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
 
 /// The observer of a live run.
 #[derive(Clone, Default)]
@@ -43,12 +60,8 @@ impl Play<TwoPhaseCommit> for FreePlay {
         slowdown_tenths: 250,
         greeting: "The banks are open.",
         traffic: Some((8, "Customers now send $500 between two accounts every 8 seconds.")),
-        tasks: &[
-            "Make a transfer abort",
-            "Block both accounts after the banks vote yes",
-            "Get a transfer committed in spite of a crash",
-        ],
-        scores: &["Committed", "Aborted", "Accounts locked", "Typical wait"],
+        tasks: &[ABORT_TASK, BLOCK_TASK, SURVIVE_TASK],
+        scores: &[COMMITTED, ABORTED, LOCKED, WAIT],
         requests: "Wait for each transfer",
     };
 
@@ -60,11 +73,14 @@ impl Play<TwoPhaseCommit> for FreePlay {
         } else {
             let (from, to) = richest_and_poorest(lesson, shot.world);
             let route = format!("from {} to {}", account(from), account(to));
-            (send.does(transfer(from, to, AMOUNT), route), crash.does("crash.C", "Coordinator"))
+            (
+                send.does(transfer(from, to, AMOUNT), route),
+                crash.does(Act::crash(COORDINATOR), "Coordinator"),
+            )
         };
         let bank = Button::new("crash-bank", "Crash a bank", Style::Crash);
         let bank = match bank_to_crash(lesson, shot.world) {
-            Some(id) => bank.does("crash.@bank", node(id)),
+            Some(id) => bank.does(Act::crash(Target::role("bank")), node(id)),
             None => bank.unavailable("all banks are down"),
         };
         vec![send, crash, bank]
@@ -77,7 +93,10 @@ impl Play<TwoPhaseCommit> for FreePlay {
                 let tooltip = format!("Send {}", route(from, to, AMOUNT));
                 Some(Click::Act(tooltip, transfer(from, to, AMOUNT)))
             }
-            "total" => Some(Click::Act(super::text::AUDIT.to_string(), "audit.C".to_string())),
+            "total" => Some(Click::Act(
+                super::text::AUDIT.to_string(),
+                Act::command(COORDINATOR, "audit", []),
+            )),
             _ => {
                 let (number, _) = key.strip_prefix("/bank-")?.split_once("/note-")?;
                 send_from(lesson, shot.world, NodeId(number.parse().ok()?))
@@ -125,12 +144,7 @@ impl Play<TwoPhaseCommit> for FreePlay {
         })
     }
 
-    fn traffic(
-        &mut self,
-        lesson: &TwoPhaseCommit,
-        world: &Cluster,
-        dice: &mut Dice,
-    ) -> Vec<String> {
+    fn traffic(&mut self, lesson: &TwoPhaseCommit, world: &Cluster, dice: &mut Dice) -> Vec<Act> {
         let open = world.node(COORDINATOR).coordinator().map_or(0, |it| it.deals.len());
         if open >= OPEN_MAX || world.slot(COORDINATOR).status == Status::Paused {
             return Vec::new();
@@ -142,14 +156,14 @@ impl Play<TwoPhaseCommit> for FreePlay {
         dice.pick(&others).map(|to| transfer(from, *to, TRAFFIC_AMOUNT)).into_iter().collect()
     }
 
-    fn chaos(lesson: &TwoPhaseCommit, _: &Cluster, dice: &mut Dice) -> Vec<(Span, String)> {
-        let bank = dice.between(1, lesson.participants.into());
+    fn chaos(lesson: &TwoPhaseCommit, _: &Cluster, dice: &mut Dice) -> Vec<(Span, Act)> {
+        let bank = NodeId(dice.between(1, lesson.participants.into()) as u16);
         // Three-phase commit assumes that the network never splits.
         let kinds = if lesson.variant == super::Variant::ThreePhase { 2 } else { 3 };
         let fault = match dice.between(1, kinds) {
-            1 => "crash.C".to_string(),
-            2 => format!("crash.N{bank}"),
-            _ => format!("split.N{bank}"),
+            1 => Act::crash(COORDINATOR),
+            2 => Act::crash(bank),
+            _ => Act::split([bank]),
         };
         fault_and_repair(&Self::SETUP, fault, dice)
     }
@@ -168,15 +182,15 @@ impl Play<TwoPhaseCommit> for FreePlay {
             self.faults.report_blocking(journal);
         }
         let locked = banks.iter().filter(|(_, bank)| bank.lock.is_some()).count();
-        journal.count(0, self.orders.committed, Tone::Plain);
-        journal.count(1, self.orders.aborted, Tone::Warn);
-        journal.count(2, locked as u64, Tone::Warn);
-        journal.score(3, journal.typical_wait(), Tone::Plain);
+        journal.count(COMMITTED, self.orders.committed, Tone::Plain);
+        journal.count(ABORTED, self.orders.aborted, Tone::Warn);
+        journal.count(LOCKED, locked as u64, Tone::Warn);
+        journal.score(WAIT, journal.typical_wait(), Tone::Plain);
     }
 }
 
-fn transfer(from: NodeId, to: NodeId, amount: i64) -> String {
-    format!("transfer.C.N{}.N{}.{amount}", from.0, to.0)
+fn transfer(from: NodeId, to: NodeId, amount: i64) -> Act {
+    Act::command(COORDINATOR, "transfer", [Arg::Node(from), Arg::Node(to), Arg::Number(amount)])
 }
 
 /// Formats a transfer, such as "$1,000 from A to B".
@@ -194,7 +208,8 @@ fn richest_and_poorest(lesson: &TwoPhaseCommit, world: &Cluster) -> (NodeId, Nod
 
 /// Returns a bank that is not down, preferring the receiver of the latest transfer, then Node 2.
 fn bank_to_crash(lesson: &TwoPhaseCommit, world: &Cluster) -> Option<NodeId> {
-    let latest = world.history().transactions().filter(|(_, it)| it.task == Task::Transfer).last();
+    let latest =
+        world.history().transactions().filter(|(_, it)| it.task == record::Task::Transfer).last();
     let changes = latest.into_iter().flat_map(|(_, it)| it.changes.iter());
     let receivers = changes.filter(|(_, change)| **change > 0).map(|(id, _)| *id);
     let mut all = receivers.chain([NodeId(2)]).chain(lesson.banks());

@@ -7,10 +7,10 @@ mod observer;
 use super::VectorClocks;
 use super::message::Note;
 use super::settings::USERS;
-use super::slot::{code, server};
-use super::text::{self, COMMENTS};
-use crate::lesson::{Moment, Shot};
-use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, split_off};
+use super::slot::server;
+use super::text::{self, COMMENTS, free_play as say};
+use crate::lesson::{Arg, Moment, Shot};
+use crate::live::{Act, Button, Click, Dice, Journal, Play, Setup, Style, split_off};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Intervention, NodeId, Status, Time, World};
 use observer::Observer;
@@ -63,6 +63,10 @@ fn home(lesson: &VectorClocks, user: &str) -> NodeId {
     NodeId(READERS.find(user).unwrap_or(0) as u16 % lesson.servers)
 }
 
+fn by_user(id: NodeId, verb: &'static str, user: &str) -> Act {
+    Act::command(id, verb, [Arg::Word(user.into())])
+}
+
 impl Play<VectorClocks> for FreePlay {
     const SETUP: Setup = Setup {
         query: "skip=all&delay=250ms",
@@ -70,12 +74,8 @@ impl Play<VectorClocks> for FreePlay {
         slowdown_tenths: 40,
         greeting: "User A's post is online.",
         traffic: Some((3, "Users keep liking the post and taking their likes back.")),
-        tasks: &[
-            "Make two likes concurrent",
-            "Let the servers disagree in a split, then agree",
-            "Lose a like with another merge rule",
-        ],
-        scores: &["Likes given", "Likes shown", "Likes lost", "Time to agree"],
+        tasks: &[say::MAKE_CONCURRENT, say::AGREE_AFTER_SPLIT, say::LOSE_LIKE],
+        scores: &[say::GIVEN, say::SHOWN, say::LOST, say::TIME_TO_AGREE],
         requests: "Time to reach every server",
     };
 
@@ -88,7 +88,7 @@ impl Play<VectorClocks> for FreePlay {
                 (Status::Paused, _) => button.unavailable("server is paused"),
                 (Status::Up, None) => button.unavailable("all users like it"),
                 (Status::Up, Some(user)) => {
-                    button.does(format!("like.{}.{user}", code(id)), format!("User {user}"))
+                    button.does(by_user(id, "like", &user), format!("User {user}"))
                 }
             }
         };
@@ -118,9 +118,9 @@ impl Play<VectorClocks> for FreePlay {
         let mut numbers = rest.split('-').filter_map(|number| number.parse::<u16>().ok());
         // The keys of a server's phone, hearts and comments count the servers from 1.
         let owner = numbers.clone().next().map(|number| NodeId(number.saturating_sub(1)));
-        let toggle = |user: &str, (id, verb): (NodeId, &str)| {
+        let toggle = |user: &str, (id, verb): (NodeId, &'static str)| {
             let tooltip = format!("Let User {user} {verb} the post on {}", server(id));
-            Click::Act(tooltip, format!("{verb}.{}.{user}", code(id)))
+            Click::Act(tooltip, by_user(id, verb, user))
         };
         Some(match kind {
             "user" => toggle(rest, Likers::at(shot).toggle(lesson, rest)),
@@ -133,7 +133,7 @@ impl Play<VectorClocks> for FreePlay {
                 let from =
                     if shot.world.is_up(b) && has_news || !shot.world.is_up(a) { b } else { a };
                 let tooltip = format!("Let {} send its copy now", server(from));
-                Click::Act(tooltip, format!("sync.{}", code(from)))
+                Click::Act(tooltip, Act::command(from, "sync", []))
             }
             _ => return None,
         })
@@ -145,7 +145,7 @@ impl Play<VectorClocks> for FreePlay {
         intervention: &Intervention<VectorClocks>,
     ) -> Option<String> {
         match intervention {
-            Intervention::Command(id, command) => Some(text::free_play::title(*id, command)),
+            Intervention::Command(id, command) => Some(say::title(*id, command)),
             _ => None,
         }
     }
@@ -155,10 +155,10 @@ impl Play<VectorClocks> for FreePlay {
         lesson: &VectorClocks,
         world: &World<VectorClocks>,
         dice: &mut Dice,
-    ) -> Vec<String> {
+    ) -> Vec<Act> {
         let clicks = USERS[1..].iter().filter_map(|user| {
             let (id, verb) = self.likers.toggle(lesson, user);
-            world.is_up(id).then(|| format!("{verb}.{}.{user}", code(id)))
+            world.is_up(id).then(|| by_user(id, verb, user))
         });
         dice.pick(&clicks.collect::<Vec<_>>()).cloned().into_iter().collect()
     }
@@ -178,7 +178,7 @@ fn next_to_comment(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>) -> Opti
 }
 
 /// Returns the command with which a user of server `id` continues the conversation.
-fn comment_on(shot: &Shot<'_, VectorClocks>, id: NodeId) -> String {
+fn comment_on(shot: &Shot<'_, VectorClocks>, id: NodeId) -> Act {
     let text = COMMENTS[shot.world.node(id).feed.thread.len() % COMMENTS.len()];
-    format!("comment.{}.{}.{text}", code(id), USERS[1 + id.index()])
+    Act::command(id, "comment", [USERS[1 + id.index()], text].map(|it| Arg::Word(it.into())))
 }

@@ -4,12 +4,13 @@
 
 mod observer;
 
+use super::VersionVectors;
 use super::guarantees::all_warehouses;
 use super::message::{Note, ShownStock};
+use super::text::free_play as say;
 use super::version::{dotted, letter, warehouse};
-use super::{VersionVectors, text};
-use crate::lesson::{Moment, Shot};
-use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
+use crate::lesson::{Arg, Moment, Shot};
+use crate::live::{Act, Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
 use crate::sim::{Intervention, NodeId, Span, Time, World};
 use observer::Observer;
 
@@ -29,12 +30,8 @@ impl Play<VersionVectors> for FreePlay {
         slowdown_tenths: 40,
         greeting: "The warehouses are open.",
         traffic: Some((5, "Warehouses keep shipping 10 items, and restock when they run low.")),
-        tasks: &[
-            "Cause a conflict",
-            "Ship more items than there are",
-            "Lose a write by switching to timestamps",
-        ],
-        scores: &["True stock", "Stock shown", "Conflicts found", "Writes lost"],
+        tasks: &[say::CAUSE_CONFLICT, say::OVERSELL, say::LOSE_WRITE],
+        scores: &[say::TRUE_STOCK, say::SHOWN, say::CONFLICTS, say::LOST],
         requests: "Time to reach every warehouse",
     };
 
@@ -42,10 +39,10 @@ impl Play<VersionVectors> for FreePlay {
         let asked =
             latest_at(lesson, shot, |it| matches!(it, Note::Booked(_) | Note::TooFew { .. }));
         let next = in_turn(lesson, asked.map_or(0, |id| id.0 + 1)).find(|id| shot.world.is_up(*id));
-        let request = |verb, label, items: u32| {
+        let request = |verb, label, items| {
             let button = Button::new(verb, label, Style::Request);
             match next {
-                Some(id) => button.does(format!("{verb}.{}.{items}", letter(id)), warehouse(id)),
+                Some(id) => button.does(movement(id, verb, items), warehouse(id)),
                 None => button.unavailable("none is running"),
             }
         };
@@ -53,7 +50,7 @@ impl Play<VersionVectors> for FreePlay {
         let is_connected = |id: &NodeId| lesson.others(*id).any(|other| !shot.is_cut(*id, other));
         let split = Button::new("split", "Cut off a warehouse", Style::Split);
         let split = match in_turn(lesson, writer.map_or(0, |id| id.0)).find(is_connected) {
-            Some(id) => split.does(format!("split.{}", letter(id)), warehouse(id)),
+            Some(id) => split.does(Act::split([id]), warehouse(id)),
             None => split.unavailable("all are cut off"),
         };
         vec![
@@ -66,17 +63,19 @@ impl Play<VersionVectors> for FreePlay {
     fn click(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>, key: &str) -> Option<Click> {
         let parts: Vec<&str> = key.split('-').collect();
         let (tooltip, action) = match parts[..] {
-            ["truck", at, _] => (format!("Ship 40 items from {at}"), format!("ship.{at}.40")),
-            ["person" | "says", at] => {
-                (format!("Receive 10 items at {at}"), format!("receive.{at}.10"))
+            ["truck", at, _] => {
+                (format!("Ship 40 items from {at}"), movement(shot.trace.node(at)?, "ship", 40))
             }
-            ["partition"] => ("Heal the network".to_string(), "heal".to_string()),
+            ["person" | "says", at] => {
+                (format!("Receive 10 items at {at}"), movement(shot.trace.node(at)?, "receive", 10))
+            }
+            ["partition"] => ("Heal the network".to_string(), Act::Heal),
             ["track", a, b] => {
                 use_wire(lesson, shot, NodeId(a.parse().ok()?), NodeId(b.parse().ok()?))
             }
             ["inset"] => {
                 let id = with_siblings(lesson, shot)?;
-                (format!("Merge the siblings at {}", letter(id)), format!("merge.{}", letter(id)))
+                (format!("Merge the siblings at {}", letter(id)), Act::command(id, "merge", []))
             }
             ["/inset/version", event] => {
                 pick(with_siblings(lesson, shot)?, shot, event.strip_suffix('/')?.parse().ok()?)?
@@ -92,7 +91,7 @@ impl Play<VersionVectors> for FreePlay {
         intervention: &Intervention<VersionVectors>,
     ) -> Option<String> {
         let Intervention::Command(id, command) = intervention else { return None };
-        Some(text::free_play::title(lesson.writer(*id), command))
+        Some(say::title(lesson.writer(*id), command))
     }
 
     fn traffic(
@@ -100,26 +99,31 @@ impl Play<VersionVectors> for FreePlay {
         lesson: &VersionVectors,
         world: &World<VersionVectors>,
         dice: &mut Dice,
-    ) -> Vec<String> {
+    ) -> Vec<Act> {
         let up: Vec<_> = all_warehouses(lesson, world).filter(|(id, _)| world.is_up(*id)).collect();
         let Some((id, chosen)) = dice.pick(&up) else { return Vec::new() };
         let is_low = stocks(lesson.shown_stock(chosen, *id)).iter().any(|it| *it < LOW_STOCK);
-        vec![format!("{}.{}.10", if is_low { "receive" } else { "ship" }, letter(*id))]
+        vec![movement(*id, if is_low { "receive" } else { "ship" }, 10)]
     }
 
     fn chaos(
         lesson: &VersionVectors,
         _: &World<VersionVectors>,
         dice: &mut Dice,
-    ) -> Vec<(Span, String)> {
-        let verb = if dice.one_in(2) { "crash" } else { "split" };
+    ) -> Vec<(Span, Act)> {
+        let is_crash = dice.one_in(2);
         let id = NodeId(dice.between(0, u64::from(lesson.warehouses) - 1) as u16);
-        fault_and_repair(&Self::SETUP, format!("{verb}.{}", letter(id)), dice)
+        let fault = if is_crash { Act::crash(id) } else { Act::split([id]) };
+        fault_and_repair(&Self::SETUP, fault, dice)
     }
 
     fn observe(&mut self, moment: &Moment<'_, VersionVectors>, journal: &mut Journal) {
         self.observer.observe(moment, journal);
     }
+}
+
+fn movement(at: NodeId, verb: &'static str, items: i64) -> Act {
+    Act::command(at, verb, [Arg::Number(items)])
 }
 
 /// Returns the stock of a record, or that of each sibling while they await a decision.
@@ -152,15 +156,15 @@ fn use_wire(
     shot: &Shot<'_, VersionVectors>,
     a: NodeId,
     b: NodeId,
-) -> (String, String) {
+) -> (String, Act) {
     let world = shot.world;
     let Some(other) = world.node(b).as_warehouse() else {
         let tooltip = format!("Let {} read the record at {}", lesson.writer(b), letter(a));
-        return (tooltip, format!("look.{}.{}", shot.trace.cast[b.index()].code, letter(a)));
+        return (tooltip, Act::command(b, "look", [Arg::Node(a)]));
     };
     let has_news = other.record.dots().iter().any(|dot| !world.history().has_seen(a, *dot));
     let from = if has_news && world.is_up(b) || !world.is_up(a) { b } else { a };
-    (format!("Let {} sync now", warehouse(from)), format!("sync.{}", letter(from)))
+    (format!("Let {} sync now", warehouse(from)), Act::command(from, "sync", []))
 }
 
 /// Returns the warehouse that the inset is about, if its record has siblings. That is the one that
@@ -173,12 +177,12 @@ fn with_siblings(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Op
 }
 
 /// Returns the tooltip and the command that keep the sibling at `id` that `event` wrote.
-fn pick(id: NodeId, shot: &Shot<'_, VersionVectors>, event: u32) -> Option<(String, String)> {
+fn pick(id: NodeId, shot: &Shot<'_, VersionVectors>, event: u32) -> Option<(String, Act)> {
     let siblings = shot.world.node(id).as_warehouse()?.record.dots();
     let dot = shot.notes().iter().find_map(|(at, _, note)| match note {
         Note::Booked(write) if *at == event && siblings.contains(&write.dot) => Some(write.dot),
         _ => None,
     })?;
     let (at, name) = (letter(id), dotted(dot));
-    Some((format!("Keep only version {name} at {at}"), format!("pick.{at}.{name}")))
+    Some((format!("Keep only version {name} at {at}"), Act::command(id, "pick", [Arg::Word(name)])))
 }

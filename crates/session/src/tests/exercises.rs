@@ -2,6 +2,7 @@
 //! notes, which are stored in the link.
 
 use super::*;
+use crate::link::intervention::Act;
 use crate::notes::{NOTES_MAX, Note};
 
 fn refused(session: &Session) -> Option<&str> {
@@ -38,17 +39,19 @@ fn an_exercise_allows_only_its_declared_interventions() {
 fn an_intervention_is_accepted_only_on_an_allowed_target_and_within_the_budget() {
     let start = open("quorum?goal=break.fresh&may=crash.1.B~dup.1~clock.1");
     let accepted = |session: &Session| {
-        ["crash.A", "crash.B", "restart.B", "dup.A-B.1", "drop.A-B.1", "clock.A", "clock.B"]
-            .into_iter()
-            .filter(|intervention| session.accepts(intervention))
+        let act =
+            |text: &str| Act::parse(&[], &session.trace.cast, &format!("0.{text}")).expect(text).1;
+        "crash.A crash.B restart.B dup.A-B.1 drop.A-B.1 clock.A.0,90% clock.B.0,90%"
+            .split(' ')
+            .filter(|text| session.accepts(&act(text)))
             .collect::<Vec<_>>()
     };
-    assert_eq!(accepted(&start), ["crash.B", "dup.A-B.1", "clock.A", "clock.B"]);
+    assert_eq!(accepted(&start), ["crash.B", "dup.A-B.1", "clock.A.0,90%", "clock.B.0,90%"]);
     let interventions = ["1ms.crash.B", "1ms.dup.A-C.1", "1ms.clock.A.5ms,100%"];
     let spent = interventions.iter().fold(start, |it, intervention| {
         it.update(&catalog(), Action::Insert(intervention.to_string()))
     });
-    assert_eq!(accepted(&spent), ["restart.B", "clock.A"]);
+    assert_eq!(accepted(&spent), ["restart.B", "clock.A.0,90%"]);
     assert_eq!(accepted(&open("quorum")).len(), 7);
 }
 

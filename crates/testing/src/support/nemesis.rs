@@ -52,7 +52,7 @@ pub fn with_faults(lesson: &dyn AnyLesson, base: &Link, events: u32, rng: &mut P
     }
     let number = below(rng, 1_000_000);
     lesson.with_trial(base, events, &mut |trial| {
-        link = Nemesis::new(lesson, base, trial).run(trial, &link, number);
+        link = Nemesis::new(lesson, base, trial).run(trial, &link, number).link();
     });
     link
 }

@@ -1,7 +1,6 @@
 //! The syntax of interventions (timed commands and faults) in links, such as `12ms.crash.E`. Also
 //! converts loose spellings to the canonical one. The parser is in `strict.rs`, with `lenient.rs`
-//! as a fallback. Each button or gesture formats its intervention itself, and
-//! `crates/session/src/interventions.rs` adds that text to the link.
+//! as a fallback. Outside links, an intervention is the typed value of `act.rs`.
 //!
 //! An intervention is a time, a verb and arguments, separated by dots. The examples below show each
 //! verb, without the time. A to E are node codes, and `A-B.3` names the third message from A to B.
@@ -27,11 +26,14 @@
 //! write.A.penicillin    a command of the pattern: its verb, its target node and its arguments
 //! ```
 
+mod act;
 mod command;
 mod lenient;
 mod strict;
 
 pub use crate::compat::intervention::*;
+#[doc(hidden)]
+pub use act::{Act, Target};
 pub use command::{Arg, ArgKind, ArgSpec, CommandSpec};
 pub use lenient::normalize_selection;
 pub(crate) use lenient::{may_have_free_text, split_leading_time};
@@ -40,9 +42,30 @@ pub use strict::VERBS;
 pub use strict::split_time;
 
 use crate::link::actor::Actor;
-use crate::sim::fault::{Fault, MessageFault, MessageName};
-use crate::sim::time::{NodeId, Time};
-use strict::parse_strict;
+use crate::sim::time::Time;
+use strict::{parse_strict, parse_strict_live};
+
+impl Act {
+    /// Parses an intervention with its time. The error is a message for the user.
+    pub fn parse(
+        commands: &[CommandSpec],
+        cast: &[Actor],
+        text: &str,
+    ) -> Result<(Time, Act), String> {
+        parse_with_fallback(&|| commands.to_vec(), cast, text).map(|it| (it.time, it.act))
+    }
+
+    /// Like [`parse`](Self::parse), but also accepts the roles and switches of a live run.
+    pub fn parse_live(
+        commands: &[CommandSpec],
+        cast: &[Actor],
+        text: &str,
+    ) -> Result<(Time, Act), String> {
+        parse_strict_live(&|| commands.to_vec(), cast, text).or_else(|why| {
+            Act::parse(commands, cast, text).map_err(|it| if text.contains('@') { why } else { it })
+        })
+    }
+}
 
 /// Returns `text` in canonical form. Text that is already canonical or cannot be parsed is
 /// unchanged.
@@ -59,7 +82,7 @@ pub fn canonicalize(commands: &[CommandSpec], cast: &[Actor], text: &str) -> Str
 
 pub(crate) struct Parsed {
     pub(crate) time: Time,
-    pub(crate) raw: RawIntervention,
+    pub(crate) act: Act,
     /// The canonical text, if the input had to be rewritten.
     canonical: Option<String>,
     pub(crate) warning: Option<String>,
@@ -72,20 +95,12 @@ pub(crate) fn parse_with_fallback(
     text: &str,
 ) -> Result<Parsed, String> {
     let why = match parse_strict(specs, cast, text) {
-        Ok((time, raw)) => return Ok(Parsed { time, raw, canonical: None, warning: None }),
+        Ok((time, act)) => return Ok(Parsed { time, act, canonical: None, warning: None }),
         Err(why) => why,
     };
     let normalized = lenient::normalize(specs, cast, text).ok_or(why)?;
-    let (time, raw) = parse_strict(specs, cast, &normalized.text)?;
-    Ok(Parsed { time, raw, canonical: Some(normalized.text), warning: normalized.warning })
-}
-
-/// A parsed intervention that does not use the pattern's types. A command is still a (target node,
-/// verb, arguments) triple, because only the pattern can turn it into its own command type.
-pub(crate) enum RawIntervention {
-    Command(NodeId, &'static str, Vec<Arg>),
-    Fault(Fault),
-    MessageFault(MessageName, MessageFault),
+    let (time, act) = parse_strict(specs, cast, &normalized.text)?;
+    Ok(Parsed { time, act, canonical: Some(normalized.text), warning: normalized.warning })
 }
 
 type Specs<'s> = &'s dyn Fn() -> Vec<CommandSpec>;

@@ -1,11 +1,10 @@
-//! Parses interventions in canonical syntax, such as `12ms.crash.A`, and formats the errors. Works
-//! out the connections that a `split` or a `cut` severs. Limits times, clock rates and message
-//! numbers. Also limits the length of a command's text arguments.
+//! Parses interventions in canonical syntax, such as `12ms.crash.A`, and formats the errors. Limits
+//! times, clock rates, message numbers and the length of a command's text arguments.
 
-use super::{Arg, ArgKind, ArgSpec, CommandSpec, RawIntervention, Specs};
+use super::{Act, Arg, ArgKind, ArgSpec, CommandSpec, Specs, Target};
 use crate::link::actor::Actor;
 use crate::link::spelling::{did_you_mean, is_invisible};
-use crate::sim::fault::{Fault, MessageFault, MessageName};
+use crate::sim::fault::{MessageFault, MessageName};
 use crate::sim::time::{NodeId, Span, TRUE_RATE_PPM, Time, parse_us};
 
 /// The built-in verbs, which every pattern supports.
@@ -17,39 +16,27 @@ pub const VERBS: &[&str] = &[
 
 const WORD_LENGTH_MAX: usize = 40;
 
-pub(super) fn parse_strict(
-    specs: Specs<'_>,
-    cast: &[Actor],
-    text: &str,
-) -> Result<(Time, RawIntervention), String> {
-    let (time, rest) =
-        split_time(text).ok_or("it does not start with a time, as in 12ms.crash.A")?;
-    let (verb, rest) = rest.split_once('.').unwrap_or((rest, ""));
-    let parser = Parser { cast };
-    let raw = match verb {
-        "crash" => RawIntervention::Fault(parser.crash(rest)?),
-        "restart" => RawIntervention::Fault(Fault::Restart(parser.node(rest)?)),
-        "pause" => RawIntervention::Fault(Fault::Pause(parser.node(rest)?)),
-        "resume" => RawIntervention::Fault(Fault::Resume(parser.node(rest)?)),
-        "heal" => RawIntervention::Fault(Fault::Heal),
-        "split" => RawIntervention::Fault(Fault::Cut(parser.split(rest)?)),
-        "cut" => RawIntervention::Fault(Fault::Cut(parser.one_way(rest)?)),
-        "clock" => RawIntervention::Fault(parser.clock(rest)?),
-        "disk" => RawIntervention::Fault(parser.disk(rest)?),
-        "drop" => parser.message_fault(rest, MessageFault::Drop)?,
-        "dup" => parser.message_fault(rest, MessageFault::Duplicate)?,
-        "hold" => parser.message_fault(rest, MessageFault::Hold)?,
-        "deliver" => parser.message_fault(rest, MessageFault::Deliver)?,
-        "delay" => parser.delay(rest)?,
-        _ => {
-            let specs = specs();
-            let spec = specs.iter().find(|spec| spec.verb == verb);
-            let spec = spec.ok_or_else(|| parser.unknown_verb_error(verb, &specs))?;
-            let (node, args) = parser.command(spec, rest)?;
-            RawIntervention::Command(node, spec.verb, args)
-        }
-    };
-    Ok((time, raw))
+type Timed = Result<(Time, Act), String>;
+
+pub(super) fn parse_strict(specs: Specs<'_>, cast: &[Actor], text: &str) -> Timed {
+    Parser { cast, is_live: false }.timed(specs, text)
+}
+
+pub(super) fn parse_strict_live(specs: Specs<'_>, cast: &[Actor], text: &str) -> Timed {
+    Parser { cast, is_live: true }.timed(specs, text)
+}
+
+/// Parses the interventions that only a live run has.
+fn live_control(text: &str) -> Option<Act> {
+    Some(match text {
+        "repair" => Act::Repair,
+        "traffic.off" => Act::Traffic(None),
+        "traffic.on" => Act::Traffic(Some(1)),
+        "traffic.on.2" => Act::Traffic(Some(2)),
+        "chaos.on" => Act::ChaosOn,
+        "chaos.off" => Act::ChaosOff,
+        _ => return None,
+    })
 }
 
 /// Splits `12.5ms.crash.E` into its time and the rest. Times beyond one day are rejected.
@@ -68,9 +55,43 @@ pub fn split_time(text: &str) -> Option<(Time, &str)> {
 
 struct Parser<'c> {
     cast: &'c [Actor],
+    is_live: bool,
 }
 
 impl Parser<'_> {
+    fn timed(&self, specs: Specs<'_>, text: &str) -> Timed {
+        let (time, rest) =
+            split_time(text).ok_or("it does not start with a time, as in 12ms.crash.A")?;
+        if let Some(act) = live_control(rest).filter(|_| self.is_live) {
+            return Ok((time, act));
+        }
+        let (verb, rest) = rest.split_once('.').unwrap_or((rest, ""));
+        let act = match verb {
+            "crash" => self.crash(rest)?,
+            "restart" => Act::Restart(self.target(rest)?),
+            "pause" => Act::Pause(self.target(rest)?),
+            "resume" => Act::Resume(self.target(rest)?),
+            "heal" => Act::Heal,
+            "split" => {
+                Act::Split(rest.split('.').map(|it| self.targets(it)).collect::<Result<_, _>>()?)
+            }
+            "cut" => self.one_way(rest)?,
+            "clock" => self.clock(rest)?,
+            "disk" => self.disk(rest)?,
+            "drop" => self.message_fault(rest, MessageFault::Drop)?,
+            "dup" => self.message_fault(rest, MessageFault::Duplicate)?,
+            "hold" => self.message_fault(rest, MessageFault::Hold)?,
+            "deliver" => self.message_fault(rest, MessageFault::Deliver)?,
+            "delay" => self.delay(rest)?,
+            _ => {
+                let specs = specs();
+                let spec = specs.iter().find(|spec| spec.verb == verb);
+                self.command(spec.ok_or_else(|| self.unknown_verb_error(verb, &specs))?, rest)?
+            }
+        };
+        Ok((time, act))
+    }
+
     fn node(&self, code: &str) -> Result<NodeId, String> {
         let at = self.cast.iter().position(|actor| actor.code == code);
         let id = at.and_then(|at| u16::try_from(at).ok()).map(NodeId);
@@ -83,41 +104,32 @@ impl Parser<'_> {
         })
     }
 
-    fn nodes(&self, codes: &str) -> Result<Vec<NodeId>, String> {
-        codes.split(',').map(|code| self.node(code)).collect()
+    fn target(&self, code: &str) -> Result<Target, String> {
+        match code.strip_prefix('@').filter(|_| self.is_live) {
+            Some(role) => Ok(Target::Role(role.to_string().into())),
+            None => self.node(code).map(Target::Node),
+        }
     }
 
-    fn crash(&self, rest: &str) -> Result<Fault, String> {
+    fn targets(&self, codes: &str) -> Result<Vec<Target>, String> {
+        codes.split(',').map(|code| self.target(code)).collect()
+    }
+
+    fn crash(&self, rest: &str) -> Result<Act, String> {
         let Some((code, sends)) = rest.split_once('.') else {
-            return Ok(Fault::Crash(self.node(rest)?));
+            return Ok(Act::Crash(self.target(rest)?));
         };
         let sends = sends.parse().map_err(|_| "the message count must be a number")?;
-        Ok(Fault::CrashAfter(self.node(code)?, sends))
+        Ok(Act::CrashAfter(self.target(code)?, sends))
     }
 
-    /// Parses groups such as `A,B.C`, and returns every (from, to) connection between two different
-    /// groups. The nodes that are not listed form one more group.
-    fn split(&self, rest: &str) -> Result<Vec<(NodeId, NodeId)>, String> {
-        let mut group = vec![0_usize; self.cast.len()];
-        for (number, codes) in rest.split('.').enumerate() {
-            for node in self.nodes(codes)? {
-                group[node.index()] = number + 1;
-            }
-        }
-        let ids = || (0..).map(NodeId).take(self.cast.len());
-        let apart = |a: NodeId, b: NodeId| group[a.index()] != group[b.index()];
-        let pairs = ids().flat_map(|a| ids().map(move |b| (a, b)));
-        Ok(pairs.filter(|(a, b)| apart(*a, *b)).collect())
-    }
-
-    fn one_way(&self, rest: &str) -> Result<Vec<(NodeId, NodeId)>, String> {
+    fn one_way(&self, rest: &str) -> Result<Act, String> {
         let (from, to) =
             rest.split_once('-').ok_or("write a cut as A,B-C, meaning from A and B to C")?;
-        let (from, to) = (self.nodes(from)?, self.nodes(to)?);
-        Ok(from.iter().flat_map(|a| to.iter().map(|b| (*a, *b))).collect())
+        Ok(Act::Cut(self.targets(from)?, self.targets(to)?))
     }
 
-    fn clock(&self, rest: &str) -> Result<Fault, String> {
+    fn clock(&self, rest: &str) -> Result<Act, String> {
         let usage = "give a node, an offset and a rate, as in clock.A.-1.5s,120%";
         let (code, setting) = rest.split_once('.').ok_or(usage)?;
         let (offset, rate) = setting.split_once(',').ok_or(usage)?;
@@ -134,10 +146,10 @@ impl Parser<'_> {
             .ok()
             .filter(|ppm| (TRUE_RATE_PPM / 10..=TRUE_RATE_PPM * 10).contains(ppm));
         let ppm = ppm.ok_or("a clock's rate must be between 10% and 1000%")?;
-        Ok(Fault::Clock(self.node(code)?, sign * us, ppm))
+        Ok(Act::Clock(self.target(code)?, sign * us, ppm))
     }
 
-    fn disk(&self, rest: &str) -> Result<Fault, String> {
+    fn disk(&self, rest: &str) -> Result<Act, String> {
         let usage = "give a node and the duration of a forced write, as in disk.A.500ms or \
                     disk.A.normal";
         let (code, setting) = rest.split_once('.').ok_or(usage)?;
@@ -145,7 +157,7 @@ impl Parser<'_> {
             "normal" => None,
             _ => Some(Span(parse_us(setting).ok_or(usage)?)),
         };
-        Ok(Fault::Disk(self.node(code)?, span))
+        Ok(Act::Disk(self.target(code)?, span))
     }
 
     fn message_name(&self, ends: &str, ordinal: &str) -> Result<MessageName, String> {
@@ -155,25 +167,25 @@ impl Parser<'_> {
         Ok(MessageName { from: self.node(from)?, to: self.node(to)?, ordinal })
     }
 
-    fn message_fault(&self, rest: &str, fate: MessageFault) -> Result<RawIntervention, String> {
+    fn message_fault(&self, rest: &str, fate: MessageFault) -> Result<Act, String> {
         let (ends, ordinal) = rest.split_once('.').unwrap_or((rest, ""));
-        Ok(RawIntervention::MessageFault(self.message_name(ends, ordinal)?, fate))
+        Ok(Act::Message(self.message_name(ends, ordinal)?, fate))
     }
 
-    fn delay(&self, rest: &str) -> Result<RawIntervention, String> {
+    fn delay(&self, rest: &str) -> Result<Act, String> {
         let mut parts = rest.splitn(3, '.');
         let mut part = || parts.next().unwrap_or("");
         let name = self.message_name(part(), part())?;
         let us =
             parse_us(part()).ok_or("it does not end with the length of the delay, such as 8ms")?;
-        Ok(RawIntervention::MessageFault(name, MessageFault::Delay(Span(us))))
+        Ok(Act::Message(name, MessageFault::Delay(Span(us))))
     }
 
-    fn command(&self, spec: &CommandSpec, rest: &str) -> Result<(NodeId, Vec<Arg>), String> {
+    fn command(&self, spec: &CommandSpec, rest: &str) -> Result<Act, String> {
         let mut parts = rest.splitn(spec.args.len() + 1, '.');
         let code = parts.next().unwrap_or("");
-        let node = self.node(code)?;
-        if self.cast[node.index()].kind != spec.to {
+        let to = self.target(code)?;
+        if to.node().is_some_and(|node| self.cast[node.index()].kind != spec.to) {
             return Err(format!("“{}” applies only to a {}", spec.verb, spec.to));
         }
         let mut args = Vec::new();
@@ -183,7 +195,7 @@ impl Parser<'_> {
         }
         match parts.next() {
             Some(_) => Err("it has too many arguments".to_string()),
-            None => Ok((node, args)),
+            None => Ok(Act::Command(to, spec.verb, args)),
         }
     }
 

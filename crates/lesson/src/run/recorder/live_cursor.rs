@@ -5,10 +5,9 @@ use super::Recorder;
 use crate::lesson::Lesson;
 use crate::lesson::story::Moment;
 use crate::lesson::text::{capitalize, describe_intervention};
-use crate::link::Link;
-use crate::link::intervention::split_time;
+use crate::link::{Complaint, Link};
 use crate::live::{
-    self, Action, Dice, Due, EntryId, Journal, Play, Schedule, Source, Style, Switch,
+    self, Act, Action, Dice, Due, EntryId, Journal, Play, Schedule, Source, Style, Switch,
 };
 use crate::run::incremental::{retry_until_complete, yield_now};
 use crate::run::trace::{self, PropertyStatus, Record};
@@ -42,7 +41,7 @@ pub(super) struct Cursor<'l, L: Lesson, P> {
 
 impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
     pub(super) fn new(recorder: Recorder<'l, L>, simulation: Simulation<'l, L>, seed: u64) -> Self {
-        let mut journal = Journal::new(P::SETUP.tasks.len(), P::SETUP.scores.len());
+        let mut journal = Journal::default();
         journal.add(P::SETUP.opens_at, Style::Notice, P::SETUP.greeting);
         Cursor {
             recorder,
@@ -110,9 +109,9 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         let (world, flights) = (self.simulation.world(), self.simulation.flights());
         let moment = Moment { protocol: self.recorder.lesson, world, step: &step, flights };
         self.observer.observe(&moment, &mut self.journal);
-        for (delay, text) in std::mem::take(&mut self.journal.follow_ups) {
+        for (delay, act) in std::mem::take(&mut self.journal.follow_ups) {
             if self.schedule.is_on(Switch::Traffic) {
-                self.schedule.generate(step.time.after(delay), Source::Traffic, text);
+                self.schedule.generate(step.time.after(delay), Source::Traffic, act);
             }
         }
         let (event, outcome) = (step.index, step.applied.outcome);
@@ -168,13 +167,19 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         match self.schedule.take(time) {
             Some(Due::Turn(switch)) => self.take_turn(switch),
             Some(Due::Generated(Source::Traffic, _)) if !self.schedule.is_on(Switch::Traffic) => {}
-            // A generated action is invalid if the settings lack its node or command.
-            Some(Due::Generated(source, text)) => drop(self.carry_out(source, None, &text)),
+            Some(Due::Generated(source, act)) => {
+                if let Err(why) = self.carry_out(source, None, &act) {
+                    let builder = &mut self.recorder.builder;
+                    builder
+                        .complaints
+                        .push(Complaint::new(&act.text_at(time, &builder.cast), &why));
+                }
+            }
             Some(Due::Listed(index, whole)) => {
-                let (source, text) =
-                    (trace::Source::Link(index), split_time(&whole).map(|it| it.1));
-                let listed = self.recorder.builder.interventions.len() as u32;
-                match self.carry_out(Source::Learner, Some(listed), text.unwrap_or_default()) {
+                let (source, builder) = (trace::Source::Link(index), &self.recorder.builder);
+                let listed = builder.interventions.len() as u32;
+                let act = Act::parse_live(&self.recorder.lesson.commands(), &builder.cast, &whole);
+                match act.and_then(|(_, act)| self.carry_out(Source::Learner, Some(listed), &act)) {
                     Ok(text) => {
                         self.recorder.builder.add_intervention(source, text, Some(time));
                     }
@@ -199,17 +204,17 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                 (Source::Chaos, dice.between(15_000, 25_000), P::chaos(lesson, world, &mut dice))
             }
         };
-        for (delay, text) in actions {
-            self.schedule.generate(self.now.after(delay), source, text);
+        for (delay, act) in actions {
+            self.schedule.generate(self.now.after(delay), source, act);
         }
         self.schedule.set_turn(switch, Some(self.now.after(P::SETUP.screen_ms(gap_ms))));
     }
 
     /// Carries out an action, and returns its description for the list of interventions.
-    fn carry_out(&mut self, by: Source, listed: Option<u32>, text: &str) -> Result<String, String> {
+    fn carry_out(&mut self, by: Source, listed: Option<u32>, act: &Act) -> Result<String, String> {
         let (lesson, world) = (self.recorder.lesson, self.simulation.world());
         let cast = &self.recorder.builder.cast;
-        match Action::read::<P>(lesson, cast, world, text)? {
+        match Action::read::<P>(lesson, cast, world, act)? {
             Action::One(intervention) => {
                 let (style, general) = live::title::<L, P>(&intervention, cast);
                 let title = P::title(lesson, world, &intervention).unwrap_or(general);

@@ -8,11 +8,12 @@ use super::{SEED, cast, new_simulation};
 use crate::lesson::story::Moment;
 use crate::lesson::{Lesson, intervention};
 use crate::link::Link;
+use crate::link::intervention::Act;
 use crate::run::trace::{Actor, PropertyStatus, Verdict};
 use crate::run::trial::{Breach, Observation, RunSize, Sent, Trial};
 use crate::sim::protocol::Effect;
 use crate::sim::simulation::{End, Priority, Simulation, Step};
-use crate::sim::time::NodeId;
+use crate::sim::time::{NodeId, Time};
 use crate::sim::world::{Event, Outcome, World};
 use std::hash::{Hash, Hasher};
 use std::mem::{Discriminant, discriminant};
@@ -84,8 +85,8 @@ impl<L: Lesson> Trial for TypedTrial<'_, L> {
         self.excused.clear();
     }
 
-    fn post(&mut self, text: &str) -> bool {
-        let Ok((time, intervention)) = intervention::parse(self.lesson, &self.cast, text) else {
+    fn post(&mut self, time: Time, act: &Act) -> bool {
+        let Ok(intervention) = intervention::resolve(self.lesson, &self.cast, act) else {
             return false;
         };
         self.simulation.post((time, Priority::Person), intervention, 0, None);

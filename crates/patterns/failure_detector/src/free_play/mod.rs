@@ -4,7 +4,7 @@
 mod members;
 mod services;
 
-use super::message::{Command, FIRST, Level, LinkQuality, MONITOR, Site, code, name};
+use super::message::{Command, FIRST, Level, LinkQuality, MONITOR, Site, name};
 use super::protocol::Node;
 use super::scene::{cue, phi_at};
 use super::service::Process;
@@ -12,28 +12,45 @@ use super::settings::PHI_TENTHS;
 use super::swim::member::Phase;
 use super::{Action, Detector, FailureDetector, swim};
 use crate::draw::{Point, Room};
-use crate::lesson::{Lesson, Moment, Shot, Tone, Value};
+use crate::lesson::{Arg, Lesson, Moment, Shot, Tone, Value};
 use crate::live::{
-    Button, Click, Dice, Journal, Play, Request, Setup, Style, duration, fault_and_repair,
+    Act, Button, Click, Dice, Journal, Play, Request, Setup, Style, duration, fault_and_repair,
 };
 use crate::sim::{Intervention, NodeId, Span, Status, Time, World};
 
 type Cluster = World<FailureDetector>;
 type Now<'m> = Moment<'m, FailureDetector>;
 
-/// The indices of the scoreboard's figures.
+/// The scoreboard's figures.
 mod score {
-    pub(super) const ANSWERED: usize = 0;
-    pub(super) const DETECTION: usize = 1;
-    pub(super) const FALSE_ALARMS: usize = 2;
-    pub(super) const NEEDLESS: usize = 3;
+    use crate::live::ScoreName;
+
+    pub(super) const ANSWERED: ScoreName = ScoreName { id: "answered", label: "Requests answered" };
+    pub(super) const DETECTION: ScoreName = ScoreName { id: "detection", label: "Time to detect" };
+    pub(super) const FALSE_ALARMS: ScoreName =
+        ScoreName { id: "false-alarms", label: "False alarms" };
+    pub(super) const NEEDLESS: ScoreName = ScoreName { id: "needless", label: "Needless restarts" };
 }
 
-/// The indices of the tasks.
+/// The tasks.
 mod task {
-    pub(super) const DETECT: usize = 0;
-    pub(super) const NEEDLESS: usize = 1;
-    pub(super) const RIDE_OUT: usize = 2;
+    use crate::live::Task;
+
+    pub(super) const DETECT: Task = Task {
+        id: "detect",
+        title: "Get a crash detected",
+        hint: "Press “Crash a service”, and wait until its φ reaches the threshold.",
+    };
+    pub(super) const NEEDLESS: Task = Task {
+        id: "needless",
+        title: "Cause a needless restart",
+        hint: "Lower the threshold, then pause a service. Its silence looks like a crash.",
+    };
+    pub(super) const RIDE_OUT: Task = Task {
+        id: "ride-out",
+        title: "Ride out a pause without an alarm",
+        hint: "Let the monitor accept a longer silence, then pause a service.",
+    };
 }
 
 /// The observer of a live run.
@@ -51,12 +68,8 @@ impl Play<FailureDetector> for FreePlay {
         slowdown_tenths: 25,
         greeting: "The failure detector is running.",
         traffic: None,
-        tasks: &[
-            "Get a crash detected",
-            "Cause a needless restart",
-            "Ride out a pause without an alarm",
-        ],
-        scores: &["Requests answered", "Time to detect", "False alarms", "Needless restarts"],
+        tasks: &[task::DETECT, task::NEEDLESS, task::RIDE_OUT],
+        scores: &[score::ANSWERED, score::DETECTION, score::FALSE_ALARMS, score::NEEDLESS],
         requests: "Time to detect each crash",
     };
 
@@ -69,31 +82,31 @@ impl Play<FailureDetector> for FreePlay {
     ];
 
     fn buttons(detector: &FailureDetector, shot: &Shot<'_, FailureDetector>) -> Vec<Button> {
-        let target = healthy(detector, shot.world).first().map(|id| &shot.trace.cast[id.index()]);
-        let button = |id, label, style, verb: &str, argument: &str| {
+        let target = healthy(detector, shot.world).first().copied();
+        let button = |id, label, style, fault: fn(NodeId) -> Act| {
             let button = Button::new(id, label, style);
             match target {
-                Some(it) => button.does(format!("{verb}.{}{argument}", it.code), &it.name),
+                Some(it) => button.does(fault(it), shot.trace.name(it)),
                 None => button.unavailable("none is healthy"),
             }
         };
         match detector.detector {
             Detector::Phi => vec![
-                button("crash", "Crash a service", Style::Crash, "stop", ""),
-                button("pause", "Pause a service", Style::Pause, "gc", ".2000"),
-                button("jitter", "Add network jitter", Style::Split, "jitter", ""),
+                button("crash", "Crash a service", Style::Crash, |it| command(it, "stop")),
+                button("pause", "Pause a service", Style::Pause, |it| collect(it, 2_000)),
+                button("jitter", "Add network jitter", Style::Split, |it| command(it, "jitter")),
             ],
             Detector::Swim => vec![
-                button("crash", "Crash a member", Style::Crash, "crash", ""),
-                button("pause", "Pause a member", Style::Pause, "pause", ""),
-                button("split", "Cut off a member", Style::Split, "split", ""),
+                button("crash", "Crash a member", Style::Crash, Act::crash),
+                button("pause", "Pause a member", Style::Pause, Act::pause),
+                button("split", "Cut off a member", Style::Split, |it| Act::split([it])),
             ],
         }
     }
 
     fn click(detector: &FailureDetector, shot: &Shot<FailureDetector>, key: &str) -> Option<Click> {
         match key {
-            "cuts" => return Some(Click::Act("Heal the network".into(), "heal".into())),
+            "cuts" => return Some(Click::Act("Heal the network".into(), Act::Heal)),
             "on-call" => return Some(Click::Menu(MONITOR)),
             _ if detector.detector == Detector::Swim => return None,
             _ => {}
@@ -109,9 +122,8 @@ impl Play<FailureDetector> for FreePlay {
             _ => return None,
         };
         let service = shot.world.slots().get(id.index())?.node.service()?;
-        let act = |tooltip: &str, verb: &str| {
-            Click::Act(format!("{tooltip} {}", name(id)), format!("{verb}.{}", code(id)))
-        };
+        let act =
+            |tooltip: &str, verb| Click::Act(format!("{tooltip} {}", name(id)), command(id, verb));
         match kind {
             "client" | "wait" => show_gaps(id),
             "service" if service.process == Process::Stopped => Some(act("Restart", "restore")),
@@ -144,7 +156,7 @@ impl Play<FailureDetector> for FreePlay {
         }
     }
 
-    fn repairs(_: &FailureDetector, world: &Cluster) -> Vec<String> {
+    fn repairs(_: &FailureDetector, world: &Cluster) -> Vec<Act> {
         let mut repairs = Vec::new();
         for (id, node) in world.nodes() {
             // A machine that restarts also starts its process.
@@ -152,14 +164,14 @@ impl Play<FailureDetector> for FreePlay {
             match node {
                 Node::Service(service) => {
                     if service.process == Process::Stopped && !is_down {
-                        repairs.push(format!("restore.{}", code(id)));
+                        repairs.push(command(id, "restore"));
                     }
                     if service.weather != LinkQuality::Calm {
-                        repairs.push(format!("calm.{}", code(id)));
+                        repairs.push(command(id, "calm"));
                     }
                 }
                 Node::Member(member) if member.phase == Phase::Out && !is_down => {
-                    repairs.push(format!("join.{}", swim::text::code(id)));
+                    repairs.push(command(id, "join"));
                 }
                 _ => {}
             }
@@ -190,22 +202,22 @@ impl Play<FailureDetector> for FreePlay {
         })
     }
 
-    fn chaos(detector: &FailureDetector, world: &Cluster, dice: &mut Dice) -> Vec<(Span, String)> {
+    fn chaos(detector: &FailureDetector, world: &Cluster, dice: &mut Dice) -> Vec<(Span, Act)> {
         let Some(id) = dice.pick(&healthy(detector, world)).copied() else { return Vec::new() };
         let kind = dice.between(0, 2) as usize;
         if detector.detector == Detector::Swim {
-            let fault = format!("{}.{}", ["crash", "pause", "split"][kind], swim::text::code(id));
+            let fault = [Act::crash(id), Act::pause(id), Act::split([id])][kind].clone();
             return fault_and_repair(&Self::SETUP, fault, dice);
         }
         let later = Self::SETUP.screen_ms(dice.between(8_000, 12_000));
-        let at = |delay, verb: &str| (delay, format!("{verb}.{}", code(id)));
+        let at = |delay, verb| (delay, command(id, verb));
         match kind {
             // The orchestrator restarts a crashed service, unless the monitor only alerts.
             0 if detector.action == Action::Alert => {
                 vec![at(Span(0), "stop"), at(later, "restore")]
             }
             0 => vec![at(Span(0), "stop")],
-            1 => vec![(Span(0), format!("gc.{}.{}", code(id), dice.between(5, 25) * 100))],
+            1 => vec![(Span(0), collect(id, dice.between(5, 25) as i64 * 100))],
             _ => vec![at(Span(0), "jitter"), at(later, "calm")],
         }
     }
@@ -220,6 +232,15 @@ impl Play<FailureDetector> for FreePlay {
             Detector::Swim => self.members.observe(now, journal),
         }
     }
+}
+
+fn command(to: NodeId, verb: &'static str) -> Act {
+    Act::command(to, verb, [])
+}
+
+/// Returns the command that pauses a service for `ms` milliseconds.
+fn collect(service: NodeId, ms: i64) -> Act {
+    Act::command(service, "gc", [Arg::Number(ms)])
 }
 
 /// Returns the effect of a click on a part of the monitor: a service's row or a threshold.

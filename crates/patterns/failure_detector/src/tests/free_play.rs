@@ -38,9 +38,9 @@ fn the_scoreboard_agrees_with_the_metrics() {
     game.press("crash").wait(1.5).press("pause").wait(30.0);
     let figure = |name| metric(&game.trace, name).expect("a value");
     let detection = duration(Span((figure("detection_ms") * 1_000.0) as u64));
-    assert_eq!(game.score("Time to detect"), detection.replace('\u{a0}', " "));
+    assert_eq!(game.score("detection"), detection.replace('\u{a0}', " "));
     assert_eq!((figure("false_alarms"), figure("needless")), (1.0, 1.0));
-    assert_eq!([game.score("False alarms"), game.score("Needless restarts")], ["1", "1"]);
+    assert_eq!([game.score("false-alarms"), game.score("needless")], ["1", "1"]);
     assert!(!game.feed().iter().any(|entry| entry.ends_with('…')), "{:#?}", game.feed());
 }
 

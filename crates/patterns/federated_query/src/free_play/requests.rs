@@ -1,7 +1,7 @@
 //! Follows the manager's queries and sales in a live run, and tells their outcomes in the feed.
 //! Also keeps the scoreboard and completes the tasks.
 
-use super::{Now, is_down, manager, name};
+use super::{Now, is_down, manager, name, score, task};
 use crate::answer::Answer;
 use crate::cast::MANAGER;
 use crate::kit::words::{listed, pluralize};
@@ -10,11 +10,6 @@ use crate::live::{EntryId, Figure, Journal, Request, duration};
 use crate::message::{Command, Message, Note, Why};
 use crate::sim::{MessageFault, Outcome, SortedMap, Span, Time};
 use crate::text::{age_verb, are, money};
-
-// Indices into `Setup::tasks`.
-const FAILOVER_TASK: usize = 0;
-const PARTIAL_TASK: usize = 1;
-const LOSS_TASK: usize = 2;
 
 /// The manager's open queries and sell orders, each by its number.
 #[derive(Clone, Default)]
@@ -57,13 +52,10 @@ impl Requests {
         if moment.step.index == 0 || arrival.is_some() {
             let results = moment.world.history().stats.latencies.len();
             let (partial, recent) = journal.bad_requests();
-            journal.count(0, results as u64, Tone::Plain);
+            journal.count(score::RESULTS, results as u64, Tone::Plain);
             let tone = if partial > 0 { Tone::Warn } else { Tone::Plain };
-            journal.score(1, Figure::Rate(partial, recent), tone);
-            journal.score(2, journal.typical_wait(), Tone::Plain);
-        }
-        if moment.step.index == 0 {
-            journal.score(3, Figure::None, Tone::Plain);
+            journal.score(score::PARTIAL, Figure::Rate(partial, recent), tone);
+            journal.score(score::WAIT, journal.typical_wait(), Tone::Plain);
         }
         arrival
     }
@@ -77,7 +69,7 @@ impl Requests {
                 self.queries.insert(op.number, query);
             }
             Note::Sent { id, to, why, .. } if *why != Why::First => {
-                journal.task(FAILOVER_TASK, true);
+                journal.task(task::FAILOVER, true);
                 let to = name(moment.protocol, *to);
                 let text = match why {
                     Why::Rejected => format!("A replica was stale, so the engine asked {to}."),
@@ -111,9 +103,13 @@ impl Requests {
         let Query { entry, sent_at, detour } = self.queries.remove(&answer.number)?;
         let (wait, is_partial) = (moment.step.time.since(sent_at), !answer.absent.is_empty());
         journal.request(Request { wait, is_bad: is_partial });
-        journal.task(PARTIAL_TASK, is_partial);
+        journal.task(task::PARTIAL, is_partial);
         let age = if answer.reads.is_empty() { Figure::None } else { Figure::Span(answer.age()) };
-        journal.score(3, age, if answer.stale.is_empty() { Tone::Plain } else { Tone::Warn });
+        journal.score(
+            score::AGE,
+            age,
+            if answer.stale.is_empty() { Tone::Plain } else { Tone::Warn },
+        );
         let after = duration(wait);
         let names = |sources: &[u8]| listed(&answer.names_of(sources));
         if is_partial {
@@ -147,7 +143,7 @@ impl Requests {
             }
             (Note::Sold { expected, paid, .. }, Some((.., Message::Sold { number, .. }))) => {
                 journal.tell(self.sales.remove(number).flatten(), &note.to_string());
-                journal.task(LOSS_TASK, paid < expected);
+                journal.task(task::LOSS, paid < expected);
             }
             _ => {}
         }

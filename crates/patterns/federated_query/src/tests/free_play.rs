@@ -31,7 +31,7 @@ fn chaos_breaks_no_guarantee() {
 fn the_scoreboard_agrees_with_the_metrics() {
     let mut game = Game::open(lesson(), "");
     game.play(SCRIPT);
-    assert_eq!([game.score("Results"), game.score("Partial")], ["3", "33%"]);
+    assert_eq!([game.score("results"), game.score("partial")], ["3", "33%"]);
     assert_eq!(metric(&game.trace, "partial"), 1.0);
     assert!(metric(&game.trace, "lost_dollars") > 0.0);
 }

@@ -8,15 +8,32 @@ use crate::Idempotency;
 use crate::algorithm::Line;
 use crate::kit::words::{dollars, pluralize};
 use crate::lesson::{Moment, Tone};
-use crate::live::{self, EntryId, Journal, duration};
+use crate::live::{self, EntryId, Journal, ScoreName, Task, duration};
 use crate::message::{Message, Note, PRICE};
 use crate::phone::{Phase, Purchase};
 use crate::protocol::{ANA, SERVICE, WAREHOUSE, phone, phones, service, warehouse};
 use crate::sim::{Event, Fault, MessageName, NodeId, OpId, Outcome, SortedMap, Status, Time};
 
-const RETRY: usize = 0;
-const PAY_THROUGH_CRASH: usize = 1;
-const CHARGE_TWICE: usize = 2;
+pub(super) const RETRY: Task = Task {
+    id: "retry",
+    title: "Make the phone retry",
+    hint: "Press Lose the reply, then pay, and wait for the phone’s timeout.",
+};
+pub(super) const PAY_THROUGH_CRASH: Task = Task {
+    id: "pay-through-crash",
+    title: "Pay through a crash",
+    hint: "Pay, crash the service, and repair it before the phone runs out of attempts.",
+};
+pub(super) const CHARGE_TWICE: Task = Task {
+    id: "charge-twice",
+    title: "Charge Ana twice",
+    hint: "Turn idempotency keys off, press Double the request, and then pay.",
+};
+
+pub(super) const PURCHASES: ScoreName = ScoreName { id: "purchases", label: "Purchases" };
+pub(super) const CHARGES: ScoreName = ScoreName { id: "charges", label: "Charges" };
+pub(super) const PARCELS: ScoreName = ScoreName { id: "parcels", label: "Parcels" };
+pub(super) const WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
 
 type Now<'m> = Moment<'m, Idempotency>;
 
@@ -304,8 +321,8 @@ fn update_scores(now: &Now<'_>, journal: &mut Journal) {
     let (charges, warehouse) = (service(now.world).charges.len(), warehouse(now.world));
     let is_overcharged = now.world.history().charged_twice.is_some();
     let parcels = warehouse.shipped();
-    journal.count(0, purchases as u64, Tone::Plain);
-    journal.count(1, charges as u64, tone(is_overcharged));
-    journal.count(2, parcels.into(), tone(parcels as usize > warehouse.parcels.len()));
-    journal.score(3, journal.typical_wait(), Tone::Plain);
+    journal.count(PURCHASES, purchases as u64, Tone::Plain);
+    journal.count(CHARGES, charges as u64, tone(is_overcharged));
+    journal.count(PARCELS, parcels.into(), tone(parcels as usize > warehouse.parcels.len()));
+    journal.score(WAIT, journal.typical_wait(), Tone::Plain);
 }

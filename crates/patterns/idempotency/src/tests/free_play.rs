@@ -29,9 +29,9 @@ fn the_scoreboard_agrees_with_the_metrics() {
     let mut game = Game::open(lesson(), "keys=off");
     game.act("traffic.on").act("chaos.on").wait(120.0);
     game.act("traffic.off").act("chaos.off").wait(60.0);
-    for label in ["Purchases", "Charges", "Parcels"] {
-        let measured = metric(&game.trace, &label.to_lowercase());
-        assert_eq!(game.score(label).parse().ok(), measured, "{label}");
+    for id in ["purchases", "charges", "parcels"] {
+        let measured = metric(&game.trace, id);
+        assert_eq!(game.score(id).parse().ok(), measured, "{id}");
     }
 }
 
@@ -39,9 +39,9 @@ fn the_scoreboard_agrees_with_the_metrics() {
 fn a_click_on_the_key_decides_whether_a_doubled_request_charges_twice() {
     let mut game = Game::open(lesson(), "");
     game.press("pay").wait(0.5).press("double").wait(10.0);
-    assert_eq!(game.score("Charges"), "1");
-    assert_eq!(game.click("key").score("Charges"), "2");
-    assert_eq!(game.click("key").score("Charges"), "1");
+    assert_eq!(game.score("charges"), "1");
+    assert_eq!(game.click("key").score("charges"), "2");
+    assert_eq!(game.click("key").score("charges"), "1");
     assert!(!game.feed().iter().any(|entry| entry.ends_with('…')), "{:#?}", game.feed());
 }
 
@@ -60,8 +60,8 @@ fn a_charge_or_a_parcel_rewinds_to_the_moment_that_made_it() {
     let counts = |clicks: Vec<Click>| {
         let at = |click: &Click| {
             let Click::Rewind(_, event) = click else { panic!("{click:?}") };
-            let scores = game.live().journal.scores_at(*event);
-            [1, 2].map(|index| scores[index].text(game.now).0).join("/")
+            let scores = game.live().scores_at(*event).collect::<Vec<_>>();
+            [1, 2].map(|index| scores[index].1.text(game.now).0).join("/")
         };
         clicks.iter().map(at).collect::<Vec<_>>()
     };

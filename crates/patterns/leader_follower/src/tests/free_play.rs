@@ -32,7 +32,7 @@ fn the_scoreboard_agrees_with_the_metrics() {
     let mut game = Game::open(lesson(), "");
     game.play(SCRIPT).act("traffic.on").act("chaos.on").wait(120.0);
     // The metrics cover the whole trace, which runs ahead of the screen.
-    let scores = game.live().journal.scores_at(u32::MAX);
+    let scores: Vec<_> = game.live().scores_at(u32::MAX).map(|(_, it)| it).collect();
     for (index, name, least) in [(0, "saved", 8), (2, "lost_writes", 1)] {
         let count = metric(&game.trace, name).expect("a count") as u64;
         assert!(count >= least, "{name} is {count}");
@@ -44,7 +44,7 @@ fn the_scoreboard_agrees_with_the_metrics() {
 fn a_repair_lets_ana_save_again_after_she_missed_a_failover() {
     let mut game = Game::open(lesson(), "");
     game.play(SCRIPT).press("save").wait(12.0);
-    assert_eq!(game.score("Saved"), "3");
+    assert_eq!(game.score("saved"), "3");
     assert_eq!(game.buttons().last().and_then(|repair| repair.action.clone()), None);
 }
 

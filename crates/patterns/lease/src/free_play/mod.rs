@@ -8,14 +8,37 @@ use super::Lease;
 use super::message::{Command, Note, SHARES};
 use super::roles::FIRST_PRICE;
 use super::text::{node, price, role};
-use crate::lesson::{Moment, Shot, Tone};
-use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
-use crate::sim::{Fault, Intervention, NodeId, Protocol, Span, Status, Time, World};
+use crate::lesson::{Arg, Moment, Shot, Tone};
+use crate::live::{
+    Act, Button, Click, Dice, Journal, Play, ScoreName, Setup, Style, Target, Task,
+    fault_and_repair,
+};
+use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
 
-const TRADES: usize = 0;
-const OUTDATED: usize = 1;
-const REJECTED: usize = 2;
-const WITHOUT_HOLDER: usize = 3;
+const HOLDER: Target = Target::role("holder");
+
+const TRADES: ScoreName = ScoreName { id: "trades", label: "Trades" };
+const OUTDATED: ScoreName = ScoreName { id: "outdated", label: "Outdated trades" };
+const REJECTED: ScoreName = ScoreName { id: "rejected", label: "Writes rejected" };
+const WITHOUT_HOLDER: ScoreName = ScoreName { id: "vacant", label: "Without a holder" };
+
+const MOVE: Task = Task {
+    id: "move",
+    title: "Move the lease to another node",
+    hint: "Crash or pause the holder, and wait until its lease expires at the coordinator.",
+};
+const LATE_WRITE: Task = Task {
+    id: "late-write",
+    title: "Delay a write until the lease has moved",
+    hint: "Set a new price and pause the holder at once. When another node holds the lease, \
+           repair everything.",
+};
+const OVERWRITE: Task = Task {
+    id: "overwrite",
+    title: "Let an old price overwrite a new one",
+    hint: "Turn fencing off. Set a price and pause the holder at once. Let the next holder set a \
+           price, then repair everything.",
+};
 
 /// The observer of a live run.
 #[derive(Clone, Default)]
@@ -33,12 +56,8 @@ impl Play<Lease> for FreePlay {
         slowdown_tenths: 15,
         greeting: "The market is open.",
         traffic: Some((1, "A trader buys every 3 seconds, and the price rises every 8 seconds.")),
-        tasks: &[
-            "Move the lease to another node",
-            "Delay a write until the lease has moved",
-            "Let an old price overwrite a new one",
-        ],
-        scores: &["Trades", "Outdated trades", "Writes rejected", "Without a holder"],
+        tasks: &[MOVE, LATE_WRITE, OVERWRITE],
+        scores: &[TRADES, OUTDATED, REJECTED, WITHOUT_HOLDER],
         requests: "Wait for each trade",
     };
 
@@ -57,12 +76,12 @@ impl Play<Lease> for FreePlay {
                 let next = next_price(lease, world);
                 let target = format!("{} at {}", price(next), node(id));
                 let pause = if world.is_up(id) {
-                    pause.does("pause.@holder", node(id))
+                    pause.does(Act::pause(HOLDER), node(id))
                 } else {
                     pause.unavailable("already paused")
                 };
-                let update = update.does(format!("update.@holder.{next}"), target);
-                [update, pause, crash.does("crash.@holder", node(id))]
+                let update = update.does(set_price(next), target);
+                [update, pause, crash.does(Act::crash(HOLDER), node(id))]
             }
             None => [update, pause, crash].map(|button| button.unavailable(missing)),
         };
@@ -75,8 +94,7 @@ impl Play<Lease> for FreePlay {
             let own = NodeId((number - 1) * (lease.nodes - 1));
             let running = lease.clients().filter(|id| shot.world.is_up(*id));
             let nearest = running.min_by_key(|id| id.0.abs_diff(own.0)).unwrap_or(own);
-            let action = format!("read.T{number}.{}", shot.trace.cast[nearest.index()].code);
-            Click::Act(format!("Buy shares at {}", node(nearest)), action)
+            Click::Act(format!("Buy shares at {}", node(nearest)), trade(lease, number, nearest))
         };
         match key {
             "trader-1" | "bubble-1" => Some(buy(1)),
@@ -87,7 +105,7 @@ impl Play<Lease> for FreePlay {
                 let (code, _) = key.strip_prefix("/node-")?.split_once("/key-")?;
                 let id = shot.trace.node(code).filter(|id| shot.world.is_up(*id))?;
                 let tooltip = format!("Let {} release the lease", node(id));
-                Some(Click::Act(tooltip, format!("release.{code}")))
+                Some(Click::Act(tooltip, Act::command(id, "release", [])))
             }
         }
     }
@@ -126,30 +144,27 @@ impl Play<Lease> for FreePlay {
         })
     }
 
-    fn traffic(&mut self, lease: &Lease, world: &World<Lease>, dice: &mut Dice) -> Vec<String> {
+    fn traffic(&mut self, lease: &Lease, world: &World<Lease>, dice: &mut Dice) -> Vec<Act> {
         let (turn, mut requests) = (self.turns, Vec::new());
         self.turns += 1;
         if turn.is_multiple_of(3) {
             let running: Vec<NodeId> = lease.clients().filter(|id| world.is_up(*id)).collect();
-            let (trader, cast) = (turn / 3 % 2 + 1, lease.cast());
-            let buy = |at: &NodeId| format!("read.T{trader}.{}", cast[at.index()].code);
+            let buy = |at: &NodeId| trade(lease, (turn / 3 % 2 + 1) as u16, *at);
             requests.extend(dice.pick(&running).map(buy));
         }
         if turn % 8 == 1 && holder(lease, world).is_some_and(|id| world.is_up(id)) {
-            requests.push(format!("update.@holder.{}", next_price(lease, world)));
+            requests.push(set_price(next_price(lease, world)));
         }
         requests
     }
 
-    fn chaos(lease: &Lease, world: &World<Lease>, dice: &mut Dice) -> Vec<(Span, String)> {
-        let cast = lease.cast();
-        let fault = |verb: &str, id: NodeId| format!("{verb}.{}", cast[id.index()].code);
+    fn chaos(lease: &Lease, world: &World<Lease>, dice: &mut Dice) -> Vec<(Span, Act)> {
         let mut faults = Vec::new();
         if let Some(id) = holder(lease, world).filter(|id| world.is_up(*id)) {
-            faults.extend(["pause", "crash", "split"].map(|verb| fault(verb, id)));
+            faults.extend([Act::pause(id), Act::crash(id), Act::split([id])]);
         }
         let coordinators: Vec<_> = lease.coordinator_ids().filter(|id| world.is_up(*id)).collect();
-        faults.extend(dice.pick(&coordinators).map(|id| fault("crash", *id)));
+        faults.extend(dice.pick(&coordinators).map(|id| Act::crash(*id)));
         let fault = dice.pick(&faults).cloned();
         fault.map_or_else(Vec::new, |fault| fault_and_repair(&Self::SETUP, fault, dice))
     }
@@ -169,9 +184,9 @@ impl Play<Lease> for FreePlay {
             }
             _ => false,
         });
-        journal.task(0, self.faults.has_moved);
-        journal.task(1, has_late_write);
-        journal.task(2, history.writes.disorder.is_some());
+        journal.task(MOVE, self.faults.has_moved);
+        journal.task(LATE_WRITE, has_late_write);
+        journal.task(OVERWRITE, history.writes.disorder.is_some());
     }
 }
 
@@ -193,6 +208,14 @@ fn holder(lease: &Lease, world: &World<Lease>) -> Option<NodeId> {
     candidates.max().map(|(.., id)| id)
 }
 
+fn set_price(price: i64) -> Act {
+    Act::command(HOLDER, "update", [Arg::Number(price)])
+}
+
+fn trade(lease: &Lease, trader: u16, at: NodeId) -> Act {
+    Act::command(lease.trader_id(trader), "read", [Arg::Node(at)])
+}
+
 /// Returns a price that is $1 above the current price and every pending write.
 fn next_price(lease: &Lease, world: &World<Lease>) -> i64 {
     const PRICE_MAX: i64 = 1_000_000;
@@ -210,10 +233,8 @@ fn buy_button(lease: &Lease, shot: &Shot<'_, Lease>) -> Button {
     let trader = turns.into_iter().find(|number| world.is_up(lease.trader_id(*number)));
     let at = holder(lease, world).into_iter().chain(lease.clients()).find(|id| world.is_up(*id));
     match (trader, at) {
-        (Some(number), Some(at)) => {
-            let action = format!("read.T{number}.{}", shot.trace.cast[at.index()].code);
-            button.does(action, format!("{} at {}", role::trader(number), node(at)))
-        }
+        (Some(number), Some(at)) => button
+            .does(trade(lease, number, at), format!("{} at {}", role::trader(number), node(at))),
         (None, _) => button.unavailable("no trader can buy"),
         (_, None) => button.unavailable("no node is running"),
     }

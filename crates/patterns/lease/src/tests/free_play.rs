@@ -36,7 +36,7 @@ fn fencing_rejects_the_late_write_of_the_script() {
     let mut game = Game::open(lesson(), "");
     game.play(SCRIPT).set("fencing", "on");
     assert_eq!(game.tasks(), [true, true, false]);
-    assert_eq!(game.score("Writes rejected"), "1");
+    assert_eq!(game.score("rejected"), "1");
 }
 
 #[test]
@@ -44,6 +44,6 @@ fn the_time_without_a_holder_agrees_with_the_metric() {
     let mut game = Game::open(lesson(), "");
     game.press("crash").wait(20.0);
     assert_eq!(testing::metric(&game.trace, "unavailable_ms"), Some(5_800.0));
-    assert_eq!(game.score("Without a holder"), "5.80 s");
+    assert_eq!(game.score("vacant"), "5.80 s");
     assert!(!game.feed().iter().any(|entry| entry.ends_with('…')), "{:#?}", game.feed());
 }

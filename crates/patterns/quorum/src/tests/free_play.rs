@@ -28,7 +28,7 @@ fn outdated_reads(settings: &str) -> usize {
     let mut game = Game::open(lesson(), settings);
     game.act("traffic.on").wait(120.0);
     // The metrics cover the whole trace, which runs ahead of the screen.
-    let scores = game.live().journal.scores_at(u32::MAX);
+    let scores: Vec<_> = game.live().scores_at(u32::MAX).map(|(_, it)| it).collect();
     let Figure::Rate(outdated, reads) = scores[1].figure else { panic!("{scores:?}") };
     assert!(reads >= 15, "only {reads} reads with {settings}");
     assert_eq!(scores[0].figure, Figure::Count(reads as u64));
@@ -53,7 +53,7 @@ fn traffic_reads_no_outdated_chart_when_quorums_overlap() {
 fn a_crash_of_its_coordinator_ends_a_request() {
     let mut game = Game::open(lesson(), "");
     game.press("write").act("crash.A").wait(1.0);
-    assert_eq!(game.score("Failed requests"), "1");
+    assert_eq!(game.score("failed"), "1");
     assert!(!game.feed().iter().any(|entry| entry.ends_with('…')), "{:#?}", game.feed());
 }
 
@@ -72,7 +72,7 @@ fn sampled_reads(settings: &str, runs: u32) -> [(f64, f64); 2] {
     for seed in runs + 1..=2 * runs {
         let mut game = Game::open(lesson(), &format!("{settings}&seed={seed}"));
         game.act("traffic.on").wait(150.0);
-        let scores = game.live().journal.scores_at(game.event());
+        let scores: Vec<_> = game.live().scores_at(game.event()).map(|(_, it)| it).collect();
         let Figure::Rate(outdated, reads) = scores[1].figure else { panic!("{scores:?}") };
         shown = (shown.0 + outdated as f64, shown.1 + reads as f64);
     }

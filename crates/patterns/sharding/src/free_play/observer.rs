@@ -6,7 +6,7 @@ use crate::algorithm::Line;
 use crate::guarantees::fresh;
 use crate::kit::words::{capitalize, listed, pluralize};
 use crate::lesson::{Moment, Tone};
-use crate::live::{self, EntryId, Journal, duration};
+use crate::live::{self, EntryId, Journal, ScoreName, Task, duration};
 use crate::message::{Items, Message, Note, Request};
 use crate::placement::{APP, COORDINATOR, Key, Map, name};
 use crate::protocol::{coordinator, shards};
@@ -14,9 +14,28 @@ use crate::shard::Shard;
 use crate::sim::{Event, Fault, MessageFault, NodeId, Outcome, SortedMap, Status, Time};
 use std::collections::VecDeque;
 
-const ADD_NODE: usize = 0;
-const VIEW_MOVING_CART: usize = 1;
-const MOVE_MOST_CARTS: usize = 2;
+const ADD_NODE: Task = Task {
+    id: "add-node",
+    title: "Add a node",
+    hint: "Press Add a node, and wait until its carts have arrived.",
+};
+const VIEW_MOVING_CART: Task = Task {
+    id: "view-moving-cart",
+    title: "View a cart while it moves",
+    hint: "Add or remove a node. While carts are on their way, click one of them to view it.",
+};
+const MOVE_MOST_CARTS: Task = Task {
+    id: "move-most-carts",
+    title: "Make most carts move",
+    hint: "Set Placement to Mod N, then add a node.",
+};
+pub(super) const TASKS: &[Task] = &[ADD_NODE, VIEW_MOVING_CART, MOVE_MOST_CARTS];
+
+const ANSWERED: ScoreName = ScoreName { id: "answered", label: "Answered" };
+const UNANSWERED: ScoreName = ScoreName { id: "unanswered", label: "Unanswered" };
+const MOVED: ScoreName = ScoreName { id: "moved", label: "Carts moved" };
+const FULLEST: ScoreName = ScoreName { id: "fullest", label: "Carts on the fullest node" };
+pub(super) const SCORES: &[ScoreName] = &[ANSWERED, UNANSWERED, MOVED, FULLEST];
 
 type Now<'m> = Moment<'m, Sharding>;
 
@@ -77,10 +96,10 @@ impl Observer {
         }
         let moved: u32 = now.world.history().moved.values().sum();
         let fullest = shards(now.world).map(|(_, shard)| shard.carts.len()).max();
-        journal.count(0, self.answered, Tone::Plain);
-        journal.count(1, self.unanswered, Tone::Bad);
-        journal.count(2, moved.into(), Tone::Plain);
-        journal.count(3, fullest.unwrap_or(0) as u64, Tone::Plain);
+        journal.count(ANSWERED, self.answered, Tone::Plain);
+        journal.count(UNANSWERED, self.unanswered, Tone::Bad);
+        journal.count(MOVED, moved.into(), Tone::Plain);
+        journal.count(FULLEST, fullest.unwrap_or(0) as u64, Tone::Plain);
     }
 
     fn on_note(&mut self, now: &Now<'_>, node: NodeId, note: &Note, journal: &mut Journal) {

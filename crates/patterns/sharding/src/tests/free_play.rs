@@ -30,13 +30,8 @@ fn the_scoreboard_agrees_with_the_metrics() {
     let mut game = Game::open(lesson(), "");
     game.act("traffic.on").act("chaos.on").wait(120.0);
     game.act("traffic.off").act("chaos.off").wait(40.0);
-    let figures = [
-        ("Unanswered", "unanswered"),
-        ("Carts moved", "moved"),
-        ("Carts on the fullest node", "fullest"),
-    ];
-    for (label, name) in figures {
-        assert_eq!(game.score(label).parse().ok(), metric(&game.trace, name), "{label}");
+    for name in ["unanswered", "moved", "fullest"] {
+        assert_eq!(game.score(name).parse().ok(), metric(&game.trace, name), "{name}");
     }
     assert!(!game.feed().iter().any(|entry| entry.ends_with('…')), "{:#?}", game.feed());
 }
@@ -45,7 +40,8 @@ fn the_scoreboard_agrees_with_the_metrics() {
 fn traffic_leaves_the_cart_on_the_phone_alone() {
     let mut game = Game::open(lesson(), "");
     game.click("cart-55-in-inset").act("traffic.on").wait(20.0);
-    assert_eq!(game.buttons()[1].action.as_deref(), Some("view.R.55"));
+    let view = game.buttons().remove(1).action.expect("an action");
+    assert_eq!(view.text(&game.trace.cast), "view.R.55");
 }
 
 #[test]
@@ -85,8 +81,8 @@ fn the_menu_of_a_node_removes_it_and_adds_it_again() {
     let mut game = Game::open(lesson(), "");
     for expected in ["leave.K.B", "join.K.B"] {
         let [crate::live::Click::Act(_, action)] = &game.menu("B")[..] else { panic!("one line") };
-        assert_eq!(action, expected);
-        game.act(action).wait(30.0);
+        assert_eq!(action.text(&game.trace.cast), expected);
+        game.act(expected).wait(30.0);
     }
     assert_eq!(game.menu("K"), []);
 }

@@ -1,5 +1,6 @@
 //! Follows the requests of free play from the command to the answer, and reports their waits.
 
+use super::TYPICAL_WAIT;
 use crate::algorithm::Line;
 use crate::lesson::{Moment, Tone};
 use crate::live::{EntryId, Journal, Request, duration};
@@ -86,7 +87,7 @@ impl Requests {
         let wait = moment.step.time.since(since);
         self.answered += 1;
         journal.request(Request { wait, is_bad: tries > 1 });
-        journal.score(2, journal.typical_wait(), Tone::Plain);
+        journal.score(TYPICAL_WAIT, journal.typical_wait(), Tone::Plain);
         let outcome = answer(moment.protocol, (ask, view), wait, tries);
         if entry.is_none() && tries > 1 {
             journal.incident("A sensor had to retry a request.", &outcome);

@@ -26,18 +26,18 @@ fn chaos_breaks_no_guarantee() {
 #[test]
 fn nothing_stays_pending_after_a_repair() {
     let mut game = Game::open(lesson(), "");
-    assert_eq!(game.score("Without a leader"), "0 ms");
+    assert_eq!(game.score("leaderless"), "0 ms");
     let feed = game.play(SCRIPT).feed();
     assert!(feed.iter().all(|entry| entry.contains(" / ") && !entry.contains('…')), "{feed:#?}");
-    assert_eq!([game.score("Answered"), game.score("Waiting")], ["2", "0"]);
+    assert_eq!([game.score("answered"), game.score("waiting")], ["2", "0"]);
     assert_eq!(testing::metric(&game.trace, "answered"), Some(2.0));
 }
 
 #[test]
 fn a_crashed_sensor_gives_up_its_requests() {
     let mut game = Game::open(lesson(), "");
-    assert_eq!(game.press("reading").press("reading").score("Waiting"), "2");
-    assert_eq!(game.act("crash.S1").score("Waiting"), "0");
+    assert_eq!(game.press("reading").press("reading").score("waiting"), "2");
+    assert_eq!(game.act("crash.S1").score("waiting"), "0");
     assert!(game.feed().iter().all(|entry| !entry.contains('…')), "{:#?}", game.feed());
 }
 

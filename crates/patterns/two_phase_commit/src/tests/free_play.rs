@@ -27,10 +27,10 @@ fn chaos_breaks_no_guarantee() {
 fn the_scoreboard_agrees_with_the_metrics() {
     let mut game = Game::open(lesson(), "");
     game.play(SCRIPT);
-    for (label, name) in [("Committed", "committed"), ("Aborted", "aborted")] {
-        assert_eq!(game.score(label).parse().ok(), metric(&game.trace, name), "{label}");
+    for name in ["committed", "aborted"] {
+        assert_eq!(game.score(name).parse().ok(), metric(&game.trace, name), "{name}");
     }
-    assert_eq!(game.score("Accounts locked"), "0");
+    assert_eq!(game.score("locked"), "0");
 }
 
 #[test]

@@ -109,7 +109,7 @@ impl Observer {
             if let Note::Compared(found) = note
                 && found.found == VersionOrder::Concurrent
             {
-                journal.task(0, true);
+                journal.task(say::MAKE_CONCURRENT, true);
                 self.report_concurrent(id, found, journal);
             }
         }
@@ -241,20 +241,23 @@ impl Observer {
 
     fn score(&mut self, now: &Now<'_>, journal: &mut Journal) {
         let expected = expected_likes(now.protocol, now.world);
-        journal.score(0, Figure::Text(say::range(expected, expected)), Tone::Plain);
+        journal.score(say::GIVEN, Figure::Text(say::range(expected, expected)), Tone::Plain);
         let differ = shown(now).is_some_and(|(least, most)| least < most);
         let range = shown(now).map(|(least, most)| Figure::Text(say::range(least, most)));
         let tone = if differ { Tone::Warn } else { Tone::Plain };
-        journal.score(1, range.unwrap_or(Figure::None), tone);
-        journal.count(2, u64::try_from(self.lost).unwrap_or(u64::MAX), Tone::Bad);
+        journal.score(say::SHOWN, range.unwrap_or(Figure::None), tone);
+        journal.count(say::LOST, u64::try_from(self.lost).unwrap_or(u64::MAX), Tone::Bad);
         let oldest = self.open.iter().find(|open| matches!(open.change, Change::Click(_)));
         let wait = oldest.map(|open| Figure::Running(Span(0), open.since));
         let wait = wait.or(self.last_wait.map(Figure::Span));
-        journal.score(3, wait.unwrap_or(Figure::None), Tone::Plain);
+        journal.score(say::TIME_TO_AGREE, wait.unwrap_or(Figure::None), Tone::Plain);
 
         let is_split = !now.world.cuts().is_empty();
         self.has_differed_in_split |= is_split && differ;
-        journal.task(1, self.has_differed_in_split && !is_split && agreed(now).is_some());
-        journal.task(2, self.lost > 0);
+        journal.task(
+            say::AGREE_AFTER_SPLIT,
+            self.has_differed_in_split && !is_split && agreed(now).is_some(),
+        );
+        journal.task(say::LOSE_LIKE, self.lost > 0);
     }
 }

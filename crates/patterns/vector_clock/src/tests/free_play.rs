@@ -6,7 +6,7 @@ use testing::free_play::*;
 const SCRIPT: &str = include_str!("../../tests/free_play.txt");
 
 fn likes(game: &Game) -> [String; 3] {
-    ["Likes given", "Likes shown", "Likes lost"].map(|label| game.score(label))
+    ["given", "shown", "lost"].map(|id| game.score(id))
 }
 
 #[test]
@@ -54,5 +54,5 @@ fn a_second_click_on_a_user_takes_the_like_back() {
 fn adding_totals_does_not_overflow_in_long_traffic() {
     let mut game = Game::open(lesson(), "merge=add&gossip=200ms&delay=20ms");
     game.act("traffic.on").wait(900.0);
-    assert!(game.score("Likes shown").contains("e36"), "{:?}", likes(&game));
+    assert!(game.score("shown").contains("e36"), "{:?}", likes(&game));
 }

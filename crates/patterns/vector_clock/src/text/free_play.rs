@@ -1,13 +1,37 @@
 //! The feed of free play: the titles of the learner's commands, and the outcomes of actions.
 
 use crate::kit::words::capitalize;
-use crate::live::duration;
+use crate::live::{ScoreName, Task, duration};
 use crate::message::{Command, Comparison, MergeAction, Note};
 use crate::scene::fit_number;
 use crate::sim::fault::{Fault, MessageFault};
 use crate::sim::{NodeId, Span};
 use crate::slot::{likes, server};
 use crate::{Disk, Merge, VectorClocks};
+
+pub const GIVEN: ScoreName = ScoreName { id: "given", label: "Likes given" };
+pub const SHOWN: ScoreName = ScoreName { id: "shown", label: "Likes shown" };
+pub const LOST: ScoreName = ScoreName { id: "lost", label: "Likes lost" };
+pub const TIME_TO_AGREE: ScoreName = ScoreName { id: "agree", label: "Time to agree" };
+
+pub const MAKE_CONCURRENT: Task = Task {
+    id: "concurrent",
+    title: "Make two likes concurrent",
+    hint: "Like on Server 1, then on Server 2 before the first like arrives there. Wait until the \
+        servers compare their copies.",
+};
+pub const AGREE_AFTER_SPLIT: Task = Task {
+    id: "split",
+    title: "Let the servers disagree in a split, then agree",
+    hint: "Split the network and like on one server. Then repair everything, and wait until the \
+        like has spread.",
+};
+pub const LOSE_LIKE: Task = Task {
+    id: "lose",
+    title: "Lose a like with another merge rule",
+    hint: "Set Merge to “Last write wins”. Then like on Server 1 and on Server 2 in quick \
+        succession, and wait.",
+};
 
 pub const SPREADING: &str = "Some server has been behind";
 pub const IN_FLIGHT: &str = "On its way";

@@ -207,7 +207,7 @@ impl Observer {
     ) {
         let history = now.world.history();
         let pairs = concurrent_pairs(history, found);
-        journal.task(0, !pairs.is_empty());
+        journal.task(say::CAUSE_CONFLICT, !pairs.is_empty());
         for open in self.open.iter_mut().filter(|it| it.entry.is_some() && !it.has_met_conflict) {
             let Change::Write(dot) = open.change else { continue };
             let mut sides = pairs.iter().flat_map(|(a, b)| [(*a, *b), (*b, *a)]);
@@ -269,7 +269,11 @@ impl Observer {
 fn score(now: &Now<'_>, journal: &mut Journal) {
     let history = now.world.history();
     let truth = history.true_stock(now.protocol.opening);
-    journal.score(0, Figure::Text(number(truth)), if truth < 0 { Tone::Bad } else { Tone::Plain });
+    journal.score(
+        say::TRUE_STOCK,
+        Figure::Text(number(truth)),
+        if truth < 0 { Tone::Bad } else { Tone::Plain },
+    );
     let all: Vec<i64> = shown(now).into_iter().flat_map(|(_, it)| stocks(it)).collect();
     let (figure, tone) = match all.iter().min().zip(all.iter().max()) {
         None => (Figure::None, Tone::Plain),
@@ -281,9 +285,9 @@ fn score(now: &Now<'_>, journal: &mut Journal) {
             )
         }
     };
-    journal.score(1, figure, tone);
-    journal.count(2, history.conflicts().into(), Tone::Warn);
-    journal.count(3, history.losses().into(), Tone::Bad);
-    journal.task(1, truth < 0);
-    journal.task(2, history.losses() > 0);
+    journal.score(say::SHOWN, figure, tone);
+    journal.count(say::CONFLICTS, history.conflicts().into(), Tone::Warn);
+    journal.count(say::LOST, history.losses().into(), Tone::Bad);
+    journal.task(say::OVERSELL, truth < 0);
+    journal.task(say::LOSE_WRITE, history.losses() > 0);
 }

@@ -6,7 +6,7 @@ use testing::free_play::*;
 const SCRIPT: &str = include_str!("../../tests/free_play.txt");
 
 fn scores(game: &Game) -> [String; 3] {
-    ["True stock", "Stock shown", "Writes lost"].map(|label| game.score(label))
+    ["stock", "shown", "lost"].map(|id| game.score(id))
 }
 
 #[test]
@@ -31,9 +31,9 @@ fn vectors_keep_the_delivery_that_timestamps_lose() {
     let mut game = Game::open(lesson(), "");
     assert_eq!(scores(game.press("receive").wait(0.5)), ["110", "100 to 110", "0"]);
     assert_eq!(scores(game.press("ship").wait(15.0)), ["70", "70", "0"]);
-    assert_ne!(game.score("Conflicts found"), "0");
+    assert_ne!(game.score("conflicts"), "0");
     assert_eq!(scores(game.set("scheme", "last-writer-wins")), ["70", "60", "1"]);
-    assert_eq!(game.score("Conflicts found"), "0");
+    assert_eq!(game.score("conflicts"), "0");
     assert!(!game.feed().iter().any(|entry| entry.ends_with('…')), "{:#?}", game.feed());
 }
 

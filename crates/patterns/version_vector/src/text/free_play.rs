@@ -3,12 +3,35 @@
 
 use super::names::items;
 use crate::algorithm::Line;
-use crate::live::duration;
+use crate::live::{ScoreName, Task, duration};
 use crate::message::{Command, Note, RecordSummary, ShownStock};
 use crate::sim::fault::{Fault, MessageFault};
 use crate::sim::{Dot, NodeId, Span};
 use crate::version::{Writer, dotted, letter, number, warehouse};
 use crate::{Resolve, Scheme, VersionVectors};
+
+pub const TRUE_STOCK: ScoreName = ScoreName { id: "stock", label: "True stock" };
+pub const SHOWN: ScoreName = ScoreName { id: "shown", label: "Stock shown" };
+pub const CONFLICTS: ScoreName = ScoreName { id: "conflicts", label: "Conflicts found" };
+pub const LOST: ScoreName = ScoreName { id: "lost", label: "Writes lost" };
+
+pub const CAUSE_CONFLICT: Task = Task {
+    id: "conflict",
+    title: "Cause a conflict",
+    hint: "Receive items at one warehouse, and ship from another before they sync. Then wait for \
+        the sync.",
+};
+pub const OVERSELL: Task = Task {
+    id: "oversell",
+    title: "Ship more items than there are",
+    hint: "Ship several times in quick succession. Each warehouse checks only its own copy of the \
+        stock.",
+};
+pub const LOSE_WRITE: Task = Task {
+    id: "lose",
+    title: "Lose a write by switching to timestamps",
+    hint: "Cause a conflict, then choose timestamps above the scene. Your actions are replayed.",
+};
 
 pub const SPREADING: &str = "Some warehouse has been behind";
 pub const IN_FLIGHT: &str = "On its way";

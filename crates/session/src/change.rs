@@ -288,7 +288,6 @@ impl Session {
         crate::sim::sorted::sort_by_key(&mut all, |(_, (then, now))| then.tone == now.tone);
         let state = |label: &str, score: &Score| match score.text(time) {
             (value, remark) if !remark.is_empty() => format!("{label}: {value} ({remark})"),
-            (value, _) if value == "–" => format!("{label}: none"),
             (value, _) => format!("{label}: {value}"),
         };
         all.iter().map(|(label, (then, now))| (state(label, then), state(label, now))).collect()

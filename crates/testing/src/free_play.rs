@@ -1,10 +1,10 @@
 //! Plays a pattern's free play without a page, and checks what every pattern's free play must do.
 //!
-//! A script has one step per line: `press ID` (a button), `click KEY` (an item of the scene),
+//! A script has one step per line: `press ID` (a button, or `traffic`), `click KEY` (an item of the scene),
 //! `set NAME VALUE` or `wait SECONDS` (on the screen). The browser tests play the same scripts.
 
 use crate::draw::{Item, Room, Scene};
-use crate::lesson::AnyLesson;
+use crate::lesson::{AnyLesson, setting_change};
 use crate::link::Link;
 use crate::live::{Act, Button, Click, LiveRun, Outcome, Style};
 use crate::run::Trace;
@@ -70,9 +70,17 @@ impl Game {
         self.act(&text)
     }
 
-    /// Changes a setting, which replays the run.
+    /// Turns Traffic on, as its switch does.
+    pub fn start_traffic(&mut self) -> &mut Game {
+        self.apply(&Act::Traffic(Some(self.live().traffic_version)))
+    }
+
+    /// Changes a setting as its control does, which replays the run.
+    #[track_caller]
     pub fn set(&mut self, name: &str, value: &str) -> &mut Game {
-        self.link = self.link.clone().with_param(name, Some(value));
+        let change = [(name, Some(value))];
+        let applied = setting_change::apply(self.lesson, (&self.link, &self.link), &change);
+        self.link = applied.expect(value).link;
         self.update()
     }
 
@@ -125,6 +133,7 @@ impl Game {
     pub fn play(&mut self, script: &str) -> &mut Game {
         for line in script.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
             match line.split(' ').collect::<Vec<_>>()[..] {
+                ["press", "traffic"] => self.start_traffic(),
                 ["press", id] => self.press(id),
                 ["click", key] => self.click(key),
                 ["set", name, value] => self.set(name, value),
@@ -186,10 +195,39 @@ pub fn check_script(lesson: &'static dyn AnyLesson, script: &str) {
         let step = format!("press {}", button.id);
         assert!(script.lines().any(|line| line == step), "the script lacks “{step}”");
     }
-    assert!(!Game::open(lesson, "").wait(30.0).tasks().contains(&true), "a task completes itself");
+    let mut idle = Game::open(lesson, "");
+    if idle.wait(30.0).live().setup.traffic.is_some() {
+        idle.start_traffic().wait(30.0);
+    }
+    idle.act("chaos.on").wait(120.0).act("chaos.off").wait(40.0);
+    assert!(!idle.tasks().contains(&true), "a task completes itself: {:#?}", idle.feed());
     assert_eq!(game.play(script).tasks(), [true; 3], "{:#?}", game.feed());
     let reopened = Game { trace: lesson.run(&game.link), link: game.link.clone(), ..game };
     assert_eq!((reopened.trace.digest(), reopened.feed()), (game.trace.digest(), game.feed()));
+}
+
+/// A setting, two of its values, and a script. The script's steps are separated by `; `, and may
+/// begin with `set` steps that make the setting apply.
+pub type Contrast = (&'static str, [&'static str; 2], &'static str);
+
+/// Asserts that each setting above the scene has two values for which the same presses give
+/// different scoreboards.
+#[track_caller]
+pub fn check_settings(lesson: &'static dyn AnyLesson, contrasts: &[Contrast]) {
+    for (name, _) in lesson.storyboard().expect("a storyboard").settings {
+        assert!(contrasts.iter().any(|it| it.0 == *name), "{name} has no contrast");
+    }
+    for (name, values, script) in contrasts {
+        let [first, second] = values.map(|value| {
+            let steps: Vec<&str> = script.split("; ").collect();
+            let (settings, presses) =
+                steps.split_at(steps.partition_point(|it| it.starts_with("set ")));
+            let mut game = Game::open(lesson, "");
+            game.play(&settings.join("\n")).set(name, value).play(&presses.join("\n"));
+            game.live().setup.scores.iter().map(|it| game.score(it.id)).collect::<Vec<_>>()
+        });
+        assert_ne!(first, second, "{name} is {values:?}");
+    }
 }
 
 /// Asserts that every enabled button and every click works and gets an entry in the feed, and that
@@ -220,7 +258,7 @@ pub fn check_chaos(lesson: &'static dyn AnyLesson, settings: &str, seeds: u64) {
         let mut game = Game::open(lesson, &format!("{settings}&seed={seed}"));
         let start = game.now;
         if game.live().setup.traffic.is_some() {
-            game.act("traffic.on");
+            game.start_traffic();
         }
         let end = game.act("chaos.on").wait(120.0).now;
         assert_eq!(violated_guarantee(&game.trace), None, "{}", game.link);

@@ -43,7 +43,7 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
     if let Some(repair) = buttons.last_mut().filter(|_| is_challenge) {
         repair.label = "Repair".into();
     }
-    let flip_traffic = Act::Traffic((!traffic).then_some(1));
+    let flip_traffic = Act::Traffic((!traffic).then_some(run.traffic_version));
     let flip_chaos = if chaos { Act::ChaosOff } else { Act::ChaosOn };
     let class = classes!("live-bar", (buttons.len() > 4).then_some("five"));
     html! {

@@ -9,15 +9,16 @@ use super::interface::Lesson;
 use super::metric::{Measured, Theory};
 use super::phrase::{Phrase, Phrases, find};
 use super::preset::Preset;
+use super::setting_change::Scope;
 use super::statement::Statements;
 use super::storyboard::Storyboard;
 use super::study::Study;
 use super::sweep::Sweep;
 use crate::check::{Check, Checking};
 use crate::link::Link;
-use crate::link::intervention::{CommandSpec, split_time};
+use crate::link::intervention::{Act, CommandSpec, split_time};
 use crate::link::params::{Params, Values};
-use crate::live::{self, Engine, FaultName, Plain, Setup};
+use crate::live::{self, Button, Engine, FaultName, Plain, Setup};
 use crate::run::IncrementalRun;
 use crate::run::limits::EVENTS_MAX;
 use crate::run::recorder::{MEASURED_S, initial_verdicts};
@@ -59,6 +60,16 @@ pub trait AnyLesson: Sync {
     #[doc(hidden)]
     fn chapter_script(&self, _chapter: usize, _values: &Values) -> Option<String> {
         None
+    }
+    /// Returns the nodes, commands and script lines that a link with these settings may name.
+    #[doc(hidden)]
+    fn scope(&self, _values: &Values) -> Option<Scope> {
+        None
+    }
+    /// Returns an intervention's [counterpart under other settings](Lesson::adapt_act).
+    #[doc(hidden)]
+    fn adapt_act(&self, _old: &Act, same: Option<Act>, _values: [&Values; 2]) -> Option<Act> {
+        same
     }
     /// Returns the experiment with this id.
     fn experiment(&self, id: &str) -> Option<&'static Preset> {
@@ -141,6 +152,11 @@ pub trait AnyLesson: Sync {
     #[doc(hidden)]
     fn play_setup(&self) -> Setup {
         Plain::CONSTANTS
+    }
+    /// Returns the action bar of free play for `event` of a run that is not live.
+    #[doc(hidden)]
+    fn buttons(&self, _trace: &Trace, _event: u32) -> Vec<Button> {
+        Vec::new()
     }
     /// Returns the verbs of the commands that are faults, each with its name.
     #[doc(hidden)]
@@ -246,6 +262,14 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         L::chapter_script(chapter, values)
     }
 
+    fn scope(&self, values: &Values) -> Option<Scope> {
+        Some(Scope::of(L::new(values)))
+    }
+
+    fn adapt_act(&self, old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
+        L::adapt_act(old, same, values)
+    }
+
     fn topics(&self) -> &'static [Phrase] {
         L::topics()
     }
@@ -331,6 +355,10 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn play_setup(&self) -> Setup {
         self.setup
+    }
+
+    fn buttons(&self, trace: &Trace, event: u32) -> Vec<Button> {
+        ((self.engine)().buttons)(trace, event)
     }
 
     fn fault_commands(&self) -> FaultCommands {

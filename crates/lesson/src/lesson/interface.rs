@@ -19,7 +19,7 @@ use super::sweep::Sweep;
 use super::tree::{Detail, Tree};
 use crate::check::{Check, Checking};
 use crate::draw::{Item, Room, Scene};
-use crate::link::intervention::{Arg, CommandSpec};
+use crate::link::intervention::{Act, Arg, CommandSpec};
 use crate::link::params::{Params, Values};
 use crate::sim::network::Network;
 use crate::sim::protocol::Protocol;
@@ -266,6 +266,14 @@ pub trait Lesson: Protocol {
     #[doc(hidden)]
     fn chapter_script(_chapter: usize, _values: &Values) -> Option<String> {
         None
+    }
+
+    /// Returns the counterpart of the intervention `old` after the settings change from `values[0]`
+    /// to `values[1]`, or `None` to remove it. `same` is `old` for the nodes with the same codes,
+    /// if there are such nodes. An invalid result is removed too.
+    #[doc(hidden)]
+    fn adapt_act(_old: &Act, same: Option<Act>, _values: [&Values; 2]) -> Option<Act> {
+        same
     }
 
     /// Whether the page opens at the first part of the story instead of at the start of the run.

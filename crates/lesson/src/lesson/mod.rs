@@ -23,6 +23,8 @@ mod number_format;
 pub mod outline;
 pub mod phrase;
 mod preset;
+#[doc(hidden)]
+pub mod setting_change;
 mod shot;
 pub mod statement;
 pub mod story;

@@ -28,7 +28,8 @@ pub(crate) enum Switch {
 pub(crate) enum Action<L: Lesson> {
     One(Intervention<L>),
     Repair(Vec<Intervention<L>>),
-    Switch(Switch, bool),
+    /// Starts this version of a generator, or stops the generator.
+    Switch(Switch, Option<u8>),
     /// The action names a role that no node has at this moment.
     NoTarget(String),
 }
@@ -46,8 +47,9 @@ impl<L: Lesson> Action<L> {
             Act::Traffic(_) if P::SETUP.traffic.is_none() => {
                 Err("this pattern has no switch for traffic".to_string())
             }
-            Act::Traffic(version) => Ok(Action::Switch(Switch::Traffic, version.is_some())),
-            Act::ChaosOn | Act::ChaosOff => Ok(Action::Switch(Switch::Chaos, *act == Act::ChaosOn)),
+            Act::Traffic(version) => Ok(Action::Switch(Switch::Traffic, *version)),
+            Act::ChaosOn => Ok(Action::Switch(Switch::Chaos, Some(1))),
+            Act::ChaosOff => Ok(Action::Switch(Switch::Chaos, None)),
             Act::Repair => {
                 let all = repair_all::<L, P>(lesson, world);
                 all.iter().map(resolve).collect::<Result<_, String>>().map(Action::Repair)

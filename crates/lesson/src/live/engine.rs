@@ -1,12 +1,14 @@
 //! The code of a pattern that only free play and **Break it** need. A release page loads it on
 //! demand.
 
+use super::buttons::Button;
+use super::picture::fixed_buttons;
 use super::play::Play;
 use crate::lesson::Lesson;
 use crate::link::Link;
-use crate::run::IncrementalRun;
 use crate::run::recorder::{derive_live, with_trial};
 use crate::run::trial::Trial;
+use crate::run::{IncrementalRun, Trace};
 
 type WithTrial = fn(&Link, u32, &mut dyn FnMut(&mut dyn Trial));
 
@@ -14,9 +16,14 @@ type WithTrial = fn(&Link, u32, &mut dyn FnMut(&mut dyn Trial));
 pub struct Engine {
     pub(crate) derive: fn(&Link, u32) -> IncrementalRun,
     pub(crate) with_trial: WithTrial,
+    pub(crate) buttons: fn(&Trace, u32) -> Vec<Button>,
 }
 
 /// Returns the entry points for the pattern `L`, whose free play is `P`.
 pub fn engine<L: Lesson, P: Play<L>>() -> Engine {
-    Engine { derive: derive_live::<L, P>, with_trial: with_trial::<L> }
+    Engine {
+        derive: derive_live::<L, P>,
+        with_trial: with_trial::<L>,
+        buttons: fixed_buttons::<L, P>,
+    }
 }

@@ -84,6 +84,8 @@ pub struct Journal {
     pub(super) requests: Vec<(u32, Request)>,
     /// The changes of the switches: the time, and whether Traffic and Chaos are on from then.
     pub(crate) switches: Vec<(Time, [bool; 2])>,
+    /// The time until which the latest episode of Chaos may still have effects.
+    pub(crate) chaos_until: Time,
     /// The step that is being observed.
     pub(super) event: u32,
     time: Time,
@@ -168,9 +170,11 @@ impl Journal {
         self.tell(entry, reason);
     }
 
-    /// Completes `task` if `is_done`.
+    /// Completes `task` if `is_done`, unless Chaos may be the cause. `is_done` must be about this
+    /// step, not about the run so far, or the task would be completed once Chaos has ended.
     pub fn task(&mut self, task: Task, is_done: bool) {
-        if is_done && self.completed_by(task).is_none() {
+        let is_calm = || self.time >= self.chaos_until && !self.switches_at(self.time)[1];
+        if is_done && is_calm() && self.completed_by(task).is_none() {
             self.tasks.push((task.id, self.event));
         }
     }

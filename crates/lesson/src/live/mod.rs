@@ -20,6 +20,7 @@ mod wording;
 pub use crate::link::intervention::{Act, Target};
 pub(crate) use action::{
     Action, Due, Schedule, Switch, hardware_resets, lasting_faults, repair_all, repair_node,
+    with_roles,
 };
 pub use buttons::{Button, Click, Style, nodes_of_kind, split_off};
 pub use engine::{Engine, engine};

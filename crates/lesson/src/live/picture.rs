@@ -4,7 +4,9 @@
 
 use super::buttons::{Button, Click, Style};
 use super::play::Play;
-use super::{Act, CUE, Target, hardware_resets, lasting_faults, repair_all, repair_node};
+use super::{
+    Act, CUE, Target, hardware_resets, lasting_faults, repair_all, repair_node, with_roles,
+};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Capsule, Color, Form, Item, Point, Progress, Rect, Room, Scene, Shape};
 use crate::lesson::{Direction, Lesson};
@@ -86,6 +88,24 @@ impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
     fn slide(&self, setting: &str, room: Room, to: Point) -> Option<String> {
         P::slide(&self.0.lesson, setting, room, to)
     }
+}
+
+/// Returns the action bar after `event` of a run that is not live. Such a run has no roles and no
+/// **Repair everything**, so the buttons name their nodes, and the last one repairs one fault.
+pub(super) fn fixed_buttons<L: Lesson, P: Play<L>>(trace: &Trace, event: u32) -> Vec<Button> {
+    let buttons = trace.with_shot::<L, _>(event, |lesson, shot| {
+        let mut buttons = P::buttons(lesson, shot);
+        for button in &mut buttons {
+            let fixed = |act: Act| with_roles(&act, &|role| P::role(lesson, shot.world, role)).ok();
+            button.action = button.action.take().and_then(fixed);
+        }
+        let mut repairs = repair_all::<L, P>(lesson, shot.world);
+        repairs.truncate(1);
+        let repair = repair_button(trace, &repairs, 0, &[]);
+        buttons.push(Button { label: "Repair".into(), action: repairs.pop(), ..repair });
+        buttons
+    });
+    buttons.unwrap_or_default()
 }
 
 /// Returns **Repair everything**. `resets` is the number of changed clocks and disks.

@@ -26,8 +26,8 @@ pub struct Setup {
     pub slowdown_tenths: u64,
     /// The title of the feed's first entry, such as "The cluster is running."
     pub greeting: &'static str,
-    /// The seconds between two calls of [`Play::traffic`], and a sentence about that traffic.
-    /// `None` hides the switch.
+    /// The seconds between two calls of [`Play::traffic`], and a sentence about that traffic, in
+    /// which `{}` stands for that interval on the run's clock. `None` hides the switch.
     pub traffic: Option<(u64, &'static str)>,
     /// The tasks of **Try this**.
     pub tasks: &'static [Task],
@@ -54,6 +54,15 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
 
     /// The verbs of the pattern's commands that are faults, each with its name.
     const FAULTS: &'static [(&'static str, FaultName)] = &[];
+
+    /// The sentence about [version 1 of Traffic](Play::first_traffic), if the pattern has two.
+    const FIRST_TRAFFIC: Option<&'static str> = None;
+
+    /// Returns the constants for these settings. Only the texts, the tasks and the figures may
+    /// differ from [`SETUP`](Play::SETUP).
+    fn setup(_lesson: &L) -> Setup {
+        Self::SETUP
+    }
 
     /// Returns the action bar, without **Repair everything**.
     fn buttons(lesson: &L, shot: &Shot<'_, L>) -> Vec<Button>;
@@ -105,6 +114,12 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
     /// Returns the requests that Traffic makes now.
     fn traffic(&mut self, _lesson: &L, _world: &World<L>, _dice: &mut Dice) -> Vec<Act> {
         Vec::new()
+    }
+
+    /// Returns the requests of version 1 of Traffic, which stored links start with `traffic.on`.
+    /// If [`traffic`](Play::traffic) has changed since, the switch writes `traffic.on.2`.
+    fn first_traffic(&mut self, lesson: &L, world: &World<L>, dice: &mut Dice) -> Vec<Act> {
+        self.traffic(lesson, world, dice)
     }
 
     /// Returns the next episode of Chaos: interventions with their delays from now.

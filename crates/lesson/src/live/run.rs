@@ -26,6 +26,8 @@ pub(crate) trait Continue {
 pub struct LiveRun {
     /// The pattern's constants.
     pub setup: Setup,
+    /// The version of Traffic that the switch starts.
+    pub traffic_version: u8,
     /// The feed, the figures and the tasks.
     pub journal: Journal,
     /// The time up to which the trace is complete.

@@ -19,7 +19,7 @@ pub struct ScoreName {
 /// The value of a figure.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Figure {
-    /// Nothing has been measured yet.
+    /// The value is not known yet.
     None,
     /// A count.
     Count(u64),
@@ -46,7 +46,7 @@ impl Score {
     /// Returns the figure as text at `now`, and a remark in small print.
     pub fn text(&self, now: Time) -> (String, String) {
         let text = match &self.figure {
-            Figure::None | Figure::Rate(_, 0) => "–".to_string(),
+            Figure::None | Figure::Rate(_, 0) => "not yet".to_string(),
             Figure::Count(count) => count.to_string(),
             Figure::Span(span) => duration(*span),
             Figure::Running(span, since) => duration(Span(span.0 + now.since(*since).0)),

@@ -6,6 +6,7 @@
 //! declarations.
 
 mod common;
+mod fit;
 mod format;
 mod parse;
 mod random;
@@ -61,6 +62,8 @@ pub enum Group {
     Mistake,
 }
 
+type WorkingRange = fn(&Values) -> (i64, i64);
+
 /// The declaration of a parameter.
 #[derive(Clone, Debug)]
 pub struct Param {
@@ -77,6 +80,7 @@ pub struct Param {
     /// Whether `off` is a valid value.
     pub can_be_off: bool,
     range: fn(&Values) -> (i64, i64),
+    working: Option<WorkingRange>,
     default: fn(&Values) -> Value,
     applies: fn(&Values) -> bool,
     offers: fn(&Values, &str) -> bool,
@@ -94,6 +98,7 @@ impl Param {
             group,
             can_be_off: false,
             range,
+            working: None,
             default,
             applies: |_| true,
             offers: |_, _| true,

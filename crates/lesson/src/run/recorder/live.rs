@@ -119,12 +119,14 @@ async fn run_ahead<L: Lesson, P: Play<L>>(
     let mut ahead = present.fork(past.records);
     ahead.advance(horizon, &report).await;
     let Cursor { mut recorder, simulation, journal, now, limit, .. } = ahead;
+    let setup = P::setup(recorder.lesson);
     recorder.report_untimed(link);
     let end = limit.unwrap_or(End::Time);
     recorder.monitor.close(simulation.world(), end, recorder.builder.records.len() as u32 - 1);
     let (mut trace, replay) = recorder.finish_shared(simulation, end, past.messages);
     trace.live = Some(Box::new(LiveRun {
-        setup: P::SETUP,
+        setup,
+        traffic_version: 1 + u8::from(P::FIRST_TRAFFIC.is_some()),
         journal,
         horizon: now,
         last_action,

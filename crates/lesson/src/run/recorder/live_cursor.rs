@@ -19,7 +19,12 @@ use crate::sim::world::{Event, Outcome, Status};
 /// The simulator's number for the first intervention in `Cursor::posted`. Lower numbers belong to
 /// the story's script.
 const FIRST_POSTED: u32 = 1 << 24;
-const CHAOS_ON: &str = "A fault now happens about every 20 seconds, and is then repaired.";
+const CHAOS_ON: &str =
+    "A fault now happens about every {}, and is then repaired. Tasks do not count meanwhile.";
+/// The average time between two episodes of Chaos, in milliseconds on the screen.
+const CHAOS_GAP_MS: u64 = 20_000;
+/// The effects of an episode of Chaos may last this long after its repair, on the screen.
+const AFTERMATH_MS: u64 = 10_000;
 
 /// A live run at one time, with everything needed to go on from there.
 pub(super) struct Cursor<'l, L: Lesson, P> {
@@ -35,6 +40,7 @@ pub(super) struct Cursor<'l, L: Lesson, P> {
     seed: u64,
     /// Number of turns that Traffic and Chaos have taken.
     turns: [u64; 2],
+    traffic_version: u8,
     /// For each posted intervention, its index in `Trace::acts` and its entry in the feed.
     posted: Vec<(Option<u32>, Option<EntryId>)>,
 }
@@ -42,7 +48,7 @@ pub(super) struct Cursor<'l, L: Lesson, P> {
 impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
     pub(super) fn new(recorder: Recorder<'l, L>, simulation: Simulation<'l, L>, seed: u64) -> Self {
         let mut journal = Journal::default();
-        journal.add(P::SETUP.opens_at, Style::Notice, P::SETUP.greeting);
+        journal.add(P::SETUP.opens_at, Style::Notice, P::setup(recorder.lesson).greeting);
         Cursor {
             recorder,
             simulation,
@@ -53,6 +59,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
             observer: P::default(),
             seed,
             turns: [0; 2],
+            traffic_version: 1,
             posted: Vec::new(),
         }
     }
@@ -196,7 +203,10 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         self.turns[switch as usize] += 1;
         let (source, gap_ms, actions) = match switch {
             Switch::Traffic => {
-                let requests = self.observer.traffic(lesson, world, &mut dice);
+                let requests = match self.traffic_version {
+                    1 => self.observer.first_traffic(lesson, world, &mut dice),
+                    _ => self.observer.traffic(lesson, world, &mut dice),
+                };
                 let gap_ms = P::SETUP.traffic.map_or(1, |(seconds, _)| seconds.max(1)) * 1_000;
                 (Source::Traffic, gap_ms, requests.into_iter().map(|it| (Span(0), it)).collect())
             }
@@ -205,6 +215,10 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
             }
         };
         for (delay, act) in actions {
+            if source == Source::Chaos {
+                let end = self.now.after(delay).after(P::SETUP.screen_ms(AFTERMATH_MS));
+                self.journal.chaos_until = self.journal.chaos_until.max(end);
+            }
             self.schedule.generate(self.now.after(delay), source, act);
         }
         self.schedule.set_turn(switch, Some(self.now.after(P::SETUP.screen_ms(gap_ms))));
@@ -243,7 +257,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                 all.for_each(|intervention| self.post(intervention, listed, entry));
                 Ok("Everything is repaired".to_string())
             }
-            Action::Switch(switch, is_on) => Ok(self.set_switch(switch, is_on)),
+            Action::Switch(switch, version) => Ok(self.set_switch(switch, version)),
             Action::NoTarget(role) => {
                 let entry = self.add_entry(by, Style::Notice, &format!("aimed at the {role}"));
                 self.journal
@@ -253,15 +267,22 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         }
     }
 
-    fn set_switch(&mut self, switch: Switch, is_on: bool) -> String {
-        let (name, first_ms, about) = match switch {
-            Switch::Traffic => ("Traffic", 300, P::SETUP.traffic.map_or("", |(_, about)| about)),
-            Switch::Chaos => ("Chaos", 2_000, CHAOS_ON),
+    fn set_switch(&mut self, switch: Switch, version: Option<u8>) -> String {
+        let (name, first_ms, gap_ms, about) = match switch {
+            Switch::Traffic => {
+                self.traffic_version = version.unwrap_or(self.traffic_version);
+                let (gap_s, about) = P::setup(self.recorder.lesson).traffic.unwrap_or_default();
+                let first = P::FIRST_TRAFFIC.filter(|_| self.traffic_version == 1);
+                ("Traffic", 300, gap_s * 1_000, first.unwrap_or(about))
+            }
+            Switch::Chaos => ("Chaos", 2_000, CHAOS_GAP_MS, CHAOS_ON),
         };
+        let about = about.replace("{}", &live::duration(P::SETUP.screen_ms(gap_ms)));
+        let is_on = version.is_some();
         let state = if is_on { "on" } else { "off" };
         let entry =
             self.add_entry(Source::Learner, Style::Notice, &format!("turned {name} {state}"));
-        self.journal.tell(entry.filter(|_| is_on), about);
+        self.journal.tell(entry.filter(|_| is_on), &about);
         self.schedule.set_turn(switch, is_on.then(|| self.now.after(P::SETUP.screen_ms(first_ms))));
         let switches = [Switch::Traffic, Switch::Chaos].map(|it| self.schedule.is_on(it));
         self.journal.switches.push((self.now, switches));

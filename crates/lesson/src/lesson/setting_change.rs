@@ -1,0 +1,131 @@
+//! [`apply`], the one function that changes a setting in a link. The result opens without a new
+//! complaint.
+
+use super::{AnyLesson, Lesson, Values};
+use crate::link::Link;
+use crate::link::intervention::{Act, CommandSpec, Target};
+use crate::live;
+use crate::run::recorder::cast;
+use crate::run::trace::Actor;
+use crate::sim::time::NodeId;
+
+/// The nodes, commands and script lines that a link may name under some settings.
+pub struct Scope {
+    cast: Vec<Actor>,
+    commands: Vec<CommandSpec>,
+    script_lines: usize,
+    accepts: Box<dyn Fn(&Act) -> bool>,
+}
+
+impl Scope {
+    pub(super) fn of<L: Lesson>(lesson: L) -> Scope {
+        Scope {
+            cast: cast(&lesson),
+            commands: lesson.commands(),
+            script_lines: lesson.script().len(),
+            accepts: Box::new(move |act| match act {
+                Act::Command(_, verb, args) => lesson.command(verb, args).is_ok(),
+                _ => true,
+            }),
+        }
+    }
+}
+
+/// The result of a change.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Applied {
+    /// The new link.
+    pub link: Link,
+    /// The settings as the learner asked for them. A further change that starts from these lets the
+    /// settings that moved return.
+    pub wanted: Link,
+    /// The indexes in the old link of the interventions that were removed.
+    pub removed: Vec<usize>,
+    /// Number of interventions that were replaced by their counterparts.
+    pub adapted: usize,
+}
+
+/// Gives each of the named settings of `link` the valid value nearest to its text, or its default
+/// for `None`. Moves the settings that depend on them, and adapts or removes the interventions that
+/// no longer apply. `wanted` is [`Applied::wanted`] of the previous change, or else `link`.
+///
+/// The error says why a text is not a value.
+pub fn apply(
+    lesson: &dyn AnyLesson,
+    (link, wanted): (&Link, &Link),
+    changes: &[(&str, Option<&str>)],
+) -> Result<Applied, String> {
+    let params = lesson.params();
+    let (before, mut wanted) = (params.resolve(&link.params).0, wanted.clone());
+    let mut link = link.clone();
+    for (name, text) in changes {
+        match (params.get(name), text) {
+            (Some(param), Some(text)) => drop(param.nearest(text, &before)?),
+            (Some(_), None) => {}
+            // Free text, such as a program, is no setting.
+            (None, _) => link = link.with_param(name, *text),
+        }
+        wanted = wanted.with_param(name, *text);
+    }
+    let names: Vec<&str> = changes.iter().map(|(name, _)| *name).collect();
+    let link = params.fit(&link, &wanted, &names);
+    let now = params.resolve(&link.params).0;
+    // A value beyond the range is not remembered, or it would follow the range as that grows.
+    for param in changes.iter().filter_map(|(name, text)| text.and(params.get(name))) {
+        wanted = wanted.with_param(param.name, Some(&param.text(now.get(param.name))));
+    }
+    let mut applied = Applied { link, wanted, removed: Vec::new(), adapted: 0 };
+    let Link { acts, skips, .. } = &applied.link;
+    let names_anything = !acts.is_empty() || skips.iter().any(|text| text != "all");
+    if names_anything && let Some((old, new)) = lesson.scope(&before).zip(lesson.scope(&now)) {
+        applied.adapt_acts(lesson, [&old, &new], [&before, &now]);
+        applied.adapt_skips(old.script_lines, new.script_lines);
+    }
+    Ok(applied)
+}
+
+impl Applied {
+    fn adapt_acts(
+        &mut self,
+        lesson: &dyn AnyLesson,
+        [old, new]: [&Scope; 2],
+        values: [&Values; 2],
+    ) {
+        let namesake = |target: &Target| {
+            let Some(node) = target.node() else { return Some(target.clone()) };
+            let index = new.cast.iter().position(|it| it.code == old.cast[node.index()].code)?;
+            Some(NodeId(index as u16).into())
+        };
+        for (index, text) in std::mem::take(&mut self.link.acts).into_iter().enumerate() {
+            // A mistyped intervention keeps its text and its complaint.
+            let Ok((time, act)) = Act::parse_live(&old.commands, &old.cast, &text) else {
+                self.link.acts.push(text);
+                continue;
+            };
+            let counterpart = lesson.adapt_act(&act, act.map_targets(&namesake), values);
+            match counterpart
+                .filter(|it| it.is_valid(&new.commands, &new.cast) && (new.accepts)(it))
+            {
+                None => self.removed.push(index),
+                Some(it) if it.text(&new.cast) == act.text(&old.cast) => self.link.acts.push(text),
+                Some(it) => {
+                    self.link.acts.push(it.text_at(time, &new.cast));
+                    self.adapted += 1;
+                }
+            }
+        }
+    }
+
+    /// Removes the skips of lines that the script has lost. A live run that has left the story
+    /// before its last line also skips the lines that the script has gained.
+    fn adapt_skips(&mut self, old_lines: usize, new_lines: usize) {
+        let has_left =
+            live::is_live(&self.link) && self.link.skips.contains(&old_lines.to_string());
+        let is_lost = |line: usize| (new_lines + 1..=old_lines).contains(&line);
+        self.link.skips.retain(|text| !text.parse().is_ok_and(is_lost));
+        if has_left {
+            self.link.skips.extend((old_lines + 1..=new_lines).map(|line| line.to_string()));
+        }
+    }
+}

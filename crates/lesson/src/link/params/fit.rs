@@ -1,0 +1,92 @@
+//! Finds the valid value nearest to a typed one, and moves the settings that depend on a changed
+//! setting. Only changes that the learner makes pass through here. A link is read as it is written.
+
+use super::{Kind, Param, Params, Value, Values, WorkingRange};
+use crate::link::Link;
+
+impl Param {
+    /// Returns the valid value that is nearest to `text`. The error says why there is none.
+    #[doc(hidden)]
+    pub fn nearest(&self, text: &str, values: &Values) -> Result<Value, String> {
+        self.parse(text, values).or_else(|why| {
+            let unbounded = Param { range: |_| (i64::MIN, i64::MAX), ..self.clone() };
+            let value = unbounded.parse(text, values).ok().or_else(|| self.rounded(text));
+            Ok(self.clamp(value.ok_or(why)?, self.range_for(values)))
+        })
+    }
+
+    /// Reads a number that has too many digits.
+    fn rounded(&self, text: &str) -> Option<Value> {
+        let Kind::Number { decimals, unit } = self.kind else { return None };
+        let number: f64 = text.trim().trim_end_matches(unit).trim().parse().ok()?;
+        let amount = (number * f64::from(10_u32.pow(decimals.into()))).round();
+        number.is_finite().then_some(Value::Number(amount as i64))
+    }
+
+    fn clamp(&self, value: Value, (least, most): (i64, i64)) -> Value {
+        match value {
+            Value::Number(amount) => self.of(amount.min(most).max(least)),
+            Value::Span(span) => self.of(span.0.cast_signed().min(most).max(least)),
+            _ => value,
+        }
+    }
+
+    /// Returns the value nearest to `value` with which the system works under `values`.
+    #[doc(hidden)]
+    pub fn nearest_working(&self, value: Value, values: &Values) -> Value {
+        let Some(working) = self.working else { return value };
+        self.clamp(self.clamp(value, working(values)), self.range_for(values))
+    }
+
+    /// Returns `value`, moved into the working range for `now`. A setting that was outside that
+    /// range on purpose stays there, unless the range has changed since `before`.
+    fn following(&self, value: Value, before: &Values, now: &Values) -> Value {
+        let old = before.get(self.name);
+        let is_deliberate = self.working.is_some_and(|working| working(before) == working(now))
+            && self.nearest_working(old, before) != old;
+        if is_deliberate || !self.applies(now) { value } else { self.nearest_working(value, now) }
+    }
+}
+
+impl Params {
+    /// Declares the inclusive range in which the setting `name` gives a working system. It may
+    /// depend on any other setting. When the learner changes another setting, this one moves into
+    /// the range. The learner can still set it to any valid value.
+    #[doc(hidden)]
+    pub fn working(mut self, name: &str, range: WorkingRange) -> Params {
+        let param = self.0.iter_mut().find(|param| param.name == name);
+        param.unwrap_or_else(|| panic!("no parameter called {name}")).working = Some(range);
+        self
+    }
+
+    /// Returns `link` with the settings `wanted`, each moved to a valid value. Those that are not
+    /// among `chosen` also move to a value that works.
+    pub(crate) fn fit(&self, link: &Link, wanted: &Link, chosen: &[&str]) -> Link {
+        let (before, mut next) = (self.resolve(&link.params).0, link.clone());
+        let mut draft = wanted.clone();
+        let mut values = self.resolve(&draft.params).0;
+        for param in self.iter() {
+            let (name, is_chosen) = (param.name, chosen.contains(&param.name));
+            let old = link.param(name).map(|text| param.parse(text, &before));
+            // The complaint about a mistyped link stays until the learner corrects that setting.
+            if matches!(old, Some(Err(_))) && !is_chosen {
+                continue;
+            }
+            let default = param.default_for(&values);
+            let typed = wanted.param(name).and_then(|text| param.nearest(text, &values).ok());
+            let mut value = typed.unwrap_or(default);
+            if !is_chosen {
+                value = param.following(value, &before, &values);
+            }
+            if is_chosen || old != Some(Ok(value)) {
+                next =
+                    next.with_param(name, (value != default).then(|| param.text(value)).as_deref());
+            }
+            if value != values.get(name) {
+                draft = draft.with_param(name, Some(&param.text(value)));
+                values = self.resolve(&draft.params).0;
+            }
+        }
+        next
+    }
+}

@@ -102,8 +102,7 @@ enum Mode {
 
 /// Opens free play, where the learner left it, through the address, which loads its code.
 fn open_free_play(session: &Session) {
-    let opening = || Some(catalog().get(&session.link.pattern)?.free_play());
-    if let Some(link) = session.left_play().cloned().or_else(opening) {
+    if let Some(link) = session.free_play_link() {
         let _ = window().location().set_hash(&href(&link));
     }
 }

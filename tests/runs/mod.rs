@@ -7,6 +7,7 @@ mod checker;
 mod checks;
 mod command;
 mod compat;
+mod controls;
 mod cuts;
 mod event_clock;
 mod exports;

@@ -72,6 +72,11 @@ impl Session {
         self.left_play.as_deref().map(|(link, _)| link)
     }
 
+    /// Returns the link at which the learner left the story for free play.
+    pub(super) fn left_story(&self) -> Link {
+        self.left_story.as_deref().cloned().unwrap_or_else(|| self.story_link())
+    }
+
     /// Returns at most `most` entries of free play's feed, newest first. In a branch, the story is
     /// named as the author of the interventions that came with it.
     #[doc(hidden)]
@@ -120,10 +125,14 @@ impl Session {
     /// play, and with a speed that suits its run.
     pub(super) fn with_ways_back(mut self, before: &Session) -> Session {
         self.left_play.clone_from(&before.left_play);
+        self.left_story.clone_from(&before.left_story);
         let has_actions = !self.link.acts.is_empty();
         match (before.live, self.live) {
             (Some(_), None) => self.left_play = Some(Rc::new((before.place(), before.speed))),
             (None, Some(_)) => {
+                let is_own = before.can_branch() && before.chapter.is_none();
+                let is_own = is_own && before.experiment.is_none();
+                self.left_story = is_own.then(|| Rc::new(before.place()));
                 if before.can_branch() && has_actions && has_settings_of(&self.link, &before.link) {
                     self.inherited.get_or_insert(0);
                     self.left_part = Some(Rc::new(before.place()));

@@ -6,12 +6,13 @@ mod place;
 
 use super::Session;
 use crate::kit::words::listed;
+use crate::lesson::setting_change::Applied;
 use crate::lesson::statement::{Quantity, Unit};
 use crate::lesson::text::capitalize;
 use crate::lesson::{Group, Metric, Param, Value, Values, format_rounded};
 use crate::link::Link;
 use crate::live::{Figure, Score, ScoreName, duration};
-use crate::run::trace::{PropertyStatus, Trace, Verdict};
+use crate::run::trace::{PropertyStatus, Source, Trace, Verdict};
 use crate::sim::time::{Span, Time};
 use course::catalog::Catalog;
 use std::rc::Rc;
@@ -28,6 +29,12 @@ pub(super) struct Before {
     trace: Rc<Trace>,
     /// The interventions right after the latest change, which may have adapted the script.
     acts: Vec<String>,
+    /// The names of the settings that the learner changed. The others moved with them.
+    typed: Vec<&'static str>,
+    /// The descriptions of the learner's actions that no longer apply.
+    removed: Vec<String>,
+    /// Number of their actions that the latest change replaced by counterparts.
+    adapted: usize,
     /// The time on the screen right after the latest change.
     changed_at: Time,
     /// The event right after the latest change, if that change interrupted a question.
@@ -51,10 +58,33 @@ pub struct Change {
 /// A statement about the run before, and the matching one about the run now.
 type Fact = (String, String);
 
+impl Before {
+    /// Says what became of the learner's actions, unless they are unchanged.
+    fn actions_sentence(&self) -> Option<String> {
+        let adapted = match self.adapted {
+            0 => String::new(),
+            1 => " One of your actions was adapted to it.".to_string(),
+            count => format!(" {count} of your actions were adapted to it."),
+        };
+        let removed = match &self.removed[..] {
+            [] => String::new(),
+            [only] => format!(" Your action “{only}” no longer applies, so it was removed."),
+            all => format!(" {} of your actions no longer apply, so they were removed.", all.len()),
+        };
+        Some(adapted + &removed).filter(|it| !it.is_empty())
+    }
+}
+
 impl Session {
     /// Returns this session, which resulted from changing a setting in `earlier`. Changes in quick
     /// succession, as when a slider is dragged, are all compared with the run before the first.
-    pub(super) fn with_change_from(mut self, catalog: &Catalog, earlier: &Session) -> Session {
+    pub(super) fn with_change_from(
+        mut self,
+        catalog: &Catalog,
+        earlier: &Session,
+        names: &[&'static str],
+        applied: &Applied,
+    ) -> Session {
         if self.declared.values == earlier.declared.values || self.exercise.is_some() {
             return self;
         }
@@ -71,12 +101,30 @@ impl Session {
             Some(first) => (first.link.clone(), first.values.clone(), first.trace.clone()),
             None => (earlier.link.clone(), earlier.declared.values.clone(), earlier.trace.clone()),
         };
+        let (mut typed, mut removed) =
+            first.map(|it| (it.typed.clone(), it.removed.clone())).unwrap_or_default();
+        typed.extend(names);
+        let is_removed =
+            |source| applied.removed.iter().any(|it| source == Source::Link(*it as u32));
+        let gone = earlier.trace.acts.iter().filter(|it| is_removed(it.source));
+        removed.extend(gone.map(|it| it.text.clone()));
         let is_adapted = self.has_other_script(&link) || self.has_other_script(&earlier.link);
         let comparable = is_adapted.then(|| self.with_own_script(catalog, &link));
         let trace = comparable.flatten().unwrap_or(trace);
         let (acts, changed_at) = (self.link.acts.clone(), self.act_time());
-        self.before =
-            Some(Rc::new(Before { link, values, trace, acts, changed_at, interrupted_at }));
+        let adapted = applied.adapted;
+        let before = Before {
+            link,
+            values,
+            trace,
+            acts,
+            typed,
+            removed,
+            adapted,
+            changed_at,
+            interrupted_at,
+        };
+        self.before = Some(Rc::new(before));
         self
     }
 
@@ -127,6 +175,8 @@ impl Session {
             facts.iter().map(|(then, now)| (sentence(then), sentence(now))).unzip();
         let facts = if self.withholds_outcome() {
             Err("Play on to see what it changed. Saying it now would give away an answer.")
+        } else if !before.removed.is_empty() {
+            Err("The two runs have different actions, so they are not compared.")
         } else if !facts.is_empty() {
             Ok((then.join(" "), now.join(" ")))
         } else if self.live.is_some() && self.link.acts.is_empty() {
@@ -145,8 +195,12 @@ impl Session {
             _ => String::new(),
         };
         let mut title = self.change_title(before, &typed, &moved);
-        if self.has_other_script(&before.link) {
-            title.push_str(" The chapter's requests and faults were adjusted to fit.");
+        match before.actions_sentence() {
+            Some(sentence) => title.push_str(&sentence),
+            None if self.has_other_script(&before.link) => {
+                title.push_str(" The chapter's requests and faults were adjusted to fit.");
+            }
+            None => {}
         }
         Some(Change { title, meaning, facts, undo })
     }
@@ -198,11 +252,7 @@ impl Session {
         let differs = |it: &&Param| before.values.get(it.name) != values.get(it.name);
         let changed = self.declared.params.iter().filter(differs);
         let changed = changed.filter(|it| it.applies(values) && it.applies(&before.values));
-        changed.partition(|it| {
-            let (then, now) = (before.link.param(it.name), self.link.param(it.name));
-            // The link also drops a value that has become the default, or is out of range.
-            then != now && now.is_none_or(|text| text == it.text(values.get(it.name)))
-        })
+        changed.partition(|it| before.typed.contains(&it.name))
     }
 
     /// Turns the help of a setting into a sentence: "R sets how many answers a read waits for."

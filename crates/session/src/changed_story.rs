@@ -3,6 +3,7 @@
 
 use super::Session;
 use crate::draw::Color;
+use crate::lesson::setting_change::Applied;
 use crate::lesson::storyboard::{Part, Storyboard};
 use crate::link::Link;
 use crate::run::Trace;
@@ -37,26 +38,38 @@ fn plain_text(part: &Part) -> String {
 }
 
 impl Session {
-    /// Returns `link`, which has a changed setting, with the script that its chapter needs under
+    /// Gives `applied`, which resulted from the story `old`, the script that its chapter needs under
     /// the new settings. A script that the reader has edited stays as it is.
-    pub(super) fn with_chapter_script(&self, link: Link) -> Link {
-        let is_story = self.exercise.is_none() && self.live.is_none();
-        let Some((lesson, storyboard)) = self.lesson.zip(self.storyboard).filter(|_| is_story)
-        else {
-            return link;
+    pub(super) fn adapt_chapter_script(
+        &self,
+        old: &Link,
+        chapter: Option<usize>,
+        applied: &mut Applied,
+    ) {
+        let Some((lesson, storyboard)) = self.lesson.zip(self.storyboard) else { return };
+        let scripted = |index: usize, link: &Link| {
+            let values = self.declared.params.resolve(&link.params).0;
+            let scripts = |index: usize| lesson.chapter_script(index, &values);
+            let mut script = storyboard.scripted_link(&link.pattern, index, &scripts);
+            if let Some(scope) = lesson.scope(&values) {
+                scope.retain_valid(&mut script);
+            }
+            (script.acts, script.skips)
         };
-        let before = |index: usize| lesson.chapter_script(index, &self.declared.values);
         let has_script = |index: &usize| {
-            let chapter = storyboard.scripted_link(&link.pattern, *index, &before);
-            chapter.acts == self.link.acts && chapter.skips == self.link.skips
+            let (acts, skips) = scripted(*index, old);
+            acts == old.acts && skips == old.skips
         };
-        let chapter = self.chapter.or(self.left_chapter).filter(has_script);
-        let chapter = chapter.or_else(|| storyboard.chapters_behind(&self.link, &before).pop());
-        let Some(index) = chapter else { return link };
-        let (values, _) = self.declared.params.resolve(&link.params);
-        let after = |index: usize| lesson.chapter_script(index, &values);
-        let Link { acts, skips, .. } = storyboard.scripted_link(&link.pattern, index, &after);
-        Link { acts, skips, ..link }
+        if let Some(index) = chapter.filter(has_script).or_else(|| self.chapter_behind(old)) {
+            (applied.link.acts, applied.link.skips) = scripted(index, &applied.link);
+            (applied.removed, applied.adapted) = (Vec::new(), 0);
+        }
+    }
+
+    /// Returns the chapter from which `link` differs only in settings above the scene.
+    pub(super) fn chapter_behind(&self, link: &Link) -> Option<usize> {
+        let (lesson, values) = (self.lesson?, self.declared.params.resolve(&link.params).0);
+        self.storyboard?.chapters_behind(link, &|it| lesson.chapter_script(it, &values)).pop()
     }
 
     /// Splits the text of a story part into plain passages and colored names.

@@ -65,16 +65,6 @@ impl Session {
         Link { pattern, exercise, params, given, acts, skips, goal, may, task, ..rest }
     }
 
-    /// Returns the link with the setting `name` set to `text`, or to the pattern's default for
-    /// `None`. In an exercise, that default is written into the link, because an omitted setting
-    /// would take the exercise's value.
-    pub(super) fn with_setting(&self, name: &str, text: Option<&str>) -> Link {
-        let declared = &self.declared;
-        let param = declared.params.get(name).filter(|_| self.exercise.is_some());
-        let default = param.map(|param| param.text(param.default_for(&declared.values)));
-        self.with_chapter_script(self.link.clone().with_param(name, text.or(default.as_deref())))
-    }
-
     /// Returns the link to the exercise's starting state.
     pub(super) fn starting_link(&self) -> Option<Link> {
         let exercise = self.exercise.as_ref()?;

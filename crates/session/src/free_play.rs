@@ -106,7 +106,7 @@ impl Session {
         let Some(trace) = continued.or_else(|| catalog.run(&link)) else { return self.clone() };
         let live = Some(LiveClock { present: clock.now, ..clock });
         let next = Session { link, live, previous: None, shared: None, ..self.clone() };
-        let next = next.with_trace(trace).at_time(clock.now);
+        let next = next.without_note().with_trace(trace).at_time(clock.now);
         // A message of the discarded future may no longer exist.
         if clock.is_rewound() { next.with_selection(None).with_cut(None) } else { next }
     }

@@ -2,6 +2,7 @@
 //! event, and allows only actions that change the view.
 
 use super::pace::Pace;
+use super::settings::Choices;
 use super::{Action, Declarations, Session};
 use crate::lesson::{About, Params, Study, Values};
 use crate::link::Link;
@@ -46,6 +47,8 @@ impl Session {
             left_chapter: None,
             left_part: None,
             left_play: None,
+            left_story: None,
+            choices: Choices::default(),
             inherited: None,
             is_held: false,
             awaits_result: false,

@@ -50,6 +50,7 @@ mod pseudocode;
 pub mod notes;
 mod pace;
 mod selection;
+mod settings;
 mod story_panel;
 mod story_parts;
 pub mod target_text;
@@ -188,6 +189,7 @@ pub struct Session {
     pub shown_operator: Option<usize>,
     /// The run before the latest change of settings.
     before: Option<Rc<change::Before>>,
+    choices: settings::Choices,
     notes: Vec<Note>,
     /// The answers given in earlier runs, keyed by run digest.
     answered: Vec<(u64, SortedMap<&'static str, Guess>)>,
@@ -209,6 +211,8 @@ pub struct Session {
     left_part: Option<Rc<Link>>,
     /// The link and the speed at which the learner left free play.
     left_play: Option<Rc<(Link, u16)>>,
+    /// The link at which the learner left a story with settings of their own for free play.
+    left_story: Option<Rc<Link>>,
     /// In a live run that branched off from a story, the number of the link's interventions that
     /// came with the story.
     inherited: Option<usize>,
@@ -252,6 +256,7 @@ impl PartialEq for Session {
             && self.live == other.live
             && self.story == other.story
             && self.refused == other.refused
+            && self.choices.note == other.choices.note
             && self.link == other.link
     }
 }

@@ -5,6 +5,7 @@
 use super::exercise_progress::Authorship;
 use super::further_run::FurtherRun;
 use super::pace::Pace;
+use super::settings::Choices;
 use super::{Declarations, LiveClock, Session, canonical_link, changed_story, experiments, notes};
 use crate::link::{Complaint, Link};
 use crate::page_names::is_page;
@@ -118,6 +119,8 @@ impl Session {
             left_chapter: None,
             left_part: None,
             left_play: None,
+            left_story: None,
+            choices: Choices::default(),
             inherited: None,
             is_held: false,
             awaits_result: false,
@@ -126,6 +129,7 @@ impl Session {
             trace: Rc::new(trace),
             link,
         };
-        Some(Session { inherited: session.count_inherited(), ..session }.with_view_state())
+        let session = Session { inherited: session.count_inherited(), ..session };
+        Some(Session { choices: session.choices_in_link(), ..session }.with_view_state())
     }
 }

@@ -17,7 +17,7 @@ impl Session {
     /// Returns the link that `action` would run, or `None` if the action needs no new run.
     pub fn leads_to(&self, action: &Action) -> Option<Link> {
         Some(match action {
-            Action::SetParam(name, text) => self.with_setting(name, text.as_deref()),
+            Action::SetParam(name, text) => self.applied(&[(name, text.as_deref())])?.link,
             Action::Switch(line, on) => self.switched(line, *on),
             Action::AddAct(text) => match self.live {
                 None => self.with_intervention(self.intervention(text)),
@@ -48,7 +48,7 @@ impl Session {
             Action::BackToStory => match (&self.story, &self.exercise) {
                 (Some(link), _) => (**link).clone(),
                 (None, Some(_)) => self.story_link(),
-                (None, None) if self.live.is_some() => self.story_link(),
+                (None, None) if self.live.is_some() => self.with_choices(self.left_story()),
                 (None, None) => return None,
             },
             Action::Onward => self.part_elsewhere(action).or_else(|| self.link_after_chapter())?,
@@ -65,6 +65,7 @@ impl Session {
         let Some(fresh) = Session::open(catalog, link) else {
             return self.clone();
         };
+        let fresh = fresh.without_lost_view(self);
         if let Some(why) = self.refusal(&fresh) {
             return Session { refused: Some(why), ..self.clone() };
         }
@@ -133,6 +134,7 @@ impl Session {
             playing: self.playing && self.live.and(fresh.live).is_some(),
             ghost: self.ghost,
             story: self.story.clone(),
+            choices: self.choices_for(&fresh),
             left_part: self.last_part_link(),
             ..fresh
         }

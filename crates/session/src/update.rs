@@ -76,6 +76,9 @@ impl Session {
                 };
                 Session { story: Some(Rc::new(self.link.clone())), pending_parts: 0, ..free }
             }
+            Action::BackToStory if self.live.is_some() && self.story.is_none() => {
+                self.story_with_choices(catalog, self.left_story())
+            }
             Action::BackToStory => match self.leads_to(&action) {
                 Some(link) => Session { story: None, ..self.opened(catalog, link) },
                 None => self.clone(),
@@ -95,10 +98,7 @@ impl Session {
                 self.intervened(catalog, self.clock_intervention(node, offset_us, rate_ppm))
             }
             Action::Reset if self.exercise.is_some() => self.restarted(catalog),
-            Action::SetParam(name, text) => {
-                let link = self.with_setting(name, text.as_deref());
-                self.rerun(catalog, link).with_change_from(catalog, self)
-            }
+            Action::SetParam(name, text) => self.with_setting(catalog, name, text.as_deref()),
             Action::Switch(..)
             | Action::Insert(_)
             | Action::Arrive(..)
@@ -120,7 +120,9 @@ impl Session {
             Action::Settle => {
                 Session { previous: None, before: None, shared: None, ..self.clone() }
             }
-            Action::Open(link) => self.opened(catalog, catalog.normalize(*link)),
+            Action::Open(link) => {
+                self.opened(catalog, catalog.normalize(*link)).with_edited_choices(self)
+            }
         }
     }
 }

@@ -8,7 +8,7 @@
 use super::canonical_link::canonical_view;
 use super::{END, Session, notes, target_text};
 use crate::lesson::SETUP;
-use crate::link::Complaint;
+use crate::link::{Complaint, Link};
 use crate::run::cut::Cut;
 use course::exercise::assignment;
 use view::Target;
@@ -90,6 +90,21 @@ impl Session {
             }
         }
         self.furthest_seen = self.furthest_seen.max(self.cursor);
+        self
+    }
+
+    /// Returns this session, whose run replaced that of `before`, without the selection, comparison
+    /// or cut that the new run lacks.
+    pub(super) fn without_lost_view(mut self, before: &Session) -> Session {
+        let Link { select, with, cut, .. } = &mut self.link;
+        for (prefix, part) in [("select=", select), ("with=", with), ("cut=", cut)] {
+            let is_lost =
+                |it: &Complaint| it.part.starts_with(prefix) && !before.complaints.contains(it);
+            if self.complaints.iter().any(is_lost) {
+                self.complaints.retain(|it| !is_lost(it));
+                *part = None;
+            }
+        }
         self
     }
 

@@ -29,6 +29,14 @@ impl Scope {
             }),
         }
     }
+
+    /// Removes the interventions and skips of `link` that name something else.
+    pub fn retain_valid(&self, link: &mut Link) {
+        link.acts.retain(|text| {
+            Act::parse(&self.commands, &self.cast, text).is_ok_and(|(_, act)| (self.accepts)(&act))
+        });
+        link.skips.retain(|text| !text.parse().is_ok_and(|line: usize| line > self.script_lines));
+    }
 }
 
 /// The result of a change.

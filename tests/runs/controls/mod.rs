@@ -2,12 +2,14 @@
 //! pattern has a file that compares its scoreboard with the trace.
 
 mod board;
+mod cuts;
 mod failure_detector;
 mod federated_query;
 mod idempotency;
 mod leader_follower;
 mod lease;
 mod quorum;
+mod settings;
 mod sharding;
 mod state_machine_replication;
 mod two_phase_commit;

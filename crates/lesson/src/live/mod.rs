@@ -11,6 +11,7 @@ mod action;
 mod buttons;
 mod engine;
 mod journal;
+mod messages;
 mod picture;
 mod play;
 mod run;

@@ -1,18 +1,18 @@
 //! The scene, the buttons and the clicks of a live run at one moment. The pattern provides them
-//! with its own types. This file adds what all patterns share: messages that travel at an even
-//! speed, the labels that repair a node, and **Repair everything**.
+//! with its own types. This file adds what all patterns share: the labels that repair a node, and
+//! **Repair everything**.
 
 use super::buttons::{Button, Click, Style};
+use super::messages::place_messages;
 use super::play::Play;
 use super::{
     Act, CUE, Target, hardware_resets, lasting_faults, repair_all, repair_node, with_roles,
 };
 use crate::draw::text::MIN_SIZE;
-use crate::draw::{Capsule, Color, Form, Item, Point, Progress, Rect, Room, Scene, Shape};
+use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
 use crate::lesson::{Direction, Lesson};
 use crate::run::Trace;
 use crate::run::recorder::Replay;
-use crate::sim::sorted::sort_by_key;
 use crate::sim::time::{NodeId, Time};
 use crate::sim::world::Status;
 use std::marker::PhantomData;
@@ -20,10 +20,6 @@ use std::rc::Rc;
 
 /// A lost message stays visible for this many milliseconds on the screen.
 const LOSS_MS: u64 = 900;
-/// Maximum number of messages with a label.
-const LABELED_MAX: usize = 6;
-/// Maximum number of messages that are drawn.
-const DRAWN_MAX: usize = 80;
 /// The start of the key of a label that repairs a node. The node's index follows.
 const REPAIR_KEY: &str = "repair-node-";
 
@@ -53,7 +49,7 @@ impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
             self.0.lesson.scene(shot, room)
         })?;
         add_repair_labels(&mut scene, &trace.stage().statuses(event));
-        place_messages(&mut scene);
+        place_messages(&mut scene, trace, event);
         Some(scene)
     }
 
@@ -171,45 +167,7 @@ fn add_repair_labels(scene: &mut Scene, statuses: &[Status]) {
     }
 }
 
-fn is_free(scene: &Scene, bounds: Rect) -> bool {
+pub(super) fn is_free(scene: &Scene, bounds: Rect) -> bool {
     let covers = |item: &Item| !item.is_backdrop && item.bounds.grown(1.0).overlaps(bounds);
     scene.room.area().contains(bounds) && !scene.items.iter().any(covers)
-}
-
-/// Moves each message as far along its track as its time has run. A message is a dot wherever its
-/// label would cover something.
-fn place_messages(scene: &mut Scene) {
-    let mut capsules = std::mem::take(&mut scene.capsules);
-    capsules.retain(|capsule| capsule.flight.progress != Progress::Arrived);
-    // Older messages choose first, so that a label does not pass from one message to another.
-    sort_by_key(&mut capsules, |capsule| capsule.flight.id);
-    capsules.truncate(DRAWN_MAX);
-    let mut labels: Vec<Rect> = Vec::new();
-    for capsule in &mut capsules {
-        let has_label = capsule.form != Form::Dot && labels.len() < LABELED_MAX;
-        capsule.form = if has_label { label_form(scene, capsule) } else { Form::Dot };
-        capsule.fraction = match capsule.flight.progress {
-            Progress::Moving(elapsed) => elapsed,
-            Progress::Waiting | Progress::Lost => 0.8,
-            Progress::Held | Progress::Arrived => 0.5,
-        };
-        let bounds = capsule.bounds();
-        if !is_free(scene, bounds) || labels.iter().any(|label| label.overlaps(bounds)) {
-            capsule.form = Form::Dot;
-        } else if capsule.form != Form::Dot {
-            labels.push(bounds.grown(1.0));
-        }
-    }
-    // Dots pass under the labels.
-    sort_by_key(&mut capsules, |capsule| capsule.form != Form::Dot);
-    scene.capsules = capsules;
-}
-
-/// Returns the longest form that has room along the middle of the track. It does not depend on the
-/// message's position, so the label keeps its text on the way.
-fn label_form(scene: &Scene, capsule: &Capsule) -> Form {
-    let fits = |fraction| {
-        is_free(scene, Capsule { fraction, form: Form::Full, ..capsule.clone() }.bounds())
-    };
-    if fits(0.35) && fits(0.65) { Form::Full } else { Form::Short }
 }

@@ -1,0 +1,103 @@
+//! Places the messages in the scene of a live run. They travel at an even speed, and stop at a cut.
+
+use super::picture::is_free;
+use crate::draw::{Capsule, Form, Geometry, Progress, Rect, Scene, Track};
+use crate::run::Trace;
+use crate::run::trace::{Ending, StretchKind};
+use crate::sim::simulation::Loss;
+use crate::sim::sorted::sort_by_key;
+
+/// Maximum number of messages with a label.
+const LABELED_MAX: usize = 6;
+/// Maximum number of messages that are drawn.
+const DRAWN_MAX: usize = 80;
+/// The size of the ring around the cross that marks a cut.
+const CROSS: f64 = 20.0;
+/// Number of equal steps into which a track is divided when searching for its cross.
+const STEPS: u32 = 40;
+
+/// Moves each message as far along its track as its time has run. A message is a dot wherever its
+/// label would cover something.
+pub(super) fn place_messages(scene: &mut Scene, trace: &Trace, event: u32) {
+    let mut capsules = std::mem::take(&mut scene.capsules);
+    capsules.retain(|capsule| capsule.flight.progress != Progress::Arrived);
+    // Older messages choose first, so that a label does not pass from one message to another.
+    sort_by_key(&mut capsules, |capsule| capsule.flight.id);
+    capsules.truncate(DRAWN_MAX);
+    let mut labels: Vec<Rect> = Vec::new();
+    for capsule in &mut capsules {
+        let has_label = capsule.form != Form::Dot && labels.len() < LABELED_MAX;
+        capsule.form = if has_label { label_form(scene, capsule) } else { Form::Dot };
+        capsule.fraction = match capsule.flight.progress {
+            Progress::Moving(elapsed) => elapsed,
+            Progress::Waiting | Progress::Lost => 0.8,
+            Progress::Held | Progress::Arrived => 0.5,
+        };
+        stop_at_cut(capsule, scene, trace, event);
+        let bounds = capsule.bounds();
+        if !is_free(scene, bounds) || labels.iter().any(|label| label.overlaps(bounds)) {
+            capsule.form = Form::Dot;
+        } else if capsule.form != Form::Dot {
+            labels.push(bounds.grown(1.0));
+        }
+    }
+    // Dots pass under the labels.
+    sort_by_key(&mut capsules, |capsule| capsule.form != Form::Dot);
+    scene.capsules = capsules;
+}
+
+/// Returns the longest form that has room along the middle of the track. It does not depend on the
+/// message's position, so the label keeps its text on the way.
+fn label_form(scene: &Scene, capsule: &Capsule) -> Form {
+    let fits = |fraction| {
+        is_free(scene, Capsule { fraction, form: Form::Full, ..capsule.clone() }.bounds())
+    };
+    if fits(0.35) && fits(0.65) { Form::Full } else { Form::Short }
+}
+
+/// Keeps a message in front of the cut on its connection. It waits there if the cut is healed in
+/// time, and is drawn as lost otherwise.
+fn stop_at_cut(capsule: &mut Capsule, scene: &Scene, trace: &Trace, event: u32) {
+    let message = &trace.letters[capsule.flight.id as usize];
+    let is_cut_at = |event: u32| {
+        let lasting = trace.stretches.iter().filter(|it| it.to.is_none_or(|end| event < end));
+        lasting.filter(|it| it.from <= event).any(|it| match &it.kind {
+            StretchKind::Cut(pairs) => pairs.contains(&(message.name.from, message.name.to)),
+            _ => false,
+        })
+    };
+    let loss = match message.ending {
+        Ending::Lost(end, Loss::Cut) => Some(end),
+        _ => None,
+    };
+    let is_doomed = loss.is_some_and(|end| end <= event || is_cut_at(message.sent_by));
+    if !is_doomed && !is_cut_at(event) {
+        return;
+    }
+    let (track, body) = (&capsule.track, capsule.body());
+    let cross = cross_on(track, scene);
+    let along = track.direction(cross);
+    let reach = (body.width * along.x.abs() + body.height * along.y.abs()) / 2.0;
+    let tip = if capsule.form == Form::Dot { 0.0 } else { CROSS * 0.75 };
+    let stop = (cross - (reach + tip + CROSS / 2.0) / track.length()).max(cross / 3.0);
+    if capsule.fraction >= stop {
+        capsule.fraction = stop;
+        if loss.is_some() && matches!(capsule.flight.progress, Progress::Moving(_)) {
+            capsule.flight.progress = Progress::Lost;
+        }
+    }
+}
+
+/// Returns the position of the cross on `track`, as a fraction. It is usually in the middle.
+fn cross_on(track: &Track, scene: &Scene) -> f64 {
+    let cuts = scene.items.iter().filter(|item| item.key.starts_with("cut-"));
+    let rings = cuts.flat_map(|item| &item.shapes).filter_map(|shape| match shape.geometry {
+        Geometry::Rect(ring, _) if ring.width <= CROSS => Some(ring.center()),
+        _ => None,
+    });
+    let rings: Vec<_> = rings.collect();
+    let shares = (1..STEPS).map(|step| f64::from(step) / f64::from(STEPS));
+    let is_crossed =
+        |share: &f64| rings.iter().any(|it| it.distance(track.at(*share)) < CROSS / 2.0);
+    [0.5].into_iter().chain(shares).find(is_crossed).unwrap_or(0.5)
+}

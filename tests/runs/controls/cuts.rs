@@ -1,0 +1,41 @@
+//! Checks that no message is drawn beyond the cut on its connection.
+
+use patternscope::draw::{Geometry, Room};
+use patternscope::patterns::catalog;
+use testing::free_play::Game;
+
+#[test]
+fn a_message_stops_in_front_of_a_cut() {
+    let mut seen = 0;
+    let catalog = catalog();
+    for lesson in catalog.iter().filter_map(|it| catalog.get(it.about().name)) {
+        let mut game = Game::open(lesson, "");
+        if game.live().setup.traffic.is_some() {
+            game.start_traffic();
+        }
+        let code = game.trace.cast[0].code.clone();
+        game.act(&format!("split.{code}"));
+        for _ in 0..40 {
+            let scene = game.wait(0.4).scene(Room::Wide).expect("a scene");
+            let cuts = game.trace.stage().cuts(game.event());
+            let items = scene.items.iter().filter(|item| item.key.starts_with("cut-"));
+            let rings = items.flat_map(|item| &item.shapes).filter_map(|it| match it.geometry {
+                Geometry::Rect(ring, _) if ring.width <= 20.0 => Some(ring.center()),
+                _ => None,
+            });
+            let rings: Vec<_> = rings.collect();
+            for capsule in &scene.capsules {
+                let name = game.trace.letters[capsule.flight.id as usize].name;
+                if cuts.contains(&(name.from, name.to)) {
+                    let shares = (0..100).map(|step| f64::from(step) / 100.0);
+                    let is_ahead = shares.filter(|it| *it > capsule.fraction).any(|share| {
+                        rings.iter().any(|it| it.distance(capsule.track.at(share)) < 10.0)
+                    });
+                    assert!(is_ahead || capsule.fraction < 0.5, "{name:?} in {}", game.link);
+                    seen += 1;
+                }
+            }
+        }
+    }
+    assert!(seen > 100, "only {seen} messages met a cut");
+}

@@ -1,0 +1,132 @@
+//! Checks the function that applies a change of settings, and what the session makes of it.
+
+use super::walk::any_text;
+use patternscope::lesson::{Param, setting_change};
+use patternscope::link::Link;
+use patternscope::live::Dice;
+use patternscope::patterns::catalog;
+use patternscope::session::{Action, Session};
+
+fn open(link: &str) -> Session {
+    Session::open(&catalog(), Link::parse(link)).expect("a pattern")
+}
+
+fn set(session: Session, changes: &[(&'static str, &str)]) -> Session {
+    changes.iter().fold(session, |session, (name, text)| {
+        let next = session.update(&catalog(), Action::SetParam(name, Some(text.to_string())));
+        assert_eq!(next.complaints().count(), 0, "{}", next.link);
+        next
+    })
+}
+
+fn switch(session: &Session) -> Session {
+    let free_play = || Action::Open(session.free_play_link().expect("a link").into());
+    session
+        .update(&catalog(), if session.live.is_some() { Action::BackToStory } else { free_play() })
+}
+
+fn numbers<const N: usize>(session: &Session, names: [&str; N]) -> [i64; N] {
+    names.map(|name| session.declared.values.number(name))
+}
+
+#[test]
+fn no_change_in_the_panel_makes_a_setting_invalid() {
+    for lesson in catalog().iter() {
+        let (params, mut dice) = (lesson.params(), Dice::new(1, 0, 0));
+        let all: Vec<&Param> = params.iter().collect();
+        for _ in 0..effort::by_level(10, 40, 400) {
+            let (mut link, mut wanted) = (lesson.free_play(), lesson.free_play());
+            for _ in 0..20 {
+                let (param, values) = (dice.pick(&all).unwrap(), params.resolve(&link.params).0);
+                let text = any_text(param, param.range_for(&values), &mut dice);
+                let change = [(param.name, text.as_deref())];
+                if let Ok(applied) = setting_change::apply(lesson, (&link, &wanted), &change) {
+                    (link, wanted) = (applied.link, applied.wanted);
+                }
+                assert_eq!(params.resolve(&link.params).1, [], "{change:?} gives {link}");
+            }
+        }
+    }
+}
+
+#[test]
+fn no_setting_moves_when_nothing_has_changed() {
+    for lesson in catalog().iter() {
+        let chapters = lesson.storyboard().into_iter().flat_map(|it| it.chapters);
+        for link in chapters.map(|it| it.link(lesson.about().name)).chain([lesson.free_play()]) {
+            let applied = setting_change::apply(lesson, (&link, &link), &[]).unwrap();
+            assert_eq!(applied.link, link);
+        }
+    }
+}
+
+#[test]
+fn a_value_beyond_the_range_becomes_its_end() {
+    for (text, tenths) in [("100", 160), ("1e30", 160), ("2.449", 24)] {
+        let session = set(open("failure-detector?phi=1"), &[("phi", text)]);
+        assert_eq!(numbers(&session, ["phi"]), [tenths], "{text}");
+        assert!(session.setting_note().is_some(), "{text}");
+    }
+    assert_eq!(numbers(&set(open("quorum"), &[("r", "-4")]), ["r"]), [1]);
+}
+
+#[test]
+fn text_that_is_no_value_changes_nothing() {
+    let before = open("quorum?r=2");
+    let after = set(before.clone(), &[("r", "many")]);
+    assert_eq!(after.link, before.link);
+    assert!(after.setting_note().is_some());
+}
+
+#[test]
+fn a_setting_that_had_to_move_returns() {
+    let lowered = set(open("quorum"), &[("r", "5"), ("n", "2")]);
+    assert_eq!(numbers(&lowered, ["n", "r"]), [2, 2]);
+    assert!(lowered.change().expect("a change").title.contains("That moved"));
+    assert_eq!(numbers(&set(lowered, &[("n", "7")]), ["n", "r", "w"]), [7, 5, 4]);
+}
+
+#[test]
+fn a_chosen_majority_stays_when_n_changes() {
+    let session = set(open("quorum"), &[("r", "2"), ("r", "3"), ("n", "6")]);
+    assert_eq!(numbers(&session, ["r", "w"]), [3, 4]);
+}
+
+#[test]
+fn actions_on_a_removed_node_are_dropped_and_named() {
+    let played = open("quorum?live=on&skip=all&do=1ms.crash.E~2ms.split.B,E~3ms.crash.A&at=5ms");
+    let session = set(played, &[("n", "3")]);
+    assert_eq!(session.link.acts, ["2ms.split.B", "3ms.crash.A"]);
+    assert!(session.change().expect("a change").title.contains("Clinic E"));
+}
+
+#[test]
+fn a_mistyped_link_keeps_its_text_when_another_setting_changes() {
+    let change = Action::SetParam("w", Some("2".to_string()));
+    let link = open("quorum?r=99&do=1ms.crash.Z").update(&catalog(), change).link;
+    assert_eq!((link.param("r"), &link.acts[..]), (Some("99"), &["1ms.crash.Z".to_string()][..]));
+}
+
+#[test]
+fn settings_survive_a_switch_between_the_story_and_free_play() {
+    for story in [set(open("quorum"), &[("r", "1")]), open("quorum?r=1")] {
+        let live = switch(&story);
+        assert_eq!((live.live.is_some(), numbers(&live, ["r"])), (true, [1]));
+        let back = switch(&set(live, &[("w", "5")]));
+        assert_eq!((back.live, numbers(&back, ["r", "w"])), (None, [1, 5]));
+        let again = switch(&set(back, &[("r", "3")]));
+        assert_eq!(numbers(&again, ["r", "w"]), [3, 5]);
+    }
+}
+
+#[test]
+fn the_settings_of_a_chapter_or_of_free_play_stay_in_their_mode() {
+    for lesson in catalog().iter() {
+        for chapter in lesson.storyboard().into_iter().flat_map(|it| it.chapters) {
+            let story = open(&chapter.link(lesson.about().name).to_string());
+            let live = switch(&story);
+            assert_eq!(live.link, lesson.free_play());
+            assert!(switch(&live).link.same_experiment(&story.link), "{}", story.link);
+        }
+    }
+}

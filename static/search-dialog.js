@@ -11,7 +11,7 @@ const matching = import(`./search-match.js${new URL(import.meta.url).search}`);
 const GROUPS = {
   missing: 'Not covered', term: 'Glossary', pattern: 'Patterns', part: 'Story parts',
   experiment: 'Experiments', exercise: 'Exercises', question: 'Interview', guide: 'Guide',
-  challenge: 'Write it yourself',
+  challenge: 'Write it yourself', scene: 'In a scene',
 };
 // Number of results that a group shows before "Show more".
 const GROUP_SIZE = 2;

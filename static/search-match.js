@@ -14,14 +14,16 @@
  * @property {Entry} entry
  * @property {number} score
  * @property {string} passage The passage that matches best.
+ * @property {boolean} [isHeading] Whether the title or a keyword has the query as a phrase.
  *
  * @typedef {Map<string, number>} Matches The stems that a query word matches, with a quality up to 1.
  */
 
 const KIND_BONUS = {
   missing: 1000, term: 4, pattern: 3, part: 1.5, question: 1, exercise: 0.5, experiment: 0.5, guide: 0,
-  challenge: 0,
+  challenge: 0, scene: -7,
 };
+const SHOWN = ['part', 'experiment', 'scene'];
 const WEIGHT = { title: 10, keyword: 8, passage: 3, place: 2, name: 30, phrase: 3 };
 const QUALITY = { exact: 1, prefix: 0.6, typo: 0.8 };
 // Shorter words are one typo away from too many others.
@@ -119,6 +121,10 @@ export class Index {
     const attempt = (spelling) => {
       const query = spelling.map((word) => this.#matches(word));
       const results = this.documents.map((document) => rate(document, query)).filter(Boolean);
+      // What the lab shows under this very name comes before a topic that it does not teach.
+      if (results.some(({ entry, isHeading }) => isHeading && SHOWN.includes(entry.kind))) {
+        for (const result of results) if (result.entry.kind === 'missing') result.score = -Infinity;
+      }
       return { results: results.sort((a, b) => b.score - a.score), query };
     };
     const found = attempt(words);
@@ -145,6 +151,8 @@ function rate({ entry, title, names, keywords, place, passages }, query) {
     const isBegun = query.every((matches) => quality(matches, names[1]) > 0);
     return isNamed || isBegun ? { entry, score: isNamed ? bonus : 0, passage: entry.passages[0] } : null;
   }
+  // A label is found by its own words. Its passage only says where it is drawn.
+  if (entry.kind === 'scene' && query.some((matches) => quality(matches, [...title, ...keywords]) === 0)) return null;
   const inHeading = query.map((matches) => Math.max(
     WEIGHT.title * quality(matches, title),
     WEIGHT.keyword * quality(matches, keywords),
@@ -163,7 +171,8 @@ function rate({ entry, title, names, keywords, place, passages }, query) {
   const asName = (name) =>
     name.length === query.length ? Math.min(...query.map((matches) => quality(matches, name))) : 0;
   const named = Math.max(...names.map((name, at) => asName(name) * (at === 0 ? 1 : 0.8)));
-  return { ...best, score: best.score + bonus + WEIGHT.name * named };
+  const isHeading = names.some((name) => hasPhrase(query, name));
+  return { ...best, isHeading, score: best.score + bonus + WEIGHT.name * named };
 }
 
 /**

@@ -6,23 +6,28 @@
 //!
 //! `texts/not_covered.txt` lists common topics that the lab does not teach. Each line has a name,
 //! the words that find it, the nearest pattern, and what that pattern has in common with it.
+//!
+//! `texts/synonyms.txt` lists the field's terms for what the lab calls otherwise. Each line has the
+//! terms, a piece of the titles that they find, and the pattern of those titles.
+
+mod labels;
 
 use super::home::entries;
 use super::read::{Section, sections};
 use super::reasons::{self, Explanation};
 use super::recap::part_link;
-use super::terms::{Piece, pieces};
 use super::write::strip_citations;
 use super::{Page, closing, designs};
 use crate::exercise::declared;
 use crate::lesson::storyboard::{Chapter, Part};
-use crate::lesson::{Catalog, CatalogEntry};
+use crate::lesson::{AnyLesson, Catalog, CatalogEntry};
 use crate::link::Link;
 use challenges::texts::{CARDS, Card, task};
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
 const NOT_COVERED: &str = include_str!("texts/not_covered.txt");
+const SYNONYMS: &str = include_str!("texts/synonyms.txt");
 
 /// The button's icon, as SVG path data on a 16 × 16 grid.
 pub const ICON: &str = "M7 2.5a4.5 4.5 0 1 0 .01 0zM10.3 10.3L14 14";
@@ -56,6 +61,12 @@ impl Entry {
         Entry { kind, title: title.to_string(), link, ..Entry::default() }
     }
 
+    /// Whether this is an entry of `pattern` whose title contains `piece`.
+    fn is_about(&self, piece: &str, pattern: &str) -> bool {
+        self.title.to_lowercase().contains(&piece.to_lowercase())
+            && Link::parse(&self.link).pattern == pattern
+    }
+
     fn json(self) -> Value {
         let Entry { kind, title, place, keywords, mut passages, link } = self;
         passages.retain(|passage| !passage.is_empty());
@@ -77,11 +88,12 @@ fn all(catalog: &Catalog) -> Vec<Entry> {
     all.extend(designs::questions().iter().map(|it| question(designs::TOPIC, designs::TITLE, it)));
     for card in entries() {
         let Some(listed) = find(catalog, card.pattern) else { continue };
-        let storyboard = catalog.get(card.pattern).and_then(|lesson| lesson.storyboard());
-        let chapters = storyboard.map_or(&[][..], |storyboard| storyboard.chapters);
-        all.push(pattern(listed, &card, chapters));
+        let Some(lesson) = catalog.get(card.pattern) else { continue };
+        let chapters = lesson.storyboard().map_or(&[][..], |storyboard| storyboard.chapters);
+        all.push(pattern(listed, &card));
         all.extend(parts(listed, chapters));
-        all.extend(experiments(listed));
+        all.extend(experiments(lesson));
+        all.extend(labels::of(catalog, lesson).into_iter().map(|it| label(listed, it)));
         all.extend(exercises(listed));
         let questions = closing(card.pattern);
         let questions = questions.iter().filter(|it| matches!(it.kind, "ask" | "senior"));
@@ -90,6 +102,11 @@ fn all(catalog: &Catalog) -> Vec<Entry> {
     all.extend(CARDS.iter().map(challenge));
     all.extend(Page::all().into_iter().map(page));
     all.extend(reasons::problems().iter().map(problem));
+    for line in sections(SYNONYMS).into_iter().flat_map(|section| section.items) {
+        for entry in all.iter_mut().filter(|it| it.is_about(line.part(1), line.part(2))) {
+            entry.keywords.extend(comma_separated(line.part(0)));
+        }
+    }
     all
 }
 
@@ -151,21 +168,8 @@ fn text_of(part: &Part) -> String {
     part.pieces().map(|(piece, _)| piece).collect()
 }
 
-/// Returns a pattern's entry, which is also found by the glossary terms in its story.
-fn pattern(listed: &CatalogEntry, card: &super::home::Entry, chapters: &[Chapter]) -> Entry {
-    let mut passages = vec![card.hook.to_string(), listed.about.idea.to_string()];
-    let mut seen = Vec::new();
-    for (number, chapter) in (1..).zip(chapters) {
-        let text = chapter.parts.iter().map(text_of).collect::<Vec<_>>().join(" ");
-        for piece in pieces(&text) {
-            if let Piece::Term(_, term) = piece
-                && !seen.contains(&term.name)
-            {
-                seen.push(term.name);
-                passages.push(format!("Chapter {number} uses the term {}.", term.name));
-            }
-        }
-    }
+fn pattern(listed: &CatalogEntry, card: &super::home::Entry) -> Entry {
+    let passages = vec![card.hook.to_string(), listed.about.idea.to_string()];
     let names = listed.also.iter().map(|(alias, _)| *alias).chain([card.pattern]);
     let entry = Entry::new("pattern", listed.about.title, &card.start().to_string());
     Entry { keywords: names.map(str::to_string).collect(), passages, ..entry }
@@ -187,12 +191,27 @@ fn parts(listed: &CatalogEntry, chapters: &[Chapter]) -> Vec<Entry> {
     all
 }
 
-fn experiments(listed: &CatalogEntry) -> impl Iterator<Item = Entry> {
-    listed.presets.iter().filter(|preset| !preset.link.is_empty()).map(|preset| Entry {
-        place: listed.about.title.to_string(),
-        passages: vec![preset.watch.to_string()],
-        ..Entry::new("experiment", preset.title, &preset.opening(listed.about.name).address())
+/// Returns the experiments. The first one under a heading is also found by that heading.
+fn experiments(lesson: &dyn AnyLesson) -> impl Iterator<Item = Entry> {
+    let about = lesson.about();
+    lesson.presets().iter().filter(|preset| !preset.link.is_empty()).map(move |preset| {
+        let is_first = |id| lesson.experiment(id).is_some_and(|first| first.title == preset.title);
+        let topic = lesson.topics().iter().find(|topic| is_first(topic.id));
+        Entry {
+            place: about.title.to_string(),
+            keywords: topic.iter().map(|topic| topic.title.to_string()).collect(),
+            passages: vec![preset.watch.to_string(), topic.map_or("", |it| it.text).to_string()],
+            ..Entry::new("experiment", preset.title, &preset.opening(about.name).address())
+        }
     })
+}
+
+fn label(listed: &CatalogEntry, label: labels::Label) -> Entry {
+    Entry {
+        place: listed.about.title.to_string(),
+        passages: vec![label.moment.to_string()],
+        ..Entry::new("scene", &label.text, &label.link.address())
+    }
 }
 
 fn exercises(listed: &CatalogEntry) -> impl Iterator<Item = Entry> {
@@ -207,12 +226,8 @@ fn exercises(listed: &CatalogEntry) -> impl Iterator<Item = Entry> {
     })
 }
 
-/// Returns an interview question's entry. Questions for seniors are on their story's closing page.
 fn question(topic: &str, place: &str, section: &Section<'_>) -> Entry {
-    let link = match section.kind {
-        "ask" => format!("{}?question={topic}.{}", Page::Interview.name(), section.id),
-        _ => format!("{topic}?at=end"),
-    };
+    let link = format!("{}?question={topic}.{}", Page::Interview.name(), section.id);
     Entry {
         place: place.to_string(),
         passages: section.items.iter().map(|item| strip_citations(item.part(0))).collect(),
@@ -225,19 +240,29 @@ mod tests {
     use super::*;
     use crate::patterns::catalog;
     use crate::session::Session;
+    use std::sync::LazyLock;
+
+    static ALL: LazyLock<Vec<Entry>> = LazyLock::new(|| all(&catalog()));
+
+    fn of_kind(kind: &str) -> impl Iterator<Item = &'static Entry> {
+        ALL.iter().filter(move |entry| entry.kind == kind)
+    }
+
+    fn open(entry: &Entry) -> Session {
+        Session::open(&catalog(), Link::parse(&entry.link)).expect("a pattern")
+    }
 
     #[test]
     fn every_kind_is_indexed_and_every_link_names_a_pattern_or_a_page() {
         let catalog = catalog();
-        let all = all(&catalog);
-        let count = |kind: &str| all.iter().filter(|entry| entry.kind == kind).count();
+        let count = |kind: &str| of_kind(kind).count();
         assert_eq!(count("pattern"), catalog.listed().len());
         assert_eq!(count("challenge"), CARDS.len());
         assert_eq!(count("missing"), sections(NOT_COVERED)[0].items.len());
-        for kind in ["term", "part", "experiment", "exercise", "question", "guide"] {
+        for kind in ["term", "part", "experiment", "scene", "exercise", "question", "guide"] {
             assert!(count(kind) >= 20, "{} of {kind}", count(kind));
         }
-        for Entry { link, passages, .. } in &all {
+        for Entry { link, passages, .. } in ALL.iter() {
             let name = Link::parse(link).pattern;
             assert!(catalog.get(&name).is_some() || Page::named(&name).is_some(), "{link}");
             assert!(!passages.concat().is_empty() && !passages.concat().contains("[["), "{link}");
@@ -246,13 +271,26 @@ mod tests {
 
     #[test]
     fn a_story_part_opens_at_itself() {
-        let catalog = catalog();
-        let is_sampled = |it: &&Entry| it.kind == "part" && it.link.starts_with("/vector-clock");
-        let all = all(&catalog);
-        assert!(all.iter().filter(is_sampled).count() > 10);
-        for entry in all.iter().filter(is_sampled) {
-            let session = Session::open(&catalog, Link::parse(&entry.link)).expect("a pattern");
-            assert_eq!(session.part().map(|part| part.title), Some(entry.title.as_str()));
+        for entry in of_kind("part").step_by(effort::by_level(5, 1, 1)) {
+            assert_eq!(open(entry).part().map(|part| part.title), Some(entry.title.as_str()));
+        }
+    }
+
+    #[test]
+    fn a_label_opens_at_a_scene_that_draws_it() {
+        assert!(of_kind("scene").any(|entry| entry.title == "Event stream"));
+        for entry in of_kind("scene").step_by(effort::by_level(10, 1, 1)) {
+            let session = open(entry);
+            let drawn = labels::names(&session.trace, session.cursor, &session.direction());
+            assert!(drawn.contains(&entry.title), "{} at {}", entry.title, entry.link);
+            assert_eq!(session.complaints().count(), 0, "{}", entry.link);
+        }
+    }
+
+    #[test]
+    fn every_synonym_finds_something() {
+        for line in &sections(SYNONYMS)[0].items {
+            assert!(ALL.iter().any(|it| it.is_about(line.part(1), line.part(2))), "{line:?}");
         }
     }
 }

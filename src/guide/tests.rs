@@ -91,6 +91,31 @@ fn answers_take_a_minute() {
 }
 
 #[test]
+fn answers_use_the_terms_that_interviewers_listen_for() {
+    for (topic, terms) in [
+        ("vector-clock", ["CRDT", "eventual consistency", "happened before"]),
+        ("version-vector", ["siblings", "lost update", "eventual consistency"]),
+        ("quorum", ["linearizability", "hinted handoff", "read repair"]),
+        ("leader-follower", ["read-your-writes", "split brain", "linearizability"]),
+        ("lease", ["fencing token", "distributed lock", "clock drift"]),
+        ("failure-detector", ["failure detector", "false positive", "gossip"]),
+        ("idempotency", ["idempotency key", "exponential backoff", "at-least-once"]),
+        ("sharding", ["consistent hashing", "hot partition", "rebalancing"]),
+        ("two-phase-commit", ["write-ahead log", "blocking", "compensating transaction"]),
+        ("state-machine-replication", ["consensus", "quorum", "linearizable"]),
+        ("federated-query", ["scatter-gather", "pushdown", "snapshot"]),
+        (designs::TOPIC, ["CRDT", "saga", "eventual consistency"]),
+    ] {
+        let (_, text) = texts().into_iter().find(|(name, _)| *name == topic).expect(topic);
+        let answers = sections(text).into_iter().filter(|it| matches!(it.kind, "ask" | "senior"));
+        let said: String = answers.flat_map(|it| it.items).map(|item| item.part(0)).collect();
+        for term in terms {
+            assert!(said.to_lowercase().contains(&term.to_lowercase()), "{topic}: {term}");
+        }
+    }
+}
+
+#[test]
 fn every_citation_key_has_a_source() {
     assert_eq!(strip_citations("Riak [riak], Syncthing [syncthing-bep]"), "Riak, Syncthing");
     assert_eq!(

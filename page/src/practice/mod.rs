@@ -106,12 +106,13 @@ impl Question {
 }
 
 /// Returns the questions of the topic `chosen`. If there is no such topic, as for the empty string,
-/// returns the questions of all topics, interleaved, starting with one about a whole system.
-fn questions(chosen: &str) -> Vec<Question> {
+/// returns the questions of all topics, interleaved, starting with one about a whole system. A
+/// question for seniors is among them only if its id is `wanted`.
+fn questions(chosen: &str, wanted: &str) -> Vec<Question> {
     let questions_of = |topic: &'static str| {
         let all = if topic == designs::TOPIC { designs::questions() } else { closing(topic) };
-        let all = all.into_iter().filter(|section| section.kind == "ask");
-        all.map(move |section| Question { topic, section }).collect::<Vec<_>>()
+        let all = all.into_iter().map(move |section| Question { topic, section });
+        all.filter(|it| it.section.kind == "ask" || it.id() == wanted).collect::<Vec<_>>()
     };
     let topics = [designs::TOPIC].into_iter().chain(entries().into_iter().map(|it| it.pattern));
     let mut topics: Vec<_> = topics.map(questions_of).collect();
@@ -171,7 +172,8 @@ pub fn Practice(props: &Props) -> Html {
     let earlier = earlier.filter(|visit| address.concat().is_empty() || visit.address == address);
     let earlier = earlier.as_ref();
     let topic = use_state(|| earlier.map_or(&props.topic, |visit| &visit.topic).clone());
-    let all = use_memo((*topic).clone(), |topic| questions(topic));
+    let [_, opened] = earlier.map_or(&address, |visit| &visit.address);
+    let all = use_memo((*topic).clone(), |topic| questions(topic, opened));
     let ids: Vec<String> = all.iter().map(Question::id).collect();
     let index = use_state(|| {
         let wanted = earlier.map_or(&props.question, |visit| &visit.question);
@@ -246,6 +248,7 @@ pub fn Practice(props: &Props) -> Html {
     let answers = progress().answers;
     let well = ids.iter().filter(|id| answers.iter().any(|it| it.question == **id && it.well));
     let senior = closing(current.topic).into_iter().find(|section| section.kind == "senior");
+    let senior = senior.filter(|senior| *senior != current.section);
     html! {
         <main ref={root} {onclick}>
             <article class="guide practice" data-test="practice">

@@ -24,7 +24,8 @@ fn the_search_forgives_spelling_and_names_topics_that_are_not_taught() {
         ("heart beat", "heartbeat"),
         ("2pc", "Two-phase commit"),
         ("kafka", "The nearest lesson is Leader and followers"),
-        ("caching", "Caching: not taught"),
+        ("cache invalidation", "Cache invalidation: not taught"),
+        ("bloom filter", "Bloom filters: not taught"),
         ("rate limiting", "Rate limiting: not taught"),
         ("circuit breakers", "Circuit breakers: not taught"),
         ("circuit", "Circuit breakers: not taught"),
@@ -38,6 +39,34 @@ fn the_search_forgives_spelling_and_names_topics_that_are_not_taught() {
     search(&page, "<b>zzzz");
     page.wait_text(".search-message", "Nothing matches “<b>zzzz”");
     assert_eq!(page.link(), "#/quorum?at=5", "no key has reached the lab");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn the_search_leads_with_what_the_lab_shows_and_opens_it() {
+    let page = Page::open("#/quorum?at=5");
+    page.wait_event(5);
+    page.press_with(Key::Control, 'k');
+    for (text, first) in [
+        ("hot partition", "hot key"),
+        ("cache", "Cache"),
+        ("caching", "Cache the hot cart"),
+        ("write ahead log", "write-ahead log"),
+        ("manual intervention", "A person"),
+        ("source selection", "catalog proves"),
+        ("event stream", "Event stream"),
+    ] {
+        search(&page, text);
+        page.wait_text(SELECTED, first);
+        assert_eq!(page.count("[data-kind=missing] [aria-selected=true]"), 0, "{text}");
+    }
+    page.press(Key::Enter);
+    page.wait_text(".scene", "Event stream");
+    page.press_with(Key::Control, 'k');
+    search(&page, "server loses its disk and starts again");
+    page.wait_text(SELECTED, "What goes wrong?");
+    page.press(Key::Enter);
+    page.wait_text("[data-test=asked]", "loses its disk");
     page.assert_no_console_errors();
 }
 

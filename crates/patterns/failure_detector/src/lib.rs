@@ -34,7 +34,7 @@
 //!
 //! | Part | Files |
 //! |---|---|
-//! | Vocabulary | `settings`, `message`, `commands`, `network` |
+//! | Vocabulary | `settings`, `message`, `commands`, `counterparts`, `network` |
 //! | Detection | `service`, `monitor`, `monitor_pause`, `watch` |
 //! | Suspicion level | `gaps`, `suspicion_level`, `phi`, `adaptive_timeout` |
 //! | Response to a suspicion | `dispatcher`, `gateway`, `orchestrator` |
@@ -58,6 +58,7 @@ mod chapters;
 mod chart;
 mod commands;
 mod compat;
+mod counterparts;
 #[doc(hidden)]
 pub mod dispatcher;
 mod experiments;
@@ -117,6 +118,7 @@ use crate::lesson::{
     Distribution, Lasting, Lesson, MessageRole, Metric, Moment, Params, Phrase, Phrases, Preset,
     Run, Shot, Study, Sweep, Theory, Tone, Values,
 };
+use crate::live::Act;
 use crate::sim::{Delay, Event, Network, NodeId, Span, Time, World};
 use message::{Command, Message, Note};
 use text::{PHRASES, both};
@@ -245,6 +247,10 @@ impl Lesson for FailureDetector {
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
         story_chapters::script(chapter, values)
+    }
+
+    fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
+        counterparts::adapt(old, same, values)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

@@ -238,4 +238,12 @@ pub(super) fn params() -> Params {
     let (monitor, members) = (FailureDetector::settings(), swim::params());
     let all = monitor.iter().chain(members.iter());
     Params::new(all.filter(|param| common.get(param.name).is_none()).cloned().collect())
+        .working("period", working_period)
+}
+
+/// Returns the periods at which a healthy member answers within the ping timeout. That is a third
+/// of the period, and a round trip takes up to three mean delays.
+fn working_period(values: &Values) -> (i64, i64) {
+    let least = if uses_heartbeats(values) { Span(0) } else { values.span("delay").times(9) };
+    (least.0.cast_signed(), i64::MAX)
 }

@@ -1,8 +1,10 @@
 //! Writes the feed and the scoreboard of a live SWIM run. Follows each member that has crashed, is
 //! paused or is cut off, until the group declares it dead or lists it as alive again.
 
-use super::{Now, record_detection, record_mistakes, task};
-use crate::live::{EntryId, Journal, duration};
+use super::connections::Connection;
+use super::{Now, goals, record_detection};
+use crate::lesson::Tone;
+use crate::live::{EntryId, Figure, Journal, Task, duration};
 use crate::message;
 use crate::protocol::Node;
 use crate::sim::{Event, Fault, NodeId, Outcome, Time};
@@ -35,15 +37,22 @@ struct Case {
 #[derive(Clone, Default)]
 pub(super) struct Members {
     cases: Vec<Case>,
+    connections: Vec<Connection>,
     false_deaths: u32,
     needless: u32,
+    /// Number of messages so far, and number of those that the network has duplicated.
+    messages: (usize, usize),
+    /// The tasks that the current step completes.
+    done: Vec<Task>,
 }
 
 impl Members {
-    pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) {
+    /// Observes a step, and returns the tasks that it completes.
+    pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) -> Vec<Task> {
         if now.step.index == 0 {
             let (members, period) = (now.protocol.swim.members, duration(now.protocol.swim.period));
-            let text = format!("{members} members check on each other every {period}.");
+            let text =
+                format!("{members} members check on each other once per period of {period}.");
             journal.tell(Journal::GREETING, &text);
         }
         if let (Some(Event::Fault(fault)), Outcome::Done) =
@@ -65,8 +74,25 @@ impl Members {
         {
             self.begin_join(now, id, journal);
         }
-        self.false_deaths = now.world.history().swim.false_deaths;
-        record_mistakes(self.false_deaths, self.needless, journal);
+        self.connections.retain_mut(|it| it.follow(now, journal));
+        self.score(now, journal);
+        std::mem::take(&mut self.done)
+    }
+
+    fn score(&mut self, now: &Now<'_>, journal: &mut Journal) {
+        let history = &now.world.history().swim;
+        self.false_deaths = history.false_deaths;
+        journal.count(goals::SUSPICIONS, history.suspicions.into(), Tone::Warn);
+        journal.count(goals::FALSE_ALARMS, self.false_deaths.into(), Tone::Bad);
+        journal.count(goals::NEEDLESS, self.needless.into(), Tone::Bad);
+        let (seen, copies) = self.messages;
+        let copies = copies + now.flights[seen..].iter().filter(|it| it.copy_of.is_some()).count();
+        self.messages = (now.flights.len(), copies);
+        let sent = (now.flights.len() - copies) as u64;
+        if let Some(tenths) = (sent * 10 + history.periods / 2).checked_div(history.periods) {
+            let text = format!("{}.{} each", tenths / 10, tenths % 10);
+            journal.score(goals::LOAD, Figure::Text(text), Tone::Plain);
+        }
     }
 
     /// Opens a case for the current action, and closes the member's earlier ones.
@@ -116,6 +142,9 @@ impl Members {
             Fault::Crash(id) => return self.begin(now, *id, Kind::Crash, journal),
             Fault::Pause(id) => return self.begin(now, *id, Kind::Pause, journal),
             Fault::Restart(id) => return self.begin_join(now, *id, journal),
+            Fault::Cut(pairs) if pairs.len() == 1 => {
+                return self.connections.extend(Connection::begin(now, pairs[0], journal));
+            }
             Fault::Cut(pairs) => {
                 let others = usize::from(now.protocol.swim.members) - 1;
                 let cuts = |id: &NodeId| pairs.iter().filter(|pair| pair.0 == *id).count();
@@ -161,6 +190,7 @@ impl Members {
             }
             Note::Begins { .. } if state(now, by).is_some_and(|it| it.phase == Phase::In) => {
                 self.needless += 1;
+                self.done.push(goals::RESTART);
                 let text =
                     format!("{} was declared dead, so it starts a new instance.", member(by));
                 journal.incident("A live member had to restart.", &text);
@@ -170,6 +200,12 @@ impl Members {
     }
 
     fn on_suspicion(&mut self, now: &Now<'_>, by: NodeId, about: NodeId, journal: &mut Journal) {
+        let is_explained = self.cases.iter().any(|it| it.member == about && it.kind != Kind::Join)
+            || self.connections.iter().any(|it| it.covers(by, about));
+        if !is_explained && now.world.is_up(about) {
+            let text = format!("{} got no ack from {} in time.", member(by), member(about));
+            journal.incident("A live member was suspected.", &text);
+        }
         let is_first = |case: &&mut Case| {
             case.member == about && case.kind != Kind::Join && !case.is_suspected
         };
@@ -187,7 +223,7 @@ impl Members {
             let after = now.step.time.since(case.since);
             let text = format!("{} declared it dead after {}.", member(by), duration(after));
             if case.kind == Kind::Crash {
-                record_detection(after, journal);
+                self.done.push(record_detection(after, journal));
                 journal.tell(case.entry, &text);
             } else {
                 journal.tell(case.entry, &format!("False alarm: {text}"));
@@ -213,7 +249,7 @@ impl Members {
         };
         for case in self.close(id, is_over) {
             journal.tell(case.entry, "It was back in time, so no member declared it dead.");
-            journal.task(task::RIDE_OUT, case.kind == Kind::Pause);
+            self.done.extend((case.kind == Kind::Pause).then_some(goals::RIDE_OUT));
         }
     }
 }

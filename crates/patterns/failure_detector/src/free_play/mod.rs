@@ -1,6 +1,9 @@
-//! Free play of both failure detectors: the buttons, clicks, Chaos, tasks and scoreboard. The feed
-//! of the φ monitor is written in `services.rs`, and that of SWIM in `members.rs`.
+//! Free play of both failure detectors: the buttons, clicks and Chaos. The feed of the φ monitor is
+//! written in `services.rs`, and that of SWIM in `members.rs` and `connections.rs`. `goals.rs`
+//! declares the figures and the tasks.
 
+mod connections;
+mod goals;
 mod members;
 mod services;
 
@@ -14,50 +17,22 @@ use super::{Action, Detector, FailureDetector, swim};
 use crate::draw::{Point, Room};
 use crate::lesson::{Arg, Lesson, Moment, Shot, Tone, Value};
 use crate::live::{
-    Act, Button, Click, Dice, Journal, Play, Request, Setup, Style, duration, fault_and_repair,
+    Act, Button, Click, Dice, Journal, Play, Request, Setup, Style, Target, Task, duration,
+    fault_and_repair,
 };
-use crate::sim::{Intervention, NodeId, Span, Status, Time, World};
+use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
 
 type Cluster = World<FailureDetector>;
 type Now<'m> = Moment<'m, FailureDetector>;
-
-/// The scoreboard's figures.
-mod score {
-    use crate::live::ScoreName;
-
-    pub(super) const ANSWERED: ScoreName = ScoreName { id: "answered", label: "Requests answered" };
-    pub(super) const DETECTION: ScoreName = ScoreName { id: "detection", label: "Time to detect" };
-    pub(super) const FALSE_ALARMS: ScoreName =
-        ScoreName { id: "false-alarms", label: "False alarms" };
-    pub(super) const NEEDLESS: ScoreName = ScoreName { id: "needless", label: "Needless restarts" };
-}
-
-/// The tasks.
-mod task {
-    use crate::live::Task;
-
-    pub(super) const DETECT: Task = Task {
-        id: "detect",
-        title: "Get a crash detected",
-        hint: "Press “Crash a service”, and wait until its φ reaches the threshold.",
-    };
-    pub(super) const NEEDLESS: Task = Task {
-        id: "needless",
-        title: "Cause a needless restart",
-        hint: "Lower the threshold, then pause a service. Its silence looks like a crash.",
-    };
-    pub(super) const RIDE_OUT: Task = Task {
-        id: "ride-out",
-        title: "Ride out a pause without an alarm",
-        hint: "Let the monitor accept a longer silence, then pause a service.",
-    };
-}
 
 /// The observer of a live run.
 #[derive(Clone, Default)]
 pub(crate) struct FreePlay {
     services: services::Services,
     members: members::Members,
+    /// Whether the learner has acted since Chaos was last on. A detection can come long after its
+    /// fault, and a low threshold causes restarts by itself.
+    has_acted: bool,
 }
 
 impl Play<FailureDetector> for FreePlay {
@@ -68,8 +43,8 @@ impl Play<FailureDetector> for FreePlay {
         slowdown_tenths: 25,
         greeting: "The failure detector is running.",
         traffic: None,
-        tasks: &[task::DETECT, task::NEEDLESS, task::RIDE_OUT],
-        scores: &[score::ANSWERED, score::DETECTION, score::FALSE_ALARMS, score::NEEDLESS],
+        tasks: goals::MONITOR_TASKS,
+        scores: goals::MONITOR_SCORES,
         requests: "Time to detect each crash",
     };
 
@@ -81,9 +56,24 @@ impl Play<FailureDetector> for FreePlay {
         ("freeze", ("pause", "pauses")),
     ];
 
+    fn setup(detector: &FailureDetector) -> Setup {
+        let (scores, tasks) = goals::select(detector);
+        Setup { scores, tasks, ..Self::SETUP }
+    }
+
     fn buttons(detector: &FailureDetector, shot: &Shot<'_, FailureDetector>) -> Vec<Button> {
-        let target = healthy(detector, shot.world).first().copied();
+        let healthy = healthy(detector, shot.world);
         let button = |id, label, style, fault: fn(NodeId) -> Act| {
+            // With a low threshold, every running service is soon suspected.
+            let is_running = |node: &NodeId| {
+                let service = shot.world.node(*node).service().filter(|_| shot.world.is_up(*node));
+                service.is_some_and(|it| {
+                    it.process == Process::Running
+                        && (style != Style::Split || it.weather != LinkQuality::Jittery)
+                })
+            };
+            let target = healthy.first().copied();
+            let target = target.or_else(|| shot.world.nodes().map(|(id, _)| id).find(is_running));
             let button = Button::new(id, label, style);
             match target {
                 Some(it) => button.does(fault(it), shot.trace.name(it)),
@@ -100,6 +90,7 @@ impl Play<FailureDetector> for FreePlay {
                 button("crash", "Crash a member", Style::Crash, Act::crash),
                 button("pause", "Pause a member", Style::Pause, Act::pause),
                 button("split", "Cut off a member", Style::Split, |it| Act::split([it])),
+                cut_button(detector, shot.world),
             ],
         }
     }
@@ -146,6 +137,12 @@ impl Play<FailureDetector> for FreePlay {
         Some(param.text(Value::Number(tenths.clamp(PHI_TENTHS.0, most))))
     }
 
+    fn role(detector: &FailureDetector, world: &Cluster, role: &str) -> Option<NodeId> {
+        let index = connections::ROLES.iter().position(|it| *it == role)?;
+        let pair = connections::next_ping(detector, world)?;
+        Some(pair[index]).filter(|_| detector.detector == Detector::Swim)
+    }
+
     fn style(command: &Command) -> Style {
         match command {
             Command::Stop => Style::Crash,
@@ -184,6 +181,13 @@ impl Play<FailureDetector> for FreePlay {
         _: &Cluster,
         action: &Intervention<FailureDetector>,
     ) -> Option<String> {
+        if let (Detector::Swim, Intervention::Fault(Fault::Cut(pairs))) =
+            (detector.detector, action)
+            && let [(from, to)] = pairs[..]
+        {
+            let [from, to] = [from, to].map(swim::text::member);
+            return Some(format!("cut the connection from {from} to {to}"));
+        }
         let Intervention::Command(id, command) = action else { return None };
         let who = match detector.detector {
             Detector::Swim => swim::text::member(*id),
@@ -227,10 +231,24 @@ impl Play<FailureDetector> for FreePlay {
             let text = "A failure detector cannot tell a late or lost message from a crash.";
             journal.tell(journal.action(), text);
         }
-        match now.protocol.detector {
+        let done = match now.protocol.detector {
             Detector::Phi => self.services.observe(now, journal),
             Detector::Swim => self.members.observe(now, journal),
-        }
+        };
+        let [_, is_chaos_on] = journal.switches_at(now.step.time);
+        self.has_acted = !is_chaos_on && (self.has_acted || now.step.act.is_some());
+        done.into_iter().for_each(|task| journal.task(task, self.has_acted));
+    }
+}
+
+/// Returns the button that cuts the connection of the next ping. Its roles find such a connection
+/// again when the run is replayed with other settings.
+fn cut_button(detector: &FailureDetector, world: &Cluster) -> Button {
+    let button = Button::new("cut", "Cut one connection", Style::Split);
+    let [from, to] = connections::ROLES.map(Target::role);
+    match connections::next_ping(detector, world) {
+        Some(_) => button.does(Act::cut([from], [to]), "between two members"),
+        None => button.unavailable("none is left"),
     }
 }
 
@@ -263,17 +281,11 @@ fn show_gaps(id: NodeId) -> Option<Click> {
     Some(Click::Cue(format!("Show the gaps of {}", name(id)), cue))
 }
 
-/// Records that a crash was detected after `wait`.
-fn record_detection(wait: Span, journal: &mut Journal) {
+/// Records that a crash was detected after `wait`, and returns the task that this completes.
+fn record_detection(wait: Span, journal: &mut Journal) -> Task {
     journal.request(Request { wait, is_bad: false });
-    journal.score(score::DETECTION, journal.typical_wait(), Tone::Plain);
-    journal.task(task::DETECT, true);
-}
-
-fn record_mistakes(false_alarms: u32, needless: u32, journal: &mut Journal) {
-    journal.count(score::FALSE_ALARMS, false_alarms.into(), Tone::Bad);
-    journal.count(score::NEEDLESS, needless.into(), Tone::Bad);
-    journal.task(task::NEEDLESS, needless > 0);
+    journal.score(goals::DETECTION, journal.typical_wait(), Tone::Plain);
+    goals::DETECT
 }
 
 /// Returns the services or members that have no fault, and are not recovering from one.

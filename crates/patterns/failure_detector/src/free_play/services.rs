@@ -1,11 +1,11 @@
 //! Writes the feed and the scoreboard of a live run with a φ monitor. Follows each fault of a
 //! service until the monitor has reacted and the service's clients get answers again.
 
-use super::{Now, record_detection, record_mistakes, score, task};
+use super::{Now, goals, record_detection};
 use crate::Action;
 use crate::history::{ServiceHistory, Truth};
 use crate::lesson::Tone;
-use crate::live::{EntryId, Figure, Journal, duration};
+use crate::live::{EntryId, Figure, Journal, Task, duration};
 use crate::message::{FIRST, GATEWAY, Level, LinkQuality, MONITOR, Note, ORCHESTRATOR, Site, name};
 use crate::sim::{Event, Fault, NodeId, Outcome, Span, Time};
 
@@ -32,16 +32,20 @@ enum Stage {
     Starting,
 }
 
-/// The open cases, and the totals of the monitor's mistakes.
+/// The open cases, and the totals of the monitor's alerts and mistakes.
 #[derive(Clone, Default)]
 pub(super) struct Services {
     cases: Vec<Case>,
+    alerts: u32,
     false_alarms: u32,
     needless: u32,
+    /// The tasks that the current step completes.
+    done: Vec<Task>,
 }
 
 impl Services {
-    pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) {
+    /// Observes a step, and returns the tasks that it completes.
+    pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) -> Vec<Task> {
         if now.step.index == 0 {
             let interval = duration(now.protocol.heartbeat);
             let text = format!("Each service sends the monitor a heartbeat every {interval}.");
@@ -53,7 +57,7 @@ impl Services {
             self.on_fault(now, fault, journal);
         }
         if let Some(service) = now.step.applied.crashed.filter(|id| id.0 >= FIRST) {
-            self.begin(service, Stage::Undetected, journal);
+            self.begin(now, service, Stage::Undetected, journal);
         }
         for (by, note) in now.notes() {
             if by == MONITOR {
@@ -63,13 +67,16 @@ impl Services {
             }
         }
         self.cases.retain_mut(|case| case.follow_crash(now, journal));
-        record_mistakes(self.false_alarms, self.needless, journal);
+        journal.count(goals::ALERTS, self.alerts.into(), Tone::Warn);
+        journal.count(goals::FALSE_ALARMS, self.false_alarms.into(), Tone::Bad);
+        journal.count(goals::NEEDLESS, self.needless.into(), Tone::Bad);
         score_answers(now, journal);
+        std::mem::take(&mut self.done)
     }
 
     /// Opens a case for the current action. A crash or a pause ends the service's earlier cases,
     /// except those that follow a crash.
-    fn begin(&mut self, service: NodeId, stage: Stage, journal: &mut Journal) {
+    fn begin(&mut self, now: &Now<'_>, service: NodeId, stage: Stage, journal: &mut Journal) {
         if matches!(stage, Stage::Undetected | Stage::Paused(_)) {
             let is_obsolete = |stage| match stage {
                 Stage::Paused(_) | Stage::Starting | Stage::Accused => true,
@@ -78,9 +85,13 @@ impl Services {
             self.close(service, is_obsolete).into_iter().for_each(|entry| journal.settle(entry));
         }
         match stage {
-            Stage::Undetected => journal.pend(journal.action(), "Not suspected"),
+            Stage::Undetected => {
+                tell_limit(now, service, journal);
+                journal.pend(journal.action(), "Not suspected");
+            }
             Stage::Paused(_) => {
                 journal.tell(journal.action(), "It is alive, but its heartbeats stop.");
+                tell_limit(now, service, journal);
                 journal.pend(journal.action(), "No new heartbeat");
             }
             Stage::Starting => {
@@ -100,7 +111,9 @@ impl Services {
 
     fn on_fault(&mut self, now: &Now<'_>, fault: &Fault, journal: &mut Journal) {
         let text = match *fault {
-            Fault::Crash(id) if id.0 >= FIRST => return self.begin(id, Stage::Undetected, journal),
+            Fault::Crash(id) if id.0 >= FIRST => {
+                return self.begin(now, id, Stage::Undetected, journal);
+            }
             Fault::Pause(id) if id.0 >= FIRST => return self.begin_pause(now, id, journal),
             Fault::Restart(id) if id.0 >= FIRST => return,
             Fault::Crash(id) | Fault::Pause(id) => match id {
@@ -116,7 +129,7 @@ impl Services {
                     now.protocol.watched().filter(|id| pairs.contains(&(*id, MONITOR)));
                 match unheard.next() {
                     Some(service) => {
-                        self.begin(service, Stage::Disturbed, journal);
+                        self.begin(now, service, Stage::Disturbed, journal);
                         "Heartbeats across the cut are lost, which looks like a crash."
                     }
                     None => "Messages across the cut are lost.",
@@ -138,7 +151,7 @@ impl Services {
         if now.world.history().is_dead(id) {
             return journal.tell(journal.action(), "Its process has already crashed.");
         }
-        self.begin(id, Stage::Paused((service.life, service.beats)), journal);
+        self.begin(now, id, Stage::Paused((service.life, service.beats)), journal);
     }
 
     fn forget_repaired_connections(&mut self, now: &Now<'_>) {
@@ -151,7 +164,7 @@ impl Services {
 
     fn on_service_note(&mut self, now: &Now<'_>, id: NodeId, note: &Note, journal: &mut Journal) {
         match note {
-            Note::Stopped => self.begin(id, Stage::Undetected, journal),
+            Note::Stopped => self.begin(now, id, Stage::Undetected, journal),
             Note::Collecting { .. } => self.begin_pause(now, id, journal),
             Note::Link { weather: LinkQuality::Calm } => {
                 self.forget_repaired_connections(now);
@@ -165,11 +178,12 @@ impl Services {
                     format!("Each heartbeat gets a random extra delay, {mean} on average.")
                 };
                 journal.tell(journal.action(), &text);
-                self.begin(id, Stage::Disturbed, journal);
+                self.begin(now, id, Stage::Disturbed, journal);
             }
             Note::Starting { .. } => {
                 let needless = now.world.history().accounts.values().map(|it| it.needless).sum();
                 if std::mem::replace(&mut self.needless, needless) < needless {
+                    self.done.push(goals::RESTART);
                     let is_cause = |stage| matches!(stage, Stage::Accused | Stage::Paused(_));
                     let text = format!("The orchestrator restarted {} needlessly.", name(id));
                     report(
@@ -179,7 +193,7 @@ impl Services {
                         journal,
                     );
                 }
-                self.begin(id, Stage::Starting, journal);
+                self.begin(now, id, Stage::Starting, journal);
             }
             Note::Started { .. } => {
                 for entry in self.close(id, |stage| stage == Stage::Starting) {
@@ -192,6 +206,7 @@ impl Services {
 
     fn on_monitor_note(&mut self, now: &Now<'_>, note: &Note, journal: &mut Journal) {
         match *note {
+            Note::Alerted { service, silence, .. } => self.on_alert(now, service, silence, journal),
             Note::Suspected { service, silence, .. } => {
                 let Some(account) = account(now, service) else { return };
                 if account.suspicions.last().is_some_and(|it| it.truth == Truth::Wrong) {
@@ -199,22 +214,42 @@ impl Services {
                 }
                 let found = account.failures.last().filter(|it| it.found == Some(now.step.time));
                 if let Some(failure) = found {
-                    record_detection(now.step.time.since(failure.at), journal);
+                    self.done.push(record_detection(now.step.time.since(failure.at), journal));
                 }
             }
             Note::Heard { service, newest, was, .. } => {
                 let is_over = |stage| matches!(stage, Stage::Paused(last) if last < newest);
                 for entry in self.close(service, is_over) {
                     let text = match was {
-                        Level::Trusted => "Its next heartbeat came before any alarm.",
-                        Level::Alerted => "The monitor raised an alert, but did not suspect it.",
+                        Level::Trusted | Level::Alerted => {
+                            self.done.push(goals::RIDE_OUT);
+                            "Its next heartbeat came before the monitor suspected it."
+                        }
                         Level::Suspected => "The monitor hears it again.",
                     };
                     journal.tell(entry, text);
-                    journal.task(task::RIDE_OUT, was == Level::Trusted);
                 }
             }
             _ => {}
+        }
+    }
+
+    fn on_alert(&mut self, now: &Now<'_>, service: NodeId, silence: Span, feed: &mut Journal) {
+        self.alerts += 1;
+        let is_silent = |case: &&Case| {
+            case.service == service && matches!(case.stage, Stage::Undetected | Stage::Paused(_))
+        };
+        let entries: Vec<EntryId> =
+            self.cases.iter().filter(is_silent).map(|it| it.entry).collect();
+        let silence = duration(silence);
+        for entry in &entries {
+            feed.tell(*entry, &format!("The on-call team was alerted after {silence} of silence."));
+            feed.pend(*entry, "Alerted, but not suspected");
+        }
+        // With equal thresholds, the suspicion follows at once and is reported instead.
+        if entries.is_empty() && now.protocol.alert < now.protocol.phi {
+            let text = format!("{} was silent for {silence}.", name(service));
+            feed.incident("The on-call team was alerted.", &text);
         }
     }
 
@@ -227,8 +262,13 @@ impl Services {
     ) {
         self.false_alarms += 1;
         let entries = self.close(service, |it| matches!(it, Stage::Paused(_) | Stage::Disturbed));
-        let (name, silence) = (name(service), duration(silence));
-        let text = format!("False alarm: the monitor suspected {name} after {silence} of silence.");
+        let (name, waited) = (name(service), duration(silence));
+        let mut text =
+            format!("False alarm: the monitor suspected {name} after {waited} of silence.");
+        if silence <= now.protocol.heartbeat {
+            let interval = duration(now.protocol.heartbeat);
+            text += &format!(" Even a healthy service sends a heartbeat only every {interval}.");
+        }
         report(&entries, "A live service was suspected.", &text, feed);
         if now.protocol.action != Action::Alert {
             let accused = |entry| Case { entry, service, stage: Stage::Accused };
@@ -249,7 +289,11 @@ impl Case {
                     "The monitor already suspects it.".to_string()
                 }
                 (Some(at), _) => {
-                    format!("The monitor suspected it after {}.", duration(at.since(failure.at)))
+                    let Some(evidence) = &account.convicted else { return true };
+                    let [silence, wait] = [evidence.silence, at.since(failure.at)].map(duration);
+                    format!(
+                        "The monitor suspected it after {silence} of silence, {wait} after the crash."
+                    )
                 }
             };
             journal.tell(self.entry, &text);
@@ -265,6 +309,17 @@ impl Case {
         let waited = duration(now.step.time.since(since));
         journal.tell(self.entry, &format!("Its clients waited {waited}, until {server}."));
         false
+    }
+}
+
+/// Tells under the current action how long `service` may be silent.
+fn tell_limit(now: &Now<'_>, service: NodeId, journal: &mut Journal) {
+    let monitor = now.world.node(MONITOR).monitor().filter(|_| now.world.is_up(MONITOR));
+    let watch = monitor.and_then(|it| it.watches.get(&service));
+    if let Some(watch) = watch.filter(|it| it.level != Level::Suspected) {
+        let limit = duration(now.protocol.crossing(&watch.gaps, now.protocol.threshold()));
+        let text = format!("The monitor allows about {limit} between two heartbeats.");
+        journal.tell(journal.action(), &text);
     }
 }
 
@@ -292,5 +347,5 @@ fn score_answers(now: &Now<'_>, journal: &mut Journal) {
     };
     let is_failing = accounts.values().any(|account| account.down.is_some());
     let tone = if is_failing { Tone::Warn } else { Tone::Plain };
-    journal.score(score::ANSWERED, Figure::Text(text), tone);
+    journal.score(goals::ANSWERED, Figure::Text(text), tone);
 }

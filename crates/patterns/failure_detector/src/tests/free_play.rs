@@ -4,7 +4,7 @@ use crate::draw::Room;
 use crate::live::{Click, Style, duration};
 use crate::sim::Span;
 use crate::tests::lesson;
-use testing::free_play::{Game, check_chaos, check_controls, check_script};
+use testing::free_play::{Game, check_chaos, check_controls, check_script, check_settings};
 use testing::metric;
 
 const SCRIPT: &str = include_str!("../../tests/free_play.txt");
@@ -19,6 +19,69 @@ fn every_control_has_an_outcome() {
     let swim = ["detector=swim", "detector=swim&members=3&probe=everybody"];
     for settings in ["", "services=1&action=alert&model=timeout"].into_iter().chain(swim) {
         check_controls(lesson(), settings);
+    }
+}
+
+#[test]
+fn every_setting_changes_the_scoreboard() {
+    check_settings(
+        lesson(),
+        &[
+            ("detector", ["phi", "swim"], "press crash; wait 60"),
+            ("model", ["normal", "exponential"], "press crash; wait 60"),
+            ("alert", ["1", "3"], "press crash; wait 60"),
+            ("phi", ["8", "16"], "press pause; wait 15"),
+            ("timeout", ["2s", "5s"], "set model timeout; press pause; wait 15"),
+            ("margin", ["50%", "300%"], "set model adaptive; press pause; wait 15"),
+            ("members", ["3", "30"], "set detector swim; press crash; wait 60"),
+            ("k", ["0", "3"], "set detector swim; press cut; wait 20"),
+        ],
+    );
+}
+
+#[test]
+fn faults_follow_a_change_of_the_detector_and_back() {
+    let mut game = Game::open(lesson(), "");
+    game.press("crash").act("split.S2").act("pause.S3").wait(1.0).press("repair");
+    let acts = game.link.acts.clone();
+    game.act("jitter.S4").act("hold.S1-M.20").act("crash.M").set("detector", "swim");
+    let faults = game.link.acts.iter().map(|it| it.split_once("s.").expect("a time").1);
+    assert_eq!(faults.collect::<Vec<_>>(), ["crash.M1", "split.M2", "pause.M3", "repair"]);
+    game.press("cut").act("split.M8").set("detector", "phi");
+    assert_eq!(game.link.acts, acts);
+}
+
+#[test]
+fn indirect_pings_cost_nothing_until_they_bridge_a_cut() {
+    let mut game = Game::open(lesson(), "");
+    game.set("detector", "swim").wait(60.0);
+    assert!(game.trace.letters.iter().all(|it| !it.label.starts_with("PING-REQ")));
+    assert_eq!(game.press("cut").wait(15.0).score("suspicions"), "0");
+    assert_ne!(game.set("k", "0").score("suspicions"), "0");
+}
+
+#[test]
+fn a_pause_with_only_an_alert_is_ridden_out() {
+    let mut game = Game::open(lesson(), "");
+    game.press("pause").wait(15.0).set("phi", "100");
+    assert_eq!(game.link.param("phi"), Some("16"));
+    assert_eq!([game.score("alerts"), game.score("false-alarms")], ["1", "0"]);
+    assert_eq!(game.tasks(), [false, true, false]);
+}
+
+#[test]
+fn a_suspected_service_can_still_be_crashed() {
+    let mut game = Game::open(lesson(), "model=timeout&timeout=10ms&action=alert");
+    let feed = game.wait(5.0).press("crash").feed();
+    assert!(feed.iter().any(|it| it.contains("only every 1.00 s")), "{feed:#?}");
+}
+
+#[test]
+fn chaos_and_idling_complete_no_task_with_other_settings() {
+    for settings in ["phi=0.5", "model=exponential", "detector=swim"] {
+        let mut game = Game::open(lesson(), settings);
+        game.wait(30.0).act("chaos.on").wait(60.0).act("chaos.off").wait(60.0);
+        assert_eq!(game.tasks(), [false; 3], "{settings}");
     }
 }
 

@@ -1,7 +1,8 @@
 //! Free play of federated queries: the action bar, the clicks, Traffic and Chaos. The submodules
 //! write the feed: `requests` follows queries and sales, and `sources` follows faults, repairs and
-//! price changes.
+//! price changes. `goals` declares the figures and the tasks.
 
+mod goals;
 mod requests;
 mod sources;
 
@@ -10,7 +11,7 @@ use super::cast::{ENGINE, MANAGER, Node};
 use super::manager::Manager;
 use super::message::Command;
 use super::tree::operator_of_step;
-use crate::lesson::{Arg, Moment, Shot};
+use crate::lesson::{Arg, Moment, Shot, Switch};
 use crate::live::{
     Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
 };
@@ -21,42 +22,9 @@ type Now<'m> = Moment<'m, Federation>;
 
 /// The speed of a slowed node, in percent.
 const SLOW: i64 = 10;
-/// Traffic sends a query once the manager has been idle for this many turns of one second. At this
+/// Traffic sends a query once the manager has been idle for this many turns of 100 ms. At this
 /// pace, the limit on the number of queries lasts for about an hour.
 const IDLE_TURNS: u8 = 4;
-
-/// The scoreboard's figures.
-mod score {
-    use crate::live::ScoreName;
-
-    pub(super) const RESULTS: ScoreName = ScoreName { id: "results", label: "Results" };
-    pub(super) const PARTIAL: ScoreName = ScoreName { id: "partial", label: "Partial" };
-    pub(super) const WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
-    pub(super) const AGE: ScoreName = ScoreName { id: "age", label: "Age of the oldest data" };
-}
-
-/// The tasks.
-mod task {
-    use crate::live::Task;
-
-    pub(super) const FAILOVER: Task = Task {
-        id: "failover",
-        title: "Make the engine ask another node",
-        hint: "Press “Crash a feed” once, then send the query. The engine still tries the crashed \
-            replica first.",
-    };
-    pub(super) const PARTIAL: Task = Task {
-        id: "partial",
-        title: "Get a result with a part missing",
-        hint: "Press “Crash a feed” until none of its nodes is left, then send the query.",
-    };
-    pub(super) const LOSS: Task = Task {
-        id: "loss",
-        title: "Click the total to sell at a price that is gone",
-        hint: "Send the query and wait for its result. Then drop the prices, and click the total \
-            on the manager's screen.",
-    };
-}
 
 /// The observer of a live run.
 #[derive(Clone, Default)]
@@ -73,14 +41,18 @@ impl Play<Federation> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 100,
         greeting: "The market is open.",
-        traffic: Some((1, "The manager now repeats the query a few seconds after each result.")),
-        tasks: &[task::FAILOVER, task::PARTIAL, task::LOSS],
-        scores: &[score::RESULTS, score::PARTIAL, score::WAIT, score::AGE],
+        traffic: Some((1, "The manager now repeats the query within 400\u{a0}ms of each result.")),
+        tasks: goals::TASKS,
+        scores: goals::SCORES,
         requests: "Wait for each result",
     };
 
     const FAULTS: &'static [(&'static str, crate::live::FaultName)] =
         &[("slow", ("slow source", "slow sources")), ("speed", ("slow source", "slow sources"))];
+
+    fn setup(lesson: &Federation) -> Setup {
+        Setup { tasks: goals::tasks(lesson), scores: goals::scores(lesson), ..Self::SETUP }
+    }
 
     fn buttons(lesson: &Federation, shot: &Shot<'_, Federation>) -> Vec<Button> {
         let (world, feed) = (shot.world, target_feed(lesson));
@@ -99,17 +71,13 @@ impl Play<Federation> for FreePlay {
             let action = move_prices(lesson.replica(feed, 0), -10);
             fall.does(action, format!("on {}", lesson.source_name(feed)))
         };
-        let slow = Button::new("slow", "Slow a feed", Style::Pause);
-        let slow = match running_nodes(lesson, world).find(|node| !is_slow(world, *node)) {
-            Some(node) => slow.does(set_speed(lesson, node, SLOW), label(lesson, node)),
-            None => slow.unavailable("all slow or down"),
-        };
+        let lag = if lesson.replicas > 1 { stall(lesson, world) } else { slow(lesson, world) };
         let crash = Button::new("crash", "Crash a feed", Style::Crash);
         let crash = match running_nodes(lesson, world).next() {
             Some(node) => crash.does(Act::crash(Target::role("feed")), label(lesson, node)),
             None => crash.unavailable(format!("{} is down", lesson.source_name(feed))),
         };
-        vec![ask, fall, slow, crash]
+        vec![ask, fall, lag, crash]
     }
 
     fn click(lesson: &Federation, shot: &Shot<'_, Federation>, key: &str) -> Option<Click> {
@@ -170,6 +138,9 @@ impl Play<Federation> for FreePlay {
             Intervention::Fault(Fault::Pause(node)) => format!("paused {}", name(node)),
             Intervention::Fault(Fault::Restart(node)) => format!("restarted {}", name(node)),
             Intervention::Fault(Fault::Resume(node)) => format!("resumed {}", name(node)),
+            Intervention::Fault(Fault::Cut(pairs)) => {
+                format!("stopped the updates to {}", name(&stalled_replica(lesson, pairs)?))
+            }
             _ => return None,
         })
     }
@@ -217,6 +188,40 @@ impl Play<Federation> for FreePlay {
         let result = self.requests.observe(moment, journal);
         self.sources.observe(moment, result.as_ref(), journal);
     }
+}
+
+/// Returns the button that cuts a replica off from its primary, so that its data ages.
+fn stall(lesson: &Federation, world: &Cluster) -> Button {
+    let (button, feed) =
+        (Button::new("stall", "Stall a replica", Style::Split), target_feed(lesson));
+    let primary = lesson.replica(feed, 0);
+    match running_nodes(lesson, world).find(|it| *it != primary && world.reaches(primary, *it)) {
+        Some(node) => button.does(Act::cut([primary], [node]), label(lesson, node)),
+        None => button.unavailable("none left to stall"),
+    }
+}
+
+fn slow(lesson: &Federation, world: &Cluster) -> Button {
+    let button = Button::new("slow", "Slow a feed", Style::Pause);
+    match running_nodes(lesson, world).find(|node| !is_slow(world, *node)) {
+        Some(node) => button.does(set_speed(lesson, node, SLOW), label(lesson, node)),
+        None => button.unavailable("slow or down"),
+    }
+}
+
+/// Returns the replica, if the cut `pairs` only keeps a primary's updates from one.
+fn stalled_replica(lesson: &Federation, pairs: &[(NodeId, NodeId)]) -> Option<NodeId> {
+    let [(from, to)] = *pairs else { return None };
+    (from > ENGINE && to > from && from == lesson.replica(lesson.source_of(to), 0)).then_some(to)
+}
+
+fn has_copy(lesson: &Federation) -> bool {
+    lesson.centralised == Switch::On
+}
+
+/// Whether any node of `source` is running.
+fn is_served(lesson: &Federation, world: &Cluster, source: u8) -> bool {
+    (0..lesson.replicas).any(|it| world.is_up(lesson.replica(source, it)))
 }
 
 /// Returns the feed that the controls act on: the first one that the query reads, or else Feed A.

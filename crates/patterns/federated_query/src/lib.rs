@@ -159,7 +159,7 @@ impl Lesson for Federation {
     }
 
     fn params() -> Params {
-        Federation::settings()
+        Federation::settings().working("freshness", settings::working_freshness)
     }
 
     fn phrases() -> Phrases {

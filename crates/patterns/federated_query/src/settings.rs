@@ -116,6 +116,14 @@ pub(super) fn read(values: &Values) -> Federation {
     Federation::set(values)
 }
 
+/// Returns the bounds that healthy replicas meet, in whole seconds. Their data ages until the next
+/// update has arrived, and then while the engine waits for the other sources.
+pub(super) fn working_freshness(values: &Values) -> (i64, i64) {
+    let us = |name| values.span(name).0;
+    let least = us("tick") + us("lag") + 4 * us("delay") + 2 * us("work");
+    (least.next_multiple_of(Span::seconds(1).0).cast_signed(), i64::MAX)
+}
+
 /// Returns the selected query.
 fn selected_query(values: &Values) -> Asked {
     values.choice("query")

@@ -1,21 +1,32 @@
 //! Follows the manager's queries and sales in a live run, and tells their outcomes in the feed.
 //! Also keeps the scoreboard and completes the tasks.
 
-use super::{Now, is_down, manager, name, score, task};
+use super::{Now, goals, has_copy, is_down, is_served, manager, name};
+use crate::algorithm::Line;
 use crate::answer::Answer;
-use crate::cast::MANAGER;
+use crate::cast::{ENGINE, MANAGER};
+use crate::central_copy::COPY_EVERY;
+use crate::engine::Stage;
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::Tone;
-use crate::live::{EntryId, Figure, Journal, Request, duration};
+use crate::live::{EntryId, Figure, Journal, Request, Task, duration};
 use crate::message::{Command, Message, Note, Why};
 use crate::sim::{MessageFault, Outcome, SortedMap, Span, Time};
 use crate::text::{age_verb, are, money};
+use crate::{Federation, Moment};
 
 /// The manager's open queries and sell orders, each by its number.
 #[derive(Clone, Default)]
 pub(super) struct Requests {
     queries: SortedMap<u32, Query>,
     sales: SortedMap<u32, Option<EntryId>>,
+    /// Number of stale results.
+    stale: u64,
+    /// Number of rows that the engine has received.
+    rows: u64,
+    /// Whether the learner has acted since Chaos was last on. With a tight freshness bound, Traffic
+    /// causes failovers by itself.
+    has_acted: bool,
     /// Whether the feed has said that the limit on the number of queries is reached.
     pub(super) has_reported_limit: bool,
 }
@@ -24,6 +35,8 @@ pub(super) struct Requests {
 struct Query {
     entry: Option<EntryId>,
     sent_at: Time,
+    /// The pending state that the feed shows.
+    state: String,
     /// A sentence about the latest sub-query that went to a second node.
     detour: Option<String>,
 }
@@ -40,6 +53,8 @@ pub(super) struct Arrival {
 impl Requests {
     /// Observes a step, and returns the result that the manager received in it.
     pub(super) fn observe(&mut self, moment: &Now<'_>, journal: &mut Journal) -> Option<Arrival> {
+        let [_, is_chaos_on] = journal.switches_at(moment.step.time);
+        self.has_acted = !is_chaos_on && (self.has_acted || moment.step.act.is_some());
         let mut arrival = None;
         for (_, note) in moment.notes() {
             match note {
@@ -49,27 +64,40 @@ impl Requests {
             }
         }
         self.report_losses(moment, journal);
+        for (number, query) in self.queries.iter_mut().filter(|(_, it)| it.entry.is_some()) {
+            let state = format!("Query {number}: {}", obstacle(moment, *number));
+            if state != query.state {
+                journal.pend(query.entry, &state);
+                query.state = state;
+            }
+        }
+        journal.count(goals::STALE, self.stale, Tone::Warn);
+        journal.count(goals::ROWS, self.rows, Tone::Plain);
         if moment.step.index == 0 || arrival.is_some() {
             let results = moment.world.history().stats.latencies.len();
             let (partial, recent) = journal.bad_requests();
-            journal.count(score::RESULTS, results as u64, Tone::Plain);
+            journal.count(goals::RESULTS, results as u64, Tone::Plain);
             let tone = if partial > 0 { Tone::Warn } else { Tone::Plain };
-            journal.score(score::PARTIAL, Figure::Rate(partial, recent), tone);
-            journal.score(score::WAIT, journal.typical_wait(), Tone::Plain);
+            journal.score(goals::PARTIAL, Figure::Rate(partial, recent), tone);
+            journal.score(goals::WAIT, journal.typical_wait(), Tone::Plain);
         }
         arrival
+    }
+
+    fn complete(&self, task: Task, is_done: bool, journal: &mut Journal) {
+        journal.task(task, is_done && self.has_acted);
     }
 
     fn follow_query(&mut self, moment: &Now<'_>, note: &Note, journal: &mut Journal) {
         let entry = journal.action();
         match note {
             Note::Asked { op } => {
-                journal.pend(entry, "Waiting");
-                let query = Query { entry, sent_at: moment.step.time, detour: None };
-                self.queries.insert(op.number, query);
+                let (sent_at, state) = (moment.step.time, String::new());
+                self.queries.insert(op.number, Query { entry, sent_at, state, detour: None });
             }
+            Note::RowsReceived { rows, .. } => self.rows += rows,
             Note::Sent { id, to, why, .. } if *why != Why::First => {
-                journal.task(task::FAILOVER, true);
+                self.complete(goals::FAIL_OVER, true, journal);
                 let to = name(moment.protocol, *to);
                 let text = match why {
                     Why::Rejected => format!("A replica was stale, so the engine asked {to}."),
@@ -82,8 +110,8 @@ impl Requests {
             }
             Note::GaveUp { number } => {
                 let entry = self.queries.remove(number).and_then(|query| query.entry);
-                let text = "No result arrived after several attempts, so the manager gave up.";
-                report(journal, entry, "A query got no result.", text);
+                let text = format!("The manager gave up on query {number} after several attempts.");
+                report(journal, entry, "A query got no result.", &text);
             }
             Note::QueryLimitReached { limit } => {
                 self.has_reported_limit = true;
@@ -100,13 +128,18 @@ impl Requests {
         answer: &Answer,
         journal: &mut Journal,
     ) -> Option<Arrival> {
-        let Query { entry, sent_at, detour } = self.queries.remove(&answer.number)?;
+        let Query { entry, sent_at, detour, .. } = self.queries.remove(&answer.number)?;
         let (wait, is_partial) = (moment.step.time.since(sent_at), !answer.absent.is_empty());
         journal.request(Request { wait, is_bad: is_partial });
-        journal.task(task::PARTIAL, is_partial);
+        let (lesson, number) = (moment.protocol, answer.number);
+        let has_outage =
+            lesson.split.queried.iter().any(|it| !is_served(lesson, moment.world, *it));
+        self.complete(goals::LOSE_PART, is_partial, journal);
+        self.complete(goals::SURVIVE, has_copy(lesson) && has_outage && !is_partial, journal);
+        self.stale += u64::from(!answer.stale.is_empty());
         let age = if answer.reads.is_empty() { Figure::None } else { Figure::Span(answer.age()) };
         journal.score(
-            score::AGE,
+            goals::AGE,
             age,
             if answer.stale.is_empty() { Tone::Plain } else { Tone::Warn },
         );
@@ -117,16 +150,17 @@ impl Requests {
                 [] => "A part is missing, but the result does not say so".to_string(),
                 missing => format!("It says that {} {} missing", names(missing), are(missing)),
             };
-            let text = format!("A partial result arrived after {after}. {gap}.");
+            let text = format!("Query {number} got a partial result after {after}. {gap}.");
             report(journal, entry, "A result was partial.", &text);
         } else if answer.stale.is_empty() {
             let (is, age) = (age_verb(moment.protocol), duration(answer.age()));
-            let text = format!("A complete result arrived after {after}, and its data {is}");
+            let text = format!("Query {number} got a complete result after {after}. Its data {is}");
             journal.tell(entry, &format!("{text} up to {age} old."));
             journal.tell(entry.filter(|_| detour.is_some()), detour.as_deref().unwrap_or_default());
         } else {
-            let stale = names(&answer.stale);
-            let text = format!("The result took {after}, and the data of {stale} is too old.");
+            let (stale, why) = (names(&answer.stale), stale_reason(lesson));
+            let text =
+                format!("Query {number} took {after}, and the data of {stale} is too old.{why}");
             report(journal, entry, "A result was stale.", &text);
         }
         Some(Arrival { number: answer.number, wait, is_partial, detour })
@@ -143,7 +177,7 @@ impl Requests {
             }
             (Note::Sold { expected, paid, .. }, Some((.., Message::Sold { number, .. }))) => {
                 journal.tell(self.sales.remove(number).flatten(), &note.to_string());
-                journal.task(task::LOSS, paid < expected);
+                journal.task(goals::LOSE_MONEY, paid < expected);
             }
             _ => {}
         }
@@ -172,6 +206,43 @@ impl Requests {
                 journal.tell(entry, "The manager's laptop crashed before the reply arrived.");
             }
         }
+    }
+}
+
+/// Returns what the open query `number` waits for.
+fn obstacle(moment: &Now<'_>, number: u32) -> String {
+    let lesson = moment.protocol;
+    let engine = moment.world.node(ENGINE).engine().filter(|_| moment.world.is_up(ENGINE));
+    if let Some(running) = engine.and_then(|it| it.running.get(&number)) {
+        let is_asked = |source: &u8| {
+            running
+                .sub_queries
+                .iter()
+                .any(|it| it.stage == Stage::Sent && it.query.source == *source)
+        };
+        let asked: Vec<u8> = lesson.all_sources().filter(is_asked).collect();
+        return match asked.len() {
+            0..=2 => format!("waiting on {}", listed(&lesson.names(&asked))),
+            count => format!("waiting on {count} sources"),
+        };
+    }
+    let queue = engine.filter(|it| it.queue.iter().any(|(queued, _)| *queued == number));
+    match queue.map(|it| it.running.keys().find(|running| **running > 0)) {
+        Some(Some(running)) => format!("queued behind query {running}"),
+        Some(None) => "waiting on the first copy".to_string(),
+        None => format!("waiting on {}", name(lesson, ENGINE)),
+    }
+}
+
+/// Returns a sentence, after a space, about why the freshness bound did not prevent a stale result.
+fn stale_reason(lesson: &Federation) -> String {
+    if has_copy(lesson) {
+        let every = duration(COPY_EVERY);
+        format!(" The copy is refreshed only every {every}, so the bound can only warn.")
+    } else if lesson.is_enabled(Line::RejectOld) && lesson.cut != Moment::Common {
+        " It met the bound when it was read, but aged until the result was ready.".to_string()
+    } else {
+        String::new()
     }
 }
 

@@ -1,11 +1,15 @@
 //! Tells in the feed what each fault, repair and price change of a live run means for the manager.
 //! A fault also reports the next result, and a price change the time that it takes to replicate.
+//! Each refresh of the central copy has an entry too.
 
 use super::requests::Arrival;
-use super::{Now, is_down, is_slow, manager, name};
+use super::{Now, goals, is_down, is_served, is_slow, manager, name, stalled_replica};
+use crate::Execution;
 use crate::cast::{ENGINE, MANAGER};
+use crate::kit::words::listed;
+use crate::lesson::Tone;
 use crate::lesson::text::capitalize;
-use crate::live::{EntryId, Journal, duration};
+use crate::live::{EntryId, Figure, Journal, Style, duration};
 use crate::message::{Command, Note};
 use crate::sim::{Event, Fault, NodeId, Outcome, Span, Time};
 use crate::text::money;
@@ -17,6 +21,8 @@ pub(super) struct Sources {
     /// node unless it is a fault of the network.
     faults: Vec<(EntryId, u32, Option<NodeId>)>,
     changes: Vec<PriceChange>,
+    /// The entry and the start of the running refresh of the central copy.
+    copy: Option<(EntryId, Time)>,
 }
 
 /// A price change that has not reached every replica.
@@ -62,6 +68,38 @@ impl Sources {
             }
             is_behind
         });
+        self.follow_copy(moment, journal);
+    }
+
+    fn follow_copy(&mut self, moment: &Now<'_>, journal: &mut Journal) {
+        let engine = moment.world.node(ENGINE).engine().filter(|_| !is_down(moment.world, ENGINE));
+        if engine.is_some_and(|it| it.running.contains_key(&0)) {
+            self.copy.get_or_insert_with(|| {
+                let entry = journal.step(Style::Notice, "The central database copies all tables.");
+                journal.pend(entry, "Copying");
+                (entry, moment.step.time)
+            });
+            return;
+        }
+        let Some((entry, since)) = self.copy.take() else { return };
+        let Some(missing) = moment.notes().find_map(|(_, note)| match note {
+            Note::Copied { missing, .. } => Some(missing),
+            _ => None,
+        }) else {
+            return journal.tell(entry, "It crashed before the copy was complete.");
+        };
+        let (lesson, took) = (moment.protocol, moment.step.time.since(since));
+        journal.score(goals::COPY, Figure::Span(took), Tone::Plain);
+        let order = match lesson.execution {
+            Execution::Parallel => "in parallel",
+            Execution::Sequential => "one by one",
+        };
+        let text = format!("Its sub-queries ran {order}, and took {}.", duration(took));
+        journal.tell(entry, &text);
+        if !missing.is_empty() {
+            journal
+                .tell(entry, &format!("It got no rows from {}.", listed(&lesson.names(missing))));
+        }
     }
 
     fn begin(&mut self, entry: EntryId, moment: &Now<'_>, journal: &mut Journal) {
@@ -70,8 +108,11 @@ impl Sources {
             Some(Event::Fault(Fault::Crash(node) | Fault::Pause(node))) => {
                 (outage(moment, *node), Some(Some(*node)))
             }
-            Some(Event::Fault(Fault::Cut(_))) => {
-                ("Messages between the two sides are lost.".to_string(), Some(None))
+            Some(Event::Fault(Fault::Cut(pairs))) => {
+                match stalled_replica(moment.protocol, pairs) {
+                    Some(_) => (stall(moment), None),
+                    None => ("Messages across the cut are lost.".to_string(), Some(None)),
+                }
             }
             Some(Event::Fault(Fault::Restart(node) | Fault::Resume(node))) => {
                 (format!("{} is running again.", subject(*node)), None)
@@ -127,7 +168,8 @@ impl Sources {
 fn outage(moment: &Now<'_>, node: NodeId) -> String {
     let (lesson, world) = (moment.protocol, moment.world);
     let source = lesson.source_of(node);
-    let is_served = (0..lesson.replicas).any(|it| world.is_up(lesson.replica(source, it)));
+    let engine = world.node(ENGINE).engine();
+    let is_copied = engine.is_some_and(|it| it.copies.keys().any(|(of, _)| *of == source));
     let name = lesson.source_name(source);
     match node {
         MANAGER => "The manager cannot send queries until it is back.".to_string(),
@@ -136,11 +178,28 @@ fn outage(moment: &Now<'_>, node: NodeId) -> String {
         }
         ENGINE => "It computes no result until it is resumed.".to_string(),
         _ if !lesson.split.queried.contains(&source) => format!("This query does not need {name}."),
-        _ if !is_served => format!("No node of {name} is left to serve sub-queries."),
+        _ if is_copied => {
+            "Queries read the central copy, so only its refresh can suffer.".to_string()
+        }
+        _ if !is_served(lesson, world, source) => {
+            format!("No node of {name} is left to serve sub-queries.")
+        }
         _ if lesson.replica_of(node) == 0 => {
             format!("The data of {name} now ages, because the primary sends no updates.")
         }
         _ => "The engine is not told, so a sub-query to this node can time out.".to_string(),
+    }
+}
+
+/// Returns a sentence about the effect of a stalled replica.
+fn stall(moment: &Now<'_>) -> String {
+    match moment.protocol.freshness.map(duration) {
+        Some(bound) => {
+            format!("Its data ages. Once that is over {bound} old, it rejects sub-queries.")
+        }
+        None => {
+            "Its data ages, but without a freshness bound it still serves sub-queries.".to_string()
+        }
     }
 }
 

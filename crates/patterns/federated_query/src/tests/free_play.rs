@@ -5,7 +5,7 @@ use crate::draw::Room;
 use crate::live::Click;
 use crate::tests::lesson;
 
-use testing::free_play::{Game, check_chaos, check_controls, check_script};
+use testing::free_play::{Game, check_chaos, check_controls, check_script, check_settings};
 
 const SCRIPT: &str = include_str!("../../tests/free_play.txt");
 
@@ -20,6 +20,44 @@ fn every_control_has_an_outcome() {
     for settings in ["", few, "rows=10&sources=8&replicas=3&centralised=on"] {
         check_controls(lesson(), settings);
     }
+}
+
+#[test]
+fn every_setting_changes_the_scoreboard() {
+    let (ask, stalled) =
+        ("wait 10; press ask; wait 20", "press stall; wait 40; press ask; wait 20");
+    check_settings(
+        lesson(),
+        &[
+            ("centralised", ["off", "on"], ask),
+            ("execution", ["parallel", "sequential"], ask),
+            ("execution", ["parallel", "sequential"], "set centralised on; wait 30"),
+            ("freshness", ["3s", "60s"], stalled),
+        ],
+    );
+}
+
+#[test]
+fn healthy_sources_meet_the_bound_with_which_the_switch_starts() {
+    let params = lesson().params();
+    let (bound, values) = (params.get("freshness").unwrap(), params.resolve(&[]).0);
+    assert_eq!(bound.text(bound.nearest_working(bound.of(0), &values)), "3s");
+    let mut game = Game::open(lesson(), "freshness=3s");
+    assert_eq!(game.start_traffic().wait(120.0).score("stale"), "0");
+}
+
+#[test]
+fn overlapping_queries_say_what_they_wait_for() {
+    let mut game = Game::open(lesson(), "");
+    let feed = game.press("crash").press("ask").wait(2.0).press("ask").wait(4.0).feed();
+    assert!(feed[2].ends_with("Query 1: waiting on Feed A …"), "{feed:#?}");
+    assert!(feed[3].ends_with("Query 2: queued behind query 1 …"), "{feed:#?}");
+}
+
+#[test]
+fn the_buttons_complete_every_task_with_a_central_copy() {
+    let mut game = Game::open(lesson(), "centralised=on");
+    assert_eq!(game.play(SCRIPT).tasks(), [true; 2], "{:#?}", game.feed());
 }
 
 #[test]

@@ -1,0 +1,58 @@
+//! The scoreboard's figures and the tasks, and which of them each combination of settings has.
+
+use super::has_copy;
+use crate::Federation;
+use crate::live::{ScoreName, Task};
+
+pub(super) const RESULTS: ScoreName = ScoreName { id: "results", label: "Results" };
+pub(super) const PARTIAL: ScoreName = ScoreName { id: "partial", label: "Partial" };
+pub(super) const STALE: ScoreName = ScoreName { id: "stale", label: "Stale results" };
+pub(super) const WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
+pub(super) const AGE: ScoreName = ScoreName { id: "age", label: "Age of the oldest data" };
+pub(super) const ROWS: ScoreName = ScoreName { id: "rows", label: "Rows fetched" };
+pub(super) const COPY: ScoreName = ScoreName { id: "copy", label: "Time to copy" };
+
+pub(super) const FAIL_OVER: Task = Task {
+    id: "failover",
+    title: "Make the engine ask another node",
+    hint: "Press “Crash a feed” once, then send the query. The engine still tries the crashed \
+        replica first.",
+};
+pub(super) const LOSE_PART: Task = Task {
+    id: "partial",
+    title: "Get a result with a part missing",
+    hint: "Press “Crash a feed” until none of its nodes is left, then send the query.",
+};
+pub(super) const LOSE_MONEY: Task = Task {
+    id: "loss",
+    title: "Click the total to sell at a price that is gone",
+    hint: "Send the query and wait for its result. Then drop the prices, and click the total on \
+        the manager's screen.",
+};
+pub(super) const SURVIVE: Task = Task {
+    id: "survive",
+    title: "Get a complete result while a source is down",
+    hint: "Wait for the first copy. Press “Crash a feed” until none of its nodes is left, then \
+        send the query.",
+};
+
+pub(super) const SCORES: &[ScoreName] = &[RESULTS, PARTIAL, WAIT, AGE, ROWS];
+pub(super) const TASKS: &[Task] = &[FAIL_OVER, LOSE_PART, LOSE_MONEY];
+
+pub(super) fn scores(lesson: &Federation) -> &'static [ScoreName] {
+    match (has_copy(lesson), lesson.freshness) {
+        (false, None) => SCORES,
+        (false, Some(_)) => &[STALE, PARTIAL, WAIT, AGE, ROWS],
+        (true, None) => &[COPY, PARTIAL, WAIT, AGE, ROWS],
+        (true, Some(_)) => &[COPY, STALE, WAIT, AGE, ROWS],
+    }
+}
+
+pub(super) fn tasks(lesson: &Federation) -> &'static [Task] {
+    let all: &[Task] = match lesson.replicas {
+        _ if has_copy(lesson) => &[SURVIVE, LOSE_MONEY],
+        1 => &[LOSE_PART, LOSE_MONEY],
+        _ => TASKS,
+    };
+    &all[..all.len() - usize::from(!lesson.is_sellable())]
+}

@@ -1,56 +1,42 @@
-//! Free play of two-phase commit: the action bar, the clicks, Traffic and Chaos. The submodules
-//! write the feed: `orders` follows transfers and audits, and `faults` follows outages and repairs.
+//! Free play of two-phase commit: the action bar, the clicks, Traffic, Chaos and the scoreboard. Two
+//! submodules write the feed: `orders` follows transfers and audits, and `faults` follows outages
+//! and repairs.
 
 mod faults;
 mod orders;
+pub(crate) mod payments;
+mod tasks;
+mod waits;
 
-use super::TwoPhaseCommit;
-use super::balances::{bank_state, bank_states};
+use super::balances::{Banks, bank_state, bank_states, initial_total};
 use super::message::Command;
 use super::nodes::COORDINATOR;
-use super::record::{self, account, money, node};
-use crate::lesson::{Arg, Moment, Shot, Tone};
-use crate::live::{Act, Button, Click, Dice, Journal, Play, ScoreName, Setup, Style};
-use crate::live::{Target, Task, fault_and_repair};
-use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
+use super::record::{Task, account, money, node};
+use super::{TwoPhaseCommit, Variant, transit};
+use crate::lesson::{Moment, Shot, Tone};
+use crate::live::{Act, Button, Click, Dice, Figure, Journal, Play, Setup, Style};
+use crate::live::{Target, fault_and_repair};
+use crate::sim::{Effect, Fault, Intervention, NodeId, Span, Status, Time, World};
+use payments::{PAYER, others, pay_others, route, transfer};
 
 type Cluster = World<TwoPhaseCommit>;
 type Now<'m> = Moment<'m, TwoPhaseCommit>;
 
-/// The amount that the button and the customer send, in dollars.
-const AMOUNT: i64 = 1_000;
-/// The amount that Traffic sends, in dollars.
-const TRAFFIC_AMOUNT: i64 = 500;
+/// The amount that version 1 of Traffic sends, in dollars.
+const FIRST_TRAFFIC_AMOUNT: i64 = 500;
 /// Traffic waits while the coordinator has this many open transactions. Each one resends its
 /// decision until the banks reply, so a long outage would otherwise flood the run with retries.
 const OPEN_MAX: usize = 4;
-
-const ABORT_TASK: Task = Task {
-    id: "abort",
-    title: "Make a transfer abort",
-    hint: "Crash a bank and then send money, or keep sending until the account is empty.",
-};
-const BLOCK_TASK: Task = Task {
-    id: "block",
-    title: "Block both accounts after the banks vote yes",
-    hint: "Send money, and crash the coordinator while the YES votes are on their way.",
-};
-const SURVIVE_TASK: Task = Task {
-    id: "survive",
-    title: "Get a transfer committed in spite of a crash",
-    hint: "Send money, crash a bank right after it has replied, and then repair everything.",
-};
-
-const COMMITTED: ScoreName = ScoreName { id: "committed", label: "Committed" };
-const ABORTED: ScoreName = ScoreName { id: "aborted", label: "Aborted" };
-const LOCKED: ScoreName = ScoreName { id: "locked", label: "Accounts locked" };
-const WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
 
 /// The observer of a live run.
 #[derive(Clone, Default)]
 pub(crate) struct FreePlay {
     orders: orders::Orders,
     faults: faults::Faults,
+    messages: u64,
+    disk_writes: u64,
+    /// Number of the run's first messages that are all no longer in flight.
+    ended_flights: usize,
 }
 
 impl Play<TwoPhaseCommit> for FreePlay {
@@ -59,54 +45,63 @@ impl Play<TwoPhaseCommit> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 250,
         greeting: "The banks are open.",
-        traffic: Some((8, "Customers now send $500 between two accounts every 8 seconds.")),
-        tasks: &[ABORT_TASK, BLOCK_TASK, SURVIVE_TASK],
-        scores: &[COMMITTED, ABORTED, LOCKED, WAIT],
+        traffic: Some((8, "Every {}, a random account now pays the chosen amount to the rest.")),
+        tasks: tasks::tasks(Variant::Basic),
+        scores: tasks::scores(Variant::Basic),
         requests: "Wait for each transfer",
     };
 
+    const FIRST_TRAFFIC: Option<&'static str> =
+        Some("Customers now send $500 between two accounts every {}.");
+
+    fn setup(lesson: &TwoPhaseCommit) -> Setup {
+        let (tasks, scores) = (tasks::tasks(lesson.variant), tasks::scores(lesson.variant));
+        Setup { tasks, scores, ..Self::SETUP }
+    }
+
     fn buttons(lesson: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>) -> Vec<Button> {
-        let send = Button::new("send", "Send $1,000", Style::Request);
-        let crash = Button::new("crash-coordinator", "Crash the coordinator", Style::Crash);
-        let (send, crash) = if shot.status(COORDINATOR) == Status::Down {
-            (send.unavailable("no coordinator"), crash.unavailable("already down"))
-        } else {
-            let (from, to) = richest_and_poorest(lesson, shot.world);
-            let route = format!("from {} to {}", account(from), account(to));
-            (
-                send.does(transfer(from, to, AMOUNT), route),
-                crash.does(Act::crash(COORDINATOR), "Coordinator"),
-            )
-        };
+        let amount = money(lesson.amount);
+        let richest = other_bank(lesson, shot.world, PAYER, |balance| -balance);
+        let mut all = vec![
+            Button::new("send", format!("Send {amount}"), Style::Request)
+                .does(pay_others(lesson, PAYER), format!("from A to {}", others(lesson, PAYER))),
+            Button::new("send-back", "Send back", Style::Request).does(
+                transfer(richest, PAYER, lesson.amount),
+                format!("from {} to A", account(richest)),
+            ),
+            Button::new("crash-coordinator", "Crash the coordinator", Style::Crash)
+                .does(Act::crash(COORDINATOR), "Coordinator"),
+        ];
+        if shot.status(COORDINATOR) == Status::Down {
+            let reasons = all.into_iter().zip(["no coordinator", "no coordinator", "already down"]);
+            all = reasons.map(|(button, why)| button.unavailable(why)).collect();
+        }
         let bank = Button::new("crash-bank", "Crash a bank", Style::Crash);
         let bank = match bank_to_crash(lesson, shot.world) {
             Some(id) => bank.does(Act::crash(Target::role("bank")), node(id)),
             None => bank.unavailable("all banks are down"),
         };
-        vec![send, crash, bank]
+        all.push(bank);
+        all
     }
 
     fn click(lesson: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>, key: &str) -> Option<Click> {
         match key {
-            "customer" | "speech" => {
-                let (from, to) = richest_and_poorest(lesson, shot.world);
-                let tooltip = format!("Send {}", route(from, to, AMOUNT));
-                Some(Click::Act(tooltip, transfer(from, to, AMOUNT)))
-            }
+            "customer" | "speech" => Some(send_from(lesson, shot.world, PAYER)),
             "total" => Some(Click::Act(
                 super::text::AUDIT.to_string(),
                 Act::command(COORDINATOR, "audit", []),
             )),
             _ => {
                 let (number, _) = key.strip_prefix("/bank-")?.split_once("/note-")?;
-                send_from(lesson, shot.world, NodeId(number.parse().ok()?))
+                Self::menu(lesson, shot, NodeId(number.parse().ok()?)).pop()
             }
         }
     }
 
     fn menu(lesson: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>, node: NodeId) -> Vec<Click> {
-        let bank = lesson.banks().find(|id| *id == node);
-        Vec::from_iter(bank.and_then(|from| send_from(lesson, shot.world, from)))
+        let bank = lesson.banks().find(|id| *id == node && shot.world.is_up(node));
+        Vec::from_iter(bank.map(|from| send_from(lesson, shot.world, from)))
     }
 
     fn role(lesson: &TwoPhaseCommit, world: &Cluster, role: &str) -> Option<NodeId> {
@@ -127,10 +122,10 @@ impl Play<TwoPhaseCommit> for FreePlay {
         };
         Some(match intervention {
             Intervention::Command(_, Command::Transfer { from, to, amount }) => {
-                format!("sent {}", route(*from, *to, *amount))
+                format!("sent {}", route(*amount, *from, account(*to)))
             }
             Intervention::Command(_, Command::Share { from, amount }) => {
-                format!("sent {} from {} to all other accounts", money(*amount), account(*from))
+                format!("sent {}", route(*amount, *from, others(lesson, *from)))
             }
             Intervention::Command(_, Command::Collect { to, amount }) => {
                 format!("collected {} for {} from all others", money(*amount), account(*to))
@@ -145,21 +140,27 @@ impl Play<TwoPhaseCommit> for FreePlay {
     }
 
     fn traffic(&mut self, lesson: &TwoPhaseCommit, world: &Cluster, dice: &mut Dice) -> Vec<Act> {
-        let open = world.node(COORDINATOR).coordinator().map_or(0, |it| it.deals.len());
-        if open >= OPEN_MAX || world.slot(COORDINATOR).status == Status::Paused {
+        let from = next_payer(lesson, world, lesson.amount, dice);
+        Vec::from_iter(from.map(|from| pay_others(lesson, from)))
+    }
+
+    fn first_traffic(
+        &mut self,
+        lesson: &TwoPhaseCommit,
+        world: &Cluster,
+        dice: &mut Dice,
+    ) -> Vec<Act> {
+        let Some(from) = next_payer(lesson, world, FIRST_TRAFFIC_AMOUNT, dice) else {
             return Vec::new();
-        }
-        let can_pay = |id: &NodeId| bank_state(lesson, world, *id).available() >= TRAFFIC_AMOUNT;
-        let payers: Vec<NodeId> = lesson.banks().filter(can_pay).collect();
-        let from = dice.pick(&payers).copied().unwrap_or(NodeId(1));
+        };
         let others: Vec<NodeId> = lesson.banks().filter(|id| *id != from).collect();
-        dice.pick(&others).map(|to| transfer(from, *to, TRAFFIC_AMOUNT)).into_iter().collect()
+        dice.pick(&others).map(|to| transfer(from, *to, FIRST_TRAFFIC_AMOUNT)).into_iter().collect()
     }
 
     fn chaos(lesson: &TwoPhaseCommit, _: &Cluster, dice: &mut Dice) -> Vec<(Span, Act)> {
         let bank = NodeId(dice.between(1, lesson.participants.into()) as u16);
         // Three-phase commit assumes that the network never splits.
-        let kinds = if lesson.variant == super::Variant::ThreePhase { 2 } else { 3 };
+        let kinds = if lesson.variant == Variant::ThreePhase { 2 } else { 3 };
         let fault = match dice.between(1, kinds) {
             1 => Act::crash(COORDINATOR),
             2 => Act::crash(bank),
@@ -179,51 +180,88 @@ impl Play<TwoPhaseCommit> for FreePlay {
         let is_newly_blocked = self.orders.observe(moment, &banks, journal);
         self.faults.observe(moment, &banks, journal);
         if is_newly_blocked {
-            self.faults.report_blocking(journal);
+            self.faults.report_blocking(lesson, journal);
         }
-        let locked = banks.iter().filter(|(_, bank)| bank.lock.is_some()).count();
-        journal.count(COMMITTED, self.orders.committed, Tone::Plain);
-        journal.count(ABORTED, self.orders.aborted, Tone::Warn);
-        journal.count(LOCKED, locked as u64, Tone::Warn);
-        journal.score(WAIT, journal.typical_wait(), Tone::Plain);
+        self.update_scores(moment, &banks, journal);
     }
 }
 
-fn transfer(from: NodeId, to: NodeId, amount: i64) -> Act {
-    Act::command(COORDINATOR, "transfer", [Arg::Node(from), Arg::Node(to), Arg::Number(amount)])
+impl FreePlay {
+    fn update_scores(&mut self, moment: &Now<'_>, banks: &Banks<'_>, journal: &mut Journal) {
+        for (_, effect) in &moment.step.applied.effects {
+            self.messages += u64::from(matches!(effect, Effect::Send { .. }));
+            self.disk_writes += u64::from(matches!(effect, Effect::Force(_)));
+        }
+        let cost = format!("{} / {}", self.messages, self.disk_writes);
+        journal.score(tasks::COST, Figure::Text(cost), Tone::Plain);
+        journal.count(tasks::COMMITTED, self.orders.committed, Tone::Plain);
+        journal.count(tasks::ABORTED, self.orders.aborted, Tone::Warn);
+        journal.score(tasks::WAIT, journal.typical_wait(), Tone::Plain);
+        let lesson = moment.protocol;
+        let (name, found, tone) = match lesson.variant {
+            Variant::None => {
+                let flights = moment.flights[self.ended_flights..].iter();
+                self.ended_flights += flights.take_while(|it| !it.journey.is_in_flight()).count();
+                let flights = &moment.flights[self.ended_flights..];
+                (tasks::LOST, transit::total(lesson, moment.world, flights), Tone::Bad)
+            }
+            Variant::Saga => {
+                (tasks::IN_TRANSIT, banks.iter().map(|(_, bank)| bank.balance).sum(), Tone::Warn)
+            }
+            _ => {
+                let locked = banks.iter().filter(|(_, bank)| bank.lock.is_some()).count();
+                return journal.count(tasks::LOCKED, locked as u64, Tone::Warn);
+            }
+        };
+        let missing = initial_total(lesson) - found;
+        let tone = if missing == 0 { Tone::Plain } else { tone };
+        journal.score(name, Figure::Text(money(missing)), tone);
+    }
 }
 
-/// Formats a transfer, such as "$1,000 from A to B".
-fn route(from: NodeId, to: NodeId, amount: i64) -> String {
-    format!("{} from {} to {}", money(amount), account(from), account(to))
+/// Returns the account from which Traffic pays `amount`, or `None` if Traffic has to wait.
+fn next_payer(
+    lesson: &TwoPhaseCommit,
+    world: &Cluster,
+    amount: i64,
+    dice: &mut Dice,
+) -> Option<NodeId> {
+    let open = world.node(COORDINATOR).coordinator().map_or(0, |it| it.deals.len());
+    if open >= OPEN_MAX || world.slot(COORDINATOR).status == Status::Paused {
+        return None;
+    }
+    let can_pay = |id: &NodeId| bank_state(lesson, world, *id).available() >= amount;
+    let payers: Vec<NodeId> = lesson.banks().filter(can_pay).collect();
+    Some(dice.pick(&payers).copied().unwrap_or(PAYER))
 }
 
-/// Returns the bank with the highest balance, and the other bank with the lowest one.
-fn richest_and_poorest(lesson: &TwoPhaseCommit, world: &Cluster) -> (NodeId, NodeId) {
-    let balance = |id: &NodeId| bank_state(lesson, world, *id).balance;
-    let richest = lesson.banks().min_by_key(|id| -balance(id)).unwrap_or(NodeId(1));
-    let poorest = lesson.banks().filter(|id| *id != richest).min_by_key(balance);
-    (richest, poorest.unwrap_or(NodeId(2)))
+/// Returns the bank other than `bank` whose balance has the lowest `rank`.
+fn other_bank(
+    lesson: &TwoPhaseCommit,
+    world: &Cluster,
+    bank: NodeId,
+    rank: fn(i64) -> i64,
+) -> NodeId {
+    let others = lesson.banks().filter(|id| *id != bank);
+    others.min_by_key(|id| rank(bank_state(lesson, world, *id).balance)).unwrap_or(bank)
 }
 
 /// Returns a bank that is not down, preferring the receiver of the latest transfer, then Node 2.
 fn bank_to_crash(lesson: &TwoPhaseCommit, world: &Cluster) -> Option<NodeId> {
-    let latest =
-        world.history().transactions().filter(|(_, it)| it.task == record::Task::Transfer).last();
+    let latest = world.history().transactions().filter(|(_, it)| it.task == Task::Transfer).last();
     let changes = latest.into_iter().flat_map(|(_, it)| it.changes.iter());
     let receivers = changes.filter(|(_, change)| **change > 0).map(|(id, _)| *id);
     let mut all = receivers.chain([NodeId(2)]).chain(lesson.banks());
     all.find(|id| world.slot(*id).status != Status::Down)
 }
 
-/// Returns the transfer from a running bank to the poorest other one.
-fn send_from(
-    lesson: &TwoPhaseCommit,
-    world: &World<TwoPhaseCommit>,
-    from: NodeId,
-) -> Option<Click> {
-    let others = lesson.banks().filter(|id| *id != from);
-    let to = others.min_by_key(|id| bank_state(lesson, world, *id).balance)?;
-    let tooltip = format!("Send {}", route(from, to, AMOUNT));
-    world.is_up(from).then(|| Click::Act(tooltip, transfer(from, to, AMOUNT)))
+/// Returns the payment from account A to all others, or from another account to the poorest one.
+fn send_from(lesson: &TwoPhaseCommit, world: &Cluster, from: NodeId) -> Click {
+    let (act, to) = if from == PAYER {
+        (pay_others(lesson, from), others(lesson, from))
+    } else {
+        let to = other_bank(lesson, world, from, |balance| balance);
+        (transfer(from, to, lesson.amount), account(to).to_string())
+    };
+    Click::Act(format!("Send {}", route(lesson.amount, from, to)), act)
 }

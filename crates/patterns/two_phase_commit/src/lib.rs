@@ -46,7 +46,7 @@
 //! | Engine | `protocol`, `nodes`, `coordinator`, `participant`, `recovery`, `termination` |
 //! | Pseudocode | `algorithm`, `pseudocode` |
 //! | Other protocols | `no_protocol`, `saga`, `replicas` |
-//! | Recording a run | `history`, `balances`, `transit` |
+//! | Recording a run | `history`, `balances`, `transit`, `lock_waits` |
 //! | Judging | `guarantees`, `abort_reasons`, `model_checks`, `symmetry`, `measures`, `verdicts` |
 //! | Story | `script`, `chapters`, `story` |
 //! | Teaching | `about`, `experiments`, `cards`, `scene`, `text`, `guide` |
@@ -77,6 +77,7 @@ pub mod guarantees;
 pub mod guide;
 #[doc(hidden)]
 pub mod history;
+mod lock_waits;
 mod measures;
 #[doc(hidden)]
 pub mod message;
@@ -121,6 +122,7 @@ use crate::lesson::{
     Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory,
     Tone, Values,
 };
+use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, OpId, Span, World};
 use about::ABOUT;
 use experiments::PRESETS;
@@ -242,6 +244,11 @@ impl Lesson for TwoPhaseCommit {
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
         commands::parse(verb, args)
+    }
+
+    fn adapt_act(old: &Act, _: Option<Act>, values: [&Values; 2]) -> Option<Act> {
+        let [before, now] = values.map(TwoPhaseCommit::set);
+        free_play::payments::adapt(old, &before, &now)
     }
 
     fn look(message: &Message) -> MessageRole {

@@ -10,6 +10,7 @@ use crate::message::Note;
 use crate::nodes::{COORDINATOR, Node};
 use crate::record::{Tx, account, node};
 use crate::sim::{Event, Fault, NodeId, Outcome, Status, Time};
+use crate::{TwoPhaseCommit, Variant};
 
 /// A locked account's bank, and the transaction that holds the lock.
 type Lock = (NodeId, Tx);
@@ -61,10 +62,14 @@ impl Faults {
     }
 
     /// Adds to the entry of the coordinator's crash that a transfer is now blocked.
-    pub(super) fn report_blocking(&self, journal: &mut Journal) {
+    pub(super) fn report_blocking(&self, lesson: &TwoPhaseCommit, journal: &mut Journal) {
         let crash = Outage::Node(COORDINATOR, Status::Down);
         if let Some((entry, ..)) = self.outages.iter().find(|(.., outage)| *outage == crash) {
-            let text = "The banks voted yes, so they have to wait until they learn the decision.";
+            let text = if lesson.variant == Variant::ThreePhase {
+                "The banks voted yes, so they keep their locks until a timeout lets one take over."
+            } else {
+                "The banks voted yes, so they have to wait until they learn the decision."
+            };
             journal.tell(*entry, text);
             journal.pend(*entry, "Down");
         }

@@ -7,6 +7,7 @@ use crate::balances::{bank_state, initial_total};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, text, things};
 use crate::live;
+use crate::nodes::COORDINATOR;
 use crate::participant::{Bank, Stage};
 use crate::record::{account, money, node, signed};
 use crate::sim::{NodeId, Status};
@@ -42,6 +43,15 @@ pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
         return Some((plain(&[word]), color, sign));
     }
     let bank = bank_state(ctx.lesson, ctx.shot.world, id);
+    let queued = bank.queue.keys().next().zip(bank.lock);
+    let queued = queued.map(|(tx, holder)| {
+        let wordings = [format!("{tx} waits for {holder}"), format!("{tx} waits"), "queue".into()];
+        (wordings.to_vec(), Color::Warn, Sign::Wait)
+    });
+    // While the coordinator is away, the bank's own doubt explains more than its queue does.
+    if queued.is_some() && ctx.shot.has_cue(live::CUE) && ctx.shot.world.is_up(COORDINATOR) {
+        return queued;
+    }
     if let Some((tx, _)) = bank.held.iter().find(|(_, prepared_tx)| prepared_tx.is_in_doubt()) {
         let mut wordings = plain(&["in doubt", "doubt"]);
         let tx_history = ctx.shot.world.history().transactions().find(|(of, _)| of == tx);
@@ -59,8 +69,7 @@ pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
     if bank.held.values().any(|prepared_tx| prepared_tx.stage == Stage::Precommitted) {
         return Some((plain(&["ready to commit", "ready"]), Color::Request, Sign::Check));
     }
-    let waits = !bank.queue.is_empty();
-    waits.then(|| (plain(&["another waits", "queue"]), Color::Warn, Sign::Wait))
+    queued
 }
 
 /// Returns a label of at most `max_width` for the net balance change that is prepared but

@@ -13,13 +13,21 @@ use crate::message::{Message, Note};
 use crate::nodes::{COORDINATOR, Node};
 use crate::record::{Decision, account, money, node};
 use crate::sim::{NodeId, Status};
+use crate::text::Names;
 
 pub(super) fn coordinator(ctx: &SceneContext<'_>) -> Item {
     let (frame, status) = (ctx.layout.coordinator(), ctx.shot.status(COORDINATOR));
-    let item = things::server("coordinator", frame, "Coordinator", Color::Ink, status);
     let coordinator =
         ctx.shot.world.node(COORDINATOR).coordinator().filter(|_| status != Status::Down);
     let transaction = coordinator.and_then(|coordinator| coordinator.deals.values().next());
+    let shown = coordinator.and_then(|it| it.deals.keys().next()).filter(|_| ctx.has_numbers);
+    let titles = shown.map_or_else(Vec::new, |tx| {
+        let name = Names::Words(ctx.lesson, ctx.shot.world.history()).numbered(*tx);
+        vec![format!("Coordinator: {name}"), format!("Coordinator: {tx}")]
+    });
+    let title = titles.iter().find(|title| text::width(title, 15.0) <= frame.width - 76.0);
+    let title = title.map_or("Coordinator", String::as_str);
+    let item = things::server("coordinator", frame, title, Color::Ink, status);
     let children = match ctx.layout.room {
         Room::Wide | Room::Presenting => {
             let gap = (frame.height - TITLE_HEIGHT - 52.0) / 3.0;

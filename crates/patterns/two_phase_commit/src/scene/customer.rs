@@ -6,6 +6,7 @@ use crate::balances::bank_state;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Point, Rect, Room, Track};
 use crate::record::{Changes, Decision, Task, account, money};
+use crate::{Variant, live};
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let (feet, slot) = match ctx.layout.room {
@@ -47,11 +48,15 @@ fn speech(ctx: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
         .keys()
         .zip(&banks)
         .any(|(id, bank)| bank.lock.is_some_and(|holder| ctx.has_asked(*id, holder)));
+    // In free play, the feed calls a saga done only once its coordinator has logged that.
+    let may_be_undone = ctx.shot.has_cue(live::CUE)
+        && lesson.variant == Variant::Saga
+        && !tx_history.is_committed();
     Some(match ctx.missing_money() {
         missing @ 1.. => (format!("Where is my\n{}?", money(missing)), Mood::Sad, Color::Bad),
         ..=-1 => ("These balances\nare wrong.".to_string(), Mood::Sad, Color::Bad),
         _ if is_blocked => ("Why is my\naccount locked?".to_string(), Mood::Sad, Color::Warn),
-        _ if done(Decision::Commit) == banks.len() => {
+        _ if done(Decision::Commit) == banks.len() && !may_be_undone => {
             ("The money\nhas arrived.".to_string(), Mood::Glad, Color::Answer)
         }
         _ if done(Decision::Commit) == 0 && done(Decision::Abort) > 0 && !is_open => {

@@ -1,6 +1,6 @@
 //! Draws the end of a node's log: as many of its newest records as fit, colored by kind. A record
 //! that is only in memory has a dashed outline. A label says "on disk", "not on disk yet" or
-//! "nothing on disk".
+//! "nothing on disk". Among several transactions, a record has its number, as in "COMMIT T2".
 
 use super::SceneContext;
 use crate::draw::text::MIN_SIZE;
@@ -33,12 +33,18 @@ pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item
             // An audit's read changes nothing, so its record would only distract.
             continue;
         }
-        let (name, color) = label_and_color(&line.record);
+        let (kind, color) = label_and_color(&line.record);
+        let name =
+            if ctx.has_numbers { format!("{kind} {}", line.record.tx()) } else { kind.clone() };
+        let storage = if is_durable { Storage::Disk } else { Storage::Memory };
         used += things::record_width(&name) + GAP;
         if used > slot.width {
+            // A single record cannot be confused with another, so it may lose its number.
+            if newest.is_empty() && indent + things::record_width(&kind) <= slot.width {
+                newest.push((number, kind, color, storage));
+            }
             break;
         }
-        let storage = if is_durable { Storage::Disk } else { Storage::Memory };
         newest.push((number, name, color, storage));
     }
     let mut items = Vec::new();

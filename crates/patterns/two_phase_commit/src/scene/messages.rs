@@ -8,7 +8,11 @@ use crate::text::Names;
 
 pub(super) fn capsule_content(ctx: &SceneContext<'_>, message: &Message) -> CapsuleContent {
     let names = Names::Words(ctx.lesson, ctx.shot.world.history());
-    let content = CapsuleContent::new(names.message(message), names.short_message(message));
+    let mut short = names.short_message(message);
+    if ctx.has_numbers && ctx.shot.has_cue(crate::live::CUE) {
+        short = format!("{short} {}", names.message_label(message).0);
+    }
+    let content = CapsuleContent::new(names.message(message), short);
     match message {
         Message::No { .. } | Message::Abort { .. } | Message::Refused { .. } => {
             content.colored(Color::Warn)

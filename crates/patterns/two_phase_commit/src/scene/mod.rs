@@ -16,7 +16,7 @@ mod total;
 use super::balances::{bank_state, initial_total};
 use super::message::Note;
 use super::nodes::COORDINATOR;
-use super::record::{Tx, account, money, node};
+use super::record::{Task, Tx, account, money, node};
 use super::{TwoPhaseCommit, Variant, transit};
 use crate::draw::{Color, Progress, Room, Scene, things};
 use crate::lesson::Shot;
@@ -36,6 +36,8 @@ struct SceneContext<'s> {
     layout: Layout,
     /// The total of all accounts in dollars, including money that is in transit between them.
     total: i64,
+    /// Whether log records carry the number of their transaction, because there are several.
+    has_numbers: bool,
 }
 
 /// Draws a moment, or returns `None` if the room is too small for this many nodes.
@@ -48,7 +50,11 @@ pub(super) fn draw(
     let in_flight = flights.iter().filter(|(flight, _)| flight.is_in_transit());
     let in_flight: Vec<_> = in_flight.map(|(_, sent)| (sent.to, sent.message)).collect();
     let total = transit::total_with(lesson, shot.world, &in_flight);
-    let ctx = SceneContext { lesson, shot, layout: Layout::new(lesson, room)?, total };
+    // A story tells its audit apart from its transfer in words.
+    let counts = |task| task == Task::Transfer || shot.has_cue(crate::live::CUE);
+    let mut counted = shot.world.history().transactions().filter(|(_, it)| counts(it.task));
+    let has_numbers = counted.nth(1).is_some();
+    let ctx = SceneContext { lesson, shot, layout: Layout::new(lesson, room)?, total, has_numbers };
     let mut scene = Scene::new(room);
     ctx.add_tracks(&mut scene);
     scene.items.extend(customer::items(&ctx));

@@ -4,8 +4,10 @@ use super::SceneContext;
 use crate::balances::bank_states;
 use crate::draw::{Color, things};
 use crate::kit::words::pluralize;
+use crate::lock_waits::{deadlock, lock_waits};
 use crate::nodes::COORDINATOR;
 use crate::record::money;
+use crate::text::Names;
 
 /// Returns the status line's text and color.
 pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
@@ -13,6 +15,16 @@ pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
     let blocked = banks.iter().filter(|(id, it)| it.held.keys().any(|tx| ctx.has_asked(*id, *tx)));
     let locked = banks.iter().filter(|(_, bank)| bank.lock.is_some()).count() as u64;
     let outage = things::outage(ctx.shot.status(COORDINATOR));
+    let history = ctx.shot.world.history();
+    let name = |tx| Names::Words(ctx.lesson, history).numbered(tx);
+    let waits = lock_waits(&banks, history);
+    let cycle = waits.iter().find_map(|wait| deadlock(&waits, wait.tx)).map(|it| {
+        format!("Deadlock: {} and {}", name(it.tx.min(it.holder)), name(it.tx.max(it.holder)))
+    });
+    let first = waits.first().map(|it| format!("{} waits for {}", name(it.tx), name(it.holder)));
+    if let (0, None, Some(text)) = (ctx.missing_money(), outage, cycle.or(first)) {
+        return (text, Color::Warn);
+    }
     match (ctx.missing_money(), blocked.count() as u64, outage) {
         (missing @ 1.., ..) => (format!("{} is gone", money(missing)), Color::Bad),
         (extra @ ..=-1, ..) => (format!("{} too much", money(-extra)), Color::Bad),

@@ -1,7 +1,7 @@
 //! Tests of free play: its script, its controls, Chaos, and the agreement of the feed with the run.
 
 use crate::tests::lesson;
-use testing::free_play::{Game, check_chaos, check_controls, check_script};
+use testing::free_play::{Game, check_chaos, check_controls, check_script, check_settings};
 use testing::metric;
 
 const SCRIPT: &str = include_str!("../../tests/free_play.txt");
@@ -31,6 +31,69 @@ fn the_scoreboard_agrees_with_the_metrics() {
         assert_eq!(game.score(name).parse().ok(), metric(&game.trace, name), "{name}");
     }
     assert_eq!(game.score("locked"), "0");
+}
+
+#[test]
+fn every_setting_changes_the_scoreboard() {
+    const SEND: &str = "press send; wait 15";
+    const BLOCK: &str = "press send; wait 1; press crash-coordinator; wait 30";
+    check_settings(
+        lesson(),
+        &[
+            ("amount", ["1000", "3000"], SEND),
+            ("amount", ["1000", "3000"], "press traffic; wait 15"),
+            ("participants", ["2", "6"], SEND),
+            ("protocol", ["basic", "none"], SEND),
+            ("protocol", ["basic", "presumed-abort"], "set amount 3000; press send; wait 15"),
+            ("protocol", ["basic", "cooperative"], BLOCK),
+            ("protocol", ["basic", "three-phase"], BLOCK),
+            ("protocol", ["basic", "saga"], SEND),
+        ],
+    );
+}
+
+#[test]
+fn repeated_sends_empty_the_account() {
+    for protocol in ["none", "basic", "presumed-abort", "cooperative", "three-phase", "saga"] {
+        let mut game = Game::open(lesson(), &format!("protocol={protocol}"));
+        game.play(&"press send\nwait 15\n".repeat(3));
+        assert_eq!([game.score("committed"), game.score("aborted")], ["2", "1"], "{protocol}");
+    }
+}
+
+#[test]
+fn earlier_sends_follow_the_amount_and_the_banks() {
+    let mut game = Game::open(lesson(), "");
+    game.press("send").wait(15.0);
+    assert_eq!(game.set("participants", "4").link.acts, ["0.share.C.N1.1000"]);
+    assert_eq!(game.set("amount", "3000").score("aborted"), "1");
+    assert_eq!(game.set("participants", "2").link.acts, ["0.transfer.C.N1.N2.3000"]);
+}
+
+#[test]
+fn a_wait_for_a_lock_and_a_deadlock_are_named() {
+    let verdict = |game: &Game| game.scene(crate::draw::Room::Wide).unwrap().verdict.unwrap().0;
+    let mut game = Game::open(lesson(), "latency=constant");
+    game.press("send").press("send").wait(2.0);
+    assert!(game.feed()[2].contains("waits for Transfer 1’s lock"), "{:#?}", game.feed());
+    assert_eq!(verdict(&game), "Transfer 2 waits for Transfer 1");
+    let mut game = Game::open(lesson(), "latency=constant");
+    game.act("delay.C-N1.1.80ms").press("send").press("send").wait(5.0);
+    assert_eq!(verdict(&game), "Deadlock: Transfer 1 and Transfer 2");
+    let feed = game.wait(15.0).feed();
+    assert!(feed[2].contains("in a deadlock with Transfer 2"), "{feed:#?}");
+}
+
+#[test]
+fn each_protocol_has_a_task_of_its_own() {
+    for (protocol, script) in [
+        ("none", "press send\nwait 1\npress crash-coordinator\nwait 5"),
+        ("three-phase", "press send\npress crash-coordinator\nwait 20"),
+        ("saga", "press send\nwait 1.5\nclick total\nwait 10"),
+    ] {
+        let mut game = Game::open(lesson(), &format!("protocol={protocol}"));
+        assert!(game.play(script).tasks()[1], "{protocol}: {:#?}", game.feed());
+    }
 }
 
 #[test]

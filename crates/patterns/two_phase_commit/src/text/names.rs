@@ -142,7 +142,7 @@ impl Names<'_> {
     }
 
     /// Returns the transaction, the title and the detail of a message, such as its amount.
-    fn message_label(self, message: &Message) -> (Tx, String, Option<String>) {
+    pub(crate) fn message_label(self, message: &Message) -> (Tx, String, Option<String>) {
         match *message {
             Message::Prepare { tx, change: 0, .. } => (tx, "PREPARE".into(), None),
             Message::Prepare { tx, change, .. } => (tx, "PREPARE".into(), Some(signed(change))),

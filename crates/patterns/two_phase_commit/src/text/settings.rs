@@ -11,7 +11,7 @@ pub const SETTINGS: &[Phrase] = &[
         "How many nodes keep the coordinator's decision, so that another one can take over",
     ),
     phrase("concurrent", "Transfers at once", "How many transfers begin at the same moment"),
-    phrase("amount", "Amount, $", "How much money a transfer of the story moves"),
+    phrase("amount", "Amount, $", "How much money each transfer moves"),
     phrase("balance", "Balance, $", "How much money every account holds at the start"),
     phrase("force", "Forced write", "How long it takes to force a record to disk"),
     phrase(

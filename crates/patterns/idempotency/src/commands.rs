@@ -1,14 +1,19 @@
-//! Lists and parses the only command, which makes a phone pay.
+//! Lists and parses the commands, which make a phone pay once or many times.
 
 use super::message::Pay;
 use crate::lesson::CommandSpec;
 
 /// Returns the commands that the learner can give.
 pub(super) fn specs() -> Vec<CommandSpec> {
-    vec![CommandSpec { verb: "pay", label: "Pay $40", to: "phone", args: &[] }]
+    let spec = |verb, label| CommandSpec { verb, label, to: "phone", args: &[] };
+    vec![spec("pay", "Pay $40"), spec("rush", "Start a rush")]
 }
 
 /// Builds the command for a verb.
 pub(super) fn parse(verb: &str) -> Result<Pay, String> {
-    if verb == "pay" { Ok(Pay) } else { Err(format!("there is no command “{verb}”")) }
+    match verb {
+        "pay" => Ok(Pay::Once),
+        "rush" => Ok(Pay::Rush),
+        _ => Err(format!("there is no command “{verb}”")),
+    }
 }

@@ -3,9 +3,10 @@
 
 mod observer;
 mod rewind;
+mod rush;
 
 use super::Idempotency;
-use super::message::PRICE;
+use super::message::{PRICE, Pay, RUSH};
 use super::protocol::{ANA, SERVICE, WAREHOUSE, phone};
 use crate::lesson::{Moment, Shot};
 use crate::live::{Act, Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
@@ -13,10 +14,10 @@ use crate::run::trace::Ending;
 use crate::sim::{Fault, Intervention, MessageFault, MessageName, NodeId};
 use crate::sim::{Span, Status, Time, World};
 use observer::{
-    CHARGE_TWICE, CHARGES, Observer, PARCELS, PAY_THROUGH_CRASH, PURCHASES, RETRY, WAIT,
+    CHARGE_TWICE, CHARGES, Observer, PAID, PARCELS, PAY_THROUGH_CRASH, REQUESTS, RETRY, WAIT,
 };
 
-/// Number of Traffic's turns, one a second, from the end of a purchase to the next.
+/// Number of Traffic's turns, one a second on the screen, from the end of a purchase to the next.
 const TURNS_BETWEEN_PURCHASES: u32 = 3;
 
 /// The pattern's part of free play.
@@ -33,9 +34,9 @@ impl Play<Idempotency> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 150,
         greeting: "The shop is open.",
-        traffic: Some((1, "Ana now pays again about 3 seconds after each purchase ends.")),
+        traffic: Some((1, "Ana now pays again about 200\u{a0}ms after each purchase ends.")),
         tasks: &[RETRY, PAY_THROUGH_CRASH, CHARGE_TWICE],
-        scores: &[PURCHASES, CHARGES, PARCELS, WAIT],
+        scores: &[PAID, REQUESTS, CHARGES, PARCELS, WAIT],
         requests: "Wait for each purchase",
     };
 
@@ -50,13 +51,17 @@ impl Play<Idempotency> for FreePlay {
         let pay = Button::new("pay", "Pay $40", Style::Request);
         let crash = Button::new("crash", "Crash the service", Style::Crash);
         let (reply, which_reply) = current_message(shot, SERVICE, ANA);
-        let (request, which_request) = current_message(shot, ANA, SERVICE);
+        let rush = Button::new("rush", "Start a rush", Style::Request);
         vec![
             unless_down(pay, ANA, self::pay(), "on Ana’s phone"),
+            unless_down(
+                rush,
+                ANA,
+                Act::command(ANA, "rush", []),
+                &format!("{RUSH} purchases at once"),
+            ),
             Button::new("lose", "Lose the reply", Style::Split)
                 .does(disturb(SERVICE, ANA, reply, MessageFault::Drop), which_reply),
-            Button::new("double", "Double the request", Style::Split)
-                .does(disturb(ANA, SERVICE, request, MessageFault::Duplicate), which_request),
             unless_down(crash, SERVICE, Act::crash(SERVICE), "payment service"),
         ]
     }
@@ -73,7 +78,12 @@ impl Play<Idempotency> for FreePlay {
     }
 
     fn menu(_: &Idempotency, shot: &Shot<'_, Idempotency>, node: NodeId) -> Vec<Click> {
-        rewind::menu(shot, node)
+        if node != ANA {
+            return rewind::menu(shot, node);
+        }
+        let (request, which) = current_message(shot, ANA, SERVICE);
+        let double = disturb(ANA, SERVICE, request, MessageFault::Duplicate);
+        vec![Click::Act(format!("Double the request ({which})"), double)]
     }
 
     fn title(
@@ -82,7 +92,12 @@ impl Play<Idempotency> for FreePlay {
         action: &Intervention<Idempotency>,
     ) -> Option<String> {
         let title = match action {
-            Intervention::Command(..) => return Some(format!("started a purchase of ${PRICE}")),
+            Intervention::Command(_, Pay::Rush) => {
+                return Some(format!("started {RUSH} purchases at once on Ana’s phone"));
+            }
+            Intervention::Command(_, Pay::Once) => {
+                return Some(format!("started a purchase of ${PRICE}"));
+            }
             Intervention::Fault(Fault::Crash(SERVICE)) => "crashed the payment service",
             Intervention::Fault(Fault::Crash(WAREHOUSE)) => "crashed the warehouse",
             Intervention::Fault(Fault::Restart(SERVICE)) => "restarted the payment service",

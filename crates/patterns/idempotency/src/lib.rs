@@ -71,7 +71,7 @@ impl Lesson for Idempotency {
     }
 
     fn params() -> Params {
-        Idempotency::settings()
+        Idempotency::settings().working("key_ttl", settings::lasting_ttls)
     }
 
     fn new(values: &Values) -> Idempotency {

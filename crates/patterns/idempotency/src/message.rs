@@ -11,6 +11,9 @@ use std::fmt::{self, Display};
 /// search this pattern's folder for it after a change.
 pub const PRICE: u32 = 40;
 
+/// Number of purchases in a rush on Ana's phone. Five attempts in waves cannot serve that many.
+pub const RUSH: u32 = 30;
+
 /// An idempotency key. The service treats it as opaque and never reads its fields.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key {
@@ -130,16 +133,21 @@ pub enum Timer {
     Expire(Key),
 }
 
-/// The only command: start a new purchase.
+/// A command for Ana's phone.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Pay;
+pub enum Pay {
+    /// Starts a new purchase.
+    Once,
+    /// Starts [`RUSH`] purchases at the same moment.
+    Rush,
+}
 
 /// An event that a node reports during a step.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Note {
     /// Ana starts a purchase.
     Pays(OpId),
-    /// This many other customers each start a purchase.
+    /// This many purchases start at once, by the other customers or on Ana's phone.
     Rush(u32),
     /// A phone sleeps before it retries a purchase, for a duration between these bounds.
     Sleeps(OpId, Span, Span),

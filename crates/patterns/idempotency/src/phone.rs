@@ -4,7 +4,7 @@
 
 use super::Idempotency;
 use super::algorithm::Line;
-use super::message::{Answer, Key, Message, Note, Request, Timer};
+use super::message::{Answer, Key, Message, Note, Pay, RUSH, Request, Timer};
 use super::protocol::{CROWD, Io, SERVICE};
 use super::settings::Backoff;
 use crate::sim::{Input, OpId, Span};
@@ -69,14 +69,12 @@ impl Phone {
                     |it: &&mut Purchase| matches!(it.phase, Phase::Waiting | Phase::Sleeping);
                 self.purchases.iter_mut().filter(is_open).for_each(|it| it.time_out(settings, io));
             }
-            Input::Command(_) => {
+            Input::Command(Pay::Once) => {
                 io.note(Note::Pays(self.next_id(io)));
                 self.pay(settings, io);
             }
-            Input::Timer(Timer::Rush) => {
-                io.note(Note::Rush(settings.customers - 1));
-                (1..settings.customers).for_each(|_| self.pay(settings, io));
-            }
+            Input::Command(Pay::Rush) => self.rush(settings, RUSH, io),
+            Input::Timer(Timer::Rush) => self.rush(settings, settings.customers - 1, io),
             Input::Timer(Timer::Timeout(number)) => self.purchase(number).time_out(settings, io),
             Input::Timer(Timer::Backoff(number)) => self.purchase(number).retry(settings, io),
             Input::Message { message: Message::Reply(request, answer), .. } => {
@@ -96,6 +94,11 @@ impl Phone {
 
     fn purchase(&mut self, number: u32) -> &mut Purchase {
         &mut self.purchases[number as usize - 1]
+    }
+
+    fn rush(&mut self, settings: &Idempotency, count: u32, io: &mut Io<'_>) {
+        io.note(Note::Rush(count));
+        (0..count).for_each(|_| self.pay(settings, io));
     }
 
     fn pay(&mut self, settings: &Idempotency, io: &mut Io<'_>) {

@@ -11,7 +11,7 @@ use crate::lesson::Cue;
 use crate::sim::{MessageFault, NodeId};
 
 pub(super) fn script(settings: &Idempotency) -> Vec<Cue<Idempotency>> {
-    let mut script = vec![command_at(PURCHASE_DELAY, ANA, Pay)];
+    let mut script = vec![command_at(PURCHASE_DELAY, ANA, Pay::Once)];
     if settings.workload == Workload::Scenario {
         let is_paid = |_, to: NodeId, message: &Message| {
             to == ANA && matches!(message, Message::Reply(_, Answer::Paid(_)))

@@ -63,6 +63,12 @@ choice! {
     }
 }
 
+/// Returns the range of key lifetimes that outlast all retries, from a whole number of seconds.
+pub(super) fn lasting_ttls(values: &Values) -> (i64, i64) {
+    let window = Idempotency::set(values).retry_window();
+    (window.0.next_multiple_of(Span::seconds(1).0).cast_signed(), i64::MAX)
+}
+
 impl Idempotency {
     pub(super) fn is_on(&self, rule: Line) -> bool {
         !self.off.meets(rule.into())

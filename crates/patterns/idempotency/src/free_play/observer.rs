@@ -4,11 +4,12 @@
 //! A purchase is followed until none of its messages is in flight and none of its requests is
 //! running. Only then is its number of charges final.
 
+use super::rush::Rush;
 use crate::Idempotency;
 use crate::algorithm::Line;
 use crate::kit::words::{dollars, pluralize};
 use crate::lesson::{Moment, Tone};
-use crate::live::{self, EntryId, Journal, ScoreName, Task, duration};
+use crate::live::{self, EntryId, Figure, Journal, ScoreName, Task, duration};
 use crate::message::{Message, Note, PRICE};
 use crate::phone::{Phase, Purchase};
 use crate::protocol::{ANA, SERVICE, WAREHOUSE, phone, phones, service, warehouse};
@@ -17,30 +18,33 @@ use crate::sim::{Event, Fault, MessageName, NodeId, OpId, Outcome, SortedMap, St
 pub(super) const RETRY: Task = Task {
     id: "retry",
     title: "Make the phone retry",
-    hint: "Press Lose the reply, then pay, and wait for the phone’s timeout.",
+    hint: "With at least 2 attempts, press Lose the reply, then pay, and wait for the timeout.",
 };
 pub(super) const PAY_THROUGH_CRASH: Task = Task {
     id: "pay-through-crash",
     title: "Pay through a crash",
-    hint: "Pay, crash the service, and repair it before the phone runs out of attempts.",
+    hint: "With at least 2 attempts, pay, crash the service, and repair it before the phone gives up.",
 };
 pub(super) const CHARGE_TWICE: Task = Task {
     id: "charge-twice",
     title: "Charge Ana twice",
-    hint: "Turn idempotency keys off, press Double the request, and then pay.",
+    hint: "Turn idempotency keys off. With at least 2 attempts, press Lose the reply and then pay.",
 };
 
-pub(super) const PURCHASES: ScoreName = ScoreName { id: "purchases", label: "Purchases" };
+pub(super) const PAID: ScoreName = ScoreName { id: "paid", label: "Shown as paid" };
+pub(super) const REQUESTS: ScoreName = ScoreName { id: "requests", label: "Requests sent" };
 pub(super) const CHARGES: ScoreName = ScoreName { id: "charges", label: "Charges" };
 pub(super) const PARCELS: ScoreName = ScoreName { id: "parcels", label: "Parcels" };
 pub(super) const WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
 
-type Now<'m> = Moment<'m, Idempotency>;
+pub(super) type Now<'m> = Moment<'m, Idempotency>;
 
 /// A purchase that can still change.
 #[derive(Clone, Default)]
 struct Followed {
     entry: Option<EntryId>,
+    /// Whether it is part of a rush on Ana's phone, whose entry reports its result.
+    is_in_rush: bool,
     /// The start of the purchase, until the phone shows a result.
     waiting_since: Option<Time>,
     /// The entries of the faults that hit its messages.
@@ -55,6 +59,9 @@ struct Followed {
 #[derive(Clone, Default)]
 pub(super) struct Observer {
     purchases: SortedMap<OpId, Followed>,
+    rushes: Vec<Rush>,
+    /// Number of requests that the phones have sent.
+    requests: u64,
     /// The faults for messages that have not been sent yet.
     armed: Vec<(MessageName, EntryId)>,
     /// The faults that are not repaired: the entry, the start, and the node or `None` for a cut.
@@ -96,7 +103,11 @@ impl Observer {
             }
             !is_over
         });
+        self.rushes.retain_mut(|rush| rush.observe(now, journal));
+        self.requests +=
+            now.sent().filter(|it| matches!(it.message, Message::Charge(_))).count() as u64;
         if now.step.index == 0 || now.notes().next().is_some() {
+            journal.count(REQUESTS, self.requests, Tone::Plain);
             update_scores(now, journal);
         }
     }
@@ -106,15 +117,29 @@ impl Observer {
             |entry| Followed { entry, waiting_since: Some(now.step.time), ..Default::default() };
         match note {
             Note::Pays(id) => {
-                journal.pend(journal.action(), "Waiting for “Paid”");
+                let state = format!("Purchase {} waits for “Paid”. Waiting", id.number);
+                journal.pend(journal.action(), &state);
                 self.purchases.insert(id, new(journal.action()));
             }
             Note::Rush(count) => {
-                for number in 1..=count {
-                    self.purchases.insert(OpId { at: node, number }, new(None));
+                let is_in_rush = node == ANA;
+                for purchase in phone(now.world, node).purchases.iter().rev().take(count as usize) {
+                    self.purchases.insert(purchase.id(), Followed { is_in_rush, ..new(None) });
                 }
+                self.rushes.extend(is_in_rush.then(|| Rush::begin(now, count, journal)));
             }
-            Note::Retries(_) => journal.task(RETRY, node == ANA),
+            Note::Sleeps(id, ..) => {
+                let state = format!("Purchase {} has timed out. Backing off", id.number);
+                journal.pend(self.purchases.get(&id).and_then(|it| it.entry), &state);
+            }
+            Note::Retries(request) => {
+                let (id, attempt) = (request.key.purchase, request.attempt);
+                let Some(followed) = self.purchases.get(&id) else { return };
+                let state = format!("Purchase {} is on attempt {attempt}. Waiting", id.number);
+                journal.pend(followed.entry, &state);
+                let is_caused = followed.is_caused() || !self.outages.is_empty();
+                journal.task(RETRY, node == ANA && is_caused);
+            }
             Note::Confirmed(id) | Note::GivesUp(id) => {
                 if let Some(followed) = self.purchases.get_mut(&id) {
                     followed.show_result(now, id, journal);
@@ -124,7 +149,8 @@ impl Observer {
                 let Some(followed) = self.purchases.get_mut(&key.purchase) else { return };
                 followed.charges += 1;
                 if followed.charges == 2 {
-                    journal.task(CHARGE_TWICE, key.purchase.at == ANA);
+                    let is_caused = followed.is_caused() || !self.outages.is_empty();
+                    journal.task(CHARGE_TWICE, key.purchase.at == ANA && is_caused);
                     journal.incident("A purchase was charged twice.", why_twice(now, key.purchase));
                 }
             }
@@ -211,6 +237,11 @@ impl Observer {
 }
 
 impl Followed {
+    /// Whether the learner started the purchase or a fault has hit it.
+    fn is_caused(&self) -> bool {
+        self.entry.is_some() || self.is_in_rush || self.has_met_crash || !self.faults.is_empty()
+    }
+
     /// Reports that the phone shows “Paid” or has given up.
     fn show_result(&mut self, now: &Now<'_>, id: OpId, journal: &mut Journal) {
         let Purchase { request, phase } = purchase(now, id);
@@ -221,15 +252,21 @@ impl Followed {
         };
         let (wait, attempts) = (now.step.time.since(began), pluralize(request.attempt, "attempt"));
         journal.request(live::Request { wait, is_bad: !is_paid || self.charges > 1 });
+        let (number, wait) = (id.number, duration(wait));
         let text = match (phase, request.attempt) {
-            (Phase::Paid, 1) => format!("The phone shows “Paid” after {}.", duration(wait)),
+            (Phase::Paid, 1) => format!("Purchase {number} shows “Paid” after {wait}."),
             (Phase::Paid, _) => {
-                format!("The phone shows “Paid” after {} and {attempts}.", duration(wait))
+                format!("Purchase {number} shows “Paid” after {wait} and {attempts}.")
+            }
+            _ if id.at == ANA => {
+                format!(
+                    "The phone gave up on purchase {number} after {attempts}, without a result."
+                )
             }
             _ => format!("The phone gave up after {attempts}, without knowing the result."),
         };
         journal.tell(self.entry, &text);
-        if !is_paid && self.entry.is_none() {
+        if !is_paid && self.entry.is_none() && !self.is_in_rush {
             journal.incident("A customer was left without an answer.", &text);
         }
     }
@@ -316,12 +353,16 @@ fn describe_return(now: &Now<'_>, node: NodeId) -> String {
 }
 
 fn update_scores(now: &Now<'_>, journal: &mut Journal) {
-    let purchases: usize = phones(now.world).map(|(_, phone)| phone.purchases.len()).sum();
+    let phases = || phones(now.world).flat_map(|(_, phone)| &phone.purchases).map(|it| it.phase);
+    let (paid, purchases) = (phases().filter(|it| *it == Phase::Paid).count(), phases().count());
+    if purchases > 0 {
+        let tone = if phases().any(|it| it == Phase::Unknown) { Tone::Warn } else { Tone::Plain };
+        journal.score(PAID, Figure::Text(format!("{paid} of {purchases}")), tone);
+    }
     let tone = |is_wrong: bool| if is_wrong { Tone::Bad } else { Tone::Plain };
     let (charges, warehouse) = (service(now.world).charges.len(), warehouse(now.world));
     let is_overcharged = now.world.history().charged_twice.is_some();
     let parcels = warehouse.shipped();
-    journal.count(PURCHASES, purchases as u64, Tone::Plain);
     journal.count(CHARGES, charges as u64, tone(is_overcharged));
     journal.count(PARCELS, parcels.into(), tone(parcels as usize > warehouse.parcels.len()));
     journal.score(WAIT, journal.typical_wait(), Tone::Plain);

@@ -48,6 +48,12 @@ pub(super) fn speech(view: &View<'_>) -> (String, Mood) {
     let Some(purchase) = view.purchase else {
         return ("I’d like those\nheadphones.".to_string(), Mood::Plain);
     };
+    if let Some((_, all)) = view.rush() {
+        let count = |phase| all.iter().filter(|it| it.phase == phase).count();
+        let (paid, has_given_up) = (count(Phase::Paid), count(Phase::Unknown) > 0);
+        let mood = if has_given_up { Mood::Sad } else { Mood::Plain };
+        return (format!("{paid} of my {}\nwent through.", all.len()), mood);
+    }
     let charges = view.charges().len() as u32;
     let (text, mood) = match purchase.phase {
         _ if charges > 1 => return (format!("I paid once.\nWhy ${}?", charges * PRICE), Mood::Sad),

@@ -1,6 +1,6 @@
 //! Draws the scene's inset panel. It counts the requests, charges and parcels of the customer's
-//! latest purchase, and marks wrong totals. With several customers, it shows a bar chart of
-//! requests over time instead.
+//! latest purchase, and marks wrong totals. With several customers or in a rush, it shows a bar
+//! chart of requests over time instead.
 //!
 //! A chapter can replace either with a table from `tables.rs`.
 
@@ -10,15 +10,17 @@ use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
 use crate::lesson::pluralize;
 use crate::message::Message;
 use crate::phone::Phase;
-use crate::sim::Span;
+use crate::sim::{Span, Time};
 
 pub(super) fn item(view: &View<'_>) -> Item {
     if let Some(comparison) = tables::item(view) {
         comparison
     } else if view.shot.has_cue(ONCE) {
         funnel(view)
+    } else if let Some((start, _)) = view.rush() {
+        load_chart(view, start)
     } else if view.settings.has_crowd() {
-        load_chart(view)
+        load_chart(view, Time(0))
     } else {
         tally(view)
     }
@@ -170,18 +172,18 @@ fn funnel(view: &View<'_>) -> Item {
     panel.child(item.shape(ring).shapes(icons::bill(bill, Color::Ink)))
 }
 
-/// Draws the requests so far as a histogram over time. The width of a bin doubles whenever the run
-/// no longer fits on the time axis.
-fn load_chart(view: &View<'_>) -> Item {
+/// Draws the requests since `start` as a histogram over time. The width of a bin doubles whenever
+/// the run no longer fits on the time axis.
+fn load_chart(view: &View<'_>, start: Time) -> Item {
     const BINS: usize = 40;
     let mut bin = Span::ms(250);
-    while bin.times(BINS as u64).0 <= view.shot.now().0 {
+    while bin.times(BINS as u64).0 <= view.shot.now().since(start).0 {
         bin = bin.times(2);
     }
     let mut bins = [0_u32; BINS];
     for (_, sent, message) in view.sent() {
-        if matches!(message, Message::Charge(_)) && sent.copy_of.is_none() {
-            bins[(sent.sent.0 / bin.0) as usize] += 1;
+        if matches!(message, Message::Charge(_)) && sent.copy_of.is_none() && sent.sent >= start {
+            bins[(sent.sent.since(start).0 / bin.0) as usize] += 1;
         }
     }
     let (panel, body) = panel(view, &format!("Requests in each {bin}"), Color::Edge);

@@ -121,14 +121,21 @@ fn add_exchanges(view: &View<'_>, scene: &mut Scene) {
     }
     // A late message of an exchange that is no longer shown travels on the last pair of tracks.
     let lane_of = |id: u32| shown.iter().position(|it| it.contains(id)).unwrap_or(last_lane);
+    // In a rush, the messages of many purchases travel side by side.
+    let is_rush = view.rush().is_some();
+    let sent_at = |flight: &Flight| view.shot.trace.letters[flight.id as usize].sent;
     let mut groups: Vec<(usize, Flight, &Message, usize)> = Vec::new();
     for (flight, sent) in view.shot.flights() {
         if !flight.is_in_transit() || !belongs_to_ana(sent.message) {
             continue;
         }
-        let lane = lane_of(flight.id);
+        let lane = if is_rush { last_lane } else { lane_of(flight.id) };
         let same = groups.iter_mut().find(|(other_lane, other, message, _)| {
-            (*other_lane, *message) == (lane, sent.message) && can_share_capsule(other)
+            let is_alike = is_rush
+                && (sent_at(other), message.title()) == (sent_at(&flight), sent.message.title());
+            *other_lane == lane
+                && (is_alike || *message == sent.message)
+                && can_share_capsule(other)
         });
         match same.filter(|_| can_share_capsule(&flight)) {
             Some((.., count)) => *count += 1,
@@ -218,7 +225,7 @@ fn add_capsule(
         }
         return;
     };
-    if view.settings.keys {
+    if view.settings.keys && (count == 1 || view.rush().is_none()) {
         content.key = Some(request.key.to_string());
         content.short = if count == 1 { format!("${PRICE}") } else { format!("{count} ×") };
     }

@@ -18,13 +18,13 @@ mod warehouse;
 
 use super::Idempotency;
 use super::algorithm::Line;
-use super::message::{ChargeId, Message};
+use super::message::{ChargeId, Message, Note};
 use super::phone::{Phase, Purchase};
 use super::protocol::{self, ANA, SERVICE, WAREHOUSE};
 use super::service::Service;
 use crate::draw::{Color, Item, Room, Scene, things};
 use crate::lesson::{Shot, pluralize};
-use crate::sim::{NodeId, Span, Status};
+use crate::sim::{NodeId, Span, Status, Time};
 use exchanges::Exchange;
 use layout::Layout;
 
@@ -114,6 +114,15 @@ impl<'s> View<'s> {
             view.lost_orders = view.service.charges().map(|(id, _)| id).filter(is_lost).collect();
         }
         view
+    }
+
+    /// Returns the start and the purchases of a rush, if it is the latest thing that Ana started.
+    fn rush(&self) -> Option<(Time, &[Purchase])> {
+        let mut own = self.shot.notes().iter().filter(|(_, node, _)| *node == ANA);
+        let latest = own.rfind(|(.., note)| matches!(note, Note::Pays(_) | Note::Rush(_)))?;
+        let (event, _, Note::Rush(count)) = *latest else { return None };
+        let all = &protocol::phone(self.shot.world, ANA).purchases;
+        Some((self.shot.trace.record(event).time, &all[all.len() - count as usize..]))
     }
 
     fn is_down(&self, node: NodeId) -> bool {

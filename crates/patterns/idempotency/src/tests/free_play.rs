@@ -19,6 +19,41 @@ fn every_control_has_an_outcome() {
 }
 
 #[test]
+fn every_setting_changes_the_scoreboard() {
+    const LOSE: &str = "press lose; press pay; wait 15";
+    check_settings(
+        lesson(),
+        &[
+            ("keys", ["on", "off"], LOSE),
+            ("attempts", ["1", "2"], LOSE),
+            ("backoff", ["none", "doubling"], LOSE),
+            ("backoff", ["doubling", "jitter"], "press rush; wait 60"),
+        ],
+    );
+}
+
+#[test]
+fn only_jitter_gets_a_whole_rush_paid() {
+    for (backoff, paid) in [("none", "20"), ("doubling", "20"), ("jitter", "30")] {
+        let mut game = Game::open(lesson(), &format!("backoff={backoff}"));
+        game.press("rush");
+        for (seconds, room) in [0.3, 1.0, 5.0, 1.0, 9.0, 280.0].into_iter().zip(Room::ALL.repeat(2))
+        {
+            let problems = game.wait(seconds).scene(room).expect("a scene").layout_problems();
+            assert_eq!(problems, [""; 0], "{room:?}: {}", game.link);
+        }
+        assert_eq!(game.score("paid"), format!("{paid} of 30"), "{backoff}");
+    }
+}
+
+#[test]
+fn keys_are_kept_for_longer_when_the_retries_last_longer() {
+    let mut game = Game::open(lesson(), "backoff=doubling");
+    assert_eq!(game.set("attempts", "9").link.param("key_ttl"), None);
+    assert_eq!(game.set("attempts", "20").link.param("key_ttl"), Some("143s"));
+}
+
+#[test]
 fn chaos_breaks_no_promised_guarantee() {
     check_chaos(lesson(), "", effort::by_level(2, 12, 200));
     check_chaos(lesson(), "keys=off&customers=9", 1);
@@ -29,7 +64,7 @@ fn the_scoreboard_agrees_with_the_metrics() {
     let mut game = Game::open(lesson(), "keys=off");
     game.act("traffic.on").act("chaos.on").wait(120.0);
     game.act("traffic.off").act("chaos.off").wait(60.0);
-    for id in ["purchases", "charges", "parcels"] {
+    for id in ["requests", "charges", "parcels"] {
         let measured = metric(&game.trace, id);
         assert_eq!(game.score(id).parse().ok(), measured, "{id}");
     }
@@ -38,7 +73,10 @@ fn the_scoreboard_agrees_with_the_metrics() {
 #[test]
 fn a_click_on_the_key_decides_whether_a_doubled_request_charges_twice() {
     let mut game = Game::open(lesson(), "");
-    game.press("pay").wait(0.5).press("double").wait(10.0);
+    let menu = game.press("pay").wait(0.5).menu("Ana");
+    let [Click::Act(_, double)] = &menu[..] else { panic!("{menu:?}") };
+    let double = double.text(&game.trace.cast);
+    game.act(&double).wait(10.0);
     assert_eq!(game.score("charges"), "1");
     assert_eq!(game.click("key").score("charges"), "2");
     assert_eq!(game.click("key").score("charges"), "1");
@@ -61,7 +99,7 @@ fn a_charge_or_a_parcel_rewinds_to_the_moment_that_made_it() {
         let at = |click: &Click| {
             let Click::Rewind(_, event) = click else { panic!("{click:?}") };
             let scores = game.live().scores_at(*event).collect::<Vec<_>>();
-            [1, 2].map(|index| scores[index].1.text(game.now).0).join("/")
+            [2, 3].map(|index| scores[index].1.text(game.now).0).join("/")
         };
         clicks.iter().map(at).collect::<Vec<_>>()
     };

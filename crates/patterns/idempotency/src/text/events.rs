@@ -1,7 +1,7 @@
 //! The names of messages, and the captions of timers, commands and notes.
 
 use crate::lesson::pluralize;
-use crate::message::{Answer, Message, Note, PRICE, Pay, Request, Timer};
+use crate::message::{Answer, Message, Note, PRICE, Pay, RUSH, Request, Timer};
 use crate::sim::Span;
 use std::fmt::{self, Display};
 
@@ -36,7 +36,10 @@ impl Display for Timer {
 
 impl Display for Pay {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "pay ${PRICE}")
+        match self {
+            Pay::Once => write!(f, "pay ${PRICE}"),
+            Pay::Rush => write!(f, "pay for {RUSH} purchases at once"),
+        }
     }
 }
 

@@ -8,7 +8,7 @@ pub(crate) const SETTINGS: &[Phrase] = &[
     phrase("backoff", "Backoff", "How long a phone waits between a timeout and its retry"),
     phrase("timeout", "Timeout", "How long a phone waits for a reply"),
     phrase("work", "Time to charge", "How long the service works on one request"),
-    phrase("key_ttl", "Keys are kept for", "How long the service keeps a key; off means forever"),
+    phrase("key_ttl", "Key lifetime", "How long the service keeps a key; off means forever"),
     phrase("customers", "Customers", "How many customers pay at the same moment, including Ana"),
     phrase("workload", "Workload", "What happens without any intervention of yours"),
 ];

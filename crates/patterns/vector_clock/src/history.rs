@@ -131,6 +131,11 @@ impl History {
         self.likes
     }
 
+    /// Returns the number of acknowledged unlikes.
+    pub(crate) fn unlikes(&self) -> u64 {
+        self.unlikes
+    }
+
     /// Returns the number of acknowledged likes and unlikes for each version vector entry (slot).
     pub fn given(&self) -> &VectorClock<Slot> {
         &self.acknowledged

@@ -84,6 +84,7 @@ use crate::lesson::{
     Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Symbol,
     Tone, Values,
 };
+use crate::live::Act;
 use crate::sim::{Network, NodeId, Span, VectorClock, World};
 use experiments::PRESETS;
 use message::{Command, Message, Note};
@@ -190,6 +191,10 @@ impl Lesson for VectorClocks {
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
         story_chapters::script(chapter, values)
+    }
+
+    fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
+        free_play::adapt_act(old, same, values)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

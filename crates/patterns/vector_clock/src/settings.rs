@@ -18,7 +18,7 @@ settings! {
     pub struct VectorClocks with SETTINGS {
         /// Number of servers.
         servers: u16, range(|_| (2, 6)), default(|_| Value::Number(2));
-        /// Number of users in the story, including the author of the post.
+        /// Number of users, including the author of the post.
         users: u16, range(|_| (2, USERS.len() as i64)), default(|_| Value::Number(3));
         /// The rule for merging two like counts.
         merge: Merge;

@@ -1,20 +1,18 @@
 //! Writes the journal of free play. Follows each like, comment and repair until every server has
 //! caught up, and keeps the scoreboard and the tasks current.
 
-use crate::VectorClocks;
-use crate::cards::has_lost_disk;
+use super::spread::{Change, Now, Open, copies, includes};
+use crate::Merge;
 use crate::feed::{Feed, VersionOrder};
 use crate::history::expected_likes;
-use crate::lesson::{Moment, Tone};
+use crate::lesson::Tone;
 use crate::live::{EntryId, Figure, Journal, Request};
 use crate::message::{Comparison, Note};
 use crate::sim::fault::{Fault, MessageFault};
 use crate::sim::world::{Event, Outcome};
-use crate::sim::{Dot, NodeId, Span, Time, VectorClock};
-use crate::slot::{PostClock, Slot};
+use crate::sim::{Dot, NodeId, Status, Time, VectorClock};
+use crate::slot::Slot;
 use crate::text::free_play as say;
-
-type Now<'m> = Moment<'m, VectorClocks>;
 
 /// Traffic's clicks are followed only while fewer changes than this are open. Without gossip, they
 /// would pile up.
@@ -28,47 +26,12 @@ pub(super) struct Observer {
     syncs: Vec<(u32, EntryId)>,
     /// The latest repair. **Repair everything** takes several steps, but has one outcome.
     repair: Option<EntryId>,
-    /// The time that the latest click took to reach every server.
-    last_wait: Option<Span>,
-    lost: i128,
+    /// While the servers disagree, the time of the latest click or else of the fault behind that.
+    disagrees_since: Option<Time>,
+    /// The likes too many at an up-to-date server when there last was one. Lost likes are negative.
+    error: i128,
+    /// Whether a split has held up a click by the learner, and the servers have not agreed since.
     has_differed_in_split: bool,
-}
-
-#[derive(Clone)]
-struct Open {
-    entry: Option<EntryId>,
-    since: Time,
-    change: Change,
-    has_met_concurrent: bool,
-}
-
-#[derive(Clone)]
-enum Change {
-    /// A like or an unlike.
-    Click(Dot<Slot>),
-    Comment(Dot<Slot>),
-    /// All clicks that the servers had at the time of a repair.
-    Backlog(VectorClock<Slot>),
-}
-
-impl Change {
-    fn is_in(&self, feed: &Feed) -> bool {
-        match self {
-            Change::Click(dot) => includes(&feed.post.clock, *dot),
-            Change::Comment(dot) => feed.thread.shows(dot),
-            Change::Backlog(clicks) => feed.post.clock.counts().covers(clicks),
-        }
-    }
-}
-
-fn includes(clock: &PostClock, dot: Dot<Slot>) -> bool {
-    clock.counts().get(dot.who) >= dot.count
-}
-
-/// Returns the copies of the post that still exist, including those of crashed servers.
-fn copies<'m>(now: &Now<'m>) -> Vec<(NodeId, &'m Feed)> {
-    let kept = now.world.nodes().filter(|(id, _)| !has_lost_disk(now.protocol, now.world, *id));
-    kept.map(|(id, server)| (id, &server.feed)).collect()
 }
 
 /// Returns the clicks that at least one copy includes.
@@ -78,17 +41,19 @@ fn known_clicks(now: &Now<'_>) -> VectorClock<Slot> {
     all
 }
 
-/// Returns the least and the most likes that a running server shows.
+/// Returns the least and the most likes that the servers show. A crashed server shows none.
 fn shown(now: &Now<'_>) -> Option<(i128, i128)> {
-    let up = || now.world.nodes().filter(|(id, _)| now.world.is_up(*id));
+    let up = || now.world.nodes().filter(|(id, _)| now.world.slot(*id).status != Status::Down);
     let counts = || up().map(|(_, server)| server.feed.post.likes.count());
     counts().min().zip(counts().max())
 }
 
-/// Returns the like count, if all servers are running and show the same one.
-fn agreed(now: &Now<'_>) -> Option<i128> {
-    let are_up = now.protocol.ids().all(|id| now.world.is_up(id));
-    shown(now).filter(|(least, most)| are_up && least == most).map(|(count, _)| count)
+/// Whether every server has a copy with the same version and the same count.
+fn is_agreed(now: &Now<'_>) -> bool {
+    let copies = copies(now);
+    let mut states = copies.iter().map(|(_, feed)| (&feed.post.clock, feed.post.likes.count()));
+    let first = states.next();
+    copies.len() == usize::from(now.protocol.servers) && states.all(|state| Some(state) == first)
 }
 
 impl Observer {
@@ -102,20 +67,28 @@ impl Observer {
             Some(Event::Start) => {
                 journal.tell(Journal::GREETING, &say::greeting(now.protocol));
             }
-            _ if now.notes().next().is_none() && !now.is_interrupted() => return,
             _ => {}
         }
+        let is_fault = matches!(now.step.event, Some(Event::Start | Event::Fault(_)));
+        if is_fault || now.notes().next().is_some() || now.is_interrupted() {
+            self.follow_copies(now, journal);
+        }
+        self.open.iter_mut().for_each(|open| open.follow(now, journal));
+    }
+
+    /// Handles a step that may have changed a server's copy or status.
+    fn follow_copies(&mut self, now: &Now<'_>, journal: &mut Journal) {
         for (id, note) in now.notes() {
             if let Note::Compared(found) = note
                 && found.found == VersionOrder::Concurrent
             {
-                journal.task(say::MAKE_CONCURRENT, true);
                 self.report_concurrent(id, found, journal);
             }
         }
+        self.score_error(now, journal);
         self.close_finished(now, journal);
-        self.count_lost(now, journal);
-        self.score(now, journal);
+        self.score_counts(now, journal);
+        self.score_agreement(now, journal);
     }
 
     fn begin(&mut self, now: &Now<'_>, change: Change, journal: &mut Journal) {
@@ -123,9 +96,8 @@ impl Observer {
         if now.protocol.gossip_period().is_none() && !matches!(change, Change::Comment(_)) {
             journal.tell(entry, say::NO_GOSSIP);
         }
-        journal.pend(entry, say::SPREADING);
         if entry.is_some() || self.open.len() < OPEN_MAX {
-            self.open.push(Open { entry, since: now.step.time, change, has_met_concurrent: false });
+            self.open.push(Open::new(entry, now.step.time, change));
         }
     }
 
@@ -135,6 +107,7 @@ impl Observer {
         match now.notes().last().map(|(_, note)| note) {
             Some(Note::Liked(click) | Note::Unliked(click)) => {
                 let dot = Dot { who: click.slot, count: click.clock.counts().get(click.slot) };
+                self.disagrees_since = Some(now.step.time);
                 self.begin(now, Change::Click(dot), journal);
             }
             Some(Note::Commented { comment, .. }) => {
@@ -187,8 +160,8 @@ impl Observer {
                 && includes(&found.mine, dot) != includes(&found.theirs, dot)
             {
                 open.has_met_concurrent = true;
-                journal.tell(open.entry, &say::concurrent(id, found));
-                journal.pend(open.entry, say::SPREADING);
+                open.tell(&say::concurrent(id, found), journal);
+                journal.task(say::MAKE_CONCURRENT, open.is_own_click());
             }
         }
     }
@@ -198,6 +171,7 @@ impl Observer {
         let has_everything = |(_, feed): &(NodeId, &Feed)| feed.post.clock.counts().covers(&known);
         let expected = expected_likes(now.protocol, now.world);
         let due = Some(expected).filter(|_| copies.iter().all(has_everything));
+        let counts = shown(now).filter(|_| now.protocol.ids().all(|id| now.world.is_up(id)));
         self.open.retain(|open| {
             let holders = copies.iter().filter(|(_, feed)| open.change.is_in(feed)).count();
             let is_gone = match &open.change {
@@ -208,7 +182,7 @@ impl Observer {
                 return true;
             }
             let wait = now.step.time.since(open.since);
-            let spread = |what| say::likes_spread(now.protocol, (wait, what), agreed(now), due);
+            let spread = |what| say::likes_spread(now.protocol, (wait, what), counts, due);
             let text = match open.change {
                 _ if is_gone => say::GONE.to_string(),
                 Change::Comment(_) => say::comment_spread(now.protocol, wait),
@@ -217,47 +191,63 @@ impl Observer {
             };
             journal.tell(open.entry, &text);
             if let Change::Click(_) = open.change {
-                let is_wrong = agreed(now).zip(due).is_some_and(|(count, due)| count != due);
+                let is_wrong = counts.zip(due).is_some_and(|(counts, due)| counts != (due, due));
                 journal.request(Request { wait, is_bad: is_gone || is_wrong });
-                self.last_wait = if is_gone { self.last_wait } else { Some(wait) };
             }
             false
         });
     }
 
-    /// Counts the likes that are missing at a server whose copy is as new as all others.
-    fn count_lost(&mut self, now: &Now<'_>, journal: &mut Journal) {
+    /// Compares the right count with that of each server whose copy is as new as all others.
+    fn score_error(&mut self, now: &Now<'_>, journal: &mut Journal) {
         let (known, expected) = (known_clicks(now), expected_likes(now.protocol, now.world));
-        let mut copies = copies(now).into_iter();
-        let Some((id, feed)) = copies.find(|(_, feed)| feed.post.clock.counts().covers(&known))
-        else {
+        let is_unsafe = matches!(now.protocol.merge, Merge::LastWriterWins | Merge::Add);
+        let newest =
+            copies(now).into_iter().filter(|(_, it)| it.post.clock.counts().covers(&known));
+        let counts = newest.map(|(id, feed)| (id, feed.post.likes.count()));
+        let Some((id, count)) = counts.max_by_key(|(_, count)| count.abs_diff(expected)) else {
+            // The error depends on a merge that is still to come.
+            if is_unsafe || self.error != 0 {
+                journal.score(say::ERROR, Figure::None, Tone::Plain);
+            }
             return;
         };
-        let lost = (expected - feed.post.likes.count()).max(0);
-        if lost > std::mem::replace(&mut self.lost, lost) {
-            journal.incident(say::LIKE_LOST, &say::too_few(id, feed.post.likes.count(), expected));
+        let error = count - expected;
+        let before = std::mem::replace(&mut self.error, error);
+        if error < before.min(0) {
+            journal.incident(say::LIKE_LOST, &say::miscounted(now.protocol, id, count, expected));
+            journal.task(say::LOSE_LIKE, is_unsafe && self.open.iter().any(Open::is_own_click));
+        } else if error > before.max(0) {
+            journal.incident(say::TOO_MANY, &say::miscounted(now.protocol, id, count, expected));
         }
+        let tone = if error == 0 { Tone::Plain } else { Tone::Bad };
+        journal.score(say::ERROR, Figure::Text(say::error(error)), tone);
     }
 
-    fn score(&mut self, now: &Now<'_>, journal: &mut Journal) {
-        let expected = expected_likes(now.protocol, now.world);
-        journal.score(say::GIVEN, Figure::Text(say::range(expected, expected)), Tone::Plain);
-        let differ = shown(now).is_some_and(|(least, most)| least < most);
-        let range = shown(now).map(|(least, most)| Figure::Text(say::range(least, most)));
-        let tone = if differ { Tone::Warn } else { Tone::Plain };
-        journal.score(say::SHOWN, range.unwrap_or(Figure::None), tone);
-        journal.count(say::LOST, u64::try_from(self.lost).unwrap_or(u64::MAX), Tone::Bad);
-        let oldest = self.open.iter().find(|open| matches!(open.change, Change::Click(_)));
-        let wait = oldest.map(|open| Figure::Running(Span(0), open.since));
-        let wait = wait.or(self.last_wait.map(Figure::Span));
-        journal.score(say::TIME_TO_AGREE, wait.unwrap_or(Figure::None), Tone::Plain);
+    fn score_counts(&self, now: &Now<'_>, journal: &mut Journal) {
+        let history = now.world.history();
+        let given = say::difference(history.likes(), history.unlikes());
+        journal.score(say::GIVEN, Figure::Text(given), Tone::Plain);
+        let (figure, tone) = shown(now).map_or((Figure::None, Tone::Plain), |(least, most)| {
+            let tone = if least < most { Tone::Warn } else { Tone::Plain };
+            (Figure::Text(say::range(least, most)), tone)
+        });
+        journal.score(say::SHOWN, figure, tone);
+    }
 
-        let is_split = !now.world.cuts().is_empty();
-        self.has_differed_in_split |= is_split && differ;
-        journal.task(
-            say::AGREE_AFTER_SPLIT,
-            self.has_differed_in_split && !is_split && agreed(now).is_some(),
-        );
-        journal.task(say::LOSE_LIKE, self.lost > 0);
+    fn score_agreement(&mut self, now: &Now<'_>, journal: &mut Journal) {
+        if !is_agreed(now) {
+            self.disagrees_since.get_or_insert(now.step.time);
+            journal.score(say::TIME_TO_AGREE, Figure::None, Tone::Plain);
+        } else if let Some(since) = self.disagrees_since.take() {
+            let wait = Figure::Span(now.step.time.since(since));
+            journal.score(say::TIME_TO_AGREE, wait, Tone::Plain);
+        }
+        let is_spreading = self.open.iter().any(Open::is_own_click);
+        if !now.world.cuts().is_empty() {
+            self.has_differed_in_split |= is_spreading;
+        } else if !is_spreading && shown(now).is_some_and(|(least, most)| least == most) {
+            journal.task(say::AGREE_AFTER_SPLIT, std::mem::take(&mut self.has_differed_in_split));
+        }
     }
 }

@@ -236,7 +236,8 @@ impl<'s> ComparisonPanel<'_, 's> {
         let mut items = vec![self.result(y, count, self.count_color())];
         if self.ctx.accuracy(self.id) == Accuracy::Wrong && self.ctx.expected_count() < 1_000 {
             let given = self.ctx.expected_count();
-            let text = layout.pick(format!("Likes given: {given}"), format!("{given} given"));
+            let label = self.ctx.expected_label();
+            let text = layout.pick(format!("{label}: {given}"), format!("{given} given"));
             items.push(self.footnote(text));
         }
         let hearts = (received.len() + own.len()) as f64;

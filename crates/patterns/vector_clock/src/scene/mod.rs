@@ -12,6 +12,7 @@ mod clicks;
 mod comments;
 mod compare;
 mod layout;
+mod live_notes;
 mod merge;
 mod phone;
 mod poster;
@@ -100,6 +101,7 @@ pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: R
     }
     scene.items.extend(users::items(&ctx));
     scene.items.extend(ctx.inset());
+    scene.items.extend(live_notes::items(&ctx, room));
     for (flight, sent) in shot.flights() {
         // Hide a new ACK while the scene shows the state before the merge, because the ACK is sent
         // after the merge. Also hide it if the scene is small and crowded, because it would cover
@@ -138,6 +140,13 @@ impl<'s> SceneContext<'s> {
     /// Returns the like count that every server should end up with.
     fn expected_count(&self) -> i128 {
         expected_likes(self.lesson, self.world)
+    }
+
+    /// Returns the name of the expected count. After an unlike, or a like that a set of users
+    /// ignores, that count is less than the number of likes given.
+    fn expected_label(&self) -> &'static str {
+        let likes = i128::from(self.world.history().likes());
+        if likes == self.expected_count() { "Likes given" } else { "Right count" }
     }
 
     fn is_down(&self, id: NodeId) -> bool {

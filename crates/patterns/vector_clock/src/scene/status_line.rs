@@ -13,7 +13,7 @@ impl SceneContext<'_> {
         let up = || self.lesson.ids().filter(|id| !self.is_down(*id));
         let counts = || up().map(|id| self.count(id));
         let short = |count: i128| cells::fit_number(count, 40.0);
-        let given = format!("Likes given {}", short(self.expected_count()));
+        let given = format!("{} {}", self.expected_label(), short(self.expected_count()));
         let (Some(least), Some(most)) = (counts().min(), counts().max()) else {
             return (format!("{given} · no server up"), Color::Soft);
         };

@@ -4,21 +4,23 @@ use crate::kit::words::capitalize;
 use crate::live::{ScoreName, Task, duration};
 use crate::message::{Command, Comparison, MergeAction, Note};
 use crate::scene::fit_number;
+use crate::settings::USERS;
 use crate::sim::fault::{Fault, MessageFault};
-use crate::sim::{NodeId, Span};
+use crate::sim::{NodeId, Protocol, Span, Status};
 use crate::slot::{likes, server};
 use crate::{Disk, Merge, VectorClocks};
 
-pub const GIVEN: ScoreName = ScoreName { id: "given", label: "Likes given" };
+pub const GIVEN: ScoreName = ScoreName { id: "given", label: "Likes − unlikes" };
+pub const LIKERS: ScoreName = ScoreName { id: "likers", label: "Users who like it" };
 pub const SHOWN: ScoreName = ScoreName { id: "shown", label: "Likes shown" };
-pub const LOST: ScoreName = ScoreName { id: "lost", label: "Likes lost" };
+pub const ERROR: ScoreName = ScoreName { id: "error", label: "Lost or extra" };
 pub const TIME_TO_AGREE: ScoreName = ScoreName { id: "agree", label: "Time to agree" };
 
 pub const MAKE_CONCURRENT: Task = Task {
     id: "concurrent",
-    title: "Make two likes concurrent",
-    hint: "Like on Server 1, then on Server 2 before the first like arrives there. Wait until the \
-        servers compare their copies.",
+    title: "Make two copies concurrent",
+    hint: "Press both Like buttons in quick succession, and wait until the servers compare their \
+        copies.",
 };
 pub const AGREE_AFTER_SPLIT: Task = Task {
     id: "split",
@@ -29,11 +31,11 @@ pub const AGREE_AFTER_SPLIT: Task = Task {
 pub const LOSE_LIKE: Task = Task {
     id: "lose",
     title: "Lose a like with another merge rule",
-    hint: "Set Merge to “Last write wins”. Then like on Server 1 and on Server 2 in quick \
-        succession, and wait.",
+    hint: "Set Merge to Last write wins. Then press both Like buttons in quick succession, and \
+        wait.",
 };
 
-pub const SPREADING: &str = "Some server has been behind";
+pub const HELD_UP_BY_SPLIT: &str = "Held up by the split";
 pub const IN_FLIGHT: &str = "On its way";
 pub const NO_GOSSIP: &str = "Gossip is off, so click a connection to send a copy.";
 pub const NOTHING_MISSED: &str = "No server has any likes to catch up on.";
@@ -41,6 +43,7 @@ pub const GONE: &str = "A change was erased before it spread, and no server has 
 pub const THIS_CLICK: &str = "this click";
 pub const BACKLOG: &str = "the clicks that they missed";
 pub const LIKE_LOST: &str = "A like was lost.";
+pub const TOO_MANY: &str = "A server shows too many likes.";
 
 fn all_servers(lesson: &VectorClocks) -> String {
     match lesson.servers {
@@ -51,7 +54,39 @@ fn all_servers(lesson: &VectorClocks) -> String {
 
 pub fn greeting(lesson: &VectorClocks) -> String {
     let all = capitalize(&all_servers(lesson));
-    format!("{all} keep a copy of it, and each accepts likes on its own.")
+    let gossip = lesson.gossip_period().map_or(String::new(), |period| {
+        format!(" About every {}, each passes on its new likes (gossip).", duration(period))
+    });
+    let users = match lesson.users {
+        2 => "User B".to_string(),
+        3 => "User B or C".to_string(),
+        users => format!("one of Users B to {}", USERS[usize::from(users) - 1]),
+    };
+    format!("{all} keep a copy of it.{gossip} Click {users} to like or unlike it.")
+}
+
+pub fn awaits_gossip(lesson: &VectorClocks) -> &'static str {
+    match lesson.gossip_period() {
+        Some(_) => "Waiting for the next gossip round",
+        None => "Waiting for you to send a copy",
+    }
+}
+
+pub fn held_up_by(id: NodeId, status: Status) -> String {
+    let fault = if status == Status::Paused { "pause" } else { "crash" };
+    format!("Held up by the {fault} of {}", server(id))
+}
+
+pub fn liked_again(lesson: &VectorClocks, user: &str) -> String {
+    let result = match lesson.merge {
+        Merge::SetOfUsers => "and a set of users counts each user once",
+        _ => "but this merge rule counts clicks. Set of users would count the user once",
+    };
+    format!("User {user} already likes the post, {result}.")
+}
+
+pub fn unliked_without_like(user: &str) -> String {
+    format!("User {user} does not like the post, but this merge rule counts every click.")
 }
 
 /// Returns the title of a command, which follows "You".
@@ -118,7 +153,8 @@ pub fn synced(to: NodeId, note: Option<&Note>) -> String {
 
 pub fn concurrent(id: NodeId, found: &Comparison) -> String {
     let result = match found.merges {
-        MergeAction::By(Merge::PerSlotMax | Merge::SetOfUsers) => "so the clicks of both count",
+        MergeAction::By(Merge::PerSlotMax) => "so the clicks of both count",
+        MergeAction::By(Merge::SetOfUsers) => "and merged the two sets of users",
         MergeAction::By(Merge::LastWriterWins) => "but kept only the later count",
         MergeAction::By(Merge::Add) => "and added the two totals",
         MergeAction::Replaces => "but overwrote its own copy",
@@ -130,27 +166,54 @@ pub fn comment_spread(lesson: &VectorClocks, wait: Span) -> String {
     format!("After {}, {} have the comment.", duration(wait), all_servers(lesson))
 }
 
-/// Reports that every server has `what` after `wait`. `agreed` is their count, if they all show the
-/// same, and `due` is the correct count, unless later clicks are still spreading.
+/// Reports that every server has `what` after `wait`. `counts` are the least and the most likes
+/// shown, if all servers run. `due` is the correct count, unless later clicks are still spreading.
 pub fn likes_spread(
     lesson: &VectorClocks,
     (wait, what): (Span, &str),
-    agreed: Option<i128>,
+    counts: Option<(i128, i128)>,
     due: Option<i128>,
 ) -> String {
     let start = format!("After {}, {}", duration(wait), all_servers(lesson));
-    match (agreed, due) {
-        (Some(count), Some(due)) if count != due => {
-            format!("{start} show {}, but users have given {due}.", likes(count))
+    match (counts, due) {
+        (Some((least, most)), Some(_)) if least < most => {
+            format!("{start} have {what}, but they show {} likes.", range(least, most))
         }
-        (Some(count), _) => format!("{start} show {}.", likes(count)),
-        (None, _) => format!("{start} have {what}."),
+        (Some((count, _)), Some(due)) if count != due => {
+            format!("{start} show {}, but the right count is {due}.", short_likes(count))
+        }
+        (Some((count, _)), Some(_)) => format!("{start} show {}.", short_likes(count)),
+        _ => format!("{start} have {what}."),
     }
 }
 
-pub fn too_few(id: NodeId, count: i128, given: i128) -> String {
-    let (name, count) = (server(id), likes(count));
-    format!("Users have given {given}, but {name} has {count} and no other copy is newer.")
+fn short_likes(count: i128) -> String {
+    if count == 1 { likes(count) } else { format!("{} likes", range(count, count)) }
+}
+
+/// Explains the wrong `count` of a server that has every click that still exists.
+pub fn miscounted(lesson: &VectorClocks, id: NodeId, count: i128, due: i128) -> String {
+    let reason = match lesson.merge {
+        _ if lesson.disk == Disk::Lost || !lesson.switched_off().is_empty() => "",
+        Merge::LastWriterWins => " Keeping the later count drops the clicks of the other.",
+        Merge::Add => " Adding totals counts again what both copies already had.",
+        Merge::PerSlotMax | Merge::SetOfUsers => "",
+    };
+    format!("{} has {}, but the right count is {due}.{reason}", server(id), short_likes(count))
+}
+
+/// Formats the likes and the unlikes for the scoreboard: "17 − 12".
+pub fn difference(likes: u64, unlikes: u64) -> String {
+    format!("{likes} − {unlikes}")
+}
+
+/// Formats the error of a like count for the scoreboard: "1 lost" or "3 extra".
+pub fn error(error: i128) -> String {
+    match error {
+        0 => "0".to_string(),
+        ..0 => format!("{} lost", -error),
+        _ => format!("{} extra", range(error, error)),
+    }
 }
 
 /// Formats a range of like counts for the scoreboard: "2" or "2 to 5".

@@ -8,7 +8,7 @@ pub const SETTINGS: &[Phrase] = &[
     phrase(
         "users",
         "Users",
-        "How many users take part in the story; the first wrote the post, and you can name others",
+        "How many users there are; the first wrote the post, and the others can like it",
     ),
     phrase("merge", "Merge", "How two counts of likes become one"),
     phrase("gossip", "Gossip", "How often a server sends its copy to neighbours that lack it"),

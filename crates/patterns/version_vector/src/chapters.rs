@@ -19,6 +19,7 @@ pub(super) static STORYBOARD: Storyboard = Storyboard {
         ("scheme", "Versions by"),
         ("resolve", "On conflict"),
         ("opening", "Opening stock"),
+        ("clerks", "Clerks"),
     ],
     value_names: &[
         ("last-writer-wins", "Timestamp"),
@@ -56,7 +57,7 @@ const PROBLEM: Chapter = Chapter {
     query: "scheme=last-writer-wins&sync=off&skip=all&\
             do=10ms.receive.A.20~14ms.ship.B.40~18ms.receive.A.10~40ms.sync.A",
     cues: &[],
-    hidden_settings: &["scheme", "resolve"],
+    hidden_settings: &["scheme", "resolve", "clerks"],
     hides_mechanism: true,
     parts: &[
         Part::new(
@@ -102,7 +103,7 @@ const PATTERN: Chapter = Chapter {
     title: "The pattern",
     query: "",
     cues: &[RESOLVED],
-    hidden_settings: &[],
+    hidden_settings: &["clerks"],
     hides_mechanism: false,
     parts: &[
         Part::new(
@@ -227,7 +228,7 @@ const LIMIT: Chapter = Chapter {
     query: "opening=1&sync=off&skip=all&do=2ms.split.A.B,C~10ms.ship.A.1~12ms.sync.A~\
             30ms.ship.B.1~100ms.heal~110ms.sync.A~140ms.sync.B",
     cues: &[CUSTOMERS],
-    hidden_settings: &[],
+    hidden_settings: &["clerks"],
     hides_mechanism: false,
     parts: &[
         Part::new(

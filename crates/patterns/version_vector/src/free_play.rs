@@ -1,16 +1,18 @@
-//! Free play: the buttons and clicks with which the learner receives and ships items and cuts off
-//! warehouses, and the work of Traffic and Chaos. `free_play/observer.rs` follows each action to
-//! its outcome. The longer sentences are in `text/free_play.rs`.
+//! Free play: the clicks on the scene, and the work of Traffic and Chaos. `free_play/buttons.rs`
+//! has the action bar, and `free_play/observer.rs` follows each action to its outcome. The longer
+//! sentences are in `text/free_play.rs`.
 
+mod buttons;
+mod clerks;
 mod observer;
 
-use super::VersionVectors;
-use super::guarantees::all_warehouses;
+use super::guarantees::shown_at;
 use super::message::{Note, ShownStock};
 use super::text::free_play as say;
 use super::version::{dotted, letter, warehouse};
-use crate::lesson::{Arg, Moment, Shot};
-use crate::live::{Act, Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
+use super::{Scheme, VersionVectors};
+use crate::lesson::{Arg, Moment, Shot, Values};
+use crate::live::{Act, Button, Click, Dice, Journal, Play, Setup, Target, fault_and_repair};
 use crate::sim::{Intervention, NodeId, Span, Time, World};
 use observer::Observer;
 
@@ -29,35 +31,26 @@ impl Play<VersionVectors> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 40,
         greeting: "The warehouses are open.",
-        traffic: Some((5, "Warehouses keep shipping 10 items, and restock when they run low.")),
+        traffic: Some((5, say::TRAFFIC)),
         tasks: &[say::CAUSE_CONFLICT, say::OVERSELL, say::LOSE_WRITE],
-        scores: &[say::TRUE_STOCK, say::SHOWN, say::CONFLICTS, say::LOST],
+        scores: &[say::TRUE_STOCK, say::SHOWN, say::LOST, say::METADATA, say::CONFLICTS],
         requests: "Time to reach every warehouse",
     };
 
+    const FIRST_TRAFFIC: Option<&'static str> = Some(say::TRAFFIC);
+
+    fn setup(lesson: &VersionVectors) -> Setup {
+        let scores = match lesson.scheme {
+            // Timestamps cannot find a conflict.
+            Scheme::LastWriterWins => &[say::TRUE_STOCK, say::SHOWN, say::LOST, say::METADATA],
+            Scheme::VersionVector | Scheme::Dotted => Self::SETUP.scores,
+        };
+        let about = if lesson.clerks > 0 { say::TRAFFIC_WITH_CLERKS } else { say::TRAFFIC };
+        Setup { scores, traffic: Self::SETUP.traffic.map(|(gap, _)| (gap, about)), ..Self::SETUP }
+    }
+
     fn buttons(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Vec<Button> {
-        let asked =
-            latest_at(lesson, shot, |it| matches!(it, Note::Booked(_) | Note::TooFew { .. }));
-        let next = in_turn(lesson, asked.map_or(0, |id| id.0 + 1)).find(|id| shot.world.is_up(*id));
-        let request = |verb, label, items| {
-            let button = Button::new(verb, label, Style::Request);
-            match next {
-                Some(id) => button.does(movement(id, verb, items), warehouse(id)),
-                None => button.unavailable("none is running"),
-            }
-        };
-        let writer = latest_at(lesson, shot, |note| matches!(note, Note::Booked(_)));
-        let is_connected = |id: &NodeId| lesson.others(*id).any(|other| !shot.is_cut(*id, other));
-        let split = Button::new("split", "Cut off a warehouse", Style::Split);
-        let split = match in_turn(lesson, writer.map_or(0, |id| id.0)).find(is_connected) {
-            Some(id) => split.does(Act::split([id]), warehouse(id)),
-            None => split.unavailable("all are cut off"),
-        };
-        vec![
-            request("receive", "Receive 10 items", 10),
-            request("ship", "Ship 40 items", 40),
-            split,
-        ]
+        buttons::all(lesson, shot)
     }
 
     fn click(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>, key: &str) -> Option<Click> {
@@ -100,10 +93,20 @@ impl Play<VersionVectors> for FreePlay {
         world: &World<VersionVectors>,
         dice: &mut Dice,
     ) -> Vec<Act> {
-        let up: Vec<_> = all_warehouses(lesson, world).filter(|(id, _)| world.is_up(*id)).collect();
-        let Some((id, chosen)) = dice.pick(&up) else { return Vec::new() };
-        let is_low = stocks(lesson.shown_stock(chosen, *id)).iter().any(|it| *it < LOW_STOCK);
-        vec![movement(*id, if is_low { "receive" } else { "ship" }, 10)]
+        let own = lesson.ids().filter(|id| can_write(lesson, world, *id));
+        let own = own.map(|id| routine_movement(lesson, world, id));
+        let clerks = clerks::ids(lesson).filter_map(|id| clerks::routine(lesson, world, id));
+        dice.pick(&own.chain(clerks).collect::<Vec<_>>()).cloned().into_iter().collect()
+    }
+
+    fn first_traffic(
+        &mut self,
+        lesson: &VersionVectors,
+        world: &World<VersionVectors>,
+        dice: &mut Dice,
+    ) -> Vec<Act> {
+        let up: Vec<NodeId> = lesson.ids().filter(|id| world.is_up(*id)).collect();
+        dice.pick(&up).map(|id| routine_movement(lesson, world, *id)).into_iter().collect()
     }
 
     fn chaos(
@@ -126,17 +129,32 @@ fn movement(at: NodeId, verb: &'static str, items: i64) -> Act {
     Act::command(at, verb, [Arg::Number(items)])
 }
 
-/// Returns the stock of a record, or that of each sibling while they await a decision.
-fn stocks(shown: ShownStock) -> Vec<i64> {
-    match shown {
-        ShownStock::One(stock) => vec![stock],
-        ShownStock::Open(stocks) => stocks,
-    }
+/// Returns Traffic's delivery or shipment at warehouse `id`.
+fn routine_movement(lesson: &VersionVectors, world: &World<VersionVectors>, id: NodeId) -> Act {
+    let is_low = shown_at(lesson, world, id).all().iter().any(|it| *it < LOW_STOCK);
+    movement(id, if is_low { "receive" } else { "ship" }, 10)
 }
 
-/// Returns all warehouses in cyclic order, starting at the one with index `first`.
-fn in_turn(lesson: &VersionVectors, first: u16) -> impl Iterator<Item = NodeId> {
-    (first..first + lesson.warehouses).map(|id| NodeId(id % lesson.warehouses))
+/// Whether the siblings at warehouse `id` wait for a person's decision.
+fn awaits_person(lesson: &VersionVectors, world: &World<VersionVectors>, id: NodeId) -> bool {
+    matches!(shown_at(lesson, world, id), ShownStock::Open(_))
+}
+
+/// Whether warehouse `id` runs and has one stock to build on. Otherwise it would write blind.
+fn can_write(lesson: &VersionVectors, world: &World<VersionVectors>, id: NodeId) -> bool {
+    world.is_up(id) && !awaits_person(lesson, world, id)
+}
+
+/// Hands the delivery or shipment of a removed warehouse or clerk to a remaining warehouse.
+pub(super) fn adapt_act(old: &Act, values: &Values) -> Option<Act> {
+    let Act::Command(Target::Node(id), verb, args) = old else { return None };
+    let (at, verb, items) = match (*verb, &args[..]) {
+        ("receive" | "ship", [Arg::Number(items)]) => (id, *verb, items),
+        ("in", [Arg::Node(at), Arg::Number(items)]) => (at, "receive", items),
+        ("out", [Arg::Node(at), Arg::Number(items)]) => (at, "ship", items),
+        _ => return None,
+    };
+    Some(movement(NodeId(at.0 % values.count("warehouses") as u16), verb, *items))
 }
 
 /// Returns the warehouse that reported the latest note of a kind.

@@ -101,6 +101,7 @@ use crate::lesson::{
     Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Symbol,
     Theory, Tone, Values,
 };
+use crate::live::Act;
 use crate::sim::{Network, NodeId, Span, World};
 use algorithm::Line;
 use experiments::PRESETS;
@@ -205,6 +206,10 @@ impl Lesson for VersionVectors {
 
     fn largest_number(&self, world: &World<Self>, node: NodeId, verb: &str) -> Option<i64> {
         commands::largest_number(self, world, node, verb)
+    }
+
+    fn adapt_act(old: &Act, same: Option<Act>, [_, values]: [&Values; 2]) -> Option<Act> {
+        same.or_else(|| free_play::adapt_act(old, values))
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

@@ -1,18 +1,18 @@
 //! Writes the journal of free play. Follows each write and repair until every warehouse has caught
 //! up, reports lost writes and wrong stocks, and keeps the scoreboard and the tasks current.
 
-use super::stocks;
-use crate::VersionVectors;
+use super::awaits_person;
 use crate::guarantees::{all_warehouses, have_same_versions, shown_at};
 use crate::history::History;
 use crate::lesson::{Moment, Tone};
-use crate::live::{EntryId, Figure, Journal, Request};
-use crate::message::{Comparison, Message, Note, ShownStock};
+use crate::live::{EntryId, Figure, Journal, Request, Style};
+use crate::message::{Comparison, Message, Note, Read, ShownStock, StoredWrite, WriteKind};
 use crate::sim::fault::{Fault, MessageFault};
 use crate::sim::world::{Event, Outcome};
-use crate::sim::{Dot, NodeId, Time};
+use crate::sim::{Dot, NodeId, SortedSet, Time};
 use crate::text::free_play as say;
 use crate::version::number;
+use crate::{Scheme, VersionVectors};
 
 type Now<'m> = Moment<'m, VersionVectors>;
 
@@ -32,6 +32,12 @@ pub(super) struct Observer {
     /// The error of the stock when all warehouses last had the same versions.
     error: i64,
     is_oversold: bool,
+    /// The versions that have been siblings in some record.
+    siblings: SortedSet<Dot>,
+    /// Number of conflicts. One that reaches several warehouses counts once.
+    conflicts: u64,
+    /// The entry about the conflict that waits for a person.
+    undecided: Option<EntryId>,
 }
 
 #[derive(Clone)]
@@ -63,13 +69,12 @@ impl Change {
     }
 }
 
-/// Returns the stock that each running warehouse shows.
+/// Returns the stock in the record of each warehouse.
 fn shown(now: &Now<'_>) -> Vec<(NodeId, ShownStock)> {
-    let up = all_warehouses(now.protocol, now.world).filter(|(id, _)| now.world.is_up(*id));
-    up.map(|(id, _)| (id, shown_at(now.protocol, now.world, id))).collect()
+    now.protocol.ids().map(|id| (id, shown_at(now.protocol, now.world, id))).collect()
 }
 
-/// Returns the stock, if all warehouses are running and show the same one.
+/// Returns the stock, if all warehouses show the same one.
 fn agreed(now: &Now<'_>) -> Option<ShownStock> {
     let shown = shown(now);
     let equal = shown.iter().filter(|(_, stock)| *stock == shown[0].1).count();
@@ -109,6 +114,7 @@ impl Observer {
         }
         self.close_finished(now, journal);
         self.report_incidents(now, journal);
+        self.follow_siblings(now, journal);
         score(now, journal);
     }
 
@@ -166,7 +172,7 @@ impl Observer {
     ) {
         let who = now.protocol.writer(id);
         match note {
-            Note::Booked(write) => self.begin(now, entry, Change::Write(write.dot), journal),
+            Note::Booked(write) => self.follow_write(now, write, entry, journal),
             Note::TooFew { asked, known } if entry.is_none() => {
                 journal.incident(say::REJECTED, &say::too_few(who, *asked, *known));
             }
@@ -179,6 +185,50 @@ impl Observer {
         }
         if let Note::Compared(found) = note {
             self.report_conflict(now, id, found, journal);
+        }
+    }
+
+    fn follow_write(
+        &mut self,
+        now: &Now<'_>,
+        write: &StoredWrite,
+        entry: Option<EntryId>,
+        journal: &mut Journal,
+    ) {
+        if write.read == Read::Nothing {
+            journal.tell(entry, &say::blind(now.protocol, write.by));
+        }
+        if write.held.dots.len() > 1 {
+            journal.tell(entry, &say::beside_sibling(write));
+            journal.task(say::CAUSE_CONFLICT, entry.is_some());
+        }
+        let is_shipment = entry.is_some() && matches!(write.what, WriteKind::Movement(..0));
+        let truth = now.world.history().true_stock(now.protocol.opening);
+        journal.task(say::OVERSELL, is_shipment && truth < 0);
+        self.begin(now, entry, Change::Write(write.dot), journal);
+    }
+
+    /// Counts new conflicts, and shows for how long one has waited for a person.
+    fn follow_siblings(&mut self, now: &Now<'_>, journal: &mut Journal) {
+        for (_, note) in now.notes() {
+            let held = match note {
+                Note::Booked(write) => &write.held,
+                Note::Compared(found) => &found.held,
+                _ => continue,
+            };
+            if held.dots.len() > 1 {
+                let known = self.siblings.len();
+                self.siblings.extend(held.dots.iter().copied());
+                self.conflicts += u64::from(self.siblings.len() > known);
+            }
+        }
+        journal.count(say::CONFLICTS, self.conflicts, Tone::Warn);
+        if !now.protocol.ids().any(|id| awaits_person(now.protocol, now.world, id)) {
+            journal.tell(self.undecided.take(), say::DECIDED);
+        } else if self.undecided.is_none() {
+            self.undecided = Some(journal.step(Style::Notice, say::NEEDS_PERSON));
+            journal.tell(self.undecided, say::HOW_TO_DECIDE);
+            journal.pend(self.undecided, say::UNDECIDED);
         }
     }
 
@@ -207,13 +257,13 @@ impl Observer {
     ) {
         let history = now.world.history();
         let pairs = concurrent_pairs(history, found);
-        journal.task(say::CAUSE_CONFLICT, !pairs.is_empty());
         for open in self.open.iter_mut().filter(|it| it.entry.is_some() && !it.has_met_conflict) {
             let Change::Write(dot) = open.change else { continue };
             let mut sides = pairs.iter().flat_map(|(a, b)| [(*a, *b), (*b, *a)]);
             let side = sides.find(|(a, b)| history.is_past(dot, *a) && !history.is_past(dot, *b));
             if let Some((_, other)) = side {
                 open.has_met_conflict = true;
+                journal.task(say::CAUSE_CONFLICT, true);
                 journal.tell(open.entry, &say::conflict(now.protocol, id, other, &found.held));
                 journal.pend(open.entry, say::SPREADING);
             }
@@ -236,6 +286,8 @@ impl Observer {
                 Change::Backlog(_) => spread(say::BACKLOG),
             };
             journal.tell(open.entry, &text);
+            let uses_timestamps = lesson.scheme == Scheme::LastWriterWins;
+            journal.task(say::LOSE_WRITE, is_lost && uses_timestamps && open.entry.is_some());
             if is_write {
                 journal.request(Request { wait, is_bad: is_lost });
             }
@@ -246,7 +298,8 @@ impl Observer {
         let (lesson, history) = (now.protocol, now.world.history());
         let truth = history.true_stock(lesson.opening);
         if history.losses() > std::mem::replace(&mut self.losses, history.losses()) {
-            journal.incident(say::WRITE_LOST, say::why_lost(lesson));
+            let cause = now.notes().next().map(|(_, note)| note);
+            journal.incident(say::WRITE_LOST, say::why_lost(lesson, cause));
         }
         let mut stocks = shown(now).into_iter().filter_map(|(id, it)| Some((id, it.agreed()?)));
         if let Some((id, stock)) = stocks.find(|(_, stock)| *stock < 0 && truth < 0)
@@ -260,7 +313,7 @@ impl Observer {
         {
             let error = stock.saturating_sub(truth);
             if error != std::mem::replace(&mut self.error, error) && error != 0 {
-                journal.incident(say::WRONG_STOCK, &say::why_wrong(stock, truth));
+                journal.incident(say::WRONG_STOCK, &say::why_wrong(lesson, stock, truth));
             }
         }
     }
@@ -274,7 +327,7 @@ fn score(now: &Now<'_>, journal: &mut Journal) {
         Figure::Text(number(truth)),
         if truth < 0 { Tone::Bad } else { Tone::Plain },
     );
-    let all: Vec<i64> = shown(now).into_iter().flat_map(|(_, it)| stocks(it)).collect();
+    let all: Vec<i64> = shown(now).iter().flat_map(|(_, it)| it.all()).copied().collect();
     let (figure, tone) = match all.iter().min().zip(all.iter().max()) {
         None => (Figure::None, Tone::Plain),
         Some((least, most)) => {
@@ -286,8 +339,7 @@ fn score(now: &Now<'_>, journal: &mut Journal) {
         }
     };
     journal.score(say::SHOWN, figure, tone);
-    journal.count(say::CONFLICTS, history.conflicts().into(), Tone::Warn);
     journal.count(say::LOST, history.losses().into(), Tone::Bad);
-    journal.task(say::OVERSELL, truth < 0);
-    journal.task(say::LOSE_WRITE, history.losses() > 0);
+    let sizes = all_warehouses(now.protocol, now.world).map(|(_, it)| it.record.vector_bytes());
+    journal.count(say::METADATA, sizes.max().unwrap_or(0), Tone::Plain);
 }

@@ -4,7 +4,7 @@
 use super::names::items;
 use crate::algorithm::Line;
 use crate::live::{ScoreName, Task, duration};
-use crate::message::{Command, Note, RecordSummary, ShownStock};
+use crate::message::{Command, Note, Read, RecordSummary, ShownStock, StoredWrite};
 use crate::sim::fault::{Fault, MessageFault};
 use crate::sim::{Dot, NodeId, Span};
 use crate::version::{Writer, dotted, letter, number, warehouse};
@@ -12,8 +12,10 @@ use crate::{Resolve, Scheme, VersionVectors};
 
 pub const TRUE_STOCK: ScoreName = ScoreName { id: "stock", label: "True stock" };
 pub const SHOWN: ScoreName = ScoreName { id: "shown", label: "Stock shown" };
-pub const CONFLICTS: ScoreName = ScoreName { id: "conflicts", label: "Conflicts found" };
+pub const CONFLICTS: ScoreName = ScoreName { id: "conflicts", label: "Conflicts" };
 pub const LOST: ScoreName = ScoreName { id: "lost", label: "Writes lost" };
+/// The size of the vectors or the timestamp in the largest record.
+pub const METADATA: ScoreName = ScoreName { id: "metadata", label: "Metadata bytes" };
 
 pub const CAUSE_CONFLICT: Task = Task {
     id: "conflict",
@@ -24,16 +26,24 @@ pub const CAUSE_CONFLICT: Task = Task {
 pub const OVERSELL: Task = Task {
     id: "oversell",
     title: "Ship more items than there are",
-    hint: "Ship several times in quick succession. Each warehouse checks only its own copy of the \
-        stock.",
+    hint: "Ship several times in quick succession. Each warehouse checks only its own copy. A low \
+        Opening stock needs fewer presses.",
 };
 pub const LOSE_WRITE: Task = Task {
     id: "lose",
     title: "Lose a write by switching to timestamps",
-    hint: "Cause a conflict, then choose timestamps above the scene. Your actions are replayed.",
+    hint: "Cause a conflict, then set Versions by to Timestamp. Your actions are replayed.",
 };
 
-pub const SPREADING: &str = "Some warehouse has been behind";
+pub const TRAFFIC: &str = "About every {}, a warehouse ships 10 items, or restocks if it runs low.";
+pub const TRAFFIC_WITH_CLERKS: &str =
+    "About every {}, a warehouse or a clerk ships or restocks 10 items. A clerk reads first.";
+pub const NEEDS_PERSON: &str = "A conflict needs a person.";
+pub const HOW_TO_DECIDE: &str =
+    "A warehouse with siblings has no single stock to build on until you merge them or keep one.";
+pub const UNDECIDED: &str = "Siblings have been waiting";
+pub const DECIDED: &str = "Every warehouse has a single stock again.";
+pub const SPREADING: &str = "Waiting to reach every warehouse";
 pub const IN_FLIGHT: &str = "On its way";
 pub const NO_SYNC: &str = "Periodic syncs are off, so click a connection to send a record.";
 pub const NOTHING_MISSED: &str = "No warehouse has any writes to catch up on.";
@@ -47,17 +57,23 @@ pub const OVERSOLD: &str = "More items were shipped than there were.";
 pub const WRONG_STOCK: &str = "The records agree on a wrong stock.";
 
 pub fn greeting(lesson: &VersionVectors) -> String {
-    format!(
-        "Each keeps its own copy of the total stock, which starts at {}.",
-        items(lesson.opening)
-    )
+    let syncs = lesson.sync_period().map_or(String::new(), |period| {
+        format!(" About every {}, each passes on its changes.", duration(period))
+    });
+    let clerks = match (lesson.scheme, lesson.clerks) {
+        (Scheme::Dotted, 0) => " Dots matter when writers share a warehouse, so set Clerks to 2.",
+        (_, 0) => "",
+        _ => " A clerk reads the stock and then writes, and another write can come in between.",
+    };
+    let opening = items(lesson.opening);
+    format!("Each keeps its own copy of the total stock, which starts at {opening}.{syncs}{clerks}")
 }
 
 /// Returns the title of a command, which follows "You".
 pub fn title(who: Writer, command: &Command) -> String {
     match *command {
         Command::Receive(count) => format!("received {} at {who}", items(count)),
-        Command::Ship(count) => format!("shipped {} from {who}", items(count)),
+        Command::Ship(count) => format!("ordered {} from {who}", items(count)),
         Command::Read => format!("read the record at {who}"),
         Command::Sync => format!("made {who} sync"),
         Command::Pick(dot) => format!("picked sibling {} at {who}", dotted(dot)),
@@ -116,7 +132,26 @@ pub fn unreachable(who: Writer) -> String {
 }
 
 pub fn too_few(who: Writer, asked: i64, known: i64) -> String {
-    format!("{who} rejected the order for {asked}, because it starts from {}.", items(known))
+    format!(
+        "{who} rejected the order for {asked}, because it goes by a stock of {}.",
+        number(known)
+    )
+}
+
+/// Explains a write whose author names no version that it has read.
+pub fn blind(lesson: &VersionVectors, by: Writer) -> String {
+    let start = format!("starts from the opening stock of {}", number(lesson.opening));
+    if lesson.is_enabled(Line::SayWhatYouRead) {
+        format!("{by} has read no single stock to build on, so this write {start}.")
+    } else {
+        format!("This write carries no context, so it {start}.")
+    }
+}
+
+/// Reports that a write has become a sibling at the warehouse that stored it.
+pub fn beside_sibling(write: &StoredWrite) -> String {
+    let (at, held) = (warehouse(write.dot.who), &write.held);
+    format!("{at} keeps it as one of {} siblings, and shows {}.", held.dots.len(), held.shows)
 }
 
 /// Reports that warehouse `id` compared a write with the concurrent version `other`.
@@ -149,8 +184,15 @@ pub fn spread(
     format!("After {}, {all} {state}.", duration(wait))
 }
 
-pub fn why_lost(lesson: &VersionVectors) -> &'static str {
+/// Explains the loss of a write in the step that reported `cause`.
+pub fn why_lost(lesson: &VersionVectors, cause: Option<&Note>) -> &'static str {
+    let is_unread =
+        matches!(cause, Some(Note::Booked(StoredWrite { read: Read::Nothing | Read::Before, .. })));
     match lesson.scheme {
+        Scheme::VersionVector if is_unread && lesson.is_enabled(Line::ReplaceWhatWasRead) => {
+            "A later write through the same warehouse has a larger vector, although its author had \
+             not read this one. Dotted vectors keep both."
+        }
         Scheme::LastWriterWins => {
             "The version with the later timestamp won, and did not include it."
         }
@@ -167,8 +209,13 @@ pub fn why_oversold(lesson: &VersionVectors, id: NodeId, stock: i64) -> String {
     format!("{} shows {}. {reason}.", warehouse(id), number(stock))
 }
 
-pub fn why_wrong(stock: i64, truth: i64) -> String {
-    format!("Every warehouse shows {}, but the true stock is {}.", number(stock), number(truth))
+pub fn why_wrong(lesson: &VersionVectors, stock: i64, truth: i64) -> String {
+    let picks_one = lesson.scheme != Scheme::LastWriterWins
+        && matches!(lesson.resolve, Resolve::Priority | Resolve::KeepHighest);
+    let reason =
+        if picks_one { " This rule counts the movements of only one sibling." } else { "" };
+    let [stock, truth] = [stock, truth].map(number);
+    format!("Every warehouse shows {stock}, but the true stock is {truth}.{reason}")
 }
 
 /// Formats a range of stocks for the scoreboard: "70" or "60 to 110".

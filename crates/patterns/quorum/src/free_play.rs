@@ -2,7 +2,7 @@
 //! feed and the scoreboard. The sentences of the feed are in `text/free_play.rs`.
 
 use super::Quorum;
-use super::message::{Command, Note, OpKind};
+use super::message::{Command, Message, Note, OpKind};
 use super::record::{Copy, Version, clinic};
 use super::text::free_play as feed;
 use crate::lesson::{Arg, Moment, Shot, Tone};
@@ -26,8 +26,8 @@ const TASK_TWO_DOWN: Task = Task {
 const TASK_OUTDATED: Task = Task {
     id: "outdated",
     title: "Show a doctor an outdated chart",
-    hint: "Set R to 1 and split the network. Record an allergy, wait until it is saved, then read \
-           the chart.",
+    hint: "With N = 5, R = 1 and W = 3, split the network. Record an allergy, wait until it is \
+           saved, then read.",
 };
 const TASK_FAILED_WRITE: Task = Task {
     id: "failed-write",
@@ -36,19 +36,27 @@ const TASK_FAILED_WRITE: Task = Task {
            timeout.",
 };
 
-const ANSWERED: ScoreName = ScoreName { id: "answered", label: "Reads answered" };
-const OUTDATED: ScoreName = ScoreName { id: "outdated", label: "Outdated" };
+const OUTDATED: ScoreName = ScoreName { id: "outdated", label: "Outdated reads" };
 const FAILED: ScoreName = ScoreName { id: "failed", label: "Failed requests" };
 const READ_WAIT: ScoreName = ScoreName { id: "read-wait", label: "Typical read" };
+const READS_SURVIVE: ScoreName = ScoreName { id: "reads-survive", label: "Reads survive" };
+const WRITES_SURVIVE: ScoreName = ScoreName { id: "writes-survive", label: "Writes survive" };
+
+/// A request that has no outcome yet.
+#[derive(Clone, Default)]
+struct OpenRequest {
+    /// Its entry in the feed. Traffic's requests have none.
+    entry: Option<EntryId>,
+    /// The sender of the first ACK for each replica.
+    senders: SortedMap<NodeId, NodeId>,
+}
 
 /// The observer of a live run.
 #[derive(Clone, Default)]
 pub(crate) struct FreePlay {
-    /// The unfinished requests, with their entries in the feed. Traffic's requests have none.
-    open: SortedMap<OpId, Option<EntryId>>,
+    open: SortedMap<OpId, OpenRequest>,
     /// The version of the write that was sent last.
     latest_write: Option<Version>,
-    answered: u64,
     failed: u64,
 }
 
@@ -60,10 +68,10 @@ impl Play<Quorum> for FreePlay {
         greeting: "The clinics are open.",
         traffic: Some((
             7,
-            "Doctor 1 keeps recording allergies, and Doctor 2 reads after each one.",
+            "Doctor 1 records an allergy every {}, and Doctor 2 reads after each one.",
         )),
         tasks: &[TASK_TWO_DOWN, TASK_OUTDATED, TASK_FAILED_WRITE],
-        scores: &[ANSWERED, OUTDATED, FAILED, READ_WAIT],
+        scores: &[OUTDATED, FAILED, READ_WAIT, READS_SURVIVE, WRITES_SURVIVE],
         requests: "Wait for each read",
     };
 
@@ -162,19 +170,23 @@ impl Play<Quorum> for FreePlay {
             }
             _ => {}
         }
+        if let Some((sender, _, Message::Ack { op, owner, .. })) = moment.arrived()
+            && let Some(request) = self.open.get_mut(op)
+        {
+            request.senders.entry(*owner).or_insert(sender);
+        }
         for (_, note) in moment.notes() {
             self.on_note(moment, note, journal);
         }
         let is_lost = |op: &OpId| moment.world.slot(op.at).status == Status::Down;
         for op in self.open.keys().copied().filter(is_lost).collect::<Vec<_>>() {
-            let entry = self.open.remove(&op).flatten();
+            let entry = self.open.remove(&op).and_then(|it| it.entry);
             let kind = moment.world.history().entries[&op].ask;
             self.fail(entry, &feed::interrupted(op.at, kind), journal);
         }
-        journal.count(ANSWERED, self.answered, Tone::Plain);
         journal.count(FAILED, self.failed, Tone::Warn);
-        if step.index == 0 {
-            score_reads(journal);
+        if matches!(step.event, Some(Event::Start | Event::Fault(_))) {
+            score_survival(moment, journal);
         }
     }
 }
@@ -184,14 +196,16 @@ impl FreePlay {
         let requests = &moment.world.history().entries;
         let wait = |op: &OpId| moment.step.time.since(requests[op].began_at);
         match note {
-            Note::Reading { op, .. } | Note::Asking { op, .. } => self.begin(*op, journal),
+            Note::Reading { op, .. } | Note::Asking { op, .. } | Note::WritingBack { op, .. } => {
+                self.begin_phase(*op, note, journal);
+            }
             Note::Writing { op, version, .. } => {
                 self.latest_write = Some(*version);
-                self.begin(*op, journal);
+                self.begin_phase(*op, note, journal);
             }
             Note::Saved { op, needs, .. } => {
-                let entry = self.finish(*op, OpKind::Write, journal);
-                journal.tell(entry, &feed::saved(*needs, wait(op)));
+                let OpenRequest { entry, senders } = self.finish(*op, OpKind::Write, journal);
+                journal.tell(entry, &feed::saved(*needs, wait(op), &senders));
             }
             Note::Answered { op, copy, heard, .. } => {
                 let is_bad = self.on_answer(moment, *op, (copy, heard), journal);
@@ -199,33 +213,34 @@ impl FreePlay {
                 score_reads(journal);
             }
             Note::Refused { op, ask, had, needs, sent } => {
-                let entry = self.finish(*op, *ask, journal);
+                let entry = self.finish(*op, *ask, journal).entry;
                 let reason = match (ask, sent) {
                     (OpKind::Write, true) => feed::unconfirmed(*had, *needs),
                     _ => feed::timed_out(*ask, *had, *needs),
                 };
                 self.fail(entry, &reason, journal);
-                journal.task(TASK_FAILED_WRITE, *ask == OpKind::Write);
+                journal.task(TASK_FAILED_WRITE, entry.is_some() && *ask == OpKind::Write);
             }
             _ => {}
         }
     }
 
-    /// Opens a request. A write that first asks for the newest version is reported twice.
-    fn begin(&mut self, op: OpId, journal: &mut Journal) {
-        if !self.open.contains_key(&op) {
-            self.open.insert(op, journal.action());
-            journal.pend(journal.action(), "Waiting for a quorum");
+    /// Opens a request, unless this is its second phase, and says what it waits for.
+    fn begin_phase(&mut self, op: OpId, note: &Note, journal: &mut Journal) {
+        let new = || OpenRequest { entry: journal.action(), ..OpenRequest::default() };
+        let entry = self.open.entry(op).or_insert_with(new).entry;
+        if let Some(state) = entry.and_then(|_| feed::waiting(note)) {
+            journal.pend(entry, &state);
         }
     }
 
-    /// Closes a request and returns its entry. Traffic reads as soon as its own write has ended.
-    fn finish(&mut self, op: OpId, kind: OpKind, journal: &mut Journal) -> Option<EntryId> {
-        let entry = self.open.remove(&op).flatten();
-        if entry.is_none() && kind == OpKind::Write {
+    /// Closes a request and returns it. Traffic reads as soon as its own write has ended.
+    fn finish(&mut self, op: OpId, kind: OpKind, journal: &mut Journal) -> OpenRequest {
+        let request = self.open.remove(&op).unwrap_or_default();
+        if request.entry.is_none() && kind == OpKind::Write {
             journal.follow_up(Span(0), READ);
         }
-        entry
+        request
     }
 
     fn fail(&mut self, entry: Option<EntryId>, reason: &str, journal: &mut Journal) {
@@ -245,7 +260,7 @@ impl FreePlay {
         journal: &mut Journal,
     ) -> bool {
         let (quorum, history) = (moment.protocol, moment.world.history());
-        let (entry, read) = (self.finish(op, OpKind::Read, journal), &history.entries[&op]);
+        let (entry, read) = (self.finish(op, OpKind::Read, journal).entry, &history.entries[&op]);
         let missed = history.missed(copy, read.began, quorum.conflict).pop();
         if let Some(write) = missed.and_then(|version| history.write_of(version)) {
             let reason = feed::outdated(quorum, copy, write, heard);
@@ -259,10 +274,8 @@ impl FreePlay {
             let wait = moment.step.time.since(read.began_at);
             journal.tell(entry, &feed::answered(copy, wait, unseen));
         }
-        let down = quorum.replicas().filter(|id| moment.world.slot(*id).status == Status::Down);
-        journal.task(TASK_TWO_DOWN, down.count() >= 2);
-        journal.task(TASK_OUTDATED, missed.is_some());
-        self.answered += 1;
+        journal.task(TASK_TWO_DOWN, entry.is_some() && crashed(moment) >= 2);
+        journal.task(TASK_OUTDATED, entry.is_some() && missed.is_some());
         missed.is_some()
     }
 }
@@ -277,6 +290,29 @@ fn score_reads(journal: &mut Journal) {
     };
     journal.score(OUTDATED, Figure::Rate(stale, all), tone);
     journal.score(READ_WAIT, journal.typical_wait(), Tone::Plain);
+}
+
+/// Sets the numbers of crashes that reads and writes survive, and marks those that are exceeded.
+fn score_survival(moment: &Moment<'_, Quorum>, journal: &mut Journal) {
+    let quorum = moment.protocol;
+    for (name, kind) in [(READS_SURVIVE, OpKind::Read), (WRITES_SURVIVE, OpKind::Write)] {
+        let is_exceeded = crashed(moment) > usize::from(quorum.crashes_survived(kind));
+        let tone = if is_exceeded { Tone::Warn } else { Tone::Plain };
+        journal.score(name, Figure::Text(feed::crashes_survived(quorum, kind)), tone);
+    }
+}
+
+/// Returns the number of replicas that are down.
+fn crashed(moment: &Moment<'_, Quorum>) -> usize {
+    moment.protocol.replicas().filter(|id| moment.world.slot(*id).status == Status::Down).count()
+}
+
+/// Lets the split of **Split the network** follow N, so that it still separates the doctors.
+pub(crate) fn adapt_act(old: &Act, same: Option<Act>, [before, now]: [Quorum; 2]) -> Option<Act> {
+    if before.n == now.n || *old != Act::split(minority(&before)) {
+        return same;
+    }
+    (now.n > 1).then(|| Act::split(minority(&now)))
 }
 
 fn fault_outcome(moment: &Moment<'_, Quorum>, fault: &Fault) -> String {

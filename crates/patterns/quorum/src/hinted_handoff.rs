@@ -3,7 +3,8 @@
 //! and which fallback node (stand-in) keeps it in a sloppy quorum.
 //!
 //! Normally, the write's coordinator keeps the hint. In a sloppy quorum, it goes to a fallback
-//! node, which is not one of the replicas.
+//! node, which is not one of the replicas. One fallback node can keep hints for several replicas,
+//! and each hint counts toward W. So W acknowledgments can come from fewer than W nodes.
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer};

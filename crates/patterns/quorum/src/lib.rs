@@ -98,6 +98,7 @@ use crate::lesson::{
     Milestone, Moment, Outline, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory,
     Tone, Values,
 };
+use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, Span, World};
 use algorithm::Line;
 use experiments::PRESETS;
@@ -114,6 +115,8 @@ impl Lesson for Quorum {
 
     fn params() -> Params {
         Quorum::settings()
+            .working("timeout", settings::working_timeout)
+            .working("anti_entropy", settings::working_anti_entropy)
     }
 
     fn phrases() -> Phrases {
@@ -214,6 +217,10 @@ impl Lesson for Quorum {
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
         changed_chapters::script(chapter, Quorum::set(values).n)
+    }
+
+    fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
+        free_play::adapt_act(old, same, values.map(Quorum::set))
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

@@ -4,6 +4,7 @@
 
 use super::Latency;
 use super::algorithm::{self, Line};
+use super::message::OpKind;
 use super::text::{CONFLICT, CONTACT, HANDOFF, MISTAKE, SETTINGS, WORKLOAD};
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
@@ -77,6 +78,17 @@ fn default_timeout(values: &Values) -> Value {
     })
 }
 
+/// Returns the timeouts that a request to healthy clinics almost never reaches.
+pub(super) fn working_timeout(values: &Values) -> (i64, i64) {
+    let Value::Span(usual) = default_timeout(values) else { unreachable!("a timeout is a span") };
+    (usual.0.cast_signed() / 2, i64::MAX)
+}
+
+/// Returns the intervals at which one exchange is usually over before the next begins.
+pub(super) fn working_anti_entropy(values: &Values) -> (i64, i64) {
+    (values.span("delay").times(8).0.cast_signed(), i64::MAX)
+}
+
 fn is_probe(values: &Values) -> bool {
     values.choice::<Workload>("workload") == Workload::Probe
 }
@@ -146,6 +158,26 @@ impl Quorum {
     /// Returns the N replicas.
     pub fn replicas(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.n).map(NodeId)
+    }
+
+    /// Returns the number of replicas that must answer a request of this kind.
+    pub(super) fn replicas_needed(&self, kind: OpKind) -> u16 {
+        let (r, w) = (self.replies_needed(), self.acks_needed().max(1));
+        match kind {
+            OpKind::Read if self.is_enabled(Line::WriteBack) => r.max(self.w),
+            OpKind::Write if self.is_enabled(Line::AskFirst) => r.max(w),
+            OpKind::Read => r,
+            OpKind::Write => w,
+        }
+    }
+
+    /// Returns the number of crashed replicas with which a request of this kind still succeeds. A
+    /// request that goes only to a quorum can fail with a single one.
+    pub(super) fn crashes_survived(&self, kind: OpKind) -> u16 {
+        match self.contact {
+            Contact::All => self.n - self.replicas_needed(kind),
+            Contact::Quorum => 0,
+        }
     }
 
     /// Whether every read quorum intersects every write quorum.

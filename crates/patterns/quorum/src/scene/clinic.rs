@@ -79,7 +79,7 @@ pub(super) fn is_current(ctx: &SceneContext<'_>, copy: &Copy) -> bool {
 fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
     let clinic = ctx.shot.world.node(id);
     let copy = ctx.copy(id);
-    let hints: String = clinic.hints.keys().map(|owner| letter(owner.0)).collect();
+    let hints = labels::letters(clinic.hints.keys());
     let hints = [format!("hint for {hints}"), format!("for {hints}"), "hint".to_string()];
     let hints = if clinic.hints.is_empty() { &[][..] } else { &hints };
     let read = ctx.requests.read.as_ref().filter(|_| ctx.shot.has_cue(NO_QUORUMS));

@@ -64,12 +64,17 @@ fn reply_counter(ctx: &SceneContext<'_>, side: OpKind, body: Rect) -> Vec<Item> 
     let takes_first = ctx.shot.has_cue(NO_QUORUMS);
     let chosen = request.and_then(Request::answer).filter(|copy| copy.items().len() == 1);
     let chosen = chosen.filter(|_| needs > 1 && ctx.lesson.is_enabled(Line::NewestCopy));
+    let hints: usize =
+        request.map_or(0, |it| ctx.nodes().map(|id| it.replaced_by(id).count()).sum());
     let tally = match (chosen, request) {
         _ if takes_first && side == OpKind::Write => "Waits for only one reply".to_string(),
         _ if takes_first => "Trusts the first reply".to_string(),
         (Some(copy), _) => format!("Newest of {needs} replies: {}", version(copy)),
         (_, Some(request)) if request.state == State::WritingBack => {
             "Writes the newest back".to_string()
+        }
+        _ if counted.len() >= usize::from(needs) && hints > 0 => {
+            format!("{received}, {hints} for {}", if hints == 1 { "a hint" } else { "hints" })
         }
         _ if counted.len() >= usize::from(needs) => format!("Has {received}: enough"),
         _ => format!("Has {received}, needs {needs}"),

@@ -12,9 +12,10 @@ use super::requests::{Request, State};
 use super::{READ, SceneContext, WRITE, repair};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
+use crate::kit::words::pluralize;
 use crate::message::{Message, OpKind};
 use crate::record::{Copy, letter};
-use crate::sim::{NodeId, Status};
+use crate::sim::{NodeId, SortedSet, Status};
 use crate::{Handoff, Quorum};
 
 /// One quorum's row in the inset.
@@ -128,7 +129,9 @@ fn row(ctx: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
                 ("written", outline.solid(row.color), wordings, Color::On)
             }
             Some((_, copy)) if !is_write_back(ctx, row) => {
-                ("counted", outline.solid(row.color), reply_labels(copy.as_ref()), Color::On)
+                let owners = row.request.into_iter().flat_map(|it| it.replaced_by(id)).collect();
+                let wordings = reply_labels(copy.as_ref(), &owners);
+                ("counted", outline.solid(row.color), wordings, Color::On)
             }
             _ if !gap.is_empty() => {
                 ("gap", outline.tinted(Color::Bad).dash(Dash::Dashed), gap, Color::Bad)
@@ -159,7 +162,13 @@ fn row(ctx: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
     Item::new(row.key, bounds).children(cells)
 }
 
-fn reply_labels(copy: Option<&Copy>) -> Vec<String> {
+/// Returns the labels of a counted reply. `owners` are the replicas for which it stands in.
+fn reply_labels(copy: Option<&Copy>, owners: &SortedSet<NodeId>) -> Vec<String> {
+    if !owners.is_empty() {
+        let (letters, count) = (labels::letters(owners.iter()), owners.len());
+        let (long, short) = (format!("ACK for {letters}"), format!("for {letters}"));
+        return vec![long, short, pluralize(count as u64, "ACK"), format!("×{count}")];
+    }
     let Some(copy) = copy else { return vec!["ACK".into(), "W".into()] };
     let version = labels::short_version(copy);
     vec![format!("replied {version}"), format!("read {version}"), version, "R".into()]

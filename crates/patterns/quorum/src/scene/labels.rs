@@ -2,7 +2,8 @@
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::kit::words::listed;
-use crate::record::{Copy, INITIAL_VERSION};
+use crate::record::{Copy, INITIAL_VERSION, letter};
+use crate::sim::NodeId;
 
 pub(super) fn is_blank(copy: &Copy) -> bool {
     copy.newest() == INITIAL_VERSION
@@ -41,6 +42,11 @@ pub(super) fn short_version(copy: &Copy) -> String {
 /// Returns the value and version, such as "Penicillin, v2".
 pub(super) fn contents(copy: &Copy) -> String {
     format!("{}, {}", capitalized(&allergies(copy)), version(copy))
+}
+
+/// Returns the letters of some clinics, such as "C, E".
+pub(super) fn letters<'n>(clinics: impl Iterator<Item = &'n NodeId>) -> String {
+    clinics.map(|id| letter(id.0).to_string()).collect::<Vec<_>>().join(", ")
 }
 
 /// Returns the first wording that fits in `max_width`, or an empty string. Users can enter any text

@@ -42,6 +42,8 @@ pub(super) struct Request {
     /// The clinics whose replies were counted, in order of arrival. For a read, each comes with the
     /// copy that it sent.
     pub(super) counted: Vec<(NodeId, Option<Copy>)>,
+    /// The replica for which each of those replies counted. A fallback node can reply for several.
+    owners: Vec<NodeId>,
     /// The clinics that have acknowledged a read's write-back in time.
     pub(super) written_back: Vec<NodeId>,
     began: u32,
@@ -117,6 +119,7 @@ impl Request {
                 lesson.replies_needed()
             },
             counted: Vec::new(),
+            owners: Vec::new(),
             written_back: Vec::new(),
             began: u32::MAX,
             closed_at: shot.event,
@@ -165,19 +168,18 @@ impl Request {
         let recent = shot.deliveries().rev().take_while(|(event, _)| *event >= self.began);
         let recent: Vec<_> = recent.filter(|(event, _)| while_open.contains(event)).collect();
         for (_, sent) in recent.into_iter().rev() {
-            let reply = match (sent.message, kind) {
-                (Message::Ack { op, .. }, OpKind::Write) if *op == self.op => (sent.from, None),
+            let (owner, copy) = match (sent.message, kind) {
+                (Message::Ack { op, owner, .. }, OpKind::Write) if *op == self.op => (*owner, None),
                 (Message::Has { op, copy, .. }, OpKind::Read) if *op == self.op => {
                     (sent.from, Some(copy.clone()))
                 }
                 _ => continue,
             };
-            // In a sloppy quorum, a fallback node may stand in for several replicas. Each of its
-            // replies counts, so only a replica's reply can be a repeat.
-            let is_repeat = lesson.is_replica(sent.from) && self.has_reply_from(sent.from);
+            let is_repeat = self.owners.contains(&owner);
             let has_room = self.counted.len() < usize::from(self.needs);
             if has_room && !(is_repeat && lesson.is_enabled(Line::CountOnce)) {
-                self.counted.push(reply);
+                self.counted.push((sent.from, copy));
+                self.owners.push(owner);
             }
         }
     }
@@ -212,6 +214,12 @@ impl Request {
     /// Returns whether a reply from `node` was counted.
     pub(super) fn has_reply_from(&self, node: NodeId) -> bool {
         self.counted.iter().any(|(from, _)| *from == node)
+    }
+
+    /// Returns the replicas for which the fallback node `node` sent a counted reply.
+    pub(super) fn replaced_by(&self, node: NodeId) -> impl Iterator<Item = NodeId> {
+        let pairs = self.counted.iter().zip(self.owners.iter().copied());
+        pairs.filter(move |((from, _), owner)| *from == node && *owner != node).map(|it| it.1)
     }
 
     /// Returns whether this read missed a write that was confirmed before it began.

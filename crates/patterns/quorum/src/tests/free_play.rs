@@ -1,8 +1,9 @@
 //! Tests of free play: its script, its controls, Chaos, and the figures of its scoreboard.
 
+use crate::draw::Room;
 use crate::live::Figure;
 use crate::tests::lesson;
-use testing::free_play::{Game, check_chaos, check_controls, check_script};
+use testing::free_play::{Game, check_chaos, check_controls, check_script, check_settings};
 use testing::metric;
 
 #[test]
@@ -22,16 +23,70 @@ fn chaos_breaks_no_guarantee() {
     check_chaos(lesson(), "", effort::by_level(2, 12, 200));
 }
 
+#[test]
+fn every_setting_shows_on_the_scoreboard() {
+    let crashes = "press crash; press crash; press crash; press write; press read; wait 11";
+    let values = [("n", ["5", "7"]), ("r", ["2", "3"]), ("w", ["2", "3"])];
+    check_settings(lesson(), &values.map(|(name, values)| (name, values, crashes)));
+}
+
+#[test]
+fn requests_survive_as_many_crashes_as_the_scoreboard_says() {
+    for settings in ["", "n=6", "n=9&r=1&w=8", "n=2&r=1", "r=2&w=4&write_back=on"] {
+        for (button, id) in [("read", "reads-survive"), ("write", "writes-survive")] {
+            let mut game = Game::open(lesson(), &format!("{settings}&latency=constant"));
+            for _ in 0..game.score(id)[..1].parse().expect("a digit") {
+                game.press("crash");
+            }
+            assert_eq!(game.press(button).wait(11.0).score("failed"), "0", "{}", game.link);
+            if game.press("crash").buttons()[0].action.is_some() {
+                assert_eq!(game.press(button).wait(11.0).score("failed"), "1", "{}", game.link);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_split_still_separates_the_doctors_with_another_n() {
+    let mut game = Game::open(lesson(), "r=1");
+    game.play("press split\npress write\nwait 11\npress read\nwait 11");
+    for n in ["9", "3", "6"] {
+        assert_eq!(game.set("n", n).score("outdated"), "100%", "{}", game.link);
+    }
+}
+
+#[test]
+fn a_longer_delay_lengthens_the_timeout() {
+    let mut game = Game::open(lesson(), "");
+    assert_eq!(game.set("delay", "200ms").press("write").wait(110.0).score("failed"), "0");
+}
+
+#[test]
+fn a_stand_in_that_counts_twice_is_explained() {
+    let mut game = Game::open(lesson(), "handoff=sloppy&latency=constant");
+    let feed = game.act("split.A,G").press("write").wait(6.0).feed().join(" ");
+    assert!(feed.contains("3 ACKs from only 2 clinics. Clinic G stood in for C and E."), "{feed}");
+    let scene = format!("{:?}", game.scene(Room::Wide).expect("a scene").item("write-row"));
+    assert!(scene.contains("for C, E"), "{scene}");
+}
+
+/// Returns the outdated reads and all reads on the scoreboard after `event`.
+fn outdated_rate(game: &Game, event: u32) -> (usize, usize) {
+    match game.live().scores_at(event).find(|(name, _)| name.id == "outdated").map(|it| it.1.figure)
+    {
+        Some(Figure::Rate(outdated, reads)) => (outdated, reads),
+        other => panic!("{other:?}"),
+    }
+}
+
 /// Returns the scoreboard's outdated reads after two minutes of Traffic, once they are known to
 /// agree with the run's metrics. That is too short for a read to drop out of the rate.
 fn outdated_reads(settings: &str) -> usize {
     let mut game = Game::open(lesson(), settings);
     game.act("traffic.on").wait(120.0);
     // The metrics cover the whole trace, which runs ahead of the screen.
-    let scores: Vec<_> = game.live().scores_at(u32::MAX).map(|(_, it)| it).collect();
-    let Figure::Rate(outdated, reads) = scores[1].figure else { panic!("{scores:?}") };
+    let (outdated, reads) = outdated_rate(&game, u32::MAX);
     assert!(reads >= 15, "only {reads} reads with {settings}");
-    assert_eq!(scores[0].figure, Figure::Count(reads as u64));
     assert_eq!(metric(&game.trace, "reads"), Some(reads as f64));
     assert_eq!(metric(&game.trace, "stale_reads"), Some(outdated as f64));
     outdated
@@ -72,8 +127,7 @@ fn sampled_reads(settings: &str, runs: u32) -> [(f64, f64); 2] {
     for seed in runs + 1..=2 * runs {
         let mut game = Game::open(lesson(), &format!("{settings}&seed={seed}"));
         game.act("traffic.on").wait(150.0);
-        let scores: Vec<_> = game.live().scores_at(game.event()).map(|(_, it)| it).collect();
-        let Figure::Rate(outdated, reads) = scores[1].figure else { panic!("{scores:?}") };
+        let (outdated, reads) = outdated_rate(&game, game.event());
         shown = (shown.0 + outdated as f64, shown.1 + reads as f64);
     }
     let link = Game::open(lesson(), settings).act("traffic.on").link.experiment();

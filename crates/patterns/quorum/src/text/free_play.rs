@@ -6,9 +6,9 @@ use crate::guarantees::required_versions;
 use crate::history::Entry;
 use crate::kit::words::{listed, pluralize};
 use crate::live::duration;
-use crate::message::OpKind;
+use crate::message::{Note, OpKind};
 use crate::record::{Copy, clinic, letter};
-use crate::sim::{NodeId, Span, World};
+use crate::sim::{NodeId, SortedMap, SortedSet, Span, World};
 use crate::{Handoff, Quorum};
 
 fn replies(count: u16) -> String {
@@ -31,11 +31,51 @@ pub(crate) fn sizes(quorum: &Quorum) -> String {
     format!("A write waits for {acks}, and a read for {replies}.")
 }
 
-pub(crate) fn saved(acks: u16, wait: Span) -> String {
-    match acks {
-        0 => "Reported as saved at once, without waiting for an ACK.".to_string(),
-        _ => format!("Saved after {}, with {}.", duration(wait), pluralize(acks, "ACK")),
+/// Returns the figure for the crashes that requests of this kind survive.
+pub(crate) fn crashes_survived(quorum: &Quorum, kind: OpKind) -> String {
+    match quorum.crashes_survived(kind) {
+        count if kind == OpKind::Write && quorum.handoff == Handoff::Sloppy => {
+            format!("{count} or more")
+        }
+        1 => "1 crash".to_string(),
+        count => format!("{count} crashes"),
     }
+}
+
+/// Says what a request waits for after `note`, if that note begins one of its phases.
+pub(crate) fn waiting(note: &Note) -> Option<String> {
+    let (subject, needed) = match note {
+        Note::Reading { needs, .. } => ("The read".to_string(), replies(*needs)),
+        Note::Asking { needs, .. } => ("Finding the newest version".to_string(), replies(*needs)),
+        Note::Writing { version, needs, .. } => {
+            (format!("The write of {}", version_label(*version)), pluralize(*needs, "ACK"))
+        }
+        Note::WritingBack { needs, .. } => ("The write-back".to_string(), pluralize(*needs, "ACK")),
+        _ => return None,
+    };
+    Some(format!("{subject} needs {needed}. Waiting"))
+}
+
+/// Describes a confirmed write. `senders` has each counted replica with the node that acknowledged
+/// for it.
+pub(crate) fn saved(acks: u16, wait: Span, senders: &SortedMap<NodeId, NodeId>) -> String {
+    if acks == 0 {
+        return "Reported as saved at once, without waiting for an ACK.".to_string();
+    }
+    let saved = format!("Saved after {}, with {}", duration(wait), pluralize(acks, "ACK"));
+    let nodes: SortedSet<NodeId> = senders.values().copied().collect();
+    let stand_in = |node: &NodeId| {
+        let owners = senders.iter().filter(|(owner, sender)| *sender == node && *owner != node);
+        let owners: Vec<String> = owners.map(|(owner, _)| letter(owner.0).to_string()).collect();
+        (!owners.is_empty())
+            .then(|| format!(" {} stood in for {}.", clinic(*node), listed(&owners)))
+    };
+    let stand_ins: String = nodes.iter().filter_map(stand_in).collect();
+    if nodes.len() == usize::from(acks) {
+        return format!("{saved}.{stand_ins}");
+    }
+    let why = if stand_ins.is_empty() { "" } else { " Each hint counts as an ACK of its own." };
+    format!("{saved} from only {}.{stand_ins}{why}", pluralize(nodes.len() as u64, "clinic"))
 }
 
 /// Describes a read that is not stale. `unseen` is an unconfirmed write that the read lacks.
@@ -98,19 +138,20 @@ pub(crate) fn not_running(coordinator: NodeId) -> String {
 /// Says whether each doctor can reach enough clinics for a quorum. A pair holds the doctor's clinic
 /// and the number of clinics that it reaches.
 pub(crate) fn reach(quorum: &Quorum, writer: (NodeId, u16), reader: (NodeId, u16)) -> String {
-    // With write-back, every request has a read phase and a write phase.
-    let (w, r) = (quorum.acks_needed(), quorum.replies_needed());
-    let (w, r) = if quorum.write_back { (w.max(r), w.max(r)) } else { (w, r) };
+    if (writer.1, reader.1) == (0, 0) {
+        return "No clinic is running, so every request fails.".to_string();
+    }
+    let [w, r] = [OpKind::Write, OpKind::Read].map(|kind| quorum.replicas_needed(kind));
     let sentence = |doctor: u16, (at, reached): (NodeId, u16), request: &str, needs: u16| {
         let start = format!(
             "From {}, Doctor {doctor} reaches {}",
             clinic(at),
             pluralize(reached, "clinic")
         );
-        if reached >= needs.max(1) {
+        if reached >= needs {
             format!("{start}, enough for a {request}.")
         } else {
-            format!("{start}, but a {request} needs {}.", needs.max(1))
+            format!("{start}, but a {request} needs {needs}.")
         }
     };
     let has_fallback = quorum.handoff == Handoff::Sloppy && (1..w).contains(&writer.1);

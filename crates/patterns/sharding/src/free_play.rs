@@ -30,7 +30,7 @@ impl Play<Sharding> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 600,
         greeting: "The store is open.",
-        traffic: Some((4, "Other shoppers now view a cart or add an item every 4 seconds.")),
+        traffic: Some((4, "Other shoppers now view a cart or add an item every {}.")),
         tasks: observer::TASKS,
         scores: observer::SCORES,
         requests: "Wait for each request",
@@ -55,7 +55,7 @@ impl Play<Sharding> for FreePlay {
             if shot.status(owner) == Status::Down {
                 crash.unavailable(format!("{} is down", name(owner)))
             } else {
-                crash.does(Act::crash(Target::Role(format!("owner{key}").into())), name(owner))
+                crash.does(Act::crash(owner_role(key)), name(owner))
             },
         ]
     }
@@ -95,8 +95,7 @@ impl Play<Sharding> for FreePlay {
 
     /// `owner63` is the node that owns cart 63 in the newest map.
     fn role(store: &Sharding, world: &World<Sharding>, role: &str) -> Option<NodeId> {
-        let key = role.strip_prefix("owner")?.parse().ok()?;
-        Some(store.hashing.owner(coordinator(world).map.nodes, key))
+        Some(store.hashing.owner(coordinator(world).map.nodes, owned_cart(role)?))
     }
 
     fn title(_: &Sharding, _: &World<Sharding>, action: &Intervention<Sharding>) -> Option<String> {
@@ -136,6 +135,34 @@ impl Play<Sharding> for FreePlay {
     fn observe(&mut self, moment: &Moment<'_, Sharding>, journal: &mut Journal) {
         self.observer.observe(moment, journal);
     }
+}
+
+/// Returns the counterpart of `old` under other settings. The spare node stays the spare one, and
+/// each cart keeps its part.
+pub(crate) fn adapt_act(old: &Act, [before, now]: [Sharding; 2]) -> Option<Act> {
+    let cart = |key: Key| before.hashing.counterpart(key, &now.hashing);
+    let (old_spare, spare) = (before.grown_map().joined()?, now.grown_map().joined()?);
+    let mut act = old.map_targets(&|target| match target {
+        Target::Node(node) if *node == old_spare => Some(spare.into()),
+        Target::Node(node) => (*node < spare).then(|| target.clone()),
+        Target::Role(role) => {
+            Some(owned_cart(role).map_or_else(|| target.clone(), |key| owner_role(cart(key))))
+        }
+    })?;
+    if let Act::Command(_, _, args) = &mut act
+        && let Some(Arg::Number(key)) = args.first_mut()
+    {
+        *key = cart(*key as Key).into();
+    }
+    Some(act)
+}
+
+fn owner_role(key: Key) -> Target {
+    Target::Role(format!("owner{key}").into())
+}
+
+fn owned_cart(role: &str) -> Option<Key> {
+    role.strip_prefix("owner")?.parse().ok()
 }
 
 /// Returns the first item that the cart `key` lacks. A cart with all of them gets a repeat.

@@ -62,6 +62,7 @@ use crate::lesson::{
     Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory,
     Tone, Values,
 };
+use crate::live::Act;
 use crate::sim::{Context, Delay, Event, Network, NodeId, Span, World};
 use message::{Command, Message, Note, Origin, Timer};
 use placement::Hashing;
@@ -128,6 +129,10 @@ impl Lesson for Sharding {
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
         changed_chapters::script(&Sharding::new(values), chapter)
+    }
+
+    fn adapt_act(old: &Act, _: Option<Act>, values: [&Values; 2]) -> Option<Act> {
+        free_play::adapt_act(old, values.map(Sharding::new))
     }
 
     fn presets() -> &'static [Preset] {

@@ -148,6 +148,35 @@ impl Hashing {
         Hashing { placement, seed, carts, keys, points, ana_cart: ana, hot_cart: hot }
     }
 
+    /// Returns the cart that has the same part under `other` as `key` has here. Ana's cart stays
+    /// hers, although the story's hashes and random hashes number the carts differently.
+    pub(super) fn counterpart(&self, key: Key, other: &Hashing) -> Key {
+        let in_order = |it: &Hashing| -> Vec<Key> {
+            match it.seed {
+                None => STORY_CARTS[..it.carts.len()].to_vec(),
+                Some(_) => {
+                    let others = it.carts.iter().copied().filter(|key| *key != it.ana_cart);
+                    [it.ana_cart].into_iter().chain(others).collect()
+                }
+            }
+        };
+        if self.keys == other.keys {
+            return key;
+        }
+        let index = in_order(self).iter().position(|it| *it == key);
+        index.and_then(|index| in_order(other).get(index).copied()).unwrap_or(key)
+    }
+
+    /// Returns the largest share of all hashes, from 0 to 1, that one of `nodes` owns.
+    pub(super) fn largest_share(&self, nodes: NodeSet) -> f64 {
+        match self.placement {
+            Placement::Ring => {
+                nodes.iter().map(|it| self.ring_share(nodes, it)).fold(0.0, f64::max)
+            }
+            Placement::Mod => 1.0 / f64::from(nodes.len()),
+        }
+    }
+
     pub(super) fn hash(&self, key: Key) -> u64 {
         self.seed.map_or(key.into(), |seed| random_hash(seed, 0, key))
     }

@@ -6,12 +6,13 @@ use crate::algorithm::Line;
 use crate::guarantees::fresh;
 use crate::kit::words::{capitalize, listed, pluralize};
 use crate::lesson::{Moment, Tone};
-use crate::live::{self, EntryId, Journal, ScoreName, Task, duration};
+use crate::live::{self, EntryId, Figure, Journal, ScoreName, Task, duration};
 use crate::message::{Items, Message, Note, Request};
 use crate::placement::{APP, COORDINATOR, Key, Map, name};
 use crate::protocol::{coordinator, shards};
+use crate::settings::{Hashes, Placement};
 use crate::shard::Shard;
-use crate::sim::{Event, Fault, MessageFault, NodeId, Outcome, SortedMap, Status, Time};
+use crate::sim::{Event, Fault, MessageFault, NodeId, Outcome, SortedMap, SortedSet, Status, Time};
 use std::collections::VecDeque;
 
 const ADD_NODE: Task = Task {
@@ -22,11 +23,12 @@ const ADD_NODE: Task = Task {
 const VIEW_MOVING_CART: Task = Task {
     id: "view-moving-cart",
     title: "View a cart while it moves",
-    hint: "Add or remove a node. While carts are on their way, click one of them to view it.",
+    hint: "Add or remove a node. While carts are on their way, click one of them to view it. \
+           Pausing gives you time.",
 };
 const MOVE_MOST_CARTS: Task = Task {
     id: "move-most-carts",
-    title: "Make most carts move",
+    title: "Make a new node move most carts",
     hint: "Set Placement to Mod N, then add a node.",
 };
 pub(super) const TASKS: &[Task] = &[ADD_NODE, VIEW_MOVING_CART, MOVE_MOST_CARTS];
@@ -34,8 +36,9 @@ pub(super) const TASKS: &[Task] = &[ADD_NODE, VIEW_MOVING_CART, MOVE_MOST_CARTS]
 const ANSWERED: ScoreName = ScoreName { id: "answered", label: "Answered" };
 const UNANSWERED: ScoreName = ScoreName { id: "unanswered", label: "Unanswered" };
 const MOVED: ScoreName = ScoreName { id: "moved", label: "Carts moved" };
-const FULLEST: ScoreName = ScoreName { id: "fullest", label: "Carts on the fullest node" };
-pub(super) const SCORES: &[ScoreName] = &[ANSWERED, UNANSWERED, MOVED, FULLEST];
+const FULLEST: ScoreName = ScoreName { id: "fullest", label: "Most carts on a node" };
+const SHARE: ScoreName = ScoreName { id: "share", label: "Largest hash share" };
+pub(super) const SCORES: &[ScoreName] = &[ANSWERED, UNANSWERED, MOVED, FULLEST, SHARE];
 
 type Now<'m> = Moment<'m, Sharding>;
 
@@ -50,11 +53,29 @@ struct OpenRequest {
     lost_at: Option<NodeId>,
 }
 
+impl OpenRequest {
+    fn new(now: &Now<'_>, journal: &Journal) -> OpenRequest {
+        OpenRequest { entry: journal.action(), began: now.step.time, held_at: None, lost_at: None }
+    }
+}
+
+/// A change of the map that has not finished.
+#[derive(Clone)]
+struct Move {
+    entry: Option<EntryId>,
+    began: Time,
+    /// Number of carts that had moved before it.
+    moved_before: u64,
+}
+
 #[derive(Clone, Default)]
 pub(super) struct Observer {
     requests: SortedMap<u32, OpenRequest>,
-    /// The entry and the start of the unfinished move.
-    moving: Option<(Option<EntryId>, Time)>,
+    moving: Option<Move>,
+    /// The carts that were handed off and have not arrived, each with its new owner.
+    in_transit: SortedSet<(NodeId, Key)>,
+    /// Number of carts that have arrived at a new owner.
+    moved: u64,
     /// The entries of the coordinator's postponed changes, in their order.
     postponed: VecDeque<Option<EntryId>>,
     /// The faults that are not repaired: the entry, the start, and the node or `None` for a cut.
@@ -66,11 +87,14 @@ pub(super) struct Observer {
 impl Observer {
     pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) {
         if now.step.index == 0 {
-            let settings = &now.protocol.settings;
-            let (carts, nodes) = (pluralize(settings.carts, "cart"), settings.nodes);
-            let text =
-                format!("It keeps {carts} on {nodes} nodes. One more node is ready to join.");
-            journal.tell(Journal::GREETING, &text);
+            journal.tell(Journal::GREETING, &greeting(now.protocol));
+            score_share(now, journal);
+        }
+        if let (Some(Event::Command { node: APP, .. }), Outcome::Lost(_)) =
+            (&now.step.event, now.step.applied.outcome)
+        {
+            let open = OpenRequest::new(now, journal);
+            self.fail(now, &open, "The app server is down, so the request is lost.", journal);
         }
         if now.step.applied.outcome == Outcome::Done {
             if let Some(Event::Fault(fault)) = &now.step.event {
@@ -94,21 +118,25 @@ impl Observer {
                 self.fail(now, &open, "The app server crashed and lost the request.", journal);
             }
         }
-        let moved: u32 = now.world.history().moved.values().sum();
         let fullest = shards(now.world).map(|(_, shard)| shard.carts.len()).max();
         journal.count(ANSWERED, self.answered, Tone::Plain);
         journal.count(UNANSWERED, self.unanswered, Tone::Bad);
-        journal.count(MOVED, moved.into(), Tone::Plain);
         journal.count(FULLEST, fullest.unwrap_or(0) as u64, Tone::Plain);
     }
 
     fn on_note(&mut self, now: &Now<'_>, node: NodeId, note: &Note, journal: &mut Journal) {
         match note {
-            Note::Asked { request, .. } => {
-                let (entry, began) = (journal.action(), now.step.time);
-                journal.pend(entry, "Waiting for the cart");
-                let open = OpenRequest { entry, began, held_at: None, lost_at: None };
-                self.requests.insert(request.id, open);
+            Note::Asked { request, to } => {
+                journal.pend(journal.action(), &format!("Waiting for {}", name(*to)));
+                self.requests.insert(request.id, OpenRequest::new(now, journal));
+            }
+            Note::HandedOff { to, keys, .. } => {
+                self.in_transit.extend(keys.iter().map(|key| (*to, *key)));
+            }
+            Note::Imported(keys) => {
+                let arrived = keys.iter().filter(|key| self.in_transit.remove(&(node, **key)));
+                self.moved += arrived.count() as u64;
+                journal.count(MOVED, self.moved, Tone::Plain);
             }
             Note::Held { key, .. } => self.on_held(now, node, *key, journal),
             Note::Answered { request, by, items } => {
@@ -130,9 +158,10 @@ impl Observer {
             Note::Published(_) => {
                 let entry = self.change_entry(now, journal);
                 journal.pend(entry, "Move in progress");
-                if let Some((earlier, _)) = self.moving.replace((entry, now.step.time)) {
-                    journal.tell(earlier, "The next change began before this move had finished.");
-                }
+                let next = Move { entry, began: now.step.time, moved_before: self.moved };
+                let earlier = self.moving.replace(next).and_then(|it| it.entry);
+                journal.tell(earlier, "The next change began before this move had finished.");
+                score_share(now, journal);
             }
             Note::Finished(map) => self.on_finished(now, *map, journal),
             _ => {}
@@ -149,6 +178,8 @@ impl Observer {
         for request in waiting.filter_map(|(_, it)| it.request()).filter(|it| it.key == key) {
             if let Some(open) = self.requests.get_mut(&request.id) {
                 open.held_at = Some(node);
+                let state = format!("Cart {key} has not reached {} yet. Waiting", name(node));
+                journal.pend(open.entry, &state);
                 journal.task(VIEW_MOVING_CART, open.entry.is_some() && request.item.is_none());
             }
         }
@@ -195,9 +226,9 @@ impl Observer {
     }
 
     fn on_finished(&mut self, now: &Now<'_>, map: Map, journal: &mut Journal) {
-        let Some((entry, began)) = self.moving.take() else { return };
-        let history = now.world.history();
-        let moved = history.moved.get(&map.version).map_or(0, |count| *count as usize);
+        let Some(Move { entry, began, moved_before }) = self.moving.take() else { return };
+        let moved = (self.moved - moved_before) as usize;
+        journal.count(MOVED, self.moved, Tone::Plain);
         let stored: usize = shards(now.world).map(|(_, shard)| shard.carts.len()).sum();
         let all = stored.max(now.protocol.hashing.carts.len()).max(moved);
         let is_minimal = now.protocol.settings.vnodes > 0 && moved > 1;
@@ -208,8 +239,10 @@ impl Observer {
         };
         let (carts, took) = (pluralize(all as u64, "cart"), duration(now.step.time.since(began)));
         journal.tell(entry, &format!("{moved} of {carts} moved{place}. The change took {took}."));
-        journal.task(ADD_NODE, map.joined().is_some());
-        journal.task(MOVE_MOST_CARTS, map.joined().is_some() && 2 * moved > all);
+        // A move that Chaos began can outlast Chaos.
+        let is_own_join = map.joined().is_some() && !journal.switches_at(began)[1];
+        journal.task(ADD_NODE, is_own_join);
+        journal.task(MOVE_MOST_CARTS, is_own_join && 2 * moved > all);
     }
 
     fn on_fault(&mut self, now: &Now<'_>, fault: &Fault, journal: &mut Journal) {
@@ -236,6 +269,36 @@ impl Observer {
     }
 }
 
+/// Describes the store, and says how even its placement can be expected to be.
+fn greeting(store: &Sharding) -> String {
+    let settings = &store.settings;
+    let (carts, nodes) = (pluralize(settings.carts, "cart"), settings.nodes);
+    let points = pluralize(nodes * settings.vnodes, "point");
+    let placement = match (settings.placement, settings.hashes) {
+        (Placement::Mod, _) => "Mod N gives each node an equal share of the hashes.".to_string(),
+        (Placement::Ring, Hashes::Story) => format!(
+            "The ring’s {points} are hand-picked. Above 3 virtual nodes or 4 nodes they \
+             are random, which is less even at first."
+        ),
+        (Placement::Ring, Hashes::Random) => format!(
+            "The ring’s {points} are random, so more of them tend to even out the nodes’ \
+             shares of the hashes."
+        ),
+    };
+    let is_noisy =
+        settings.hashes == Hashes::Random && (nodes..30 * nodes).contains(&settings.carts);
+    let noise = if is_noisy { " So few carts can still fall unevenly." } else { "" };
+    format!("It keeps {carts} on {nodes} nodes, and one more is ready to join. {placement}{noise}")
+}
+
+/// Sets the largest share of the hashes that one node owns in the newest map.
+fn score_share(now: &Now<'_>, journal: &mut Journal) {
+    let nodes = coordinator(now.world).map.nodes;
+    let share = now.protocol.hashing.largest_share(nodes);
+    let tone = if share * f64::from(nodes.len()) > 1.25 { Tone::Warn } else { Tone::Plain };
+    journal.score(SHARE, Figure::Text(format!("{}%", (100.0 * share + 0.5) as u32)), tone);
+}
+
 fn shard<'m>(now: &Now<'m>, node: NodeId) -> Option<&'m Shard> {
     shards(now.world).find(|(id, _)| *id == node).map(|(_, shard)| shard)
 }
@@ -249,7 +312,9 @@ fn describe_outage(now: &Now<'_>, node: NodeId, returns: &str) -> String {
     match (node, cart_count(now, node)) {
         (APP, _) => format!("No shopper can reach a cart until it {returns}."),
         (COORDINATOR, _) => format!("It starts no join or leave until it {returns}."),
-        (_, 0) if is_in_move => "It has no carts, but the current move includes it.".to_string(),
+        (_, 0) if is_in_move => {
+            format!("It has no carts, but the move may have to wait until it {returns}.")
+        }
         (_, 0) => "It has no carts at the moment.".to_string(),
         (_, count) => {
             let carts = pluralize(count, "cart");

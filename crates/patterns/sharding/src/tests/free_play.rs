@@ -86,3 +86,32 @@ fn the_menu_of_a_node_removes_it_and_adds_it_again() {
     }
     assert_eq!(game.menu("K"), []);
 }
+
+#[test]
+fn every_setting_shows_on_the_scoreboard() {
+    let join = "press resize; wait 10";
+    let values = [("placement", ["ring", "mod"]), ("nodes", ["2", "7"]), ("vnodes", ["4", "256"])];
+    check_settings(lesson(), &values.map(|(name, values)| (name, values, join)));
+}
+
+#[test]
+fn a_cart_has_moved_only_once_it_has_arrived() {
+    let mut game = Game::open(lesson(), "");
+    assert_eq!(game.press("resize").wait(2.0).act("crash.D").wait(20.0).score("moved"), "not yet");
+    assert_eq!(game.press("repair").wait(30.0).score("moved"), "3");
+}
+
+#[test]
+fn actions_follow_the_spare_node_and_anas_cart() {
+    let mut game = Game::open(lesson(), "");
+    let acts = game.press("add").press("resize").press("crash").link.acts.clone();
+    let expected = ["0.add.R.2.tea", "0.join.K.H", "0.crash.@owner2"];
+    assert_eq!(game.set("nodes", "7").link.acts, expected);
+    assert_eq!(game.set("nodes", "3").link.acts, acts);
+}
+
+#[test]
+fn a_request_to_a_crashed_app_server_is_unanswered() {
+    let mut game = Game::open(lesson(), "");
+    assert_eq!(game.act("crash.R").act("view.R.63").wait(1.0).score("unanswered"), "1");
+}

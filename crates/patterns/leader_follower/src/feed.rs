@@ -8,39 +8,24 @@ use super::history::Reply;
 use super::message::{Message, Timer};
 use super::missed_save::narration;
 use super::note::Note;
-use super::protocol::{Cluster, Node, can_communicate, newest_leader, user};
+use super::position::Position;
+use super::protocol::{Cluster, Node, can_communicate, newest_leader, replicas, user};
 use super::story::Now;
-use crate::kit::words::pluralize;
+use super::tasks;
+use crate::kit::words::{listed, pluralize};
 use crate::lesson::Tone;
-use crate::live::{Act, EntryId, Figure, Journal, Request, ScoreName, Task, duration};
+use crate::live::{Act, EntryId, Figure, Journal, Request, ScoreName, duration};
 use crate::sim::sorted::sort_by_key;
-use crate::sim::{Event, Fault, MessageFault, NodeId, OpId, Outcome, SortedMap, Span, Status};
-
-const TASK_OLD_ADDRESS: Task = Task {
-    id: "old-address",
-    title: "Show Ben an old address",
-    hint: "Save an address. Once Ana hears “Saved”, reload Ben’s page before the change reaches \
-           the followers.",
+use crate::sim::{
+    Event, Fault, MessageFault, NodeId, OpId, Outcome, SortedMap, Span, Status, Time,
 };
-const TASK_WAITING_RELOAD: Task = Task {
-    id: "waiting-reload",
-    title: "Make Ana’s reload wait",
-    hint: "Use asynchronous replication and reads with a session. Save an address, and click \
-           Ana’s phone as soon as she hears “Saved”.",
-};
-const TASK_LOST_CHANGE: Task = Task {
-    id: "lost-change",
-    title: "Lose a saved change",
-    hint: "With asynchronous replication, cut off the leader and save an address. Then start a \
-           failover.",
-};
-pub(super) const TASKS: &[Task] = &[TASK_OLD_ADDRESS, TASK_WAITING_RELOAD, TASK_LOST_CHANGE];
 
 const SAVED: ScoreName = ScoreName { id: "saved", label: "Saved" };
 const OUTDATED: ScoreName = ScoreName { id: "outdated", label: "Outdated reloads" };
 const LOST: ScoreName = ScoreName { id: "lost", label: "Saved changes lost" };
 const SAVE_WAIT: ScoreName = ScoreName { id: "save-wait", label: "Typical save" };
-pub(super) const SCORES: &[ScoreName] = &[SAVED, OUTDATED, LOST, SAVE_WAIT];
+const TIMEOUTS: ScoreName = ScoreName { id: "timeouts", label: "Timed out" };
+pub(super) const SCORES: &[ScoreName] = &[SAVED, OUTDATED, LOST, SAVE_WAIT, TIMEOUTS];
 
 /// The state of the observer.
 #[derive(Clone, Default)]
@@ -49,11 +34,23 @@ pub(super) struct Feed {
     pub(super) reloads_after_save: Vec<(Span, Act)>,
     /// The unanswered requests, with their entries in the feed. Traffic's requests have none.
     open: SortedMap<OpId, Option<EntryId>>,
+    /// The learner's saved changes that some node still lacks.
+    spreading: Vec<Spreading>,
     failover: Option<Failover>,
     /// The entry of the latest fault or repair. **Repair everything** may go on with a failover.
     latest_fault: Option<EntryId>,
     /// Number of saved changes that the newest leader lacks.
     lost: usize,
+}
+
+/// A saved change on its way to the followers.
+#[derive(Clone)]
+struct Spreading {
+    entry: EntryId,
+    position: Position,
+    saved_at: Time,
+    /// The pending state that the entry shows, or "" before the first.
+    state: String,
 }
 
 /// A failover that has not produced a leader yet.
@@ -72,8 +69,9 @@ impl Feed {
                 let followers = pluralize(now.protocol.followers(), "follower");
                 let text = format!(
                     "Ana and Ben share a delivery address. {} leads, and copies each change to \
-                     {followers}.",
-                    name(FIRST_LEADER)
+                     {followers}. {}",
+                    name(FIRST_LEADER),
+                    tolerance(now.protocol)
                 );
                 journal.tell(Journal::GREETING, &text);
                 self.score_saves(now.world, journal);
@@ -96,6 +94,8 @@ impl Feed {
         }
         self.close_abandoned(now.world, journal);
         self.close_stuck_failover(now, journal);
+        self.follow_copies(now, journal);
+        journal.count(TIMEOUTS, now.world.history().timeouts.into(), Tone::Warn);
     }
 
     fn on_note(&mut self, now: &Now<'_>, node: NodeId, note: &Note, journal: &mut Journal) {
@@ -104,7 +104,12 @@ impl Feed {
                 self.open.insert(*op, journal.action());
                 journal.pend(journal.action(), &format!("Waiting for {}", name(*asked)));
             }
-            Note::Saved { op, .. } => self.on_saved(now.world, *op, journal),
+            Note::Saved { op, .. } => self.on_saved(now, *op, journal),
+            Note::Appended { .. } if acks_awaited(now.protocol) > 0 => {
+                let followers = pluralize(acks_awaited(now.protocol), "follower");
+                let state = format!("{} needs an ACK from {followers}. Waiting", name(node));
+                journal.pend(self.entry_of_arrival(now), &state);
+            }
             Note::Shown { op, replica, .. } => self.on_page(now.world, *op, *replica, journal),
             Note::KeepsNewer { reload: Some(op), .. } => {
                 journal.tell(self.open.remove(op).flatten(), &note.to_string());
@@ -115,7 +120,7 @@ impl Feed {
                 let text = format!("{node} is behind {reader}’s session, so it holds the read.");
                 journal.tell(entry, &text);
                 journal.pend(entry, &format!("Waiting for {node} to catch up"));
-                journal.task(TASK_WAITING_RELOAD, *user == ANA);
+                journal.task(tasks::WAITING_RELOAD, entry.is_some() && *user == ANA);
             }
             Note::IgnoredWrite | Note::IgnoredRead => {
                 let state =
@@ -148,18 +153,26 @@ impl Feed {
         *self.open.get(&OpId { at, number: *request })?
     }
 
-    fn on_saved(&mut self, world: &Cluster, op: OpId, journal: &mut Journal) {
+    fn on_saved(&mut self, now: &Now<'_>, op: OpId, journal: &mut Journal) {
+        let (world, saved_at) = (now.world, now.step.time);
         let (entry, history) = (self.open.remove(&op).flatten(), world.history());
         let Some(save) = history.saves.last() else { return };
         let (leader, state) = newest_leader(world);
         let saved = format!("{} hears “Saved” after {}", name(op.at), duration(save.latency));
         if history.includes(state.end, save.position) {
             journal.tell(entry, &format!("{saved}."));
+            let position = save.position;
+            let spreading = |entry| Spreading { entry, position, saved_at, state: String::new() };
+            self.spreading.extend(entry.map(spreading));
         } else {
             let (leader, address) = (name(leader), &save.address);
             let text = format!("{saved}, but {leader} leads without {address}, so it is lost.");
             report(journal, entry, "A saved change was lost.", &text);
         }
+        let is_one_down =
+            now.protocol.peers(leader).any(|it| world.slot(it).status == Status::Down);
+        journal.task(tasks::FOLLOWER_DOWN, entry.is_some() && is_one_down);
+        journal.task(tasks::AFTER_FAILOVER, entry.is_some() && save.position.epoch > 1);
         if entry.is_none() {
             for (delay, reload) in std::mem::take(&mut self.reloads_after_save) {
                 journal.follow_up(delay, reload);
@@ -191,7 +204,8 @@ impl Feed {
             }
             (None, None) => journal.tell(entry, &format!("{sees}.")),
         }
-        journal.task(TASK_OLD_ADDRESS, op.at == BEN && page.missed.is_some());
+        let task = if op.at == BEN { tasks::OLD_ADDRESS } else { tasks::OWN_OLD_ADDRESS };
+        journal.task(task, entry.is_some() && page.missed.is_some());
         journal.request(Request { wait: *latency, is_bad: page.missed.is_some() });
         score_reloads(journal);
     }
@@ -202,9 +216,12 @@ impl Feed {
         };
         let entry = self.open.remove(&OpId { at: node, number }).flatten();
         let mut text = format!("No answer came within {}. {note}", duration(now.protocol.timeout));
-        if matches!(note, Note::SaveTimedOut { .. }) {
-            text.extend(uninformed(now.world, node));
+        let is_save = matches!(note, Note::SaveTimedOut { .. });
+        if is_save {
+            let cause = || obstacle(now.protocol, now.world, node).map(|it| format!(" {it}"));
+            text.extend(uninformed(now.world, node).or_else(cause));
         }
+        journal.task(if is_save { tasks::BLOCKED_SAVE } else { tasks::NO_PAGE }, entry.is_some());
         report(journal, entry, "A request got no answer.", &text);
     }
 
@@ -221,6 +238,35 @@ impl Feed {
             (count, _) => format!("{count} changes were saved, but they are lost."),
         };
         journal.tell(entry, &format!("{} leads epoch {epoch}. {loss}", name(node)));
+    }
+
+    /// Says under each saved change which nodes lack it, until all have it or it is lost.
+    fn follow_copies(&mut self, now: &Now<'_>, journal: &mut Journal) {
+        let (world, (leader, newest)) = (now.world, newest_leader(now.world));
+        self.spreading.retain_mut(|change| {
+            let has_change = |end| world.history().includes(end, change.position);
+            if !has_change(newest.end) {
+                journal.tell(change.entry, "A failover has since lost this change.");
+                return false;
+            }
+            let behind = replicas(world).filter(|(_, it)| !has_change(it.end)).map(|(id, _)| id);
+            let behind: Vec<NodeId> = behind.collect();
+            if behind.is_empty() {
+                let later = duration(now.step.time.since(change.saved_at));
+                let entry = Some(change.entry).filter(|_| !change.state.is_empty());
+                journal.tell(entry, &format!("Every node has it {later} later."));
+                return false;
+            }
+            let is_blocked = |id: &NodeId| !world.reaches(leader, *id) || !world.is_up(*id);
+            let verb = if behind.iter().all(is_blocked) { "cannot reach" } else { "is not yet at" };
+            let names: Vec<String> = behind.into_iter().map(name).collect();
+            let state = format!("It {verb} {}. Waiting", listed(&names));
+            if state != change.state {
+                journal.pend(change.entry, &state);
+                change.state = state;
+            }
+            true
+        });
     }
 
     /// Closes the requests that an app has dropped in a crash, or for a newer request.
@@ -259,7 +305,9 @@ impl Feed {
 
     fn score_saves(&mut self, world: &Cluster, journal: &mut Journal) {
         let history = world.history();
-        self.lost = history.missing_from(newest_leader(world).1.end).count();
+        let lost = history.missing_from(newest_leader(world).1.end).count();
+        journal.task(tasks::LOST_CHANGE, lost > self.lost);
+        self.lost = lost;
         let recent = history.saves.iter().rev().take(Journal::RECENT);
         let mut waits: Vec<Span> = recent.map(|save| save.latency).collect();
         sort_by_key(&mut waits, |wait| *wait);
@@ -267,7 +315,6 @@ impl Feed {
         journal.count(SAVED, history.saves.len() as u64, Tone::Plain);
         journal.count(LOST, self.lost as u64, Tone::Bad);
         journal.score(SAVE_WAIT, typical, Tone::Plain);
-        journal.task(TASK_LOST_CHANGE, self.lost > 0);
     }
 }
 
@@ -332,24 +379,48 @@ fn fault_outcome(config: &LeaderFollower, world: &Cluster, fault: &Fault) -> Str
     }
 }
 
+/// Returns the number of followers whose ACKs the leader waits for.
+fn acks_awaited(config: &LeaderFollower) -> u16 {
+    if config.off.meets(Line::WaitForAcks.into()) { 0 } else { config.acks_needed() }
+}
+
+/// Says how many followers a save waits for, and so how many may fail.
+fn tolerance(config: &LeaderFollower) -> String {
+    match (acks_awaited(config), config.followers() - acks_awaited(config)) {
+        (0, _) => "“Saved” does not wait for a follower.".to_string(),
+        (_, 0) => "“Saved” waits for every follower, so one crash blocks it.".to_string(),
+        (_, spare) => format!("“Saved” waits for one follower, so {spare} may be down."),
+    }
+}
+
+fn followers_reached(config: &LeaderFollower, world: &Cluster, leader: NodeId) -> u16 {
+    config.peers(leader).filter(|it| can_communicate(world, leader, *it)).count() as u16
+}
+
+/// Returns the fault that keeps the saves of the user `id` from being confirmed now.
+fn obstacle(config: &LeaderFollower, world: &Cluster, id: NodeId) -> Option<String> {
+    let leader = user(world, id).leader;
+    let (user, node) = (name(id), name(leader));
+    if !can_communicate(world, id, leader) {
+        return Some(format!("{user} cannot reach {node}, so saves get no answer."));
+    }
+    if !matches!(world.node(leader), Node::Replica(it) if it.is_leader) {
+        return Some(format!("{user}’s saves go to {node}, which does not lead and ignores them."));
+    }
+    let (reached, needed) = (followers_reached(config, world, leader), acks_awaited(config));
+    let followers = pluralize(reached, "follower");
+    (reached < needed)
+        .then(|| format!("{node} reaches {followers} but needs {needed}, so it confirms no save."))
+}
+
 /// Says what happens to a save that Ana makes now.
 fn prospect_of_saves(config: &LeaderFollower, world: &Cluster) -> String {
     let leader = user(world, ANA).leader;
     let node = name(leader);
-    if !can_communicate(world, ANA, leader) {
-        return format!("Ana cannot reach {node}, so her saves get no answer.");
-    }
-    if !matches!(world.node(leader), Node::Replica(it) if it.is_leader) {
-        return format!("Ana’s saves go to {node}, which does not lead and ignores them.");
-    }
-    let reached = config.peers(leader).filter(|it| can_communicate(world, leader, *it)).count();
-    let needed = if config.off.meets(Line::WaitForAcks.into()) { 0 } else { config.acks_needed() };
-    let followers = pluralize(reached as u64, "follower");
-    match reached {
-        _ if reached < needed.into() => {
-            format!("{node} reaches {followers} but needs {needed}, so Ana’s saves have to wait.")
+    obstacle(config, world, ANA).unwrap_or_else(|| match followers_reached(config, world, leader) {
+        0 => format!("{node} still confirms Ana’s saves, although it reaches no follower."),
+        count => {
+            format!("Ana can still save at {node}, which reaches {}.", pluralize(count, "follower"))
         }
-        0 => format!("{node} still confirms Ana’s saves, but no follower gets them."),
-        _ => format!("Ana can still save at {node}, which reaches {followers}."),
-    }
+    })
 }

@@ -8,7 +8,8 @@ use super::feed::{self, Feed};
 use super::manager::Phase;
 use super::message::Command;
 use super::protocol::{Cluster, Node, can_communicate, newest_leader, replicas, user};
-use super::settings::Reads;
+use super::settings::{Reads, Replication};
+use super::tasks;
 use crate::lesson::{Arg, Moment, Shot};
 use crate::live::{
     Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
@@ -29,11 +30,18 @@ impl Play<LeaderFollower> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 600,
         greeting: "The shop is open.",
-        traffic: Some((10, "Ana keeps changing the address. After each save, both users reload.")),
-        tasks: feed::TASKS,
+        traffic: Some((
+            10,
+            "Ana changes the address every {}. After each save, both users reload.",
+        )),
+        tasks: tasks::USUAL,
         scores: feed::SCORES,
         requests: "Wait for each reload",
     };
+
+    fn setup(config: &LeaderFollower) -> Setup {
+        Setup { tasks: tasks::possible(config), ..Self::SETUP }
+    }
 
     fn buttons(config: &LeaderFollower, shot: &Shot<'_, LeaderFollower>) -> Vec<Button> {
         let world = shot.world;
@@ -48,6 +56,14 @@ impl Play<LeaderFollower> for FreePlay {
         let (leader, state) = newest_leader(world);
         let split = Button::new("split", "Cut off the leader", Style::Split);
         let failover = Button::new("failover", "Start a failover", Style::Request);
+        let is_leading = state.is_leader && world.is_up(leader);
+        let is_cut_off = config.peers(leader).all(|peer| shot.is_cut(leader, peer));
+        // Semi-synchronous and synchronous replication differ only once a follower fails. So that
+        // fault takes the place of the failover while the leader needs none.
+        let offers_crash = config.replication != Replication::Async
+            && is_leading
+            && !is_cut_off
+            && shot.trace.live().is_some();
         vec![
             request(
                 Button::new("save", "Save an address", Style::Request),
@@ -61,14 +77,20 @@ impl Play<LeaderFollower> for FreePlay {
                 reload(BEN, asked),
                 format!("Ben, at {}", name(asked)),
             ),
-            if !state.is_leader || !world.is_up(leader) {
+            if !is_leading {
                 split.unavailable("no leader runs")
-            } else if config.peers(leader).all(|peer| shot.is_cut(leader, peer)) {
+            } else if is_cut_off {
                 split.unavailable("already cut off")
             } else {
                 split.does(Act::split([LEADER, ANA.into()]), format!("{} with Ana", name(leader)))
             },
-            if world.is_up(config.manager()) {
+            if offers_crash {
+                let crash = Button::new("crash", "Crash a follower", Style::Crash);
+                match config.peers(leader).filter(|id| world.is_up(*id)).last() {
+                    Some(follower) => crash.does(Act::crash(follower), name(follower)),
+                    None => crash.unavailable("no follower runs"),
+                }
+            } else if world.is_up(config.manager()) {
                 failover.does(
                     fail_over(config),
                     format!("to epoch {}", manager_epoch(config, world) + 1),

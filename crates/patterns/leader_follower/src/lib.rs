@@ -33,7 +33,7 @@
 //! | Engine | `protocol`, a file for each role (`user`, `replica`, `manager`), `algorithm` |
 //! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
 //! | Teaching | `about`, `chapters`, `script`, `story*`, `experiments`, `text` |
-//! | Free play | `free_play`, `feed` |
+//! | Free play | `free_play`, `feed`, `tasks` |
 //! | Display | `scene`, `cards`, `pseudocode`, `guide` |
 
 use ::lesson::*;
@@ -70,6 +70,7 @@ mod settings;
 mod story;
 mod story_chapters;
 mod story_ending;
+mod tasks;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -99,7 +100,7 @@ impl Lesson for LeaderFollower {
     }
 
     fn params() -> Params {
-        LeaderFollower::settings()
+        LeaderFollower::settings().working("timeout", settings::working_timeout)
     }
 
     fn new(values: &Values) -> LeaderFollower {

@@ -70,6 +70,18 @@ choice! {
     }
 }
 
+/// Returns the timeouts within which a follower can acknowledge a change. With a constant lag, it
+/// does so even before the leader resends.
+pub(super) fn working_timeout(values: &Values) -> (i64, i64) {
+    let lag = values.span("lag").0.cast_signed();
+    let least = match values.choice("latency") {
+        Latency::Constant => 2 * lag + 40_000,
+        Latency::Uniform => (2 * lag).max(160_000),
+        Latency::Exponential => 5 * lag + 40_000,
+    };
+    (least, i64::MAX)
+}
+
 impl LeaderFollower {
     /// Returns the number of followers.
     pub(super) fn followers(&self) -> u16 {

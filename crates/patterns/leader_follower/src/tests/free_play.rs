@@ -3,7 +3,7 @@
 use crate::draw::Room;
 use crate::live::Figure;
 use crate::tests::lesson;
-use testing::free_play::{Game, check_chaos, check_controls, check_script};
+use testing::free_play::{Game, check_chaos, check_controls, check_script, check_settings};
 use testing::metric;
 
 const SCRIPT: &str = include_str!("../../tests/free_play.txt");
@@ -86,5 +86,46 @@ fn two_leaders_are_a_split_brain_only_if_both_can_confirm_writes() {
             assert!(scene.summary.contains(finding), "{settings} {split}: {}", scene.summary);
             assert_eq!(scene.layout_problems(), [""; 0], "{room:?}");
         }
+    }
+}
+
+#[test]
+fn every_setting_shows_on_the_scoreboard() {
+    let reload = "press save; wait 1.5; press reload; wait 6";
+    check_settings(
+        lesson(),
+        &[
+            ("replication", ["async", "semi"], reload),
+            ("replication", ["semi", "sync"], "press crash; press save; wait 11"),
+            ("reads", ["session", "leader"], reload),
+            ("reads", ["session", "any"], "press save; wait 1.5; click phone-Ana; wait 6"),
+            ("lag", ["10ms", "5s"], reload),
+        ],
+    );
+}
+
+#[test]
+fn a_save_is_confirmed_with_every_lag() {
+    for (lag, seconds) in [("10ms", 3.0), ("130ms", 10.0), ("5s", 305.0)] {
+        let mut game = Game::open(lesson(), "replication=sync");
+        game.set("lag", lag).press("save").wait(seconds);
+        assert_eq!([game.score("saved"), game.score("timeouts")], ["1", "0"], "{}", game.link);
+    }
+}
+
+#[test]
+fn the_hints_complete_the_tasks_of_other_settings() {
+    let failover = "press split; press failover; wait 4; press repair; wait 8; press save; wait 9";
+    let lose = "press split; press save; wait 2; press reload; wait 11; press failover; wait 4";
+    let save = "press save; wait 11";
+    for (settings, script) in [
+        ("reads=any", format!("press save; wait 1.5; click phone-Ana; wait 6; {lose}")),
+        ("reads=leader", format!("{lose}; press repair; wait 8; {save}")),
+        ("replication=semi", format!("{failover}; press crash; {save}; press crash; {save}")),
+        ("replication=sync", format!("{failover}; press crash; {save}")),
+    ] {
+        let mut game = Game::open(lesson(), settings);
+        let tasks = game.play(&script.replace("; ", "\n")).tasks();
+        assert!(!tasks.contains(&false), "{settings}: {tasks:?} {:#?}", game.feed());
     }
 }

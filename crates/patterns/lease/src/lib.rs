@@ -101,6 +101,7 @@ mod safety_margin;
 #[doc(hidden)]
 pub mod trader;
 mod verdicts;
+mod working_ranges;
 
 #[doc(hidden)]
 pub use compat::*;
@@ -115,6 +116,7 @@ use crate::lesson::{
     MessageRole, Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study,
     Sweep, Theory, Tone, Values,
 };
+use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, Span, World};
 use algorithm::Line;
 use experiments::PRESETS;
@@ -126,7 +128,7 @@ impl Lesson for Lease {
     }
 
     fn params() -> Params {
-        Lease::settings()
+        working_ranges::declare(Lease::settings())
     }
 
     fn phrases() -> Phrases {
@@ -255,6 +257,11 @@ impl Lesson for Lease {
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
         Command::parse(verb, args)
+    }
+
+    fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
+        let [before, now] = values.map(|it| free_play::cut_off_holder(&Lease::set(it)));
+        if before.as_ref() == Some(old) { now } else { same }
     }
 
     fn look(message: &Message) -> MessageRole {

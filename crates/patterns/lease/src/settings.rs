@@ -1,5 +1,5 @@
 //! The lease pattern's settings, with their ranges, defaults and options, and the timeout for
-//! writes and reads. The defaults of "Renew", "Deadline" and "Retry" are fractions of the lease
+//! writes and reads. The defaults of `renew`, `deadline` and `retry` are fractions of the lease
 //! duration. Labels and help texts are in `text/settings.rs`.
 
 use super::algorithm::{self, Line};
@@ -20,12 +20,12 @@ settings! {
         /// clock.
         lease: Span, range(|_| (500_000, 60_000_000)), default(|_| Value::Span(Span::seconds(5)));
         /// The renewal interval, measured from one request to the next.
-        renew: Span, range(within_the_lease),
+        renew: Span, range(|it| within_the_lease(it, 1)),
             default(|it| Value::Span(percent_of(it, "lease", 40))),
             when(leased);
         /// How long a holder uses its lease, on its own clock, counted from just before its
         /// request.
-        deadline: Span, range(within_the_lease),
+        deadline: Span, range(|it| within_the_lease(it, 2)),
             default(|it| Value::Span(percent_of(it, "lease", 66))),
             when(leased);
         /// The timeout before a request is retried.
@@ -91,8 +91,8 @@ fn percent_of(values: &Values, id: &str, percent: u64) -> Span {
     Span((values.span(id).0 * percent / 100).max(1))
 }
 
-fn within_the_lease(values: &Values) -> (i64, i64) {
-    (percent_of(values, "lease", 2).0 as i64, values.span("lease").0 as i64)
+fn within_the_lease(values: &Values, least_percent: u64) -> (i64, i64) {
+    (percent_of(values, "lease", least_percent).0 as i64, values.span("lease").0 as i64)
 }
 
 /// Returns the longest retry interval, in microseconds, that satisfies the rule of Kubernetes'

@@ -4,8 +4,9 @@
 use crate::Lease;
 use crate::lesson::{Moment, Tone};
 use crate::live::{EntryId, Figure, Journal, duration};
-use crate::message::{Command, Note};
-use crate::sim::{Event, Fault, NodeId, Outcome, Span, Time};
+use crate::message::{Command, Loss, Note};
+use crate::safety_margin::true_span;
+use crate::sim::{Event, Fault, NodeId, Outcome, Span, Status, Time};
 use crate::text::node;
 
 const NO_HOLDER: &str = "No running holder";
@@ -17,8 +18,10 @@ pub(super) struct Faults {
     holder: Option<NodeId>,
     /// The latest node that was `holder`.
     latest: Option<NodeId>,
-    /// Whether the lease has passed from one node to another.
-    pub(super) has_moved: bool,
+    /// Whether several nodes had a valid lease at the last step.
+    is_overlapping: bool,
+    /// Number of times that a node got the lease while that of another node was valid.
+    pub(super) overlaps: u64,
     /// The start of the current time without a holder. The wait for the first grant does not count.
     vacant_since: Option<Time>,
     past_vacancies: Span,
@@ -29,7 +32,9 @@ pub(super) struct Faults {
 }
 
 impl Faults {
-    pub(super) fn observe(&mut self, moment: &Moment<'_, Lease>, journal: &mut Journal) {
+    /// Returns whether this step has passed the lease from one node to another.
+    pub(super) fn observe(&mut self, moment: &Moment<'_, Lease>, journal: &mut Journal) -> bool {
+        let latest = self.latest;
         if moment.step.index == 0 {
             let rule = if moment.protocol.is_leased() {
                 "Only the node that holds the lease may set the price."
@@ -57,6 +62,21 @@ impl Faults {
             _ => {}
         }
         self.holder = holder.map(|(id, _)| id);
+        self.count_overlap(moment, journal);
+        tell_slow_renewal(moment, journal);
+        latest.is_some() && latest != self.latest
+    }
+
+    fn count_overlap(&mut self, moment: &Moment<'_, Lease>, journal: &mut Journal) {
+        let old = valid_leases(moment).min_by_key(|(_, token)| *token);
+        let old = old.filter(|_| valid_leases(moment).count() > 1);
+        if let Some((id, token)) = old.filter(|_| !self.is_overlapping) {
+            self.overlaps += 1;
+            let reason =
+                format!("{} still treats its lease with token {token} as valid.", node(id));
+            journal.incident("Two nodes hold the lease.", &reason);
+        }
+        self.is_overlapping = old.is_some();
     }
 
     pub(super) fn time_without_holder(&self) -> (Figure, Tone) {
@@ -85,7 +105,7 @@ impl Faults {
         for entry in self.waiting.drain(..).chain(self.threats.drain(..)).chain(greeting) {
             journal.tell(entry, &text);
         }
-        self.has_moved |= self.latest.replace(id).is_some_and(|latest| latest != id);
+        self.latest = Some(id);
     }
 
     fn on_action(
@@ -130,14 +150,37 @@ impl Faults {
     }
 }
 
+/// Returns the running or paused nodes whose leases are valid by their own clocks, with the tokens.
+fn valid_leases(moment: &Moment<'_, Lease>) -> impl Iterator<Item = (NodeId, u32)> {
+    let (lease, world, time) = (moment.protocol, moment.world, moment.step.time);
+    lease.clients().filter(|id| world.slot(*id).status != Status::Down).filter_map(move |id| {
+        let now = world.slot(id).clock.monotonic(time);
+        Some((id, lease.valid_lease(world.node(id).client()?, now)?.token))
+    })
+}
+
 /// Returns the running node with the newest valid lease, and its token.
 fn running_holder(moment: &Moment<'_, Lease>) -> Option<(NodeId, u32)> {
-    let (lease, world) = (moment.protocol, moment.world);
-    let holders = lease.clients().filter(|id| world.is_up(*id)).filter_map(|id| {
-        let now = world.slot(id).clock.monotonic(moment.step.time);
-        Some((id, lease.valid_lease(world.node(id).client()?, now)?.token))
-    });
-    holders.max_by_key(|(_, token)| *token)
+    valid_leases(moment).filter(|(id, _)| moment.world.is_up(*id)).max_by_key(|(_, token)| *token)
+}
+
+/// Reports a lease that ran out because the settings leave no time for its renewal.
+fn tell_slow_renewal(moment: &Moment<'_, Lease>, journal: &mut Journal) {
+    let is_late =
+        |note: &Note| matches!(note, Note::TooLate { .. } | Note::Lost { why: Loss::Expired, .. });
+    let Some((id, _)) = moment.notes().find(|(_, note)| is_late(note)) else { return };
+    let (lease, rate) = (moment.protocol, moment.world.slot(id).clock.rate_ppm());
+    let [renew, term] = [lease.renew, lease.term()].map(|span| true_span(span, rate));
+    let round_trip = lease.delay.times(2);
+    if renew.0 + round_trip.0 >= term.0 {
+        let [renew, round_trip, term] = [renew, round_trip, term].map(duration);
+        let reason = format!(
+            "{} stops {term} after its request. It renews only after {renew}, and the reply takes \
+             another {round_trip}.",
+            node(id)
+        );
+        journal.incident("A lease ran out before it was renewed.", &reason);
+    }
 }
 
 fn is_renewed(moment: &Moment<'_, Lease>, holder: NodeId) -> bool {

@@ -5,33 +5,36 @@ mod faults;
 mod requests;
 
 use super::Lease;
-use super::message::{Command, Note, SHARES};
+use super::history::Trades;
+use super::message::{Command, Note, SHARES, Tenure};
 use super::roles::FIRST_PRICE;
 use super::text::{node, price, role};
 use crate::lesson::{Arg, Moment, Shot, Tone};
 use crate::live::{
-    Act, Button, Click, Dice, Journal, Play, ScoreName, Setup, Style, Target, Task,
+    Act, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Target, Task,
     fault_and_repair,
 };
-use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
+use crate::sim::{Event, Fault, Intervention, NodeId, Span, Status, Time, World};
 
 const HOLDER: Target = Target::role("holder");
 
-const TRADES: ScoreName = ScoreName { id: "trades", label: "Trades" };
 const OUTDATED: ScoreName = ScoreName { id: "outdated", label: "Outdated trades" };
 const REJECTED: ScoreName = ScoreName { id: "rejected", label: "Writes rejected" };
+const OVERWRITTEN: ScoreName = ScoreName { id: "overwritten", label: "Late overwrites" };
+const OVERLAPS: ScoreName = ScoreName { id: "overlaps", label: "Lease overlaps" };
+const RENEWALS: ScoreName = ScoreName { id: "renewals", label: "Renewals" };
 const WITHOUT_HOLDER: ScoreName = ScoreName { id: "vacant", label: "Without a holder" };
 
 const MOVE: Task = Task {
     id: "move",
     title: "Move the lease to another node",
-    hint: "Crash or pause the holder, and wait until its lease expires at the coordinator.",
+    hint: "Pause the holder or cut it off, and wait until its lease expires at the coordinator.",
 };
 const LATE_WRITE: Task = Task {
     id: "late-write",
     title: "Delay a write until the lease has moved",
-    hint: "Set a new price and pause the holder at once. When another node holds the lease, \
-           repair everything.",
+    hint: "Right after a renewal, set a new price and pause the holder. When another node holds \
+           the lease, repair everything.",
 };
 const OVERWRITE: Task = Task {
     id: "overwrite",
@@ -47,6 +50,11 @@ pub(crate) struct FreePlay {
     faults: faults::Faults,
     /// Number of turns that Traffic has taken, one per second on the screen.
     turns: u64,
+    renewals: u64,
+    /// Number of writes that replaced a price that had a higher token.
+    overwrites: u64,
+    /// Whether the learner caused the latest fault. A long lease can outlast Chaos.
+    is_provoked: bool,
 }
 
 impl Play<Lease> for FreePlay {
@@ -55,23 +63,37 @@ impl Play<Lease> for FreePlay {
         opens_at: Time(800_000),
         slowdown_tenths: 15,
         greeting: "The market is open.",
-        traffic: Some((1, "A trader buys every 3 seconds, and the price rises every 8 seconds.")),
+        traffic: Some((
+            1,
+            "A trader buys every 2\u{a0}s, and the price rises about every 5\u{a0}s.",
+        )),
         tasks: &[MOVE, LATE_WRITE, OVERWRITE],
-        scores: &[TRADES, OUTDATED, REJECTED, WITHOUT_HOLDER],
+        scores: &[OUTDATED, REJECTED, OVERLAPS, WITHOUT_HOLDER, RENEWALS],
         requests: "Wait for each trade",
     };
+
+    fn setup(lease: &Lease) -> Setup {
+        if !lease.is_leased() {
+            return Setup { tasks: &[], scores: &[OUTDATED], ..Self::SETUP };
+        }
+        let unfenced = &[OUTDATED, OVERWRITTEN, OVERLAPS, WITHOUT_HOLDER, RENEWALS];
+        Setup { scores: if lease.fencing { Self::SETUP.scores } else { unfenced }, ..Self::SETUP }
+    }
 
     fn buttons(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Button> {
         let world = shot.world;
         let (labels, missing) = if lease.is_leased() {
-            (["Pause the holder", "Crash the holder"], "no holder now")
+            (["Pause the holder", "Cut off the holder"], "no holder now")
         } else {
             (["Pause a node", "Crash a node"], "no node is running")
         };
         let update = Button::new("update", "Set a new price", Style::Request);
         let pause = Button::new("pause", labels[0], Style::Pause);
-        let crash = Button::new("crash", labels[1], Style::Crash);
-        let [update, pause, crash] = match holder(lease, world) {
+        let cut = cut_off_holder(lease);
+        let (id, style) =
+            if cut.is_some() { ("cut", Style::Split) } else { ("crash", Style::Crash) };
+        let fault = Button::new(id, labels[1], style);
+        let [update, pause, fault] = match holder(lease, world) {
             Some(id) => {
                 let next = next_price(lease, world);
                 let target = format!("{} at {}", price(next), node(id));
@@ -81,11 +103,18 @@ impl Play<Lease> for FreePlay {
                     pause.unavailable("already paused")
                 };
                 let update = update.does(set_price(next), target);
-                [update, pause, crash.does(Act::crash(HOLDER), node(id))]
+                let fault = match cut {
+                    None => fault.does(Act::crash(HOLDER), node(id)),
+                    Some(_) if lease.coordinator_ids().all(|it| !world.reaches(id, it)) => {
+                        fault.unavailable("already cut off")
+                    }
+                    Some(cut) => fault.does(cut, node(id)),
+                };
+                [update, pause, fault]
             }
-            None => [update, pause, crash].map(|button| button.unavailable(missing)),
+            None => [update, pause, fault].map(|button| button.unavailable(missing)),
         };
-        vec![update, buy_button(lease, shot), pause, crash]
+        vec![update, buy_button(lease, shot), pause, fault]
     }
 
     fn click(lease: &Lease, shot: &Shot<'_, Lease>, key: &str) -> Option<Click> {
@@ -134,6 +163,12 @@ impl Play<Lease> for FreePlay {
             Intervention::Fault(Fault::Pause(id)) if is_holder(id) => {
                 format!("paused {}, the holder", node(*id))
             }
+            Intervention::Fault(Fault::Cut(pairs)) => {
+                let id = holder(lease, world)?;
+                let is_own = lease.coordinator_ids().map(|to| (id, to)).eq(pairs.iter().copied());
+                let plural = if lease.coordinators() > 1 { "s" } else { "" };
+                is_own.then(|| format!("cut off {} from the coordinator{plural}", node(id)))?
+            }
             Intervention::Fault(Fault::Crash(id)) if is_only_coordinator(id) => {
                 "crashed the coordinator".to_string()
             }
@@ -171,10 +206,21 @@ impl Play<Lease> for FreePlay {
 
     fn observe(&mut self, moment: &Moment<'_, Lease>, journal: &mut Journal) {
         let history = moment.world.history();
-        self.faults.observe(moment, journal);
+        let has_moved = self.faults.observe(moment, journal);
         self.requests.observe(moment, journal);
-        journal.count(TRADES, history.trades.made.into(), Tone::Plain);
-        journal.count(OUTDATED, history.trades.stale.into(), Tone::Bad);
+        let has_note = |is: fn(&Note) -> bool| moment.notes().any(|(_, note)| is(note));
+        let is_overwrite = has_note(|it| matches!(it, Note::Accepted { .. }))
+            && history.late_write().is_some_and(|late| late.is_out_of_order);
+        self.overwrites += u64::from(is_overwrite);
+        self.renewals +=
+            u64::from(has_note(|it| matches!(it, Note::Holds { tenure: Tenure::Renewed, .. })));
+        if let Trades { made: made @ 1.., stale, .. } = history.trades {
+            let tone = if stale > 0 { Tone::Bad } else { Tone::Plain };
+            journal.score(OUTDATED, Figure::Text(format!("{stale} of {made}")), tone);
+        }
+        journal.count(OVERWRITTEN, self.overwrites, Tone::Bad);
+        journal.count(OVERLAPS, self.faults.overlaps, Tone::Bad);
+        journal.count(RENEWALS, self.renewals, Tone::Plain);
         journal.count(REJECTED, history.writes.rejected.into(), Tone::Warn);
         let (figure, tone) = self.faults.time_without_holder();
         journal.score(WITHOUT_HOLDER, figure, tone);
@@ -184,10 +230,26 @@ impl Play<Lease> for FreePlay {
             }
             _ => false,
         });
-        journal.task(MOVE, self.faults.has_moved);
-        journal.task(LATE_WRITE, has_late_write);
-        journal.task(OVERWRITE, history.writes.disorder.is_some());
+        let is_harmless = matches!(
+            moment.step.event,
+            Some(Event::Command { command: Command::Read(_) | Command::Update(_), .. })
+                | Some(Event::Fault(Fault::Restart(_) | Fault::Resume(_) | Fault::Heal))
+        );
+        if journal.action().is_some() && !is_harmless {
+            let [_, is_chaos] = journal.switches_at(moment.step.time);
+            self.is_provoked = !is_chaos;
+        }
+        for (task, is_done) in
+            [(MOVE, has_moved), (LATE_WRITE, has_late_write), (OVERWRITE, is_overwrite)]
+        {
+            journal.task(task, is_done && self.is_provoked);
+        }
     }
+}
+
+/// Returns the cut that stops the holder's renewals. The holder still serves traders and writes.
+pub(super) fn cut_off_holder(lease: &Lease) -> Option<Act> {
+    lease.is_leased().then(|| Act::cut([HOLDER], lease.coordinator_ids()))
 }
 
 /// Returns the node that the buttons act on: the holder with the newest token, even if it is

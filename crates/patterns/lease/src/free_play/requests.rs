@@ -102,7 +102,7 @@ impl Requests {
                     let text = format!("{at} is down. The trader will give up after {patience}.");
                     journal.tell(journal.action(), &text);
                 }
-                journal.pend(journal.action(), "Waiting");
+                journal.pend(journal.action(), &format!("No answer from {}", node(at)));
                 return self.begin(op, Progress::Reading, moment, journal);
             }
             Note::Traded { op, .. } | Note::Unanswered { op } => op,

@@ -41,20 +41,29 @@ pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
     if !lease.steps_down() {
         return ("The holder never stops".to_string(), Color::Bad);
     }
-    if !lease.is_enabled(Line::OwnClock) || !lease.is_enabled(Line::CountFromRequest) {
+    let Some((margin, length)) = margin(ctx) else {
         return ("The holder may stop too late".to_string(), Color::Warn);
-    }
-    let rate = |id: NodeId| ctx.shot.world.slot(id).clock.rate_ppm();
-    let fastest = lease.coordinator_ids().map(rate).max().unwrap_or(TRUE_RATE_PPM);
-    let slowest = lease.clients().map(rate).min().unwrap_or(TRUE_RATE_PPM);
-    let margin = margin_us(lease.lease, lease.term(), fastest, slowest);
-    let length = seconds(Span(u64::try_from(margin.unsigned_abs()).unwrap_or(u64::MAX)));
+    };
     match margin {
         ..0 => (format!("Holder stops {length} too late"), Color::Bad),
         0 => ("No safety margin".to_string(), Color::Warn),
         1.. if ctx.is_live() => holder_line(ctx),
         1.. => (format!("Holder stops {length} early"), Color::Answer),
     }
+}
+
+/// Returns the safety margin at the current clock speeds: in microseconds, and its size as text.
+/// Returns `None` if a rule that it depends on is off.
+pub(super) fn margin(ctx: &SceneContext<'_>) -> Option<(i128, String)> {
+    let lease = ctx.lease;
+    if !lease.is_enabled(Line::OwnClock) || !lease.is_enabled(Line::CountFromRequest) {
+        return None;
+    }
+    let rate = |id: NodeId| ctx.shot.world.slot(id).clock.rate_ppm();
+    let fastest = lease.coordinator_ids().map(rate).max().unwrap_or(TRUE_RATE_PPM);
+    let slowest = lease.clients().map(rate).min().unwrap_or(TRUE_RATE_PPM);
+    let margin = margin_us(lease.lease, lease.term(), fastest, slowest);
+    Some((margin, seconds(Span(u64::try_from(margin.unsigned_abs()).unwrap_or(u64::MAX)))))
 }
 
 /// Returns the status line of free play, which names the holder.

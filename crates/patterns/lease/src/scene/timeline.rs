@@ -290,7 +290,7 @@ impl Timeline<'_> {
         match (reserved(last), previous) {
             _ if last.to.0 == u64::MAX && !is_over => line("The holder never stops", Color::Bad),
             (Some(end), _) if end < last.to && !is_over => {
-                (format!("The holder would stop {} late", seconds(last.to.since(end))), Color::Bad)
+                line("The holder would stop too late", Color::Bad)
             }
             (Some(end), _) if is_over && end > now => {
                 (format!("Still reserved for {}", node(last.by)), Color::Warn)
@@ -307,10 +307,13 @@ impl Timeline<'_> {
             (_, None) if self.awaits_reply(last.by) => {
                 line("A reply is on its way to the holder", Color::Soft)
             }
-            (Some(end), None) if end > last.to => {
-                let margin = seconds(end.since(last.to));
-                (format!("{margin} margin, as clock speeds vary"), Color::Warn)
-            }
+            // The gap between the bars also includes a message's delay, which no node can rely on.
+            (Some(end), None) if end > last.to => match super::status_line::margin(self.ctx) {
+                Some((1.., margin)) => {
+                    (format!("{margin} margin, as clock speeds vary"), Color::Warn)
+                }
+                _ => line("No safety margin", Color::Warn),
+            },
             (_, None) => line("No safety margin", Color::Warn),
         }
     }

@@ -5,9 +5,13 @@ use crate::lesson::{Phrase, phrase};
 pub(crate) const SETTINGS: &[Phrase] = &[
     phrase("coordination", "Coordination", "Whether a node needs a lease to set the price"),
     phrase("lease", "Lease", "How long the coordinator reserves a lease for its holder"),
-    phrase("renew", "Renew", "How long after a request the holder sends the next one"),
-    phrase("deadline", "Deadline", "How long after its request the holder uses the lease"),
-    phrase("retry", "Retry", "How long a node waits for an answer before it asks again"),
+    phrase("renew", "Renewal interval", "How long after a request the holder sends the next one"),
+    phrase(
+        "deadline",
+        "Holder stops after",
+        "How long after its request the holder uses the lease (its deadline)",
+    ),
+    phrase("retry", "Retry timeout", "How long a node waits for an answer before it asks again"),
     phrase("nodes", "Nodes", "How many nodes show the price and ask for the lease"),
     phrase("skew", "Clock drift of Node A", "How much faster the clock runs; below 0, slower"),
     phrase("offset", "Clock offset of Node A", "How far the clock is ahead; below 0, behind"),

@@ -39,7 +39,9 @@ impl Raft {
     ) {
         match input {
             Input::Boot => self.send_steady_reading(c, io),
-            Input::Command(Command::Ask(ask)) => {
+            Input::Command(command @ Command::Ask(ask)) => {
+                let (ask, leader) = command.directed().unwrap_or((ask, c.leader));
+                c.leader = leader;
                 c.queue.push(ask);
                 self.start_next_request(c, io);
             }

@@ -1,6 +1,7 @@
 //! The user's commands: their order in a node's menu, and their arguments, including the range and
 //! default of a sensor reading. The labels are in `text/commands.rs`.
 
+use super::directed_reading::SEPARATOR;
 use super::machine::{Action, QUANTITIES};
 use super::message::Command;
 use super::voters::Change;
@@ -35,14 +36,18 @@ pub(super) fn specs(raft: &Raft) -> Vec<CommandSpec> {
 }
 
 /// Builds the command that `verb` and `args` name.
-pub(super) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
+pub(super) fn parse(raft: &Raft, verb: &str, args: &[Arg]) -> Result<Command, String> {
     match (verb, args) {
         ("reading", [Arg::Word(what), Arg::Number(value)]) => {
+            let (what, code) =
+                what.split_once(SEPARATOR).map_or((&**what, None), |it| (it.0, Some(it.1)));
             let quantity = QUANTITIES.into_iter().find(|quantity| quantity.word() == what);
-            Ok(Command::Ask(Action::Reading(
-                quantity.ok_or(text::UNKNOWN_QUANTITY)?,
-                *value as i32,
-            )))
+            let (quantity, value) = (quantity.ok_or(text::UNKNOWN_QUANTITY)?, *value as i32);
+            let Some(code) = code else {
+                return Ok(Command::Ask(Action::Reading(quantity, value)));
+            };
+            let to = raft.addressee(code).ok_or_else(|| text::no_addressee(code))?;
+            Ok(Command::directed_reading(quantity, value, to))
         }
         ("alert", []) => Ok(Command::Ask(Action::Alert)),
         ("read", []) => Ok(Command::Ask(Action::Read)),

@@ -1,25 +1,30 @@
-//! Raft's free play: its buttons, clicks, Traffic, Chaos, tasks and scoreboard.
+//! Raft's free play: its clicks, Traffic, Chaos, tasks and scoreboard.
 //!
-//! `free_play/requests.rs` follows each request to its answer, and `free_play/watches.rs` follows
-//! each other action to its outcome.
+//! `free_play/buttons.rs` has the action bar. `free_play/requests.rs` follows each request to its
+//! answer, and `free_play/watches.rs` follows each other action to its outcome.
 
+mod buttons;
 mod requests;
 mod watches;
 
+use crate::directed_reading::SEPARATOR;
 use crate::lesson::{Arg, Moment, Shot, Tone};
 use crate::live::{
     Act, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Target, Task,
-    fault_and_repair, split_off,
+    fault_and_repair,
 };
 use crate::machine::{self, Action};
-use crate::message::Command;
-use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
+use crate::message::{Command, Note};
+use crate::run_end::connected;
+use crate::sim::{Event, Fault, Intervention, NodeId, Span, Status, Time, World};
 use crate::state::{Health, Role, Server};
 use crate::text::{self, names};
 use crate::voters::Change;
 use crate::{Raft, Replication};
 use requests::Requests;
 use watches::Watches;
+
+pub(crate) use buttons::adapt;
 
 /// Traffic skips a sensor that has this many requests queued, so that a backlog clears quickly.
 const QUEUE_MAX: usize = 2;
@@ -31,11 +36,14 @@ const ANSWERED: ScoreName = ScoreName { id: "answered", label: "Answered" };
 const WAITING: ScoreName = ScoreName { id: "waiting", label: "Waiting" };
 const TYPICAL_WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
 const LEADERLESS: ScoreName = ScoreName { id: "leaderless", label: "Without a leader" };
+const AGREEING: ScoreName = ScoreName { id: "agreeing", label: "Nodes that agree" };
+const MESSAGES: ScoreName = ScoreName { id: "messages", label: "Messages" };
 
 const NEW_LEADER: Task = Task {
     id: "new-leader",
     title: "Make the nodes elect a new leader",
-    hint: "Crash the leader, and wait until another node's election timer runs out.",
+    hint: "Crash the leader, and wait until an election timer runs out. With fewer than 3 nodes, \
+           repair everything after the crash.",
 };
 const TWO_LEADERS: Task = Task {
     id: "two-leaders",
@@ -44,8 +52,14 @@ const TWO_LEADERS: Task = Task {
 };
 const NO_COMMIT: Task = Task {
     id: "no-commit",
-    title: "Stop the cluster from committing",
-    hint: "Crash each new leader until fewer than a majority of the nodes run. Then send a reading.",
+    title: "Make a request wait without a majority",
+    hint: "Crash each new leader until no majority of the nodes runs. Then send a reading.",
+};
+const DISAGREEMENT: Task = Task {
+    id: "disagreement",
+    title: "Make the nodes disagree about a shutdown",
+    hint: "Click the machine to overheat it. Only the nodes that listen to this sensor get the \
+           alert.",
 };
 
 /// The observer of a live run.
@@ -59,6 +73,9 @@ pub(crate) struct FreePlay {
     leaderless: Span,
     /// The start of the current such period.
     leaderless_since: Option<Time>,
+    /// Whether the learner caused the latest fault. With long timeouts, the election after a fault
+    /// of Chaos can come long after Chaos has ended.
+    is_provoked: bool,
 }
 
 impl Play<Raft> for FreePlay {
@@ -67,31 +84,39 @@ impl Play<Raft> for FreePlay {
         opens_at: Time(356_000),
         slowdown_tenths: 300,
         greeting: "The cluster is running.",
-        traffic: Some((4, "The sensors now take turns to send a reading every 4 seconds.")),
+        traffic: Some((4, "The sensors now take turns to send a reading every {}.")),
         tasks: &[NEW_LEADER, TWO_LEADERS, NO_COMMIT],
-        scores: &[ANSWERED, WAITING, TYPICAL_WAIT, LEADERLESS],
+        scores: &[ANSWERED, WAITING, TYPICAL_WAIT, LEADERLESS, MESSAGES],
         requests: "Wait for each request",
     };
 
     const FAULTS: &'static [(&'static str, crate::live::FaultName)] =
         &[("damage", ("damaged disk", "damaged disks"))];
 
-    fn buttons(raft: &Raft, shot: &Shot<'_, Raft>) -> Vec<Button> {
-        let send = Button::new("reading", "Send a reading", Style::Request);
-        let send = match running_sensor(raft, shot.world) {
-            Some(number) => {
-                send.does(reading(raft, shot.world, number), format!("from Sensor {number}"))
+    fn setup(raft: &Raft) -> Setup {
+        match raft.replication {
+            Replication::None => Setup {
+                tasks: if raft.nodes > 1 && raft.sensors > 1 { &[DISAGREEMENT] } else { &[] },
+                scores: &[ANSWERED, WAITING, TYPICAL_WAIT, AGREEING, MESSAGES],
+                ..Self::SETUP
+            },
+            // Every majority of fewer than 3 nodes includes the old leader.
+            Replication::Raft if raft.nodes < 3 => {
+                Setup { tasks: &[NEW_LEADER, NO_COMMIT], ..Self::SETUP }
             }
-            None => send.unavailable("no sensor is up"),
-        };
-        vec![send, crash_button(raft, shot.world), split_button(raft, shot)]
+            Replication::Raft => Self::SETUP,
+        }
+    }
+
+    fn buttons(raft: &Raft, shot: &Shot<'_, Raft>) -> Vec<Button> {
+        buttons::all(raft, shot)
     }
 
     fn click(raft: &Raft, shot: &Shot<'_, Raft>, key: &str) -> Option<Click> {
         let world = shot.world;
         let act = |tooltip: &str, action: Act| Some(Click::Act(tooltip.to_string(), action));
         if let Some(number) = key.strip_prefix("sensor-") {
-            return act(text::SEND_READING, reading(raft, world, number.parse().ok()?));
+            return act(text::SEND_READING, reading(raft, world, number.parse().ok()?, None));
         }
         match key {
             "crack" => act("Heal the network", Act::Heal),
@@ -166,7 +191,7 @@ impl Play<Raft> for FreePlay {
         self.turns += 1;
         let id = raft.sensor(number);
         let has_room = world.node(id).client().is_some_and(|it| it.queued().len() < QUEUE_MAX);
-        Vec::from_iter((has_room && world.is_up(id)).then(|| reading(raft, world, number)))
+        Vec::from_iter((has_room && world.is_up(id)).then(|| reading(raft, world, number, None)))
     }
 
     fn chaos(raft: &Raft, world: &World<Raft>, dice: &mut Dice) -> Vec<(Span, Act)> {
@@ -194,26 +219,35 @@ impl Play<Raft> for FreePlay {
         self.watches.observe(moment, journal);
         journal.count(ANSWERED, self.requests.answered, Tone::Plain);
         journal.count(WAITING, self.requests.waiting() as u64, Tone::Warn);
+        journal.count(MESSAGES, moment.flights.len() as u64, Tone::Plain);
         if raft.replication == Replication::None {
-            return;
+            return compare_machines(moment, journal);
         }
-        let is_leaderless = raft.working_leader(world).is_none();
         self.time_leaderless(moment, journal);
-        journal.task(NEW_LEADER, world.history().leaders.len() > 1);
-        journal
-            .task(TWO_LEADERS, raft.leaders(world).filter(|(id, _)| world.is_up(*id)).count() > 1);
-        journal.task(
-            NO_COMMIT,
-            is_leaderless && self.requests.waiting() > 0 && !raft.has_majority(world),
+        let is_harmless = matches!(
+            moment.step.event,
+            Some(Event::Command { command: Command::Ask(_), .. })
+                | Some(Event::Fault(Fault::Restart(_) | Fault::Resume(_) | Fault::Heal))
         );
+        if journal.action().is_some() && !is_harmless {
+            let [_, is_chaos] = journal.switches_at(moment.step.time);
+            self.is_provoked = !is_chaos;
+        }
+        if self.is_provoked {
+            let is_elected = moment.notes().any(|(_, note)| matches!(note, Note::Leads { .. }));
+            let leaders = raft.leaders(world).filter(|(id, _)| world.is_up(*id)).count();
+            journal.task(NEW_LEADER, is_elected && world.history().leaders.len() > 1);
+            journal.task(TWO_LEADERS, leaders > 1);
+            journal.task(NO_COMMIT, self.requests.waiting() > 0 && !raft.has_majority(world));
+        }
     }
 }
 
 impl FreePlay {
-    /// Updates the time without a leader that can commit. The first election does not count.
+    /// Updates the time without a leader that can commit, which includes the first election.
     fn time_leaderless(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
         let (world, now) = (moment.world, moment.step.time);
-        if !world.history().leaders.is_empty() && moment.protocol.working_leader(world).is_none() {
+        if moment.protocol.working_leader(world).is_none() {
             let since = *self.leaderless_since.get_or_insert(now);
             return journal.score(LEADERLESS, Figure::Running(self.leaderless, since), Tone::Warn);
         }
@@ -222,6 +256,18 @@ impl FreePlay {
         }
         journal.score(LEADERLESS, Figure::Span(self.leaderless), Tone::Plain);
     }
+}
+
+/// Updates the size of the largest group of nodes with the same machine state.
+fn compare_machines(moment: &Moment<'_, Raft>, journal: &mut Journal) {
+    let (raft, world) = (moment.protocol, moment.world);
+    let views = || raft.servers().filter_map(|id| Some(world.node(id).server()?.machine.view));
+    let most = views().map(|own| views().filter(|it| *it == own).count()).max().unwrap_or(0);
+    let tone = if most < views().count() { Tone::Bad } else { Tone::Plain };
+    journal.score(AGREEING, Figure::Text(format!("{most} of {}", raft.nodes)), tone);
+    let is_off = || views().map(|it| it.status == machine::Status::ShutDown);
+    let has_changed = moment.notes().any(|(_, note)| matches!(note, Note::Machine { .. }));
+    journal.task(DISAGREEMENT, has_changed && is_off().any(|it| it) && !is_off().all(|it| it));
 }
 
 /// Returns the nodes whose log disk is damaged.
@@ -236,18 +282,21 @@ fn can_get_disk(world: &World<Raft>, id: NodeId) -> bool {
     is_halted || world.slot(id).status == Status::Down
 }
 
-/// Returns the number of the first sensor that is running.
+/// Returns the number of the running sensor that reaches the most nodes, or the first of them.
 fn running_sensor(raft: &Raft, world: &World<Raft>) -> Option<u16> {
-    (1..=raft.sensors).find(|number| world.is_up(raft.sensor(*number)))
+    let reached = |id| raft.servers().filter(|it| connected(world, id, *it)).count();
+    let running = (1..=raft.sensors).rev().filter(|number| world.is_up(raft.sensor(*number)));
+    running.max_by_key(|number| reached(raft.sensor(*number)))
 }
 
 /// Returns the next reading of a sensor. Consecutive readings differ, so that they can be told
 /// apart in the logs, and none is high enough to slow the machine.
-fn reading(raft: &Raft, world: &World<Raft>, sensor: u16) -> Act {
+fn reading(raft: &Raft, world: &World<Raft>, sensor: u16, to: Option<NodeId>) -> Act {
     let clients = world.nodes().filter_map(|(_, node)| node.client());
     let sent: usize = clients.map(|it| it.sequence as usize + it.queued().len()).sum();
     let degrees = Arg::Number(70 + (1 + 3 * sent as i64) % 10);
-    Act::command(raft.sensor(sensor), "reading", [Arg::Word("temperature".into()), degrees])
+    let to = to.map(|id| format!("{SEPARATOR}{}", text::letter(id))).unwrap_or_default();
+    Act::command(raft.sensor(sensor), "reading", [Arg::Word(format!("temperature{to}")), degrees])
 }
 
 /// Whether the machine is shut down. With replication, the node that is furthest ahead decides.
@@ -272,38 +321,10 @@ fn has_room_for_two(raft: &Raft, world: &World<Raft>) -> bool {
     voters.count() >= voters.majority() + 2
 }
 
-fn crash_button(raft: &Raft, world: &World<Raft>) -> Button {
-    if raft.replication == Replication::None {
-        let button = Button::new("crash", "Crash a node", Style::Crash);
-        return match raft.servers().find(|id| world.is_up(*id)) {
-            Some(id) => button.does(Act::crash(id), text::node(id)),
-            None => button.unavailable("no node is running"),
-        };
-    }
-    let button = Button::new("crash", "Crash the leader", Style::Crash);
-    match raft.newest_leader(world) {
-        Some(id) => button.does(Act::crash(LEADER), text::node(id)),
-        None => button.unavailable("no leader now"),
-    }
-}
-
-/// Returns the button that cuts off the leader, with a neighbor if they are still a minority. The
-/// sensors stay with the other nodes.
-fn split_button(raft: &Raft, shot: &Shot<'_, Raft>) -> Button {
-    let (world, button) = (shot.world, Button::new("split", "Split the network", Style::Split));
-    if !world.cuts().is_empty() {
-        return button.unavailable("already split");
-    }
-    let leader = raft.newest_leader(world);
-    let first = leader.unwrap_or(NodeId(0));
-    let second = neighbor(raft, world, first).filter(|_| has_room_for_two(raft, world));
-    let nodes = second.map_or(vec![first], |second| vec![first.min(second), first.max(second)]);
-    let button = split_off(button, shot.trace, &nodes);
-    let by_role = Act::split([LEADER].into_iter().chain(second.map(|_| NEIGHBOR)));
-    Button { action: leader.map(|_| by_role).or(button.action), ..button }
-}
-
 fn command_title(node: NodeId, command: Command) -> String {
+    if let Some((reading, to)) = command.directed() {
+        return format!("{} to {}", command_title(node, Command::Ask(reading)), text::node(to));
+    }
     match command {
         Command::Ask(ask @ Action::Reading(..)) => {
             format!("sent a reading of {}", names::request(ask).replace(' ', "\u{a0}"))

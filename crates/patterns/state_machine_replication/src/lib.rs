@@ -65,6 +65,7 @@ mod compat;
 mod corrections;
 #[doc(hidden)]
 pub mod deliveries;
+mod directed_reading;
 mod disk;
 mod election;
 mod experiments;
@@ -134,6 +135,7 @@ use crate::lesson::{
     Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory,
     Tone, Values,
 };
+use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, Span, World};
 use about::ABOUT;
 use experiments::PRESETS;
@@ -147,7 +149,7 @@ impl Lesson for Raft {
     }
 
     fn params() -> Params {
-        Raft::settings()
+        settings::with_working_ranges(Raft::settings())
     }
 
     fn phrases() -> Phrases {
@@ -274,7 +276,11 @@ impl Lesson for Raft {
     }
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
-        commands::parse(verb, args)
+        commands::parse(self, verb, args)
+    }
+
+    fn adapt_act(_: &Act, same: Option<Act>, [_, now]: [&Values; 2]) -> Option<Act> {
+        free_play::adapt(&Raft::new(now), same?)
     }
 
     fn is_routine(message: &Message) -> bool {

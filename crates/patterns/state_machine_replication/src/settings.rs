@@ -7,7 +7,7 @@ use super::text::{MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD};
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Choice, Group, Latency, Param, Switch, Value, Values, choice};
+use crate::lesson::{Choice, Group, Latency, Param, Params, Switch, Value, Values, choice};
 use crate::sim::{Lines, Span};
 
 settings! {
@@ -67,7 +67,7 @@ settings! {
     }
 }
 
-/// The longest election timeout that can be set, in microseconds.
+/// The longest minimum election timeout, and the longest default of the maximum, in microseconds.
 const MAX_ELECTION_US: i64 = 2_000_000;
 
 /// Whether the nodes replicate a log.
@@ -76,7 +76,21 @@ fn replicated(values: &Values) -> bool {
 }
 
 fn election_max_range(values: &Values) -> (i64, i64) {
-    (values.span("election").0 as i64, MAX_ELECTION_US)
+    let least = values.span("election").0 as i64;
+    (least, MAX_ELECTION_US.max(2 * least))
+}
+
+/// Declares the settings that follow the minimum election timeout. Timeouts must differ enough to
+/// avoid split votes, a follower must survive one late heartbeat, and the shortest timeout must
+/// leave time for the two round trips of an election.
+pub(super) fn with_working_ranges(params: Params) -> Params {
+    fn percent(values: &Values, percent: i64) -> i64 {
+        values.span("election").0 as i64 * percent / 100
+    }
+    params
+        .working("election_most", |it| (percent(it, 150), i64::MAX))
+        .working("heartbeat", |it| (0, percent(it, 40)))
+        .working("delay", |it| (0, if replicated(it) { percent(it, 20) } else { i64::MAX }))
 }
 
 fn default_election_max(values: &Values) -> Value {

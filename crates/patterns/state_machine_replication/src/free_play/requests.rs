@@ -4,10 +4,14 @@ use super::TYPICAL_WAIT;
 use crate::algorithm::Line;
 use crate::lesson::{Moment, Tone};
 use crate::live::{EntryId, Journal, Request, duration};
-use crate::machine::{Action, Status, View};
+use crate::log::{Entry, Payload};
+use crate::machine::{self, Action, Status, View};
 use crate::message::{Command, Note};
-use crate::sim::{self, OpId, Span, Time};
+use crate::sim::{self, NodeId, OpId, Span, Time};
+use crate::text::{self, Cluster, names};
 use crate::{Raft, Replication};
+
+const NO_ANSWER: &str = "No answer";
 
 /// A request that is queued at its client, or that waits for its answer.
 #[derive(Clone)]
@@ -23,6 +27,8 @@ struct OpenRequest {
 #[derive(Clone, Default)]
 pub(super) struct Requests {
     open: Vec<OpenRequest>,
+    /// The requests whose entries were overwritten. Several nodes may lose the same entry.
+    overwritten: Vec<OpId>,
     /// Number of requests that were answered.
     pub answered: u64,
 }
@@ -40,12 +46,22 @@ impl Requests {
             // A client numbers its requests in the order of its queue.
             let op = OpId { at, number: client.sequence + client.queued().len() as u32 };
             self.open.push(OpenRequest { op, entry: journal.action(), since, tries: 1 });
-            journal.pend(journal.action(), "No answer");
+            let ahead = client.queued().iter().rev().nth(1).copied();
+            if let Some(ahead) = ahead.or(client.open.map(|it| it.ask)) {
+                journal.pend(journal.action(), &format!("Queued behind {}", describe(ahead)));
+            }
         }
-        for (_, note) in moment.notes() {
+        for (by, note) in moment.notes() {
             match note {
-                Note::Asked { op, .. } if self.position(*op).is_none() => {
-                    self.open.push(OpenRequest { op: *op, entry: None, since, tries: 1 });
+                Note::Asked { op, .. } => match self.position(*op) {
+                    Some(at) => journal.pend(self.open[at].entry, NO_ANSWER),
+                    None => self.open.push(OpenRequest { op: *op, entry: None, since, tries: 1 }),
+                },
+                Note::TakesUp { request, index } => {
+                    self.tell_append(moment, by, (request, *index), journal)
+                }
+                Note::Cut { from, entries } if moment.protocol.preserves_committed_entries() => {
+                    (*from..).zip(entries).for_each(|it| self.tell_overwrite(by, it, journal));
                 }
                 Note::AsksAgain { op, .. } => {
                     if let Some(at) = self.position(*op) {
@@ -75,6 +91,42 @@ impl Requests {
         self.open.iter().position(|request| request.op == op)
     }
 
+    fn entry(&self, request: &machine::Request) -> Option<EntryId> {
+        self.open[self.position(op_of(request))?].entry
+    }
+
+    /// Tells that a leader without a majority has appended a request.
+    fn tell_append(
+        &self,
+        moment: &Moment<'_, Raft>,
+        leader: NodeId,
+        (request, index): (&machine::Request, u32),
+        journal: &mut Journal,
+    ) {
+        let (raft, world) = (moment.protocol, moment.world);
+        let (voters, reached) = (raft.latest_voters(world), raft.voters_reached(world, leader));
+        if raft.replication == Replication::Raft && reached < voters.majority() {
+            let (name, share) = (text::node(leader), Cluster::new(voters, raft.nodes).of(reached));
+            let text = format!("{name} appended it as entry {index}, but reaches only {share}.");
+            journal.tell(self.entry(request), &text);
+            journal.pend(self.entry(request), NO_ANSWER);
+        }
+    }
+
+    fn tell_overwrite(&mut self, by: NodeId, (index, lost): (u32, &Entry), journal: &mut Journal) {
+        let Payload::Apply(request) = &lost.what else { return };
+        if self.overwritten.contains(&op_of(request)) {
+            return;
+        }
+        self.overwritten.push(op_of(request));
+        let reason = format!(
+            "{} had {} as entry {index}. It was never committed, so a newer log replaced it.",
+            text::node(by),
+            describe(request.ask)
+        );
+        journal.incident("An entry was overwritten.", &reason);
+    }
+
     fn finish(
         &mut self,
         moment: &Moment<'_, Raft>,
@@ -94,6 +146,18 @@ impl Requests {
         }
         journal.tell(entry, &outcome);
     }
+}
+
+/// Names a request inside a sentence: "71 °C", "the alert".
+fn describe(ask: Action) -> String {
+    match ask {
+        Action::Reading(..) => names::request(ask).replace(' ', "\u{a0}"),
+        _ => format!("the {}", names::request(ask).to_lowercase()),
+    }
+}
+
+fn op_of(request: &machine::Request) -> OpId {
+    OpId { at: request.client, number: request.sequence }
 }
 
 fn answer(raft: &Raft, (ask, view): (Action, &View), wait: Span, tries: u32) -> String {

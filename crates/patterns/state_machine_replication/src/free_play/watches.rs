@@ -1,9 +1,11 @@
 //! Tells the outcomes of faults, repairs and membership changes in the feed of free play. An action
 //! gets a sentence about its immediate effect, or a watch that waits for its result, or both.
 
+use super::FreePlay;
+use crate::leaderless::Obstacle;
 use crate::lesson::Moment;
-use crate::live::{EntryId, Journal, duration};
-use crate::message::{ChangeStatus, Command, Note};
+use crate::live::{EntryId, Journal, Play, duration};
+use crate::message::{ChangeStatus, Command, Note, Why};
 use crate::run_end::{connected, working_server};
 use crate::sim::world::{Event, Outcome};
 use crate::sim::{Fault, NodeId, Status, Time, World};
@@ -19,7 +21,7 @@ enum Goal {
     FirstLeader,
     /// A leader that can commit.
     Leader,
-    /// This node, whose place another leader has taken, stops leading.
+    /// This node, which can no longer commit, stops leading.
     StepDown(NodeId),
     /// This node, or else every node that can, has caught up with a leader.
     CatchUp(Option<NodeId>),
@@ -41,6 +43,8 @@ pub(super) struct Watches {
     open: Vec<Watch>,
     /// The leader that could commit before the current step.
     leader: Option<NodeId>,
+    /// The latest term whose failed election was reported.
+    failed_term: u32,
 }
 
 impl Watches {
@@ -55,6 +59,7 @@ impl Watches {
             self.begin(moment, entry, journal);
         }
         self.follow_changes(moment, journal);
+        self.tell_failed_election(moment, journal);
         for watch in std::mem::take(&mut self.open) {
             // A repair may take several steps, so its result is judged after the last one.
             let is_early =
@@ -65,12 +70,16 @@ impl Watches {
             }
         }
         self.leader = raft.working_leader(world).map(|(id, _)| id);
+        self.open.retain(|watch| self.leader.is_none_or(|id| watch.goal != Goal::StepDown(id)));
     }
 
     fn greet(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
         let entry = Journal::GREETING;
         if moment.protocol.replication == Replication::None {
             return journal.tell(entry, "Without replication, each node acts on its own inputs.");
+        }
+        if moment.protocol.election.0 > FreePlay::SETUP.opens_at.0 {
+            journal.tell(entry, &election_wait(moment.protocol));
         }
         journal.pend(entry, "No leader");
         self.open.push(Watch { entry, goal: Goal::FirstLeader, since: moment.step.time });
@@ -105,6 +114,32 @@ impl Watches {
         match self.open.iter_mut().find(|watch| watch.entry == entry) {
             Some(earlier_repair) => earlier_repair.goal = Goal::CatchUp(None),
             None => self.open.push(Watch { entry, goal, since: moment.step.time }),
+        }
+        if let Some(id) = self.leader.filter(|id| goal == Goal::Leader && world.is_up(*id)) {
+            self.open.push(Watch { entry, goal: Goal::StepDown(id), since: moment.step.time });
+        }
+    }
+
+    /// Reports an election that a connected majority failed to decide.
+    fn tell_failed_election(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
+        let (raft, world) = (moment.protocol, moment.world);
+        for (by, note) in moment.notes() {
+            let (Note::SplitVote { term } | Note::StepsDown { term, why: Why::Outvoted }) = *note
+            else {
+                continue;
+            };
+            let why = raft
+                .obstacle(world)
+                .filter(|it| !matches!(it, Obstacle::TooFew { .. } | Obstacle::Separated));
+            if why.is_some() && term > self.failed_term && raft.working_leader(world).is_none() {
+                self.failed_term = term;
+                let reason = format!(
+                    "{} did not win term {term}{}.",
+                    text::node(by),
+                    text::because(raft, why)
+                );
+                journal.incident("A candidate lost its election.", &reason);
+            }
         }
     }
 
@@ -161,9 +196,7 @@ impl Watches {
         }
         match self.leader {
             Some(id) if fault.node() == Some(id) => {
-                "The heartbeats have stopped. The first node whose timer runs out will ask for \
-                 votes."
-                    .to_string()
+                format!("The heartbeats have stopped. {}", election_wait(raft))
             }
             Some(id) => {
                 let (name, reached) = (text::node(id), share(raft.voters_reached(world, id)));
@@ -193,9 +226,12 @@ impl Watches {
         }
     }
 
-    fn finish(&mut self, moment: &Moment<'_, Raft>, watch: Watch, result: &str, to: &mut Journal) {
+    fn finish(&self, moment: &Moment<'_, Raft>, watch: Watch, result: &str, to: &mut Journal) {
         let (raft, world) = (moment.protocol, moment.world);
         to.tell(watch.entry, result);
+        if self.open.iter().any(|it| (it.entry, it.goal) == (watch.entry, Goal::Leader)) {
+            to.pend(watch.entry, "No leader");
+        }
         let Some((_, new)) = raft.working_leader(world).filter(|_| watch.goal == Goal::Leader)
         else {
             return;
@@ -204,7 +240,6 @@ impl Watches {
         if let Some((id, old)) = raft.leaders(world).find(is_replaced) {
             let (name, term) = (text::node(id), old.term);
             to.tell(watch.entry, &format!("{name} still leads term {term}, but cannot commit."));
-            self.open.push(Watch { goal: Goal::StepDown(id), since: moment.step.time, ..watch });
         }
     }
 }
@@ -217,9 +252,7 @@ impl Watch {
         match self.goal {
             Goal::FirstLeader => {
                 let (id, leader) = raft.leaders(world).next()?;
-                let rest =
-                    if raft.voters(leader).count() > 1 { " and sends heartbeats" } else { "" };
-                Some(format!("{} leads term {}{rest}.", text::node(id), leader.term))
+                Some(format!("{} leads term {}, after {}.", text::node(id), leader.term, elapsed()))
             }
             Goal::Leader => {
                 let (id, leader) = raft.working_leader(world)?;
@@ -231,10 +264,16 @@ impl Watch {
                 })
             }
             Goal::StepDown(id) => {
-                let is_down = world.slot(id).status == Status::Down;
-                let verb = if is_down { "crashed" } else { "stepped down" };
-                let has_ended = raft.leaders(world).all(|(leader, _)| leader != id);
-                has_ended.then(|| format!("{} {verb} {} later.", text::node(id), elapsed()))
+                let name = text::node(id);
+                if world.slot(id).status == Status::Down {
+                    return Some(format!("{name} crashed after {}.", elapsed()));
+                }
+                moment.notes().find_map(|(by, note)| match note {
+                    Note::StepsDown { why, .. } if by == id => {
+                        Some(format!("After {}, {name} steps down, because {why}.", elapsed()))
+                    }
+                    _ => None,
+                })
             }
             Goal::CatchUp(node) => caught_up(raft, world, node),
             Goal::Voters(change) => {
@@ -286,6 +325,10 @@ fn caught_up(raft: &Raft, world: &World<Raft>, node: Option<NodeId>) -> Option<S
         _ if is_behind(id) => return None,
         _ => format!("{subject} follows {name} and has caught up."),
     })
+}
+
+fn election_wait(raft: &Raft) -> String {
+    format!("A node asks for votes after {} without a heartbeat.", text::timeouts(raft))
 }
 
 /// Formats a number of voters: "3 of 5 nodes".

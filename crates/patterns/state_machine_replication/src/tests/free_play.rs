@@ -26,11 +26,10 @@ fn chaos_breaks_no_guarantee() {
 #[test]
 fn nothing_stays_pending_after_a_repair() {
     let mut game = Game::open(lesson(), "");
-    assert_eq!(game.score("leaderless"), "0 ms");
     let feed = game.play(SCRIPT).feed();
     assert!(feed.iter().all(|entry| entry.contains(" / ") && !entry.contains('…')), "{feed:#?}");
-    assert_eq!([game.score("answered"), game.score("waiting")], ["2", "0"]);
-    assert_eq!(testing::metric(&game.trace, "answered"), Some(2.0));
+    assert_eq!([game.score("answered"), game.score("waiting")], ["3", "0"]);
+    assert_eq!(testing::metric(&game.trace, "answered"), Some(3.0));
 }
 
 #[test]
@@ -39,6 +38,45 @@ fn a_crashed_sensor_gives_up_its_requests() {
     assert_eq!(game.press("reading").press("reading").score("waiting"), "2");
     assert_eq!(game.act("crash.S1").score("waiting"), "0");
     assert!(game.feed().iter().all(|entry| !entry.contains('…')), "{:#?}", game.feed());
+}
+
+#[test]
+fn every_setting_above_the_scene_changes_the_scoreboard() {
+    check_settings(
+        lesson(),
+        &[
+            ("replication", ["raft", "none"], "press reading; wait 8"),
+            ("nodes", ["2", "5"], "wait 5; press crash; press reading; wait 40"),
+            ("election", ["100ms", "200ms"], "wait 5; press crash; wait 30"),
+        ],
+    );
+}
+
+#[test]
+fn both_ends_of_the_timeout_elect_a_leader() {
+    for (nodes, election) in ["2", "5", "9"].into_iter().flat_map(|it| [(it, "50ms"), (it, "2s")]) {
+        let mut game = Game::open(lesson(), "");
+        game.set("nodes", nodes).set("election", election).wait(100.0).press("reading").wait(8.0);
+        assert_eq!(game.score("answered"), "1", "{:#?}", game.feed());
+    }
+}
+
+#[test]
+fn the_time_without_a_leader_includes_the_first_election() {
+    let mut game = Game::open(lesson(), "");
+    assert_eq!(game.set("election", "2s").score("leaderless"), "356 ms");
+}
+
+#[test]
+fn an_entry_of_the_old_leader_is_overwritten() {
+    for nodes in ["3", "4", "5", "9"] {
+        let mut game = Game::open(lesson(), &format!("nodes={nodes}"));
+        game.wait(5.0).press("split").press("old-leader").wait(30.0).press("repair").wait(30.0);
+        let feed = game.feed().concat();
+        assert!(feed.contains("overwritten") && feed.contains("because no majority"), "{feed}");
+        assert_eq!(game.score("answered"), "1");
+        assert_eq!(game.set("replication", "none").link.acts.len(), 3);
+    }
 }
 
 fn texts(items: &[Item]) -> Vec<String> {

@@ -23,8 +23,16 @@ pub fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }
 
+pub fn no_addressee(code: &str) -> String {
+    format!("“{code}” is not a Raft node")
+}
+
 /// Describes a command to `who` as a sentence.
 pub fn command_caption(who: &str, command: &Command) -> String {
+    if let Some((reading, to)) = command.directed() {
+        let measures = command_caption(who, &Command::Ask(reading));
+        return format!("{measures} It will ask {} first.", super::node(to));
+    }
     match command {
         Command::Ask(Action::Reading(quantity, value)) => {
             let (word, unit) = (quantity.word(), quantity.unit());

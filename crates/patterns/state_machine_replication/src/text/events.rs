@@ -199,6 +199,9 @@ impl fmt::Display for Timer {
 
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some((reading, to)) = self.directed() {
+            return write!(f, "{reading}, for {}", node(to));
+        }
         match self {
             Command::Ask(Action::Read) => f.write_str("check the machine's state"),
             Command::Ask(Action::Reset) => f.write_str("reset the machine"),

@@ -69,7 +69,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "narrow",
         "With similar timeouts, an election may have no winner",
         "The first leader crashes, and the others time out within a few milliseconds of each \
-         other. Many runs shows how often no node wins when “Election timeout to” changes.",
+         other. Many runs shows how often no node wins when “Max. timeout” changes.",
     ),
     phrase(
         "no-prevote",

@@ -24,7 +24,7 @@ pub use cluster::Cluster;
 pub use commands::{
     ADD, DAMAGE, READ, REMOVE, REPAIR, RESET, SEND_ALERT, SEND_READING, SUBSCRIBE, TO_ADD,
     TO_REMOVE, UNKNOWN_QUANTITY, UNSUBSCRIBE, VALUE, WHAT, command_caption, needs_no_repair,
-    no_command,
+    no_addressee, no_command,
 };
 pub use events::{
     Forgotten, alert_answered, crashes_and_forgets, flag, forgets_in_step, sending_verbs,

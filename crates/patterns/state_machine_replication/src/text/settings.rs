@@ -17,12 +17,12 @@ pub const SETTINGS: &[Phrase] = &[
     ),
     phrase(
         "election",
-        "Election timeout from",
+        "Min. timeout",
         "How long a node waits for a leader, at least, before it asks for votes",
     ),
     phrase(
         "election_most",
-        "Election timeout to",
+        "Max. timeout",
         "How long it waits at most; every time a node waits it draws a new time",
     ),
     phrase("heartbeat", "Heartbeat", "How often a leader sends a message to every other node"),
@@ -31,7 +31,11 @@ pub const SETTINGS: &[Phrase] = &[
         "Disk write (fsync)",
         "How long a write to disk takes; off means memory that survives a crash",
     ),
-    phrase("retry", "Retry", "How long a client waits for an answer before it asks another node"),
+    phrase(
+        "retry",
+        "Retry timeout",
+        "How long a client waits for an answer before it asks another node",
+    ),
     phrase(
         "snapshot",
         "Snapshot every",

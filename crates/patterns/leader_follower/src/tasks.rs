@@ -37,7 +37,7 @@ pub(super) const FOLLOWER_DOWN: Task = Task {
 pub(super) const BLOCKED_SAVE: Task = Task {
     id: "blocked-save",
     title: "Make a save time out",
-    hint: "Crash followers until the leader reaches too few of them. Then save an address and wait.",
+    hint: "Crash followers until the leader reaches too few. Then save an address and wait.",
 };
 pub(super) const AFTER_FAILOVER: Task = Task {
     id: "after-failover",

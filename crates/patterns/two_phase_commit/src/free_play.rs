@@ -1,6 +1,6 @@
-//! Free play of two-phase commit: the action bar, the clicks, Traffic, Chaos and the scoreboard. Two
-//! submodules write the feed: `orders` follows transfers and audits, and `faults` follows outages
-//! and repairs.
+//! Free play of two-phase commit: the action bar, the clicks, Traffic, Chaos and the scoreboard.
+//! Two submodules write the feed: `orders` follows transfers and audits, and `faults` follows
+//! outages and repairs.
 
 mod faults;
 mod orders;

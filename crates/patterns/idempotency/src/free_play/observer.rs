@@ -23,7 +23,7 @@ pub(super) const RETRY: Task = Task {
 pub(super) const PAY_THROUGH_CRASH: Task = Task {
     id: "pay-through-crash",
     title: "Pay through a crash",
-    hint: "With at least 2 attempts, pay, crash the service, and repair it before the phone gives up.",
+    hint: "With at least 2 attempts, pay, crash the service, and repair it before the last one.",
 };
 pub(super) const CHARGE_TWICE: Task = Task {
     id: "charge-twice",

@@ -45,8 +45,12 @@ pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
     let bank = bank_state(ctx.lesson, ctx.shot.world, id);
     let queued = bank.queue.keys().next().zip(bank.lock);
     let queued = queued.map(|(tx, holder)| {
-        let wordings = [format!("{tx} waits for {holder}"), format!("{tx} waits"), "queue".into()];
-        (wordings.to_vec(), Color::Warn, Sign::Wait)
+        let all: Vec<String> = bank.queue.keys().map(ToString::to_string).collect();
+        let wordings = match all.len() {
+            1 => [format!("{tx} waits for {holder}"), format!("{tx} waits")],
+            count => [format!("{} wait for {holder}", all.join(", ")), format!("{count} waiting")],
+        };
+        ([&wordings[..], &["queue".to_string()]].concat(), Color::Warn, Sign::Wait)
     });
     // While the coordinator is away, the bank's own doubt explains more than its queue does.
     if queued.is_some() && ctx.shot.has_cue(live::CUE) && ctx.shot.world.is_up(COORDINATOR) {

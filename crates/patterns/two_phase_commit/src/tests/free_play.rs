@@ -21,6 +21,10 @@ fn every_control_has_an_outcome() {
 #[test]
 fn chaos_breaks_no_guarantee() {
     check_chaos(lesson(), "", effort::by_level(2, 12, 200));
+    for protocol in ["presumed-abort", "cooperative", "three-phase", "saga"] {
+        let settings = format!("protocol={protocol}&participants=6&amount=1000000&balance=1000000");
+        check_chaos(lesson(), &settings, 1);
+    }
 }
 
 #[test]

@@ -20,14 +20,10 @@ pub(super) fn check(board: &Board<'_>) {
         other => !is_known && *other == Figure::None,
     };
     assert("results", &|it| *it == Figure::Count(results as u64));
-    assert(
-        "partial",
-        &|it| matches!(*it, Figure::Rate(part, all) if all == results.min(20) && part <= at_most("partial")),
-    );
-    assert(
-        "stale",
-        &|it| matches!(*it, Figure::Count(stale) if stale as usize <= results.min(at_most("stale"))),
-    );
+    let (recent, partial) = (results.min(20), at_most("partial"));
+    assert("partial", &|it| matches!(*it, Figure::Rate(n, all) if all == recent && n <= partial));
+    let stale = results.min(at_most("stale")) as u64;
+    assert("stale", &|it| matches!(*it, Figure::Count(count) if count <= stale));
     assert("wait", &|it| is_span_if(it, results > 0));
     assert("age", &|it| *it == Figure::None || is_span_if(it, results > 0));
     assert("copy", &|it| is_span_if(it, count("copied") > 0));

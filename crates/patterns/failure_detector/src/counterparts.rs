@@ -1,5 +1,5 @@
-//! Translates the user's interventions when the detector changes. Service 2 corresponds to Member 2,
-//! and a stopped process to a crashed member.
+//! Translates the user's interventions when the detector changes. Service 2 corresponds to Member
+//! 2, and a stopped process to a crashed member.
 
 use super::Detector;
 use super::message::FIRST;

@@ -54,6 +54,12 @@ impl Members {
             let text =
                 format!("{members} members check on each other once per period of {period}.");
             journal.tell(Journal::GREETING, &text);
+            let others = u32::from(members) - 2;
+            if now.protocol.swim.k > others {
+                let text =
+                    format!("In a group of this size, at most {others} can ping indirectly.");
+                journal.tell(Journal::GREETING, &text);
+            }
         }
         if let (Some(Event::Fault(fault)), Outcome::Done) =
             (&now.step.event, now.step.applied.outcome)

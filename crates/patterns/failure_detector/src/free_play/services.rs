@@ -291,9 +291,8 @@ impl Case {
                 (Some(at), _) => {
                     let Some(evidence) = &account.convicted else { return true };
                     let [silence, wait] = [evidence.silence, at.since(failure.at)].map(duration);
-                    format!(
-                        "The monitor suspected it after {silence} of silence, {wait} after the crash."
-                    )
+                    let after = format!("{silence} of silence, {wait} after the crash");
+                    format!("The monitor suspected it after {after}.")
                 }
             };
             journal.tell(self.entry, &text);

@@ -2,6 +2,7 @@
 
 use super::has_copy;
 use crate::Federation;
+use crate::lesson::Switch;
 use crate::live::{ScoreName, Task};
 
 pub(super) const RESULTS: ScoreName = ScoreName { id: "results", label: "Results" };
@@ -40,11 +41,11 @@ pub(super) const SCORES: &[ScoreName] = &[RESULTS, PARTIAL, WAIT, AGE, ROWS];
 pub(super) const TASKS: &[Task] = &[FAIL_OVER, LOSE_PART, LOSE_MONEY];
 
 pub(super) fn scores(lesson: &Federation) -> &'static [ScoreName] {
-    match (has_copy(lesson), lesson.freshness) {
-        (false, None) => SCORES,
-        (false, Some(_)) => &[STALE, PARTIAL, WAIT, AGE, ROWS],
-        (true, None) => &[COPY, PARTIAL, WAIT, AGE, ROWS],
-        (true, Some(_)) => &[COPY, STALE, WAIT, AGE, ROWS],
+    match (lesson.centralised, lesson.freshness) {
+        (Switch::Off, None) => SCORES,
+        (Switch::Off, Some(_)) => &[STALE, PARTIAL, WAIT, AGE, ROWS],
+        (Switch::On, None) => &[COPY, PARTIAL, WAIT, AGE, ROWS],
+        (Switch::On, Some(_)) => &[COPY, STALE, WAIT, AGE, ROWS],
     }
 }
 

@@ -9,7 +9,7 @@ use crate::central_copy::COPY_EVERY;
 use crate::engine::Stage;
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::Tone;
-use crate::live::{EntryId, Figure, Journal, Request, Task, duration};
+use crate::live::{EntryId, Figure, Journal, Request, duration};
 use crate::message::{Command, Message, Note, Why};
 use crate::sim::{MessageFault, Outcome, SortedMap, Span, Time};
 use crate::text::{age_verb, are, money};
@@ -84,10 +84,6 @@ impl Requests {
         arrival
     }
 
-    fn complete(&self, task: Task, is_done: bool, journal: &mut Journal) {
-        journal.task(task, is_done && self.has_acted);
-    }
-
     fn follow_query(&mut self, moment: &Now<'_>, note: &Note, journal: &mut Journal) {
         let entry = journal.action();
         match note {
@@ -97,7 +93,7 @@ impl Requests {
             }
             Note::RowsReceived { rows, .. } => self.rows += rows,
             Note::Sent { id, to, why, .. } if *why != Why::First => {
-                self.complete(goals::FAIL_OVER, true, journal);
+                journal.task(goals::FAIL_OVER, self.has_acted);
                 let to = name(moment.protocol, *to);
                 let text = match why {
                     Why::Rejected => format!("A replica was stale, so the engine asked {to}."),
@@ -134,8 +130,9 @@ impl Requests {
         let (lesson, number) = (moment.protocol, answer.number);
         let has_outage =
             lesson.split.queried.iter().any(|it| !is_served(lesson, moment.world, *it));
-        self.complete(goals::LOSE_PART, is_partial, journal);
-        self.complete(goals::SURVIVE, has_copy(lesson) && has_outage && !is_partial, journal);
+        journal.task(goals::LOSE_PART, self.has_acted && is_partial);
+        let has_survived = has_copy(lesson) && has_outage && !is_partial;
+        journal.task(goals::SURVIVE, self.has_acted && has_survived);
         self.stale += u64::from(!answer.stale.is_empty());
         let age = if answer.reads.is_empty() { Figure::None } else { Figure::Span(answer.age()) };
         journal.score(

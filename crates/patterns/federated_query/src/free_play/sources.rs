@@ -97,8 +97,10 @@ impl Sources {
         let text = format!("Its sub-queries ran {order}, and took {}.", duration(took));
         journal.tell(entry, &text);
         if !missing.is_empty() {
-            journal
-                .tell(entry, &format!("It got no rows from {}.", listed(&lesson.names(missing))));
+            journal.tell(
+                entry,
+                &format!("It could not copy everything from {}.", listed(&lesson.names(missing))),
+            );
         }
     }
 

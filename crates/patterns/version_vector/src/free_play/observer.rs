@@ -159,7 +159,11 @@ impl Observer {
         }
         journal.pend(entry, say::SPREADING);
         if entry.is_some() || self.open.len() < OPEN_MAX {
-            self.open.push(Open { entry, since: now.step.time, change, has_met_conflict: false });
+            // A write that begins as a sibling has already been told so.
+            let has_met_conflict = now
+                .notes()
+                .any(|(_, note)| matches!(note, Note::Booked(write) if write.held.dots.len() > 1));
+            self.open.push(Open { entry, since: now.step.time, change, has_met_conflict });
         }
     }
 

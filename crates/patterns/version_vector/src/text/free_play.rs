@@ -166,7 +166,7 @@ pub fn conflict(lesson: &VersionVectors, id: NodeId, other: Dot, held: &RecordSu
         ShownStock::One(_) => "keeps both as siblings and shows",
     };
     let (other, at) = (letter(other.who), warehouse(id));
-    format!("It conflicts with a write at {other}. {at} {result} {}.", held.shows)
+    format!("It conflicts with another write, made at {other}. {at} {result} {}.", held.shows)
 }
 
 /// Reports that every warehouse has `what` after `wait`. `agreed` is their stock, if they all show

@@ -23,6 +23,7 @@ pub(super) fn script(chapter: usize, values: &Values) -> Option<String> {
     let typed = [
         ("nodes", own.nodes.to_string()),
         ("election", own.election.exact().to_string()),
+        ("election_most", own.election_most.exact().to_string()),
         ("latency", "constant".to_string()),
     ];
     let raft = Raft::new(&Raft::params().resolve(&typed.map(|(key, it)| (key.to_string(), it))).0);

@@ -114,7 +114,16 @@ impl Play<Lease> for FreePlay {
             }
             None => [update, pause, fault].map(|button| button.unavailable(missing)),
         };
-        vec![update, buy_button(lease, shot), pause, fault]
+        let mut all = vec![update, buy_button(lease, shot), pause, fault];
+        // An exercise shows only the buttons that its task allows, so it has room for a crash.
+        if lease.is_leased() && shot.trace.live().is_none() {
+            let crash = Button::new("crash", "Crash the holder", Style::Crash);
+            all.push(match holder(lease, world) {
+                Some(id) => crash.does(Act::crash(HOLDER), node(id)),
+                None => crash.unavailable(missing),
+            });
+        }
+        all
     }
 
     fn click(lease: &Lease, shot: &Shot<'_, Lease>, key: &str) -> Option<Click> {

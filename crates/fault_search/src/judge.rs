@@ -108,7 +108,7 @@ impl<'l> Judge<'l> {
         best
     }
 
-    /// Simulates `run`, and returns its violation if it fails by `deadline` in the way of `failure`.
+    /// Simulates `run`, and returns its violation if it fails by `deadline` as `failure` did.
     pub(super) fn repeats(
         &self,
         trial: &mut dyn Trial,

@@ -1,5 +1,5 @@
 //! Collects the labels that a pattern's scenes draw, such as "Event stream", each with the first
-//! moment at which it is visible. It looks at the story, then at free play, then at the experiments.
+//! moment at which it is visible in the story, in free play or in an experiment.
 
 use crate::draw::{Item, Room};
 use crate::lesson::{AnyLesson, Catalog, Direction, Shows};

@@ -251,7 +251,10 @@ impl Session {
         let values = &self.declared.values;
         let differs = |it: &&Param| before.values.get(it.name) != values.get(it.name);
         let changed = self.declared.params.iter().filter(differs);
-        let changed = changed.filter(|it| it.applies(values) && it.applies(&before.values));
+        // A setting that has only begun to apply is news if the link had to move it.
+        let is_written = |it: &Param| before.link.param(it.name) != self.link.param(it.name);
+        let changed = changed
+            .filter(|it| it.applies(values) && (it.applies(&before.values) || is_written(it)));
         changed.partition(|it| before.typed.contains(&it.name))
     }
 
@@ -298,7 +301,9 @@ impl Session {
     /// Returns the label of a setting: the short one, if it is shown above the scene.
     pub(super) fn setting_label(&self, param: &Param) -> &'static str {
         let all = self.storyboard.map_or(&[][..], |storyboard| storyboard.settings);
-        all.iter().find(|(name, _)| *name == param.name).map_or(param.label, |(_, label)| label)
+        let short = all.iter().find(|(name, _)| *name == param.name);
+        // A label may end in a unit, as in "Amount, $".
+        short.map_or(param.label, |(_, label)| label).trim_end_matches(", $")
     }
 
     /// Returns the name under which a value is shown above the scene.

@@ -276,6 +276,13 @@ pub trait Lesson: Protocol {
         same
     }
 
+    /// Returns the time after which the fault `act` ends by itself, if it does. Its
+    /// [counterpart](Self::adapt_act) is ended after that time too.
+    #[doc(hidden)]
+    fn duration_of(_act: &Act) -> Option<crate::sim::time::Span> {
+        None
+    }
+
     /// Whether the page opens at the first part of the story instead of at the start of the run.
     fn opens_with_story(&self) -> bool {
         false

@@ -7,7 +7,7 @@ use crate::link::intervention::{Act, CommandSpec, Target};
 use crate::live;
 use crate::run::recorder::cast;
 use crate::run::trace::Actor;
-use crate::sim::time::NodeId;
+use crate::sim::time::{NodeId, Span};
 
 /// The nodes, commands and script lines that a link may name under some settings.
 pub struct Scope {
@@ -15,6 +15,7 @@ pub struct Scope {
     commands: Vec<CommandSpec>,
     script_lines: usize,
     accepts: Box<dyn Fn(&Act) -> bool>,
+    duration_of: fn(&Act) -> Option<Span>,
 }
 
 impl Scope {
@@ -22,6 +23,7 @@ impl Scope {
         Scope {
             cast: cast(&lesson),
             commands: lesson.commands(),
+            duration_of: L::duration_of,
             script_lines: lesson.script().len(),
             accepts: Box::new(move |act| match act {
                 Act::Command(_, verb, args) => lesson.command(verb, args).is_ok(),
@@ -120,6 +122,13 @@ impl Applied {
                 Some(it) => {
                     self.link.acts.push(it.text_at(time, &new.cast));
                     self.adapted += 1;
+                    let lasts =
+                        (old.duration_of)(&act).filter(|_| (new.duration_of)(&it).is_none());
+                    if let Some(end) = lasts.map(|span| time.after(span)) {
+                        // An action in the future of a live run would rewind it.
+                        let now = live::shown_time(&self.link).unwrap_or(end).max(time);
+                        self.link.acts.push(it.undo().text_at(end.min(now), &new.cast));
+                    }
                 }
             }
         }

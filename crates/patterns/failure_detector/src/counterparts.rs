@@ -3,9 +3,9 @@
 
 use super::Detector;
 use super::message::FIRST;
-use crate::lesson::Values;
+use crate::lesson::{Arg, Values};
 use crate::live::{Act, Target};
-use crate::sim::NodeId;
+use crate::sim::{NodeId, Span};
 
 /// Implements [`Lesson::adapt_act`](crate::lesson::Lesson::adapt_act).
 pub(super) fn adapt(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
@@ -16,6 +16,13 @@ pub(super) fn adapt(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Optio
     }
 }
 
+/// Implements [`Lesson::duration_of`](crate::lesson::Lesson::duration_of).
+pub(super) fn duration(act: &Act) -> Option<Span> {
+    let Act::Command(_, "gc", args) = act else { return None };
+    let [Arg::Number(ms)] = args[..] else { return None };
+    Some(Span::ms(ms.unsigned_abs()))
+}
+
 fn for_members(act: &Act, members: u32) -> Option<Act> {
     let member = |service: &Target| {
         let index = service.node()?.0.checked_sub(FIRST)?;
@@ -23,6 +30,7 @@ fn for_members(act: &Act, members: u32) -> Option<Act> {
     };
     match act.map_targets(&member)? {
         Act::Command(it, "stop", _) => Some(Act::Crash(it)),
+        Act::Command(it, "gc", _) => Some(Act::Pause(it)),
         Act::Command(it, "restore", _) => Some(Act::Restart(it)),
         other => if_shared(other),
     }

@@ -253,6 +253,10 @@ impl Lesson for FailureDetector {
         counterparts::adapt(old, same, values)
     }
 
+    fn duration_of(act: &Act) -> Option<crate::sim::Span> {
+        counterparts::duration(act)
+    }
+
     fn commands(&self) -> Vec<CommandSpec> {
         commands::specs(self)
     }

@@ -48,6 +48,10 @@ const SYNONYMS: &[&[&str]] = &[
     &["timeout", "deadline", "timelimit"],
     &["mistake", "bug", "brokenrule", "missingrule"],
     &["heartbeat", "ping", "interval"],
+    // Labels that released versions showed.
+    &["election", "electiontimeoutfrom"],
+    &["election_most", "electiontimeoutto"],
+    &["key_ttl", "keysarekeptfor"],
 ];
 
 /// Maximum number of complaints that get a spelling suggestion, which is expensive to compute.

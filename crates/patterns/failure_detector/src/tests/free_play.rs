@@ -52,6 +52,18 @@ fn faults_follow_a_change_of_the_detector_and_back() {
 }
 
 #[test]
+fn a_timed_pause_becomes_a_pause_and_a_resume() {
+    for (seconds, last) in [(9.0, "13s.resume.M2"), (0.5, "resume.M2")] {
+        let mut game = Game::open(lesson(), "");
+        game.link.acts.push("11s.gc.S2.2000".to_string());
+        game.now = crate::sim::Time(11_000_000);
+        game.wait(seconds).set("detector", "swim");
+        assert!(game.link.acts[0] == "11s.pause.M2" && game.link.acts[1].ends_with(last));
+        assert!(game.live().last_action <= game.now);
+    }
+}
+
+#[test]
 fn indirect_pings_cost_nothing_until_they_bridge_a_cut() {
     let mut game = Game::open(lesson(), "");
     game.set("detector", "swim").wait(60.0);

@@ -9,16 +9,19 @@ use super::Idempotency;
 use super::message::{PRICE, Pay, RUSH};
 use super::protocol::{ANA, SERVICE, WAREHOUSE, phone};
 use crate::lesson::{Moment, Shot};
-use crate::live::{Act, Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
+use crate::live::fault_and_repair;
+use crate::live::{Act, Button, Click, Dice, Journal, Outcome, Play, Setup, Style};
 use crate::run::trace::Ending;
 use crate::sim::{Fault, Intervention, MessageFault, MessageName, NodeId};
 use crate::sim::{Span, Status, Time, World};
 use observer::{
-    CHARGE_TWICE, CHARGES, Observer, PAID, PARCELS, PAY_THROUGH_CRASH, REQUESTS, RETRY, WAIT,
+    CHARGE_TWICE, CHARGES, NEXT_REPLY, Observer, PAID, PARCELS, PAY_THROUGH_CRASH, REQUESTS, RETRY,
+    WAIT,
 };
 
 /// Number of Traffic's turns, one a second on the screen, from the end of a purchase to the next.
 const TURNS_BETWEEN_PURCHASES: u32 = 3;
+const NEXT: &str = "the next one";
 
 /// The pattern's part of free play.
 #[derive(Clone, Default)]
@@ -50,7 +53,7 @@ impl Play<Idempotency> for FreePlay {
         };
         let pay = Button::new("pay", "Pay $40", Style::Request);
         let crash = Button::new("crash", "Crash the service", Style::Crash);
-        let (reply, which_reply) = current_message(shot, SERVICE, ANA);
+        let (reply, which_reply) = reply_to_lose(shot);
         let rush = Button::new("rush", "Start a rush", Style::Request);
         vec![
             unless_down(pay, ANA, self::pay(), "on Ana’s phone"),
@@ -155,6 +158,17 @@ fn disturb(from: NodeId, to: NodeId, ordinal: u32, fault: MessageFault) -> Act {
     Act::Message(MessageName { from, to, ordinal }, fault)
 }
 
+/// Returns the current reply or, if earlier presses already wait for replies, the one after those.
+fn reply_to_lose(shot: &Shot<'_, Idempotency>) -> (u32, &'static str) {
+    let feed = shot.trace.live().map(|it| it.journal.feed_at(shot.event, shot.now(), 50));
+    let outcomes = feed.iter().flatten().flat_map(|it| &it.outcomes);
+    let armed = outcomes.filter(|it| matches!(it, Outcome::Pending(it, _) if **it == *NEXT_REPLY));
+    match (current_message(shot, SERVICE, ANA), armed.count() as u32) {
+        ((next, NEXT), armed @ 1..) => (next + armed, "one more"),
+        (current, _) => current,
+    }
+}
+
 /// Returns the number of the latest message on a connection if it is in flight, and otherwise that
 /// of the next one. Also returns the words for which of the two it is.
 fn current_message(shot: &Shot<'_, Idempotency>, from: NodeId, to: NodeId) -> (u32, &'static str) {
@@ -162,9 +176,9 @@ fn current_message(shot: &Shot<'_, Idempotency>, from: NodeId, to: NodeId) -> (u
     let mut sent = all[..all.partition_point(|it| it.sent_by <= shot.event)].iter();
     let latest = sent.rfind(|it| (it.name.from, it.name.to, it.copy_of) == (from, to, None));
     match latest.map(|it| (it.name.ordinal, it.ending)) {
-        None => (1, "the next one"),
+        None => (1, NEXT),
         Some((ordinal, Ending::Arrived(end) | Ending::Lost(end, _))) if end <= shot.event => {
-            (ordinal + 1, "the next one")
+            (ordinal + 1, NEXT)
         }
         Some((ordinal, _)) => (ordinal, "the one in flight"),
     }

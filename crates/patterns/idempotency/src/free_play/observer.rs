@@ -37,6 +37,8 @@ pub(super) const CHARGES: ScoreName = ScoreName { id: "charges", label: "Charges
 pub(super) const PARCELS: ScoreName = ScoreName { id: "parcels", label: "Parcels" };
 pub(super) const WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
 
+pub(super) const NEXT_REPLY: &str = "Waiting for the next reply";
+
 pub(super) type Now<'m> = Moment<'m, Idempotency>;
 
 /// A purchase that can still change.
@@ -168,12 +170,12 @@ impl Observer {
         if let Some(id) = now.step.flight {
             return self.attach_fault(now, now.flights[id as usize].message, entry, journal);
         }
-        let kind = match (name.from, name.to) {
-            (WAREHOUSE, _) | (_, WAREHOUSE) => "message",
-            (SERVICE, _) => "reply",
-            _ => "request",
+        let state = match (name.from, name.to) {
+            (WAREHOUSE, _) | (_, WAREHOUSE) => "Waiting for the next message",
+            (SERVICE, _) => NEXT_REPLY,
+            _ => "Waiting for the next request",
         };
-        journal.pend(entry, &format!("Waiting for the next {kind}"));
+        journal.pend(entry, state);
         self.armed.push((name, entry));
     }
 

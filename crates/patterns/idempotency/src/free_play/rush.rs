@@ -23,7 +23,7 @@ impl Rush {
     /// Begins to follow the phone's latest `count` purchases.
     pub(super) fn begin(now: &Now<'_>, count: u32, journal: &mut Journal) -> Rush {
         let (entry, end) = (journal.action(), phone(now.world, ANA).purchases.len());
-        let text = format!("The service runs {WORKERS} requests at a time, and rejects the rest.");
+        let text = format!("The service can run only {WORKERS} requests at a time.");
         journal.tell(entry, &text);
         journal.pend(entry, "Waiting for “Paid”");
         let purchases = end - count as usize..end;
@@ -59,7 +59,7 @@ impl Rush {
 fn retry_text(backoff: Backoff) -> &'static str {
     match backoff {
         Backoff::None => "Without backoff, the phone sends all retries at the same moment.",
-        Backoff::Doubling => "All retries wait equally long, so they still come in waves.",
+        Backoff::Doubling => "The waits double for all purchases alike, so retries come in waves.",
         Backoff::Jitter => "Each retry waits for a random time, which spreads the load.",
     }
 }

@@ -33,6 +33,13 @@ fn every_setting_changes_the_scoreboard() {
 }
 
 #[test]
+fn each_press_loses_another_reply() {
+    let mut game = Game::open(lesson(), "");
+    game.press("lose").press("lose").press("pay").wait(20.0);
+    assert_eq!(game.score("requests"), "3");
+}
+
+#[test]
 fn only_jitter_gets_a_whole_rush_paid() {
     for (backoff, paid) in [("none", "20"), ("doubling", "20"), ("jitter", "30")] {
         let mut game = Game::open(lesson(), &format!("backoff={backoff}"));

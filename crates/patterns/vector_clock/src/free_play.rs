@@ -83,13 +83,23 @@ fn resident(lesson: &VectorClocks, id: NodeId) -> &'static str {
     readers(lesson)[id.index() % readers(lesson).len()]
 }
 
-/// Hands the click or comment of a removed server or user to a remaining one.
+/// Returns the servers that **Split the network** cuts off.
+fn far_side(servers: u16) -> Vec<NodeId> {
+    (servers - (servers / 3).max(1)..servers).map(NodeId).collect()
+}
+
+/// Hands the click or comment of a removed user to a remaining one, and that of a removed server to
+/// the last one, which a split still cuts off.
 pub(super) fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
+    let [had, servers] = values.map(|it| it.count("servers") as u16);
+    if servers < had && *old == Act::split(far_side(had)) {
+        return Some(Act::split(far_side(servers)));
+    }
     let Act::Command(Target::Node(id), verb, args) = old else { return same };
     let [Arg::Word(user), rest @ ..] = &args[..] else { return same };
     let [before, now] = values.map(|it| &USERS[1..it.count("users") as usize]);
     let user = before.iter().position(|it| it == user).map_or(&**user, |at| now[at % now.len()]);
-    let id = NodeId(id.0 % values[1].count("servers") as u16);
+    let id = NodeId(id.0.min(servers - 1));
     Some(Act::command(id, verb, [&[Arg::Word(user.into())], rest].concat()))
 }
 
@@ -130,10 +140,8 @@ impl Play<VectorClocks> for FreePlay {
             None => comment.unavailable("no server is up"),
         };
         let split = Button::new("split", "Split the network", Style::Split);
-        let first_far = lesson.servers - (lesson.servers / 3).max(1);
-        let far: Vec<NodeId> = (first_far..lesson.servers).map(NodeId).collect();
         let split = if shot.world.cuts().is_empty() {
-            split_off(split, shot.trace, &far)
+            split_off(split, shot.trace, &far_side(lesson.servers))
         } else {
             split.unavailable("already split")
         };

@@ -226,7 +226,7 @@ impl Observer {
 
     fn score_counts(&self, now: &Now<'_>, journal: &mut Journal) {
         let history = now.world.history();
-        let given = say::difference(history.likes(), history.unlikes());
+        let given = format!("{} − {}", history.likes(), history.unlikes());
         journal.score(say::GIVEN, Figure::Text(given), Tone::Plain);
         let (figure, tone) = shown(now).map_or((Figure::None, Tone::Plain), |(least, most)| {
             let tone = if least < most { Tone::Warn } else { Tone::Plain };

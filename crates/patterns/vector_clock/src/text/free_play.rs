@@ -177,13 +177,13 @@ pub fn likes_spread(
     let start = format!("After {}, {}", duration(wait), all_servers(lesson));
     match (counts, due) {
         (Some((least, most)), Some(_)) if least < most => {
-            format!("{start} have {what}, but they show {} likes.", range(least, most))
+            format!("{start} have seen {what}, but they show {} likes.", range(least, most))
         }
         (Some((count, _)), Some(due)) if count != due => {
             format!("{start} show {}, but the right count is {due}.", short_likes(count))
         }
         (Some((count, _)), Some(_)) => format!("{start} show {}.", short_likes(count)),
-        _ => format!("{start} have {what}."),
+        _ => format!("{start} have seen {what}."),
     }
 }
 
@@ -195,16 +195,11 @@ fn short_likes(count: i128) -> String {
 pub fn miscounted(lesson: &VectorClocks, id: NodeId, count: i128, due: i128) -> String {
     let reason = match lesson.merge {
         _ if lesson.disk == Disk::Lost || !lesson.switched_off().is_empty() => "",
-        Merge::LastWriterWins => " Keeping the later count drops the clicks of the other.",
+        Merge::LastWriterWins => " Keeping the later count drops the other copy's clicks.",
         Merge::Add => " Adding totals counts again what both copies already had.",
         Merge::PerSlotMax | Merge::SetOfUsers => "",
     };
     format!("{} has {}, but the right count is {due}.{reason}", server(id), short_likes(count))
-}
-
-/// Formats the likes and the unlikes for the scoreboard: "17 − 12".
-pub fn difference(likes: u64, unlikes: u64) -> String {
-    format!("{likes} − {unlikes}")
 }
 
 /// Formats the error of a like count for the scoreboard: "1 lost" or "3 extra".

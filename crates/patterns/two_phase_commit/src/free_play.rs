@@ -45,7 +45,7 @@ impl Play<TwoPhaseCommit> for FreePlay {
         opens_at: Time(0),
         slowdown_tenths: 250,
         greeting: "The banks are open.",
-        traffic: Some((8, "Every {}, a random account now pays the chosen amount to the rest.")),
+        traffic: Some((8, "Every {}, a random account now pays the chosen amount to the others.")),
         tasks: tasks::tasks(Variant::Basic),
         scores: tasks::scores(Variant::Basic),
         requests: "Wait for each transfer",

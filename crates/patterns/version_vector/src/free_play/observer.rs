@@ -312,7 +312,7 @@ impl Observer {
             journal.incident(say::OVERSOLD, &say::why_oversold(lesson, id, stock));
         }
         self.is_oversold &= truth < 0;
-        if let Some(stock) = agreed(now).and_then(|it| it.agreed())
+        if let Some(ShownStock::One(stock)) = agreed(now)
             && have_same_versions(lesson, now.world)
         {
             let error = stock.saturating_sub(truth);

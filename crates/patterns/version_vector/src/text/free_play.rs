@@ -20,14 +20,14 @@ pub const METADATA: ScoreName = ScoreName { id: "metadata", label: "Metadata byt
 pub const CAUSE_CONFLICT: Task = Task {
     id: "conflict",
     title: "Cause a conflict",
-    hint: "Receive items at one warehouse, and ship from another before they sync. Then wait for \
-        the sync.",
+    hint: "With Clerks at 0, receive items at one warehouse, and ship from another before they \
+        sync. Then wait for the sync.",
 };
 pub const OVERSELL: Task = Task {
     id: "oversell",
     title: "Ship more items than there are",
-    hint: "Ship several times in quick succession. Each warehouse checks only its own copy. A low \
-        Opening stock needs fewer presses.",
+    hint: "With Clerks at 0 and an Opening stock of 100, ship three times in quick succession. \
+        Each warehouse checks only its own copy.",
 };
 pub const LOSE_WRITE: Task = Task {
     id: "lose",
@@ -124,7 +124,11 @@ pub fn no_effect(to: Writer) -> String {
 }
 
 pub fn arrived(at: Writer, note: &Note) -> String {
-    format!("The message reached {at}. {note}")
+    let note = note.to_string();
+    match note.strip_prefix("It ") {
+        Some(rest) => format!("{at} {rest}"),
+        None => format!("The message reached {at}. {note}"),
+    }
 }
 
 pub fn unreachable(who: Writer) -> String {

@@ -7,13 +7,26 @@
 //! version.
 
 use super::algorithm::Line;
-use super::message::Message;
+use super::message::{Message, Note};
+use super::participant::Since;
 use super::story::Now;
 use super::{Mistake, Variant};
 
 /// Whether a bug fix makes this step behave differently than in the earlier release.
 pub(super) fn is_corrected(now: &Now) -> bool {
-    sends_early_in_three_phases(now) || promises_after_higher_ballot(now)
+    sends_early_in_three_phases(now)
+        || promises_after_higher_ballot(now)
+        || takes_over_while_asked(now)
+}
+
+/// The questions of a restarted peer used to postpone a takeover in three-phase commit forever.
+fn takes_over_while_asked(now: &Now) -> bool {
+    now.notes().any(|(me, note)| {
+        let Note::TakesOver { tx } = note else { return false };
+        let peers = now.world.nodes().filter(|(id, _)| *id != me);
+        let mut held = peers.filter_map(|(_, node)| node.bank()?.held.get(tx));
+        held.any(|it| it.since == Since::Recovery)
+    })
 }
 
 /// `mistake=send-early` used to be ignored in three-phase commit.

@@ -128,8 +128,10 @@ impl TwoPhaseCommit {
                 Stage::Preparing => return,
             }
             if is_three_phase && from != COORDINATOR {
-                prepared_tx.backup = Some(from);
-                if prepared_tx.since == Since::Vote && prepared_tx.tally.is_none() {
+                // A peer that takes over asks once. A restarted one keeps asking and never takes
+                // over, so waiting for it again would block both.
+                let is_first = prepared_tx.backup.replace(from) != Some(from);
+                if is_first && prepared_tx.since == Since::Vote && prepared_tx.tally.is_none() {
                     self.arm_silence_timer(bank, tx, io);
                 }
             }

@@ -115,3 +115,11 @@ fn the_menu_of_a_bank_has_the_transfer_of_its_banknotes() {
     assert_eq!(game.menu("N1"), game.part_clicks(crate::draw::Room::Wide, "bank-1")[..1]);
     assert_eq!(game.menu("C"), []);
 }
+
+#[test]
+fn a_restarted_bank_does_not_hold_up_a_takeover_in_three_phase_commit() {
+    let mut game = Game::open(lesson(), "protocol=three-phase");
+    game.press("send").wait(2.4).press("crash-bank").wait(2.0).press("crash-coordinator");
+    game.wait(3.0).act("restart.N2").wait(30.0);
+    assert_eq!(game.score("locked"), "0", "{:#?}", game.feed());
+}

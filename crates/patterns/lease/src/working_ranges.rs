@@ -36,6 +36,10 @@ fn delay_range(values: &Values) -> (i64, i64) {
         slack = slack.min(lease.deadline.0 / 3).min(lease.retry.0);
     }
     let rate = lease.skewed_rate_ppm();
+    if rate > TRUE_RATE_PPM {
+        // A fast clock also retries early, and a second request for the lease gets a second token.
+        slack = slack.min(lease.retry.0);
+    }
     let slack = slack * u64::from(TRUE_RATE_PPM) / u64::from(rate.max(TRUE_RATE_PPM));
     let round_trip_tenths = if lease.latency == Latency::Constant { 21 } else { 31 };
     let overlap = u64::try_from(-margin_us(lease.lease, lease.deadline, TRUE_RATE_PPM, rate));

@@ -15,7 +15,7 @@ use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 pub(super) static STORYBOARD: Storyboard = Storyboard {
     chapters: &[PROBLEM, PATTERN, LIMIT],
     settings: &[("placement", "Placement"), ("nodes", "Nodes"), ("vnodes", "Virtual nodes")],
-    value_names: &[("ring", "Ring"), ("mod", "Mod N")],
+    value_names: &[("ring", "Ring"), ("mod", "Mod N"), ("story", "hand-picked")],
     words: &[
         Word::new("Ana", Color::Id(3)),
         Word::new("Moved", Color::Answer),

@@ -8,6 +8,7 @@ mod requests;
 mod watches;
 
 use crate::directed_reading::SEPARATOR;
+use crate::guarantees::{matching, once, same};
 use crate::lesson::{Arg, Moment, Shot, Tone};
 use crate::live::{
     Act, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Target, Task,
@@ -48,7 +49,8 @@ const NEW_LEADER: Task = Task {
 const TWO_LEADERS: Task = Task {
     id: "two-leaders",
     title: "Get two leaders at the same time",
-    hint: "Split the network. The majority can elect a new leader before the old one steps down.",
+    hint: "Split the network, and wait for an election. If the old leader steps down first, repair \
+           everything and split again.",
 };
 const NO_COMMIT: Task = Task {
     id: "no-commit",
@@ -76,6 +78,8 @@ pub(crate) struct FreePlay {
     /// Whether the learner caused the latest fault. With long timeouts, the election after a fault
     /// of Chaos can come long after Chaos has ended.
     is_provoked: bool,
+    /// For each guarantee about logs, whether the feed has reported its violation.
+    reported: [bool; 3],
 }
 
 impl Play<Raft> for FreePlay {
@@ -221,6 +225,7 @@ impl Play<Raft> for FreePlay {
         journal.count(WAITING, self.requests.waiting() as u64, Tone::Warn);
         journal.count(MESSAGES, moment.flights.len() as u64, Tone::Plain);
         if raft.replication == Replication::None {
+            self.compare_logs(moment, journal);
             return compare_machines(moment, journal);
         }
         self.time_leaderless(moment, journal);
@@ -244,6 +249,19 @@ impl Play<Raft> for FreePlay {
 }
 
 impl FreePlay {
+    /// Reports unreplicated logs that differ. This replaces the guarantees' own incidents, which
+    /// assume one shared log: they take a request at two indexes for a duplicate.
+    fn compare_logs(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
+        let before = self.reported;
+        for (is_reported, check) in self.reported.iter_mut().zip([matching, same, once]) {
+            *is_reported = *is_reported || check(moment.protocol, moment.world).is_err();
+        }
+        if self.reported != before {
+            let reason = "Without replication, each node logs only the requests that reach it.";
+            journal.incident("The nodes have different logs.", reason);
+        }
+    }
+
     /// Updates the time without a leader that can commit, which includes the first election.
     fn time_leaderless(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
         let (world, now) = (moment.world, moment.step.time);
@@ -284,7 +302,10 @@ fn can_get_disk(world: &World<Raft>, id: NodeId) -> bool {
 
 /// Returns the number of the running sensor that reaches the most nodes, or the first of them.
 fn running_sensor(raft: &Raft, world: &World<Raft>) -> Option<u16> {
-    let reached = |id| raft.servers().filter(|it| connected(world, id, *it)).count();
+    let reached = |id| match raft.replication {
+        Replication::Raft => raft.servers().filter(|it| connected(world, id, *it)).count(),
+        Replication::None => raft.listeners(id).any(|it| connected(world, id, it)).into(),
+    };
     let running = (1..=raft.sensors).rev().filter(|number| world.is_up(raft.sensor(*number)));
     running.max_by_key(|number| reached(raft.sensor(*number)))
 }

@@ -229,11 +229,11 @@ fn append_only(_: &Raft, world: &World<Raft>) -> Outcome {
     no_violation(world, Violation::LeaderCut)
 }
 
-fn same(_: &Raft, world: &World<Raft>) -> Outcome {
+pub(super) fn same(_: &Raft, world: &World<Raft>) -> Outcome {
     no_violation(world, Violation::Applied)
 }
 
-fn once(_: &Raft, world: &World<Raft>) -> Outcome {
+pub(super) fn once(_: &Raft, world: &World<Raft>) -> Outcome {
     no_violation(world, Violation::Twice)
 }
 
@@ -403,7 +403,7 @@ fn elected(raft: &Raft, world: &World<Raft>) -> FinalFinding {
 
 /// Checks Log Matching, but only for the most recently modified log and from the modified index on.
 /// Earlier entries were checked when they were written.
-fn matching(raft: &Raft, world: &World<Raft>) -> Outcome {
+pub(super) fn matching(raft: &Raft, world: &World<Raft>) -> Outcome {
     let Some((modified, from)) = world.history().touched else { return Ok(()) };
     let Some(server) = world.node(modified).server() else { return Ok(()) };
     for (id, other, _) in servers(raft, world).filter(|(id, ..)| *id != modified) {

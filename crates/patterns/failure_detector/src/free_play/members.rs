@@ -124,13 +124,13 @@ impl Members {
         self.begin(now, id, Kind::Join, journal);
         // All-to-all heartbeats have no join protocol.
         if state(now, id).is_some_and(|it| it.phase == Phase::In) {
-            self.finish_join(id, "It sends heartbeats again.", journal);
+            self.finish_join(id, "sends heartbeats again", journal);
         }
     }
 
-    fn finish_join(&mut self, id: NodeId, text: &str, journal: &mut Journal) {
+    fn finish_join(&mut self, id: NodeId, outcome: &str, journal: &mut Journal) {
         for case in self.close(id, |case| case.kind == Kind::Join) {
-            journal.tell(case.entry, text);
+            journal.tell(case.entry, &format!("{} {outcome}.", member(id)));
         }
     }
 
@@ -163,7 +163,7 @@ impl Members {
             }
             Fault::Resume(id) => {
                 repair(&|case| case.member == *id && case.kind == Kind::Pause);
-                "It continues where it stopped."
+                &format!("{} continues where it stopped.", member(*id))
             }
             Fault::Heal => {
                 repair(&|case| case.kind == Kind::Cut);
@@ -187,9 +187,9 @@ impl Members {
             }
             Note::Misses { about, .. } => self.on_death(now, by, *about, journal),
             Note::Probes { .. } | Note::Beats { .. } => self.close_if_trusted(now, by, journal),
-            Note::Joined { .. } => self.finish_join(by, "It is back in the group.", journal),
+            Note::Joined { .. } => self.finish_join(by, "is back in the group", journal),
             Note::Founds => {
-                self.finish_join(by, "No member answered, so it starts a new group.", journal);
+                self.finish_join(by, "got no answer, so it starts a new group", journal);
             }
             Note::Leaves { .. } => {
                 self.close(by, |_| true).iter().for_each(|case| journal.settle(case.entry));

@@ -95,7 +95,8 @@ impl Services {
                 journal.pend(journal.action(), "No new heartbeat");
             }
             Stage::Starting => {
-                journal.tell(journal.action(), "A new instance starts.");
+                let text = format!("A new instance of {} starts.", name(service));
+                journal.tell(journal.action(), &text);
                 journal.pend(journal.action(), "Starting");
             }
             Stage::Unserved(_) | Stage::Disturbed | Stage::Accused => {}
@@ -168,7 +169,8 @@ impl Services {
             Note::Collecting { .. } => self.begin_pause(now, id, journal),
             Note::Link { weather: LinkQuality::Calm } => {
                 self.forget_repaired_connections(now);
-                journal.tell(journal.action(), "Its heartbeats have their normal delay again.");
+                let text = format!("The heartbeats of {} have their normal delay again.", name(id));
+                journal.tell(journal.action(), &text);
             }
             Note::Link { weather } => {
                 let text = if *weather == LinkQuality::Slow {

@@ -37,8 +37,9 @@ struct Query {
     sent_at: Time,
     /// The pending state that the feed shows.
     state: String,
-    /// A sentence about the latest sub-query that went to a second node.
-    detour: Option<String>,
+    /// The latest sub-query that went to a second node: the reason, and a sentence about it. A
+    /// rejection does not replace a timeout, which explains more of the wait.
+    detour: Option<(Why, String)>,
 }
 
 /// A result that has reached the manager.
@@ -47,6 +48,7 @@ pub(super) struct Arrival {
     pub(super) number: u32,
     pub(super) wait: Span,
     pub(super) is_partial: bool,
+    /// A sentence about a sub-query that went to a second node, because a reply was late.
     pub(super) detour: Option<String>,
 }
 
@@ -100,8 +102,10 @@ impl Requests {
                     Why::Hedged => format!("A reply was late, so the engine also asked {to}."),
                     _ => format!("After a timeout, the engine asked {to}."),
                 };
-                if let Some(query) = self.queries.get_mut(&id.query) {
-                    query.detour = Some(text);
+                if let Some(query) = self.queries.get_mut(&id.query)
+                    && (*why != Why::Rejected || !matches!(query.detour, Some((Why::TimedOut, _))))
+                {
+                    query.detour = Some((*why, text));
                 }
             }
             Note::GaveUp { number } => {
@@ -153,14 +157,15 @@ impl Requests {
             let (is, age) = (age_verb(moment.protocol), duration(answer.age()));
             let text = format!("Query {number} got a complete result after {after}. Its data {is}");
             journal.tell(entry, &format!("{text} up to {age} old."));
-            journal.tell(entry.filter(|_| detour.is_some()), detour.as_deref().unwrap_or_default());
+            detour.iter().for_each(|(_, text)| journal.tell(entry, text));
         } else {
             let (stale, why) = (names(&answer.stale), stale_reason(lesson));
             let text =
                 format!("Query {number} took {after}, and the data of {stale} is too old.{why}");
             report(journal, entry, "A result was stale.", &text);
         }
-        Some(Arrival { number: answer.number, wait, is_partial, detour })
+        let detour = detour.filter(|(why, _)| *why != Why::Rejected).map(|(_, text)| text);
+        Some(Arrival { number, wait, is_partial, detour })
     }
 
     fn follow_sale(&mut self, moment: &Now<'_>, note: &Note, journal: &mut Journal) {

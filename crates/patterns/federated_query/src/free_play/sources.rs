@@ -197,7 +197,7 @@ fn outage(moment: &Now<'_>, node: NodeId) -> String {
 fn stall(moment: &Now<'_>) -> String {
     match moment.protocol.freshness.map(duration) {
         Some(bound) => {
-            format!("Its data ages. Once that is over {bound} old, it rejects sub-queries.")
+            format!("It rejects sub-queries once its data is more than {bound} old.")
         }
         None => {
             "Its data ages, but without a freshness bound it still serves sub-queries.".to_string()

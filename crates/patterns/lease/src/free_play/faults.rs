@@ -37,7 +37,7 @@ impl Faults {
         let latest = self.latest;
         if moment.step.index == 0 {
             let rule = if moment.protocol.is_leased() {
-                "Only the node that holds the lease may set the price."
+                "Only the node that holds the lease may set the price. To crash a node, click it."
             } else {
                 "There is no lease, so every node may change its own copy of the price."
             };
@@ -213,25 +213,25 @@ fn explain(moment: &Moment<'_, Lease>, fault: &Fault, holder: Option<NodeId>) ->
             _ => "This trader cannot buy for now.",
         },
         Fault::Restart(id) if id.0 < lease.nodes && lease.is_leased() => {
-            "The node starts without a lease, and asks for one."
+            "The restarted node starts without a lease, and asks for one."
         }
         Fault::Restart(_) if moment.notes().any(|it| is_waiting(it.1)) => {
             "The coordinator has forgotten the holder, so it waits before it grants a new lease."
         }
         Fault::Restart(id) if is_coordinator(id) => "The coordinator answers requests again.",
         Fault::Restart(id) if *id > lease.store() => "The trader can buy again.",
-        Fault::Restart(_) => "It still has its price, which was on disk.",
+        Fault::Restart(_) => "The restarted node still has its price, which was on disk.",
         Fault::Resume(id) => {
             let client = world.node(*id).client().filter(|client| client.holding.is_some());
             let now = world.slot(*id).clock.monotonic(moment.step.time);
             if client.is_some_and(|client| lease.valid_lease(client, now).is_none()) {
                 "The paused node’s lease has expired."
             } else {
-                "It continues where it stopped."
+                "The paused node continues where it stopped."
             }
         }
         Fault::Cut(_) if holder.is_some_and(|id| !can_renew(moment, id)) => {
-            "The holder cannot renew its lease for now."
+            "The holder cannot renew its lease, and the other nodes must wait until it expires."
         }
         Fault::Cut(_) => "Messages across the cut are lost.",
         Fault::Heal => "Messages get through again.",

@@ -28,7 +28,8 @@ const WITHOUT_HOLDER: ScoreName = ScoreName { id: "vacant", label: "Without a ho
 const MOVE: Task = Task {
     id: "move",
     title: "Move the lease to another node",
-    hint: "Pause the holder or cut it off, and wait until its lease expires at the coordinator.",
+    hint: "Pause the holder, cut it off, or click it and crash it. Then wait until its lease \
+           expires at the coordinator.",
 };
 const LATE_WRITE: Task = Task {
     id: "late-write",

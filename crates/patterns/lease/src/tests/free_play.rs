@@ -51,6 +51,7 @@ fn the_holder_keeps_its_lease_at_both_ends_of_each_setting() {
             game.set(name, value).wait(3.0).press("update").wait(20.0);
             assert_eq!(testing::metric(&game.trace, "accepted"), Some(1.0), "{}", game.link);
             assert_eq!(game.score("vacant"), "0 ms", "{}", game.link);
+            assert!(!game.feed().concat().contains("newer lease"), "{}", game.link);
         }
     }
 }

@@ -157,6 +157,10 @@ impl Observer {
             }
             Note::Published(_) => {
                 let entry = self.change_entry(now, journal);
+                let mut pending = coordinator(now.world).pending.iter();
+                if let Some(node) = pending.find(|it| !now.world.is_up(*it)) {
+                    journal.tell(entry, &format!("The move needs {} to run again.", name(node)));
+                }
                 journal.pend(entry, "Move in progress");
                 let next = Move { entry, began: now.step.time, moved_before: self.moved };
                 let earlier = self.moving.replace(next).and_then(|it| it.entry);
@@ -277,12 +281,12 @@ fn greeting(store: &Sharding) -> String {
     let placement = match (settings.placement, settings.hashes) {
         (Placement::Mod, _) => "Mod N gives each node an equal share of the hashes.".to_string(),
         (Placement::Ring, Hashes::Story) => format!(
-            "The ring’s {points} are hand-picked. Above 3 virtual nodes or 4 nodes they \
-             are random, which is less even at first."
+            "The ring’s {points} are hand-picked. With more than 3 virtual nodes or 4 nodes, \
+             they are random."
         ),
         (Placement::Ring, Hashes::Random) => format!(
-            "The ring’s {points} are random, so more of them tend to even out the nodes’ \
-             shares of the hashes."
+            "The ring’s {points} are random, not hand-picked. It takes dozens of virtual nodes \
+             to even out random shares."
         ),
     };
     let is_noisy =

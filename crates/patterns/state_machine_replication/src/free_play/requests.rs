@@ -78,6 +78,7 @@ impl Requests {
                 _ => {}
             }
         }
+        self.tell_blocked_client(moment, journal);
         self.open.retain(|request| {
             let is_lost = world.slot(request.op.at).status == sim::Status::Down;
             if is_lost {
@@ -93,6 +94,26 @@ impl Requests {
 
     fn entry(&self, request: &machine::Request) -> Option<EntryId> {
         self.open[self.position(op_of(request))?].entry
+    }
+
+    /// Tells that a client without replication has lost its last chance of an answer.
+    fn tell_blocked_client(&self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
+        let (raft, world) = (moment.protocol, moment.world);
+        let is_unreplicated = raft.replication == Replication::None;
+        let Some((from, to, _)) = moment.lost().filter(|_| is_unreplicated) else { return };
+        let client = from.max(to);
+        let mut own = moment.flights.iter().filter(|it| it.name.from.max(it.name.to) == client);
+        let is_hopeful = own.any(|it| it.journey.is_in_flight())
+            || raft.listeners(client).any(|it| world.slot(it).status == sim::Status::Paused);
+        let Some(open) = self.open.iter().find(|it| it.op.at == client && !is_hopeful) else {
+            return;
+        };
+        let text = "A message was lost. Without replication the sender never retries, so it is \
+                    blocked until you crash and restart it.";
+        match open.entry {
+            Some(entry) => journal.tell(entry, text),
+            None => journal.incident("A request got no answer.", text),
+        }
     }
 
     /// Tells that a leader without a majority has appended a request.

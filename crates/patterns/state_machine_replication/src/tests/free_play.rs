@@ -41,6 +41,19 @@ fn a_crashed_sensor_gives_up_its_requests() {
 }
 
 #[test]
+fn the_feed_explains_the_failures_without_replication() {
+    let mut game = Game::open(lesson(), "replication=none");
+    game.press("crash").press("reading").wait(3.0).press("repair").press("reading").wait(3.0);
+    let feed = game.feed().concat();
+    assert!(feed.contains("different logs") && !feed.contains("twice"), "{feed}");
+
+    let mut game = Game::open(lesson(), "replication=none&nodes=2");
+    game.press("reading").press("crash").wait(3.0).press("reading").wait(3.0);
+    assert!(game.feed().concat().contains("never retries"));
+    assert_eq!(game.score("answered"), "1");
+}
+
+#[test]
 fn every_setting_above_the_scene_changes_the_scoreboard() {
     check_settings(
         lesson(),

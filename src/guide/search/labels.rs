@@ -1,5 +1,5 @@
 //! Collects the labels that a pattern's scenes draw, such as "Event stream", each with the first
-//! moment at which it is visible in the story, in free play or in an experiment.
+//! moment at which it is visible in the story or in an experiment.
 
 use crate::draw::{Item, Room};
 use crate::lesson::{AnyLesson, Catalog, Direction, Shows};
@@ -14,6 +14,10 @@ const EVENTS: u32 = 120;
 const SAMPLES: u32 = 4;
 /// A longer text is a remark, not a name.
 const WORDS_MAX: usize = 3;
+/// A text with one of these words is a piece of a sentence.
+const FUNCTION_WORDS: &str = "after and any are at before but by can cannot each every for from \
+    has have if in is it its no none not nothing of one only our own than the this to until was we \
+    what which who why will with without you";
 
 /// A name in a scene.
 pub(super) struct Label {
@@ -51,12 +55,16 @@ pub(super) fn of(catalog: &Catalog, lesson: &dyn AnyLesson) -> Vec<Label> {
             }
         }
     }
-    add(opened(&lesson.free_play()), &lesson.free_play(), "Free play");
+    let mut known_settings = Vec::new();
     for preset in lesson.presets().iter().filter(|it| matches!(it.shows, Shows::Claim(_))) {
         let link = preset.opening(pattern);
-        if storyboard.chapter_of(&link).is_some() {
+        // Only a setting that no earlier experiment has is likely to draw something new.
+        let mut settings = kinds_of_settings(&link);
+        settings.retain(|setting| !known_settings.contains(setting));
+        if settings.is_empty() || storyboard.chapter_of(&link).is_some() {
             continue;
         }
+        known_settings.extend(settings);
         let trace = lesson.run_within(&link, EVENTS);
         // The last scene of a run that was cut short is not that of the whole run.
         for event in (1..=SAMPLES).map(|sample| trace.last() * sample / (SAMPLES + 1)) {
@@ -65,6 +73,15 @@ pub(super) fn of(catalog: &Catalog, lesson: &dyn AnyLesson) -> Vec<Label> {
         }
     }
     all
+}
+
+/// Returns the settings of `link` without their amounts.
+fn kinds_of_settings(link: &Link) -> Vec<String> {
+    let kind = |(name, value): &(String, String)| {
+        let is_amount = value.starts_with(|c: char| c.is_ascii_digit());
+        format!("{name}={}", if is_amount { "" } else { value })
+    };
+    link.params.iter().map(kind).collect()
 }
 
 /// Returns the names in the scene after `event`.
@@ -91,7 +108,9 @@ fn name(text: &str) -> Option<String> {
     let heading = text.split([':', ',', '·']).next()?;
     let words: Vec<&str> = heading.split_whitespace().take_while(is_word).collect();
     let is_name = words.len() <= WORDS_MAX && words.last().is_some_and(|last| last.len() > 2);
-    is_name.then(|| words.join(" "))
+    let is_function_word =
+        |word: &&str| FUNCTION_WORDS.split(' ').any(|it| it.eq_ignore_ascii_case(word));
+    (is_name && !words.iter().any(is_function_word)).then(|| words.join(" "))
 }
 
 #[cfg(test)]
@@ -106,7 +125,8 @@ mod tests {
             ("token 34", Some("token")),
             ("lease: 3.2 s", Some("lease")),
             ("$1,000", None),
-            ("waits for the other node", None),
+            ("Excited for the", None),
+            ("four long words here", None),
         ] {
             assert_eq!(name(text).as_deref(), expected, "{text}");
         }

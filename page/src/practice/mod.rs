@@ -226,9 +226,10 @@ pub fn Practice(props: &Props) -> Html {
     };
     let choose = {
         let (topic, index, is_open) = (topic.clone(), index.clone(), is_open.clone());
+        let opened = opened.clone();
         move |event: Event| {
             let chosen = event.target_unchecked_into::<HtmlSelectElement>().value();
-            let ids: Vec<String> = questions(&chosen).iter().map(Question::id).collect();
+            let ids: Vec<String> = questions(&chosen, &opened).iter().map(Question::id).collect();
             index.set(next_question(&ids));
             is_open.set(false);
             topic.set(chosen);

@@ -24,6 +24,19 @@ pub fn href(link: &Link) -> String {
     format!("#{}", link.address())
 }
 
+/// Returns a text from the tab's storage. It is empty if there is none, or if storage is blocked.
+pub fn read_in_tab(key: &str) -> String {
+    let storage = window().session_storage().ok().flatten();
+    storage.and_then(|storage| storage.get_item(key).ok()?).unwrap_or_default()
+}
+
+/// Puts a text into the tab's storage. If it does not fit, the older text is removed all the same.
+pub fn write_in_tab(key: &str, text: &str) {
+    if let Ok(Some(storage)) = window().session_storage() {
+        let _ = storage.set_item(key, text).or_else(|_| storage.remove_item(key));
+    }
+}
+
 /// Sets the title of the browser tab.
 pub fn set_title(title: &str) {
     let document = window().document();

@@ -1,7 +1,8 @@
-//! Defines the Yew context through which the root component shares the catalog of patterns with
-//! every page.
+//! Defines the Yew contexts through which the root component shares the catalog of patterns, and
+//! what it knows of a live run's origin.
 
 use patternscope::lesson::Catalog;
+use patternscope::session::Authors;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -10,6 +11,14 @@ use yew::prelude::*;
 #[derive(Clone, Properties)]
 pub struct AppContext {
     pub catalog: Rc<Catalog>,
+}
+
+/// The origin of the live run that is open.
+#[derive(Copy, Clone, Default, PartialEq)]
+pub struct PlayContext {
+    /// Whether the run opened paused, and has not played since.
+    pub is_waiting: bool,
+    pub authors: Authors,
 }
 
 impl PartialEq for AppContext {

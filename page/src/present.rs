@@ -18,7 +18,7 @@ use super::stage::{Props as Run, Stage};
 use super::story::{current_part, next_button, progress};
 use super::widgets::scroll::scroll_into_view;
 use super::widgets::size::use_size;
-use crate::browser::{href, window};
+use crate::app::navigate;
 use crate::lazy::{LazyView, lazy};
 use crate::stage::{lanes_style, mechanism_class};
 use patternscope::link::Link;
@@ -166,7 +166,7 @@ fn use_clicker(before: Option<Link>, send: &Callback<Action>) {
     let handler = use_callback((before, send.clone()), |key: String, (before, send)| {
         match (key.as_str(), before) {
             ("PageDown", _) => send.emit(Action::Onward),
-            ("PageUp", Some(link)) => drop(window().location().set_hash(&href(link))),
+            ("PageUp", Some(link)) => navigate(link),
             ("PageUp", None) => send.emit(Action::Beat(-1)),
             _ => return false,
         }

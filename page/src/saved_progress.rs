@@ -3,14 +3,27 @@
 //! recorded. `app/mod.rs` turns off saving in an embedded run.
 
 use crate::browser::window;
+use crate::context::PlayContext;
 use crate::save::save_text;
 use patternscope::session::Session;
 use patternscope::session::progress::Progress;
+use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The storage key. `static/boot.js` also checks it.
 const KEY: &str = "patternscope-progress";
+
+thread_local! {
+    /// The tasks that were completed on this page, in case storage is blocked.
+    static TASKS: RefCell<Vec<(&'static str, &'static str)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Whether the learner has ever completed the task of free play with this id.
+pub fn has_completed(pattern: &'static str, id: &'static str) -> bool {
+    TASKS.with_borrow(|tasks| tasks.contains(&(pattern, id)))
+        || saved_text().is_some_and(|text| Progress::lists_task(&text, pattern, id))
+}
 
 /// Returns the saved progress, which is empty if storage is blocked.
 pub fn progress() -> Progress {
@@ -56,11 +69,20 @@ pub struct Props {
     pub session: Rc<Session>,
 }
 
-/// An invisible component that saves how far the reader has read the unmodified story.
+/// An invisible component that saves how far the reader has read the unmodified story, and the
+/// tasks that they complete in free play.
 #[component]
 pub fn SaveProgress(Props { session }: &Props) -> Html {
     let position = (session.link.experiment(), session.page().number, session.is_closed());
-    let session = session.clone();
+    let first = use_context::<PlayContext>().and_then(|context| context.authors.learner);
+    let (session, played) = (session.clone(), session.clone());
+    use_effect_with((session.completed_tasks(), first), move |_| {
+        let pattern = played.trace.pattern;
+        for task in first.map_or_else(Vec::new, |first| played.tasks_completed_from(first)) {
+            TASKS.with_borrow_mut(|tasks| tasks.push((pattern, task.id)));
+            change(|it| it.record_task(pattern, task.id));
+        }
+    });
     use_effect_with((position, session.follows()), move |_| {
         change(|it| it.record_position(&session))
     });

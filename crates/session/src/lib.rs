@@ -44,6 +44,7 @@ mod interventions;
 #[doc(hidden)]
 pub mod code_grading;
 pub mod jobs;
+mod mode;
 mod open;
 mod playback;
 mod pseudocode;
@@ -54,6 +55,7 @@ mod settings;
 mod story_panel;
 mod story_parts;
 pub mod target_text;
+mod tasks;
 pub mod predictions;
 pub mod progress;
 mod imported;
@@ -67,6 +69,7 @@ mod tests;
 pub mod time_left;
 pub mod tour;
 pub mod trade_offs;
+mod undo;
 mod update;
 pub mod variants;
 pub mod verdict;
@@ -112,6 +115,8 @@ pub use selection::Emphasis;
 pub use crate::compat::{renamed::session::*, rounds};
 #[doc(hidden)]
 pub use reason::Reason;
+#[doc(hidden)]
+pub use {mode::Mode, tasks::Authors, tasks::Credit, undo::Undo};
 
 /// The value of `at` that stands for the end of the story: `at=end`.
 const END: &str = "end";

@@ -20,7 +20,8 @@
 //!
 //! `stories` and `answers` list the most recent entry first. A further field, `chapters`, lists the
 //! chapters that were read to their end, as in `[["quorum",1]]`. `exercises`, `bookmarks` and
-//! `chapters` are omitted if they are empty, as is `challenges`, which holds the learner's code.
+//! `chapters` are omitted if they are empty. So are `challenges`, which holds the learner's code,
+//! and `tasks`, which lists the completed tasks of free play, as in `[["quorum","stale"]]`.
 //!
 //! Fields are only ever added, so later versions can read this format.
 
@@ -61,6 +62,9 @@ pub struct Progress {
     #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub challenges: Vec<Attempt>,
+    /// The completed tasks of free play, each as the pattern's name and the task's id.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    tasks: Vec<(String, String)>,
 }
 
 /// The furthest part reached in a story with chapters.
@@ -117,6 +121,7 @@ impl Default for Progress {
             bookmarks: Vec::new(),
             chapters: Vec::new(),
             challenges: Vec::new(),
+            tasks: Vec::new(),
         }
     }
 }
@@ -163,6 +168,21 @@ impl Progress {
     /// substring search, so that the page does not have to load the JSON parser on a first visit.
     pub fn lists_chapter(text: &str, pattern: &str, chapter: usize) -> bool {
         text.contains(&format!("[\"{pattern}\",{chapter}]"))
+    }
+
+    /// Like [`lists_chapter`](Self::lists_chapter), for the task of free play with this id.
+    #[doc(hidden)]
+    pub fn lists_task(text: &str, pattern: &str, id: &str) -> bool {
+        text.contains(&format!("[\"{pattern}\",\"{id}\"]"))
+    }
+
+    /// Records that the learner has completed the task of free play with this id.
+    #[doc(hidden)]
+    pub fn record_task(&mut self, pattern: &str, id: &str) {
+        let task = (pattern.to_string(), id.to_string());
+        if !self.tasks.contains(&task) {
+            self.tasks.push(task);
+        }
     }
 
     /// Records the current part of `session`, if it shows a chapter or a pattern's default run.
@@ -290,6 +310,20 @@ mod tests {
         assert_eq!((bookmark.part, bookmark.of, &*bookmark.link), (6, 20, "/quorum?at=2"));
         read(&mut progress, "quorum?at=end");
         assert!(progress.story("quorum").is_some_and(|story| story.done));
+    }
+
+    #[test]
+    fn completed_tasks_are_saved_and_outlast_an_import() {
+        let mut here = Progress::default();
+        here.record_task("quorum", "stale");
+        here.record_task("quorum", "stale");
+        assert!(here.text().ends_with(r#""tasks":[["quorum","stale"]]}"#));
+        let mut imported = Progress::read(SAVED_V1).expect("version 1");
+        imported.record_task("lease", "expire");
+        imported.keep_drafts_of(Progress::read(&here.text()).expect("what was written"));
+        let tasks = [("quorum", "stale"), ("lease", "expire"), ("lease", "stale")];
+        let listed = tasks.map(|(pattern, id)| Progress::lists_task(&imported.text(), pattern, id));
+        assert_eq!(listed, [true, true, false]);
     }
 
     #[test]

@@ -4,6 +4,7 @@ mod branches;
 mod exercises;
 mod free_play;
 mod interaction;
+mod undo;
 mod verdicts;
 
 use super::*;

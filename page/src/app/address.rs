@@ -1,275 +1,242 @@
-//! The browser's address bar and history, which provide undo and redo within a pattern. Address
-//! updates are throttled, and quick changes to one setting, such as a slider drag, are one undo
-//! step.
+//! The browser's address bar and history. A visit to a mode is one entry, and a change within the
+//! mode replaces that entry. A pasted address stays as it is until the user changes the run or
+//! moves within it, so that they can correct it.
 //!
-//! The URL fragment holds the page's whole state.
-//!
-//! A change that leads to a different run pushes a history entry, so that the browser's Back button
-//! undoes the change. Moving within a run only replaces the current entry. A pasted address is not
-//! rewritten until the user changes the run or moves within it. This lets the user correct a
-//! mistake in the address.
-//!
-//! Undo and redo must stay within the current pattern. Each history entry therefore stores two
-//! indices in `history.state`: its own index, and the index of the entry at which its pattern was
-//! opened. In the example below, the last of four entries stores "3.1", because its pattern was
-//! opened at entry 1:
-//!
-//! ```text
-//! index   address
-//! 0       #/                   the home page
-//! 1       #/quorum             the pattern is opened
-//! 2       #/quorum?n=3         a setting is changed
-//! 3       #/quorum?n=3&do=…    an intervention is added
-//! ```
+//! Browsers list every address among the visited pages, so the address does not follow a run that
+//! plays. It catches up at the next action, and when the page loses the focus. Back and a reload
+//! leave no time for that, so `moments.rs` keeps the moment at which an entry was left.
 
+use super::moments::{self, Moment};
 use crate::browser::{hash, href, window};
 use gloo_timers::callback::Timeout;
-use patternscope::lesson::SortedSet;
-use patternscope::link::Link;
-use patternscope::patterns::catalog;
-use patternscope::session::Action;
+use patternscope::session::{Mode, Session};
 use std::cell::RefCell;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use wasm_bindgen::JsValue;
-use wasm_bindgen::closure::Closure;
-use yew::Callback;
 
 /// Minimum interval between address updates, because browsers rate-limit them.
 const THROTTLE_MS: u32 = 400;
-/// Changes to one parameter share a history entry if they are less than this far apart, as when a
-/// slider is dragged. They are then undone together.
-const SAME_GESTURE_MS: f64 = 1_000.0;
 
-/// The position of a history entry.
-#[derive(Copy, Clone, Default)]
+thread_local! {
+    static STATE: RefCell<State> = RefCell::default();
+}
+
+/// The content of `history.state`.
+#[derive(Default)]
 struct Entry {
-    /// The entry's index: the number of earlier history entries that belong to this page.
-    index: u32,
-    /// Index of the entry at which the current pattern was opened.
-    opened_at: u32,
+    id: String,
+    mode: Mode,
 }
 
 impl Entry {
-    /// Reads the entry from `history.state`. Returns `None` if this page has not written it.
-    fn read() -> Option<Entry> {
-        let text = window().history().ok()?.state().ok()?.as_string()?;
-        let (index, opened) = text.split_once('.')?;
-        Some(Entry { index: index.parse().ok()?, opened_at: opened.parse().ok()? })
+    fn new(mode: Mode) -> Entry {
+        Entry { id: ((js_sys::Math::random() * 1e15) as u64).to_string(), mode }
     }
 
-    fn state(self) -> JsValue {
-        JsValue::from_str(&format!("{}.{}", self.index, self.opened_at))
+    /// Returns the current entry, if this page has written it.
+    fn read() -> Option<Entry> {
+        let text = window().history().ok()?.state().ok()?.as_string()?;
+        let (id, mode) = text.split_once('\t')?;
+        Some(Entry { id: id.to_string(), mode: Mode(mode.to_string()) })
     }
+
+    fn state(&self) -> JsValue {
+        JsValue::from_str(&format!("{}\t{}", self.id, self.mode.0))
+    }
+}
+
+/// The way in which the user came to an address.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub enum Origin {
+    /// A link or a button of this page.
+    Inside,
+    /// A link from elsewhere, or an edit of the address.
+    Outside,
+    /// Back, Forward or a reload, to a run that was playing.
+    LeftPlaying,
+    /// The same, to a run that was paused.
+    LeftPaused,
+}
+
+/// An address to open.
+pub struct Arrival {
+    pub text: String,
+    pub origin: Origin,
+    /// The mode that the entry had when it was left.
+    pub mode: Option<Mode>,
 }
 
 #[derive(Default)]
 struct State {
     entry: Entry,
-    /// Index of the last entry known to exist.
-    last: u32,
-    /// Indices of the entries at which a pattern was opened. Redo does not advance to such an
-    /// entry.
-    opened: SortedSet<u32>,
     /// The fragment as it was last read or written.
     known: String,
-    pending: Option<(Timeout, String)>,
-    gesture: Option<(&'static str, f64)>,
-    /// Whether a pointer is down. A drag counts as one gesture, however slow it is.
-    is_pressed: bool,
-    /// Time in ms of the last pointer or key release that `set_pressed` did not throttle.
+    /// The fragment that this page is navigating to.
+    expected: Option<String>,
+    /// The session of the entry, once it is open.
+    shown: Option<Rc<Session>>,
+    /// Whether the session has ever differed from the address with which the entry was opened.
+    has_moved: bool,
+    /// Whether the session differs from the address.
+    is_behind: bool,
+    /// Whether a moment may be stored for the entry.
+    has_moment: bool,
+    timer: Option<Timeout>,
+    /// The time of the last write that a released pointer or key caused, in ms.
     released_at: f64,
 }
 
-/// Reads and writes the address.
-pub struct Address {
-    state: Rc<RefCell<State>>,
-    listener: Closure<dyn FnMut()>,
+/// Returns what the current entry should show.
+pub fn current() -> Arrival {
+    let entry = Entry::read();
+    let moment = entry.as_ref().and_then(|entry| moments::find(&entry.id));
+    let origin = match &moment {
+        Some(moment) if moment.is_playing => Origin::LeftPlaying,
+        Some(_) => Origin::LeftPaused,
+        None => Origin::Outside,
+    };
+    let text = moment.and_then(|moment| moment.address).unwrap_or_else(hash);
+    Arrival { text, origin, mode: entry.map(|it| it.mode).filter(|mode| !mode.0.is_empty()) }
 }
 
-impl Address {
-    /// Calls `changed` when the user or the browser changes the address.
-    pub fn new(changed: Callback<()>) -> Address {
-        let listener = Closure::new(move || changed.emit(()));
-        for event in ["hashchange", "popstate"] {
-            let function = listener.as_ref().unchecked_ref();
-            let _ = window().add_event_listener_with_callback(event, function);
+/// Leaves the previous entry for the current one, and returns what that should show.
+pub fn enter() -> Arrival {
+    STATE.with_borrow_mut(|state| {
+        state.keep_moment();
+        let (mut arrival, known) = (current(), hash());
+        if state.expected.as_ref() == Some(&known) {
+            arrival.origin = Origin::Inside;
         }
-        Address { state: Rc::default(), listener }
-    }
-
-    /// Returns the current fragment and records the current history entry.
-    pub fn read(&self) -> String {
-        let text = hash();
-        let mut state = self.state.borrow_mut();
-        let entry = Entry::read().unwrap_or_default();
-        (state.entry, state.last) = (entry, entry.index);
-        write(&mut state, &text, HistoryMode::Replace);
-        state.known.clone_from(&text);
-        text
-    }
-
-    /// Returns `(back, forward)`: whether an entry of the current pattern exists in each direction.
-    pub fn history(&self) -> (bool, bool) {
-        let state = self.state.borrow();
-        let next = state.entry.index + 1;
-        let back = state.entry.index > state.entry.opened_at;
-        (back, next <= state.last && !state.opened.contains(&next))
-    }
-
-    /// Writes any pending update, then moves `by` entries through the history.
-    pub fn go(&self, by: i32) {
-        let mut state = self.state.borrow_mut();
-        write_pending(&mut state);
-        if let Ok(history) = window().history() {
-            let _ = history.go_with_delta(by);
-        }
-    }
-
-    /// Returns the fragment if the user or the browser has changed it since it was last read or
-    /// written.
-    pub fn changed(&self) -> Option<String> {
-        let text = hash();
-        let mut state = self.state.borrow_mut();
-        if state.known == text {
-            return None;
-        }
-        record_navigation(&mut state, &text);
-        state.known.clone_from(&text);
-        state.pending = None;
-        state.gesture = None;
-        Some(text)
-    }
-
-    /// Pushes a history entry for `link`. If `action` continues a gesture, such as dragging a
-    /// slider, replaces the current entry instead.
-    pub fn push(&self, link: &Link, action: &Action) {
-        let mut state = self.state.borrow_mut();
-        let now = js_sys::Date::now();
-        let name = match action {
-            Action::SetParam(name, _) => Some(*name),
-            _ => None,
-        };
-        let continues = state.gesture.is_some_and(|(earlier, at)| {
-            Some(earlier) == name && (state.is_pressed || now - at < SAME_GESTURE_MS)
-        });
-        state.gesture = name.map(|name| (name, now));
-        if continues {
-            drop(state);
-            return self.replace_soon(link);
-        }
-        write_pending(&mut state);
-        write(&mut state, &href(link), HistoryMode::Push);
-    }
-
-    /// Records a press (`true`) or a release of a pointer or key. A release writes the pending
-    /// address update immediately. That happens at most once per `THROTTLE_MS`, because a key may
-    /// be pressed repeatedly.
-    pub fn set_pressed(&self, is_pressed: bool) {
-        let mut state = self.state.borrow_mut();
-        let now = js_sys::Date::now();
-        state.is_pressed = is_pressed;
-        if is_pressed {
-            // While a pointer is down, `push` merges changes of one parameter however far apart
-            // they are. Forget an old gesture now, or this drag would join its undo step.
-            state.gesture = state.gesture.filter(|(_, at)| now - at < SAME_GESTURE_MS);
-        }
-        if is_pressed || now - state.released_at < f64::from(THROTTLE_MS) {
-            return;
-        }
-        state.released_at = now;
-        write_pending(&mut state);
-    }
-
-    /// Replaces the current entry with the latest link after a short delay. Updates are throttled
-    /// rather than debounced, so the address keeps up while a run plays.
-    pub fn replace_soon(&self, link: &Link) {
-        let text = href(link);
-        if let Some((_, pending)) = &mut self.state.borrow_mut().pending {
-            *pending = text;
-            return;
-        }
-        let state = self.state.clone();
-        let timeout = Timeout::new(THROTTLE_MS, move || {
-            let mut state = state.borrow_mut();
-            write_pending(&mut state);
-        });
-        self.state.borrow_mut().pending = Some((timeout, text));
-    }
+        let entry = Entry::read().unwrap_or_else(|| Entry::new(Mode::default()));
+        let is_behind = arrival.text != known;
+        let has_moment = matches!(arrival.origin, Origin::LeftPlaying | Origin::LeftPaused);
+        *state =
+            State { entry, known, is_behind, has_moved: is_behind, has_moment, ..State::default() };
+        arrival
+    })
 }
 
-/// Records the history entry that the user navigated to, which may be a new one.
-fn record_navigation(state: &mut State, text: &str) {
-    let catalog = catalog();
-    let pattern = |text: &str| catalog.resolve_alias(Link::parse(text)).pattern;
-    match Entry::read() {
-        Some(entry) => state.entry = entry,
-        None => {
-            let same = pattern(text) == pattern(&state.known);
-            push_entry(state);
-            if !same {
-                state.entry.opened_at = state.entry.index;
-            }
-            write(state, text, HistoryMode::Replace);
-        }
-    }
-    let Entry { index, opened_at: opened } = state.entry;
-    state.last = state.last.max(index);
-    state.opened.insert(opened);
+/// Whether the user or the browser has left the entry that the page shows.
+pub fn has_changed() -> bool {
+    STATE.with_borrow(State::is_left)
 }
 
-/// Advances to a new entry, which discards the forward history.
-fn push_entry(state: &mut State) {
-    state.entry.index += 1;
-    state.last = state.entry.index;
-    let index = state.entry.index;
-    state.opened.retain(|opened| *opened < index);
-}
-
-/// Whether a new address adds a history entry or replaces the current one.
-#[derive(Copy, Clone, PartialEq, Eq)]
-enum HistoryMode {
-    Push,
-    Replace,
-}
-
-/// Writes the pending update, unless the user has navigated and the page has yet to follow. The
-/// update would undo that navigation.
-fn write_pending(state: &mut State) {
-    if let Some((_, text)) = state.pending.take().filter(|_| state.known == hash()) {
-        write(state, &text, HistoryMode::Replace);
-    }
-}
-
-fn write(state: &mut State, text: &str, mode: HistoryMode) {
-    let before = (state.entry, state.last);
-    if mode == HistoryMode::Push {
-        push_entry(state);
-    }
-    let entry = state.entry.state();
-    // Pass no URL for an empty fragment, because an empty URL would refer to the document itself.
-    let text = (!text.is_empty()).then_some(text);
-    let written = window().history().and_then(|history| {
-        if mode == HistoryMode::Push {
-            history.push_state_with_url(&entry, "", text)
-        } else {
-            history.replace_state_with_url(&entry, "", text)
+/// Gives the entry its newly opened session.
+pub fn open(session: &Rc<Session>, mode: &Mode) {
+    STATE.with_borrow_mut(|state| {
+        state.shown = Some(session.clone());
+        state.entry.mode.clone_from(mode);
+        if state.is_behind {
+            state.catch_up();
+        } else if !state.is_left() {
+            let _ = window().history().and_then(|it| it.replace_state(&state.entry.state(), ""));
         }
     });
-    if written.is_err() {
-        (state.entry, state.last) = before;
-    }
-    // If the browser refuses (rate limit or sandbox), the address goes stale, which is harmless.
-    if written.is_ok() {
-        state.known = hash();
-    }
 }
 
-impl Drop for Address {
-    fn drop(&mut self) {
-        for event in ["hashchange", "popstate"] {
-            let function = self.listener.as_ref().unchecked_ref();
-            let _ = window().remove_event_listener_with_callback(event, function);
+/// Returns the session and the mode of the entry.
+pub fn shown() -> Option<(Rc<Session>, Mode)> {
+    STATE.with_borrow(|state| Some((state.shown.clone()?, state.entry.mode.clone())))
+}
+
+/// Takes the entry's next session, without writing the address.
+pub fn follow(session: &Rc<Session>) {
+    STATE.with_borrow_mut(|state| {
+        let before = state.shown.replace(session.clone());
+        state.is_behind = state.is_behind || before.is_some_and(|it| it.link != session.link);
+        state.has_moved |= state.is_behind;
+    });
+}
+
+/// Adds an entry for `session`.
+pub fn push(session: &Rc<Session>, mode: &Mode) {
+    STATE.with_borrow_mut(|state| {
+        if state.is_left() {
+            return;
         }
+        state.catch_up();
+        state.keep_moment();
+        let (entry, text) = (Entry::new(mode.clone()), href(&session.address()));
+        let pushed = (window().history())
+            .and_then(|history| history.push_state_with_url(&entry.state(), "", Some(&text)));
+        // If the browser refuses, the old entry serves the new mode.
+        let id = if pushed.is_ok() { entry.id } else { std::mem::take(&mut state.entry.id) };
+        let (entry, shown) = (Entry { id, ..entry }, Some(session.clone()));
+        let (known, is_behind) = (hash(), pushed.is_err());
+        *state = State { entry, known, shown, is_behind, has_moved: true, ..State::default() };
+    });
+}
+
+/// Writes the address now, if it is behind.
+pub fn write() {
+    STATE.with_borrow_mut(State::catch_up);
+}
+
+/// Writes the address after a short delay, if it is behind.
+pub fn write_soon() {
+    STATE.with_borrow_mut(|state| {
+        if state.is_behind && state.timer.is_none() {
+            state.timer = Some(Timeout::new(THROTTLE_MS, write));
+        }
+    });
+}
+
+/// Makes a delayed write at once, because a pointer or a key was released. That happens at most
+/// once per `THROTTLE_MS`, because a key may be pressed repeatedly.
+pub fn hurry() {
+    STATE.with_borrow_mut(|state| {
+        let now = js_sys::Date::now();
+        if state.timer.is_some() && now - state.released_at >= f64::from(THROTTLE_MS) {
+            state.released_at = now;
+            state.catch_up();
+        }
+    });
+}
+
+/// Prepares for a navigation of this page to `fragment`. The browser would ignore it if the address
+/// were still that fragment.
+pub fn expect(fragment: &str) {
+    STATE.with_borrow_mut(|state| {
+        state.catch_up();
+        state.expected = (fragment != state.known).then(|| fragment.to_string());
+    });
+}
+
+/// Saves the present moment, because the user turns away from the page.
+pub fn leave() {
+    STATE.with_borrow_mut(|state| {
+        state.catch_up();
+        state.keep_moment();
+    });
+}
+
+impl State {
+    fn is_left(&self) -> bool {
+        self.known != hash() || Entry::read().is_some_and(|entry| entry.id != self.entry.id)
+    }
+
+    /// Writes the address, unless the user has navigated and the page has yet to follow. If the
+    /// browser refuses (rate limit or sandbox), the address stays behind.
+    fn catch_up(&mut self) {
+        self.timer = None;
+        let Some(session) = self.shown.as_ref().filter(|_| self.is_behind && !self.is_left())
+        else {
+            return;
+        };
+        let (state, text) = (self.entry.state(), href(&session.address()));
+        let history = window().history();
+        if history.and_then(|it| it.replace_state_with_url(&state, "", Some(&text))).is_ok() {
+            (self.known, self.is_behind) = (hash(), false);
+        }
+        if std::mem::take(&mut self.has_moment) {
+            moments::keep(&self.entry.id, None);
+        }
+    }
+
+    fn keep_moment(&mut self) {
+        let Some(session) = &self.shown else { return };
+        let address = self.has_moved.then(|| href(&session.address()));
+        moments::keep(&self.entry.id, Some(Moment { address, is_playing: session.playing }));
+        self.has_moment = true;
     }
 }

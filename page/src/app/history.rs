@@ -1,54 +1,145 @@
-//! Applies an action, and decides whether it becomes an undo step: an entry in the browser's
-//! history. An embedded run has no undo or redo. `address.rs` merges a slider drag into one step.
+//! Shows the session that an action or an address leads to. Records it for Undo, updates the
+//! address, and decides whether a live run opens playing. An embedded run has no undo or redo.
 
-use super::App;
-use crate::browser::hash;
+use super::address::{self, Arrival, Origin};
+use super::{App, Msg};
+use crate::browser::{read_in_tab, write_in_tab};
+use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;
-use patternscope::link::Link;
-use patternscope::session::{Action, Route};
+use patternscope::session::{Action, Credit, Route, Session, Undo};
 use std::rc::Rc;
+use yew::Context;
 
-impl App {
-    /// Returns whether undo and redo are available. A page without a run has neither. An embedded
-    /// run has neither, because an iframe shares its host page's history.
-    pub(super) fn history(&self) -> History {
-        let is_disabled = match &self.route {
-            Route::Home(..) => true,
-            Route::Lesson(session) => session.embedded(),
-        };
-        let (back, forward) = self.address.history();
-        let go_history = self.go_history.clone();
-        History { back: back && !is_disabled, forward: forward && !is_disabled, go_history }
+const UNDO_KEY: &str = "patternscope-undo";
+const CREDIT_KEY: &str = "patternscope-credit";
+
+/// What the tab remembers of the learner's changes, also after a reload.
+pub struct Memory {
+    pub undo: Undo,
+    credit: Credit,
+    is_unsaved: bool,
+}
+
+impl Memory {
+    pub fn load() -> Memory {
+        let (undo, credit) = (read_in_tab(UNDO_KEY), read_in_tab(CREDIT_KEY));
+        Memory { undo: Undo::read(&undo), credit: Credit::read(&credit), is_unsaved: false }
     }
 
-    /// Applies an action to the session and updates the address. Returns whether to re-render.
-    pub(super) fn apply(&mut self, action: Action) -> bool {
-        let Route::Lesson(session) = &self.route else {
-            return false;
-        };
-        let next = session.update(&self.catalog, action.clone());
-        // If the trace is the same object, the run has not changed. This cheap test avoids
-        // comparing long links below.
-        let rerun = !Rc::ptr_eq(&next.trace, &session.trace);
-        if let Action::Open(opened) = &action {
-            // A link from the address bar stays as the user typed it. The notes editor and the list
-            // of story parts also open links, which change only the notes or the current event.
-            // Write those to the address.
-            let has_moved = || opened.at != Link::parse(&hash()).at;
-            if !rerun && (next.link.notes != session.link.notes || has_moved()) {
-                self.address.replace_soon(&next.address());
-            }
-        } else if next.is_closed() != session.is_closed() {
-            // The story's closing page gets its own history entry, so that Back returns to the last
-            // event.
-            self.address.push(&next.address(), &action);
-        } else if rerun && !next.link.same_experiment(&session.link) {
-            self.address.push(&next.address(), &action);
-        } else if next.link != session.link {
-            self.address.replace_soon(&next.address());
+    pub fn save(&mut self) {
+        if std::mem::take(&mut self.is_unsaved) {
+            write_in_tab(UNDO_KEY, &self.undo.text());
+            write_in_tab(CREDIT_KEY, &self.credit.text());
         }
-        let has_changed = next != **session;
-        self.route = Route::Lesson(Rc::new(next));
+    }
+}
+
+impl App {
+    fn session(&self) -> Option<Rc<Session>> {
+        match &self.route {
+            Route::Home(..) => None,
+            Route::Lesson(session) => Some(session.clone()),
+        }
+    }
+
+    /// Returns whether undo and redo are available.
+    pub(super) fn history(&self) -> History {
+        let (session, undo) =
+            (self.session().filter(|it| !it.embedded()), &self.memory.borrow().undo);
+        let back = session.as_ref().is_some_and(|session| undo.can_undo(session));
+        let forward = session.is_some() && undo.can_redo();
+        History { back, forward, go_history: self.go_history.clone() }
+    }
+
+    /// Undoes a change if `by` is negative, and otherwise redoes one.
+    pub(super) fn step(&mut self, ctx: &Context<App>, by: i32) {
+        let session = self.session().filter(|it| !it.embedded() && self.arrival.is_none());
+        let Some(session) = session else { return };
+        let undo = &mut self.memory.borrow_mut().undo;
+        if let Some(link) = if by < 0 { undo.undo(&session) } else { undo.redo(&session) } {
+            ctx.link().send_message(Msg::Open(link.into()));
+        }
+    }
+
+    /// Applies an action to the session. Returns whether to re-render.
+    pub(super) fn apply(&mut self, action: Action) -> bool {
+        let Some(before) = self.session() else { return false };
+        let mut next = before.update(&self.catalog, action.clone());
+        self.is_clock_stale |= matches!(action, Action::Open(_)) && next != *before;
+        if self.arrival.is_some() {
+            match action {
+                Action::Open(_) => self.arrive(Route::Lesson(next.into())),
+                // The address already belongs to the next session.
+                _ => self.route = Route::Lesson(next.into()),
+            }
+            return true;
+        }
+        if self.play.is_waiting && matches!(action, Action::AddAct(_)) && !reduced_motion() {
+            next.playing = !next.is_full();
+        }
+        self.play.is_waiting &= !next.playing && next.live.is_some();
+        let (has_changed, next) = (next != *before, Rc::new(next));
+        self.route = Route::Lesson(next.clone());
+        if matches!(action, Action::Tick | Action::Advance(_) | Action::Hover(_)) {
+            address::follow(&next);
+            if before.playing && !next.playing {
+                address::write_soon();
+            }
+        } else {
+            self.record(&before, &next, &action);
+        }
         has_changed
+    }
+
+    /// Records an action of the user.
+    fn record(&mut self, before: &Session, next: &Rc<Session>, action: &Action) {
+        let memory = &mut *self.memory.borrow_mut();
+        let mode = memory.undo.mode().clone();
+        memory.undo.follow((before, next), action, js_sys::Date::now());
+        let is_other_run = !next.link.same_experiment(&before.link);
+        if is_other_run {
+            memory.credit.follow(Some(before), next, Some(action));
+            memory.is_unsaved |= !next.embedded();
+            self.play.authors = memory.credit.authors(next);
+        }
+        // The story's closing page has its own entry, so that Back returns to the last event. A
+        // frame adds no entries, because it shares the history of its host.
+        let is_visit = *memory.undo.mode() != mode || next.is_closed() != before.is_closed();
+        if is_visit && !next.embedded() {
+            return address::push(next, memory.undo.mode());
+        }
+        address::follow(next);
+        let is_dragged = matches!(action, Action::SetParam(..)) && memory.undo.is_dragging();
+        let is_pause = next.live.is_some() && *action == Action::TogglePlay && !next.playing;
+        if is_other_run && !is_dragged || is_pause {
+            address::write();
+        } else {
+            address::write_soon();
+        }
+    }
+
+    /// Shows the route of a new address.
+    pub(super) fn arrive(&mut self, route: Route) {
+        let (before, arrival) = (self.session(), self.arrival.take());
+        let (Route::Lesson(opened), Some(Arrival { origin, mode, .. })) = (&route, arrival) else {
+            self.route = route;
+            return;
+        };
+        let mut next = Session::clone(opened);
+        // The banner of a found run starts its replay.
+        let has_clock = next.live.is_some() && !next.embedded() && !next.is_at_finding();
+        let is_moment = origin == Origin::Outside && next.link.at.is_some();
+        self.play.is_waiting = has_clock && (is_moment || origin == Origin::LeftPaused);
+        if has_clock {
+            let plays = next.playing || origin == Origin::LeftPlaying || !reduced_motion();
+            next.playing = plays && !self.play.is_waiting && !next.is_full();
+        }
+        let (next, memory) = (Rc::new(next), &mut *self.memory.borrow_mut());
+        memory.undo.visit(before.as_deref(), &next, mode);
+        memory.credit.follow(before.as_deref(), &next, None);
+        memory.is_unsaved |= !next.embedded();
+        self.play.authors = memory.credit.authors(&next);
+        address::open(&next, memory.undo.mode());
+        self.route = Route::Lesson(next);
     }
 }

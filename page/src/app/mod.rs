@@ -3,27 +3,29 @@
 
 mod address;
 mod background_run;
+mod events;
 mod history;
 mod lazy_views;
+mod moments;
 mod navigation;
 mod panic;
-mod pointer;
 
 use crate::browser::set_title;
-use crate::context::AppContext;
+use crate::context::{AppContext, PlayContext};
 use crate::lazy::{self, Lazy, LazyView};
 use crate::widgets::player::Player;
 use crate::widgets::undo::History;
 use crate::{code, guide_pages, home, page, shortcuts};
-use address::Address;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::session::{Action, Route};
+use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
 pub use background_run::derive;
+pub use events::navigate;
 
 /// Mounts the page in the document.
 pub fn mount() {
@@ -44,9 +46,11 @@ pub enum Msg {
     Do(Action),
     /// The user or the browser changed the address.
     Address,
-    /// A pointer was pressed (`true`) or released.
-    Pointer(bool),
-    /// Move through the browser's history by this many entries. A negative number goes back.
+    /// Open this link of the same mode, in the current entry of the browser's history.
+    Open(Box<Link>),
+    /// A pointer or a key was released.
+    Released,
+    /// Undo (−1) or redo (1) a change.
     GoHistory(i32),
     /// Compute the next slice of the pending run.
     NextSlice,
@@ -62,7 +66,13 @@ pub enum Msg {
 pub struct App {
     catalog: Rc<Catalog>,
     route: Route,
-    address: Address,
+    memory: Rc<RefCell<history::Memory>>,
+    /// The new address, until its session is shown.
+    arrival: Option<address::Arrival>,
+    play: PlayContext,
+    /// Whether a link has opened since the last render. Until the next one, the clock of free play
+    /// still reports the time of the run before.
+    is_clock_stale: bool,
     player: Player,
     /// Created once, so that components with unchanged properties are not re-rendered.
     send: Callback<Action>,
@@ -72,7 +82,6 @@ pub struct App {
     /// The link to open next, while its pattern is loading or its run is being computed.
     loading: Option<navigation::Loading>,
     _keys: shortcuts::Listener,
-    _pointer: pointer::PointerListener,
 }
 
 impl Component for App {
@@ -82,25 +91,30 @@ impl Component for App {
     fn create(ctx: &Context<Self>) -> App {
         let catalog = ctx.props().catalog.clone();
         let link = ctx.link();
-        let address = Address::new(link.callback(|()| Msg::Address));
-        let route = Route::open(&catalog, code::completed(Link::parse(&address.read())));
+        let memory = Rc::new(RefCell::new(history::Memory::load()));
+        events::listen(link.callback(|msg| msg), &memory);
+        let arrival = address::enter();
+        let route = Route::open(&catalog, code::completed(Link::parse(&arrival.text)));
         let player = Player::new(link.callback(|()| Msg::Do(Action::Tick)));
         let go_history = link.callback(Msg::GoHistory);
         let send = link.callback(Msg::Do);
         let keys = shortcuts::listen(send.clone(), go_history.clone());
-        let pointer = pointer::listen(link.callback(Msg::Pointer));
-        App {
+        let mut app = App {
             catalog,
-            route,
-            address,
+            route: Route::Home(Box::default(), None),
+            memory,
+            arrival: Some(arrival),
+            play: PlayContext::default(),
+            is_clock_stale: false,
             player,
             send,
             go_history,
             pending: None,
             loading: None,
             _keys: keys,
-            _pointer: pointer,
-        }
+        };
+        app.arrive(route);
+        app
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
@@ -109,22 +123,23 @@ impl Component for App {
             // already holds that link.
             Msg::Do(_) if self.loading.is_some() => false,
             // Free play's clock waits while a changed run is computed.
-            Msg::Do(Action::Advance(_)) if self.pending.is_some() => false,
+            Msg::Do(Action::Advance(_)) if self.pending.is_some() || self.is_clock_stale => false,
             Msg::Do(action) => !self.is_ready(ctx, &action) || self.apply(action),
             Msg::NextSlice => self.next_slice(ctx),
             Msg::Computed(link, trace) => self.on_computed(link, *trace),
             Msg::Loaded(pattern, loaded) => self.on_loaded(ctx, &pattern, loaded),
             Msg::Retry => self.retry(ctx),
             Msg::Address => self.follow_address(ctx),
-            Msg::Pointer(down) => {
-                self.address.set_pressed(down);
+            Msg::Open(link) => {
+                self.go_to(ctx, *link);
+                true
+            }
+            Msg::Released => {
+                address::hurry();
                 false
             }
             Msg::GoHistory(by) => {
-                let History { back, forward, .. } = self.history();
-                if by < 0 && back || by > 0 && forward {
-                    self.address.go(by);
-                }
+                self.step(ctx, by);
                 false
             }
         }
@@ -138,12 +153,14 @@ impl Component for App {
             Route::Lesson(session) => html! {
                 <ContextProvider<AppContext> context={ctx.props().clone()}>
                 <ContextProvider<History> context={self.history()}>
+                <ContextProvider<PlayContext> context={self.play}>
                     { self.progress_bar() }
                     if !session.embedded() {
                         <Lazy view={LazyView::Progress(session.clone())} />
                     }
                     <page::Page session={session.clone()} send={self.send.clone()}
                         player={self.player.clone()} />
+                </ContextProvider<PlayContext>>
                 </ContextProvider<History>>
                 </ContextProvider<AppContext>>
             },
@@ -152,6 +169,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _first: bool) {
+        self.is_clock_stale = false;
         match &self.route {
             Route::Home(..) => self.player.stop(),
             // The page of a challenge sets its own title.

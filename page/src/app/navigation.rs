@@ -3,7 +3,7 @@
 //! shows an error with "Try again".
 
 use crate::app::background_run::derive;
-use crate::app::{App, Msg};
+use crate::app::{App, Msg, address};
 use crate::browser::hash;
 use crate::chunks::{missing_chunk, when_loaded};
 use crate::{code, lazy};
@@ -25,7 +25,7 @@ pub struct Loading {
 pub fn when_ready(on_ready: fn(Catalog)) {
     let catalog = patternscope::patterns::catalog();
     let address = hash();
-    let link = catalog.resolve_alias(Link::parse(&address));
+    let link = catalog.resolve_alias(Link::parse(&address::current().text));
     // The user can follow links on the static page, so the address may have changed by the time
     // loading is done. In that case, start over.
     let finish =
@@ -54,17 +54,18 @@ pub fn when_ready(on_ready: fn(Catalog)) {
 impl App {
     /// Navigates after the user edited the address, followed a link or pressed Back.
     pub(super) fn follow_address(&mut self, ctx: &Context<Self>) -> bool {
-        let Some(text) = self.address.changed() else {
+        if !address::has_changed() {
             return false;
-        };
-        let link = self.catalog.resolve_alias(Link::parse(&text));
+        }
+        let arrival = self.arrival.insert(address::enter());
+        let link = self.catalog.resolve_alias(Link::parse(&arrival.text));
         self.go_to(ctx, link);
         true
     }
 
     /// Shows `link`. Within a pattern, the session carries over.
-    fn go_to(&mut self, ctx: &Context<Self>, link: Link) {
-        self.loading = None;
+    pub(super) fn go_to(&mut self, ctx: &Context<Self>, link: Link) {
+        (self.pending, self.loading) = (None, None);
         match &self.route {
             Route::Lesson(session)
                 if session.link.pattern == link.pattern && missing_chunk(&link).is_none() =>
@@ -86,8 +87,7 @@ impl App {
         let Some(chunk) = missing_chunk(&link) else {
             let link = self.catalog.normalize(code::completed(link));
             let Some(lesson) = self.catalog.get(&link.pattern) else {
-                self.route = Route::open(&self.catalog, link);
-                return;
+                return self.arrive(Route::open(&self.catalog, link));
             };
             let (run, computed) = (lesson.derive(&link), link.clone());
             self.loading = Some(Loading { link, has_failed: false });
@@ -117,7 +117,7 @@ impl App {
             return false;
         }
         self.catalog.keep(&link, trace);
-        self.route = Route::open(&self.catalog, link);
+        self.arrive(Route::open(&self.catalog, link));
         true
     }
 

@@ -1,7 +1,8 @@
 //! The **Break it** button, with the progress and the result of its search. A worker runs the
 //! search, and the run that it finds opens as a link.
 
-use crate::browser::{href, window};
+use crate::app::navigate;
+use crate::browser::href;
 use crate::widgets::icon::icon;
 use crate::workers::{self, Job};
 use gloo_timers::callback::Timeout;
@@ -78,9 +79,12 @@ impl Component for BreakIt {
             Msg::Stop => *self = BreakIt::default(),
             Msg::Progress(Report::Searched(searched)) => {
                 self.job.take_if(|_| searched.is_over);
+                if searched.is_over && searched.found.is_some() {
+                    super::report_failure(&link.params);
+                }
                 let opens = searched.is_over && *start != Start::ByItself;
                 if let Some(found) = searched.found.as_ref().filter(|_| opens) {
-                    let _ = window().location().set_hash(&href(&found.link));
+                    navigate(&found.link);
                 }
                 self.searched = Some(*searched);
             }

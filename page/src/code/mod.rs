@@ -35,7 +35,7 @@ mod testing;
 mod top;
 mod typos;
 
-use crate::browser::{adopt_styles, href, window};
+use crate::browser::adopt_styles;
 use crate::free_play::{self, Part};
 use crate::stage::Props as Run;
 use challenges::{Challenge, challenge_of, source_of, texts, with_code};
@@ -177,11 +177,6 @@ fn number_of(challenge: Challenge) -> usize {
 /// Returns the address that opens `challenge` with the learner's draft.
 fn address_of(challenge: Challenge) -> String {
     format!("#/{PATTERN}?challenge={}", challenge.name())
-}
-
-/// Opens `link` as a new entry of the browser's history.
-fn open(link: &Link) {
-    let _ = window().location().set_hash(&href(link));
 }
 
 /// Renders one of the lab's texts, in which backticks mark code.

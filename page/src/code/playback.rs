@@ -2,6 +2,7 @@
 //! a run that a test found, replays from its start and skips the stretches with only heartbeats.
 
 use super::run::ByAddress;
+use crate::context::PlayContext;
 use crate::free_play::Clock;
 use crate::stage::Props as Run;
 use crate::widgets::experiment::use_experiment;
@@ -126,7 +127,7 @@ impl Latest {
     }
 
     /// Returns the actions with which a run starts when it opens or changes.
-    fn opening(&self) -> Vec<Action> {
+    fn opening(&self, context: PlayContext) -> Vec<Action> {
         let session = &self.session;
         let is_replay = is_case(&session.link) && !self.has_acted;
         if let Some(stop) = self.stop().filter(|_| is_replay) {
@@ -143,7 +144,8 @@ impl Latest {
         // Servers without clients act only every few hundred ms.
         let speed = if challenge_of(&session.link).is_watched() { 400 } else { 100 };
         let speed = session.link.acts.is_empty().then_some(Action::Speed(speed));
-        let play = (!session.playing && !reduced_motion()).then_some(Action::TogglePlay);
+        let stays = session.playing || context.is_waiting || reduced_motion();
+        let play = (!stays).then_some(Action::TogglePlay);
         speed.into_iter().chain(play).collect()
     }
 }
@@ -179,11 +181,12 @@ pub fn use_playback(run: &Run, failure: &Rc<Option<Failure>>) -> Playback {
         }
     });
     let experiment = use_experiment(&run.session.link);
+    let context = use_context::<PlayContext>().unwrap_or_default();
     use_effect_with(experiment, {
         let send = run.send.clone();
         move |_| {
             latest.borrow_mut().has_acted = is_acting.take();
-            let actions = latest.borrow().opening();
+            let actions = latest.borrow().opening(context);
             actions.into_iter().for_each(|action| send.emit(action));
         }
     });

@@ -6,7 +6,8 @@ use super::outcome::{Outcome, Sources, revealed};
 use super::playback::{case_with, failure_of, is_case, use_playback};
 use super::run::{ByAddress, RunColumn, Step, use_step};
 use super::testing::{Tester, use_tester};
-use super::{buttons, engine_error, is_too_long, open, pane, result, task, top};
+use super::{buttons, engine_error, is_too_long, pane, result, task, top};
+use crate::app::navigate;
 use crate::browser::{hash, set_title};
 use crate::focus::use_advance;
 use crate::lazy::{LazyView, lazy};
@@ -104,7 +105,7 @@ impl Controls {
         let (session, text) = (&view.panel.session, &view.draft.text);
         let start = |link: Link| {
             view.draft.change.emit(Change::Run);
-            open(&link);
+            navigate(&link);
         };
         match command {
             Command::Show(tab) => self.show(tab),

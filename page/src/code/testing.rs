@@ -1,7 +1,7 @@
 //! Runs **Test it**: hands the test's tasks to the workers, and opens each simpler failing run as
 //! it is found.
 
-use super::open;
+use crate::app::navigate;
 use crate::workers::{self, Job, max_test_workers};
 use challenges::Challenge;
 use challenges::check::Test;
@@ -99,7 +99,7 @@ impl Tester {
         drop(latest);
         passed.into_iter().for_each(super::report_pass);
         if let Some(link) = found.filter(|link| Some(link) != shown.as_ref()) {
-            open(&link);
+            navigate(&link);
         }
         self.hand_out();
     }

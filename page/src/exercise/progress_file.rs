@@ -1,6 +1,6 @@
 //! The "Your progress" card on the page that lists all exercises. One button exports the reader's
 //! progress to a file. Another button imports such a file, which replaces the current progress
-//! but loses no draft.
+//! but loses no draft and no completed task.
 
 use crate::browser::read_file;
 use crate::saved_progress::{replace, save_file};

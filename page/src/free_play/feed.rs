@@ -2,14 +2,17 @@
 //! A screen reader is told only the outcomes of the learner's latest action.
 
 use super::icons::{glyph, tone};
-use super::tasks::Tasks;
+use super::tasks::tasks;
 use crate::break_it::{found_banner, settings_card};
 use crate::browser::href;
+use crate::context::PlayContext;
 use crate::panel::Panel;
 use crate::story::notices::notices;
 use crate::text::prose;
-use patternscope::live::{FeedItem, Outcome, duration};
+use crate::widgets::icon::icon;
+use patternscope::live::{FeedItem, LiveRun, Outcome, duration};
 use patternscope::session::{Action, Session, Span, Time};
+use patternscope::view::number;
 use yew::prelude::*;
 
 /// Maximum number of entries in the feed.
@@ -20,7 +23,7 @@ const HINT: &str =
     "Press a button under the scene, or click anything in it. What you do appears here.";
 
 /// The tasks and the feed.
-pub fn feed(panel: &Panel, ticks: &[bool], is_covered: bool) -> Html {
+pub fn feed(panel: &Panel, ticks: &[bool]) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
     let (items, now) = (session.feed(ENTRIES_MAX), session.act_time());
@@ -49,15 +52,51 @@ pub fn feed(panel: &Panel, ticks: &[bool], is_covered: bool) -> Html {
                 <p class="notice info" data-test="advice"><span>{ REWOUND }</span></p>
             }
             if session.found_verdict().is_none() {
-                <Tasks titles={run.setup.tasks} ticks={ticks.to_vec()} />
+                if !session.playing && !session.is_full() {
+                    <Waiting send={panel.send.clone()} />
+                }
+                { tasks(session, run, ticks) }
             }
-            { settings_card(panel, is_covered) }
+            { settings_card(panel) }
+            <p class="live-pace" data-test="pace">{ pace(run, session.speed) }</p>
             <Entries {items} {now} send={panel.send.clone()} />
             if is_fresh {
                 <p class="live-hint">{ HINT }</p>
             }
             <p class="hidden" role="status">{ announced.as_deref() }</p>
         </div>
+    }
+}
+
+/// Says how the times in the feed relate to the time on the screen.
+fn pace(run: &LiveRun, speed: u16) -> String {
+    let slowdown = run.setup.slowdown_tenths as f64 * 10.0 / f64::from(speed);
+    let pace = match slowdown {
+        ..0.95 => format!("{}× faster than", number(1.0 / slowdown)),
+        ..1.05 => "in".to_string(),
+        _ => format!("{}× slower than", number(slowdown)),
+    };
+    format!("Times are simulated, and play {pace} real time.")
+}
+
+#[derive(Properties, PartialEq)]
+struct WaitingProps {
+    send: Callback<Action>,
+}
+
+/// The way to go on with a run that opened paused.
+#[component]
+fn Waiting(WaitingProps { send }: &WaitingProps) -> Html {
+    let context = use_context::<PlayContext>().unwrap_or_default();
+    html! {
+        if context.is_waiting {
+            <p class="notice info live-waiting">
+                <span>{ "The run is paused at this moment." }</span>
+                <button class="button small primary" data-test="go-on"
+                    onclick={send.reform(|_| Action::TogglePlay)}>{ icon("play") }{ "Go on" }
+                </button>
+            </p>
+        }
     }
 }
 

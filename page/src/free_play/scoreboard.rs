@@ -1,7 +1,7 @@
 //! The scoreboard: the pattern's figures, and a bar for each of the latest requests.
 
 use patternscope::lesson::Tone;
-use patternscope::live::{Journal, Request, Score, ScoreName, duration};
+use patternscope::live::{Figure, Journal, Request, Score, ScoreName, duration};
 use patternscope::session::Session;
 use yew::prelude::*;
 
@@ -20,6 +20,7 @@ pub fn scoreboard(session: &Session) -> Html {
         let was = before.get(index).and_then(Option::as_ref);
         let remark = was.map_or(remark, |was| format!("was {was}"));
         let tone = match score.tone {
+            _ if matches!(score.figure, Figure::None | Figure::Rate(_, 0)) => Some("unknown"),
             Tone::Good => Some("tone-good"),
             Tone::Warn => Some("tone-warn"),
             Tone::Bad => Some("tone-bad"),
@@ -33,8 +34,9 @@ pub fn scoreboard(session: &Session) -> Html {
     };
     let scores = run.scores_at(session.cursor);
     let requests: Vec<Request> = run.journal.requests_at(session.cursor).collect();
+    let class = classes!("live-score", (run.setup.scores.len() > 3).then_some("many"));
     html! {
-        <section class="live-score" aria-label="Scoreboard" data-test="scoreboard">
+        <section {class} aria-label="Scoreboard" data-test="scoreboard">
             { for scores.enumerate().map(figure) }
             if !run.setup.requests.is_empty() {
                 <Bars label={run.setup.requests} {requests} />

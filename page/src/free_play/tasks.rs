@@ -1,66 +1,76 @@
-//! The tasks of **Try this**. A changed setting replays the run, which may then no longer complete
-//! a task. Such a task stays ticked until the learner starts over.
+//! The tasks of **Try this**, each with a hint. `saved_progress.rs` saves those that the learner
+//! completes, so they stay ticked in every later run.
 
+use crate::context::PlayContext;
+use crate::saved_progress::has_completed;
+use crate::text::prose;
 use crate::widgets::icon::icon;
-use patternscope::live::Task;
+use patternscope::live::{LiveRun, Task};
 use patternscope::session::Session;
 use yew::prelude::*;
 
-#[derive(Default)]
-struct Memory {
-    params: Vec<(String, String)>,
-    /// The tasks that were ticked at the last render.
-    shown: Vec<bool>,
-    /// The tasks that were ticked when a setting last changed.
-    earned: Vec<bool>,
-}
+const CHAOS: &str = "Tasks do not count while Chaos is on.";
+const NOT_OWN: &str = "This run completed a task without you. Start over to try it yourself.";
 
 /// Returns whether each task is ticked.
 #[hook]
 pub fn use_ticks(session: &Session) -> Vec<bool> {
-    let memory = use_mut_ref(Memory::default);
-    let memory = &mut *memory.borrow_mut();
-    if session.link.acts.is_empty() {
-        memory.earned.clear();
-    } else if memory.params != session.link.params {
-        memory.earned.clone_from(&memory.shown);
-    }
-    memory.params.clone_from(&session.link.params);
-    let run = session.trace.live();
-    memory.shown = run.map_or_else(Vec::new, |run| {
-        let is_done =
-            |it: &Task| run.journal.completed_by(*it).is_some_and(|at| at <= session.cursor);
-        run.setup.tasks.iter().map(is_done).collect()
+    let first = use_context::<PlayContext>().unwrap_or_default().authors.person;
+    let all = session.trace.live().map_or(&[][..], |run| run.setup.tasks);
+    let ticks = use_memo((all, session.completed_tasks(), first), |_| {
+        let done = session.tasks_completed_from(first);
+        let is_done = |it: &Task| done.contains(it) || has_completed(session.trace.pattern, it.id);
+        all.iter().map(is_done).collect::<Vec<_>>()
     });
-    memory.shown.iter_mut().zip(&memory.earned).for_each(|(shown, earned)| *shown |= earned);
-    memory.shown.clone()
+    ticks.to_vec()
+}
+
+/// The list of tasks, with the reason why one of them is not ticked.
+pub fn tasks(session: &Session, run: &LiveRun, ticks: &[bool]) -> Html {
+    let (all, completed) = (run.setup.tasks, session.completed_tasks());
+    let mut open = all.iter().zip(ticks).filter(|(_, is_done)| !**is_done).peekable();
+    let [_, chaos] = run.journal.switches_at(session.act_time());
+    let note = if chaos && open.peek().is_some() {
+        Some(CHAOS)
+    } else {
+        open.any(|(task, _)| completed.contains(task)).then_some(NOT_OWN)
+    };
+    html! { <Tasks {all} ticks={ticks.to_vec()} {note} /> }
 }
 
 #[derive(Properties, PartialEq)]
-pub struct Props {
-    pub titles: &'static [Task],
-    pub ticks: Vec<bool>,
+struct Props {
+    all: &'static [Task],
+    ticks: Vec<bool>,
+    note: Option<&'static str>,
 }
 
-/// The list of tasks.
 #[component]
-pub fn Tasks(Props { titles, ticks }: &Props) -> Html {
-    if titles.is_empty() {
+fn Tasks(Props { all, ticks, note }: &Props) -> Html {
+    if all.is_empty() {
         return html! {};
     }
-    let count = format!("{} of {}", ticks.iter().filter(|it| **it).count(), titles.len());
+    let count = format!("{} of {}", ticks.iter().filter(|it| **it).count(), all.len());
     let task = |(task, is_done): (&Task, &bool)| {
         html! {
-            <li class={is_done.then_some("done")}>
-                <i>if *is_done { { icon("check") }<span class="hidden">{ "Done:" }</span> }</i>
-                { task.title }
+            <li key={task.id} class={is_done.then_some("done")}>
+                <details name="hint">
+                    <summary data-test="task-title">
+                        <i>if *is_done {
+                            { icon("check") }<span class="hidden">{ "Done:" }</span>
+                        }</i>
+                        <span>{ task.title }</span><small>{ "Hint" }</small>
+                    </summary>
+                    <p data-test="task-hint">{ prose(task.hint) }</p>
+                </details>
             </li>
         }
     };
     html! {
         <section class="live-tasks" data-test="tasks">
             <h2>{ "Try this" }<span>{ count }</span></h2>
-            <ul>{ for titles.iter().zip(ticks).map(task) }</ul>
+            <ul>{ for all.iter().zip(ticks).map(task) }</ul>
+            if let Some(note) = note { <p data-test="tasks-note">{ *note }</p> }
         </section>
     }
 }

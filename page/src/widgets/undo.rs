@@ -1,21 +1,17 @@
 //! Shows the undo and redo buttons in the playback bar. Their keyboard shortcuts are in
-//! `shortcuts.rs`. `app/history.rs` decides what counts as one undo step.
-//!
-//! The two buttons act like the browser's Back and Forward buttons, but never leave the current
-//! pattern.
+//! `shortcuts.rs`. `crates/session/src/undo.rs` decides what counts as one step.
 
 use crate::widgets::icon::icon;
 use yew::prelude::*;
 
-/// Undo and redo state: the directions in which the browser's history can move without leaving the
-/// pattern.
+/// The steps of the open mode.
 #[derive(Clone, PartialEq)]
 pub struct History {
-    /// Whether the previous history entry belongs to this pattern.
+    /// Whether there is a change to undo.
     pub back: bool,
-    /// Whether the next history entry belongs to this pattern.
+    /// Whether there is a change to redo.
     pub forward: bool,
-    /// Moves through the history by this many entries.
+    /// Undoes (−1) or redoes (1) a change.
     pub go_history: Callback<i32>,
 }
 

@@ -141,9 +141,9 @@ fn a_parameter_is_changed_undone_and_redone() {
     page.type_keys("#param-w", &format!("2{}", char::from(Key::Tab)));
     page.wait_until("the address", "location.hash.startsWith('#/quorum?w=2')");
     page.wait_text("[data-test=change]", "You changed W from 3 to 2.");
-    page.back();
+    crate::undo(&page);
     page.wait_until("the default", "document.querySelector('#param-w').value == '3'");
-    page.exec("history.forward()");
+    crate::redo(&page);
     page.wait_until("the change", "document.querySelector('#param-w').value == '2'");
     page.click("[data-test=param-w-default]");
     page.wait_until("the default", "document.querySelector('#param-w').value == '3'");
@@ -176,7 +176,7 @@ fn a_manual_crash_is_listed_linked_and_undone() {
     page.wait_for("[data-test=stage] .node.down");
     page.click("[data-test=act]:nth-child(2) [data-test=remove-act]");
     page.wait_gone("[data-test=stage] .node.down");
-    page.back();
+    crate::undo(&page);
     page.wait_text("[data-test=acts]", "Clinic C crashes");
 }
 

@@ -53,7 +53,7 @@ fn the_values_of_a_setting_are_compared_and_one_is_opened() {
     panels::open(&page, "inspect");
     page.wait_text("[data-test=costs]", &first[3]);
     panels::open(&page, "measure");
-    page.back();
+    crate::undo(&page);
     page.wait_until("the way back", "!location.hash.includes('w=')");
     page.wait_text("[data-test=variant].here", "3");
     page.assert_no_console_errors();
@@ -164,7 +164,12 @@ fn changes_to_a_run_can_be_undone_and_redone() {
     page.click("[data-test=mode-experiments]");
     page.click("[data-test=preset]");
     page.wait_until("a preset", "!location.hash.includes('crash.A')");
-    let preset = page.link();
+    wait_undo_redo(&page, (false, false)); // an experiment has its own steps
+    page.back();
+    page.wait_until("the story", "location.hash.includes('crash.A')");
+    let other = "#/quorum?seed=77";
+    page.exec(&format!("location.hash = {other:?}"));
+    page.wait_gone("[data-test=stage] .node.down");
     wait_undo_redo(&page, (true, false)); // following a link counts as a change
     page.click("[data-test=undo]");
     page.wait_until("the crash again", "location.hash.includes('crash.A')");
@@ -176,7 +181,7 @@ fn changes_to_a_run_can_be_undone_and_redone() {
     page.click("[data-test=redo]");
     page.wait_until("the crash", "location.hash.includes('crash.A')");
     page.click("[data-test=redo]");
-    page.wait_until("the preset", &format!("location.hash == {preset:?}"));
+    page.wait_until("the other run", &format!("location.hash == {other:?}"));
     wait_undo_redo(&page, (true, false));
     page.reload();
     page.wait_for("[data-test=stage] .node");

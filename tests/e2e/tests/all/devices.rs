@@ -132,14 +132,14 @@ fn drag(page: &Page) -> Value {
 
 /// Safari allows 100 history pushes and replacements in ten seconds.
 #[test]
-fn a_drag_is_one_history_entry_and_updates_the_url_on_release() {
+fn a_drag_is_one_undo_step_and_updates_the_url_on_release() {
     let page = Page::open("#/failure-detector");
     panels::open(&page, "settings");
     page.exec(COUNT_HISTORY_WRITES);
     let before = page.link();
     let result = drag(&page);
-    assert_eq!(result[2], 1, "one entry: {result}");
-    let most = 4 + result[4].as_u64().expect("a duration") / 400;
+    assert_eq!(result[2], 0, "no entry: {result}");
+    let most = 5 + result[4].as_u64().expect("a duration") / 400;
     assert!(result[3].as_u64().is_some_and(|count| count <= most), "few changes of it: {result}");
     let link = page.link();
     assert_ne!(link, before);
@@ -150,7 +150,7 @@ fn a_drag_is_one_history_entry_and_updates_the_url_on_release() {
         page.prop("[data-test=params] .slider", "value"),
         result[1].as_str().map(str::to_owned)
     );
-    page.back();
+    crate::undo(&page);
     page.wait_until("the run before", &format!("location.hash == {before:?}"));
 }
 
@@ -190,12 +190,18 @@ fn rejected_history_writes_break_nothing() {
     drag(&page);
     page.press(Key::Right);
     page.wait_event(1);
-    page.wait_until("a refusal", "written.pushState > 0 && written.replaceState > 0");
+    page.wait_until("a refusal", "written.replaceState > 0");
     assert_eq!(page.count(".breakdown"), 0);
     page.exec("window.full = false");
     page.press(Key::Right);
     page.wait_event(2);
     page.wait_until("the address", "location.hash.includes('at=2')");
+    page.click("[data-test=free-play]");
+    page.wait_for("[data-test=free]");
+    page.exec("window.full = true");
+    page.click("[data-test=mode-story]");
+    page.wait_gone("[data-test=free]");
+    page.wait_until("a refused entry", "written.pushState > 0");
     page.assert_no_console_errors();
 }
 

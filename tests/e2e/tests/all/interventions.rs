@@ -34,8 +34,8 @@ fn an_arrow_is_dragged_along_its_lane() {
     let from = page.center(head);
     page.drag_from_to(from, (from.0 - 60.0, from.1));
     page.wait_until("one order", "location.hash.split('delay').length == 2");
-    page.back();
-    page.back();
+    crate::undo(&page);
+    crate::undo(&page);
     page.wait_until("no order", "!location.hash.includes('delay')");
     page.assert_no_console_errors();
 }
@@ -79,7 +79,7 @@ fn a_line_across_the_stage_splits_the_network() {
     page.wait_for("[data-test=stage] [data-key^=cut-]");
     page.wait_text("[data-test=cuts]", "A, B | C, D, E");
     page.wait_for("[data-test=diagram] .split");
-    page.back();
+    crate::undo(&page);
     page.wait_gone("[data-test=stage] [data-key^=cut-]");
     page.drag_from_to(line.0, line.1);
     page.click("[data-test=knife-there]");
@@ -99,7 +99,7 @@ fn a_line_across_a_ring_of_cards_cuts_its_connections() {
     page.drag_from_to(line.0, line.1);
     page.click("[data-test=knife-split]");
     page.wait_for("[data-test=stage] .link.cut");
-    page.back();
+    crate::undo(&page);
     page.wait_gone("[data-test=stage] .link.cut");
     page.drag_from_to(line.0, line.1);
     page.click("[data-test=knife-there]");
@@ -158,7 +158,7 @@ fn an_intervention_is_changed_in_the_past() {
     assert!(milliseconds(&page.text(".where .clock")) > milliseconds(&time));
     page.click("[data-test=ghost]");
     page.wait_for("[data-test=diagram] .ghost");
-    page.back();
+    crate::undo(&page);
     page.wait_until("the pause of B", "location.hash.includes('2ms.pause.B')");
     page.assert_no_console_errors();
 }

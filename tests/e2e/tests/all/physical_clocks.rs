@@ -69,7 +69,7 @@ fn a_dial_is_turned_by_the_pointer() {
     page.drag_from_to(point(0.0, -0.43), point(0.35, -0.25));
     page.wait_until("a faster clock", "/clock\\.A\\.[45].*,1[4-9]\\d%/.test(location.hash)");
     assert_eq!(page.link().matches("clock.A").count(), 1, "{}", page.link());
-    page.back();
+    crate::undo(&page);
     page.wait_until("the rate undone", "/clock\\.A\\.[45][^,]*,100%/.test(location.hash)");
     page.assert_no_console_errors();
 }

@@ -1,0 +1,68 @@
+//! The modes of a pattern: its story, an experiment, an exercise and free play. Each visit to a
+//! mode is one entry of the browser's history, and each mode has its own undo steps.
+
+use super::{END, Session, experiments};
+use crate::link::Link;
+use crate::live::is_live;
+use challenges::PATTERN as CHALLENGES;
+
+/// The name of a mode, such as `quorum story`. It has no tabs or line breaks.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Mode(pub String);
+
+impl Mode {
+    /// Whether this is the story or an experiment of `pattern`.
+    pub(super) fn is_told(&self, pattern: &str) -> bool {
+        let mut words = self.0.split(' ');
+        words.next() == Some(pattern) && matches!(words.next(), Some("story" | "experiment"))
+    }
+}
+
+impl Session {
+    /// Returns the mode of `link`, which belongs to this pattern. A changed story or experiment
+    /// does not show where it came from, so it stays in `current`.
+    pub(super) fn mode_of(&self, link: &Link, current: &Mode) -> Mode {
+        let Link { pattern, exercise, given, task, .. } = link;
+        let name = if is_live(link) {
+            let challenge = (pattern == CHALLENGES).then(|| challenges::challenge_of(link).name());
+            format!("play {}", challenge.unwrap_or_default())
+        } else if exercise.is_some() {
+            format!("exercise {}", Link { exercise: exercise.clone(), ..Link::of(pattern) })
+        } else if link.goal.is_some() {
+            let (given, task) = (given.clone(), task.clone());
+            format!("exercise {}", Link { given, task, ..Link::of(pattern) })
+        } else if self.storyboard.is_some_and(|it| it.chapter_of(link).is_some()) {
+            "story".to_string()
+        } else if let Some(preset) = self.lesson.and_then(|it| experiments::find(it, link)) {
+            format!("experiment {}", preset.opening(pattern))
+        } else if current.is_told(pattern) {
+            return current.clone();
+        } else {
+            "story".to_string()
+        };
+        Mode(format!("{pattern} {name}"))
+    }
+
+    /// Whether following `link` from this session, which is in `mode`, is a change for Undo to take
+    /// back. Any other link is a visit, from which the browser's Back returns.
+    #[doc(hidden)]
+    pub fn is_changed_by(&self, link: &Link, mode: &Mode) -> bool {
+        let is_closing = self.is_closed() || link.at.as_deref() == Some(END);
+        let has_own_text = !link.notes.is_empty() && link.notes != self.link.notes;
+        let is_jump = self.live.is_none() && link.same_experiment(&self.link);
+        // A challenge's links differ in their code, and a visit keeps each version within reach.
+        link.pattern == self.link.pattern
+            && link.pattern != CHALLENGES
+            && !(is_closing || has_own_text || is_jump)
+            && self.mode_of(link, mode) == *mode
+    }
+
+    /// Returns this run without its last action, if that action branched off from `story`.
+    pub(super) fn before_branch_from(&self, story: &Session) -> Option<Link> {
+        let stem = (self.live.is_some() && story.live.is_none() && story.can_branch())
+            .then(|| story.live_until(story.cursor))?;
+        let mut link = self.link.clone();
+        link.acts.pop()?;
+        link.same_experiment(&stem).then_some(stem)
+    }
+}

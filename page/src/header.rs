@@ -2,7 +2,8 @@
 //! "Experiments", "Exercises" and "Free play", and the buttons for the search, "Present" (the F
 //! key), sharing, help and the theme.
 
-use crate::browser::{href, window};
+use crate::app::navigate;
+use crate::browser::window;
 use crate::help::Help;
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
@@ -10,7 +11,6 @@ use crate::shortcuts::use_keys;
 use crate::theme::ThemeButton;
 use crate::widgets::icon::icon;
 use patternscope::guide::search;
-use patternscope::patterns::catalog;
 use patternscope::session::{Action, Session};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -68,6 +68,9 @@ fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
         let onclick = move |_: MouseEvent| {
             show.emit(if let Mode::List(list) = mode { Some(list) } else { None });
             match mode {
+                Mode::Story if !free && panel.session.experiment().is_some() => {
+                    navigate(&panel.session.story_link());
+                }
                 Mode::Story => panel.send.emit(Action::BackToStory),
                 Mode::FreePlay if !free => open_free_play(&panel.session),
                 Mode::FreePlay | Mode::List(_) => {}
@@ -103,7 +106,7 @@ enum Mode {
 /// Opens free play, where the learner left it, through the address, which loads its code.
 fn open_free_play(session: &Session) {
     if let Some(link) = session.free_play_link() {
-        let _ = window().location().set_hash(&href(&link));
+        navigate(&link);
     }
 }
 

@@ -51,7 +51,7 @@ pub enum LazyView {
     Solve(Panel),
     /// The controls of an embedded assignment.
     Assignment(Panel),
-    /// Parameters, network settings and interventions.
+    /// The settings and the interventions.
     Settings(Panel),
     /// The guarantees and their verdicts.
     Guarantees(Panel),
@@ -110,6 +110,8 @@ pub enum LazyView {
     Ring(Callback<()>),
     /// The page of free play, which is a separate chunk (page/src/free_play).
     FreePlay(Rc<free_play::Props>),
+    /// The action bar of an exercise, which is in the chunk of free play.
+    ExerciseBar(Panel),
 }
 
 impl LazyView {
@@ -119,7 +121,7 @@ impl LazyView {
             LazyView::Log(_) => imported::NAME,
             LazyView::Worksheet(..) => patternscope::worksheet::NAME,
             LazyView::Ring(_) => RING,
-            LazyView::FreePlay(_) => FREE_PLAY,
+            LazyView::FreePlay(_) | LazyView::ExerciseBar(_) => FREE_PLAY,
             _ => CHUNK,
         }
     }
@@ -162,6 +164,8 @@ pub fn Lazy(Props { view }: &Props) -> Html {
         (LoadState::Loaded, view) => RENDERER.get().expect("`mount` sets the renderer")(view),
         // These views are invisible on screen, so they need no placeholder.
         (_, LazyView::Print(_) | LazyView::Progress(_) | LazyView::Twin(_)) => html! {},
+        // The scene offers the same actions.
+        (_, LazyView::ExerciseBar(_)) => html! {},
         (LoadState::Loading, LazyView::Change(_)) => html! {},
         (LoadState::Loading, LazyView::Worksheet(_, View::Bar(_))) => html! {},
         (_, LazyView::Share(..)) => html! {

@@ -20,7 +20,6 @@
 //! screen always shows the stage and the playback controls, with one other region between them.
 
 use super::algorithm::Listing;
-use super::break_it::change_card;
 use super::code;
 use super::deferred_redraw::{Deferred, Region};
 use super::diagram::Diagram;
@@ -144,8 +143,9 @@ pub fn Page(props: &Props) -> Html {
         };
     }
     let has_listing = base == DefaultView::Listing;
-    // These panels take the algorithm's place, so that the scene keeps its size.
+    // These panels open beside the run, below their buttons.
     let is_docked = open.is_some_and(|tool| !matches!(tool, Tool::Algorithm | Tool::Measure));
+    let has_bar = session.exercise.is_some() && !session.gestures().is_empty() && !*is_editing;
     let lab = classes!(
         "lab",
         has_chart.then_some("charted"),
@@ -154,6 +154,7 @@ pub fn Page(props: &Props) -> Html {
         (session.part().is_some() && shows_story).then_some("chaptered"),
         is_editing.then_some("preparing"),
         (has_listing && is_docked).then_some("docked"),
+        has_bar.then_some("solving"),
         mechanism_class(session),
     );
     let has_question = session.question().is_some() && !*is_editing;
@@ -181,8 +182,6 @@ pub fn Page(props: &Props) -> Html {
         has_chart.then_some(("chart", "Chart")),
         Some(("more", "More")),
     ];
-    let has_panel = open.is_some_and(|tool| tool != Tool::Algorithm);
-    let is_in_other_tab = !has_panel && !matches!(*active_tab, "story" | "more");
     let opened = open.map(|open| open.label_and_id().1);
     html! {
         <div class={lab} data-room={*active_tab} data-panel={opened} style={lanes_style(session)}
@@ -194,9 +193,7 @@ pub fn Page(props: &Props) -> Html {
                     None if *is_editing => html! {
                         <Lazy view={LazyView::Editor(panel.clone(), close_editor)} />
                     },
-                    None => html! {
-                        <Column panel={panel.clone()} is_covered={has_panel || is_in_other_tab} />
-                    },
+                    None => html! { <Column ..panel.clone() /> },
                 } }
                 if has_listing {
                     <div class="side base" hidden={!shows_story && *active_tab != "code"}>
@@ -207,13 +204,13 @@ pub fn Page(props: &Props) -> Html {
             </aside>
             <main class="middle">
                 <Stage ..props.clone() />
+                if has_bar { { lazy(LazyView::ExerciseBar, &panel) } }
                 { caption_with(&panel, diagram_size(&diagram)) }
                 <Diagram ..props.clone() />
             </main>
             <Deferred panel={panel.clone()} region={Region::Story} view={panels} />
             { lazy(LazyView::Print, &panel) }
             <Memo panel={panel.clone()} view={node_lists as fn(&Panel) -> Html} />
-            if is_in_other_tab { { change_card(&panel) } }
             { running_line(&panel, &active_tab) }
             <nav class="tabs" aria-label="Rooms">{ for tabs.into_iter().flatten().map(tab) }</nav>
             { playback_controls(&panel) }

@@ -81,6 +81,7 @@ impl PartialEq for MemoProps {
         std::ptr::fn_addr_eq(self.view, other.view)
             && Rc::ptr_eq(&ours.trace, &others.trace)
             && Rc::ptr_eq(&ours.declared, &others.declared)
+            && ours.setting_note() == others.setting_note()
     }
 }
 

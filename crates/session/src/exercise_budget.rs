@@ -59,6 +59,15 @@ impl Session {
         refusals(&self.with_appended_intervention(text)) <= refusals(&self.link)
     }
 
+    /// Whether the exercise's budget has room for another intervention with this verb.
+    #[doc(hidden)]
+    pub fn has_room_for(&self, verb: &str) -> bool {
+        self.exercise.as_ref().zip(self.attempt()).is_none_or(|(exercise, attempt)| {
+            let mut entries = exercise.may.iter().zip(attempt.spent.each);
+            entries.any(|(it, used)| it.verb == verb && it.most.is_none_or(|most| used < most))
+        })
+    }
+
     /// Whether this is an exercise whose budget is used up. Interventions that repair a fault, such
     /// as `restart`, may still be possible.
     pub fn is_budget_spent(&self) -> bool {

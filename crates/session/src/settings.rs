@@ -17,6 +17,8 @@ pub(super) struct Choices {
     latest: Option<Rc<Applied>>,
     /// The reason why the latest value was not used as it was typed.
     pub(super) note: Option<Rc<str>>,
+    /// The name of the setting that the note is about.
+    noted: &'static str,
 }
 
 type Changes<'c> = [(&'static str, Option<&'c str>)];
@@ -28,6 +30,33 @@ impl Session {
         self.choices.note.as_deref()
     }
 
+    /// Returns the name of the setting that [`setting_note`](Self::setting_note) is about.
+    #[doc(hidden)]
+    pub fn noted_setting(&self) -> &'static str {
+        self.choices.noted
+    }
+
+    /// Returns the names of the settings that have another value because the learner chose it.
+    #[doc(hidden)]
+    pub fn own_settings(&self) -> Vec<&'static str> {
+        let base = match &self.exercise {
+            Some(exercise) => exercise.start.clone(),
+            None => self.base_link(self.left_chapter.or_else(|| self.chapter_behind(&self.link))),
+        };
+        let theirs = self.declared.params.resolve(&base.params).0;
+        let differs = |name: &&str| theirs.get(name) != self.declared.values.get(name);
+        self.choices.touched.iter().copied().filter(differs).collect()
+    }
+
+    /// Returns the opening link of free play, or else the link of `chapter` or of the defaults.
+    fn base_link(&self, chapter: Option<usize>) -> Link {
+        match (self.lesson.filter(|_| self.live.is_some()), self.storyboard.zip(chapter)) {
+            (Some(lesson), _) => lesson.free_play(),
+            (_, Some((storyboard, index))) => storyboard.chapters[index].link(&self.link.pattern),
+            _ => Link::default(),
+        }
+    }
+
     /// Returns the session with the setting `name` set to `text`, or to its default for `None`.
     pub(super) fn with_setting(
         &self,
@@ -37,6 +66,7 @@ impl Session {
     ) -> Session {
         let mut next = self.with_settings(catalog, &[(name, text)]);
         let typed = self.declared.params.get(name).zip(text);
+        next.choices.noted = name;
         next.choices.note = typed.and_then(|(param, text)| self.note_about(param, text));
         next
     }
@@ -139,16 +169,11 @@ impl Session {
     /// from the chapter or the opening that it is based on. Prepared runs have none.
     pub(super) fn choices_in_link(&self) -> Choices {
         let is_prepared = self.chapter.is_some() || self.experiment.is_some() || self.is_branch();
-        let Some(lesson) = self.lesson.filter(|_| !is_prepared && self.exercise.is_none()) else {
+        if is_prepared || self.lesson.is_none() || self.exercise.is_some() {
             return Choices::default();
-        };
+        }
         let (params, own) = (&self.declared.params, &self.declared.values);
-        let chapter = self.storyboard.zip(self.chapter_behind(&self.link));
-        let base = match chapter {
-            _ if self.live.is_some() => lesson.free_play(),
-            Some((storyboard, index)) => storyboard.chapters[index].link(&self.link.pattern),
-            None => Link::default(),
-        };
+        let base = self.base_link(self.chapter_behind(&self.link));
         let theirs = params.resolve(&base.params).0;
         let is_own =
             |name: &&str| self.link.param(name).is_some() && theirs.get(name) != own.get(name);

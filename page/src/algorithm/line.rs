@@ -182,8 +182,7 @@ fn param_input(panel: &Panel, name: &str) -> Html {
     let is_number = matches!(param.kind, Kind::Number { .. }) && text.parse::<i64>().is_ok();
     let editor = Editor { panel: panel.clone(), param: param.clone() };
     let onchange = Callback::from(move |event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        editor.set_text(input.value());
+        editor.enter(&event.target_unchecked_into());
     });
     // Select the value, so that typing replaces it.
     let onfocus = Callback::from(|event: FocusEvent| {

@@ -48,6 +48,7 @@ pub fn render(lazy_view: &LazyView) -> Html {
         LazyView::Worksheet(context, view) => worksheet::draw(context, view),
         LazyView::Ring(notify) => html! { <ring::Loaded notify={notify.clone()} /> },
         LazyView::FreePlay(props) => free_play::draw(&free_play::Part::Page(props)),
+        LazyView::ExerciseBar(panel) => free_play::draw(&free_play::Part::ExerciseBar(panel)),
         lazy_view => draw(lazy_view),
     }
 }
@@ -96,9 +97,11 @@ fn render_view(view: &LazyView) -> Html {
         },
         LazyView::Goals(panel) => goals(panel),
         LazyView::SaveLog(log) => html! { <SaveLog ..log.clone() /> },
-        LazyView::Log(_) | LazyView::Worksheet(..) | LazyView::Ring(_) | LazyView::FreePlay(_) => {
-            Html::default()
-        }
+        LazyView::Log(_)
+        | LazyView::Worksheet(..)
+        | LazyView::Ring(_)
+        | LazyView::FreePlay(_)
+        | LazyView::ExerciseBar(_) => Html::default(),
     }
 }
 

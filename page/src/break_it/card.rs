@@ -19,6 +19,9 @@ use patternscope::session::change::Change;
 use patternscope::session::{Action, Session};
 use yew::prelude::*;
 
+/// Height of the bars that stay at the top of the column while it scrolls, in pixels.
+const STICKY_PX: f64 = 72.0;
+
 /// The guarantees that the settings put at risk.
 #[derive(PartialEq)]
 struct Risk {
@@ -46,11 +49,11 @@ pub fn Card(panel: &Panel) -> Html {
         match shown {
             // The question above the card must stay in view.
             Some((_, true)) => scroll_into_view(".column .effect-facts", (0.0, 12.0)),
-            Some(_) => scroll_into_view(":is(.column, .live-room) > .effect", (0.0, 48.0)),
+            Some(_) => scroll_into_view(":is(.column, .live-room) > .effect", (STICKY_PX, 48.0)),
             None => return,
         }
-        // At the foot of a panel, the card may have taken the place of the control in use.
-        scroll_into_view(":is(.sheet-of-panel, .listing) :is(input, select):focus", (8.0, 8.0));
+        // Below a panel on a phone, the card may have taken the place of the control in use.
+        scroll_into_view(":is(.sheet-of-panel, .listing) :is(input, select):focus", (8.0, 40.0));
     });
     if risk.is_none() && change.is_none() {
         return html! {};

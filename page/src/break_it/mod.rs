@@ -11,15 +11,16 @@ use crate::browser::adopt_styles;
 use crate::lazy::{LazyView, lazy};
 use crate::panel::Panel;
 use patternscope::session::Session;
+use std::cell::RefCell;
 use std::sync::Once;
 use yew::prelude::*;
 
 /// The card about the settings, if one has just changed, or if they give up a guarantee or switch a
-/// rule off. While the column `is_covered`, it leaves a change to `change_card`.
-pub fn settings_card(panel: &Panel, is_covered: bool) -> Html {
+/// rule off.
+pub fn settings_card(panel: &Panel) -> Html {
     let session = &panel.session;
     if session.has_changed_setting() {
-        return html! { if !is_covered { { change_card(panel) } } };
+        return change_card(panel);
     }
     let is_told = session.found_verdict().is_some() || session.hides_story();
     html! { if !is_told && warning(session).is_some() { { lazy(LazyView::Change, panel) } } }
@@ -54,6 +55,27 @@ pub fn warning(session: &Session) -> Option<Warning> {
     }
     let counts = is_own || session.experiment().is_none() || session.link.param("off").is_some();
     (counts && !rules_off(session).is_empty()).then_some(Warning::RuleOff)
+}
+
+type Settings = Vec<(String, String)>;
+
+thread_local! {
+    /// The settings with which a search last found a failing run.
+    static FAILED: RefCell<Option<Settings>> = const { RefCell::new(None) };
+    static LISTENER: RefCell<Option<UseForceUpdateHandle>> = const { RefCell::new(None) };
+}
+
+/// Records that a search found a failing run with `settings`.
+fn report_failure(settings: &Settings) {
+    FAILED.set(Some(settings.clone()));
+    LISTENER.with_borrow(Option::clone).iter().for_each(UseForceUpdateHandle::force_update);
+}
+
+/// Returns whether a search found a failing run with `settings`. Only one component may use this.
+#[hook]
+pub fn use_has_failed(settings: &Settings) -> bool {
+    LISTENER.set(Some(use_force_update()));
+    FAILED.with_borrow(|failed| failed.as_ref() == Some(settings))
 }
 
 /// The explanation of a run that the search found.

@@ -6,6 +6,7 @@ use super::progress_file::ProgressFile;
 use crate::browser::href;
 use crate::panel::Panel;
 use crate::saved_progress::progress;
+use crate::story::experiments::back_to_story;
 use crate::widgets::icon::icon;
 use patternscope::exercise::assignment::{assignment_id, base_name, is_practice_only, student_of};
 use patternscope::exercise::{Exercise, declared};
@@ -32,6 +33,7 @@ pub fn of_pattern(panel: &Panel) -> Html {
                 <h2>{ "Exercises" }</h2>
                 <p>{ "Reach a goal with few interventions. The engine checks your solution." }</p>
             </div>
+            { back_to_story(panel) }
             { listed.map(|listed| items(listed, current_id)).unwrap_or_default() }
             <h3>{ "For a course" }</h3>
             <ul class="links">

@@ -7,6 +7,7 @@ pub mod goals;
 pub mod grading;
 pub mod list;
 mod minimality;
+pub mod offers;
 mod progress_file;
 mod solution_search;
 pub mod solve;

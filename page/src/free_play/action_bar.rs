@@ -48,7 +48,7 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
     let class = classes!("live-bar", (buttons.len() > 4).then_some("five"));
     html! {
         <div {class} role="group" aria-label="Actions" data-test="actions">
-            { for buttons.into_iter().map(|it| button(panel, it)) }
+            { for buttons.iter().map(|it| button(panel, it)) }
             <div class="live-switches">
                 if run.setup.traffic.is_some() && has_clients {
                     { switch(panel, ("traffic", "Traffic"), traffic, &flip_traffic) }
@@ -59,14 +59,23 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
     }
 }
 
-/// A button without a target keeps the keyboard focus, so it is not `disabled`.
-fn button(panel: &Panel, Button { id, label, detail, style, action }: Button) -> Html {
-    let action = action.filter(|_| !panel.session.is_full());
+fn button(panel: &Panel, button: &Button) -> Html {
+    let action = button.action.as_ref().filter(|_| !panel.session.is_full());
+    action_button(button, action.map(|act| panel.on(panel.session.add(act))), None)
+}
+
+/// A button of the bar. One that opens a list says whether that `is_open`. One without `onclick`
+/// keeps the keyboard focus, so it is not `disabled`.
+pub(super) fn action_button(
+    Button { id, label, detail, style, .. }: &Button,
+    onclick: Option<Callback<MouseEvent>>,
+    is_open: Option<bool>,
+) -> Html {
     html! {
-        <button class={classes!("live-action", tone(style))} data-test={format!("press-{id}")}
-            aria-disabled={action.is_none().to_string()}
-            onclick={action.map(|act| panel.on(panel.session.add(&act)))}>
-            { glyph(style) }<span><b>{ label }</b><small>{ detail }</small></span>
+        <button class={classes!("live-action", tone(*style))} data-test={format!("press-{id}")}
+            aria-disabled={onclick.is_none().to_string()}
+            aria-expanded={is_open.map(|it| it.to_string())} {onclick}>
+            { glyph(*style) }<span><b>{ &**label }</b><small>{ detail }</small></span>
         </button>
     }
 }

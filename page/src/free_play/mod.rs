@@ -12,10 +12,11 @@
 //! └────────────┴─────────────────────────────────────────────────────┘
 //! ```
 //!
-//! A panel opens over the left column, so the scene keeps its layout.
+//! A panel opens beside the stage, below its button.
 
 mod action_bar;
 mod clock;
+mod exercise_bar;
 mod feed;
 pub mod icons;
 mod motion;
@@ -37,7 +38,6 @@ use crate::shortcuts::use_keys;
 use crate::stage::{Props as Run, lanes_style};
 use crate::widgets::icon::icon;
 use crate::widgets::node_picker::node_lists;
-use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;
 use patternscope::session::Action;
 use patternscope::split_point;
@@ -69,13 +69,15 @@ pub struct Props {
     pub leave: Option<Callback<()>>,
 }
 
-/// The page, or a part of it that the page of a challenge shows too.
+/// The page, or a part of it that a challenge or an exercise shows too.
 pub enum Part<'p> {
     Page(&'p Props),
     /// Nothing but the styles.
     Styles,
     Stage(StageProps),
     ActionBar(&'p Panel),
+    /// The action bar of an exercise.
+    ExerciseBar(&'p Panel),
     /// The timeline, with the clock's state if it is not the usual one, and the diagram's switch.
     Timeline(&'p Panel, Option<State>, &'p UseStateHandle<bool>),
 }
@@ -92,6 +94,7 @@ fn render(part: &Part<'_>) -> Html {
         Part::Styles => Html::default(),
         Part::Stage(props) => html! { <LiveStage ..props.clone() /> },
         Part::ActionBar(panel) => action_bar::action_bar(panel),
+        Part::ExerciseBar(panel) => html! { <exercise_bar::ExerciseBar ..(*panel).clone() /> },
         Part::Timeline(panel, state, diagram) => timeline::timeline(panel, *state, diagram),
     }
 }
@@ -110,15 +113,6 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
     let show = use_callback(open.setter(), |which, open| open.set(which));
     let panels = use_callback((**open, show), |panel: Panel, (open, show)| {
         html! { <Panels {panel} open={*open} show={show.clone()} /> }
-    });
-    use_effect_with(run.send.clone(), {
-        // The banner of a found run starts its replay.
-        let is_playing = run.session.playing || run.session.is_at_finding();
-        move |send| {
-            if !is_playing && !reduced_motion() {
-                send.emit(Action::TogglePlay);
-            }
-        }
     });
     let on_leave_key = use_callback(leave.clone(), |key: String, leave| {
         let leave = leave.as_ref().filter(|_| matches!(key.as_str(), "Escape" | "f" | "F"));
@@ -148,18 +142,18 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
                 { timeline::timeline(&panel, is_held.then_some(HELD), &shows_diagram) }
             </main>
             <aside class="live-left" aria-label="Free play">
-                { tabs(&panel, room, &tab, open) }
+                if list.is_none() { { tabs(&panel, room, &tab, open) } }
                 { match (list, *tab) {
                     (Some(list), _) => html! { <div class="live-room list">{ list.clone() }</div> },
                     (None, "code") => html! {
                         <div class="live-room code">
                             <Listing panel={panel.clone()} shown=true />
-                            if open.is_none() { { change_card(&panel) } }
+                            { change_card(&panel) }
                         </div>
                     },
-                    (None, _) => feed::feed(&panel, &ticks, open.is_some()),
+                    (None, _) => feed::feed(&panel, &ticks),
                 } }
-                <Foot ..panel.clone() />
+                if list.is_none() { <Foot ..panel.clone() /> }
             </aside>
             <Deferred panel={panel.clone()} region={Region::Story} view={panels} />
             <Memo panel={panel.clone()} view={node_lists as fn(&Panel) -> Html} />
@@ -196,11 +190,16 @@ fn tabs(
 fn Foot(panel: &Panel) -> Html {
     let history = use_context::<History>();
     let can_undo = history.as_ref().is_some_and(|history| history.back);
+    let redo = history.as_ref().filter(|history| history.forward);
+    let redo = redo.map(|history| history.go_history.reform(|_: MouseEvent| 1));
     let undo = history.map(|history| history.go_history.reform(|_: MouseEvent| -1));
     html! {
         <div class="live-foot">
             <button class="button" data-test="undo" title="ctrl Z" onclick={undo}
                 disabled={!can_undo}>{ icon("undo") }{ "Undo" }</button>
+            <button class="button square" data-test="redo" aria-label="Redo"
+                title="Redo: ctrl shift Z" disabled={redo.is_none()} onclick={redo}>
+                { icon("redo") }</button>
             <a class="button" data-test="start-over" href={href(&panel.session.start_over())}>
                 { "Start over" }</a>
             <button class="button bare" data-test="back-to-story"

@@ -26,6 +26,7 @@ pub fn settings(panel: &Panel) -> Html {
 pub fn inspect(panel: &Panel) -> Html {
     html! {
         <>
+            <h2 class="sheet-title">{ "Inspect" }</h2>
             { inspector(panel) }
             // Hide the costs of the whole run while the story asks a question or still hides later
             // events, because they could give an answer away.

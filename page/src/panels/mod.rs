@@ -19,7 +19,6 @@ mod settings;
 mod survey;
 mod tool_menu;
 
-use crate::break_it::change_card;
 use crate::lazy::{LazyView, lazy};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
@@ -33,7 +32,7 @@ pub enum Tool {
     /// The algorithm listing or the node state (see `DefaultView`). The menu opens it when the
     /// layout has no separate column for it.
     Algorithm,
-    /// Parameters, network settings, the seed and interventions.
+    /// The pattern's settings, the network, the seed and interventions.
     Settings,
     /// The guarantees and their verdicts.
     Guarantees,
@@ -137,7 +136,6 @@ pub fn Panels(props: &Props) -> Html {
                 if *was_measure_opened.borrow() {
                     { sheet(Tool::Measure, lazy(LazyView::Measure, panel)) }
                 }
-                if !closed { { change_card(panel) } }
             </div>
             { tool_menu(props, base) }
         </aside>

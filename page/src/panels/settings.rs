@@ -1,4 +1,4 @@
-//! The "Parameters" section of the Settings panel, with "Reset everything" and collapsed groups
+//! The first section of the Settings panel, with "Reset everything" and collapsed groups
 //! such as "Network and seed". A parameter is listed if it applies to the current settings or the
 //! link sets it. `widgets/field.rs` draws each field.
 //!
@@ -18,7 +18,7 @@ pub fn parameters(panel: &Panel) -> Html {
     html! {
         <section class="block" aria-labelledby="params-title" data-test="params">
             <div class="title">
-                <h2 id="params-title">{ "Parameters" }</h2>
+                <h2 id="params-title">{ "Settings" }</h2>
                 if changed {
                     <button class="inline" data-test="reset" onclick={panel.on(Action::Reset)}>
                         { "Reset everything" }
@@ -51,11 +51,11 @@ fn fields(panel: &Panel, group: Group) -> Html {
     }
 }
 
-/// A collapsible group of parameters, whose heading shows how many of them the link sets.
+/// A collapsible group of parameters, whose heading shows how many of them the learner changed.
 fn collapsible_group(panel: &Panel, group: Group, title: &'static str) -> Html {
     let members = members(panel, group);
-    let changed = members.iter().filter(|param| panel.session.link.param(param.name).is_some());
-    let changed = changed.count();
+    let own = panel.session.own_settings();
+    let changed = members.iter().filter(|param| own.contains(&param.name)).count();
     if members.is_empty() {
         return html! {};
     }

@@ -1,7 +1,7 @@
 //! The faults and repairs that a node or a message offers, and the effect of choosing one. Free
 //! play, stories and exercises share them. An exercise leaves out those that it does not allow.
 
-use crate::browser::{href, window};
+use crate::app::navigate;
 use crate::panel::Panel;
 use patternscope::live::{Act, Style, duration};
 use patternscope::run::trace::Message;
@@ -66,7 +66,7 @@ pub fn perform(panel: &Panel, effect: Effect, act: &Act, time: Option<Time>) {
             let time = time.unwrap_or_else(|| session.act_time());
             let link = session.branch(time, &act.text(&session.trace.cast));
             // Going through the address loads the code of free play.
-            let _ = window().location().set_hash(&href(&link));
+            navigate(&link);
         }
     }
 }
@@ -113,7 +113,7 @@ pub fn message_choices(session: &Session, id: u32, message: &Message) -> Vec<Cho
         time,
         ..Choice::new(label, style, Act::Message(message.name, fault))
     };
-    // In an exercise the length of a delay matters, so the learner sets it in the diagram.
+    // In an exercise the length of a delay matters, so the learner sets it.
     let delay = delay(session, message).filter(|_| session.exercise.is_none()).map(|span| {
         fault(&format!("Delay by {}", duration(span)), Style::Pause, MessageFault::Delay(span))
     });
@@ -144,7 +144,7 @@ fn delay(session: &Session, message: &Message) -> Option<Span> {
 ///
 /// Interventions come after all events of their time. So a fault for a message that arrives at this
 /// very time must come a microsecond earlier.
-fn fault_time(session: &Session, id: u32, message: &Message) -> Option<Time> {
+pub fn fault_time(session: &Session, id: u32, message: &Message) -> Option<Time> {
     let (trace, now) = (&session.trace, session.act_time());
     let time = if is_in_flight(session, id) {
         Some(now).filter(|now| trace.end_time(message) == Some(*now) && message.held.is_none())?

@@ -3,6 +3,7 @@
 //! a rate. Its buttons are "Set clock" and "make it true".
 
 use crate::stage::clock_dial::{ClockDial, Setting, format_offset};
+use crate::stage::disk_form::DURATION;
 use crate::text;
 use patternscope::live::Act;
 use patternscope::session::{Action, LocalTime, NodeId, Session, parse_us};
@@ -74,12 +75,13 @@ struct ExactFieldsProps {
     preview: Setting,
 }
 
-/// Reads an offset such as "-1.5s" and a rate such as "120%".
+/// Reads an offset such as "-1.5s" and a rate such as "120%", which must be 10% to 1000%.
 fn read(offset: &str, rate: &str) -> Option<Setting> {
     let size = i64::try_from(parse_us(offset.trim_start_matches(['+', '-']))?).ok()?;
     // Read as seconds, 100% gives 100,000,000 µs.
     let rate_ppm = parse_us(&format!("{}s", rate.trim_end_matches('%')))? / 100;
-    Some((if offset.starts_with('-') { -size } else { size }, u32::try_from(rate_ppm).ok()?))
+    let rate_ppm = rate_ppm.clamp(100_000, 10_000_000) as u32;
+    Some((if offset.starts_with('-') { -size } else { size }, rate_ppm))
 }
 
 /// Text fields for the exact offset and rate.
@@ -103,9 +105,10 @@ fn ExactFields(ExactFieldsProps { props, preview }: &ExactFieldsProps) -> Html {
     html! {
         <form class="row command" {onsubmit} data-test="clock-typed">
             <input ref={offset} class="text mono" aria-label="Offset"
-                title="How far it is off: 5ms, -1.5s" value={format_offset(preview.0)} />
+                title="How far it is off: 5ms, -1.5s" value={format_offset(preview.0)}
+                required=true pattern={format!(r"[+\-−]?{DURATION}")} />
             <input ref={rate} class="text mono" aria-label="Speed"
-                title="How fast it runs: 100%, 120%"
+                title="How fast it runs: 100%, 120%" required=true pattern=r"\d{1,9}(\.\d{1,4})?%?"
                 value={format!("{}%", f64::from(preview.1) / 10_000.0)} />
             <button class="button small">{ "Set clock" }</button>
         </form>

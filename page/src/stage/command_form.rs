@@ -215,7 +215,8 @@ fn field(
             html! {
                 <>
                     <input class="text" type="text" maxlength="40" aria-label={arg.label}
-                        title={arg.label} list={list.clone()} {value} {oninput} />
+                        title={arg.label} list={list.clone()} required=true pattern=r".*\S.*"
+                        {value} {oninput} />
                     <datalist id={list}>
                         { for words.iter().map(|word| html! { <option value={*word} /> }) }
                     </datalist>
@@ -225,7 +226,7 @@ fn field(
         ArgKind::Row(..) => html! {},
         ArgKind::Number(least, most, _) => html! {
             <input class="text mono" type="number" aria-label={arg.label} min={least.to_string()}
-                max={most.to_string()} title={arg.label} {value} {oninput} />
+                max={most.to_string()} title={arg.label} required=true {value} {oninput} />
         },
         ArgKind::Node(kind) => {
             let chosen = trace.node(&value);

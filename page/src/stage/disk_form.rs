@@ -7,6 +7,9 @@ use patternscope::session::{Span, parse_us};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+/// The `pattern` attribute of a field for a duration.
+pub const DURATION: &str = r"\s*(0|\d{1,5}(\.\d{1,6})?\s*(ms|s|min|h)|\d{1,9}\s*[uµ]s)\s*";
+
 /// The form that sets how long an fsync takes on one node.
 #[component]
 pub fn Disk(props: &Props) -> Html {
@@ -36,7 +39,7 @@ pub fn Disk(props: &Props) -> Html {
             <button class="button small">{ "Set disk" }</button>
             <input class="text mono" aria-label="Time of a forced write"
                 title="How long a forced write takes: 500ms, 2s" value={(*latency).clone()}
-                {oninput} />
+                required=true pattern={DURATION} {oninput} />
             if is_set {
                 <button class="button small" type="button" data-test="disk-normal"
                     onclick={reset}>{ "As usual" }</button>

@@ -6,10 +6,10 @@ use crate::break_it::{Warning, warning};
 use crate::panel::Panel;
 use crate::widgets::field::{Editor, STOPS_MAX, choice, off_switch, slider, switch};
 use crate::widgets::icon::icon;
+use crate::widgets::typed_setting::TypedSetting;
 use patternscope::draw::Color;
 use patternscope::lesson::{Choice, Kind, Param, Switch, Value};
 use std::rc::Rc;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Maximum range of a number setting that gets − and + buttons. A wider range gets a text field and
@@ -33,8 +33,11 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
         }
         _ => (text.clone(), *color),
     });
+    // The style sheet takes the color from the check mark of Guarantees beside such a verdict.
+    let is_alarming = matches!(verdict, Some((_, Color::Warn | Color::Bad)));
+    let alarming = (is_alarming && session.chapter().is_none()).then_some("alarming");
     html! {
-        <div class="key-settings" data-test="key-settings">
+        <div class={classes!("key-settings", alarming)} data-test="key-settings">
             <Settings panel={panel.clone()} {shown} />
             if let Some((text, color)) = verdict {
                 <strong data-test="live-verdict" style={format!("color:var({})", color.variable())}>
@@ -61,6 +64,7 @@ struct Props {
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         Rc::ptr_eq(&self.panel.session.declared, &other.panel.session.declared)
+            && self.panel.session.setting_note() == other.panel.session.setting_note()
             && self.shown == other.shown
     }
 }
@@ -123,11 +127,8 @@ fn setting(panel: &Panel, param: &Param, label: &'static str) -> Html {
 /// The editor of a number or duration: a text field, a slider if the range is small enough, and a
 /// switch if the setting can be turned off.
 fn amount(editor: Editor, value: Value, id: &str) -> Html {
-    let (param, text_editor) = (&editor.param, editor.clone());
+    let param = &editor.param;
     let (least, most) = param.range_for(editor.values());
-    let onchange = move |event: Event| {
-        text_editor.set_text(event.target_unchecked_into::<HtmlInputElement>().value());
-    };
     html! {
         <span class="amount">
             if param.can_be_off {
@@ -137,7 +138,7 @@ fn amount(editor: Editor, value: Value, id: &str) -> Html {
                 { slider(editor.clone(), value, (least, most)) }
             }
             if value != Value::Off {
-                <input class="text" id={id.to_string()} value={param.text(value)} {onchange} />
+                <TypedSetting editor={editor.clone()} id={id.to_string()} class="text" />
             }
         </span>
     }

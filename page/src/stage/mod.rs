@@ -13,6 +13,7 @@ pub mod clicks;
 mod clock_dial;
 pub mod clock_form;
 pub mod command_form;
+mod delay_form;
 pub mod disk_form;
 pub mod effects;
 mod first_touch;

@@ -5,6 +5,7 @@
 use super::choices::{Choice, Effect, is_in_flight, message_choices, node_choices, perform};
 use super::clock_form::Clock;
 use super::command_form::{Command, Fields};
+use super::delay_form::delay_form;
 use super::disk_form::Disk;
 use super::effects::apply;
 use super::menu_box::{MenuBox, Place};
@@ -84,7 +85,7 @@ fn Menu(Props { panel, target, effect, place, side, inspect }: &Props) -> Html {
             }
         },
         Target::Letter(id) => match trace.letters.get(id as usize) {
-            Some(it) => (trace.message_title(it), message_lines(session, id, it, &choose), None),
+            Some(it) => (trace.message_title(it), message_lines(panel, id, it, &choose), None),
             None => return html! {},
         },
         // The diagram handles selected events.
@@ -211,7 +212,8 @@ fn forms(panel: &Panel, node: NodeId, choose: &Choose) -> Option<Html> {
 }
 
 /// The faults of a message, or `None` if an exercise allows none.
-fn message_lines(session: &Session, id: u32, message: &Message, choose: &Choose) -> Option<Html> {
+fn message_lines(panel: &Panel, id: u32, message: &Message, choose: &Choose) -> Option<Html> {
+    let session = &panel.session;
     let choices = message_choices(session, id, message);
     let is_exercise = session.exercise.is_some();
     let delay = Act::Message(message.name, MessageFault::Delay(Span(1)));
@@ -224,7 +226,8 @@ fn message_lines(session: &Session, id: u32, message: &Message, choose: &Choose)
                 }
                 { for choices.into_iter().map(|choice| line(choice, choose)) }
                 if can_drag {
-                    <p class="hint">{ "Drag its arrow in the diagram to delay it." }</p>
+                    { delay_form(panel, id, message) }
+                    <p class="hint">{ "Or drag its arrow in the diagram." }</p>
                 }
             </>
         }

@@ -7,6 +7,7 @@ use crate::browser::href;
 use crate::panel::Panel;
 use patternscope::lesson::{Preset, Shows};
 use patternscope::patterns::catalog;
+use patternscope::session::Action;
 use yew::prelude::*;
 
 /// Number of experiments that are suggested.
@@ -106,18 +107,29 @@ fn groups(panel: &Panel) -> Vec<Html> {
     all
 }
 
+/// The way from a list back to the story, unless the story's run is open. From free play, it keeps
+/// the learner's settings.
+pub fn back_to_story(panel: &Panel) -> Html {
+    let (story, label) = (panel.session.story_link(), "Back to the story");
+    html! {
+        if panel.session.live.is_some() {
+            <p><button class="inline" data-test="back-to-story"
+                onclick={panel.on(Action::BackToStory)}>{ label }</button></p>
+        } else if !panel.session.link.same_experiment(&story) {
+            <p><a href={href(&story)}>{ label }</a></p>
+        }
+    }
+}
+
 /// The list of experiments, and a description of the pattern.
 pub fn experiments(panel: &Panel) -> Html {
-    let story = panel.session.story_link();
     let card = |preset: &Preset| {
         html! { <li>{ link(panel, preset) }<p class="hint">{ preset.watch }</p></li> }
     };
     html! {
         <div class="column" data-test="presets">
             <div class="telling"><h2>{ "Experiments" }</h2></div>
-            if !panel.session.link.same_experiment(&story) {
-                <p><a href={href(&story)}>{ "Back to the story" }</a></p>
-            }
+            { back_to_story(panel) }
             <h3>{ "Try these first" }</h3>
             <ul class="suggested" data-test="suggested">
                 { for ranked(panel).into_iter().take(SUGGESTED).map(card) }

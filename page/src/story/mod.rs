@@ -15,7 +15,7 @@ pub mod question;
 mod step_buttons;
 mod try_it_yourself;
 
-use crate::break_it::{found_banner, settings_card};
+use crate::break_it::{change_card, found_banner, settings_card};
 use crate::deferred_redraw::{Region, use_deferred};
 use crate::lazy::{LazyView, lazy};
 use crate::panel::{Memo, Panel};
@@ -35,22 +35,15 @@ pub use try_it_yourself::end;
 /// text.
 const PROGRESS_HEIGHT: f64 = 64.0;
 
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub panel: Panel,
-    /// Whether a panel or another tab takes some or all of the column's place.
-    pub is_covered: bool,
-}
-
 /// The story column.
 #[component]
-pub fn Column(Props { panel, is_covered }: &Props) -> Html {
+pub fn Column(panel: &Panel) -> Html {
     let session = use_deferred(&panel.session, Region::Story);
-    html! { <Story panel={Panel { session, ..panel.clone() }} is_covered={*is_covered} /> }
+    html! { <Story {session} send={panel.send.clone()} /> }
 }
 
 #[component]
-fn Story(Props { panel, is_covered }: &Props) -> Html {
+fn Story(panel: &Panel) -> Html {
     let session = &panel.session;
     let page = session.page();
     // In a chapter, do not scroll to the graded answers. That could hide the explanation above
@@ -74,12 +67,22 @@ fn Story(Props { panel, is_covered }: &Props) -> Html {
     let note = session.notes_now().first().map(|note| note.at);
     use_effect_with(note, |_| scroll_into_view(".column .own-note", (0.0, 12.0)));
     // When the run changes, scroll to the notice about the change, which is above the story. The
-    // selector skips the notice for teachers below an exercise, which is always there.
+    // selector skips the notice for teachers below an exercise, which is always there. The card
+    // about a changed setting matters more.
     let experiment = use_experiment(&session.link);
-    use_effect_with(experiment, |_| scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0)));
+    use_effect_with(experiment, |_| {
+        scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0));
+        scroll_into_view(".column .effect-facts", (0.0, 12.0));
+    });
+    // On a small screen, the column's result stays in view below the other tabs.
+    let result = if session.has_changed_setting() {
+        Some("change")
+    } else {
+        (session.exercise.is_some() || session.found_verdict().is_some()).then_some("verdict")
+    };
     html! {
         <>
-            <div class="column" data-test="story">
+            <div class="column" data-test="story" data-result={result}>
                 { back_link() }
                 { found_banner(panel) }
                 { notices::notices(panel) }
@@ -93,13 +96,14 @@ fn Story(Props { panel, is_covered }: &Props) -> Html {
                     { lazy(LazyView::Solve, panel) }
                 } else if session.guide_reason().is_some() {
                     { lazy(LazyView::Reason, panel) }
+                    { change_card(panel) }
                 } else if session.hides_story() {
                     { current_part(panel, &page) }
-                    { settings_card(panel, *is_covered) }
+                    { settings_card(panel) }
                 } else {
                     { progress(panel, &page) }
                     { current_part(panel, &page) }
-                    { settings_card(panel, *is_covered) }
+                    { settings_card(panel) }
                     { question::earlier_answers(panel, &page.earlier) }
                     if session.cursor == session.trace.last() && session.chapter().is_none() {
                         { lazy(LazyView::End, panel) }

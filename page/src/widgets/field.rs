@@ -4,6 +4,7 @@
 
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
+use crate::widgets::typed_setting::TypedSetting;
 use patternscope::lesson::{Choice, Kind, Param, Switch, Value, Values};
 use patternscope::session::{Action, Session};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -19,28 +20,54 @@ pub struct Editor {
     pub param: Param,
 }
 
+impl PartialEq for Editor {
+    fn eq(&self, other: &Editor) -> bool {
+        self.param.name == other.param.name && self.panel == other.panel
+    }
+}
+
 impl Editor {
     pub fn values(&self) -> &Values {
         &self.panel.session.declared.values
     }
 
-    fn send(&self, text: Option<String>) {
-        self.panel.send.emit(Action::SetParam(self.param.name, text));
+    /// Returns the value in effect.
+    pub fn value(&self) -> Value {
+        self.values().get(self.param.name)
     }
 
-    /// Sets the parameter. A default value is omitted from the link.
     fn set(&self, value: Value) {
-        let default = self.param.default_for(self.values());
-        self.send((value != default).then(|| self.param.text(value)));
+        self.set_text(self.param.text(value));
     }
 
-    /// Sets the parameter to the text that the user entered. Invalid text goes into the link as it
-    /// is.
+    /// Sets the parameter to the valid value that is nearest to `text`, if there is one.
     pub fn set_text(&self, text: String) {
-        match self.param.parse(&text, self.values()) {
-            Ok(value) => self.set(value),
-            Err(_) => self.send(Some(text)),
-        }
+        self.panel.send.emit(Action::SetParam(self.param.name, Some(text)));
+    }
+
+    /// Sets the parameter to the text of `input`, and makes `input` show the resulting value. A
+    /// value that stays the same causes no render that would do so.
+    pub fn enter(&self, input: &HtmlInputElement) {
+        let text = input.value();
+        let value = self.param.nearest(&text, self.values()).ok().filter(|_| !self.is_locked());
+        input.set_value(&self.param.text(value.unwrap_or_else(|| self.value())));
+        self.set_text(text);
+    }
+
+    /// Whether an exercise will refuse every change.
+    fn is_locked(&self) -> bool {
+        self.panel.session.exercise.as_ref().is_some_and(|exercise| {
+            exercise.may.iter().flat_map(|it| it.settings()).all(|it| it.0 != self.param.name)
+        })
+    }
+
+    /// Returns the handler of a switch that sets the value that `next` returns.
+    fn on_flip(self, next: impl Fn(&Editor) -> Value + 'static) -> Callback<Event> {
+        Callback::from(move |event: Event| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            input.set_checked(input.checked() != self.is_locked());
+            self.set(next(&self));
+        })
     }
 }
 
@@ -116,9 +143,7 @@ fn label(text: &'static str) -> Html {
 /// A switch for a parameter that is on or off.
 pub fn switch(editor: Editor, value: Value, id: &str) -> Html {
     let on = value == Value::Choice("on");
-    let onchange = Callback::from(move |_: Event| {
-        editor.set(Value::Choice(if on { "off" } else { "on" }));
-    });
+    let onchange = editor.on_flip(move |_| Value::Choice(if on { "off" } else { "on" }));
     html! {
         <input type="checkbox" role="switch" class="switch" id={id.to_string()} checked={on}
             {onchange} />
@@ -137,7 +162,11 @@ pub fn choice(
     let change = editor.clone();
     let onchange = Callback::from(move |event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        change.set_text(select.value());
+        let word = select.value();
+        if change.is_locked() {
+            select.set_value(&change.param.text(value));
+        }
+        change.set_text(word);
     });
     let (param, values) = (&editor.param, editor.values());
     let offered = |word: &'static str| {
@@ -152,8 +181,33 @@ pub fn choice(
         html! { <option value={word} {selected}>{ name }</option> }
     };
     html! {
-        <select id={id.to_string()} aria-describedby={format!("{id}-hint")} {onchange}>
+        <Select id={id.to_string()} word={param.text(value)} {onchange}>
             { for offered.into_iter().map(option) }
+        </Select>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SelectProps {
+    id: String,
+    /// The value of the selected option.
+    word: String,
+    onchange: Callback<Event>,
+    children: Html,
+}
+
+/// A list that always shows `word`. The `selected` attribute alone has no effect on an option that
+/// the user has picked before.
+#[component]
+fn Select(SelectProps { id, word, onchange, children }: &SelectProps) -> Html {
+    let list = use_node_ref();
+    use_effect({
+        let (list, word) = (list.clone(), word.clone());
+        move || list.cast::<HtmlSelectElement>().iter().for_each(|it| it.set_value(&word))
+    });
+    html! {
+        <select ref={list} id={id.clone()} aria-describedby={format!("{id}-hint")} {onchange}>
+            { children.clone() }
         </select>
     }
 }
@@ -162,13 +216,6 @@ pub fn choice(
 fn amount(editor: &Editor, value: Value, id: &str) -> Html {
     let param = &editor.param;
     let (least, most) = param.range_for(editor.values());
-    let onchange = {
-        let editor = editor.clone();
-        Callback::from(move |event: Event| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            editor.set_text(input.value());
-        })
-    };
     let off = value == Value::Off;
     let has_slider = param.kind != Kind::Span && most.saturating_sub(least) <= STOPS_MAX;
     html! {
@@ -181,9 +228,7 @@ fn amount(editor: &Editor, value: Value, id: &str) -> Html {
                     if !has_slider {
                         { step_button(editor, value, Step::Down) }
                     }
-                    <input type="text" class="text mono" id={id.to_string()} autocomplete="off"
-                        aria-describedby={format!("{id}-hint")} value={param.text(value)}
-                        {onchange} />
+                    <TypedSetting editor={editor.clone()} id={id.to_string()} class="text mono" />
                     if !has_slider {
                         { step_button(editor, value, Step::Up) }
                     }
@@ -201,7 +246,7 @@ fn amount(editor: &Editor, value: Value, id: &str) -> Html {
 pub fn off_switch(editor: Editor, value: Value, id: &str) -> Html {
     let off = value == Value::Off;
     let label = format!("{}: on", editor.param.label);
-    let onchange = Callback::from(move |_: Event| {
+    let onchange = editor.on_flip(move |editor| {
         let param = &editor.param;
         let (least, most) = param.range_for(editor.values());
         // If the default is off, switching on picks a round value near the range's geometric mean.
@@ -210,7 +255,7 @@ pub fn off_switch(editor: Editor, value: Value, id: &str) -> Html {
             Value::Off => param.of(round_down(middle).clamp(least, most)),
             default => default,
         };
-        editor.set(if off { on } else { Value::Off });
+        if off { param.nearest_working(on, editor.values()) } else { Value::Off }
     });
     let id = off.then(|| id.to_string());
     html! {
@@ -230,6 +275,9 @@ pub fn slider(editor: Editor, value: Value, (least, most): (i64, i64)) -> Html {
     let oninput = Callback::from(move |event: InputEvent| {
         let input: HtmlInputElement = event.target_unchecked_into();
         if let Ok(amount) = input.value().parse() {
+            if editor.is_locked() {
+                input.set_value(&(least + part).to_string());
+            }
             editor.set(Value::Number(amount));
         }
     });

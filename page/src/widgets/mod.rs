@@ -14,5 +14,6 @@ pub mod progress_bar;
 pub mod scroll;
 pub mod size;
 pub mod svg;
+pub mod typed_setting;
 pub mod undo;
 pub mod wheel;

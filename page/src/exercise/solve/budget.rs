@@ -41,10 +41,14 @@ pub(super) fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> H
     };
     let instructions = match panel.session.gestures().join(" ").as_str() {
         "" => "Everything else is locked.".to_string(),
-        gestures => format!(
-            "Play the run once, to see what happens by itself. Then go to a moment of it. \
-             {gestures} Undoing your own faults is free."
-        ),
+        gestures => {
+            let has_bar = !panel.session.embedded();
+            let how = if has_bar { "Press a button under the scene to act." } else { gestures };
+            format!(
+                "Play the run once, to see what happens by itself. Then go to a moment of it. \
+                 {how} Undoing your own faults is free."
+            )
+        }
     };
     let all = exercise.may.iter().zip(&attempt.spent.each);
     html! {

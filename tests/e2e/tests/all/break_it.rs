@@ -72,7 +72,7 @@ fn an_open_panel_shows_the_effect_of_a_setting() {
         let page = Page::open(link);
         page.click("[data-test=panel-settings]");
         page.click("[data-test=key-w-1]");
-        page.wait_text(".opened > [data-test=change]", "You changed W from 3 to 2.");
+        page.wait_text("[data-test=story] > [data-test=change]", "You changed W from 3 to 2.");
         assert_eq!(page.count(CARD), 1);
     }
 }

@@ -154,6 +154,28 @@ fn a_click_on_a_doctor_plays_its_result_before_the_verdict() {
 }
 
 #[test]
+fn the_action_bar_has_only_what_is_allowed_and_leaves_the_choice_to_the_learner() {
+    let page = open("#/quorum?exercise=stale-read");
+    page.wait_count(".live-action", 1);
+    page.click("[data-test=press-read]");
+    page.wait_count("[data-test=pick]", 3);
+    page.click("[data-test=pick]:nth-child(2)");
+    page.wait_text("[data-test=solved]", "Solved with 1 intervention");
+    page.wait_text("[data-test=press-read][aria-disabled=true]", "none left");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn the_action_bar_leads_to_the_delay_of_a_message() {
+    let page = open("#/quorum?goal=break.fresh&may=delay.1&at=2");
+    page.click("[data-test=press-delay]");
+    page.click("[data-test=pick]");
+    page.type_keys("[data-test=quick-delay] input", "70ms");
+    page.click("[data-test=quick-delay] button");
+    page.wait_until("the new address", r"/\.delay\..*\.70ms/.test(location.hash)");
+}
+
+#[test]
 fn the_fewest_crashes_are_not_given_away() {
     let page = open("#/raft?exercise=majority");
     page.wait_for("[data-test=give-hint]");

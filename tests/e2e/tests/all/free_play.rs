@@ -158,12 +158,12 @@ fn with_reduced_motion_the_clock_waits_for_play() {
 }
 
 #[test]
-fn panels_leave_the_scene_alone() {
+fn panels_open_beside_the_scene() {
     let page = open("quorum");
-    let scene = page.rect("[data-test=stage] .scene");
     for panel in ["settings", "guarantees", "inspect"] {
         panels::open(&page, panel);
-        assert_eq!(page.rect("[data-test=stage] .scene"), scene, "{panel}");
+        let (left, _, width, _) = page.rect("[data-test=stage] .scene");
+        assert!(width > 400.0 && left + width <= page.rect(".opened").0 + 0.5, "{panel}");
     }
 }
 

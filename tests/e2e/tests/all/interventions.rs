@@ -31,6 +31,9 @@ fn an_arrow_is_dragged_along_its_lane() {
     panels::open(&page, "settings");
     page.wait_text("[data-test=acts]", "is slow");
     assert!(arrival_time(&page) > before + 1.0, "{} is not after {before}", arrival_time(&page));
+    // Beside the panel, the diagram is so narrow that another arrow covers this head.
+    page.click("[data-test=panel-settings]");
+    page.wait_still(head);
     let from = page.center(head);
     page.drag_from_to(from, (from.0 - 60.0, from.1));
     page.wait_until("one order", "location.hash.split('delay').length == 2");

@@ -23,6 +23,7 @@ mod first_paint;
 mod grading;
 mod guide;
 mod harness;
+mod history;
 mod hosts;
 mod diagram;
 mod logs;
@@ -39,6 +40,7 @@ mod prepare;
 mod scenes;
 mod screens;
 mod search;
+mod settings;
 mod share;
 mod story;
 mod sweeps;
@@ -48,6 +50,20 @@ mod worksheets;
 
 /// JavaScript condition that holds while a run is playing.
 const PLAYING: &str = "document.querySelector('[data-test=play]').title == 'Pause'";
+
+/// Presses Ctrl+Z outside any text field.
+fn undo(page: &e2e::Page) {
+    page.exec("document.activeElement.blur()");
+    page.press_with(e2e::Key::Control, 'z');
+}
+
+/// Sends Ctrl+Shift+Z.
+fn redo(page: &e2e::Page) {
+    page.exec(
+        "const keys = { key: 'Z', ctrlKey: true, shiftKey: true, bubbles: true };
+         document.body.dispatchEvent(new KeyboardEvent('keydown', keys))",
+    );
+}
 
 /// Returns the link name of every pattern. The catalog is not linked into these tests.
 fn patterns() -> Vec<String> {

@@ -5,6 +5,7 @@ use super::Session;
 use crate::lesson::Param;
 use crate::lesson::setting_change::{self, Applied};
 use crate::link::Link;
+use crate::live::is_live;
 use course::catalog::Catalog;
 use std::rc::Rc;
 
@@ -41,20 +42,21 @@ impl Session {
     pub fn own_settings(&self) -> Vec<&'static str> {
         let base = match &self.exercise {
             Some(exercise) => exercise.start.clone(),
-            None => self.base_link(self.left_chapter.or_else(|| self.chapter_behind(&self.link))),
+            None => self.base_of(&self.link, self.left_chapter),
         };
         let theirs = self.declared.params.resolve(&base.params).0;
         let differs = |name: &&str| theirs.get(name) != self.declared.values.get(name);
         self.choices.touched.iter().copied().filter(differs).collect()
     }
 
-    /// Returns the opening link of free play, or else the link of `chapter` or of the defaults.
-    fn base_link(&self, chapter: Option<usize>) -> Link {
-        match (self.lesson.filter(|_| self.live.is_some()), self.storyboard.zip(chapter)) {
-            (Some(lesson), _) => lesson.free_play(),
-            (_, Some((storyboard, index))) => storyboard.chapters[index].link(&self.link.pattern),
-            _ => Link::default(),
+    /// Returns the prepared link that `link` is based on: the opening of free play, its chapter, or
+    /// the defaults. `chapter` is given if it is known.
+    fn base_of(&self, link: &Link, chapter: Option<usize>) -> Link {
+        if let Some(lesson) = self.lesson.filter(|_| is_live(link)) {
+            return lesson.free_play();
         }
+        let chapter = self.storyboard.zip(chapter.or_else(|| self.chapter_behind(link)));
+        chapter.map(|(all, index)| all.chapters[index].link(&link.pattern)).unwrap_or_default()
     }
 
     /// Returns the session with the setting `name` set to `text`, or to its default for `None`.
@@ -103,9 +105,11 @@ impl Session {
     /// Returns the result of changing this run's settings, or `None` if a text is not a value.
     pub(super) fn applied(&self, changes: &Changes<'_>) -> Option<Applied> {
         let latest = self.choices.latest.as_ref().filter(|it| it.link.params == self.link.params);
-        let wanted = latest.map_or(&self.link, |it| &it.wanted);
-        let mut applied =
-            setting_change::apply(self.lesson?, (&self.link, wanted), changes).ok()?;
+        // A live link keeps the spelling in which it was typed.
+        let params = self.declared.params.canonicalize(&self.link.params);
+        let link = Link { params, ..self.link.clone() };
+        let wanted = latest.map_or(&link, |it| &it.wanted);
+        let mut applied = setting_change::apply(self.lesson?, (&link, wanted), changes).ok()?;
         if self.exercise.is_some() {
             // An exercise judges each changed setting, so no other one may move. It also gives an
             // omitted setting its own value, so even a default is written.
@@ -138,31 +142,61 @@ impl Session {
         let Some(mut applied) = self.lesson.filter(|_| !texts.is_empty()).and_then(apply) else {
             return link;
         };
-        if !crate::live::is_live(&link) {
+        if !is_live(&link) {
             self.adapt_chapter_script(&link, None, &mut applied);
         }
         applied.link
     }
 
-    /// Opens the story at `link`, and applies the settings that the learner chose in free play.
-    pub(super) fn story_with_choices(&self, catalog: &Catalog, link: Link) -> Session {
+    /// Opens `link`, which belongs to the other mode, and applies the settings that the learner chose.
+    pub(super) fn switched_to(&self, catalog: &Catalog, link: Link) -> Session {
         let texts = self.choices_missing_from(&link);
-        let story = Session { story: None, ..self.opened(catalog, link) };
+        let other = Session { story: None, ..self.opened(catalog, link) };
         let mut next =
-            if texts.is_empty() { story } else { story.with_settings(catalog, &borrowed(&texts)) };
+            if texts.is_empty() { other } else { other.with_settings(catalog, &borrowed(&texts)) };
         next.choices.touch(&self.choices.touched);
         next
     }
 
-    /// Returns the learner's settings that have other values in `link`.
-    fn choices_missing_from(&self, link: &Link) -> Vec<(&'static str, String)> {
+    /// Opens `link`. If it returns to free play with settings that affect the learner's earlier
+    /// actions, the change is shown as if it had been made there.
+    pub(super) fn visited(&self, catalog: &Catalog, link: Link) -> Session {
+        let is_switch = self.live.is_none()
+            && is_live(&link)
+            && self.free_play_link().is_some_and(|it| it.same_experiment(&link));
+        if let Some(left) = self.left_play().filter(|left| is_switch && left.acts != link.acts) {
+            return self.switched_to(catalog, left.clone());
+        }
+        let mut next = self.opened(catalog, link);
+        let mut edited = next.choices_in_link().touched;
+        edited.retain(|it| !is_switch && next.link.param(it) != self.link.param(it));
+        next.choices.touch(&edited);
+        next
+    }
+
+    /// Returns the changes that give `link`, which belongs to the other mode, the learner's choices.
+    /// A setting that they have put back goes back there too, to the value of that mode.
+    fn choices_missing_from(&self, link: &Link) -> Vec<(&'static str, Option<String>)> {
+        if self.choices.touched.is_empty() || self.exercise.is_some() {
+            return Vec::new();
+        }
         let (params, own) = (&self.declared.params, &self.declared.values);
         let theirs = params.resolve(&link.params).0;
-        let is_missing = |it: &&Param| {
-            self.choices.touched.contains(&it.name) && theirs.get(it.name) != own.get(it.name)
+        let own_base = self.base_of(&self.link, self.chapter.or(self.left_chapter));
+        let their_base = self.base_of(link, None);
+        let change = |param @ Param { name, .. }: &Param| {
+            if self.is_branch() || self.link.param(name) != own_base.param(name) {
+                let value = own.get(name);
+                return (theirs.get(name) != value).then(|| (*name, Some(param.text(value))));
+            }
+            let text = their_base.param(name);
+            (link.param(name) != text).then(|| (*name, text.map(String::from)))
         };
-        let all = params.iter().filter(is_missing).filter(|_| self.exercise.is_none());
-        all.map(|param| (param.name, param.text(own.get(param.name)))).collect()
+        params
+            .iter()
+            .filter(|it| self.choices.touched.contains(&it.name))
+            .filter_map(change)
+            .collect()
     }
 
     /// Returns the choices of this newly opened session: the settings in which its link differs
@@ -173,7 +207,7 @@ impl Session {
             return Choices::default();
         }
         let (params, own) = (&self.declared.params, &self.declared.values);
-        let base = self.base_link(self.chapter_behind(&self.link));
+        let base = self.base_of(&self.link, None);
         let theirs = params.resolve(&base.params).0;
         let is_own =
             |name: &&str| self.link.param(name).is_some() && theirs.get(name) != own.get(name);
@@ -194,16 +228,6 @@ impl Session {
         }
         choices
     }
-
-    /// Returns this session, which opened a link after `before`, with the settings that this link
-    /// changed among the learner's choices.
-    pub(super) fn with_edited_choices(mut self, before: &Session) -> Session {
-        let is_switch = before.free_play_link().is_some_and(|it| it.params == self.link.params);
-        let mut edited = self.choices_in_link().touched;
-        edited.retain(|it| !is_switch && self.link.param(it) != before.link.param(it));
-        self.choices.touch(&edited);
-        self
-    }
 }
 
 impl Choices {
@@ -213,6 +237,8 @@ impl Choices {
     }
 }
 
-fn borrowed<'t>(texts: &'t [(&'static str, String)]) -> Vec<(&'static str, Option<&'t str>)> {
-    texts.iter().map(|(name, text)| (*name, Some(text.as_str()))).collect()
+fn borrowed<'t>(
+    texts: &'t [(&'static str, Option<String>)],
+) -> Vec<(&'static str, Option<&'t str>)> {
+    texts.iter().map(|(name, text)| (*name, text.as_deref())).collect()
 }

@@ -34,7 +34,7 @@ impl Credit {
         }
         let link = &next.link;
         if next.found_verdict().is_some() {
-            remember(&mut self.found, link.acts.first().cloned());
+            remember(&mut self.found, link, link.acts.first().cloned());
         }
         let Some(before) = before.filter(|_| self.first_own(link).is_none()) else { return };
         let mark = match action {
@@ -45,13 +45,13 @@ impl Credit {
             Some(_) if link.acts.is_empty() => Some(link.experiment().to_string()),
             Some(_) => self.first_own(&before.link).and_then(|it| link.acts.get(it).cloned()),
         };
-        remember(&mut self.own, mark);
+        remember(&mut self.own, link, mark);
     }
 
     /// Returns the authors of the run of `session`.
     pub fn authors(&self, session: &Session) -> Authors {
         let (acts, learner) = (&session.link.acts, self.first_own(&session.link));
-        let is_found = acts.first().is_some_and(|first| self.found.contains(first));
+        let is_found = acts.first().is_some_and(|it| self.found.contains(&key(&session.link, it)));
         let others = if is_found { acts.len() } else { session.inherited.unwrap_or(0) };
         let is_prepared = is_found || session.is_branch();
         Authors { person: learner.filter(|_| is_prepared).unwrap_or(others), learner }
@@ -59,9 +59,9 @@ impl Credit {
 
     fn first_own(&self, link: &Link) -> Option<usize> {
         if link.acts.is_empty() {
-            return self.own.contains(&link.experiment().to_string()).then_some(0);
+            return self.own.contains(&key(link, &link.experiment().to_string())).then_some(0);
         }
-        link.acts.iter().position(|act| self.own.contains(act))
+        link.acts.iter().position(|act| self.own.contains(&key(link, act)))
     }
 
     /// Returns the text that [`read`](Self::read) reads.
@@ -77,8 +77,13 @@ impl Credit {
     }
 }
 
-fn remember(list: &mut Vec<String>, mark: Option<String>) {
-    list.extend(mark.filter(|mark| !list.contains(mark)));
+/// Returns the text under which `mark` is remembered. It has no tabs or line breaks.
+fn key(link: &Link, mark: &str) -> String {
+    format!("{} {}", link.pattern, mark.escape_default())
+}
+
+fn remember(list: &mut Vec<String>, link: &Link, mark: Option<String>) {
+    list.extend(mark.map(|mark| key(link, &mark)).filter(|key| !list.contains(key)));
     list.drain(..list.len().saturating_sub(RUNS_MAX));
 }
 

@@ -77,7 +77,7 @@ impl Session {
                 Session { story: Some(Rc::new(self.link.clone())), pending_parts: 0, ..free }
             }
             Action::BackToStory if self.live.is_some() && self.story.is_none() => {
-                self.story_with_choices(catalog, self.left_story())
+                self.switched_to(catalog, self.left_story())
             }
             Action::BackToStory => match self.leads_to(&action) {
                 Some(link) => Session { story: None, ..self.opened(catalog, link) },
@@ -120,9 +120,7 @@ impl Session {
             Action::Settle => {
                 Session { previous: None, before: None, shared: None, ..self.clone() }
             }
-            Action::Open(link) => {
-                self.opened(catalog, catalog.normalize(*link)).with_edited_choices(self)
-            }
+            Action::Open(link) => self.visited(catalog, catalog.normalize(*link)),
         }
     }
 }

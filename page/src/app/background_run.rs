@@ -33,6 +33,13 @@ pub struct PendingRun {
     timer: Option<Timeout>,
 }
 
+impl PendingRun {
+    /// Whether the run results from a change, and not from opening a link.
+    pub(super) fn is_change(&self) -> bool {
+        !matches!(self.action, Action::Open(_))
+    }
+}
+
 impl App {
     /// Returns whether `action` can be applied now: it needs no new run, or its run took only one
     /// slice. Otherwise the action is stored, and applied once its run is computed.

@@ -7,11 +7,25 @@ use crate::browser::{read_in_tab, write_in_tab};
 use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;
 use patternscope::session::{Action, Credit, Route, Session, Undo};
+use std::cell::Cell;
 use std::rc::Rc;
 use yew::Context;
 
 const UNDO_KEY: &str = "patternscope-undo";
 const CREDIT_KEY: &str = "patternscope-credit";
+
+thread_local! {
+    /// Whether the stored memory was deleted, and the one in use has yet to follow.
+    static IS_FORGOTTEN: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Deletes the runs that the tab remembers, so that Undo shows the next student none of them.
+pub fn forget_work() {
+    write_in_tab(UNDO_KEY, "");
+    write_in_tab(CREDIT_KEY, "");
+    super::moments::forget();
+    IS_FORGOTTEN.set(true);
+}
 
 /// What the tab remembers of the learner's changes, also after a reload.
 pub struct Memory {
@@ -27,7 +41,7 @@ impl Memory {
     }
 
     pub fn save(&mut self) {
-        if std::mem::take(&mut self.is_unsaved) {
+        if std::mem::take(&mut self.is_unsaved) && !IS_FORGOTTEN.get() {
             write_in_tab(UNDO_KEY, &self.undo.text());
             write_in_tab(CREDIT_KEY, &self.credit.text());
         }
@@ -51,8 +65,12 @@ impl App {
         History { back, forward, go_history: self.go_history.clone() }
     }
 
-    /// Undoes a change if `by` is negative, and otherwise redoes one.
+    /// Undoes a change if `by` is negative, and otherwise redoes one. Undo cancels a change whose
+    /// run is still being computed.
     pub(super) fn step(&mut self, ctx: &Context<App>, by: i32) {
+        if self.pending.take_if(|it| by < 0 && it.is_change()).is_some() {
+            return;
+        }
         let session = self.session().filter(|it| !it.embedded() && self.arrival.is_none());
         let Some(session) = session else { return };
         let undo = &mut self.memory.borrow_mut().undo;
@@ -120,6 +138,9 @@ impl App {
 
     /// Shows the route of a new address.
     pub(super) fn arrive(&mut self, route: Route) {
+        if IS_FORGOTTEN.take() {
+            *self.memory.borrow_mut() = Memory::load();
+        }
         let (before, arrival) = (self.session(), self.arrival.take());
         let (Route::Lesson(opened), Some(Arrival { origin, mode, .. })) = (&route, arrival) else {
             self.route = route;

@@ -27,6 +27,8 @@ use yew::prelude::*;
 pub use background_run::derive;
 pub use events::navigate;
 
+pub use history::forget_work;
+
 /// Mounts the page in the document.
 pub fn mount() {
     panic::install_hook();
@@ -140,7 +142,7 @@ impl Component for App {
             }
             Msg::GoHistory(by) => {
                 self.step(ctx, by);
-                false
+                true
             }
         }
     }

@@ -36,3 +36,8 @@ pub fn keep(id: &str, moment: Option<Moment>) {
     }
     write_in_tab(KEY, &text);
 }
+
+/// Removes all moments.
+pub fn forget() {
+    write_in_tab(KEY, "");
+}

@@ -113,6 +113,7 @@ impl Component for Student {
             }
             Msg::Clear => {
                 Slot::Answers(&sheet.fingerprint()).set("");
+                crate::app::forget_work();
                 (self.submission, self.needs_id) = (Submission::new(sheet), false);
                 focus(ID_FIELD);
             }

@@ -130,3 +130,26 @@ fn the_settings_of_a_chapter_or_of_free_play_stay_in_their_mode() {
         }
     }
 }
+
+#[test]
+fn a_setting_that_was_put_back_does_not_follow() {
+    let (story, live) = (open("failure-detector"), switch(&open("failure-detector")));
+    let undo = Action::Open(live.link.clone().into());
+    let undone = set(live, &[("delay", "100ms")]).update(&catalog(), undo);
+    assert!(switch(&undone).link.same_experiment(&story.link));
+}
+
+#[test]
+fn a_switch_names_the_actions_that_it_removes() {
+    let story =
+        switch(&switch(&open("quorum")).update(&catalog(), Action::AddAct("crash.E".into())));
+    let live = switch(&set(story, &[("n", "3")]));
+    assert!(live.link.acts.is_empty());
+    assert!(live.change().expect("a change").title.contains("Clinic E"));
+}
+
+#[test]
+fn a_live_link_in_another_spelling_is_changed_like_any_other() {
+    let session = set(open("quorum?live=on&skip=all&N=7&r=6"), &[("w", "6")]);
+    assert_eq!(numbers(&session, ["n", "r", "w"]), [7, 6, 6]);
+}

@@ -391,3 +391,24 @@ fn every_view_passes_axe_and_fits_a_desktop_and_a_phone() {
         check(&by_test_id("review"));
     }
 }
+
+#[test]
+fn deleting_the_answers_leaves_nothing_to_undo() {
+    let page = start(&build().0, "S1001", "Ada");
+    let open_exercise = || {
+        page.click(&item(3, &by_test_id("open-item")));
+        page.wait_text(&by_test_id("task"), "Read stale data");
+    };
+    open_exercise();
+    go(&page, &format!("{CUSTOM_EXERCISE}&do=40ms.read.B"));
+    page.wait_for(&by_test_id("recorded"));
+    page.click(&by_test_id("to-worksheet"));
+    page.click_text("On a shared computer");
+    page.click(&by_test_id("clear"));
+    page.type_keys(&by_test_id("student-id"), "S1002");
+    open_exercise();
+    page.reload();
+    page.wait_text(&by_test_id("task"), "Read stale data");
+    let stored = page.exec("return JSON.stringify(Object.values(sessionStorage))").to_string();
+    assert!(!stored.contains("read.B"), "{stored}");
+}

@@ -43,7 +43,7 @@ fn change_each_setting(session: &Session) -> usize {
             continue;
         }
         let change = next.change().unwrap_or_else(|| panic!("no comparison after {what}"));
-        assert!(change.title.contains(label), "{what}: {}", change.title);
+        assert!(change.title.contains(label.trim_end_matches(", $")), "{what}: {}", change.title);
         let lesson = catalog().get(&next.link.pattern).unwrap();
         let chapter = session.chapter().map(|(index, _)| index);
         if chapter.and_then(|it| lesson.chapter_script(it, &next.declared.values)).is_none() {

@@ -38,8 +38,8 @@ fn plain_text(part: &Part) -> String {
 }
 
 impl Session {
-    /// Gives `applied`, which resulted from the story `old`, the script that its chapter needs under
-    /// the new settings. A script that the reader has edited stays as it is.
+    /// Gives `applied`, which resulted from the story `old`, the script that its chapter needs
+    /// under the new settings. A script that the reader has edited stays as it is.
     pub(super) fn adapt_chapter_script(
         &self,
         old: &Link,

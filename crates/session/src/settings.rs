@@ -148,7 +148,7 @@ impl Session {
         applied.link
     }
 
-    /// Opens `link`, which belongs to the other mode, and applies the settings that the learner chose.
+    /// Opens `link`, which belongs to the other mode, and applies the learner's choices.
     pub(super) fn switched_to(&self, catalog: &Catalog, link: Link) -> Session {
         let texts = self.choices_missing_from(&link);
         let other = Session { story: None, ..self.opened(catalog, link) };
@@ -174,7 +174,7 @@ impl Session {
         next
     }
 
-    /// Returns the changes that give `link`, which belongs to the other mode, the learner's choices.
+    /// Returns the changes that give `link`, a link of the other mode, the learner's choices.
     /// A setting that they have put back goes back there too, to the value of that mode.
     fn choices_missing_from(&self, link: &Link) -> Vec<(&'static str, Option<String>)> {
         if self.choices.touched.is_empty() || self.exercise.is_some() {

@@ -1,7 +1,8 @@
 //! Plays a pattern's free play without a page, and checks what every pattern's free play must do.
 //!
-//! A script has one step per line: `press ID` (a button, or `traffic`), `click KEY` (an item of the scene),
-//! `set NAME VALUE` or `wait SECONDS` (on the screen). The browser tests play the same scripts.
+//! A script has one step per line: `press ID` (a button, or `traffic`), `click KEY` (an item of the
+//! scene), `set NAME VALUE` or `wait SECONDS` (on the screen). The browser tests play the same
+//! scripts.
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::{AnyLesson, setting_change};

@@ -33,5 +33,8 @@ macro_rules! walks {
 }
 
 mod walks {
-    walks!(failure_detector federated_query idempotency leader_follower lease quorum sharding state_machine_replication two_phase_commit vector_clock version_vector);
+    walks! {
+        failure_detector federated_query idempotency leader_follower lease quorum sharding
+        state_machine_replication two_phase_commit vector_clock version_vector
+    }
 }

@@ -1,5 +1,5 @@
-//! [`Act`], an intervention without the pattern's types. Buttons, Traffic, Chaos, the search and the
-//! shrinker pass these values. This file also writes them in the syntax of links.
+//! [`Act`], an intervention without the pattern's types. Buttons, Traffic, Chaos, the search and
+//! the shrinker pass these values. This file also writes them in the syntax of links.
 
 use super::{Arg, ArgKind, CommandSpec};
 use crate::link::actor::Actor;
@@ -285,7 +285,7 @@ mod tests {
 
     #[test]
     fn only_a_live_run_has_roles_and_switches() {
-        for text in ["0.crash.@leader", "0.repair", "0.chaos.on"] {
+        for text in ["0.crash.@leader", "0.traffic.on", "0.chaos.on"] {
             assert!(Act::parse(&[], &cast(&["A"]), text).is_err(), "{text}");
         }
     }

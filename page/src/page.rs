@@ -89,9 +89,14 @@ pub fn Page(props: &Props) -> Html {
     };
     let close_editor = use_callback(is_editing.setter(), |(), is_editing| is_editing.set(false));
     let browse = {
+        let (open, is_more) = (open.setter(), *active_tab == "more");
         let (browsing, active_tab, close) =
             (browsing.setter(), active_tab.setter(), close_editor.clone());
-        use_callback((), move |on, ()| {
+        use_callback(is_more, move |on, is_more| {
+            // On a phone, the modes are under "More", whose panel would hide the next mode.
+            if *is_more {
+                open.set(None);
+            }
             close.emit(());
             browsing.set(on);
             active_tab.set("story");

@@ -70,6 +70,9 @@ impl Session {
             [] if self.cursor == 0 => "This is the start.".to_string(),
             [] => format!("This step changed nothing at {}.", self.trace.name(node)),
             [one] => format!("This step changed {one}."),
+            all if all.iter().any(|one| one.contains(',')) => {
+                format!("This step changed {}.", all.join("; "))
+            }
             [all @ .., last] => format!("This step changed {} and {last}.", all.join(", ")),
         }
     }

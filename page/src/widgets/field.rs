@@ -79,9 +79,16 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
     let value = declared.values.get(param.name);
     let has_no_effect = !param.applies(&declared.values) || !param.offers(&declared.values, value);
     let id = format!("param-{}", param.name);
+    // A setting that is also above the scene has the same names here.
+    let above = panel.session.storyboard().and_then(|storyboard| {
+        let (_, label) = storyboard.settings.iter().find(|(name, _)| *name == param.name)?;
+        Some((*label, storyboard.value_names))
+    });
+    let (short, names) = above.unwrap_or_default();
+    let title = if param.label.starts_with(short) { param.label } else { short };
     let input = match param.kind {
         Kind::Choice(words) if words == Switch::WORDS => switch(editor, value, &id),
-        Kind::Choice(words) => choice(editor, words, value, &id, &[]),
+        Kind::Choice(words) => choice(editor, words, value, &id, names),
         Kind::Number { .. } | Kind::Span => amount(&editor, value, &id),
         // This is the set of rules that are switched off. It is read-only here, because the
         // algorithm listing has a switch for each rule.
@@ -95,7 +102,7 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
     };
     html! {
         <div class="field" key={param.name} data-test={id.clone()}>
-            <label for={id.clone()}>{ label(param.label) }</label>
+            <label for={id.clone()}>{ label(title) }</label>
             { input }
             <p class="hint" id={format!("{id}-hint")}>
                 if has_no_effect {

@@ -141,9 +141,21 @@ impl Journal {
     }
 
     /// Shows a running time under `entry` until its next sentence. `state` is followed by the time:
-    /// "No leader" gives "No leader for 115 ms so far".
+    /// "No leader" gives "No leader for 115 ms so far". A state that this step renews keeps its time.
     pub fn pend(&mut self, entry: impl Into<Option<EntryId>>, state: &str) {
-        self.change(entry.into(), Some(Outcome::Pending(state.into(), self.time)));
+        let entry = entry.into();
+        let changes = entry.map_or(&[][..], |EntryId(index)| &self.entries[index as usize].changes);
+        let before = changes.iter().rfind(|(event, _)| *event < self.event);
+        let since = match before {
+            Some((_, Some(Outcome::Pending(old, since)))) if **old == *state => *since,
+            _ => self.time,
+        };
+        self.pend_since(entry, state, since);
+    }
+
+    /// Like [`pend`](Self::pend), for a state that began at the time `since`.
+    pub fn pend_since(&mut self, entry: impl Into<Option<EntryId>>, state: &str, since: Time) {
+        self.change(entry.into(), Some(Outcome::Pending(state.into(), since)));
     }
 
     /// Ends the pending state of `entry` without a sentence.
@@ -253,6 +265,19 @@ mod tests {
         assert_eq!(outcomes(1, 20), [Outcome::Pending("No leader".into(), Time(10))]);
         assert_eq!(outcomes(2, 30), [Outcome::Told("Node A leads.".into())]);
         assert_eq!(journal.completed_by(TASK), Some(2));
+    }
+
+    #[test]
+    fn a_state_that_outlasts_a_sentence_keeps_its_time() {
+        let mut journal = Journal::default();
+        let crash = journal.add(Time(10), Style::Crash, "You crashed Service 1.");
+        for (event, time) in [(1, Time(10)), (2, Time(30))] {
+            journal.begin_step(event, time, None);
+            journal.tell(crash, "The monitor waits.");
+            journal.pend(crash, "No answers");
+        }
+        let last = journal.feed_at(2, Time(40), 1).remove(0).outcomes.pop();
+        assert_eq!(last, Some(Outcome::Pending("No answers".into(), Time(10))));
     }
 
     #[test]

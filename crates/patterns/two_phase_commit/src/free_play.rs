@@ -70,7 +70,7 @@ impl Play<TwoPhaseCommit> for FreePlay {
                 format!("from {} to A", account(richest)),
             ),
             Button::new("crash-coordinator", "Crash the coordinator", Style::Crash)
-                .does(Act::crash(COORDINATOR), "Coordinator"),
+                .does(Act::crash(COORDINATOR), "it runs the transfers"),
         ];
         if shot.status(COORDINATOR) == Status::Down {
             let reasons = all.into_iter().zip(["no coordinator", "no coordinator", "already down"]);

@@ -299,7 +299,7 @@ impl Case {
             };
             journal.tell(self.entry, &text);
             let Some(since) = account.down else { return false };
-            journal.pend(self.entry, "Clients without answers");
+            journal.pend_since(self.entry, "Clients without answers", since);
             self.stage = Stage::Unserved(since);
         }
         let (Stage::Unserved(since), None) = (self.stage, account.down) else { return true };

@@ -38,15 +38,16 @@ pub(super) fn route(amount: i64, from: NodeId, to: impl std::fmt::Display) -> St
     format!("{} from {} to {to}", money(amount), account(from))
 }
 
-/// Returns the counterpart of `act` when the settings change from `old` to `new`. A payment of the
-/// chosen amount follows that amount and the number of banks, and a backup stays a backup.
+/// Returns the counterpart of `act` when the settings change from `old` to `new`. A payment keeps
+/// its amount and follows the number of banks, and a backup stays a backup.
 pub(crate) fn adapt(act: &Act, old: &TwoPhaseCommit, new: &TwoPhaseCommit) -> Option<Act> {
     if let Act::Command(_, verb, args) = act
-        && args.last() == Some(&Arg::Number(old.amount))
+        && let Some(&Arg::Number(amount)) = args.last()
+        && old.participants != new.participants
     {
+        let [old, new] = &[old, new].map(|it| TwoPhaseCommit { amount, ..it.clone() });
         let bank = |id: NodeId| NodeId(id.0.min(new.participants));
         match (*verb, &args[..]) {
-            _ if (old.amount, old.participants) == (new.amount, new.participants) => {}
             _ if *act == pay_others(old, PAYER) => return Some(pay_others(new, PAYER)),
             ("transfer", [Arg::Node(from), Arg::Node(to), _]) => {
                 let is_merged = from != to && bank(*from) == bank(*to);

@@ -66,12 +66,12 @@ fn repeated_sends_empty_the_account() {
 }
 
 #[test]
-fn earlier_sends_follow_the_amount_and_the_banks() {
+fn earlier_sends_keep_their_amount_and_follow_the_banks() {
     let mut game = Game::open(lesson(), "");
     game.press("send").wait(15.0);
     assert_eq!(game.set("participants", "4").link.acts, ["0.share.C.N1.1000"]);
-    assert_eq!(game.set("amount", "3000").score("aborted"), "1");
-    assert_eq!(game.set("participants", "2").link.acts, ["0.transfer.C.N1.N2.3000"]);
+    assert_eq!(game.set("amount", "3000").score("committed"), "1");
+    assert_eq!(game.set("participants", "2").link.acts, ["0.transfer.C.N1.N2.1000"]);
 }
 
 #[test]

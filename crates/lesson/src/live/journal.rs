@@ -141,7 +141,7 @@ impl Journal {
     }
 
     /// Shows a running time under `entry` until its next sentence. `state` is followed by the time:
-    /// "No leader" gives "No leader for 115 ms so far". A state that this step renews keeps its time.
+    /// "No leader" gives "No leader for 115 ms so far". A renewed state keeps its time.
     pub fn pend(&mut self, entry: impl Into<Option<EntryId>>, state: &str) {
         let entry = entry.into();
         let changes = entry.map_or(&[][..], |EntryId(index)| &self.entries[index as usize].changes);

@@ -9,6 +9,7 @@ use crate::widgets::icon::icon;
 use crate::widgets::typed_setting::TypedSetting;
 use patternscope::draw::Color;
 use patternscope::lesson::{Choice, Kind, Param, Switch, Value};
+use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -94,14 +95,20 @@ fn setting(panel: &Panel, param: &Param, label: &'static str) -> Html {
             let names = panel.session.storyboard().map_or(&[][..], |it| it.value_names);
             choice(editor, words, value, &id, names)
         }
-        (_, Value::Number(number)) if most - least <= STEPS_MAX && !param.can_be_off => {
+        (Kind::Number { decimals: 0, .. }, Value::Number(number))
+            if most - least <= STEPS_MAX && !param.can_be_off =>
+        {
+            // Clicks add up while the run of an earlier one is still being computed.
+            let wanted = Rc::new(Cell::new(number));
             let step = |by: i64, verb: &str, sign: &'static str| {
-                let (editor, next) = (editor.clone(), number + by);
-                let text = param.text(Value::Number(next));
+                let (editor, wanted, next) = (editor.clone(), wanted.clone(), number + by);
+                let onclick = move |_: MouseEvent| {
+                    wanted.set((wanted.get() + by).clamp(least, most));
+                    editor.set_text(editor.param.text(Value::Number(wanted.get())));
+                };
                 html! {
                     <button aria-label={format!("{verb} {label}")} data-test={format!("{id}{by:+}")}
-                        disabled={!(least..=most).contains(&next)}
-                        onclick={move |_: MouseEvent| editor.set_text(text.clone())}>
+                        disabled={!(least..=most).contains(&next)} {onclick}>
                         { sign }</button>
                 }
             };

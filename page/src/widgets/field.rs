@@ -112,7 +112,7 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
                 if let Some((_, meaning)) = meaning {
                     { ": " }{ *meaning }
                 }
-                if let Some((words, text)) = reset(&panel.session, param) {
+                if let Some((words, text)) = reset(&panel.session, param, names) {
                     <button class="inline" data-test={format!("{id}-default")}
                         onclick={panel.on(Action::SetParam(param.name, text))}>
                         { words }
@@ -127,13 +127,20 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
 ///
 /// In an exercise, the button restores the starting value. Otherwise it has no value, and removes
 /// the parameter from the link.
-fn reset(session: &Session, param: &Param) -> Option<(String, Option<String>)> {
+fn reset(
+    session: &Session,
+    param: &Param,
+    names: &[(&str, &str)],
+) -> Option<(String, Option<String>)> {
     let values = &session.declared.values;
+    let name =
+        |text: &str| names.iter().find(|it| it.0 == text).map_or(text, |it| it.1).to_string();
     if let Some(start) = session.starting_value(param) {
         let text = param.text(start);
-        return (start != values.get(param.name)).then(|| (format!("back to {text}"), Some(text)));
+        return (start != values.get(param.name))
+            .then(|| (format!("back to {}", name(&text)), Some(text)));
     }
-    let default = param.text(param.default_for(values));
+    let default = name(&param.text(param.default_for(values)));
     session.link.param(param.name).map(|_| (format!("default {default}"), None))
 }
 

@@ -27,7 +27,7 @@ pub fn forget_work() {
     IS_FORGOTTEN.set(true);
 }
 
-/// What the tab remembers of the learner's changes, also after a reload.
+/// The undo stack and task attribution, persisted in `sessionStorage` across reloads.
 pub struct Memory {
     pub undo: Undo,
     credit: Credit,

@@ -29,9 +29,10 @@ macro_rules! with_patterns {
 pub use ::lesson::kit;
 
 use crate::lesson::{Catalog, CatalogEntry, Lesson, sort_by_key};
+use ::lesson::kit::trade_offs::TradeOffs;
 use ::lesson::registry::Profile;
 
-/// Re-exports the patterns, and defines `PROFILES`, `WORKSHEETS` and `all`.
+/// Re-exports the patterns, and defines `PROFILES`, `WORKSHEETS`, `TRADE_OFFS` and `all`.
 macro_rules! register {
     ($($folder:ident,)*) => {
         $(#[doc(inline)] pub use ::$folder;)*
@@ -56,6 +57,11 @@ macro_rules! register {
         /// ready-made worksheet.
         const WORKSHEETS: &[(u32, fn() -> &'static str)] = &[$(
             ($folder::guide::PROFILE.path_rank, <$folder::guide::Pattern as Lesson>::worksheet)
+        ),*];
+
+        /// For every pattern, its name and a function that returns its trade-offs.
+        const TRADE_OFFS: &[(&str, fn() -> TradeOffs)] = &[$(
+            ($folder::guide::PROFILE.name, <$folder::guide::Pattern as Lesson>::trade_offs)
         ),*];
 
         fn all<const EXERCISES: bool>() -> Catalog {
@@ -101,4 +107,12 @@ pub fn builtin_worksheets() -> impl Iterator<Item = &'static str> {
     let mut worksheets = WORKSHEETS.to_vec();
     sort_by_key(&mut worksheets, |(rank, _)| *rank);
     worksheets.into_iter().map(|(_, file)| file()).filter(|file| !file.is_empty())
+}
+
+/// Returns what the settings of `pattern` buy and cost. This is not part of the catalog, so that a
+/// first visit does not download it.
+#[doc(hidden)]
+pub fn trade_offs(pattern: &str) -> TradeOffs {
+    let found = TRADE_OFFS.iter().find(|(name, _)| *name == pattern);
+    found.map_or(TradeOffs::NONE, |(_, declared)| declared())
 }

@@ -13,6 +13,7 @@ use crate::panel::Panel;
 use crate::present;
 use crate::stage::partition_gesture::CutMenu;
 use crate::stage::{effects, selection_menu};
+use crate::trade_offs::{self, Part};
 use crate::worksheet::View;
 use patternscope::link::Link;
 use patternscope::run::imported;
@@ -76,8 +77,8 @@ pub enum LazyView {
     RuleOff(Panel),
     /// The reason for which the guide opened the run.
     Reason(Panel),
-    /// The effect of a changed setting.
-    Change(Panel),
+    /// A view of what a setting buys and costs, which is in a separate chunk (page/src/trade_offs).
+    TradeOffs(Part, Panel),
     /// The explanation of a run that **Break it** found.
     Found(Panel),
     /// The definition of the glossary term with this name.
@@ -121,6 +122,7 @@ impl LazyView {
             LazyView::Log(_) => imported::NAME,
             LazyView::Worksheet(..) => patternscope::worksheet::NAME,
             LazyView::Ring(_) => RING,
+            LazyView::TradeOffs(..) => trade_offs::CHUNK,
             LazyView::FreePlay(_) | LazyView::ExerciseBar(_) => FREE_PLAY,
             _ => CHUNK,
         }
@@ -166,7 +168,7 @@ pub fn Lazy(Props { view }: &Props) -> Html {
         (_, LazyView::Print(_) | LazyView::Progress(_) | LazyView::Twin(_)) => html! {},
         // The scene offers the same actions.
         (_, LazyView::ExerciseBar(_)) => html! {},
-        (LoadState::Loading, LazyView::Change(_)) => html! {},
+        (LoadState::Loading, LazyView::TradeOffs(Part::Card, _)) => html! {},
         (LoadState::Loading, LazyView::Worksheet(_, View::Bar(_))) => html! {},
         (_, LazyView::Share(..)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>
@@ -191,4 +193,9 @@ pub fn Lazy(Props { view }: &Props) -> Html {
 /// Renders a lazily loaded view that takes a panel.
 pub fn lazy(view: fn(Panel) -> LazyView, panel: &Panel) -> Html {
     html! { <Lazy view={view(panel.clone())} /> }
+}
+
+/// Renders a view of what a setting buys and costs.
+pub fn trade_off(part: Part, panel: &Panel) -> Html {
+    html! { <Lazy view={LazyView::TradeOffs(part, panel.clone())} /> }
 }

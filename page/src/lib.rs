@@ -56,6 +56,7 @@ mod stage;
 mod story;
 mod text;
 mod theme;
+mod trade_offs;
 mod widgets;
 mod workers;
 mod worksheet;

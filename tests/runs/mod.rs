@@ -33,3 +33,4 @@ mod serve;
 mod stories;
 mod sweeps;
 mod message_titles;
+mod trade_offs;

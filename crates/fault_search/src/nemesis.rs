@@ -40,7 +40,9 @@ impl Nemesis {
         Nemesis {
             seed: values.number("seed").unsigned_abs(),
             cast: trial.cast().to_vec(),
-            commands: lesson.commands(&values),
+            commands: (lesson.commands(&values).into_iter())
+                .filter(|spec| !lesson.bulk_commands().contains(&spec.verb))
+                .collect(),
             scales: Scales::measure(trial, base),
             ready: lesson.play_setup().opens_at.0,
         }

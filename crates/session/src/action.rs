@@ -2,6 +2,7 @@
 //! user or from automatic playback. `update.rs` defines what each action does.
 
 use super::notes::Note;
+use super::showing::Showing;
 use crate::link::Link;
 use crate::run::cut::Cut;
 use crate::sim::time::{NodeId, Time};
@@ -124,4 +125,13 @@ pub enum Action {
     /// Select this node, and show the rows of the operator with this index in place of its menu.
     #[doc(hidden)]
     ShowRows(NodeId, usize),
+    /// Set several parameters as one change. The fields are (name, value) pairs.
+    #[doc(hidden)]
+    SetParams(Vec<(&'static str, String)>),
+    /// Open a demonstration over the run, or close it.
+    #[doc(hidden)]
+    Show(Option<Showing>),
+    /// Open **All values** for the setting with this name, or close it.
+    #[doc(hidden)]
+    ShowValues(Option<&'static str>),
 }

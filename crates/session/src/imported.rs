@@ -43,6 +43,7 @@ impl Session {
             before: None,
             lacks_promise: false,
             cue: None,
+            shown_values: None,
             shown_operator: None,
             left_chapter: None,
             left_part: None,

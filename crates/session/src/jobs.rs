@@ -11,8 +11,8 @@
 
 use super::alternatives;
 use super::survey::Tally;
-use super::trade_offs::{TradeOff, TradeOffs};
 use super::variants::Outcome;
+use crate::kit::trade_offs::Source;
 use crate::lesson::{AnyLesson, Checked, Checking};
 use crate::link::Link;
 use crate::run::{IncrementalRun, Trace};
@@ -52,8 +52,9 @@ pub enum Request {
     /// Search for a run that breaks a guarantee under the link's settings. The further fields are
     /// the guarantees and the number of runs, as in `Search::new`.
     Break(Link, Vec<String>, u32),
-    /// Measure the link's settings beside the default settings.
-    TradeOffs(Link),
+    /// Like `Measure`, but for these figures only.
+    #[doc(hidden)]
+    Figures(Link, Vec<Source>, (u32, u32)),
     /// Do a part of the test of a challenge's solution.
     #[doc(hidden)]
     Test(Task),
@@ -78,8 +79,6 @@ pub enum Report {
     Unknown,
     /// The progress or result of a search for a failing run.
     Searched(Box<Searched>),
-    /// The metrics that differ from those with the default settings.
-    TradeOffs(Vec<TradeOff>),
     /// The result of a part of a test.
     #[doc(hidden)]
     Tested(Box<TaskResult>),
@@ -108,15 +107,17 @@ impl Request {
             | Request::Measure(link, _)
             | Request::Compare(link)
             | Request::Break(link, ..)
-            | Request::TradeOffs(link)
+            | Request::Figures(link, ..)
             | Request::Cost(link) => &link.pattern,
         }
     }
 
     /// Reduces the request to the work that remains after `report`, so that the job can be resumed.
-    /// This only affects `Request::Measure`, which drops the seeds that have been measured.
+    /// This only affects requests to measure, which drop the seeds that have been measured.
     pub fn resume_after(&mut self, report: &Report) {
-        if let (Request::Measure(_, seeds), Report::Measured(tally)) = (self, report) {
+        if let (Request::Measure(_, seeds) | Request::Figures(.., seeds), Report::Measured(tally)) =
+            (self, report)
+        {
             seeds.0 = tally.seeds.1 + 1;
         }
     }
@@ -143,7 +144,9 @@ impl Request {
                 let solver = Solver::new(lesson, catalog.exercise(&catalog.normalize(link))?);
                 Box::new(SolveJob { lesson, solver, has_started: false })
             }
-            Request::Measure(link, seeds) => Box::new(MeasureJob { lesson, link, seeds }),
+            Request::Measure(link, seeds) => {
+                Box::new(MeasureJob { lesson, link, figures: None, seeds })
+            }
             Request::Compare(link) => {
                 run_job(link, |link, trace| Report::Compared(Outcome::of(link, trace)))
             }
@@ -153,7 +156,9 @@ impl Request {
             Request::Break(link, guarantees, runs) => {
                 Box::new(Search::new(lesson, &link, &guarantees, runs))
             }
-            Request::TradeOffs(link) => Box::new(TradeOffs::new(lesson, &link)),
+            Request::Figures(link, figures, seeds) => {
+                Box::new(MeasureJob { lesson, link, figures: Some(figures), seeds })
+            }
             Request::Test(task) => Box::new(check::begin(&task)),
         })
     }
@@ -195,17 +200,6 @@ impl Job for Box<dyn Work> {
     }
 }
 
-impl Job for TradeOffs {
-    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
-        while self.advance() {
-            if !has_time() {
-                return (Report::Underway(self.progress()), false);
-            }
-        }
-        (Report::TradeOffs(self.result()), true)
-    }
-}
-
 struct SolveJob {
     lesson: &'static dyn AnyLesson,
     solver: Solver,
@@ -232,12 +226,17 @@ impl Job for SolveJob {
 struct MeasureJob {
     lesson: &'static dyn AnyLesson,
     link: Link,
+    /// The figures to read, or `None` for all metrics and guarantees.
+    figures: Option<Vec<Source>>,
     seeds: (u32, u32),
 }
 
 impl Job for MeasureJob {
     fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
-        let tally = Tally::of(self.lesson, &self.link, self.seeds, has_time);
+        let tally = match &self.figures {
+            Some(all) => Tally::of_figures(self.lesson, &self.link, all, self.seeds, has_time),
+            None => Tally::of(self.lesson, &self.link, self.seeds, has_time),
+        };
         self.seeds.0 = tally.seeds.1 + 1;
         (Report::Measured(tally), self.seeds.0 > self.seeds.1)
     }

@@ -52,6 +52,8 @@ pub mod notes;
 mod pace;
 mod selection;
 mod settings;
+#[doc(hidden)]
+pub mod showing;
 mod story_panel;
 mod story_parts;
 pub mod target_text;
@@ -68,6 +70,7 @@ pub mod survey;
 mod tests;
 pub mod time_left;
 pub mod tour;
+#[doc(hidden)]
 pub mod trade_offs;
 mod undo;
 mod update;
@@ -192,6 +195,9 @@ pub struct Session {
     /// The index of the operator whose rows are shown in place of the selected node's menu.
     #[doc(hidden)]
     pub shown_operator: Option<usize>,
+    /// The setting whose picture **All values** shows, while that is open.
+    #[doc(hidden)]
+    pub shown_values: Option<&'static str>,
     /// The run before the latest change of settings.
     before: Option<Rc<change::Before>>,
     choices: settings::Choices,
@@ -249,6 +255,7 @@ impl PartialEq for Session {
             && self.selected == other.selected
             && self.shown_operator == other.shown_operator
             && self.cue == other.cue
+            && self.shown_values == other.shown_values
             && self.hovered == other.hovered
             && self.guesses == other.guesses
             && self.shared == other.shared

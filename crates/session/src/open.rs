@@ -115,6 +115,7 @@ impl Session {
             before: None,
             lacks_promise,
             cue: None,
+            shown_values: None,
             shown_operator: None,
             left_chapter: None,
             left_part: None,

@@ -2,6 +2,7 @@
 //! or Forward. Decides what a reset clears, and whether the current moment, the selection and the
 //! reader's answers carry over. Finds where the new run first differs from the previous one.
 
+use super::settings::chosen;
 use super::{Action, Authorship, Guess, Session, target_text};
 use crate::link::Link;
 use crate::live;
@@ -18,6 +19,7 @@ impl Session {
     pub fn leads_to(&self, action: &Action) -> Option<Link> {
         Some(match action {
             Action::SetParam(name, text) => self.applied(&[(name, text.as_deref())])?.link,
+            Action::SetParams(all) => self.applied(&chosen(all))?.link,
             Action::Switch(line, on) => self.switched(line, *on),
             Action::AddAct(text) => match self.live {
                 None => self.with_intervention(self.intervention(text)),
@@ -133,6 +135,7 @@ impl Session {
             previous: (self.live.or(fresh.live).is_none()).then(|| (self.trace.clone(), differs)),
             playing: self.playing && self.live.and(fresh.live).is_some(),
             ghost: self.ghost,
+            shown_values: self.shown_values.filter(|_| fresh.exercise.is_none()),
             story: self.story.clone(),
             choices: self.choices_for(&fresh),
             left_part: self.last_part_link(),

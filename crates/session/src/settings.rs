@@ -78,13 +78,14 @@ impl Session {
         self
     }
 
-    fn with_settings(&self, catalog: &Catalog, changes: &Changes<'_>) -> Session {
+    pub(super) fn with_settings(&self, catalog: &Catalog, changes: &Changes<'_>) -> Session {
         let Some(applied) = self.applied(changes).map(Rc::new) else { return self.clone() };
         let mut next = self.rerun(catalog, applied.link.clone());
         next.choices.latest = Some(applied.clone());
         let names: Vec<&str> = changes.iter().map(|(name, _)| *name).collect();
         next.choices.touch(&names);
-        next.with_change_from(catalog, self, &names, &applied)
+        next.shown_values = next.shown_values.and(names.first().copied());
+        next.with_change_from(catalog, self, &names, &applied).with_showing_of(self)
     }
 
     fn note_about(&self, param: &Param, text: &str) -> Option<Rc<str>> {
@@ -102,13 +103,22 @@ impl Session {
         Some(note.into())
     }
 
+    fn latest_change(&self) -> Option<&Applied> {
+        self.choices.latest.as_deref().filter(|it| it.link.params == self.link.params)
+    }
+
+    /// Returns a link with the settings as the learner asked for them, before any had to move.
+    pub(super) fn wanted_link(&self) -> &Link {
+        self.latest_change().map_or(&self.link, |it| &it.wanted)
+    }
+
     /// Returns the result of changing this run's settings, or `None` if a text is not a value.
     pub(super) fn applied(&self, changes: &Changes<'_>) -> Option<Applied> {
-        let latest = self.choices.latest.as_ref().filter(|it| it.link.params == self.link.params);
         // A live link keeps the spelling in which it was typed.
         let params = self.declared.params.canonicalize(&self.link.params);
-        let link = Link { params, ..self.link.clone() };
-        let wanted = latest.map_or(&link, |it| &it.wanted);
+        let with = self.link.with.clone().filter(|_| self.showing().is_none());
+        let link = Link { params, with, ..self.link.clone() };
+        let wanted = self.latest_change().map_or(&link, |it| &it.wanted);
         let mut applied = setting_change::apply(self.lesson?, (&link, wanted), changes).ok()?;
         if self.exercise.is_some() {
             // An exercise judges each changed setting, so no other one may move. It also gives an
@@ -241,4 +251,11 @@ fn borrowed<'t>(
     texts: &'t [(&'static str, Option<String>)],
 ) -> Vec<(&'static str, Option<&'t str>)> {
     texts.iter().map(|(name, text)| (*name, text.as_deref())).collect()
+}
+
+/// Returns the changes of `Action::SetParams`.
+pub(super) fn chosen<'t>(
+    all: &'t [(&'static str, String)],
+) -> Vec<(&'static str, Option<&'t str>)> {
+    all.iter().map(|(name, text)| (*name, Some(text.as_str()))).collect()
 }

@@ -282,9 +282,14 @@ impl SurveyRow {
             Value::Span(span) => i64::try_from(span.0).ok(),
             _ => None,
         });
+        SurveyRow { value, amount, ..SurveyRow::of(link) }
+    }
+
+    /// Creates a row for the runs of `link`, with nothing varied.
+    pub(crate) fn of(link: Link) -> SurveyRow {
         let (samples, broken) = (SortedMap::new(), SortedMap::new());
-        let (theory, finished_seeds) = (Vec::new(), Vec::new());
-        SurveyRow { value, amount, done: 0, samples, broken, theory, link, finished_seeds }
+        let (value, theory, finished_seeds) = (String::new(), Vec::new(), Vec::new());
+        SurveyRow { value, amount: None, done: 0, samples, broken, theory, link, finished_seeds }
     }
 
     /// Returns the link to the run with this seed.
@@ -324,7 +329,7 @@ impl SurveyRow {
 /// Returns the values to try for the parameter `name`, as text: all available choices, or up to
 /// nine numbers or durations within its range. For a multi-select parameter, they are the empty
 /// selection and the current one.
-fn values_to_try(params: &Params, values: &Values, name: &str) -> Option<Vec<String>> {
+pub(crate) fn values_to_try(params: &Params, values: &Values, name: &str) -> Option<Vec<String>> {
     let param = params.get(name)?;
     let (least, most) = param.range_for(values);
     let amounts: Vec<i64> = match param.kind {

@@ -78,6 +78,7 @@ impl Undo {
                 return self.visit(Some(before), next, None);
             }
             Action::SetParam(name, _) => Some(*name),
+            Action::SetParams(all) => all.first().map(|(name, _)| *name),
             _ => None,
         };
         let continues = self.gesture.is_some_and(|(name, at)| {

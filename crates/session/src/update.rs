@@ -2,6 +2,7 @@
 //! delegated to other modules. This file decides what Esc clears first, and whether **Next part**
 //! plays, jumps ahead or ends the story. It also leaves the story and returns to it.
 
+use super::settings::chosen;
 use super::{Action, Session};
 use course::catalog::Catalog;
 use std::rc::Rc;
@@ -62,7 +63,11 @@ impl Session {
                 None => self.clone(),
             },
             Action::ToggleClocks => self.clone().with_clocks(!self.clocks()),
+            Action::Escape if self.showing().is_some() => self.clone().with_showing(None),
             Action::Escape if self.selected.is_some() => self.clone().with_selection(None),
+            Action::Escape if self.shown_values.is_some() => {
+                Session { shown_values: None, ..self.clone() }
+            }
             Action::Escape => self.clone().with_cut(None),
             Action::ToggleCut => self.clone().with_cut_toggled(),
             Action::Next(kind) => self.clone().select_next(kind),
@@ -99,6 +104,11 @@ impl Session {
             }
             Action::Reset if self.exercise.is_some() => self.restarted(catalog),
             Action::SetParam(name, text) => self.with_setting(catalog, name, text.as_deref()),
+            Action::SetParams(all) => self.with_settings(catalog, &chosen(&all)).without_note(),
+            Action::Show(showing) => self.clone().with_showing(showing.as_ref()),
+            Action::ShowValues(shown_values) => {
+                Session { shown_values, ..self.clone().with_showing(None) }
+            }
             Action::Switch(..)
             | Action::Insert(_)
             | Action::Arrive(..)
@@ -118,7 +128,8 @@ impl Session {
                 Session { shown_operator: Some(operator), ..next }
             }
             Action::Settle => {
-                Session { previous: None, before: None, shared: None, ..self.clone() }
+                let next = Session { previous: None, before: None, shared: None, ..self.clone() };
+                next.with_showing_of(self)
             }
             Action::Open(link) => self.visited(catalog, catalog.normalize(*link)),
         }

@@ -57,7 +57,7 @@ impl Session {
                 },
             }
         }
-        let whole_page = self.embed().is_none();
+        let (whole_page, is_showing) = (self.embed().is_none(), self.showing().is_some());
         let mut complain = |name: &str, text: &str, why: &str| {
             self.complaints.push(Complaint::new(&format!("{name}={text}"), why));
         };
@@ -68,7 +68,7 @@ impl Session {
                 complain("select", text, why);
             }
         }
-        if let Some(text) = &self.link.with {
+        if let Some(text) = self.link.with.as_ref().filter(|_| !is_showing) {
             match (target_text::read(&self.trace, text), self.selected) {
                 (Some(Target::Event(event)), _) => self.compared = Some(event),
                 (Some(Target::Node(other)), Some(Target::Node(_))) => self.beside = Some(other),
@@ -90,7 +90,7 @@ impl Session {
             }
         }
         self.furthest_seen = self.furthest_seen.max(self.cursor);
-        self
+        self.with_shown_change()
     }
 
     /// Returns this session, whose run replaced that of `before`, without the selection, comparison

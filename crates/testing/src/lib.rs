@@ -11,6 +11,7 @@ pub mod scenes;
 pub mod story_oracles;
 pub mod support;
 pub mod sweeps;
+pub mod trade_offs;
 pub mod wording;
 
 use crate::lesson::{AnyLesson, Entry, Lesson, Measured, Metric, Moment};

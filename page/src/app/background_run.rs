@@ -131,6 +131,7 @@ pub fn derive(mut run: IncrementalRun, notify: impl FnOnce(Trace) + 'static) {
 fn is_same_param(one: &Action, other: &Action) -> bool {
     match (one, other) {
         (Action::SetParam(one, _), Action::SetParam(other, _)) => one == other,
+        (Action::SetParams(_), Action::SetParams(_)) => true,
         _ => false,
     }
 }

@@ -127,7 +127,8 @@ impl App {
             return address::push(next, memory.undo.mode());
         }
         address::follow(next);
-        let is_dragged = matches!(action, Action::SetParam(..)) && memory.undo.is_dragging();
+        let is_dragged = matches!(action, Action::SetParam(..) | Action::SetParams(_))
+            && memory.undo.is_dragging();
         let is_pause = next.live.is_some() && *action == Action::TogglePlay && !next.playing;
         if is_other_run && !is_dragged || is_pause {
             address::write();

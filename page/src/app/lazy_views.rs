@@ -7,7 +7,6 @@
 
 use crate::algorithm::operator_tree::TreePanel;
 use crate::algorithm::rule_off::RuleOff;
-use crate::break_it::card::Card;
 use crate::break_it::found::Found;
 use crate::diagram::selection::selection;
 use crate::exercise::editor::Editor;
@@ -37,6 +36,7 @@ use crate::story::closing::Closing;
 use crate::story::definition::definition;
 use crate::story::end;
 use crate::story::experiments::experiments;
+use crate::trade_offs;
 use crate::worksheet::{self, BarIfActive};
 use patternscope::split_point;
 use yew::prelude::*;
@@ -49,6 +49,7 @@ pub fn render(lazy_view: &LazyView) -> Html {
         LazyView::Ring(notify) => html! { <ring::Loaded notify={notify.clone()} /> },
         LazyView::FreePlay(props) => free_play::draw(&free_play::Part::Page(props)),
         LazyView::ExerciseBar(panel) => free_play::draw(&free_play::Part::ExerciseBar(panel)),
+        LazyView::TradeOffs(part, panel) => trade_offs::draw(&(*part, panel)),
         lazy_view => draw(lazy_view),
     }
 }
@@ -79,7 +80,6 @@ fn render_view(view: &LazyView) -> Html {
         },
         LazyView::RuleOff(panel) => html! { <RuleOff ..panel.clone() /> },
         LazyView::Reason(panel) => html! { <Reason ..panel.clone() /> },
-        LazyView::Change(panel) => html! { <Card ..panel.clone() /> },
         LazyView::Found(panel) => html! { <Found ..panel.clone() /> },
         LazyView::Definition(name) => definition(name),
         LazyView::Present(props) => html! { <Present ..(**props).clone() /> },
@@ -100,6 +100,7 @@ fn render_view(view: &LazyView) -> Html {
         LazyView::Log(_)
         | LazyView::Worksheet(..)
         | LazyView::Ring(_)
+        | LazyView::TradeOffs(..)
         | LazyView::FreePlay(_)
         | LazyView::ExerciseBar(_) => Html::default(),
     }

@@ -1,15 +1,14 @@
 //! The effect of a changed setting, and **Break it**, the search for a run that breaks a guarantee.
 //! The views load on demand. This file decides when they are shown.
 
-pub mod card;
 pub mod found;
 pub mod search;
-mod trade_offs;
 
 use crate::algorithm::optional_rules::rules_off;
 use crate::browser::adopt_styles;
-use crate::lazy::{LazyView, lazy};
+use crate::lazy::{LazyView, lazy, trade_off};
 use crate::panel::Panel;
+use crate::trade_offs::Part;
 use patternscope::session::Session;
 use std::cell::RefCell;
 use std::sync::Once;
@@ -23,7 +22,7 @@ pub fn settings_card(panel: &Panel) -> Html {
         return change_card(panel);
     }
     let is_told = session.found_verdict().is_some() || session.hides_story();
-    html! { if !is_told && warning(session).is_some() { { lazy(LazyView::Change, panel) } } }
+    html! { if !is_told && warning(session).is_some() { { trade_off(Part::Card, panel) } } }
 }
 
 /// The card about the settings, if one has just changed.
@@ -31,7 +30,7 @@ pub fn change_card(panel: &Panel) -> Html {
     let session = &panel.session;
     html! {
         if session.has_changed_setting() && !session.embedded() {
-            { lazy(LazyView::Change, panel) }
+            { trade_off(Part::Card, panel) }
         }
     }
 }
@@ -83,7 +82,7 @@ pub fn found_banner(panel: &Panel) -> Html {
     html! { if panel.session.found_verdict().is_some() { { lazy(LazyView::Found, panel) } } }
 }
 
-fn add_styles() {
+pub fn add_styles() {
     static STYLES: Once = Once::new();
     STYLES.call_once(|| adopt_styles(include_str!("style.css")));
 }

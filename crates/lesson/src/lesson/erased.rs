@@ -71,6 +71,11 @@ pub trait AnyLesson: Sync {
     fn adapt_act(&self, _old: &Act, same: Option<Act>, _values: [&Values; 2]) -> Option<Act> {
         same
     }
+    /// Returns the verbs of the [commands that stand for many requests](Lesson::bulk_commands).
+    #[doc(hidden)]
+    fn bulk_commands(&self) -> &'static [&'static str] {
+        &[]
+    }
     /// Returns the experiment with this id.
     fn experiment(&self, id: &str) -> Option<&'static Preset> {
         let phrase = find(id, self.phrases().experiments)?;
@@ -268,6 +273,10 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn adapt_act(&self, old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
         L::adapt_act(old, same, values)
+    }
+
+    fn bulk_commands(&self) -> &'static [&'static str] {
+        L::bulk_commands()
     }
 
     fn topics(&self) -> &'static [Phrase] {

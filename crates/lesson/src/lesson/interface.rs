@@ -19,6 +19,7 @@ use super::sweep::Sweep;
 use super::tree::{Detail, Tree};
 use crate::check::{Check, Checking};
 use crate::draw::{Item, Room, Scene};
+use crate::kit::trade_offs::TradeOffs;
 use crate::link::intervention::{Act, Arg, CommandSpec};
 use crate::link::params::{Params, Values};
 use crate::sim::network::Network;
@@ -281,6 +282,19 @@ pub trait Lesson: Protocol {
     #[doc(hidden)]
     fn duration_of(_act: &Act) -> Option<crate::sim::time::Span> {
         None
+    }
+
+    /// Returns what each setting buys and costs. The page loads this on demand.
+    #[doc(hidden)]
+    fn trade_offs() -> TradeOffs {
+        TradeOffs::NONE
+    }
+
+    /// Returns the verbs of the commands that stand for many requests. **Break it** leaves them
+    /// out, because the run that it shows must be short.
+    #[doc(hidden)]
+    fn bulk_commands() -> &'static [&'static str] {
+        &[]
     }
 
     /// Whether the page opens at the first part of the story instead of at the start of the run.

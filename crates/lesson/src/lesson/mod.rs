@@ -19,7 +19,7 @@ mod message_role;
 pub mod metric;
 #[doc(hidden)]
 pub mod narration;
-mod number_format;
+pub(crate) mod number_format;
 pub mod outline;
 pub mod phrase;
 mod preset;

@@ -8,7 +8,7 @@ pub fn format_number(value: Option<f64>) -> String {
 }
 
 /// Formats a number with at most three decimals, and `separator` between thousands.
-pub(super) fn format_grouped(value: f64, separator: char) -> String {
+pub(crate) fn format_grouped(value: f64, separator: char) -> String {
     let text = format!("{value:.3}");
     let text = text.trim_end_matches('0').trim_end_matches('.');
     let (whole, rest) = text.split_at(text.find('.').unwrap_or(text.len()));

@@ -21,7 +21,6 @@ pub struct Statements {
     #[doc(hidden)]
     pub guarantees: &'static [Statement],
     metrics: &'static [Quantity],
-    effects: &'static [Quantity],
 }
 
 /// The statements for the two outcomes of a guarantee: it was broken, or it was not.
@@ -147,20 +146,7 @@ impl Statements {
     /// Creates a pattern's statements. List the guarantees by importance: if several are broken,
     /// the first one is reported.
     pub const fn new(guarantees: &'static [Statement], metrics: &'static [Quantity]) -> Statements {
-        Statements { guarantees, metrics, effects: &[] }
-    }
-
-    /// Adds the metrics that best show the effect of a setting, in order of importance.
-    #[doc(hidden)]
-    pub const fn with_effects(self, effects: &'static [Quantity]) -> Statements {
-        Statements { effects, ..self }
-    }
-
-    /// Returns the metrics that best show the effect of a setting, and then the other metrics that
-    /// have a statement.
-    #[doc(hidden)]
-    pub fn effects(&self) -> [&'static [Quantity]; 2] {
-        [self.effects, self.metrics]
+        Statements { guarantees, metrics }
     }
 
     /// Returns the index of a guarantee in `guarantees`. A lower index means more important.

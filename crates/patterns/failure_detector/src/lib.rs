@@ -102,6 +102,7 @@ pub mod swim;
 #[cfg(test)]
 mod tests;
 mod text;
+mod trade_offs;
 mod verdicts;
 pub mod watch;
 
@@ -147,6 +148,10 @@ impl Lesson for FailureDetector {
 
     fn worksheet() -> &'static str {
         include_str!("worksheet.txt")
+    }
+
+    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+        trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {

@@ -4,8 +4,7 @@
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements =
-    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
 /// The wording for each guarantee. The guarantees are ordered by how directly a user would notice a
 /// violation.
@@ -124,16 +123,4 @@ const METRICS: &[Quantity] = &[
         .if_zero("no crash has been detected yet"),
     quantity("detection_ms", Millis, "the monitor took {} on average to detect a crash")
         .if_unmeasured("no crash has been detected yet"),
-];
-
-/// The metrics that best show the effect of a setting.
-const EFFECTS: &[Quantity] = &[
-    quantity("detection_ms", Millis, "the monitor took {} on average to detect a crash"),
-    quantity(
-        "false_alarms_per_hour",
-        Count("false alarm", "false alarms"),
-        "each service had {} per hour",
-    ),
-    quantity("alerts", Count("alert", "alerts"), "the monitor sent {}"),
-    quantity("downtime_ms", Millis, "clients got no answers for {} in all"),
 ];

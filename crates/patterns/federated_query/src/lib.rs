@@ -127,6 +127,7 @@ mod story;
 #[cfg(test)]
 mod tests;
 mod text;
+mod trade_offs;
 mod tree;
 mod verdicts;
 
@@ -172,6 +173,10 @@ impl Lesson for Federation {
 
     fn worksheet() -> &'static str {
         include_str!("worksheet.txt")
+    }
+
+    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+        trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {

@@ -5,8 +5,7 @@
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements =
-    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
 /// The statements about guarantees, ordered by how directly a user would notice a violation.
 const GUARANTEES: &[Statement] = &[
@@ -71,11 +70,4 @@ const METRICS: &[Quantity] = &[
     quantity("sub_queries", Count("sub-query", "sub-queries"), "the engine sent {}"),
     quantity("latency_p99_ms", Millis, "99 of 100 results came within {}")
         .if_unmeasured("no query has got a result yet"),
-];
-
-/// The metrics that best show the effect of a setting.
-const EFFECTS: &[Quantity] = &[
-    quantity("latency_ms", Millis, "the manager waited {} for a result on average"),
-    quantity("age_ms", Millis, "the oldest part of a result was {} old on average"),
-    quantity("bytes", Count("byte", "bytes"), "each result moved {} of rows"),
 ];

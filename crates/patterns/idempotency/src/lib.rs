@@ -45,6 +45,7 @@ mod story_ending;
 #[cfg(test)]
 mod tests;
 mod text;
+mod trade_offs;
 mod warehouse;
 
 pub use settings::Idempotency;
@@ -128,6 +129,14 @@ impl Lesson for Idempotency {
 
     fn phrases() -> Phrases {
         text::PHRASES
+    }
+
+    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+        trade_offs::TRADE_OFFS
+    }
+
+    fn bulk_commands() -> &'static [&'static str] {
+        &["rush"]
     }
 
     fn statements() -> Statements {

@@ -3,8 +3,7 @@
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements =
-    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
 /// The sentences with which summaries and exercises report a guarantee.
 const GUARANTEES: &[Statement] = &[
@@ -24,11 +23,4 @@ const METRICS: &[Quantity] = &[
     quantity("parcels", Count("parcel", "parcels"), "the warehouse shipped {}")
         .if_zero("no parcel has been shipped yet"),
     quantity("retry_window_ms", Millis, "a phone may keep retrying for {}"),
-];
-
-/// The metrics that best show the effect of a setting.
-const EFFECTS: &[Quantity] = &[
-    quantity("charges", Count("charge", "charges"), "the service made {}"),
-    quantity("finish_ms", Millis, "everyone had paid after {}"),
-    quantity("requests", Count("request", "requests"), "the phones sent {}"),
 ];

@@ -74,6 +74,7 @@ mod tasks;
 #[cfg(test)]
 mod tests;
 mod text;
+mod trade_offs;
 mod user;
 
 pub use settings::LeaderFollower;
@@ -187,6 +188,10 @@ impl Lesson for LeaderFollower {
 
     fn phrases() -> Phrases {
         text::PHRASES
+    }
+
+    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+        trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {

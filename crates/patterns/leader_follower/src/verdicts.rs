@@ -4,8 +4,7 @@ use super::guarantees::{CONVERGED, DURABLE, FRESH, MONOTONIC, OWN_WRITES};
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements =
-    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
 /// The wording of each guarantee when it is broken and when it holds. The list is ordered by how
 /// serious a violation is, the most serious first.
@@ -33,11 +32,4 @@ const METRICS: &[Quantity] = &[
         .if_zero("no saved change has been lost yet"),
     quantity("save_latency_ms", Millis, "the first save took {}")
         .if_unmeasured("no change has been confirmed yet"),
-];
-
-/// The metrics that best show the effect of a setting.
-const EFFECTS: &[Quantity] = &[
-    quantity("save_latency_ms", Millis, "the first save took {}"),
-    quantity("reload_latency_ms", Millis, "the first reload took {}"),
-    quantity("timeouts", Count("request", "requests"), "{} got no answer"),
 ];

@@ -97,6 +97,7 @@ mod story_questions;
 #[cfg(test)]
 mod tests;
 mod text;
+mod trade_offs;
 mod safety_margin;
 #[doc(hidden)]
 pub mod trader;
@@ -141,6 +142,10 @@ impl Lesson for Lease {
 
     fn worksheet() -> &'static str {
         include_str!("worksheet.txt")
+    }
+
+    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+        trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {

@@ -4,8 +4,7 @@
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements =
-    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
 /// Each row has a guarantee's id, the sentence if it is violated, and the sentence if it holds. The
 /// most noticeable violations come first.
@@ -60,12 +59,4 @@ const METRICS: &[Quantity] = &[
     quantity("price", Dollars, "the store ends with a price of {}"),
     quantity("accepted", Count("write", "writes"), "the store accepted {}")
         .if_zero("the store has not accepted a write yet"),
-];
-
-/// The metrics that best show the effect of a setting.
-const EFFECTS: &[Quantity] = &[
-    quantity("stale_trades", Count("trade", "trades"), "{} used an outdated price"),
-    quantity("unavailable_ms", Millis, "the longest wait for the next lease holder was {}"),
-    quantity("rejected", Count("write", "writes"), "the store rejected {}"),
-    quantity("margin_ms", Millis, "the safety margin was {}"),
 ];

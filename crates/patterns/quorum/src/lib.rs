@@ -84,6 +84,7 @@ mod symmetry;
 #[cfg(test)]
 mod tests;
 mod text;
+mod trade_offs;
 mod verdicts;
 
 #[doc(hidden)]
@@ -129,6 +130,10 @@ impl Lesson for Quorum {
 
     fn worksheet() -> &'static str {
         include_str!("worksheet.txt")
+    }
+
+    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+        trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {

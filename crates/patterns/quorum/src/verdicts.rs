@@ -5,8 +5,7 @@
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements =
-    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
 /// The sentences for each guarantee, starting with the violation that a user would notice most
 /// directly.
@@ -45,11 +44,4 @@ const METRICS: &[Quantity] = &[
         .if_zero("no doctor has seen an outdated chart yet"),
     quantity("refused", Count("request", "requests"), "{} failed")
         .if_zero("no request has failed yet"),
-];
-
-/// The metrics that best show the effect of a setting.
-const EFFECTS: &[Quantity] = &[
-    quantity("write_latency_ms", Millis, "Doctor 1 waited {} for the first write"),
-    quantity("read_latency_ms", Millis, "Doctor 2 waited {} for the first read"),
-    quantity("stale_reads", Count("read", "reads"), "{} returned an outdated chart"),
 ];

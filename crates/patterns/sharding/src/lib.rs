@@ -51,6 +51,7 @@ mod story_ending;
 #[cfg(test)]
 mod tests;
 mod text;
+mod trade_offs;
 mod verdicts;
 
 use crate::draw::{Item, Room, Scene};
@@ -217,6 +218,10 @@ impl Lesson for Sharding {
 
     fn phrases() -> Phrases {
         text::PHRASES
+    }
+
+    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+        trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {

@@ -33,11 +33,4 @@ pub(super) const STATEMENTS: Statements = Statements::new(
         quantity("slowest_ms", Millis, "the slowest answer took {}")
             .if_unmeasured("no request has been answered yet"),
     ],
-)
-.with_effects(EFFECTS);
-
-/// The metrics that best show the effect of a setting.
-const EFFECTS: &[Quantity] = &[
-    quantity("moved", Count("cart", "carts"), "the nodes handed off {}"),
-    quantity("fullest", Count("cart", "carts"), "the fullest node ended with {}"),
-];
+);

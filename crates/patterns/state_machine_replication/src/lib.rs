@@ -117,6 +117,7 @@ mod stream;
 #[cfg(test)]
 mod tests;
 mod text;
+mod trade_offs;
 #[doc(hidden)]
 pub mod timings;
 mod verdicts;
@@ -162,6 +163,10 @@ impl Lesson for Raft {
 
     fn worksheet() -> &'static str {
         include_str!("worksheet.txt")
+    }
+
+    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+        trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {

@@ -6,8 +6,7 @@
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements =
-    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
 /// The statements for each guarantee, ordered by how directly a user would notice a violation.
 const GUARANTEES: &[Statement] = &[
@@ -108,11 +107,4 @@ const METRICS: &[Quantity] = &[
         .if_zero("no leader has been elected yet"),
     quantity("answered", Count("request", "requests"), "the cluster answered {}")
         .if_zero("no request has been answered yet"),
-];
-
-/// The metrics that best show the effect of a setting.
-const EFFECTS: &[Quantity] = &[
-    quantity("answer_ms", Millis, "a request took {} on average"),
-    quantity("election_ms", Millis, "the cluster was without a leader for {} each time"),
-    quantity("messages", Count("message", "messages"), "the nodes and clients sent {}"),
 ];

@@ -107,6 +107,7 @@ pub mod termination;
 #[cfg(test)]
 mod tests;
 mod text;
+mod trade_offs;
 mod transit;
 mod verdicts;
 
@@ -151,6 +152,10 @@ impl Lesson for TwoPhaseCommit {
 
     fn worksheet() -> &'static str {
         include_str!("worksheet.txt")
+    }
+
+    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+        trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {

@@ -4,8 +4,7 @@
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements =
-    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
 /// The statements about guarantees, ordered by how directly a user would notice a violation.
 const GUARANTEES: &[Statement] = &[
@@ -75,12 +74,4 @@ const METRICS: &[Quantity] = &[
         .if_zero("no participant has been in doubt yet"),
     quantity("in_no_account", Dollars, "{} is missing from the accounts at the end")
         .if_zero("no money is missing from the accounts at the end"),
-];
-
-/// The metrics that best show the effect of a setting.
-const EFFECTS: &[Quantity] = &[
-    quantity("committed", Count("transfer", "transfers"), "the bank committed {}"),
-    quantity("everywhere_ms", Millis, "a transfer took {} to commit everywhere"),
-    quantity("messages", Count("message", "messages"), "each transaction needed {}"),
-    quantity("lowest", Dollars, "the lowest balance was {}"),
 ];

@@ -68,6 +68,7 @@ mod story_questions;
 #[cfg(test)]
 mod tests;
 mod text;
+mod trade_offs;
 mod verdicts;
 
 #[doc(hidden)]
@@ -109,6 +110,10 @@ impl Lesson for VectorClocks {
 
     fn worksheet() -> &'static str {
         include_str!("worksheet.txt")
+    }
+
+    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+        trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {

@@ -4,8 +4,7 @@
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements =
-    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
 /// Each row has a guarantee's id, the sentence if it is violated, and the sentence if it holds. The
 /// most noticeable violations come first.
@@ -84,15 +83,4 @@ const METRICS: &[Quantity] = &[
         "the highest count on a server at the end is {}",
     )
     .if_unmeasured("no server is up at the end"),
-];
-
-/// The metrics that best show the effect of a setting.
-const EFFECTS: &[Quantity] = &[
-    quantity("likes_most", Count("like", "likes"), "the post ends with at most {}"),
-    quantity("converge_ms", Millis, "the servers agreed {} after the last like"),
-    quantity(
-        "clock_bytes",
-        Count("byte", "bytes"),
-        "each message carried {} of vectors on average",
-    ),
 ];

@@ -78,6 +78,7 @@ mod sync;
 #[cfg(test)]
 mod tests;
 mod text;
+mod trade_offs;
 #[doc(hidden)]
 pub mod vectors;
 mod verdicts;
@@ -126,6 +127,10 @@ impl Lesson for VersionVectors {
 
     fn worksheet() -> &'static str {
         include_str!("worksheet.txt")
+    }
+
+    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+        trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {

@@ -5,8 +5,7 @@
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
-pub(super) const STATEMENTS: Statements =
-    Statements::new(GUARANTEES, METRICS).with_effects(EFFECTS);
+pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
 /// For each guarantee: its id, the sentence if it is violated, and the sentence if it is not. The
 /// most noticeable violations come first.
@@ -70,12 +69,4 @@ const METRICS: &[Quantity] = &[
         .if_unmeasured("no warehouse shows a stock at the end"),
     quantity("conflicts", Count("conflict", "conflicts"), "the syncs found {}")
         .if_zero("no sync has found a conflict yet"),
-];
-
-/// The metrics that best show the effect of a setting.
-const EFFECTS: &[Quantity] = &[
-    quantity("writes_lost", Count("write", "writes"), "the warehouses lost {}"),
-    quantity("stock_most", Count("item", "items"), "the highest stock shown at the end is {}"),
-    quantity("converge_ms", Millis, "the warehouses agreed {} after the last write"),
-    quantity("vector_bytes", Count("byte", "bytes"), "a record ends with {} of vectors on average"),
 ];

@@ -3,6 +3,7 @@
 //! batch may arrive twice.
 
 use super::{Sample, SurveyRow};
+use crate::kit::trade_offs::Source;
 use crate::lesson::{AnyLesson, Measured, Theory};
 use crate::link::Link;
 use crate::run::trace::PropertyStatus;
@@ -61,17 +62,58 @@ impl Tally {
         tally
     }
 
+    /// Like [`Tally::of`], but reads only `sources`. Each is a metric named by [`Tally::key`].
+    pub(crate) fn of_figures(
+        lesson: &dyn AnyLesson,
+        link: &Link,
+        sources: &[Source],
+        (first, last): (u32, u32),
+        mut has_time: impl FnMut() -> bool,
+    ) -> Tally {
+        let mut tally = Tally { seeds: (first, first), ..Tally::default() };
+        let keys: Vec<String> = sources.iter().map(Tally::key).collect();
+        let mut add = |seed: u32, read: &dyn Fn(&Source) -> Option<f64>| {
+            tally.seeds.1 = seed;
+            for (key, value) in keys.iter().zip(sources).filter_map(|it| Some((it.0, read(it.1)?)))
+            {
+                tally.push(key, || (key.clone().into(), "".into()), seed, value);
+            }
+            has_time()
+        };
+        if sources.iter().any(Source::needs_trace) {
+            let _ = (first..=last).all(|seed| {
+                let trace = lesson.run(&seeded(link, seed));
+                add(seed, &|source| source.read(&trace))
+            });
+        } else {
+            lesson.measure_each(link, (first, last), &mut |seed, run| {
+                add(seed, &|source| source.measured(&run.metrics, &run.verdicts))
+            });
+        }
+        tally
+    }
+
+    /// Returns the name under which the figures of `source` are kept.
+    pub(crate) fn key(source: &Source) -> String {
+        format!("{source:?}")
+    }
+
+    /// Adds a value of the metric `name`. `names` returns its name and label, if it is new.
+    fn push(&mut self, name: &str, names: impl Fn() -> (Name, Name), seed: u32, value: f64) {
+        let at = self.measures.iter().position(|measure| measure.name == name);
+        let at = at.unwrap_or_else(|| {
+            let (name, label) = names();
+            self.measures.push(Measure { name, label, seeds: vec![], figures: vec![] });
+            self.measures.len() - 1
+        });
+        self.measures[at].seeds.push(seed);
+        self.measures[at].figures.push(value.to_bits());
+    }
+
     fn add(&mut self, seed: u32, run: &Measured) {
         for metric in &run.metrics {
             let Some(value) = metric.value else { continue };
-            let at = self.measures.iter().position(|measure| measure.name == metric.name);
-            let at = at.unwrap_or_else(|| {
-                let (name, label) = (metric.name.into(), metric.label.into());
-                self.measures.push(Measure { name, label, seeds: vec![], figures: vec![] });
-                self.measures.len() - 1
-            });
-            self.measures[at].seeds.push(seed);
-            self.measures[at].figures.push(value.to_bits());
+            self.push(metric.name, || (metric.name.into(), metric.label.into()), seed, value);
         }
         let broken =
             run.verdicts.iter().filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
@@ -91,14 +133,14 @@ pub fn seeded(link: &Link, seed: u32) -> Link {
 
 impl SurveyRow {
     /// Returns the inclusive ranges of seeds from 1 to `runs` that have not been run yet.
-    pub(super) fn pending_seeds(&self, runs: u32) -> impl Iterator<Item = (u32, u32)> {
+    pub(crate) fn pending_seeds(&self, runs: u32) -> impl Iterator<Item = (u32, u32)> {
         let begins = [1].into_iter().chain(self.finished_seeds.iter().map(|(_, last)| last + 1));
         let ends = self.finished_seeds.iter().map(|(first, _)| first - 1).chain([runs]);
         begins.zip(ends).filter(|(from, to)| from <= to)
     }
 
     /// Merges a tally into the row. Tallies may arrive in any order, and duplicates are ignored.
-    pub(super) fn merge(&mut self, tally: Tally) {
+    pub(crate) fn merge(&mut self, tally: Tally) {
         let (first, last) = tally.seeds;
         let at = self.finished_seeds.partition_point(|(from, _)| *from < first);
         let is_new = at == 0 || self.finished_seeds[at - 1].1 < first;

@@ -1,6 +1,7 @@
 //! Schedules a run's commands and faults: those in the link, and those in the story's script. A
 //! script line either has a fixed time or waits for a trigger. `skip=3` leaves out line 3, and
-//! `skip=all` the whole script.
+//! `skip=all` the whole script. `skip=3.40ms` leaves out only the line's trigger, so that it
+//! happens at 40 ms.
 
 use super::Recorder;
 use crate::lesson::Lesson;
@@ -13,7 +14,7 @@ use crate::run::limits::ACTS_MAX;
 use crate::run::trace::Source;
 use crate::sim::fault::Intervention;
 use crate::sim::simulation::{Priority, Simulation, Step};
-use crate::sim::time::{Span, Time};
+use crate::sim::time::{Span, Time, parse_us};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
@@ -45,12 +46,34 @@ pub(super) fn take_triggered<L: Lesson>(
 }
 
 /// Returns the numbers of the lines that `skip=text` leaves out of a script of `count` lines.
-/// Returns `None` unless `text` is a valid line number or "all".
+/// Returns `None` unless `text` is "all" or a valid line number, with or without a time.
 pub(super) fn skipped_lines(text: &str, count: u32) -> Option<RangeInclusive<u32>> {
     match text.parse::<u32>() {
         Ok(line) if (1..=count).contains(&line) => Some(line..=line),
-        _ => (text == "all").then_some(1..=count),
+        _ if text == "all" => Some(1..=count),
+        _ => fixed_time(text).filter(|(line, _)| (1..=count).contains(line)).map(|_| NO_LINES),
     }
+}
+
+const NO_LINES: RangeInclusive<u32> = RangeInclusive::new(1, 0);
+
+/// Returns the line and the time of `skip=3.40ms`.
+fn fixed_time(text: &str) -> Option<(u32, Time)> {
+    let (line, time) = text.split_once('.').filter(|(_, time)| time.ends_with('s'))?;
+    Some((line.parse().ok()?, Time(parse_us(time)?)))
+}
+
+/// Returns the script of `lesson`, with the fixed times that `link` gives to its lines.
+pub(super) fn timed_script<L: Lesson>(lesson: &L, link: &Link) -> Vec<Cue<L>> {
+    let mut script = lesson.script();
+    for (line, time) in link.skips.iter().filter_map(|text| fixed_time(text)) {
+        if let Some(cue) = script.get_mut((line as usize).wrapping_sub(1))
+            && let Cue::At(_, intervention) | Cue::Once(_, _, intervention) = cue
+        {
+            *cue = Cue::At(time, intervention.clone());
+        }
+    }
+    script
 }
 
 impl<L: Lesson> Recorder<'_, L> {
@@ -77,7 +100,7 @@ impl<L: Lesson> Recorder<'_, L> {
     }
 
     pub(super) fn plan_script(&mut self, link: &Link, simulation: &mut Simulation<'_, L>) {
-        let script = self.lesson.script();
+        let script = timed_script(self.lesson, link);
         let skipped = self.builder.skipped(&link.skips, script.len() as u32);
         for (line, cue) in (1..).zip(script) {
             let source = Source::Script(line);

@@ -5,7 +5,7 @@
 use super::Recorder;
 use super::costs::CostCounter;
 use super::excuses::{Suspect, SuspectFaults};
-use super::interventions::{PendingCue, TriggeredCue, skipped_lines, take_triggered};
+use super::interventions::{PendingCue, TriggeredCue, skipped_lines, take_triggered, timed_script};
 use super::properties::PropertyMonitor;
 use super::{SEED, cast, new_simulation};
 use crate::lesson::intervention;
@@ -212,7 +212,7 @@ impl<L: Lesson> Plan<L> {
                 interventions.push(((time, Priority::Person), intervention, number));
             }
         }
-        let script = lesson.script();
+        let script = timed_script(lesson, link);
         let count = script.len() as u32;
         let is_skipped = |line| {
             let mut skips = link.skips.iter().filter_map(|text| skipped_lines(text, count));

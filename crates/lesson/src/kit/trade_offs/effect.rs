@@ -1,0 +1,224 @@
+//! An [`Effect`] is one thing that a change of a setting may improve or worsen, with the run that
+//! demonstrates it.
+
+use super::figure::wait_until;
+use super::{Figure, Source, Unit, has_fact};
+use crate::lesson::{Value, Values};
+use crate::run::trace::{PropertyStatus, Trace};
+
+/// The settings before and after a change. Pairs are in that order.
+#[derive(Copy, Clone, Debug)]
+pub struct Change<'v> {
+    pub before: &'v Values,
+    pub now: &'v Values,
+}
+
+impl Change<'_> {
+    /// Returns both values of a number, in units of its last decimal place, or of a duration, in
+    /// microseconds. `off` is `i64::MAX`.
+    pub fn amounts(&self, name: &str) -> [i64; 2] {
+        [self.before, self.now].map(|values| match values.get(name) {
+            Value::Number(amount) => amount,
+            Value::Span(span) => span.0.cast_signed(),
+            _ => i64::MAX,
+        })
+    }
+
+    /// Returns the lower and the higher of the [amounts](Self::amounts).
+    pub fn range(&self, name: &str) -> (i64, i64) {
+        let [before, now] = self.amounts(name);
+        (before.min(now), before.max(now))
+    }
+
+    pub fn is_raised(&self, name: &str) -> bool {
+        let [before, now] = self.amounts(name);
+        now > before
+    }
+
+    /// Returns both keywords of a choice.
+    pub fn words(&self, name: &str) -> [&'static str; 2] {
+        [self.before, self.now].map(|values| match values.get(name) {
+            Value::Choice(word) => word,
+            _ => "",
+        })
+    }
+
+    /// Whether the choice `name` is `word` on either side.
+    pub fn involves(&self, name: &str, word: &str) -> bool {
+        self.words(name).contains(&word)
+    }
+}
+
+/// The effects of a change, and what the card says if none of them is a gain, or none a price.
+#[derive(Clone, Debug, Default)]
+pub struct Effects {
+    pub all: Vec<Effect>,
+    pub gain: Option<String>,
+    pub price: Option<String>,
+}
+
+impl Effects {
+    pub fn of(all: impl IntoIterator<Item = Effect>) -> Effects {
+        Effects { all: all.into_iter().collect(), ..Effects::default() }
+    }
+
+    /// Sets the sentence for a gain that no run can show, such as "Only simplicity: …" or "Nothing
+    /// yet: …". No run checks it, so it must be true for every change that it is declared for.
+    pub fn or_gain(self, text: impl Into<String>) -> Effects {
+        Effects { gain: Some(text.into()), ..self }
+    }
+
+    /// Like [`or_gain`](Self::or_gain), for the price.
+    pub fn or_price(self, text: impl Into<String>) -> Effects {
+        Effects { price: Some(text.into()), ..self }
+    }
+}
+
+/// Says how one side of a demonstration ends.
+pub type Tell = fn(&Played<'_>) -> Outcome;
+
+/// One thing that a change may improve or worsen.
+///
+/// In its sentences, `{before}` and `{now}` stand for the two figures, and `**` encloses the words
+/// that matter most.
+#[derive(Clone, Debug)]
+pub struct Effect {
+    /// A stable id, for tests.
+    pub id: &'static str,
+    /// The sentence above the two scenes: "Clinic E crashes, then a doctor records an allergy."
+    pub title: String,
+    /// The link query of each side. It is added to the learner's settings, without their seed,
+    /// losses, duplicates and workload.
+    pub queries: [String; 2],
+    pub figure: Figure,
+    pub tell: Tell,
+    /// The sentence if the figure is better now.
+    pub better: Option<String>,
+    /// The sentence if the figure is worse now.
+    pub worse: Option<String>,
+    /// The id of a column of the setting's picture, and a sentence with that column's figures. It
+    /// replaces the other sentence once they are measured, if they move the same way.
+    pub averaged: Option<(&'static str, String)>,
+    /// Whether the scenes stop at the earlier of the two outcomes, and not at the later one.
+    pub stops_early: bool,
+    /// The story parts whose question the sentences would answer. They wait while it is open.
+    pub answers: &'static [&'static str],
+}
+
+impl Effect {
+    /// Declares an effect whose two runs have the same `query`.
+    pub fn new(
+        id: &'static str,
+        title: impl Into<String>,
+        query: impl Into<String>,
+        figure: Figure,
+        tell: Tell,
+    ) -> Effect {
+        let (title, query) = (title.into(), query.into());
+        let (queries, better, worse, averaged) = ([query.clone(), query], None, None, None);
+        let (stops_early, answers) = (false, &[][..]);
+        Effect { id, title, queries, figure, tell, better, worse, averaged, stops_early, answers }
+    }
+
+    pub fn better(self, text: impl Into<String>) -> Effect {
+        Effect { better: Some(text.into()), ..self }
+    }
+
+    pub fn worse(self, text: impl Into<String>) -> Effect {
+        Effect { worse: Some(text.into()), ..self }
+    }
+
+    /// Sets one sentence for both directions: "A write takes **{now}**, not {before}."
+    pub fn either(self, text: impl Into<String>) -> Effect {
+        let text = text.into();
+        self.better(text.clone()).worse(text)
+    }
+
+    /// Sets [`Effect::averaged`](#structfield.averaged).
+    pub fn averaged(self, column: &'static str, text: impl Into<String>) -> Effect {
+        Effect { averaged: Some((column, text.into())), ..self }
+    }
+
+    /// Gives each side its own query, for settings under which the nodes have other names.
+    pub fn per_side(self, queries: [String; 2]) -> Effect {
+        Effect { queries, ..self }
+    }
+
+    /// Sets [`Effect::answers`](#structfield.answers).
+    pub fn answering(self, answers: &'static [&'static str]) -> Effect {
+        Effect { answers, ..self }
+    }
+
+    pub fn stopping_early(self) -> Effect {
+        Effect { stops_early: true, ..self }
+    }
+}
+
+/// The end of one side of a demonstration.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    /// The event at which the scene shows it.
+    pub event: u32,
+    /// One to three words for the timeline: "fails".
+    pub mark: String,
+    /// The sentence below the scene: "Fails after 100 ms: the fifth ACK never comes."
+    pub text: String,
+}
+
+impl Outcome {
+    pub fn new(event: u32, mark: impl Into<String>, text: impl Into<String>) -> Outcome {
+        Outcome { event, mark: mark.into(), text: text.into() }
+    }
+}
+
+/// One side of a demonstration, after its run.
+#[derive(Copy, Clone)]
+pub struct Played<'p> {
+    pub trace: &'p Trace,
+    pub values: &'p Values,
+    pub figure: &'p Figure,
+}
+
+impl Played<'_> {
+    /// Returns the run's figure.
+    pub fn value(&self) -> Option<f64> {
+        self.figure.read(self.trace)
+    }
+
+    /// Returns the run's figure with its unit.
+    pub fn text(&self) -> String {
+        self.figure.unit.text(self.value())
+    }
+
+    pub fn metric(&self, name: &'static str) -> Option<f64> {
+        Source::Metric(name.into()).read(self.trace)
+    }
+
+    /// Returns the first event at which a node reports this fact.
+    pub fn first(&self, fact: &str) -> Option<u32> {
+        (0..=self.end()).find(|event| has_fact(self.trace, *event, fact))
+    }
+
+    /// Returns the last event at which a node reports this fact.
+    pub fn last(&self, fact: &str) -> Option<u32> {
+        (0..=self.end()).rfind(|event| has_fact(self.trace, *event, fact))
+    }
+
+    /// Returns the event at which this guarantee breaks.
+    pub fn broken(&self, guarantee: &str) -> Option<u32> {
+        match self.trace.verdicts.iter().find(|it| it.name == guarantee)?.standing {
+            PropertyStatus::Broken(event, _) => Some(event),
+            _ => None,
+        }
+    }
+
+    /// Returns the run's last event.
+    pub fn end(&self) -> u32 {
+        self.trace.last()
+    }
+
+    /// Returns the time from the last intervention before `event` to it, as in "11 ms".
+    pub fn wait(&self, event: u32) -> String {
+        Unit::Millis.text(Some(wait_until(self.trace, event)))
+    }
+}

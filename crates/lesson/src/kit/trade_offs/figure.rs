@@ -1,0 +1,200 @@
+//! A [`Figure`] is one number that is read from a run, with its unit and its better direction.
+
+use super::has_fact;
+use crate::lesson::Metric;
+use crate::lesson::number_format::format_grouped;
+use crate::run::trace::{PropertyStatus, Trace, Verdict};
+use serde::{Deserialize, Serialize};
+use std::borrow::Cow;
+
+/// The origin of a figure. Metrics and guarantees are measured without a trace, which is several
+/// times as fast.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[allow(unpredictable_function_pointer_comparisons, reason = "only columns are compared")]
+pub enum Source {
+    /// The metric with this name.
+    Metric(Cow<'static, str>),
+    /// 1 if the guarantee with this name is broken, and otherwise 0.
+    Broken(Cow<'static, str>),
+    /// Number of messages sent.
+    Messages,
+    /// Number of bytes sent.
+    Bytes,
+    /// Number of notes with this fact.
+    Facts(Cow<'static, str>),
+    /// The milliseconds from the last intervention before the first note with this fact to that
+    /// note.
+    WaitFor(Cow<'static, str>),
+    /// Any function of the trace. It cannot be sent to a worker, so a column cannot use it.
+    #[serde(skip)]
+    Of(fn(&Trace) -> Option<f64>),
+}
+
+impl Source {
+    /// Whether reading it takes a trace.
+    pub fn needs_trace(&self) -> bool {
+        !matches!(self, Source::Metric(_) | Source::Broken(_))
+    }
+
+    /// Reads it from a run that was measured without a trace.
+    pub fn measured(&self, metrics: &[Metric], verdicts: &[Verdict]) -> Option<f64> {
+        match self {
+            Source::Metric(name) => metrics.iter().find(|it| it.name == name)?.value,
+            Source::Broken(name) => {
+                let is_broken = |it: &Verdict| matches!(it.standing, PropertyStatus::Broken(..));
+                Some(u8::from(verdicts.iter().any(|it| it.name == name && is_broken(it))).into())
+            }
+            _ => None,
+        }
+    }
+
+    /// Reads it from `trace`.
+    pub fn read(&self, trace: &Trace) -> Option<f64> {
+        match self {
+            Source::Metric(_) | Source::Broken(_) => self.measured(&trace.metrics, &trace.verdicts),
+            Source::Messages => Some(trace.costs.messages as f64),
+            Source::Bytes => Some(trace.costs.bytes as f64),
+            Source::Facts(id) => {
+                let notes = trace.records.iter().flat_map(|record| &record.notes);
+                Some(notes.filter(|note| note.fact == id).count() as f64)
+            }
+            Source::WaitFor(id) => {
+                let event = (0..=trace.last()).find(|event| has_fact(trace, *event, id))?;
+                Some(wait_until(trace, event))
+            }
+            Source::Of(read) => read(trace),
+        }
+    }
+}
+
+/// Returns the milliseconds from the last intervention up to `event`, or from the start, to it.
+pub(super) fn wait_until(trace: &Trace, event: u32) -> f64 {
+    let end = trace.record(event).time;
+    let start = trace.acts.iter().filter_map(|act| act.time).filter(|time| *time <= end).max();
+    (end.0 - start.unwrap_or_default().0) as f64 / 1_000.0
+}
+
+/// The way in which a figure is written.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Unit {
+    /// A bare number: "39", "2.2".
+    Number,
+    /// A number with the singular or plural of a noun: "1 clinic", "8 messages".
+    Count(&'static str, &'static str),
+    /// A duration, given in milliseconds: "9 ms", "0.6 s".
+    Millis,
+    /// "$4,000".
+    Dollars,
+    /// A percentage, given as a fraction of 1: "0.7%".
+    Share,
+}
+
+impl Unit {
+    /// Formats `value` for prose. A run without the figure reads "never".
+    pub fn text(self, value: Option<f64>) -> String {
+        let Some(value) = value else { return "never".to_string() };
+        match self {
+            Unit::Number => rounded(value),
+            Unit::Count(one, _) if rounded(value) == "1" => format!("1\u{a0}{one}"),
+            Unit::Count(_, many) => format!("{} {many}", rounded(value)),
+            Unit::Millis if value < 999.5 => format!("{}\u{a0}ms", rounded(value)),
+            Unit::Millis if value < 10_000.0 => {
+                format!("{}\u{a0}s", format_grouped((value / 10.0).round() / 100.0, ','))
+            }
+            Unit::Millis => format!("{}\u{a0}s", rounded(value / 1_000.0)),
+            Unit::Dollars => format!("${}", format_grouped(value.round(), ',')),
+            Unit::Share if value < 1.0 && rounded(value * 100.0) == "100" => "over 99%".to_string(),
+            Unit::Share => format!("{}%", rounded(value * 100.0)),
+        }
+    }
+}
+
+/// Keeps one decimal below 10. A value that is not 0 never reads as 0.
+fn rounded(value: f64) -> String {
+    let scale = if value.abs() < 10.0 { 10.0 } else { 1.0 };
+    match (value * scale).round() / scale {
+        0.0 if value != 0.0 => "almost 0".to_string(),
+        value => format_grouped(value, ','),
+    }
+}
+
+/// One number of a run. Less is better, unless it is declared otherwise. A run that lacks the
+/// number, such as the wait for an answer that never comes, is worse than any that has it.
+#[derive(Clone, Debug)]
+pub struct Figure {
+    pub source: Source,
+    pub unit: Unit,
+    /// The factor by which the source's value is multiplied.
+    pub factor: f64,
+    pub is_more_better: bool,
+}
+
+impl Figure {
+    pub fn new(source: Source, unit: Unit) -> Figure {
+        Figure { source, unit, factor: 1.0, is_more_better: false }
+    }
+
+    pub fn metric(name: &'static str, unit: Unit) -> Figure {
+        Figure::new(Source::Metric(name.into()), unit)
+    }
+
+    /// Whether the guarantee `name` is broken. Its mean is the share of the runs that break it.
+    pub fn broken(name: &'static str) -> Figure {
+        Figure::new(Source::Broken(name.into()), Unit::Share)
+    }
+
+    pub fn messages() -> Figure {
+        Figure::new(Source::Messages, Unit::Count("message", "messages"))
+    }
+
+    pub fn bytes() -> Figure {
+        Figure::new(Source::Bytes, Unit::Count("byte", "bytes"))
+    }
+
+    pub fn facts(id: &'static str, unit: Unit) -> Figure {
+        Figure::new(Source::Facts(id.into()), unit)
+    }
+
+    pub fn wait_for(id: &'static str) -> Figure {
+        Figure::new(Source::WaitFor(id.into()), Unit::Millis)
+    }
+
+    pub fn of(read: fn(&Trace) -> Option<f64>, unit: Unit) -> Figure {
+        Figure::new(Source::Of(read), unit)
+    }
+
+    pub fn more_is_better(self) -> Figure {
+        Figure { is_more_better: true, ..self }
+    }
+
+    pub fn times(self, factor: f64) -> Figure {
+        Figure { factor, ..self }
+    }
+
+    /// Reads the figure from `trace`.
+    pub fn read(&self, trace: &Trace) -> Option<f64> {
+        self.source.read(trace).map(|value| value * self.factor)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Unit;
+
+    #[test]
+    fn a_figure_is_rounded_but_never_to_none_or_all() {
+        for (unit, value, text) in [
+            (Unit::Number, 0.02, "almost 0"),
+            (Unit::Number, 39.4, "39"),
+            (Unit::Count("clinic", "clinics"), 1.0, "1\u{a0}clinic"),
+            (Unit::Millis, 706.2, "706\u{a0}ms"),
+            (Unit::Millis, 1_084.0, "1.08\u{a0}s"),
+            (Unit::Millis, 17_566.0, "18\u{a0}s"),
+            (Unit::Dollars, 4_000.0, "$4,000"),
+            (Unit::Share, 0.007, "0.7%"),
+            (Unit::Share, 0.998, "over 99%"),
+        ] {
+            assert_eq!(unit.text(Some(value)), text);
+        }
+    }
+}

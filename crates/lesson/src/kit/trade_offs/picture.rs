@@ -1,0 +1,180 @@
+//! A [`Picture`] declares what **All values** measures for a setting. A number gets a curve for
+//! each column, a choice gets a row for each option, and two numbers get a grid.
+
+use super::{Figure, Tell};
+use crate::lesson::Values;
+
+/// The measurements of one setting over its range.
+///
+/// The link of a run is built in this order: the learner's settings as for an
+/// [effect](super::Effect::queries), `base`, the assumptions that the learner has changed, the
+/// value, and the column's query.
+#[derive(Clone, Debug)]
+pub struct Picture {
+    /// The values to measure, in link syntax and in ascending order. If empty, every option of a
+    /// choice, or up to nine numbers. The values before and now are always added.
+    pub values: Vec<String>,
+    /// Returns the columns for the settings of one value. Their ids do not depend on that value.
+    pub columns: fn(&Values) -> Vec<Column>,
+    /// A link query with the settings that all runs share.
+    pub base: String,
+    /// The text after the word "Assumes": "your 5 clinics and a read right after each write."
+    pub assumes: String,
+    pub assumptions: Vec<Assumption>,
+    pub needs: Vec<Need>,
+    /// For a grid, the settings of its columns and of its rows. The first of `columns` fills the
+    /// squares, and the others are [beside them](Column::along).
+    pub grid: Option<[&'static str; 2]>,
+    /// For a grid, a line around the squares that meet a condition, and its caption.
+    pub boundary: Option<(Condition, String)>,
+}
+
+type Condition = fn(&Values) -> bool;
+
+impl Picture {
+    pub fn new(columns: fn(&Values) -> Vec<Column>, assumes: impl Into<String>) -> Picture {
+        Picture {
+            values: Vec::new(),
+            columns,
+            base: String::new(),
+            assumes: assumes.into(),
+            assumptions: Vec::new(),
+            needs: Vec::new(),
+            grid: None,
+            boundary: None,
+        }
+    }
+
+    /// Sets the values, separated by spaces. Those outside the setting's range are left out.
+    pub fn values(self, all: &str) -> Picture {
+        Picture { values: all.split(' ').map(String::from).collect(), ..self }
+    }
+
+    pub fn base(self, query: impl Into<String>) -> Picture {
+        Picture { base: query.into(), ..self }
+    }
+
+    /// Adds a control for the setting `name`, with (value in a link, display name) pairs.
+    pub fn assuming(
+        mut self,
+        name: &'static str,
+        label: &'static str,
+        options: &'static [(&'static str, &'static str)],
+    ) -> Picture {
+        self.assumptions.push(Assumption { name, label, options });
+        self
+    }
+
+    /// Adds a [`Need`].
+    pub fn need(
+        mut self,
+        title: &'static str,
+        settings: impl Into<String>,
+        reason: impl Into<String>,
+    ) -> Picture {
+        self.needs.push(Need { title, settings: settings.into(), reason: reason.into() });
+        self
+    }
+
+    pub fn grid(self, columns: &'static str, rows: &'static str) -> Picture {
+        Picture { grid: Some([columns, rows]), ..self }
+    }
+
+    pub fn boundary(self, is_inside: Condition, caption: impl Into<String>) -> Picture {
+        Picture { boundary: Some((is_inside, caption.into())), ..self }
+    }
+}
+
+/// A setting of the measured runs that the learner can change, without changing their own run.
+#[derive(Copy, Clone, Debug)]
+pub struct Assumption {
+    pub name: &'static str,
+    pub label: &'static str,
+    /// (value in a link, display name) pairs.
+    pub options: &'static [(&'static str, &'static str)],
+}
+
+/// A requirement, and the settings that meet it.
+#[derive(Clone, Debug)]
+pub struct Need {
+    /// "Mostly reads, never outdated".
+    pub title: &'static str,
+    /// A link query: `r=2&w=4`.
+    pub settings: String,
+    /// "One clinic may be down."
+    pub reason: String,
+}
+
+/// The way in which the figures of a column's runs become one.
+#[derive(Copy, Clone, Debug)]
+pub enum Statistic {
+    Mean,
+    /// The figure that this percentage of the runs does not exceed.
+    Percentile(u8),
+    /// The share of the runs whose figure meets the condition.
+    Share(fn(f64) -> bool),
+    /// Number of queries, from the first, in whose every run the figure meets the condition. With
+    /// one more crash in each query, that is the number of crashes survived.
+    Passes(fn(f64) -> bool),
+}
+
+/// One figure of each value.
+#[derive(Clone, Debug)]
+pub struct Column {
+    /// A stable id of letters and underscores.
+    pub id: &'static str,
+    /// The heading: "Outdated reads".
+    pub label: &'static str,
+    /// The link queries of the runs. Only `Statistic::Passes` has more than one.
+    pub queries: Vec<String>,
+    /// Number of runs of each query, with seeds from 1. Columns with the same query share them.
+    pub runs: u32,
+    pub figure: Figure,
+    pub statistic: Statistic,
+    /// In a grid, the only one of its two settings that the figure depends on.
+    pub along: Option<&'static str>,
+    pub failure: Option<Failure>,
+}
+
+/// The runs of a column that **Show one** can play.
+#[derive(Clone, Debug)]
+pub struct Failure {
+    /// Whether a run with this figure is a failure.
+    pub is_one: fn(f64) -> bool,
+    /// The sentence above the scene.
+    pub title: String,
+    pub tell: Tell,
+}
+
+impl Column {
+    /// Declares the mean of `figure` over `runs` runs of `query`.
+    pub fn new(
+        id: &'static str,
+        label: &'static str,
+        query: impl Into<String>,
+        runs: u32,
+        figure: Figure,
+    ) -> Column {
+        let (queries, statistic) = (vec![query.into()], Statistic::Mean);
+        Column { id, label, queries, runs, figure, statistic, along: None, failure: None }
+    }
+
+    pub fn statistic(self, statistic: Statistic) -> Column {
+        Column { statistic, ..self }
+    }
+
+    /// Replaces the query by a series, and counts how many [pass](Statistic::Passes).
+    pub fn passes(self, queries: Vec<String>, passes: fn(f64) -> bool) -> Column {
+        Column { queries, statistic: Statistic::Passes(passes), ..self }
+    }
+
+    /// Sets [`Column::along`](#structfield.along).
+    pub fn along(self, setting: &'static str) -> Column {
+        Column { along: Some(setting), ..self }
+    }
+
+    /// Offers **Show one** for the runs whose figure meets `is_one`.
+    pub fn failing(self, is_one: fn(f64) -> bool, title: impl Into<String>, tell: Tell) -> Column {
+        Column { failure: Some(Failure { is_one, title: title.into(), tell }), ..self }
+    }
+}

@@ -1,0 +1,193 @@
+//! Finds the gain and the price of a change. An effect is claimed only if its run, with the
+//! learner's other settings, differs as its sentence says.
+
+use super::{
+    Assumed, Change, Column, Effect, Effects, Figure, Measurements, Pair, Probe, Sheet, Source,
+    is_valid, with_query,
+};
+use crate::Session;
+use crate::change::{setting_label, value_name};
+use crate::lesson::Param;
+use crate::link::Link;
+
+/// Maximum number of other settings that are tried as the cause of a vanished effect.
+const SUSPECTS_MAX: usize = 5;
+
+/// The meaning of a row of the card.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Role {
+    Gain,
+    Price,
+    /// The effect of an [input](super::Setting::is_input).
+    Effect,
+}
+
+/// A row of the card.
+#[derive(Clone, Debug)]
+pub struct Claim {
+    pub role: Role,
+    /// The sentence. `**` encloses the words that matter most.
+    pub text: String,
+    /// The changed setting and its effect, if two runs demonstrate the sentence.
+    pub shown: Option<(&'static str, Effect)>,
+}
+
+impl Claim {
+    /// Whether the sentence would answer the question that `session` shows.
+    pub fn answers_question_of(&self, session: &Session) -> bool {
+        let asked = session.page().question.map(|question| question.told.name);
+        let answers = self.shown.as_ref().map_or(&[][..], |(_, effect)| effect.answers);
+        session.withholds_outcome() && asked.is_some_and(|name| answers.contains(&name))
+    }
+}
+
+impl Pair {
+    /// Returns the gain and the price, or the effect of an input. Empty if the pattern declares
+    /// nothing about the changed settings.
+    pub fn claims(&self) -> Vec<Claim> {
+        let mut settings = self.names.iter().filter_map(|name| self.declared.setting(name));
+        let Some(first) = settings.next() else { return Vec::new() };
+        let roles: &[Role] = if first.is_input && settings.all(|it| it.is_input) {
+            &[Role::Effect]
+        } else {
+            &[Role::Gain, Role::Price]
+        };
+        let found = self.demonstrated(roles);
+        let claim = |role: &Role| {
+            let found = found.iter().find(|claim| claim.role == *role).cloned();
+            found.or_else(|| Some(Claim { role: *role, text: self.remark(*role)?, shown: None }))
+        };
+        roles.iter().filter_map(claim).collect()
+    }
+
+    fn effects(&self) -> impl Iterator<Item = (&'static str, Effects)> {
+        let change = Change { before: &self.values[0], now: &self.values[1] };
+        let settings = self.names.iter().filter_map(|name| self.declared.setting(name));
+        settings.map(move |setting| (setting.name, (setting.effects)(&change)))
+    }
+
+    /// Returns the first effect for each of `roles` that has one.
+    fn demonstrated(&self, roles: &[Role]) -> Vec<Claim> {
+        let mut found: Vec<Claim> = Vec::new();
+        let all =
+            self.effects().flat_map(|(name, it)| it.all.into_iter().map(move |it| (name, it)));
+        for (name, effect) in all {
+            let wanted = |role: Role, text: &Option<String>| {
+                let role = if roles == [Role::Effect] { Role::Effect } else { role };
+                let is_open = roles.contains(&role) && found.iter().all(|it| it.role != role);
+                text.clone().filter(|_| is_open).map(|text| (role, text))
+            };
+            let (better, worse) =
+                (wanted(Role::Gain, &effect.better), wanted(Role::Price, &effect.worse));
+            let figures = (better.is_some() || worse.is_some()).then(|| self.figures(&effect));
+            let Some(figures) = figures.flatten() else { continue };
+            let sentence = match judge(&effect.figure, figures) {
+                Some(Role::Gain) => better,
+                Some(_) => worse,
+                None => None,
+            };
+            found.extend(sentence.map(|(role, text)| {
+                let text = filled(&text, figures.map(|it| effect.figure.unit.text(it)));
+                Claim { role, text, shown: Some((name, effect)) }
+            }));
+        }
+        found
+    }
+
+    /// Returns the links of the two runs of `effect`.
+    pub fn links_of(&self, effect: &Effect) -> [Link; 2] {
+        [0, 1].map(|side| with_query(&self.links[side], &effect.queries[side]))
+    }
+
+    /// Runs both sides of `effect`. Returns `None` if one of them does not fit the settings.
+    fn figures(&self, effect: &Effect) -> Option<[Option<f64>; 2]> {
+        let (links, Figure { source, factor, .. }) = (self.links_of(effect), &effect.figure);
+        let read = |link: &Link| {
+            if source.needs_trace() {
+                return source.read(&self.lesson.run(link));
+            }
+            let run = self.lesson.measure(link);
+            Source::measured(source, &run.metrics, &run.verdicts)
+        };
+        let fits = links.iter().all(|link| is_valid(self.lesson, &self.params, link));
+        fits.then(|| links.each_ref().map(|link| read(link).map(|value| value * factor)))
+    }
+
+    /// Returns the sentence for a role that no run demonstrates.
+    fn remark(&self, role: Role) -> Option<String> {
+        let declared = |(_, it): (_, Effects)| if role == Role::Price { it.price } else { it.gain };
+        if let Some(text) = self.effects().find_map(declared) {
+            return Some(text);
+        }
+        let [before, now] = &self.links;
+        let mut others: Vec<&Param> = self.params.applying(&self.values[1]).collect();
+        others.retain(|it| {
+            now.param(it.name).is_some_and(|text| before.param(it.name) == Some(text))
+        });
+        let returns_without = |reset: &[&Param]| {
+            let without = |link: &Link| {
+                reset.iter().fold(link.clone(), |link, param| link.with_param(param.name, None))
+            };
+            let links = self.links.each_ref().map(without);
+            let plain = Pair::new(self.lesson, self.declared, self.names.clone(), links.each_ref());
+            !plain.demonstrated(&[role]).is_empty()
+        };
+        if others.is_empty() || !returns_without(&others) {
+            return (role != Role::Effect).then(|| "Nothing that a run shows.".to_string());
+        }
+        let cause = others.iter().take(SUSPECTS_MAX).find(|it| returns_without(&[it]));
+        Some(cause.map_or("Nothing with your other settings.".to_string(), |param| {
+            let board = self.lesson.storyboard();
+            let value = value_name(board, param, self.values[1].get(param.name));
+            format!("Nothing while **{}** is set to {value}.", setting_label(board, param))
+        }))
+    }
+
+    /// Returns the cells of the values before and now, and the column that `claim` quotes.
+    fn quoted(
+        &self,
+        claim: &Claim,
+        assumed: &Assumed,
+    ) -> Option<(Sheet, [usize; 2], &'static str)> {
+        let (name, effect) = claim.shown.as_ref()?;
+        let (column, links) = (effect.averaged.as_ref()?.0, self.links.each_ref().map(Some));
+        let setting = self.declared.setting(name)?;
+        let sheet = Sheet::new(self.lesson, setting, (&self.wanted, links), assumed)?;
+        let cells = [sheet.before?, sheet.now?];
+        Some((sheet, cells, column))
+    }
+
+    /// Returns the runs that [`averaged`](Self::averaged) waits for.
+    pub fn probes(&self, claim: &Claim, assumed: &Assumed) -> Vec<Probe> {
+        let Some((sheet, cells, column)) = self.quoted(claim, assumed) else { return Vec::new() };
+        cells.iter().flat_map(|cell| sheet.probes_of(*cell, column)).collect()
+    }
+
+    /// Returns the sentence of `claim` with the figures of **All values**, once they are final.
+    pub fn averaged(&self, claim: &Claim, assumed: &Assumed, all: &Measurements) -> Option<String> {
+        let (sheet, cells, id) = self.quoted(claim, assumed)?;
+        let [before, now] = cells.map(|cell| sheet.reading(cell, id, all).filter(|it| it.is_final));
+        let (before, now, effect) = (before?, now?, &claim.shown.as_ref()?.1);
+        let Column { figure, .. } = sheet.column(cells[1], id)?;
+        let role = judge(figure, [before.value, now.value]).filter(|_| before.text != now.text)?;
+        let template = &effect.averaged.as_ref()?.1;
+        [role, Role::Effect]
+            .contains(&claim.role)
+            .then(|| filled(template, [before.text, now.text]))
+    }
+}
+
+/// Returns whether the second of `figures` is better or worse. `None` if both read the same.
+pub(super) fn judge(figure: &Figure, figures: [Option<f64>; 2]) -> Option<Role> {
+    let [before, now] = figures;
+    let is_better = match (before, now) {
+        _ if figure.unit.text(before) == figure.unit.text(now) => return None,
+        (Some(before), Some(now)) => (now > before) == figure.is_more_better,
+        _ => now.is_some(),
+    };
+    Some(if is_better { Role::Gain } else { Role::Price })
+}
+
+fn filled(template: &str, [before, now]: [String; 2]) -> String {
+    template.replace("{before}", &before).replace("{now}", &now)
+}

@@ -1,0 +1,122 @@
+//! The runs that **Show me** and **Show one** play, with their outcomes.
+
+use super::claim::judge;
+use super::{Assumed, Claim, Outcome, Pair, Played, Role, TradeOffs, named_value};
+use crate::Session;
+use crate::kit::words::listed;
+use crate::link::Link;
+use crate::run::Trace;
+use crate::showing::{Showing, Subject};
+use crate::sim::time::Time;
+use std::rc::Rc;
+
+/// Two runs on one clock, before and now, or a single counted run.
+#[derive(Clone)]
+pub struct Demonstration {
+    /// The sentence above the scenes.
+    pub title: String,
+    pub sides: Vec<Side>,
+    /// The time at which the difference shows.
+    pub stop: Time,
+    /// Whether both sides get the same requests and faults at the same times.
+    pub is_same_script: bool,
+}
+
+/// One run of a demonstration.
+#[derive(Clone)]
+pub struct Side {
+    /// Its settings: "W = 3".
+    pub label: String,
+    pub link: Link,
+    pub trace: Rc<Trace>,
+    pub outcome: Outcome,
+    /// Whether this side ends worse than the other.
+    pub is_worse: bool,
+}
+
+impl Side {
+    /// Returns the time of the outcome.
+    pub fn time(&self) -> Time {
+        self.trace.record(self.outcome.event).time
+    }
+}
+
+impl Pair {
+    /// Records the two runs of `claim`, if it has any.
+    pub fn demonstration(&self, claim: &Claim) -> Option<Demonstration> {
+        let effect = &claim.shown.as_ref()?.1;
+        let links = self.links_of(effect);
+        let traces = links.each_ref().map(|link| Rc::new(self.lesson.run(link)));
+        let role = judge(&effect.figure, traces.each_ref().map(|it| effect.figure.read(it)))?;
+        let sides = [0, 1].map(|side| {
+            let (link, trace) = (links[side].clone(), traces[side].clone());
+            let values = &self.params.resolve(&link.params).0;
+            let outcome = (effect.tell)(&Played { trace: &trace, values, figure: &effect.figure });
+            let is_worse = (side == 1) == (role == Role::Price);
+            Side { label: self.label(side), link, trace, outcome, is_worse }
+        });
+        let [before, now] = sides.each_ref().map(Side::time);
+        Some(Demonstration {
+            title: effect.title.clone(),
+            stop: if effect.stops_early { before.min(now) } else { before.max(now) },
+            is_same_script: has_same_script(&traces),
+            sides: sides.into(),
+        })
+    }
+}
+
+/// Whether the same interventions happen at the same times in both runs.
+pub(super) fn has_same_script([before, now]: &[Rc<Trace>; 2]) -> bool {
+    let given = |trace: &Trace| -> Vec<(String, Time)> {
+        let acts = trace.acts.iter().filter(|act| !act.skipped);
+        acts.filter_map(|act| Some((act.text.clone(), act.time?))).collect()
+    };
+    given(before) == given(now)
+}
+
+impl Session {
+    /// Records what the link [shows](Self::showing). Returns `None` if there is nothing to show
+    /// with the present settings.
+    pub fn demonstration(&self, declared: TradeOffs) -> Option<Demonstration> {
+        let showing = self.showing()?;
+        let role = match &showing.subject {
+            Subject::Gain => Role::Gain,
+            Subject::Price => Role::Price,
+            Subject::Effect => Role::Effect,
+            Subject::OwnRun => return self.own_demonstration(declared),
+            Subject::One(column, seed) => {
+                return self.counted_run(declared, &showing, column, *seed);
+            }
+        };
+        let pair = self.changed_pair(declared)?;
+        pair.demonstration(pair.claims().iter().find(|claim| claim.role == role)?)
+    }
+
+    fn counted_run(
+        &self,
+        declared: TradeOffs,
+        showing: &Showing,
+        column: &str,
+        seed: u32,
+    ) -> Option<Demonstration> {
+        let (lesson, params) = (self.lesson?, &self.declared.params);
+        let assumed: &Assumed = &showing.further;
+        let sheet = self.sheet(declared, &showing.settings.first()?.0, assumed)?;
+        let cell = sheet.cells.iter().position(|cell| cell.settings == showing.settings)?;
+        let column = sheet.column(cell, column)?;
+        let (failure, figure) = (column.failure.as_ref()?, &column.figure);
+        let failing = |link: Link| {
+            let link = link.with_param("seed", Some(&seed.to_string()));
+            let trace = Rc::new(lesson.run(&link));
+            figure.read(&trace).is_some_and(failure.is_one).then_some((link, trace))
+        };
+        let (link, trace) = sheet.cells[cell].links(column).into_iter().find_map(failing)?;
+        let values = &params.resolve(&link.params).0;
+        let outcome = (failure.tell)(&Played { trace: &trace, values, figure });
+        let label = |(name, _): &(String, String)| named_value(lesson, params, name, values);
+        let label = listed(&showing.settings.iter().filter_map(label).collect::<Vec<_>>());
+        let side = Side { label, link, trace, outcome, is_worse: true };
+        let title = failure.title.clone();
+        Some(Demonstration { title, stop: side.time(), sides: vec![side], is_same_script: false })
+    }
+}

@@ -1,0 +1,125 @@
+//! The results of the runs behind **All values**. The card quotes the same results. Each link is a
+//! survey with one row, which holds only the figures that are drawn.
+
+use super::{Column, Source, Statistic, Unit};
+use crate::jobs::Request;
+use crate::lesson::AnyLesson;
+use crate::link::Link;
+use crate::sim::sorted::sort_by_key;
+use crate::survey::{SurveyRow, Tally};
+
+/// Maximum number of links whose results are kept. The oldest go first.
+const LINKS_MAX: usize = 1_000;
+
+/// The runs of one link, with seeds from 1, and the figures to read from them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Probe {
+    pub runs: u32,
+    pub link: Link,
+    sources: Vec<Source>,
+}
+
+impl Probe {
+    pub(super) fn new<'s>(link: Link, all: impl Iterator<Item = &'s Source>, runs: u32) -> Probe {
+        let mut sources = Vec::new();
+        for source in all {
+            if !sources.contains(source) {
+                sources.push(source.clone());
+            }
+        }
+        Probe { runs, link, sources }
+    }
+
+    /// Returns the job that runs an inclusive range of seeds.
+    pub fn request(&self, seeds: (u32, u32)) -> Request {
+        Request::Figures(self.link.clone(), self.sources.clone(), seeds)
+    }
+}
+
+/// One figure of the picture.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Reading {
+    /// `None` if no run had the figure.
+    pub value: Option<f64>,
+    /// The value with its unit.
+    pub text: String,
+    /// Whether all its runs are done.
+    pub is_final: bool,
+    /// The lowest seed of a run that **Show one** can play.
+    pub failure: Option<u32>,
+}
+
+/// The results so far.
+#[derive(Default)]
+pub struct Measurements(Vec<(Probe, SurveyRow)>);
+
+impl Measurements {
+    fn row(&self, probe: &Probe) -> Option<&SurveyRow> {
+        self.0.iter().find(|(known, _)| known == probe).map(|(_, row)| row)
+    }
+
+    /// Returns the inclusive ranges of seeds, up to `runs`, that `probe` still needs.
+    pub fn pending(&self, probe: &Probe, runs: u32) -> Vec<(u32, u32)> {
+        let runs = runs.min(probe.runs);
+        let Some(row) = self.row(probe) else { return vec![(1, runs)] };
+        let ranges = row.pending_seeds(probe.runs).filter(|(first, _)| *first <= runs);
+        ranges.map(|(first, last)| (first, last.min(runs))).collect()
+    }
+
+    /// Adds the results of a [request](Probe::request).
+    pub fn merge(&mut self, probe: &Probe, tally: Tally) {
+        let index = self.0.iter().position(|(known, _)| known == probe).unwrap_or_else(|| {
+            self.0.drain(..self.0.len().saturating_sub(LINKS_MAX));
+            self.0.push((probe.clone(), SurveyRow::of(probe.link.clone())));
+            self.0.len() - 1
+        });
+        self.0[index].1.merge(tally);
+    }
+
+    /// Runs what `probe` still needs up to `runs`, on this thread.
+    pub fn measure(&mut self, lesson: &dyn AnyLesson, probe: &Probe, runs: u32) {
+        for seeds in self.pending(probe, runs) {
+            self.merge(
+                probe,
+                Tally::of_figures(lesson, &probe.link, &probe.sources, seeds, || true),
+            );
+        }
+    }
+
+    /// Returns the figure of `column`, which has one of `probes` for each query.
+    pub(super) fn reading(&self, column: &Column, probes: &[Probe]) -> Option<Reading> {
+        let rows: Vec<&SurveyRow> = probes.iter().map(|it| self.row(it)).collect::<Option<_>>()?;
+        let (key, factor) = (Tally::key(&column.figure.source), column.figure.factor);
+        let runs = |row: &SurveyRow| -> Vec<(u32, f64)> {
+            let sample = row.samples.iter().find(|(name, _)| **name == key);
+            let all = sample.into_iter().flat_map(|(_, it)| it.seeds.iter().zip(&it.figures));
+            all.map(|(seed, value)| (*seed, value * factor)).collect()
+        };
+        let (first, done) = rows.first().map_or((Vec::new(), 0), |row| (runs(row), row.done));
+        let mut values: Vec<f64> = first.iter().map(|(_, value)| *value).collect();
+        let (count, mut unit) = (values.len(), column.figure.unit);
+        let value = match column.statistic {
+            Statistic::Mean => (count > 0).then(|| values.iter().sum::<f64>() / count as f64),
+            Statistic::Percentile(percent) => {
+                sort_by_key(&mut values, |value| (value * 1_000.0) as i64);
+                values.get((count * usize::from(percent)).div_ceil(100).saturating_sub(1)).copied()
+            }
+            Statistic::Share(is_met) => {
+                unit = Unit::Share;
+                Some(
+                    values.iter().filter(|it| is_met(**it)).count() as f64 / f64::from(done.max(1)),
+                )
+            }
+            Statistic::Passes(is_met) => {
+                let met = |row: &SurveyRow| runs(row).iter().filter(|it| is_met(it.1)).count();
+                Some(rows.iter().take_while(|row| met(row) == row.done as usize).count() as f64)
+            }
+        };
+        let failure = column.failure.as_ref().and_then(|failure| {
+            let mut all = rows.iter().flat_map(|row| runs(row));
+            all.find(|(_, value)| (failure.is_one)(*value)).map(|(seed, _)| seed)
+        });
+        let is_final = rows.iter().zip(probes).all(|(row, probe)| row.done >= probe.runs);
+        Some(Reading { value, text: unit.text(value), is_final, failure })
+    }
+}

@@ -1,0 +1,125 @@
+//! Runs what a pattern [declares](crate::kit::trade_offs) about its settings. `claim.rs` finds the
+//! gain and the price of a change, `own_run.rs` its effect on the learner's run, and
+//! `demonstration.rs` the runs of **Show me**. `sheet.rs` lists the runs of **All values**, and
+//! `measurements.rs` holds their results.
+//!
+//! The page loads all this on demand, so nothing else in the crate may call it.
+
+mod claim;
+mod demonstration;
+mod measurements;
+mod own_run;
+mod sheet;
+
+pub use crate::kit::trade_offs::*;
+pub use claim::{Claim, Role};
+pub use demonstration::{Demonstration, Side};
+pub use measurements::{Measurements, Probe, Reading};
+pub use own_run::OwnRun;
+pub use sheet::{Assumed, Cell, Sheet};
+
+use crate::Session;
+use crate::change::{setting_label, value_name};
+use crate::kit::words::listed;
+use crate::lesson::{AnyLesson, Params, Values};
+use crate::link::Link;
+
+/// The settings that belong to the learner's run, and not to the design that is compared.
+const CIRCUMSTANCES: [&str; 4] = ["seed", "loss", "dup", "workload"];
+
+/// The settings before and after a change. Pairs are in that order.
+#[derive(Clone)]
+pub struct Pair {
+    lesson: &'static dyn AnyLesson,
+    declared: TradeOffs,
+    params: Params,
+    /// The settings that the learner changed. Others may have moved with them.
+    names: Vec<&'static str>,
+    links: [Link; 2],
+    values: [Values; 2],
+    /// The settings as the learner asked for them, before any of them had to move.
+    wanted: Link,
+}
+
+impl Pair {
+    /// Compares the settings of `links`, in which the learner changed `names`.
+    pub fn new(
+        lesson: &'static dyn AnyLesson,
+        declared: TradeOffs,
+        names: Vec<&'static str>,
+        links: [&Link; 2],
+    ) -> Pair {
+        let params = lesson.params();
+        let links = links.map(|link| design(&params, link));
+        let values = links.each_ref().map(|link| params.resolve(&link.params).0);
+        Pair { lesson, declared, params, names, wanted: links[1].clone(), links, values }
+    }
+
+    /// Names the changed settings on one side: "W = 3", or "Saga" for an option.
+    fn label(&self, side: usize) -> String {
+        let label = |name: &&str| named_value(self.lesson, &self.params, name, &self.values[side]);
+        listed(&self.names.iter().filter_map(label).collect::<Vec<_>>())
+    }
+}
+
+impl Session {
+    /// Returns the settings before and after the latest change.
+    pub fn changed_pair(&self, declared: TradeOffs) -> Option<Pair> {
+        let (before, lesson) = (self.before()?, self.lesson?);
+        let names = self.changed_settings(before).0.iter().map(|param| param.name).collect();
+        let pair = Pair::new(lesson, declared, names, [&before.link, &self.link]);
+        Some(Pair { wanted: self.wanted_link().clone(), ..pair })
+    }
+
+    /// Returns the picture of the setting `name` around the learner's other settings.
+    pub fn sheet(&self, declared: TradeOffs, name: &str, assumed: &Assumed) -> Option<Sheet> {
+        let before = self.before().map(|before| &before.link);
+        let links = (self.wanted_link(), [before, Some(&self.link)]);
+        Sheet::new(self.lesson?, declared.setting(name)?, links, assumed)
+    }
+}
+
+/// Returns "W = 3", "Saga" or "Fencing off".
+fn named_value(
+    lesson: &dyn AnyLesson,
+    params: &Params,
+    name: &str,
+    values: &Values,
+) -> Option<String> {
+    let (param, board) = (params.get(name)?, lesson.storyboard());
+    let (label, value) = (setting_label(board, param), value_name(board, param, values.get(name)));
+    Some(match param.text(values.get(name)).as_str() {
+        word @ ("on" | "off") => format!("{label} {word}"),
+        "none" => format!("{label}: {value}"),
+        _ if !matches!(param.kind, crate::lesson::Kind::Choice(_)) => format!("{label} = {value}"),
+        _ if value.starts_with(char::is_uppercase) => value,
+        _ => format!("{label}: {value}"),
+    })
+}
+
+/// Returns the settings of `link` that describe a design.
+fn design(params: &Params, link: &Link) -> Link {
+    let mut all = params.differing(&params.resolve(&link.params).0);
+    all.retain(|(name, _)| !CIRCUMSTANCES.contains(&name.as_str()));
+    Link { params: all, ..Link::of(&link.pattern) }
+}
+
+/// Adds the settings, interventions and skips of `query` to `link`.
+fn with_query(link: &Link, query: &str) -> Link {
+    let more = Link::parse(&format!("{}?{query}", link.pattern));
+    let set = |link: Link, (name, value): &(String, String)| link.with_param(name, Some(value));
+    let mut link = more.params.iter().fold(link.clone(), set);
+    link.acts.extend(more.acts);
+    link.skips.extend(more.skips);
+    link
+}
+
+/// Whether `link` is valid, so that none of its settings or interventions would be ignored.
+fn is_valid(lesson: &dyn AnyLesson, params: &Params, link: &Link) -> bool {
+    let (values, complaints) = params.resolve(&link.params);
+    let mut valid = link.clone();
+    if let Some(scope) = lesson.scope(&values).filter(|_| !link.acts.is_empty()) {
+        scope.retain_valid(&mut valid);
+    }
+    complaints.is_empty() && valid == *link
+}

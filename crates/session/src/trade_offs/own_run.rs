@@ -1,0 +1,176 @@
+//! **Your run**: whether a change of settings has changed the outcome of the learner's run so far.
+
+use super::demonstration::has_same_script;
+use super::{Demonstration, Outcome, Side, TradeOffs};
+use crate::Session;
+use crate::lesson::text::capitalize;
+use crate::link::Link;
+use crate::run::Trace;
+use crate::run::trace::{PropertyStatus, Source};
+use crate::sim::time::Time;
+use std::rc::Rc;
+
+/// Something bad, and its events in the run before and in the run now.
+struct Finding {
+    happens: String,
+    absent: String,
+    events: [Vec<u32>; 2],
+}
+
+/// The learner's run before a change and now.
+pub struct OwnRun {
+    traces: [Rc<Trace>; 2],
+    /// The most important first.
+    findings: Vec<Finding>,
+    /// The latest time to compare. In free play, the run before ends soon after the change.
+    until: Option<Time>,
+}
+
+impl OwnRun {
+    fn new(declared: TradeOffs, traces: [Rc<Trace>; 2], until: Option<Time>) -> OwnRun {
+        let statements = traces[1].statements();
+        let broken = |trace: &Trace, name: &str| {
+            let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name);
+            match verdict.map(|verdict| &verdict.standing) {
+                Some(PropertyStatus::Broken(event, _)) => vec![*event],
+                _ => Vec::new(),
+            }
+        };
+        let mut verdicts: Vec<_> = traces.iter().flat_map(|trace| &trace.verdicts).collect();
+        crate::sim::sorted::sort_by_key(&mut verdicts, |it| statements.rank(it.name));
+        let guarantees = verdicts.iter().map(|verdict| Finding {
+            happens: statements.violation(verdict.name, verdict.title),
+            absent: (statements.absent(verdict.name))
+                .map_or_else(|| format!("“{}” holds", verdict.title), String::from),
+            events: traces.each_ref().map(|trace| broken(trace, verdict.name)),
+        });
+        let happenings = declared.happenings.iter().map(|it| Finding {
+            happens: it.happens.to_string(),
+            absent: it.absent.to_string(),
+            events: (traces.each_ref())
+                .map(|trace| (0..=trace.last()).filter(|at| (it.is_at)(trace, *at)).collect()),
+        });
+        let findings = happenings.chain(guarantees).collect();
+        OwnRun { traces, findings, until }
+    }
+
+    /// Returns the first finding whose numbers differ up to `time`, and those numbers. In a story,
+    /// they must also differ at the end, or one run has merely got there sooner.
+    fn difference(&self, time: Time) -> Option<(&Finding, [usize; 2])> {
+        let time = self.until.map_or(time, |until| until.min(time));
+        let counts = |finding: &Finding| {
+            let count = |side: usize| {
+                let is_past = |at: &&u32| self.traces[side].record(**at).time <= time;
+                finding.events[side].iter().filter(is_past).count()
+            };
+            let ([before, now], [all_before, all_now]) = ([0, 1].map(count), &finding.events);
+            let is_lasting = before.cmp(&now) == all_before.len().cmp(&all_now.len());
+            (before != now && (is_lasting || self.until.is_some())).then_some([before, now])
+        };
+        self.findings.iter().find_map(|finding| Some((finding, counts(finding)?)))
+    }
+
+    /// Returns the words after "Your run:" at the moment that `session` shows, if the outcome has
+    /// changed by then.
+    pub fn sentence(&self, session: &Session) -> Option<String> {
+        let (finding, counts) =
+            self.difference(session.compared_time()).filter(|_| !session.withholds_outcome())?;
+        Some(match counts {
+            [0, _] => format!("now {}.", finding.happens),
+            [_, 0] => format!("now {}.", finding.absent),
+            [before, now] => format!("{} {}, not {}.", finding.happens, times(now), times(before)),
+        })
+    }
+
+    /// Returns the outcome of each side at the difference, and the time at which it shows.
+    fn outcomes(&self, time: Time) -> Option<([Outcome; 2], usize, Time)> {
+        let (finding, counts) = self.difference(time)?;
+        let worse = usize::from(counts[1] > counts[0]);
+        let last =
+            finding.events[worse][if counts[1 - worse] == 0 { 0 } else { counts[worse] - 1 }];
+        let stop = self.traces[worse].record(last).time;
+        let outcomes = [0, 1].map(|side| {
+            let event = if side == worse { last } else { self.traces[side].event_at(stop) };
+            let count = finding.events[side].iter().filter(|at| **at <= event).count();
+            let text = match count {
+                0 => finding.absent.clone(),
+                _ if counts[1 - worse] == 0 => finding.happens.clone(),
+                count => format!("{} {}", finding.happens, times(count)),
+            };
+            let mark = if side == worse { "worse" } else { "" };
+            Outcome::new(event, mark, format!("{}.", capitalize(&text)))
+        });
+        Some((outcomes, worse, stop))
+    }
+}
+
+fn times(count: usize) -> String {
+    match count {
+        1 => "once".to_string(),
+        2 => "twice".to_string(),
+        count => format!("{count} times"),
+    }
+}
+
+impl Session {
+    /// Compares this run with the one before the latest change. Returns `None` if that change has
+    /// removed some of the learner's actions.
+    pub fn own_run(&self, declared: TradeOffs) -> Option<OwnRun> {
+        let before = self.before().filter(|before| before.removed.is_empty())?;
+        let until = self.live.map(|_| before.changed_at);
+        Some(OwnRun::new(declared, [before.trace.clone(), self.trace.clone()], until))
+    }
+
+    /// Returns the time up to which the learner has seen this run. Its end stands for the end of
+    /// the other run too.
+    fn compared_time(&self) -> Time {
+        let is_over = self.live.is_none() && self.cursor == self.trace.last();
+        if is_over { Time(u64::MAX) } else { self.act_time() }
+    }
+
+    pub(super) fn own_demonstration(&self, declared: TradeOffs) -> Option<Demonstration> {
+        let (before, pair, time) =
+            (self.before()?, self.changed_pair(declared)?, self.compared_time());
+        let (acts, skips) = (self.link.acts.clone(), self.link.skips.clone());
+        let mut link = Link { acts, skips, ..before.link.experiment() };
+        let mut run = self.own_run(declared)?;
+        if self.live.is_none() && !has_same_script(&run.traces) {
+            let mut timed = link.clone();
+            timed.skips.extend(script_times(&before.trace, &self.trace));
+            let traces = [Rc::new(self.lesson?.run(&timed)), self.trace.clone()];
+            let other = OwnRun::new(declared, traces, None);
+            if other.traces[0].complaints.is_empty() && other.difference(time).is_some() {
+                (link, run) = (timed, other);
+            }
+        }
+        let (outcomes, worse, stop) = run.outcomes(time)?;
+        let sides = [link, self.link.experiment()].into_iter().zip(outcomes).enumerate();
+        let sides = sides.map(|(side, (link, outcome))| {
+            let (label, trace) = (pair.label(side), run.traces[side].clone());
+            Side { label, link, trace, outcome, is_worse: side == worse }
+        });
+        let is_same_script =
+            self.live.is_some() && before.adapted == 0 || has_same_script(&run.traces);
+        let title = "Your run, before and after the change.".to_string();
+        Some(Demonstration { title, sides: sides.collect(), stop, is_same_script })
+    }
+}
+
+/// Returns the skips that give the script lines of `before` the times that they have in `now`. A
+/// line that never happens there is left out.
+fn script_times(before: &Trace, now: &Trace) -> Vec<String> {
+    let mut theirs: Vec<_> =
+        now.acts.iter().filter(|it| matches!(it.source, Source::Script(_))).collect();
+    let mut skips = Vec::new();
+    for act in before.acts.iter().filter(|act| !act.skipped) {
+        if let Source::Script(line) = act.source
+            && let Some(index) = theirs.iter().position(|other| other.text == act.text)
+        {
+            skips.push(match theirs.remove(index).time {
+                Some(time) => format!("{line}.{}", crate::free_play::time_text(time)),
+                None => line.to_string(),
+            });
+        }
+    }
+    skips
+}

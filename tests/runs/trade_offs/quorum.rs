@@ -1,0 +1,1 @@
+//! The gains, prices and pictures of this pattern.

@@ -5,11 +5,12 @@ pub mod guide;
 mod scene;
 #[cfg(test)]
 mod tests;
+mod trade_offs;
 
 use ::lesson::*;
 
 use crate::draw::{Item, Room, Scene};
-use crate::kit::story::part;
+use crate::kit::{story::part, trade_offs::TradeOffs};
 use crate::lesson::algorithm::{Pseudocode, off, rule_options};
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -97,6 +98,10 @@ impl Lesson for SequenceNumber {
 
     fn algorithm(&self) -> Algorithm {
         Pseudocode::<Line>::parse(LISTING, &RULES, self.off).finish(Lines::NONE)
+    }
+
+    fn trade_offs() -> TradeOffs {
+        trade_offs::TRADE_OFFS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

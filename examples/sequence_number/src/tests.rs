@@ -74,6 +74,13 @@ fn the_chapter_stops_where_screen_a_shows_and_ignores_an_update() {
 }
 
 #[test]
+fn the_runs_differ_as_the_trade_offs_say() {
+    let subject = testing::trade_offs::Subject { lesson: LESSON, declared: Pattern::trade_offs() };
+    assert_eq!(subject.faults(), [""; 0]);
+    assert_eq!(subject.rows("", "screens", "2", "3")[1], "messages");
+}
+
+#[test]
 fn the_links_in_the_tutorial_open_without_complaints() {
     for query in ["off=ignore-old", "at=5", "screens=3&dup=30"] {
         run::<Pattern>(query);

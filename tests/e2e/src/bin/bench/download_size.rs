@@ -67,7 +67,8 @@ impl Visit {
             return match chunk {
                 None | Some("common") => Some(Visit::AnyPattern),
                 Some("later" | "ring" | "search" | "your-log" | "worksheet") => None,
-                Some(checks) if checks.ends_with("-checks") => None,
+                Some("free-play" | "trade-offs" | "write" | "write-page") => None,
+                Some(part) if part.ends_with("-checks") || part.ends_with("-live") => None,
                 Some(pattern) => Some(Visit::Pattern(pattern.to_owned())),
             };
         }
@@ -117,6 +118,8 @@ mod tests {
             ("page-1f-two-phase-commit.wasm", Some(Visit::Pattern("two-phase-commit".to_owned()))),
             ("page-1f-later.wasm", None),
             ("page-1f-lease-checks.wasm", None),
+            ("page-1f-lease-live.wasm", None),
+            ("page-1f-trade-offs.wasm", None),
             ("glossary.html", None),
             ("search-dialog.css", None),
             ("service-worker.js", None),

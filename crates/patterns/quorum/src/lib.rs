@@ -35,6 +35,7 @@
 //! | Engine | `protocol`, `coordinator`, `replica`, `algorithm` |
 //! | Catching up | `read_repair`, `hinted_handoff`, `anti_entropy` |
 //! | Judging a run | `history`, `guarantees`, `linearizability`, `measures`, `verdicts` |
+//! | Gains and prices | `trade_offs` |
 //! | Judging all runs | `model_checks`, `symmetry`, `predictions` |
 //! | Teaching | `about`, `chapters`, `changed_chapters`, `script`, `experiments` |
 //! | Narration | `story`, `story_questions`, `story_ending` |

@@ -2,7 +2,7 @@
 //! appear in a run's verdict and in exercises. Their order decides which broken guarantee is
 //! reported first.
 
-use crate::lesson::statement::Unit::{Count, Millis};
+use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);

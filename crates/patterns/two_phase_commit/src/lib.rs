@@ -49,7 +49,7 @@
 //! | Recording a run | `history`, `balances`, `transit`, `lock_waits` |
 //! | Judging | `guarantees`, `abort_reasons`, `model_checks`, `symmetry`, `measures`, `verdicts` |
 //! | Story | `script`, `chapters`, `story` |
-//! | Teaching | `about`, `experiments`, `cards`, `scene`, `text`, `guide` |
+//! | Teaching | `about`, `experiments`, `trade_offs`, `cards`, `scene`, `text`, `guide` |
 //! | Free play | `free_play` |
 //! | Old links | `fingerprint`, `corrections` |
 

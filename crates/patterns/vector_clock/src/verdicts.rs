@@ -1,7 +1,7 @@
 //! The plain-language sentences that report guarantees and metrics in a run's summary and in
 //! exercises.
 
-use crate::lesson::statement::Unit::{Count, Millis};
+use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);

@@ -46,6 +46,7 @@
 //! | Judging a run | `guarantees`, `model_checks`, `measures`, `verdicts`, `leadership` |
 //! | Prepared runs | `script`, `chapter_scripts`, `experiments`, `paper`, `lease_runs` |
 //! | Teaching | `about`, `chapters`, `story`, `cards`, `scene`, `text`, `guide`, `free_play` |
+//! | Gains and prices of settings | `trade_offs` |
 //! | Old links | `fingerprint`, `corrections` |
 
 use ::lesson::*;

@@ -1,5 +1,450 @@
-//! What each setting buys and costs.
+//! What each setting of Raft buys and costs: the sentences of the card, the runs that demonstrate
+//! them, and the pictures of **All values**.
 
-use crate::kit::trade_offs::TradeOffs;
+use crate::kit::trade_offs::{
+    Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting,
+    Statistic, TradeOffs, Unit, has_fact,
+};
+use crate::lesson::text::pluralize;
+use crate::lesson::{Value, Values};
+use crate::run::trace::{Record, StretchKind, Trace};
+use crate::sim::Span;
 
-pub(super) const TRADE_OFFS: TradeOffs = TradeOffs::NONE;
+pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
+    settings: &[
+        Setting::new("election", timeout_effects, timeout_picture),
+        Setting::new("nodes", size_effects, size_picture),
+        Setting::new("replication", replication_effects, replication_picture),
+    ],
+    happenings: &[
+        Happening {
+            is_at: replaces_live_leader,
+            happens: "a leader is replaced without a crash",
+            absent: "no leader is replaced without a crash",
+        },
+        Happening {
+            is_at: |trace, at| has_fact(trace, at, "answered-otherwise"),
+            happens: "a node gives a conflicting answer",
+            absent: "no node gives a conflicting answer",
+        },
+        Happening {
+            is_at: is_overdue,
+            happens: "a request waits over 1\u{a0}s",
+            absent: "no request waits over 1\u{a0}s",
+        },
+    ],
+};
+
+const QUIET: &str = "skip=all&latency=constant";
+/// Under this seed, Node A draws the shortest possible timeout first, so it leads a cluster of any
+/// size. Node B draws it after heartbeat number `WORST_HEARTBEAT`, which is the worst case for a
+/// leader that pauses then.
+const SEED: u32 = 575_874_702;
+const WORST_HEARTBEAT: u64 = 20;
+/// The pause that the picture of the timeout tries, in milliseconds.
+const TRIED_PAUSE_MS: u64 = 500;
+const NODES: Unit = Unit::Count("node", "nodes");
+/// The parts whose questions ask how many nodes must have an entry.
+const MAJORITY_PARTS: &[&str] = &["appends", "replicates"];
+
+fn replaces_live_leader(trace: &Trace, at: u32) -> bool {
+    let leads = |event: &u32| has_fact(trace, *event, "leads");
+    let Some(since) = leads(&at).then(|| (0..at).rfind(leads)).flatten() else { return false };
+    let old = trace.record(since).node;
+    let mut stretches = trace.stretches.iter().filter(|it| (since..at).contains(&it.from));
+    old != trace.record(at).node
+        && !stretches.any(|it| Some(&it.kind) == old.map(StretchKind::Down).as_ref())
+}
+
+/// Whether a client retries or is answered, for the first time since its request is 1 s old.
+fn is_overdue(trace: &Trace, at: u32) -> bool {
+    let sends = |it: &&Record| it.notes.iter().any(|note| note.fact.starts_with("sends-"));
+    let waits = |it: &&Record| {
+        it.notes.iter().any(|note| note.fact == "asks-again" || note.fact.ends_with("-answered"))
+    };
+    let now = trace.record(at);
+    let earlier = || trace.records[..at as usize].iter().rev().filter(|it| it.node == now.node);
+    let Some(sent) = waits(&now).then(|| earlier().find(sends)).flatten() else { return false };
+    let is_late = |it: &Record| it.time > sent.time.after(Span::seconds(1));
+    is_late(now) && !earlier().find(waits).is_some_and(is_late)
+}
+
+fn is_replicated(values: &Values) -> bool {
+    values.get("replication") == Value::Choice("raft")
+}
+
+fn voters(values: &Values) -> u32 {
+    values.count("nodes") - if is_replicated(values) { values.count("standby") } else { 0 }
+}
+
+fn code(index: u32) -> char {
+    char::from(b'A' + index as u8)
+}
+
+fn duration(us: u64) -> String {
+    Unit::Millis.text(Some(Span(us).as_ms()))
+}
+
+/// Returns the duration of the PreVote round in microseconds.
+fn prevote_us(values: &Values) -> u64 {
+    if values.is_on("prevote") { 2 * values.span("delay").0 } else { 0 }
+}
+
+/// Returns the time from a node's timeout until it leads, in microseconds.
+fn campaign_us(values: &Values) -> u64 {
+    let force = values.span_or_off("force").unwrap_or_default();
+    prevote_us(values) + 2 * (values.span("delay").0 + force.0)
+}
+
+/// Returns a time in microseconds by which every node knows its leader, under any seed that has no
+/// split vote.
+fn settled_us(values: &Values) -> u64 {
+    (values.span("election_most").0 + 2 * campaign_us(values)).next_multiple_of(10_000)
+}
+
+/// Returns the longest pause of the leader, in round microseconds, after which no follower can have
+/// started an election. The pause may begin just before a heartbeat is due.
+fn safe_pause_us(values: &Values) -> u64 {
+    let grace = if values.several("off") == 0 { prevote_us(values) } else { 0 };
+    let limit = (values.span("election").0 + grace).saturating_sub(values.span("heartbeat").0 + 1);
+    limit - limit % if limit < 1_000_000 { 5_000 } else { 10_000 }
+}
+
+fn timeout_effects(change: &Change<'_>) -> Effects {
+    let is_raised = change.is_raised("election");
+    let [low, high] =
+        if is_raised { [change.before, change.now] } else { [change.now, change.before] };
+    let elected = |it: &Values| it.span("election").0 + campaign_us(it);
+    // An fsync takes a random draw too, and a follower has made two by then.
+    let heartbeats = WORST_HEARTBEAT + if low.span_or_off("force").is_some() { 1 } else { 3 };
+    let worst = elected(low) + heartbeats * low.span("heartbeat").0 - 100;
+    let at = worst.max(elected(high) + campaign_us(high) + 10_000);
+    let start = format!("{QUIET}&seed={SEED}&do={at}us");
+
+    let [short, long] = [low, high].map(|it| duration(safe_pause_us(it)));
+    let title = format!("The leader, Node A, pauses for {long} and then resumes.");
+    let query = format!("{start}.pause.A~{}us.resume.A", at + safe_pause_us(high));
+    let elections = Figure::metric("leaders", Unit::Number);
+    let pause = Effect::new("pause", title, query, elections, tell_pause);
+
+    // Without a majority of the others, the old leader has to come back.
+    let has_successor = voters(low) > 2;
+    let (title, query) = if has_successor {
+        ("The leader, Node A, crashes.", format!("{start}.crash.A"))
+    } else {
+        let query = format!("{start}.crash.A~{}us.restart.A", at + 1_000);
+        ("The leader, Node A, crashes and restarts at once.", query)
+    };
+    let wait = Figure::metric("election_ms", Unit::Millis);
+    let mut crash = Effect::new("crash", title, query, wait, tell_takeover);
+    if has_successor {
+        let text = "After the leader crashes, sensors wait about **{now}** for another, not \
+                    {before}.";
+        crash = crash.averaged("takeover", text);
+    }
+
+    // The other direction could only be the luck of one draw.
+    let effects = Effects::of(if is_raised {
+        [
+            pause.better(format!(
+                "The leader can pause for **{long}** without a needless election, up from {short}."
+            )),
+            crash.worse("After the leader crashes, sensors **wait longer** for another."),
+        ]
+    } else {
+        [
+            crash.better("After the leader crashes, sensors get **a new leader sooner**."),
+            pause.worse(format!(
+                "A leader's pause over **{short}** risks a needless election; it took {long} \
+                 before."
+            )),
+        ]
+    });
+    let (least, most) = change.range("election");
+    let text = "Almost nothing: the two timeouts are less than 10\u{a0}ms apart.";
+    if most - least < 10_000 { effects.or_gain(text).or_price(text) } else { effects }
+}
+
+/// Returns the event at which a node becomes the leader after the first fault, and that node.
+fn successor<'p>(run: &Played<'p>) -> Option<(u32, &'p str)> {
+    let since = run.trace.stretches.first().map_or(0, |it| it.from);
+    let event = (since..=run.end()).find(|it| has_fact(run.trace, *it, "leads"))?;
+    Some((event, run.trace.name(run.trace.record(event).node?)))
+}
+
+fn tell_pause(run: &Played<'_>) -> Outcome {
+    if let Some((event, name)) = successor(run) {
+        let text = format!("The pause looks like a crash: {name} wins a needless election.");
+        return Outcome::new(event, "election", text);
+    }
+    let resumed = run.trace.stretches.last().and_then(|it| it.to).unwrap_or(run.end());
+    Outcome::new(resumed, "still leads", "Node A resumes in time and stays the leader.")
+}
+
+fn tell_takeover(run: &Played<'_>) -> Outcome {
+    match successor(run) {
+        Some((event, name)) => {
+            let text = format!("{name} leads after {} without a leader.", run.text());
+            Outcome::new(event, "new leader", text)
+        }
+        None => Outcome::new(run.end(), "no leader", "No node wins an election."),
+    }
+}
+
+fn timeout_picture(values: &Values) -> Picture {
+    let size = if voters(values) > 2 {
+        format!("your {} nodes", voters(values))
+    } else {
+        "3 nodes, the fewest that can replace a leader".to_string()
+    };
+    let assumes = format!(
+        "{size}. Either the leader crashes, or each node in turn pauses. Short timeouts also \
+         shorten heartbeats and long delays."
+    );
+    let lasting = |pause_ms: u64| {
+        let heartbeat_ms = values.span("heartbeat").0.div_ceil(1_000).max(50);
+        format!("election={}ms", (pause_ms + heartbeat_ms).next_multiple_of(50).min(2_000))
+    };
+    let reason = "It covers the pause and one heartbeat. More only delays the next leader.";
+    Picture::new(timeout_columns, assumes)
+        .values("50ms 100ms 150ms 250ms 350ms 450ms 550ms 1050ms 1500ms 2s")
+        .base(if voters(values) > 2 { "" } else { "nodes=3&standby=0" })
+        .assuming(
+            "latency",
+            "Jitter",
+            &[("constant", "none"), ("uniform", "some"), ("exponential", "heavy")],
+        )
+        .need("Quick takeover, pauses of up to 100\u{a0}ms", lasting(100), reason)
+        .need("Keep a leader that pauses for 500\u{a0}ms", lasting(TRIED_PAUSE_MS), reason)
+        .need("Keep a leader that pauses for 1\u{a0}s", lasting(1_000), reason)
+}
+
+fn timeout_columns(values: &Values) -> Vec<Column> {
+    // The leader depends on the seed, so every node takes a turn.
+    let pause = |index: u32| {
+        let at = settled_us(values) / 1_000 + u64::from(index) * (TRIED_PAUSE_MS + 50);
+        format!("{at}ms.pause.{0}~{1}ms.resume.{0}", code(index), at + TRIED_PAUSE_MS)
+    };
+    let pauses: Vec<String> = (0..voters(values)).map(pause).collect();
+    let pauses = format!("skip=all&do={}", pauses.join("~"));
+    let (wait, elections) =
+        (Figure::metric("election_ms", Unit::Millis), Figure::metric("leaders", Unit::Number));
+    let label = "Chance of a needless election from a 500\u{a0}ms pause";
+    vec![
+        Column::new(
+            "takeover",
+            "Wait for a new leader after a crash",
+            "workload=election",
+            40,
+            wait,
+        ),
+        Column::new("needless", label, pauses, 40, elections)
+            .statistic(Statistic::Share(|leaders| leaders > 1.0))
+            .failing(|it| it > 1.0, "Each node in turn pauses for 500\u{a0}ms.", tell_pause),
+    ]
+}
+
+/// Returns the number of crashes that leave a majority.
+fn tolerated(values: &Values) -> u32 {
+    (voters(values) - 1) / 2
+}
+
+/// Returns the interventions that crash the last `count` of the first `size` nodes at `at_us`, and
+/// then send an alert.
+fn crashes(size: u32, count: u32, at_us: u64) -> String {
+    let all = (size - count..size).map(|index| format!("{at_us}us.crash.{}~", code(index)));
+    format!("do={}{}us.alert.S1", all.collect::<String>(), at_us + 10_000)
+}
+
+fn size_effects(change: &Change<'_>) -> Effects {
+    let sides = [change.before, change.now];
+    let [before, now] = sides.map(|it| it.count("nodes"));
+    if !is_replicated(change.now) {
+        return unreplicated_size_effects(before, now);
+    }
+    let (start, at) = (format!("{QUIET}&seed={SEED}"), settled_us(change.now));
+    let [was, is] = sides.map(tolerated);
+    let (size, count) = (voters(change.before).min(voters(change.now)), was.min(is) + 1);
+    let crashed = pluralize(count, "node") + if count == 1 { " crashes" } else { " crash" };
+    let survival = Effect::new(
+        "crashes",
+        format!("{crashed}, then Sensor 1 sends an alert."),
+        format!("{start}&{}", crashes(size, count, at)),
+        Figure::metric("answered", Unit::Number).more_is_better(),
+        tell_alert,
+    )
+    .better(format!(
+        "Alerts still stop the machine with **{}**, up from {was}.",
+        pluralize(is, "crashed node")
+    ))
+    .worse(format!(
+        "**{}** can block every alert; it took {} before.",
+        pluralize(is + 1, "crashed node"),
+        was + 1
+    ))
+    .answering(MAJORITY_PARTS);
+    let [had, has] = sides.map(voters);
+    let stored =
+        format!("Every alert is sent to and stored on **{}**, not {had}.", pluralize(has, "node"));
+    let messages = Figure::metric("messages", Unit::Number);
+    let query = format!("{start}&do={at}us.alert.S1");
+    let copies = Effect::new("copies", "Sensor 1 sends an alert.", query, messages, tell_copies);
+    let copies = if has > had { copies.worse(stored) } else { copies.better(stored) };
+    if had == has {
+        let text = "Nothing: the number of voting nodes stays the same.";
+        return Effects::default().or_gain(text).or_price(text);
+    }
+    if was != is {
+        return Effects::of([survival, copies]);
+    }
+    let same = match (is, has) {
+        (0, _) => "with 1 or 2 nodes, one crash blocks every alert".to_string(),
+        (1, _) => format!("{has} nodes survive 1 crash, as {had} do"),
+        _ => format!("{has} nodes survive {is} crashes, as {had} do"),
+    };
+    let effects = Effects::of([copies]);
+    if has > had {
+        effects.or_gain(format!("Nothing yet: {same}."))
+    } else {
+        effects.or_price(format!("Nothing: {same}."))
+    }
+}
+
+fn unreplicated_size_effects(before: u32, now: u32) -> Effects {
+    let query = format!("{QUIET}&do=100ms.read.OP");
+    let title = "The operator asks for the machine's state.";
+    let tell = |run: &Played<'_>| {
+        let text = format!("The operator has to ask {}.", run.text());
+        Outcome::new(run.first("sends-read").unwrap_or(0), "asks", text)
+    };
+    let asked = Figure::metric("messages", NODES).times(0.5);
+    let effects = Effects::of([Effect::new("asked", title, query, asked, tell)
+        .better("The operator has to ask only **{now}**, not {before}.")
+        .worse("The operator has to ask **{now}**, not {before}.")]);
+    let text = "Only spare nodes: without replication, nodes never share what they hear.";
+    if now > before { effects.or_gain(text) } else { effects.or_price(text) }
+}
+
+fn tell_alert(run: &Played<'_>) -> Outcome {
+    let size = voters(run.values);
+    let running = size - run.trace.stretches.len() as u32;
+    match run.first("alert-answered") {
+        Some(event) => {
+            let text = format!("{running} of {size} nodes are a majority, so the machine stops.");
+            Outcome::new(event, "stops", text)
+        }
+        None => {
+            let text = format!("With {running} of {size} left, the alert is never committed.");
+            Outcome::new(run.first("asks-again").unwrap_or(run.end()), "no answer", text)
+        }
+    }
+}
+
+fn tell_copies(run: &Played<'_>) -> Outcome {
+    let text = match voters(run.values) - 1 {
+        0 => "The only node stores the alert by itself.".to_string(),
+        others => format!("The leader copies the alert to {}.", pluralize(others, "follower")),
+    };
+    Outcome::new(run.first("alert-answered").unwrap_or(run.end()), "stored", text)
+}
+
+fn size_picture(_: &Values) -> Picture {
+    let columns = |values: &Values| {
+        let size = voters(values);
+        let query = |count| format!("{QUIET}&{}", crashes(size, count, settled_us(values)));
+        let answered = Figure::metric("answered", NODES).more_is_better();
+        let title = "Half of the nodes or more crash, then Sensor 1 sends an alert.";
+        vec![
+            Column::new("crashes", "Crashed nodes that an alert survives", "", 1, answered)
+                .passes((1..=tolerated(values) + 1).map(query).collect(), |it| it > 0.0)
+                .failing(|it| it == 0.0, title, tell_alert),
+            messages_column(),
+        ]
+    };
+    Picture::new(columns, "Raft, in which every node votes. Messages include heartbeats.")
+        .values("1 2 3 4 5 6 7 8 9")
+        .base("replication=raft&standby=0")
+}
+
+/// The steady workload sends 100 readings.
+fn messages_column() -> Column {
+    let each = Figure::metric("messages", Unit::Number).times(0.01);
+    let query = "workload=steady&sensors=1&latency=constant";
+    Column::new("messages", "Messages for each sensor reading", query, 1, each)
+}
+
+/// Returns a run in which Sensor 1 sends an alert that does not reach every node directly.
+fn alert_query(values: &Values) -> String {
+    let is_heard_by_all = values.count("sensors") == 1 && values.count("nodes") > 1;
+    let at = settled_us(values);
+    let cut = if is_heard_by_all { format!("{at}us.cut.S1-B~") } else { String::new() };
+    format!("{QUIET}&do={cut}{at}us.alert.S1")
+}
+
+fn replication_effects(change: &Change<'_>) -> Effects {
+    let is_on = is_replicated(change.now);
+    let raft = if is_on { change.now } else { change.before };
+    let (query, title) = (alert_query(raft), "The machine overheats, and Sensor 1 sends an alert.");
+    let cut = "Sensor 1 loses its connection to Node B, then sends an alert.";
+    let title = if query.contains("cut") { cut } else { title };
+    let stopped = Figure::facts("machine-stops", NODES).more_is_better();
+    let agreement = Effect::new("agreement", title, &query, stopped, tell_agreement)
+        .answering(&["overheats", "alert"]);
+    let wait = Figure::metric("answer_ms", Unit::Millis);
+    let wait = Effect::new("wait", title, query, wait, tell_answer);
+    let effects = Effects::of(if is_on {
+        [
+            agreement.better("An alert stops the machine on **{now}**, not only on {before}."),
+            wait.worse("A sensor waits **{now}** for its answer, not {before}."),
+        ]
+    } else {
+        [
+            wait.better("A sensor gets its answer after **{now}**, not {before}."),
+            agreement.worse("**Nodes disagree**: an alert stops the machine on only {now}."),
+        ]
+    });
+    let alone = "Nothing: a single node has no other node to agree with.";
+    match raft.count("nodes") {
+        1 if is_on => effects.or_gain(alone),
+        1 => effects.or_price(alone),
+        _ => effects,
+    }
+}
+
+fn tell_agreement(run: &Played<'_>) -> Outcome {
+    let (stopped, all) = (run.value().unwrap_or(0.0) as u32, run.values.count("nodes"));
+    let event = run.last("machine-stops").unwrap_or(run.end());
+    if stopped == all {
+        return Outcome::new(event, "all agree", "Every node shuts the machine down.");
+    }
+    let text = format!("The machine keeps running on {} of {all} nodes.", all - stopped);
+    Outcome::new(event, "disagree", text)
+}
+
+fn tell_answer(run: &Played<'_>) -> Outcome {
+    let Some(event) = run.first("alert-answered") else {
+        return Outcome::new(run.end(), "no answer", "Sensor 1 gets no answer.");
+    };
+    let why = if is_replicated(run.values) { "once it is committed" } else { "by a node alone" };
+    Outcome::new(event, "answered", format!("The alert is answered after {}, {why}.", run.text()))
+}
+
+fn replication_picture(values: &Values) -> Picture {
+    let columns = |values: &Values| {
+        let stopped = Figure::facts("machine-stops", NODES).more_is_better();
+        let wait = Figure::metric("answer_ms", Unit::Millis);
+        vec![
+            Column::new(
+                "stopped",
+                "An alert stops the machine on",
+                alert_query(values),
+                1,
+                stopped,
+            ),
+            Column::new("wait", "Wait for the answer", alert_query(values), 1, wait),
+            messages_column(),
+        ]
+    };
+    let nodes = pluralize(values.count("nodes"), "node");
+    Picture::new(columns, format!("your {nodes}, constant delays and no crash."))
+}

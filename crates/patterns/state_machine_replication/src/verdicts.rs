@@ -3,7 +3,7 @@
 //!
 //! A sentence says whether a guarantee was violated, or gives the value of a metric.
 
-use crate::lesson::statement::Unit::{Count, Millis};
+use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);

@@ -40,6 +40,7 @@
 //! | Response to a suspicion | `dispatcher`, `gateway`, `orchestrator` |
 //! | Engine and its rules | `protocol`, `algorithm`, `pseudocode` |
 //! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
+//! | Gains and prices of the settings | `trade_offs` |
 //! | Teaching | `about`, `chapters`, `script`, `story*`, `experiments`, `guide`, `text` |
 //! | Display | `scene`, `cards`, `chart` |
 //! | Free play | `free_play` |

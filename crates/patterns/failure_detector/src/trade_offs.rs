@@ -1,5 +1,482 @@
-//! What each setting buys and costs.
+//! What each setting buys and costs: the effects of a change, and what **Your run** looks for. The
+//! pictures of **All values** are in `trade_offs/pictures.rs`.
+//!
+//! Every setting of the monitor moves a *limit*: the silence after which it acts. So they share two
+//! demonstrations. One is a crash, and the other a silence that ends between the two limits.
 
-use crate::kit::trade_offs::TradeOffs;
+mod pictures;
 
-pub(super) const TRADE_OFFS: TradeOffs = TradeOffs::NONE;
+use crate::algorithm::{Line, RULES};
+use crate::gaps::Gaps;
+use crate::kit::trade_offs::{
+    Change, Effect, Effects, Figure, Happening, Outcome, Played, Setting, TradeOffs, Unit, has_fact,
+};
+use crate::lesson::algorithm::off;
+use crate::lesson::{Value, Values};
+use crate::run::Trace;
+use crate::run::trace::StretchKind;
+use crate::sim::{NodeId, Span, Time};
+use crate::{Model, phi};
+
+pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
+    settings: &[
+        Setting::new("phi", patience, pictures::phi),
+        Setting::new("timeout", timeout, pictures::timeout),
+        Setting::new("margin", patience, pictures::margin),
+        Setting::new("k", indirect_pings, pictures::indirect_pings),
+        Setting::new("detector", detector, pictures::detector),
+        Setting::new("model", model, pictures::model),
+        Setting::new("alert", alert, pictures::alert),
+        Setting::new("members", members, pictures::members).input(),
+    ],
+    happenings: &[
+        Happening {
+            is_at: replaces_healthy,
+            happens: "a healthy service is replaced",
+            absent: "no healthy service is replaced",
+        },
+        Happening {
+            is_at: alerts_needlessly,
+            happens: "a live service causes an alert",
+            absent: "no live service causes an alert",
+        },
+    ],
+};
+
+/// Number of heartbeats before a fault. By then, σ has fallen to its default minimum.
+const WARM_UP: u64 = 12;
+/// Maximum number of members that the narrow scene draws.
+const GROUP_MAX: i64 = 10;
+const STEADY: &str = "workload=empty&latency=constant";
+/// The parts that ask what the monitor will do about a late heartbeat.
+const LATE: &[&str] = &["slows", "slow-network", "slow-again", "crash-and-pause"];
+
+fn is(values: &Values, name: &str, word: &'static str) -> bool {
+    values.get(name) == Value::Choice(word)
+}
+
+fn is_off(values: &Values, line: Line) -> bool {
+    off::<Line>(&RULES, values).meets(line.into())
+}
+
+/// Writes microseconds for a link.
+fn time(us: u64) -> String {
+    Time(us).exact().to_string()
+}
+
+/// Returns the silence, in microseconds, at which a service reaches the threshold `name` after the
+/// warm-up.
+fn limit(values: &Values, name: &str) -> u64 {
+    let (beat, level) = (values.span("heartbeat"), values.number(name) as f64 / 10.0);
+    let mut gaps = Gaps::around(beat);
+    (1..WARM_UP).for_each(|_| gaps.push(beat, values.count("window")));
+    let floor = if is_off(values, Line::SigmaFloor) { 1_000 } else { values.span("sigma_min").0 };
+    let sigma = libm::sqrt(gaps.variance_us2()).max(floor as f64);
+    let bell = |y: f64| (gaps.mean_us() + y * sigma) as u64 + values.span("pause").0;
+    match values.choice::<Model>("model") {
+        Model::Normal => bell(phi::normal_at(level)),
+        Model::Logistic => bell(phi::logistic_at(level)),
+        Model::Exponential => (phi::exponential_at(level) * gaps.mean_us()) as u64,
+        Model::Timeout => values.span("timeout").0,
+        Model::Adaptive => {
+            gaps.iter().max().unwrap_or(beat).0 * u64::from(100 + values.count("margin")) / 100
+        }
+    }
+}
+
+/// The runs in which Service 1 falls silent, for two limits. Times are in microseconds.
+struct Silence {
+    low: u64,
+    high: u64,
+    is_raised: bool,
+    beat: u64,
+    /// The time of the fault, halfway between two heartbeats.
+    fault: u64,
+    query: String,
+    /// The name of Service 1 in a title.
+    name: &'static str,
+}
+
+impl Silence {
+    fn new(change: &Change<'_>, threshold: &str) -> Silence {
+        let [before, now] = [change.before, change.now].map(|values| limit(values, threshold));
+        let (low, high, beat) = (before.min(now), before.max(now), change.now.span("heartbeat").0);
+        // The heartbeats of other services would fill a long silence with thousands of events.
+        let (services, name) = match change.now.count("services") {
+            services if high <= 20 * beat => (u64::from(services), "Service 1"),
+            _ => (1, "The only service"),
+        };
+        let first = beat / (2 * services);
+        // A limit that even regular heartbeats reach allows no warm-up.
+        let fault = match change.now.span("delay").0 {
+            delay if low <= beat => first + delay + low / 4,
+            _ => first + (WARM_UP - 1) * beat + beat / 2,
+        };
+        let query = format!("{STEADY}&services={services}");
+        Silence { low, high, is_raised: now > before, beat, fault, query, name }
+    }
+
+    fn of(values: &Values) -> Silence {
+        Silence::new(&Change { before: values, now: values }, "phi")
+    }
+
+    fn crash_query(&self) -> String {
+        format!("{}&do={}.stop.S1", self.query, time(self.fault))
+    }
+
+    /// Returns the title, the query and the subject of a sentence for a silence that ends between
+    /// the two limits.
+    fn between(&self) -> (String, String, String) {
+        let Silence { low, high, beat, name, query, .. } = self;
+        if low <= beat {
+            let title = "No service crashes, and every heartbeat is on time.".to_string();
+            return (title, query.clone(), "A service with **punctual heartbeats**".to_string());
+        }
+        let (beyond, at) = (((high - low) / 2).min(beat / 2), time(self.fault));
+        if *low > 3 * beat {
+            let pause = round_near(low + beyond - beat / 2, beyond / 2);
+            return (
+                format!("{name} pauses for {pause} to free memory."),
+                format!("{query}&do={at}.gc.S1.{}", pause.0 / 1_000),
+                format!("A service that **pauses for {pause}**"),
+            );
+        }
+        let late = round_near(low + beyond - beat, beyond / 2);
+        (
+            format!("{name} is healthy, but its messages suddenly take {late} longer."),
+            format!("{query}&slow={}&do={at}.slow.S1", time(late.0)),
+            format!("A service whose heartbeat is **{late} late**"),
+        )
+    }
+
+    fn trend(&self) -> &'static str {
+        if self.is_raised { "down" } else { "up" }
+    }
+}
+
+/// Returns the roundest duration within `slack` of `us`.
+fn round_near(us: u64, slack: u64) -> Span {
+    let rounded = (0..8).rev().map(|digits| 10_u64.pow(digits)).map(|it| (us + it / 2) / it * it);
+    Span(rounded.into_iter().find(|it| it.abs_diff(us) <= slack).unwrap_or(us))
+}
+
+/// Writes the run's figure, in milliseconds, precisely enough to tell neighboring thresholds apart.
+fn precise(played: &Played<'_>) -> String {
+    match played.value().unwrap_or_default().round() {
+        ms if ms < 1_000.0 => format!("{ms}\u{a0}ms"),
+        ms => format!("{}\u{a0}s", ms / 1_000.0),
+    }
+}
+
+/// Returns the first event at which Service 1 is heard from after the fault, and has been silent
+/// for longer than usual.
+fn late_heartbeat(played: &Played<'_>) -> u32 {
+    let (trace, fault) = (played.trace, last_fault(played.trace));
+    let is_heard = |at: &u32| {
+        let sender = trace.record(*at).message.map(|it| trace.letters[it as usize].sent_by);
+        sender.is_some_and(|it| it > fault && trace.record(it).node == trace.node("S1"))
+    };
+    let mut heard = (fault..=played.end()).filter(is_heard);
+    // Without a fault, the second heartbeat ends the first silence.
+    heard.nth(usize::from(fault == 0)).unwrap_or(played.end())
+}
+
+fn last_fault(trace: &Trace) -> u32 {
+    trace.acts.iter().filter_map(|act| act.event).max().unwrap_or(0)
+}
+
+fn crash(silence: &Silence) -> Effect {
+    let title = format!("{} crashes between two heartbeats.", silence.name);
+    let figure = Figure::metric("detection_ms", Unit::Number);
+    Effect::new("crash", title, silence.crash_query(), figure, |it| match verdict(it.trace, "S1") {
+        Some(at) => {
+            Outcome::new(at, "detected", format!("The crash is detected after {}.", precise(it)))
+        }
+        None => Outcome::new(it.end(), "missed", "The crash is not detected."),
+    })
+    .better("The monitor **detects a crash sooner**.")
+    .worse("The monitor **takes longer to detect** a crash.")
+    .averaged("detection", "Detecting crashes takes about **{now}**, not {before}.")
+    .answering(&["crash"])
+    .stopping_early()
+}
+
+fn false_alarm(change: &Change<'_>, silence: &Silence) -> Effect {
+    let (title, query, service) = silence.between();
+    let (metric, fate) = match change.now.get("action") {
+        Value::Choice("alert") => ("false_alarms", "suspected"),
+        _ => ("needless", "replaced"),
+    };
+    let cause = if silence.low > silence.beat { "Jitter causes" } else { "The monitor raises" };
+    let trend = silence.trend();
+    Effect::new("false-alarm", title, query, Figure::metric(metric, Unit::Number), |it| {
+        match (it.first("starts"), it.first("suspects")) {
+            (Some(at), _) => {
+                Outcome::new(at, "replaced", "Service 1 is alive, yet it is replaced.")
+            }
+            (_, Some(at)) => Outcome::new(at, "suspected", "Service 1 is alive, yet suspected."),
+            _ => Outcome::new(late_heartbeat(it), "in time", "Its heartbeat arrives in time."),
+        }
+    })
+    .better(format!("{service} is no longer {fate}."))
+    .worse(format!("{service} is now {fate}."))
+    .averaged(
+        "false_alarms",
+        format!("{cause} **{{now}} false alarms** a minute, {trend} from {{before}}."),
+    )
+    .answering(LATE)
+}
+
+/// The effects of any setting that moves the limit for a failover.
+fn patience(change: &Change<'_>) -> Effects {
+    let silence = Silence::new(change, "phi");
+    let differs = silence.high > silence.beat && silence.high > silence.low;
+    Effects::of([crash(&silence)].into_iter().chain(differs.then(|| false_alarm(change, &silence))))
+}
+
+fn timeout(change: &Change<'_>) -> Effects {
+    let (effects, beat) = (patience(change), change.now.span("heartbeat"));
+    let reason = format!("any timeout up to the {beat} heartbeat gets healthy services suspected.");
+    match change.range("timeout") {
+        (_, high) if high > beat.0.cast_signed() => effects,
+        _ if change.is_raised("timeout") => effects.or_gain(format!("Nothing yet: {reason}")),
+        _ => effects.or_price(format!("Nothing more: {reason}")),
+    }
+}
+
+fn model(change: &Change<'_>) -> Effects {
+    if !(change.involves("model", "normal") && change.involves("model", "logistic")) {
+        return patience(change);
+    }
+    // The approximation is not a way to detect crashes sooner, so only its error counts.
+    let (silence, is_exact) = (Silence::new(change, "phi"), is(change.now, "model", "normal"));
+    let error = (silence.is_raised == is_exact).then(|| false_alarm(change, &silence));
+    let effects = Effects::of(error.map(|it| Effect { averaged: None, ..it }));
+    if is_exact {
+        (effects.or_gain("Only precision: φ follows the bell curve exactly."))
+            .or_price("Only simplicity: the exact φ takes a longer formula.")
+    } else {
+        (effects.or_gain("Only simplicity: a shorter formula gives a similar φ."))
+            .or_price("Only precision: φ follows the bell curve approximately.")
+    }
+}
+
+fn alert(change: &Change<'_>) -> Effects {
+    let silence = Silence::new(change, "alert");
+    let ((title, query, service), trend) = (silence.between(), silence.trend());
+    let needless =
+        Effect::new("alerts", title, query, Figure::metric("alerts", Unit::Number), |it| match it
+            .first("alerts")
+        {
+            Some(at) => Outcome::new(at, "alert", "The on-call team is alerted needlessly."),
+            None => Outcome::new(late_heartbeat(it), "in time", "Its heartbeat arrives in time."),
+        })
+        .better(format!("{service} no longer causes an alert."))
+        .worse(format!("{service} now causes an alert."))
+        .averaged(
+            "alerts",
+            format!("Jitter causes **{{now}} needless alerts** a minute, {trend} from {{before}}."),
+        )
+        .answering(LATE);
+    let title = format!("{} crashes between two heartbeats.", silence.name);
+    let figure = Figure { unit: Unit::Number, ..Figure::wait_for("alerts") };
+    let warning = Effect::new("warning", title, silence.crash_query(), figure, |it| {
+        let text = format!("The on-call team is alerted after {}.", precise(it));
+        Outcome::new(it.first("alerts").unwrap_or(it.end()), "alert", text)
+    })
+    .better("The on-call team **hears of a crash sooner**.")
+    .worse("The on-call team **hears of a crash later**.")
+    .averaged("warning", "The on-call team hears of a crash after about **{now}**, not {before}.");
+    Effects::of([needless.stopping_early(), warning.stopping_early()])
+}
+
+/// Returns the query of a SWIM group that fits the scene, and stops after `periods`.
+fn group(values: &Values, periods: i64) -> String {
+    format!("members={}&periods={periods}", values.number("members").min(GROUP_MAX))
+}
+
+/// Returns the query in which Service 1 or Member 2 crashes, at the same time for both detectors.
+fn one_crash(values: &Values) -> String {
+    let silence = Silence::of(values);
+    if is(values, "detector", "phi") {
+        return silence.crash_query();
+    }
+    let periods = (silence.fault / values.span("period").0).cast_signed() + 2 * GROUP_MAX;
+    format!("{STEADY}&{}&do={}.crash.M2", group(values, periods), time(silence.fault))
+}
+
+/// Like `one_crash`, but the monitor or Member 1 crashes first.
+fn two_crashes(values: &Values) -> String {
+    let Silence { fault, beat, .. } = Silence::of(values);
+    let watcher = if is(values, "detector", "phi") { "M" } else { "M1" };
+    format!("{}~{}.crash.{watcher}", one_crash(values), time(fault.saturating_sub(beat / 2)))
+}
+
+/// Returns the event after the last fault at which the node `code` is found to be dead.
+fn verdict(trace: &Trace, code: &str) -> Option<u32> {
+    let node = trace.node(code)?;
+    let fact = if code.starts_with('S') { "suspects" } else { "declares-dead" };
+    (last_fault(trace)..=trace.last()).find(|at| subject_of(trace, *at, fact) == Some(node))
+}
+
+/// Returns the node that the note `fact` at `event` is about.
+fn subject_of(trace: &Trace, event: u32, fact: &str) -> Option<NodeId> {
+    let flag = trace.record(event).notes.iter().find(|it| it.fact == fact)?.flag.as_ref()?;
+    // "Service 12" contains "Service 1", so the last match counts.
+    trace.cast.iter().rposition(|it| flag.contains(&it.name)).map(|index| NodeId(index as u16))
+}
+
+fn found(trace: &Trace) -> Option<u32> {
+    verdict(trace, "S1").or_else(|| verdict(trace, "M2"))
+}
+
+fn time_to_find(trace: &Trace) -> Option<f64> {
+    Some(trace.record(found(trace)?).time.since(trace.record(last_fault(trace)).time).as_ms())
+}
+
+fn tell_found(played: &Played<'_>) -> Outcome {
+    let Some(at) = found(played.trace) else {
+        return Outcome::new(last_fault(played.trace), "missed", "The crash goes undetected.");
+    };
+    let what = match played.trace.node("S1") {
+        Some(_) => "The monitor suspects Service 1",
+        None => "Member 2 is declared dead",
+    };
+    Outcome::new(at, "detected", format!("{what} after {}.", played.wait(at)))
+}
+
+fn detector(change: &Change<'_>) -> Effects {
+    let sides = |query: fn(&Values) -> String| [change.before, change.now].map(query);
+    let title = "The monitor or Member 1 crashes, and then Service 1 or Member 2.";
+    let is_found = Figure::of(|it| found(it).map(|_| 1.0), Unit::Number);
+    let watcher = Effect::new("watcher", title, "", is_found, tell_found)
+        .per_side(sides(two_crashes))
+        .better("Members watch each other, so finding a crash **depends on no single node**.")
+        .worse("While **the one monitor** is down, no crash is detected.");
+    let (title, wait) = ("Service 1 or Member 2 crashes.", Figure::of(time_to_find, Unit::Millis));
+    let speed = Effect::new("speed", title, "", wait, tell_found)
+        .per_side(sides(one_crash))
+        .better("A crashed node is **found sooner**.")
+        .worse("It **takes longer** until a crashed node counts as dead.")
+        .averaged("detection", "Detecting crashes takes about **{now}**, not {before}.")
+        .answering(&["crash"]);
+    let figure = Figure::metric("messages", Unit::Count("message", "messages"));
+    let load = Effect::new("load", "No node crashes.", "", figure, |it| {
+        Outcome::new(last_message(it), "", format!("Each node sends about {} a round.", it.text()))
+    })
+    .per_side(sides(quiet))
+    .either("Each node sends about **{now}** a round, not {before}.");
+    Effects::of([watcher, speed, load])
+}
+
+/// Returns the query of a short run without faults.
+fn quiet(values: &Values) -> String {
+    if is(values, "detector", "swim") {
+        format!("{STEADY}&{}", group(values, 2))
+    } else {
+        STEADY.into()
+    }
+}
+
+fn last_message(played: &Played<'_>) -> u32 {
+    (0..=played.end()).rfind(|at| played.trace.record(*at).message.is_some()).unwrap_or(0)
+}
+
+fn members(change: &Change<'_>) -> Effects {
+    let ([before, now], values) = (change.amounts("members"), change.now);
+    let (counts, share) = match values.get("probe") {
+        Value::Choice("everybody") => {
+            ([before, now].map(|it| it * (it - 1)), (now - 1).to_string())
+        }
+        _ => ([before, now].map(|it| it * 2), "still 2".to_string()),
+    };
+    let [all_before, all_now] = counts.map(|it| Unit::Number.text(Some(it as f64)));
+    let text = format!(
+        "A quiet period takes **{all_now} messages**, not {all_before}: {share} for each member."
+    );
+    let title = "For one period, no member fails and no message is late.";
+    let delay = values.span("delay").0.min(values.span("period").0 / 9);
+    let query = format!("{STEADY}&periods=1&delay={}", time(delay));
+    let load = Effect::new("load", title, query, Figure::messages(), |it| {
+        let text = format!("{} members send {}.", it.values.number("members"), it.text());
+        Outcome::new(last_message(it), it.text(), text)
+    });
+    Effects::of((before.max(now) <= GROUP_MAX).then(|| load.either(&text))).or_gain(text)
+}
+
+/// Returns the metric and the fact with which a member gives up on another, and the words for it.
+fn accusation(values: &Values) -> [&'static str; 3] {
+    if values.number("suspicion") == 0 || is_off(values, Line::TimeToRefute) {
+        return ["false_deaths", "declares-dead", "declared dead"];
+    }
+    ["suspicions", "suspects", "suspected"]
+}
+
+fn tell_accusations(played: &Played<'_>) -> Outcome {
+    let [_, fact, fate] = accusation(played.values);
+    let Some(at) = played.last(fact) else {
+        return Outcome::new(last_message(played), "trusted", format!("No member is {fate}."));
+    };
+    let times = Unit::Count("time", "times").text(played.value());
+    Outcome::new(at, fate, format!("A live member is {fate} {times}."))
+}
+
+fn indirect_pings(change: &Change<'_>) -> Effects {
+    let (values, (low, _), is_raised) = (change.now, change.range("k"), change.is_raised("k"));
+    let (members, [metric, _, fate]) = (values.number("members"), accusation(values));
+    let (size, query) = (members.min(GROUP_MAX), format!("{STEADY}&{}", group(values, 1)));
+    if low >= members - 2 {
+        let text = format!("Nothing: with {members} members, only {} can be asked.", members - 2);
+        return Effects::default().or_gain(&text).or_price(text);
+    }
+    let [often, many] = if is_raised { ["less", "more"] } else { ["more", "fewer"] };
+    let trust = format!("When connections fail, live members are **{fate} {often} often**.");
+    if low >= size - 2 && !is(values, "probe", "everybody") && !is_off(values, Line::AskOthers) {
+        let load = format!("An unanswered ping causes **{many} messages**.");
+        let [gain, price] = if is_raised { [trust, load] } else { [load, trust] };
+        return Effects::default().or_gain(gain).or_price(price);
+    }
+    let title = format!("In a group of {size}, Member 1 is cut off for one period.");
+    let load =
+        Effect::new("load", title, format!("{query}&do=0.split.M1"), Figure::messages(), |it| {
+            let at = it.last("asks-others").or(it.first("pings")).unwrap_or(0);
+            Outcome::new(at, it.text(), format!("The period takes {} in all.", it.text()))
+        });
+    let text = "With one member cut off, a period takes **{now}**, not {before}.";
+    let load = if is_raised { load.worse(text) } else { load.better(text) };
+    // The helpers are chosen at random, so only some of these scripts need the additional ones.
+    let detours = (2..=size).map(|other| {
+        let rest = (2..=size).filter(|it| (*it == other) == (low == 0)).map(|it| format!("M{it}"));
+        let query = format!("{query}&do=0.cut.M1-{}", rest.collect::<Vec<_>>().join(","));
+        let reach = if low == 0 { "cannot reach" } else { "can reach only" };
+        let title = format!("In a group of {size}, Member 1 {reach} Member {other}.");
+        let figure = Figure::metric(metric, Unit::Number);
+        let effect = Effect::new("detour", title, query, figure, tell_accusations);
+        if is_raised { effect.better(&trust) } else { effect.worse(&trust) }
+    });
+    Effects::of([load].into_iter().chain(detours))
+}
+
+/// Whether the process of `service` is running or paused, just before `event`.
+fn is_alive(trace: &Trace, service: NodeId, event: u32) -> bool {
+    let notes = trace.records[..event as usize].iter().rev().flat_map(|it| it.notes.iter().rev());
+    let mut facts = notes.filter(|it| it.node == service).map(|it| it.fact);
+    let is_down = trace.stretches.iter().any(|it| {
+        it.kind == StretchKind::Down(service)
+            && it.from < event
+            && it.to.is_none_or(|to| event <= to)
+    });
+    !is_down
+        && facts.find(|it| ["crashes", "starts", "runs"].contains(it)).is_none_or(|it| it == "runs")
+}
+
+fn replaces_healthy(trace: &Trace, event: u32) -> bool {
+    let record = trace.record(event);
+    has_fact(trace, event, "starts")
+        && record.message.is_some()
+        && record.node.is_some_and(|it| is_alive(trace, it, event))
+}
+
+fn alerts_needlessly(trace: &Trace, event: u32) -> bool {
+    subject_of(trace, event, "alerts").is_some_and(|it| is_alive(trace, it, event))
+}

@@ -1,0 +1,193 @@
+//! The pictures of **All values** for both detectors, and the needs that they mark.
+
+use super::{
+    GROUP_MAX, STEADY, Silence, WARM_UP, accusation, group, is, is_off, limit, one_crash, quiet,
+    subject_of, tell_found, time, two_crashes,
+};
+use crate::algorithm::Line;
+use crate::kit::trade_offs::{Column, Figure, Outcome, Picture, Played, Unit};
+use crate::kit::words::pluralize;
+use crate::lesson::Values;
+use crate::sim::Span;
+
+/// Number of runs for each value, and of heartbeats in a run with jitter.
+const RUNS: u32 = 60;
+const BEATS: u64 = 60;
+/// Tenths of a second are as much as these runs can tell.
+const SECONDS: Unit = Unit::Count("s", "s");
+const THRESHOLDS: &str = "0.5 1 2 3 4 6 8 12 16";
+const DELAYS: &[(&str, &str)] = &[("20ms", "20 ms"), ("100ms", "100 ms"), ("400ms", "400 ms")];
+const JITTERS: &[(&str, &str)] = &[("100ms", "100 ms"), ("300ms", "300 ms"), ("1s", "1 s")];
+const LOSSES: &[(&str, &str)] = &[("5%", "5%"), ("10%", "10%"), ("20%", "20%")];
+
+/// Returns fewer runs than usual if a long limit or many services make each of them long.
+fn runs(values: &Values) -> u32 {
+    let beats = BEATS + 2 * limit(values, "phi") / values.span("heartbeat").0;
+    (40_000 / (beats * u64::from(values.count("services")))).clamp(1, RUNS.into()) as u32
+}
+
+/// Counts `metric` for each minute in which Service 1 has jitter.
+fn under_jitter(metric: &'static str, label: &'static str, values: &Values) -> Column {
+    let length = values.span("heartbeat").0 * BEATS;
+    // The crash of the monitor ends the count.
+    let query = format!("workload=empty&action=alert&do=0.jitter.S1~{}.crash.M", time(length));
+    let figure = Figure::metric(metric, Unit::Number).times(60e6 / length as f64);
+    Column::new(metric, label, query, runs(values), figure)
+}
+
+/// Tells of the first note `fact`, which is about a live node.
+fn tell_first(played: &Played<'_>, fact: &str, mark: &str, fate: &str) -> Outcome {
+    let at = played.first(fact).unwrap_or(played.end());
+    let name = subject_of(played.trace, at, fact).map_or("A node", |it| played.trace.name(it));
+    Outcome::new(at, mark, format!("{name} is alive, yet {fate}."))
+}
+
+fn false_alarms(values: &Values) -> Column {
+    under_jitter("false_alarms", "False alarms a minute", values).failing(
+        |count| count > 0.0,
+        "No service crashes, but the connection of Service 1 has jitter.",
+        |it| tell_first(it, "suspects", "suspected", "the monitor suspects it"),
+    )
+}
+
+fn detection(values: &Values) -> Column {
+    // Services are watched independently, so one is enough. Restoring it lets the run end at once.
+    let after = time(values.span("heartbeat").0 * WARM_UP);
+    let query = format!("workload=probe&action=alert&services=1&after={after}&do=3600s.restore.S1");
+    let figure = Figure::metric("detection_ms", SECONDS).times(0.001);
+    Column::new("detection", "Average time to detect a crash", query, runs(values), figure)
+}
+
+fn with_jitter(columns: fn(&Values) -> Vec<Column>, values: &Values) -> Picture {
+    let services = pluralize(values.count("services"), "service");
+    let assumes = format!(
+        "your {services} and {} heartbeat. One has jitter; in other runs, one without jitter \
+         crashes. Alarms restart nothing here.",
+        values.span("heartbeat")
+    );
+    Picture::new(columns, assumes)
+        .assuming("delay", "Delay", DELAYS)
+        .assuming("jitter", "Jitter", JITTERS)
+}
+
+pub(super) fn model(values: &Values) -> Picture {
+    with_jitter(|it| vec![detection(it), false_alarms(it)], values)
+}
+
+/// Adds (title, settings, reason) needs, unless the learner's settings may make a reason untrue.
+fn with_needs(picture: Picture, values: &Values, all: &[[&'static str; 3]]) -> Picture {
+    let is_usual = values.span("heartbeat") == Span::seconds(1)
+        && values.span("pause") == Span(0)
+        && values.count("window") >= 100
+        && (Span::ms(100)..=Span::ms(200)).contains(&values.span("sigma_min"))
+        && values.span("delay") <= Span::ms(400)
+        && (is(values, "latency", "uniform") || is(values, "latency", "constant"))
+        && !is_off(values, Line::SigmaFloor);
+    let all = all.iter().filter(|_| is_usual);
+    all.fold(picture, |picture, [title, settings, reason]| picture.need(title, *settings, *reason))
+}
+
+const FAST: &str = "Fast failover, cheap restarts";
+const CALM: &str = "Hardly any false alarms";
+const AT_A_PRICE: &str = "Crashes are found early, but 300\u{a0}ms of jitter causes false alarms.";
+const RARE: &str = "With 300\u{a0}ms of jitter, there is less than one in 5 minutes.";
+
+pub(super) fn phi(values: &Values) -> Picture {
+    let needs: &[_] = if is(values, "model", "exponential") {
+        &[[FAST, "phi=0.5", AT_A_PRICE], [CALM, "phi=2", RARE]]
+    } else {
+        let reason = "A heartbeat may be 0.7\u{a0}s late, but crashes take the longest to find.";
+        &[
+            [FAST, "phi=2", AT_A_PRICE],
+            [CALM, "phi=8", RARE],
+            ["Sudden slowdowns", "phi=16", reason],
+        ]
+    };
+    with_needs(model(values).values(THRESHOLDS), values, needs)
+}
+
+pub(super) fn timeout(values: &Values) -> Picture {
+    let reason = "A pause adds to the 1\u{a0}s gap, and the silence still ends in time.";
+    let needs = [[FAST, "timeout=1.5s", AT_A_PRICE], ["Survive a 3 s pause", "timeout=5s", reason]];
+    with_needs(model(values).values("500ms 1s 1.5s 2s 3s 5s 10s 30s"), values, &needs)
+}
+
+pub(super) fn margin(values: &Values) -> Picture {
+    let needs = [[FAST, "margin=10", AT_A_PRICE], [CALM, "margin=200", RARE]];
+    with_needs(model(values).values("0 10 25 50 100 200 500 1000 2000"), values, &needs)
+}
+
+pub(super) fn alert(values: &Values) -> Picture {
+    let columns = |values: &Values| {
+        // Without jitter, a crash halfway between two heartbeats takes the average time.
+        let (query, wait) = (Silence::of(values).crash_query(), Figure::wait_for("alerts"));
+        let alerts = under_jitter("alerts", "Needless alerts a minute", values).failing(
+            |count| count > 0.0,
+            "No service crashes, but the connection of Service 1 has jitter.",
+            |it| tell_first(it, "alerts", "alert", "the on-call team is alerted"),
+        );
+        vec![Column::new("warning", "Time from a crash to its alert", query, 1, wait), alerts]
+    };
+    with_jitter(columns, values).values(THRESHOLDS)
+}
+
+pub(super) fn detector(values: &Values) -> Picture {
+    let columns = |values: &Values| {
+        let (wait, missed, runs) = match is(values, "detector", "swim").then_some(20) {
+            Some(runs) => ("declares-dead", "learn", runs),
+            None => ("suspects", "complete", 1),
+        };
+        let wait = Figure { unit: SECONDS, ..Figure::wait_for(wait).times(0.001) };
+        let (missed, load) = (Figure::broken(missed), Figure::metric("messages", Unit::Number));
+        let title = "The monitor or Member 1 crashes, and then Service 1 or Member 2.";
+        vec![
+            Column::new("detection", "Time to detect a crash", one_crash(values), runs, wait),
+            Column::new("missed", "Missed if a watcher is down", two_crashes(values), runs, missed)
+                .failing(|it| it > 0.0, title, tell_found),
+            Column::new("load", "Messages per node and round", quiet(values), 1, load),
+        ]
+    };
+    let size = values.number("members").min(GROUP_MAX);
+    let assumes =
+        format!("{size} members and constant delays. A watcher is the monitor or a member.");
+    Picture::new(columns, assumes)
+}
+
+pub(super) fn members(_: &Values) -> Picture {
+    let columns = |values: &Values| {
+        let query = format!("workload=probe&periods={}", 14 + 3 * values.count("suspicion"));
+        let runs = (200 / values.count("members")).clamp(1, 20);
+        let known = Figure::metric("known", Unit::Count("period", "periods"));
+        let (short, load) =
+            (format!("{STEADY}&periods=1"), Figure::metric("messages", Unit::Number));
+        vec![
+            Column::new("load", "Messages per member in a quiet period", short, 1, load),
+            Column::new("known", "Time until all know of a crash", query, runs, known),
+        ]
+    };
+    Picture::new(columns, "one crash, and no lost messages.").values("3 5 8 12 20 30 50")
+}
+
+pub(super) fn indirect_pings(values: &Values) -> Picture {
+    let columns = |values: &Values| {
+        let (query, [metric, ..]) = (group(values, 20), accusation(values));
+        let [wrong, load] = [metric, "messages"].map(|name| Figure::metric(name, Unit::Number));
+        let title = "No member crashes, but messages are lost.";
+        vec![
+            Column::new("false_alarms", "False alarms in 20 periods", &query, 20, wrong).failing(
+                |count| count > 0.0,
+                title,
+                |it| {
+                    let [_, fact, fate] = accusation(it.values);
+                    tell_first(it, fact, fate, &format!("it is {fate}"))
+                },
+            ),
+            Column::new("load", "Messages per member and period", query, 20, load),
+        ]
+    };
+    let size = values.number("members").min(GROUP_MAX);
+    Picture::new(columns, format!("{size} healthy members on a network that loses messages."))
+        .base("workload=empty&loss=10%")
+        .values("0 1 2 3 4 6 8 10")
+        .assuming("loss", "Loss", LOSSES)
+}

@@ -1,7 +1,7 @@
 //! Tests what **Break it** finds and reports for changed settings, and its limit of work.
 
 use super::{is_broken, search};
-use patternscope::fault_search::{Finding, RUNS, Search, Searched};
+use patternscope::fault_search::{Finding, RUNS, Search, Searched, given_up};
 use patternscope::lesson::AnyLesson;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
@@ -40,6 +40,22 @@ fn a_fault_that_the_defaults_tolerate_counts_against_the_setting() {
         let (_, remedy) = session.remedy(lesson).unwrap_or_else(|| panic!("{}", session.link));
         assert_eq!(Session::open(&catalog(), remedy).unwrap().found_time(), None, "{text}");
     }
+}
+
+#[test]
+fn one_attempt_fails_without_a_rush() {
+    let link = found("idempotency?attempts=1").link;
+    assert!(link.acts.iter().all(|act| !act.contains("rush")), "{link}");
+}
+
+#[test]
+fn a_saga_gives_up_isolation_and_an_audit_shows_it() {
+    let (lesson, saga) = parse("two-phase-commit?protocol=saga");
+    let lost = given_up(lesson, &Link::of("two-phase-commit"), &saga);
+    assert_eq!(lost.iter().map(|it| it.name).collect::<Vec<_>>(), ["isolated"]);
+    let Finding { link, guarantee, .. } = found("two-phase-commit?protocol=saga");
+    assert_eq!((guarantee.as_str(), link.acts.len()), ("isolated", 2), "{link}");
+    assert!(link.acts[1].ends_with("audit.C"), "{link}");
 }
 
 #[test]

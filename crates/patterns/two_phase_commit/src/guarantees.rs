@@ -5,6 +5,7 @@
 //! Agreement, unanimity, non-triviality, stability and termination are the conditions AC1 to AC5 of
 //! Bernstein, Hadzilacos and Goodman (1987, chapter 7).
 
+use super::algorithm::switched_off;
 use super::balances::{
     Banks, bank_state, bank_states, initial_total, money_in_transit, open_sagas,
 };
@@ -46,7 +47,7 @@ pub const LOCKED: &str = "locked";
 pub const PROGRESS: &str = "progress";
 /// Saga: in the end, either all steps are done or none remains in effect.
 pub const ATOMIC: &str = "atomic";
-/// Saga: no transaction sees another one half done.
+/// No transaction sees another one half done.
 pub const ISOLATED: &str = "isolated";
 /// Saga: no transfer stays half done.
 pub const RESOLVED: &str = "resolved";
@@ -67,7 +68,7 @@ pub(super) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
             guarantee(PROGRESS, Sometimes, some_transfer_commits),
         ];
     }
-    vec![
+    let mut all = vec![
         guarantee(AGREEMENT, Always, agree).of_history().given(has_safe_protocol),
         guarantee(UNANIMITY, Always, unanimous).of_history().given(has_votes),
         guarantee(GROUNDED, Always, aborts_are_justified).of_history().given(has_votes),
@@ -78,7 +79,13 @@ pub(super) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
         guarantee(LOCKED, Always, locked_while_undecided).given(has_votes),
         final_guarantee!(TERMINATION, all_decide).given(never_blocked),
         guarantee(PROGRESS, Sometimes, some_transfer_commits),
-    ]
+    ];
+    // Isolation is what a saga gives up. Under an unsafe protocol or with a rule off, a wrong audit
+    // only follows from a violation that is reported already.
+    if has_safe_protocol(lesson).is_ok() && switched_off(lesson).is_empty() {
+        all.push(guarantee(ISOLATED, Always, isolated).of_history());
+    }
+    all
 }
 
 fn has_votes(lesson: &TwoPhaseCommit) -> CheckResult {

@@ -10,6 +10,8 @@ use crate::kit::trade_offs::{
 };
 use crate::kit::words::dollars;
 use crate::lesson::{Value, Values};
+use crate::run::Trace;
+use crate::sim::Time;
 
 pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
@@ -17,18 +19,39 @@ pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("participants", participants, pictures::participants),
         Setting::new("amount", amount, pictures::amount).input(),
     ],
-    happenings: &[Happening {
-        is_at: |trace, at| REJECTIONS.iter().any(|fact| has_fact(trace, at, fact)),
-        happens: "the coordinator aborts",
-        absent: "nothing is aborted",
-    }],
+    happenings: &[
+        // A guarantee reports this too, but only after the entries below.
+        Happening {
+            is_at: |trace, at| {
+                let mut broken = trace.record(at).breaks.iter();
+                broken.any(|index| trace.verdicts[*index as usize].name == "money")
+            },
+            happens: "money is lost or created",
+            absent: "no money is lost or created",
+        },
+        Happening {
+            is_at: |trace, at| is_first(trace, at, &["asks-for-decision"]),
+            happens: "a node in doubt has to ask the coordinator",
+            absent: "no node has to ask the coordinator",
+        },
+        Happening {
+            is_at: |trace, at| is_first(trace, at, ABORTS),
+            happens: "a transaction is aborted",
+            absent: "no transaction is aborted",
+        },
+    ],
 };
 
-/// The facts with which a coordinator gives up a transaction.
-const REJECTIONS: [&str; 2] = ["decides-abort", "debit-rejected"];
-/// The time of the first transfer, in microseconds.
-const START: u64 = 5_000;
-const MESSAGES: Unit = Unit::Count("message", "messages");
+/// Whether `at` is the first event with one of `facts`.
+fn is_first(trace: &Trace, at: u32, facts: &[&str]) -> bool {
+    let has = |event| facts.iter().any(|fact| has_fact(trace, event, fact));
+    has(at) && !(0..at).rev().any(has)
+}
+
+/// The facts with which a node gives up a transaction.
+const ABORTS: &[&str] = &["decides-abort", "debit-rejected", "aborts", "aborts-alone"];
+/// The time of the first transfer.
+const START: Time = Time(5_000);
 const ACCOUNTS: Unit = Unit::Count("account", "accounts");
 /// The story parts that ask what a node in doubt does.
 const IN_DOUBT: &[&str] = &["crash-after-votes", "crash", "doubt"];
@@ -46,16 +69,17 @@ impl<'v> Transfer<'v> {
         Transfer { values, amount: values.number("amount").min(values.number("balance")).max(1) }
     }
 
-    /// Returns the time after the given numbers of message delays, in halves, and forced writes.
+    /// Returns the microsecond after the given numbers of message delays, in halves, and forced writes.
     fn after(self, half_delays: u64, writes: u64) -> u64 {
         let (delay, force) = (self.values.span("delay"), self.values.span("force"));
-        START + delay.0 * half_delays / 2 + force.0 * writes
+        START.0 + delay.0 * half_delays / 2 + force.0 * writes
     }
 
     /// Returns the query of this transfer, followed by `acts` with their times.
     fn with(self, acts: &[(u64, &str)]) -> String {
-        let acts: String = acts.iter().map(|(time, act)| format!("~{time}us.{act}")).collect();
-        format!("skip=all&do={START}us.{}{acts}", self.command())
+        let timed = |(time, act): &(u64, &str)| format!("~{}.{act}", Time(*time).exact());
+        let acts: String = acts.iter().map(timed).collect();
+        format!("skip=all&do={}.{}{acts}", START.exact(), self.command())
     }
 
     fn command(self) -> String {
@@ -107,10 +131,10 @@ fn protocol(change: &Change<'_>) -> Effects {
         [false, false] => {}
         _ => all.extend(isolation(transfer)),
     }
-    let figure = Figure::metric("messages", MESSAGES);
+    let figure = Figure::metric("messages", Unit::Number);
     let messages = ("messages", "A customer orders {}, and nothing fails.");
     let messages = transfer.effect(messages, &[], figure, outcomes::messages);
-    all.push(messages.either("A transfer takes **{now}**, not {before}."));
+    all.push(messages.either("A transfer takes **{now} messages**, not {before}."));
     match change.words("protocol") {
         ["basic", "presumed-abort"] => Effects::of(all)
             .or_price("Only certainty: the coordinator never learns whether its ABORT arrived."),
@@ -187,11 +211,14 @@ fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
         let (values, balance) = (transfer.values, transfer.values.number("balance"));
         let amount = Some(values.number("amount")).filter(|amount| *amount > balance);
         let transfer = Transfer { values, amount: amount.unwrap_or(balance + 500).min(1_000_000) };
-        let figure = Figure::metric("forced_writes", Unit::Count("disk write", "disk writes"));
+        let figure = Figure::metric("forced_writes", Unit::Number);
         let names = ("aborts", "Account A cannot pay {}.");
-        let text = "An aborted transfer waits for **{now}**, not {before}.";
+        let texts = [
+            "An aborted transfer needs **fewer disk writes**: {now} instead of {before}.",
+            "An aborted transfer needs **more disk writes**: {now} instead of {before}.",
+        ];
         let aborts = transfer.effect(names, &[], figure, outcomes::abort_cost);
-        all.push(toward(aborts, (now, "presumed-abort"), [text; 2]));
+        all.push(toward(aborts, (now, "presumed-abort"), texts));
     }
     if change.involves("protocol", "cooperative") {
         let names = ("peer", "The coordinator crashes after its first COMMIT for {}.");
@@ -203,7 +230,7 @@ fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
             "A node that misses the decision **stays locked** until the coordinator is back.",
         ];
         all.insert(0, toward(peer, (now, "cooperative"), texts));
-        let (figure, tell) = (Figure::metric("messages", MESSAGES), outcomes::asking);
+        let (figure, tell) = (Figure::metric("messages", Unit::Number), outcomes::asking);
         let asking = Effect { figure, tell, ..crash(transfer, "asking", outcomes::locked_at_end) };
         let texts = [
             "Nodes in doubt send **fewer messages**, because they do not ask each other.",
@@ -217,23 +244,24 @@ fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
 /// Returns the query of a transfer that pays at least $1 to each other account.
 fn sharing(values: &Values) -> (i64, String) {
     let amount = Transfer::payable(values).amount.max(values.number("balance").min(5));
-    (amount, format!("latency=constant&skip=all&do={START}us.share.C.N1.{amount}"))
+    (amount, format!("latency=constant&skip=all&do={}.share.C.N1.{amount}", START.exact()))
 }
 
 fn participants(change: &Change<'_>) -> Effects {
     let (amount, query) = sharing(change.now);
     let title = format!("A customer sends {} from A to all other accounts.", dollars(amount));
-    let paid = Figure::of(outcomes::accounts_paid, ACCOUNTS).more_is_better();
-    let messages = Figure::metric("messages", MESSAGES);
+    let paid = Figure::of(outcomes::accounts_paid, Unit::Number).more_is_better();
+    let noun = if change.now.number("participants") == 2 { "account" } else { "accounts" };
+    let messages = Figure::metric("messages", Unit::Number);
     let messages = Effect::new("messages", &title, &query, messages, outcomes::messages);
     let texts = [
-        "A transfer to all other accounts takes **{now}**, not {before}.",
-        "A transfer to all takes **{now}**, not {before}, and needs every node.",
+        "A transfer to all other accounts takes **{now} messages**, not {before}.",
+        "Paying all accounts takes **{now} messages**, not {before}, and needs every node.",
     ];
     Effects::of([
         Effect::new("paid", title, query, paid, outcomes::paid)
-            .better("One transfer can pay **{now}** at other nodes, not {before}.")
-            .worse("One transfer can pay **only {now}**, not {before}."),
+            .better("One transfer can pay **{now} accounts**, not {before}.")
+            .worse(format!("One transfer can pay **only {{now}} {noun}**, not {{before}}.")),
         toward(messages, (change.is_raised("participants"), false), texts),
     ])
 }
@@ -256,7 +284,7 @@ fn amount(change: &Change<'_>) -> Effects {
     Effects::of([if high > balance {
         effect("rejected", Figure::metric("committed", Unit::Number))
             .better(format!("Account A holds {held}, so **the transfer goes through**."))
-            .worse(format!("Account A holds only {held}, so **no money moves at all**."))
+            .worse(format!("Account A holds only {held}, so **the whole transfer is aborted**."))
             .answering(&["order", "yes"])
     } else {
         effect("balance", Figure::metric("lowest", Unit::Dollars))

@@ -1,7 +1,8 @@
 //! Two-phase commit's picture of one moment in a run, and its summary for screen readers. It shows
 //! the customer, the coordinator, the banks and the lines between them. A small panel, the inset,
-//! adds up all the money.
+//! adds up all the money, or shows the state of an audit.
 
+mod audit;
 mod bank;
 mod coordinator;
 mod customer;
@@ -133,6 +134,7 @@ impl SceneContext<'_> {
         let banks: Vec<String> = self.lesson.banks().map(state).collect();
         let status = things::outage(self.shot.status(COORDINATOR)).map_or("running", |it| it.0);
         let total = total::total_text(self);
-        format!("Coordinator: {status}. {} All money in the bank: {total}.", banks.join(" "))
+        let audit = audit::Audit::of(self).map_or(String::new(), |it| format!(" {}.", it.text()));
+        format!("Coordinator: {status}. {} All money in the bank: {total}.{audit}", banks.join(" "))
     }
 }

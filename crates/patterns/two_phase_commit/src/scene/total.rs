@@ -1,7 +1,9 @@
 //! Draws the panel "All money in the bank": a bar that shows where the money is, and a line such as
 //! "$1,000 is gone". The panel turns red only if the total differs from the initial total.
+//! During an audit, the audit's state replaces that line.
 
 use super::SceneContext;
+use super::audit::Audit;
 use super::bank::{color, fit_amount};
 use crate::balances::{bank_state, initial_total};
 use crate::draw::text::MIN_SIZE;
@@ -43,15 +45,23 @@ pub(super) fn total_text(ctx: &SceneContext<'_>) -> String {
 }
 
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
-    let (border, ink, sign) = match ctx.missing_money() {
-        0 => (Color::Edge, Color::Answer, Sign::Check),
-        _ => (Color::Bad, Color::Bad, Sign::Cross),
+    let (audit, initial) = (Audit::of(ctx), initial_total(ctx.lesson));
+    let (border, ink, sign) = match (audit, ctx.missing_money()) {
+        (Some(Audit::Runs | Audit::Waits), _) => (Color::Edge, Color::Ink, Sign::Wait),
+        (Some(Audit::Sees(sum)), _) if sum != initial => (Color::Warn, Color::Warn, Sign::Alert),
+        (Some(_), _) | (None, 0) => (Color::Edge, Color::Answer, Sign::Check),
+        (None, _) => (Color::Bad, Color::Bad, Sign::Cross),
     };
-    let (frame, sum) = (ctx.layout.inset(), initial_total(ctx.lesson) - ctx.missing_money());
-    let (title, label, size) = match ctx.layout.room {
-        Room::Wide | Room::Presenting => ("All money in the bank", total_text(ctx), 17.0),
-        Room::Narrow => ("All money", fit_amount(sum, 76.0), 16.0),
+    let (title, label) = match (ctx.layout.room, audit) {
+        (Room::Narrow, None) => ("All money", fit_amount(initial - ctx.missing_money(), 76.0)),
+        (Room::Narrow, Some(Audit::Runs)) => ("The audit", "runs".to_string()),
+        (Room::Narrow, Some(Audit::Waits)) => ("The audit", "waits".to_string()),
+        (Room::Narrow, Some(Audit::Sees(sum))) => ("The audit sees", fit_amount(sum, 76.0)),
+        (_, None) => ("All money in the bank", total_text(ctx)),
+        (_, Some(audit)) => ("Audit of all money", audit.text()),
     };
+    let frame = ctx.layout.inset();
+    let size = if ctx.layout.room == Room::Narrow { 16.0 } else { 17.0 };
     let baseline = frame.height - size * 0.6 - if size > 16.0 { 7.0 } else { 0.0 };
     let label = Shape::text(frame.at(36.0, baseline), label, size).bold().fit(frame.width - 42.0);
     let item = things::inset("total", frame, title, border)

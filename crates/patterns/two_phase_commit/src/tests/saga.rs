@@ -198,6 +198,8 @@ fn claim_14_other_transactions_see_a_half_done_saga() {
     // For comparison, two-phase commit makes the audit wait for the locks, so it finds the correct
     // total.
     let locked = run("latency=constant&do=30ms.audit.C");
+    assert_holds(&locked, ISOLATED);
+    assert_eq!(promised(&locked, ISOLATED), Ok(()));
     assert_eq!(metric(&locked, "audit"), Some(5_000.0));
     for trace in [audit, seen, locked] {
         assert_no_violations(&trace);

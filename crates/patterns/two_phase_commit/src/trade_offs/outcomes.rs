@@ -1,7 +1,7 @@
 //! Reads from a demonstration's run how it ends: the event that shows it, and a sentence.
 
-use super::{ACCOUNTS, REJECTIONS, Transfer, has_locks, initial_total};
-use crate::kit::trade_offs::{Outcome, Played, has_fact};
+use super::{ABORTS, ACCOUNTS, Transfer, has_locks, initial_total};
+use crate::kit::trade_offs::{Outcome, Played, Unit, has_fact};
 use crate::kit::words::dollars;
 use crate::lesson::Picture;
 use crate::run::Trace;
@@ -72,7 +72,7 @@ pub(super) fn asking(run: &Played<'_>) -> Outcome {
             Outcome::new(event, "in doubt", "The nodes also ask each other, but all are in doubt.")
         }
         None => {
-            let text = format!("The nodes send {} without asking each other.", run.text());
+            let text = "The nodes do not ask each other.";
             Outcome::new(all_have_asked(run), "asks", text)
         }
     }
@@ -114,27 +114,28 @@ pub(super) fn money(run: &Played<'_>) -> Outcome {
 
 pub(super) fn split(run: &Played<'_>) -> Outcome {
     let Some(event) = run.broken("agreement") else {
-        let text = "No node contradicts the coordinator, so no money is lost.";
+        let text = "Node\u{a0}2 does not decide on its own, so no money is lost.";
         return Outcome::new(all_have_asked(run), "safe", text);
     };
-    let text = format!("The nodes decide differently, so the bank has {}.", {
-        dollars(metric(run, "money"))
-    });
+    let sum = dollars(metric(run, "money"));
+    let text = format!("The nodes decide differently, so the bank has {sum}.");
     Outcome::new(event.max(run.broken("money").unwrap_or(event)), "disagree", text)
 }
 
 pub(super) fn messages(run: &Played<'_>) -> Outcome {
-    Outcome::new(run.end(), run.text(), format!("The transfer has taken {}.", run.text()))
+    let count = Unit::Count("message", "messages").text(run.value());
+    Outcome::new(run.end(), &count, format!("The transfer has taken {count}."))
 }
 
 pub(super) fn abort_cost(run: &Played<'_>) -> Outcome {
-    let text = format!("It has taken {} and {} messages.", run.text(), metric(run, "messages"));
-    Outcome::new(run.end(), run.text(), text)
+    let count = Unit::Count("disk write", "disk writes").text(run.value());
+    let text = format!("The abort has taken {count} and {} messages.", metric(run, "messages"));
+    Outcome::new(run.end(), count, text)
 }
 
 pub(super) fn paid(run: &Played<'_>) -> Outcome {
-    let text = format!("One transfer has paid {}.", run.text());
-    Outcome::new(last_of(run, &["commits", "credits"]), run.text(), text)
+    let (event, count) = (last_of(run, &["commits", "credits"]), ACCOUNTS.text(run.value()));
+    Outcome::new(event, &count, format!("One transfer has paid {count}."))
 }
 
 pub(super) fn transfer(run: &Played<'_>) -> Outcome {
@@ -147,7 +148,7 @@ pub(super) fn transfer(run: &Played<'_>) -> Outcome {
 }
 
 pub(super) fn rejection(run: &Played<'_>) -> Outcome {
-    let event = REJECTIONS.iter().find_map(|fact| run.first(fact)).unwrap_or(run.end());
+    let event = ABORTS.iter().find_map(|fact| run.first(fact)).unwrap_or(run.end());
     let left = accounts(run.trace, event).swap_remove(0).0;
     Outcome::new(event, "aborted", format!("A transfer is aborted while A has {left}."))
 }

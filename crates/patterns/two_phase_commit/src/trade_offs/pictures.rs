@@ -1,14 +1,15 @@
 //! The pictures of **All values**: a row for each protocol, and two curves for each number.
 
-use super::{ACCOUNTS, MESSAGES, Transfer, has_locks, initial_total, outcomes, sharing};
+use super::{ACCOUNTS, Transfer, has_locks, initial_total, outcomes, sharing};
 use crate::kit::trade_offs::{Column, Figure, Picture, Statistic, Unit};
 use crate::kit::words::dollars;
 use crate::lesson::Values;
-use crate::live::duration;
 use crate::sim::Span;
 
 /// Number of runs of a figure that depends on random delays.
 const RUNS: u64 = 100;
+const JITTERS: &[(&str, &str)] =
+    &[("constant", "None"), ("uniform", "Low (uniform)"), ("exponential", "High (exponential)")];
 
 /// Returns the length of a crash or a split, which outlasts every timeout.
 fn outage(values: &Values) -> Span {
@@ -16,15 +17,15 @@ fn outage(values: &Values) -> Span {
 }
 
 pub(super) fn protocol(values: &Values) -> Picture {
-    let (amount, outage) = (dollars(Transfer::payable(values).amount), duration(outage(values)));
+    let (amount, outage) = (dollars(Transfer::payable(values).amount), outage(values).as_ms());
+    let outage = Unit::Millis.text(Some(outage));
     let assumes = format!(
-        "one transfer of {amount} and no broken rule. The audit, or a {outage} crash of the \
-         coordinator, or a {outage} split comes in the middle of it."
+        "one transfer of {amount} and no broken rule. Halfway through comes an audit, or the \
+         coordinator crashes for {outage}, or Node\u{a0}2 is cut off for {outage}."
     );
-    let jitter = &[("constant", "none"), ("uniform", "some"), ("exponential", "much")];
     Picture::new(protocol_columns, assumes)
         .base("mistake=none&off=none")
-        .assuming("latency", "Jitter", jitter)
+        .assuming("latency", "Jitter", JITTERS)
         .need(
             "Audits must always add up",
             "protocol=basic",
@@ -80,7 +81,7 @@ pub(super) fn participants(values: &Values) -> Picture {
         let (query, accounts) = (sharing(values).1, Figure::facts(fact, ACCOUNTS).more_is_better());
         vec![
             Column::new("accounts", label, &query, 1, accounts),
-            Column::new("messages", "Messages", query, 1, Figure::metric("messages", MESSAGES)),
+            Column::new("messages", "Messages", query, 1, Figure::messages()),
         ]
     };
     let amount = dollars(sharing(values).0);

@@ -32,6 +32,7 @@
 //! | Vocabulary | `settings`, `cast`, `position`, `address`, `message`, `commands`, `note` |
 //! | Engine | `protocol`, a file for each role (`user`, `replica`, `manager`), `algorithm` |
 //! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
+//! | Gains and prices | `trade_offs` |
 //! | Teaching | `about`, `chapters`, `script`, `story*`, `experiments`, `text` |
 //! | Free play | `free_play`, `feed`, `tasks` |
 //! | Display | `scene`, `cards`, `pseudocode`, `guide` |

@@ -9,7 +9,7 @@ use crate::kit::trade_offs::{
     Change, Effect, Effects, Figure, Happening, Outcome, Played, Setting, TradeOffs, Unit, has_fact,
 };
 use crate::lesson::{Value, Values};
-use crate::run::trace::{Ending, Record, Trace};
+use crate::run::trace::{Ending, Record, RecordKind, Trace};
 
 pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
@@ -179,14 +179,15 @@ fn named(range: std::ops::Range<u16>, [one, many]: [&str; 2]) -> String {
 fn quorums(change: &Change<'_>) -> Effects {
     let sides @ [before, now] = [change.before, change.now].map(Design::of);
     let [first, second] = if before.w == now.w { [&READ, &WRITE] } else { [&WRITE, &READ] };
-    let others = [
+    let all = [
+        outdated(sides),
         copies(sides),
         crashes(sides, first),
         crashes(sides, second),
         wait(sides, first),
         wait(sides, second),
     ];
-    let effects = after_outdated(sides, others);
+    let effects = certain(sides, all);
     let is_safe = |it: &Design| it.overlaps() && it.is_strict();
     if !sides.iter().all(is_safe) || (before.n, before.w) != (now.n, now.w) {
         effects
@@ -202,8 +203,9 @@ fn quorums(change: &Change<'_>) -> Effects {
 
 fn size(change: &Change<'_>) -> Effects {
     let sides @ [before, now] = [change.before, change.now].map(Design::of);
-    let others = [crashes(sides, &WRITE), crashes(sides, &READ), Some(messages())];
-    let effects = after_outdated(sides, others);
+    let all = [outdated(sides), crashes(sides, &WRITE), crashes(sides, &READ)];
+    let mut effects = certain(sides, all);
+    effects.all.push(messages());
     let spare = |it: Design| it.spare(&WRITE).min(it.spare(&READ));
     if spare(before) != spare(now) || !now.asks_all || !now.is_patient {
         return effects;
@@ -218,13 +220,15 @@ fn size(change: &Change<'_>) -> Effects {
     }
 }
 
-/// Returns `others`, after the effect on outdated reads. That effect is stated without its run if
-/// random quorums or anti-entropy spoil the run.
-fn after_outdated(sides: [Design; 2], others: impl IntoIterator<Item = Option<Effect>>) -> Effects {
-    let first = outdated(sides);
-    let certain = first.as_ref().filter(|_| sides.iter().all(|it| it.keeps_rules && it.is_patient));
-    let (gain, price) = certain.map(|it| (it.better.clone(), it.worse.clone())).unwrap_or_default();
-    Effects { gain, price, ..Effects::of([first].into_iter().chain(others).flatten()) }
+/// Lists effects that each have only the sentence that follows from the settings. That sentence
+/// stays true if random quorums or anti-entropy spoil its run.
+fn certain(sides: [Design; 2], all: impl IntoIterator<Item = Option<Effect>>) -> Effects {
+    let mut effects = Effects::of(all.into_iter().flatten());
+    if sides.iter().all(|it| it.keeps_rules && it.is_patient) {
+        effects.gain = effects.all.iter().find_map(|it| it.better.clone());
+        effects.price = effects.all.iter().find_map(|it| it.worse.clone());
+    }
+    effects
 }
 
 /// The write is late at the first clinics, whose replies come first when delays are constant.
@@ -319,8 +323,9 @@ fn crashes(sides @ [before, now]: [Design; 2], request: &Request) -> Option<Effe
         .per_side(sides.map(|it| it.crash_query(down.clone(), request)))
         .answering(request.parts);
     Some(if has > had {
-        let (down, fatal) = (count(Unit::Count("crashed clinic", "crashed clinics"), has), had + 1);
-        effect.better(format!("A {noun} can survive **{down}**; before, {fatal} made it fail."))
+        let (down, fatal) = (count(CLINICS, has), count(Unit::Count("was", "were"), had + 1));
+        effect
+            .better(format!("A {noun} can succeed with **{down} down**; {fatal} too many before."))
     } else {
         let fatal = count(Unit::Count("crashed clinic** fails", "crashed clinics** fail"), has + 1);
         effect.worse(format!("**{fatal} every {noun}; it took {} before.", had + 1))
@@ -378,13 +383,13 @@ fn copies_when_confirmed(trace: &Trace) -> Option<f64> {
 fn tell_request(run: &Played<'_>) -> Outcome {
     let design = Design::of(run.values);
     let up = design.n.saturating_sub(run.trace.stretches.len() as u16);
+    let request = run.trace.records.iter().find(|record| record.kind == RecordKind::Command);
+    let wait = |event| {
+        Unit::Millis.text(request.map(|it| run.trace.record(event).time.since(it.time).as_ms()))
+    };
     let success = |fact, mark, verb, replies| {
         let event = run.first(fact)?;
-        Some(Outcome::new(
-            event,
-            mark,
-            format!("{verb} after {}: {replies} enough.", run.wait(event)),
-        ))
+        Some(Outcome::new(event, mark, format!("{verb} after {}: {replies} enough.", wait(event))))
     };
     let failure = |fact, request: &Request| {
         let (event, needs) = (run.first(fact)?, (request.needs)(&design));
@@ -393,7 +398,7 @@ fn tell_request(run: &Played<'_>) -> Outcome {
         } else {
             "too few replies come in time".to_string()
         };
-        Some(Outcome::new(event, "fails", format!("Fails after {}: {reason}.", run.wait(event))))
+        Some(Outcome::new(event, "fails", format!("Fails after {}: {reason}.", wait(event))))
     };
     let (acks, replies) =
         (Unit::Count("ACK is", "ACKs are"), Unit::Count("reply is", "replies are"));

@@ -241,8 +241,10 @@ pub fn claim_faults(pair: &Pair) -> Vec<String> {
             check(trace.complaints.is_empty(), &format!("{} has a complaint", side.link));
             check(is_sentence(&outcome.text), &format!("“{}” is not a sentence", outcome.text));
             check(outcome.event <= trace.last(), "the outcome is beyond the run");
-            let scene =
-                view::stage::scene(trace, trace.event_at(stop), Room::Narrow, &Default::default());
+            // A large cluster has no narrow scene, and the page then shows the wide one.
+            let draw =
+                |it| view::stage::scene(trace, trace.event_at(stop), it, &Default::default());
+            let scene = draw(Room::Narrow).or_else(|| draw(Room::Wide));
             check(scene.is_some(), &format!("{} has no scene", side.link));
         }
     }

@@ -15,7 +15,7 @@ use crate::lesson::algorithm::off;
 use crate::lesson::{Value, Values};
 use crate::run::Trace;
 use crate::run::trace::StretchKind;
-use crate::sim::{NodeId, Span, Time};
+use crate::sim::{NodeId, Time};
 use crate::{Model, phi};
 
 pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
@@ -50,6 +50,10 @@ const GROUP_MAX: i64 = 10;
 const STEADY: &str = "workload=empty&latency=constant";
 /// The parts that ask what the monitor will do about a late heartbeat.
 const LATE: &[&str] = &["slows", "slow-network", "slow-again", "crash-and-pause"];
+/// The facts with which a SWIM member gives up on another one, and those with which it notices it.
+const DECLARED: &[&str] = &["declares-dead"];
+const NOTICED: &[&str] = &["suspects", "declares-dead"];
+const TWO_CRASHES: &str = "The monitor or Member 1 crashes, and then Service 1 or Member 2.";
 
 fn is(values: &Values, name: &str, word: &'static str) -> bool {
     values.get(name) == Value::Choice(word)
@@ -101,9 +105,9 @@ impl Silence {
     fn new(change: &Change<'_>, threshold: &str) -> Silence {
         let [before, now] = [change.before, change.now].map(|values| limit(values, threshold));
         let (low, high, beat) = (before.min(now), before.max(now), change.now.span("heartbeat").0);
-        // The heartbeats of other services would fill a long silence with thousands of events.
+        // Other services would fill a long silence with heartbeats, and a short one with restarts.
         let (services, name) = match change.now.count("services") {
-            services if high <= 20 * beat => (u64::from(services), "Service 1"),
+            services if low > beat && high <= 20 * beat => (u64::from(services), "Service 1"),
             _ => (1, "The only service"),
         };
         let first = beat / (2 * services);
@@ -134,18 +138,20 @@ impl Silence {
         }
         let (beyond, at) = (((high - low) / 2).min(beat / 2), time(self.fault));
         if *low > 3 * beat {
-            let pause = round_near(low + beyond - beat / 2, beyond / 2);
+            let silence = round_near(low + beyond, beyond / 2);
+            let (pause, silence) = ((silence - beat / 2) / 1_000, precise(silence as f64 / 1e3));
             return (
-                format!("{name} pauses for {pause} to free memory."),
-                format!("{query}&do={at}.gc.S1.{}", pause.0 / 1_000),
-                format!("A service that **pauses for {pause}**"),
+                format!("{name} pauses to free memory, and is silent for {silence}."),
+                format!("{query}&do={at}.gc.S1.{pause}"),
+                format!("A paused service that is **silent for {silence}**"),
             );
         }
         let late = round_near(low + beyond - beat, beyond / 2);
+        let (slow, late) = (time(late), precise(late as f64 / 1e3));
         (
             format!("{name} is healthy, but its messages suddenly take {late} longer."),
-            format!("{query}&slow={}&do={at}.slow.S1", time(late.0)),
-            format!("A service whose heartbeat is **{late} late**"),
+            format!("{query}&slow={slow}&do={at}.slow.S1"),
+            format!("A steady service whose heartbeat is **{late} late**"),
         )
     }
 
@@ -155,21 +161,20 @@ impl Silence {
 }
 
 /// Returns the roundest duration within `slack` of `us`.
-fn round_near(us: u64, slack: u64) -> Span {
+fn round_near(us: u64, slack: u64) -> u64 {
     let rounded = (0..8).rev().map(|digits| 10_u64.pow(digits)).map(|it| (us + it / 2) / it * it);
-    Span(rounded.into_iter().find(|it| it.abs_diff(us) <= slack).unwrap_or(us))
+    rounded.into_iter().find(|it| it.abs_diff(us) <= slack).unwrap_or(us)
 }
 
-/// Writes the run's figure, in milliseconds, precisely enough to tell neighboring thresholds apart.
-fn precise(played: &Played<'_>) -> String {
-    match played.value().unwrap_or_default().round() {
+/// Writes milliseconds precisely enough to tell neighboring thresholds apart.
+fn precise(ms: f64) -> String {
+    match ms.round() {
         ms if ms < 1_000.0 => format!("{ms}\u{a0}ms"),
         ms => format!("{}\u{a0}s", ms / 1_000.0),
     }
 }
 
-/// Returns the first event at which Service 1 is heard from after the fault, and has been silent
-/// for longer than usual.
+/// Returns the event at which the heartbeat arrives that ends the silence of Service 1.
 fn late_heartbeat(played: &Played<'_>) -> u32 {
     let (trace, fault) = (played.trace, last_fault(played.trace));
     let is_heard = |at: &u32| {
@@ -188,11 +193,9 @@ fn last_fault(trace: &Trace) -> u32 {
 fn crash(silence: &Silence) -> Effect {
     let title = format!("{} crashes between two heartbeats.", silence.name);
     let figure = Figure::metric("detection_ms", Unit::Number);
-    Effect::new("crash", title, silence.crash_query(), figure, |it| match verdict(it.trace, "S1") {
-        Some(at) => {
-            Outcome::new(at, "detected", format!("The crash is detected after {}.", precise(it)))
-        }
-        None => Outcome::new(it.end(), "missed", "The crash is not detected."),
+    Effect::new("crash", title, silence.crash_query(), figure, |it| {
+        let Some((at, ms)) = found(it.trace, DECLARED).zip(it.value()) else { return missed(it) };
+        Outcome::new(at, "detected", format!("The crash is detected after {}.", precise(ms)))
     })
     .better("The monitor **detects a crash sooner**.")
     .worse("The monitor **takes longer to detect** a crash.")
@@ -207,7 +210,7 @@ fn false_alarm(change: &Change<'_>, silence: &Silence) -> Effect {
         Value::Choice("alert") => ("false_alarms", "suspected"),
         _ => ("needless", "replaced"),
     };
-    let cause = if silence.low > silence.beat { "Jitter causes" } else { "The monitor raises" };
+    let cause = if silence.low > silence.beat { "Jitter" } else { "One jittery service" };
     let trend = silence.trend();
     Effect::new("false-alarm", title, query, Figure::metric(metric, Unit::Number), |it| {
         match (it.first("starts"), it.first("suspects")) {
@@ -222,7 +225,7 @@ fn false_alarm(change: &Change<'_>, silence: &Silence) -> Effect {
     .worse(format!("{service} is now {fate}."))
     .averaged(
         "false_alarms",
-        format!("{cause} **{{now}} false alarms** a minute, {trend} from {{before}}."),
+        format!("{cause} causes **{{now}} false alarms** a minute, {trend} from {{before}}."),
     )
     .answering(LATE)
 }
@@ -275,13 +278,16 @@ fn alert(change: &Change<'_>) -> Effects {
         .worse(format!("{service} now causes an alert."))
         .averaged(
             "alerts",
-            format!("Jitter causes **{{now}} needless alerts** a minute, {trend} from {{before}}."),
+            format!(
+                "Needless alerts from jitter go {trend} from {{before}} to **{{now}} a minute**."
+            ),
         )
         .answering(LATE);
     let title = format!("{} crashes between two heartbeats.", silence.name);
     let figure = Figure { unit: Unit::Number, ..Figure::wait_for("alerts") };
     let warning = Effect::new("warning", title, silence.crash_query(), figure, |it| {
-        let text = format!("The on-call team is alerted after {}.", precise(it));
+        let text =
+            format!("The on-call team is alerted after {}.", precise(it.value().unwrap_or(0.0)));
         Outcome::new(it.first("alerts").unwrap_or(it.end()), "alert", text)
     })
     .better("The on-call team **hears of a crash sooner**.")
@@ -295,28 +301,22 @@ fn group(values: &Values, periods: i64) -> String {
     format!("members={}&periods={periods}", values.number("members").min(GROUP_MAX))
 }
 
-/// Returns the query in which Service 1 or Member 2 crashes, at the same time for both detectors.
-fn one_crash(values: &Values) -> String {
-    let silence = Silence::of(values);
+/// Returns the query in which Service 1 or Member 2 crashes, and the time of that crash. It is the
+/// same for both detectors, unless that would take SWIM very many periods.
+fn one_crash(values: &Values) -> (String, u64) {
+    let (silence, period) = (Silence::of(values), values.span("period").0);
     if is(values, "detector", "phi") {
-        return silence.crash_query();
+        return (silence.crash_query(), silence.fault);
     }
-    let periods = (silence.fault / values.span("period").0).cast_signed() + 2 * GROUP_MAX;
-    format!("{STEADY}&{}&do={}.crash.M2", group(values, periods), time(silence.fault))
+    let fault = silence.fault.min(30 * period);
+    let group = group(values, (fault / period).cast_signed() + 2 * GROUP_MAX);
+    (format!("{STEADY}&{group}&do={}.crash.M2", time(fault)), fault)
 }
 
-/// Like `one_crash`, but the monitor or Member 1 crashes first.
+/// Like `one_crash`, but the monitor or Member 1 crashes just before.
 fn two_crashes(values: &Values) -> String {
-    let Silence { fault, beat, .. } = Silence::of(values);
-    let watcher = if is(values, "detector", "phi") { "M" } else { "M1" };
-    format!("{}~{}.crash.{watcher}", one_crash(values), time(fault.saturating_sub(beat / 2)))
-}
-
-/// Returns the event after the last fault at which the node `code` is found to be dead.
-fn verdict(trace: &Trace, code: &str) -> Option<u32> {
-    let node = trace.node(code)?;
-    let fact = if code.starts_with('S') { "suspects" } else { "declares-dead" };
-    (last_fault(trace)..=trace.last()).find(|at| subject_of(trace, *at, fact) == Some(node))
+    let ((query, fault), is_monitor) = (one_crash(values), is(values, "detector", "phi"));
+    format!("{query}~{}.crash.{}", time(fault / 25 * 24), if is_monitor { "M" } else { "M1" })
 }
 
 /// Returns the node that the note `fact` at `event` is about.
@@ -326,46 +326,57 @@ fn subject_of(trace: &Trace, event: u32, fact: &str) -> Option<NodeId> {
     trace.cast.iter().rposition(|it| flag.contains(&it.name)).map(|index| NodeId(index as u16))
 }
 
-fn found(trace: &Trace) -> Option<u32> {
-    verdict(trace, "S1").or_else(|| verdict(trace, "M2"))
+/// Returns the first event after the crash of Service 1 or Member 2 at which the monitor suspects
+/// it, or a member reports one of `facts` about it.
+fn found(trace: &Trace, facts: &[&str]) -> Option<u32> {
+    let (node, facts) = match trace.node("S1") {
+        Some(service) => (service, &["suspects"][..]),
+        None => (trace.node("M2")?, facts),
+    };
+    let is_found = |at: &u32| facts.iter().any(|it| subject_of(trace, *at, it) == Some(node));
+    (last_fault(trace)..=trace.last()).find(is_found)
 }
 
 fn time_to_find(trace: &Trace) -> Option<f64> {
-    Some(trace.record(found(trace)?).time.since(trace.record(last_fault(trace)).time).as_ms())
+    let [crash, found] = [last_fault(trace), found(trace, DECLARED)?].map(|it| trace.record(it));
+    Some(found.time.since(crash.time).as_ms())
 }
 
-fn tell_found(played: &Played<'_>) -> Outcome {
-    let Some(at) = found(played.trace) else {
-        return Outcome::new(last_fault(played.trace), "missed", "The crash goes undetected.");
-    };
-    let what = match played.trace.node("S1") {
-        Some(_) => "The monitor suspects Service 1",
-        None => "Member 2 is declared dead",
-    };
-    Outcome::new(at, "detected", format!("{what} after {}.", played.wait(at)))
+fn missed(played: &Played<'_>) -> Outcome {
+    // Give the scene time to show the silence.
+    let (trace, beat) = (played.trace, played.values.span("heartbeat"));
+    let at = trace.event_at(trace.record(last_fault(trace)).time.after(beat));
+    Outcome::new(at, "missed", "The crash goes undetected.")
+}
+
+fn tell_found(played: &Played<'_>, facts: &[&str]) -> Outcome {
+    let Some(at) = found(played.trace, facts) else { return missed(played) };
+    let name = if played.trace.node("S1").is_some() { "Service 1" } else { "Member 2" };
+    let fate = if has_fact(played.trace, at, "suspects") { "suspected" } else { "declared dead" };
+    Outcome::new(at, fate, format!("{name} is {fate} after {}.", played.wait(at)))
 }
 
 fn detector(change: &Change<'_>) -> Effects {
     let sides = |query: fn(&Values) -> String| [change.before, change.now].map(query);
-    let title = "The monitor or Member 1 crashes, and then Service 1 or Member 2.";
-    let is_found = Figure::of(|it| found(it).map(|_| 1.0), Unit::Number);
-    let watcher = Effect::new("watcher", title, "", is_found, tell_found)
+    let is_found = Figure::of(|it| found(it, NOTICED).map(|_| 1.0), Unit::Number);
+    let watcher = Effect::new("watcher", TWO_CRASHES, "", is_found, |it| tell_found(it, NOTICED))
         .per_side(sides(two_crashes))
         .better("Members watch each other, so finding a crash **depends on no single node**.")
         .worse("While **the one monitor** is down, no crash is detected.");
     let (title, wait) = ("Service 1 or Member 2 crashes.", Figure::of(time_to_find, Unit::Millis));
-    let speed = Effect::new("speed", title, "", wait, tell_found)
-        .per_side(sides(one_crash))
-        .better("A crashed node is **found sooner**.")
+    let speed = Effect::new("speed", title, "", wait, |it| tell_found(it, DECLARED))
+        .per_side(sides(|it| one_crash(it).0))
+        .better("A crashed node **counts as dead sooner**.")
         .worse("It **takes longer** until a crashed node counts as dead.")
         .averaged("detection", "Detecting crashes takes about **{now}**, not {before}.")
-        .answering(&["crash"]);
-    let figure = Figure::metric("messages", Unit::Count("message", "messages"));
+        .answering(&["crash"])
+        .stopping_early();
+    let figure = Figure::metric("messages", Unit::Number);
     let load = Effect::new("load", "No node crashes.", "", figure, |it| {
-        Outcome::new(last_message(it), "", format!("Each node sends about {} a round.", it.text()))
+        Outcome::new(last_message(it), "", format!("Messages per node and round: {}.", it.text()))
     })
     .per_side(sides(quiet))
-    .either("Each node sends about **{now}** a round, not {before}.");
+    .either("Messages per node and round go from {before} to **{now}**.");
     Effects::of([watcher, speed, load])
 }
 
@@ -421,6 +432,10 @@ fn tell_accusations(played: &Played<'_>) -> Outcome {
     Outcome::new(at, fate, format!("A live member is {fate} {times}."))
 }
 
+fn asks_others(values: &Values) -> bool {
+    !is(values, "probe", "everybody") && !is_off(values, Line::AskOthers)
+}
+
 fn indirect_pings(change: &Change<'_>) -> Effects {
     let (values, (low, _), is_raised) = (change.now, change.range("k"), change.is_raised("k"));
     let (members, [metric, _, fate]) = (values.number("members"), accusation(values));
@@ -431,18 +446,21 @@ fn indirect_pings(change: &Change<'_>) -> Effects {
     }
     let [often, many] = if is_raised { ["less", "more"] } else { ["more", "fewer"] };
     let trust = format!("When connections fail, live members are **{fate} {often} often**.");
-    if low >= size - 2 && !is(values, "probe", "everybody") && !is_off(values, Line::AskOthers) {
+    if low >= size - 2 && asks_others(values) {
         let load = format!("An unanswered ping causes **{many} messages**.");
         let [gain, price] = if is_raised { [trust, load] } else { [load, trust] };
         return Effects::default().or_gain(gain).or_price(price);
     }
     let title = format!("In a group of {size}, Member 1 is cut off for one period.");
-    let load =
-        Effect::new("load", title, format!("{query}&do=0.split.M1"), Figure::messages(), |it| {
-            let at = it.last("asks-others").or(it.first("pings")).unwrap_or(0);
-            Outcome::new(at, it.text(), format!("The period takes {} in all.", it.text()))
-        });
-    let text = "With one member cut off, a period takes **{now}**, not {before}.";
+    let figure = Figure { unit: Unit::Number, ..Figure::messages() };
+    let load = Effect::new("load", title, format!("{query}&do=0.split.M1"), figure, |it| {
+        let at = it.first("asks-others").or(it.first("pings")).unwrap_or(0);
+        let (asked, all) = (it.trace.record(at).sent.len(), it.text());
+        let asked = if it.first("asks-others").is_some() { asked } else { 0 };
+        let text = format!("Helpers for each unanswered ping: {asked}. Messages in all: {all}.");
+        Outcome::new(at, format!("{asked} asked"), text)
+    });
+    let text = "With one member cut off, a period takes **{now} messages**, not {before}.";
     let load = if is_raised { load.worse(text) } else { load.better(text) };
     // The helpers are chosen at random, so only some of these scripts need the additional ones.
     let detours = (2..=size).map(|other| {

@@ -1,12 +1,11 @@
 //! The pictures of **All values** for both detectors, and the needs that they mark.
 
 use super::{
-    GROUP_MAX, STEADY, Silence, WARM_UP, accusation, group, is, is_off, limit, one_crash, quiet,
-    subject_of, tell_found, time, two_crashes,
+    GROUP_MAX, NOTICED, STEADY, Silence, TWO_CRASHES, WARM_UP, accusation, asks_others, group, is,
+    is_off, limit, one_crash, quiet, subject_of, tell_found, time, two_crashes,
 };
 use crate::algorithm::Line;
-use crate::kit::trade_offs::{Column, Figure, Outcome, Picture, Played, Unit};
-use crate::kit::words::pluralize;
+use crate::kit::trade_offs::{Column, Figure, Outcome, Picture, Played, Statistic, Unit};
 use crate::lesson::Values;
 use crate::sim::Span;
 
@@ -15,22 +14,25 @@ const RUNS: u32 = 60;
 const BEATS: u64 = 60;
 /// Tenths of a second are as much as these runs can tell.
 const SECONDS: Unit = Unit::Count("s", "s");
+/// Services are watched independently, so one is enough.
+const ALONE: &str = "services=1&action=alert";
+const JITTERY: &str = "The service is healthy, but its connection has jitter.";
 const THRESHOLDS: &str = "0.5 1 2 3 4 6 8 12 16";
 const DELAYS: &[(&str, &str)] = &[("20ms", "20 ms"), ("100ms", "100 ms"), ("400ms", "400 ms")];
 const JITTERS: &[(&str, &str)] = &[("100ms", "100 ms"), ("300ms", "300 ms"), ("1s", "1 s")];
 const LOSSES: &[(&str, &str)] = &[("5%", "5%"), ("10%", "10%"), ("20%", "20%")];
 
-/// Returns fewer runs than usual if a long limit or many services make each of them long.
+/// Returns fewer runs than usual if a very long limit makes each of them long.
 fn runs(values: &Values) -> u32 {
     let beats = BEATS + 2 * limit(values, "phi") / values.span("heartbeat").0;
-    (40_000 / (beats * u64::from(values.count("services")))).clamp(1, RUNS.into()) as u32
+    (20_000 / beats).clamp(1, RUNS.into()) as u32
 }
 
 /// Counts `metric` for each minute in which Service 1 has jitter.
 fn under_jitter(metric: &'static str, label: &'static str, values: &Values) -> Column {
     let length = values.span("heartbeat").0 * BEATS;
     // The crash of the monitor ends the count.
-    let query = format!("workload=empty&action=alert&do=0.jitter.S1~{}.crash.M", time(length));
+    let query = format!("{ALONE}&workload=empty&do=0.jitter.S1~{}.crash.M", time(length));
     let figure = Figure::metric(metric, Unit::Number).times(60e6 / length as f64);
     Column::new(metric, label, query, runs(values), figure)
 }
@@ -45,24 +47,23 @@ fn tell_first(played: &Played<'_>, fact: &str, mark: &str, fate: &str) -> Outcom
 fn false_alarms(values: &Values) -> Column {
     under_jitter("false_alarms", "False alarms a minute", values).failing(
         |count| count > 0.0,
-        "No service crashes, but the connection of Service 1 has jitter.",
+        JITTERY,
         |it| tell_first(it, "suspects", "suspected", "the monitor suspects it"),
     )
 }
 
 fn detection(values: &Values) -> Column {
-    // Services are watched independently, so one is enough. Restoring it lets the run end at once.
+    // Restoring the service lets the run end at once.
     let after = time(values.span("heartbeat").0 * WARM_UP);
-    let query = format!("workload=probe&action=alert&services=1&after={after}&do=3600s.restore.S1");
+    let query = format!("{ALONE}&workload=probe&after={after}&do=3600s.restore.S1");
     let figure = Figure::metric("detection_ms", SECONDS).times(0.001);
     Column::new("detection", "Average time to detect a crash", query, runs(values), figure)
 }
 
 fn with_jitter(columns: fn(&Values) -> Vec<Column>, values: &Values) -> Picture {
-    let services = pluralize(values.count("services"), "service");
     let assumes = format!(
-        "your {services} and {} heartbeat. One has jitter; in other runs, one without jitter \
-         crashes. Alarms restart nothing here.",
+        "one service with your {} heartbeat. It either crashes, or stays healthy and has jitter. \
+         Alarms restart nothing here.",
         values.span("heartbeat")
     );
     Picture::new(columns, assumes)
@@ -90,7 +91,7 @@ fn with_needs(picture: Picture, values: &Values, all: &[[&'static str; 3]]) -> P
 const FAST: &str = "Fast failover, cheap restarts";
 const CALM: &str = "Hardly any false alarms";
 const AT_A_PRICE: &str = "Crashes are found early, but 300\u{a0}ms of jitter causes false alarms.";
-const RARE: &str = "With 300\u{a0}ms of jitter, there is less than one in 5 minutes.";
+const RARE: &str = "With 300\u{a0}ms of jitter, a service causes less than one in 5 minutes.";
 
 pub(super) fn phi(values: &Values) -> Picture {
     let needs: &[_] = if is(values, "model", "exponential") {
@@ -113,7 +114,7 @@ pub(super) fn timeout(values: &Values) -> Picture {
 }
 
 pub(super) fn margin(values: &Values) -> Picture {
-    let needs = [[FAST, "margin=10", AT_A_PRICE], [CALM, "margin=200", RARE]];
+    let needs = [[FAST, "margin=10", AT_A_PRICE], [CALM, "margin=100", RARE]];
     with_needs(model(values).values("0 10 25 50 100 200 500 1000 2000"), values, &needs)
 }
 
@@ -123,7 +124,7 @@ pub(super) fn alert(values: &Values) -> Picture {
         let (query, wait) = (Silence::of(values).crash_query(), Figure::wait_for("alerts"));
         let alerts = under_jitter("alerts", "Needless alerts a minute", values).failing(
             |count| count > 0.0,
-            "No service crashes, but the connection of Service 1 has jitter.",
+            JITTERY,
             |it| tell_first(it, "alerts", "alert", "the on-call team is alerted"),
         );
         vec![Column::new("warning", "Time from a crash to its alert", query, 1, wait), alerts]
@@ -133,17 +134,20 @@ pub(super) fn alert(values: &Values) -> Picture {
 
 pub(super) fn detector(values: &Values) -> Picture {
     let columns = |values: &Values| {
-        let (wait, missed, runs) = match is(values, "detector", "swim").then_some(20) {
-            Some(runs) => ("declares-dead", "learn", runs),
-            None => ("suspects", "complete", 1),
+        let is_swim = is(values, "detector", "swim");
+        let (fact, runs) = if is_swim { ("declares-dead", 20) } else { ("suspects", 1) };
+        let (figure, is_missed): (_, fn(f64) -> bool) = if is_swim {
+            (Figure::broken("learn"), |it| it > 0.0)
+        } else {
+            (Figure::metric("detected", Unit::Share), |it| it == 0.0)
         };
-        let wait = Figure { unit: SECONDS, ..Figure::wait_for(wait).times(0.001) };
-        let (missed, load) = (Figure::broken(missed), Figure::metric("messages", Unit::Number));
-        let title = "The monitor or Member 1 crashes, and then Service 1 or Member 2.";
+        let wait = Figure { unit: SECONDS, ..Figure::wait_for(fact).times(0.001) };
+        let load = Figure::metric("messages", Unit::Number);
         vec![
-            Column::new("detection", "Time to detect a crash", one_crash(values), runs, wait),
-            Column::new("missed", "Missed if a watcher is down", two_crashes(values), runs, missed)
-                .failing(|it| it > 0.0, title, tell_found),
+            Column::new("detection", "Time to detect a crash", one_crash(values).0, runs, wait),
+            Column::new("missed", "Missed if a watcher is down", two_crashes(values), runs, figure)
+                .statistic(Statistic::Share(is_missed))
+                .failing(is_missed, TWO_CRASHES, |it| tell_found(it, NOTICED)),
             Column::new("load", "Messages per node and round", quiet(values), 1, load),
         ]
     };
@@ -165,7 +169,7 @@ pub(super) fn members(_: &Values) -> Picture {
             Column::new("known", "Time until all know of a crash", query, runs, known),
         ]
     };
-    Picture::new(columns, "one crash, and no lost messages.").values("3 5 8 12 20 30 50")
+    Picture::new(columns, "one crash, and no lost messages.").values("3 5 8 12 20 50 100")
 }
 
 pub(super) fn indirect_pings(values: &Values) -> Picture {
@@ -186,8 +190,19 @@ pub(super) fn indirect_pings(values: &Values) -> Picture {
         ]
     };
     let size = values.number("members").min(GROUP_MAX);
-    Picture::new(columns, format!("{size} healthy members on a network that loses messages."))
+    let assumes = format!("{size} healthy members on a network that loses messages.");
+    let picture = Picture::new(columns, assumes)
         .base("workload=empty&loss=10%")
         .values("0 1 2 3 4 6 8 10")
-        .assuming("loss", "Loss", LOSSES)
+        .assuming("loss", "Loss", LOSSES);
+    let can_help = size >= 5
+        && values.span("delay").times(7) <= values.span("period")
+        && accusation(values)[1] == "suspects"
+        && asks_others(values);
+    if !can_help {
+        return picture;
+    }
+    picture
+        .need("Fewest messages", "k=0", "Every lost ping or ack then causes a false alarm.")
+        .need("A network that loses messages", "k=3", "With 10% loss, most false alarms vanish.")
 }

@@ -23,6 +23,7 @@ pub(super) fn metrics(store: &Sharding, run: &Run<'_, Sharding>) -> Vec<Metric> 
     // A crash of the app server loses its open requests without a timeout.
     let lost = history.pending.keys().filter(|id| !is_open(run.world, **id)).count();
     let unanswered = history.unanswered + lost as u32;
+    let points = store.settings.nodes * store.settings.vnodes;
     vec![
         Metric::new("moved", "carts moved", Some(moved.into())),
         Metric::new("moved_percent", "carts moved at the first join (%)", at_join),
@@ -35,6 +36,7 @@ pub(super) fn metrics(store: &Sharding, run: &Run<'_, Sharding>) -> Vec<Metric> 
         ),
         Metric::new("slowest_ms", "slowest answer (ms)", history.slowest.map(|it| it.as_ms())),
         Metric::new("unanswered", "requests without an answer", Some(unanswered.into())),
+        Metric::new("ring_points", "points on the ring at first", Some(points.into())),
     ]
 }
 

@@ -2,7 +2,7 @@
 
 use super::guarantees::{FRESH, KEPT, MINIMAL, ONE_OWNER, SETTLED};
 use crate::lesson::statement::Unit::{Count, Millis};
-use crate::lesson::statement::{Quantity, Statements, quantity, statement};
+use crate::lesson::statement::{Statements, quantity, statement};
 
 pub(super) const STATEMENTS: Statements = Statements::new(
     &[

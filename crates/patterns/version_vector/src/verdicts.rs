@@ -2,7 +2,7 @@
 //! some metrics. The learner sees these sentences in a run's summary (its verdict) and in
 //! exercises.
 
-use crate::lesson::statement::Unit::{Count, Millis};
+use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);

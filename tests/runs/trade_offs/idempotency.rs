@@ -11,7 +11,6 @@ fn what_a_change_gains_is_the_price_of_the_way_back() {
     for (query, name, from, to, gain, price) in [
         ("", "attempts", "1", "2", "survives", "load"),
         ("", "attempts", "19", "20", "survives", "load"),
-        ("", "attempts", "5", "20", "survives", "charges"),
         ("keys=off", "attempts", "4", "5", "survives", "charges"),
         ("", "backoff", "none", "jitter", "rush", "wait"),
         ("attempts=20", "backoff", "none", "jitter", "rush-load", "wait"),

@@ -64,10 +64,10 @@ fn rush(values: &Values) -> (i64, String) {
 }
 
 /// Returns the longest time from the first attempt to the last, in microseconds.
-fn retry_window(values: &Values, attempts: i64, backoff: &str) -> u64 {
+fn retry_window(values: &Values, backoff: &str) -> u64 {
     let sleep =
         |attempt: i64| if backoff == "none" { 0 } else { 1_000_000 << (attempt - 1).min(3) };
-    (1..attempts).map(|attempt| values.span("timeout").0 + sleep(attempt)).sum()
+    (1..values.number("attempts")).map(|attempt| values.span("timeout").0 + sleep(attempt)).sum()
 }
 
 fn paid() -> Figure {
@@ -94,7 +94,7 @@ fn keys(change: &Change<'_>) -> Effects {
             .or_price("Only storage: the service has to save a key with each charge.")
     } else {
         Effects::of(all.map(|(effect, text)| effect.worse(text)))
-            .or_gain("Only simplicity: the service saves no key with each charge.")
+            .or_gain("Only simplicity: the service does not have to save any keys.")
     }
 }
 
@@ -113,16 +113,10 @@ fn attempts(change: &Change<'_>) -> Effects {
         })
         .worse(format!("**{lost}** {verb} Ana's purchase; it took {before} before."));
     let mut all = vec![survives];
-    // With jitter, only chance decides whether a retry comes within the lifetime of its key, unless
-    // all retries of one side must.
-    let (backoff, lifetime) = (change.words("backoff")[1], change.amounts("key_ttl")[1]);
-    let is_safe = retry_window(change.now, before.min(now), backoff).cast_signed() < lifetime;
-    let has_keys = change.now.is_on("keys");
-    if !has_keys || backoff != "jitter" || is_safe {
-        let cause = if has_keys { "If all replies are lost" } else { "Without keys" };
+    // With keys, their lifetime grows with the attempts, so no further retry is charged.
+    if !change.now.is_on("keys") {
         let again = charges(change, "charges", "every reply is lost", "~100ms.cut.S-Ana");
-        let text = format!("{cause}, one purchase can **cost Ana {{now}}**, not {{before}}.");
-        all.push(again.either(text));
+        all.push(again.either("Without keys, lost replies can **cost Ana {now}**, not {before}."));
     }
     let (title, sent) =
         (title(change, "the service crashes"), pluralize(now.unsigned_abs(), "request"));
@@ -139,11 +133,10 @@ fn backoff(change: &Change<'_>) -> Effects {
     let wait = Effect::new("wait", title(change, fault), losing(1), figure, tell_paid);
     let time = if has_jitter { "up to 1\u{a0}s" } else { "1\u{a0}s" };
     // The outage ends between the last attempts of the two sides.
-    let attempts = change.now.number("attempts");
     let outage = if change.involves("backoff", "doubling") {
-        retry_window(change.now, attempts, "doubling")
+        retry_window(change.now, "doubling")
     } else {
-        retry_window(change.now, attempts, "none") + START.0
+        retry_window(change.now, "none") + START.0
     };
     let length = Unit::Millis.text(Some(outage as f64 / 1_000.0));
     let query = purchase(&format!("{OUTAGE}~{}.restart.S", Time(START.0 + outage).exact()));
@@ -203,6 +196,7 @@ fn tell_charges(run: &Played<'_>) -> Outcome {
         _ if run.first("expires").is_some_and(|expiry| expiry < last) => {
             format!("A retry comes after its key has expired: {charges} charges.")
         }
+        2 => "Ana is charged twice for one purchase.".to_string(),
         _ => format!("Ana is charged {charges} times for one purchase."),
     };
     Outcome::new(last, total, text)

@@ -11,7 +11,7 @@ use crate::kit::trade_offs::{
 use crate::kit::words::dollars;
 use crate::lesson::{Value, Values};
 use crate::run::Trace;
-use crate::sim::Time;
+use crate::sim::{Span, Time};
 
 pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
@@ -102,9 +102,22 @@ impl<'v> Transfer<'v> {
         if self.amount != self.values.number("amount") {
             name = format!("{name} of {}", dollars(self.amount));
         }
-        let query = format!("latency=constant&{}", self.with(acts));
-        Effect::new(id, title.replace("{}", &name), query, figure, tell)
+        let (retry, remark) =
+            if acts.is_empty() { Default::default() } else { slowed(self.values) };
+        let query = format!("latency=constant&{}{retry}", self.with(acts));
+        Effect::new(id, title.replace("{}", &name) + &remark, query, figure, tell)
     }
+}
+
+/// Returns the end of a query that allows at most 10 retries in a vote timeout, and a sentence that
+/// says so. Both are empty if the learner's settings do. More would make an outage slow to simulate.
+fn slowed(values: &Values) -> (String, String) {
+    let least = Span(values.span("vote_timeout").0 / 10);
+    if values.span("retry") >= least {
+        return Default::default();
+    }
+    let interval = Unit::Millis.text(Some(least.as_ms()));
+    (format!("&retry={}us", least.0), format!(" Retries come only every {interval}."))
 }
 
 fn has_locks(values: &Values) -> bool {
@@ -135,12 +148,22 @@ fn protocol(change: &Change<'_>) -> Effects {
     let messages = ("messages", "A customer orders {}, and nothing fails.");
     let messages = transfer.effect(messages, &[], figure, outcomes::messages);
     all.push(messages.either("A transfer takes **{now} messages**, not {before}."));
-    match change.words("protocol") {
-        ["basic", "presumed-abort"] => Effects::of(all)
+    let (effects, words) = (Effects::of(all), change.words("protocol"));
+    let has_backups =
+        change.now.number("coordinators").max(change.before.number("coordinators")) > 1;
+    match words {
+        ["basic", "presumed-abort"] => effects
             .or_price("Only certainty: the coordinator never learns whether its ABORT arrived."),
-        ["presumed-abort", "basic"] => Effects::of(all)
-            .or_gain("Only certainty: the nodes acknowledge an ABORT, as they do a COMMIT."),
-        _ => Effects::of(all),
+        ["presumed-abort", "basic"] => {
+            effects.or_gain("Only certainty: the nodes acknowledge an ABORT, as they do a COMMIT.")
+        }
+        ["basic" | "presumed-abort", "three-phase"] if has_backups => {
+            effects.or_gain("Only fewer machines: the nodes take over without backup coordinators.")
+        }
+        ["three-phase", "basic" | "presumed-abort"] if has_backups => {
+            effects.or_price("Only more machines: it takes backup coordinators to take over.")
+        }
+        _ => effects,
     }
 }
 

@@ -21,6 +21,7 @@ mod money;
 mod replicas;
 mod rules;
 mod saga;
+mod scenes;
 mod story;
 mod story_oracles;
 mod sweep_results;

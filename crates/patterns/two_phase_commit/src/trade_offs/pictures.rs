@@ -1,6 +1,6 @@
 //! The pictures of **All values**: a row for each protocol, and two curves for each number.
 
-use super::{ACCOUNTS, Transfer, has_locks, initial_total, outcomes, sharing};
+use super::{ACCOUNTS, Transfer, has_locks, initial_total, outcomes, sharing, slowed};
 use crate::kit::trade_offs::{Column, Figure, Picture, Statistic, Unit};
 use crate::kit::words::dollars;
 use crate::lesson::Values;
@@ -13,18 +13,20 @@ const JITTERS: &[(&str, &str)] =
 
 /// Returns the length of a crash or a split, which outlasts every timeout.
 fn outage(values: &Values) -> Span {
-    Span((values.span("vote_timeout").0 + values.span("retry").0) * 5)
+    let timeout = values.span("vote_timeout").0;
+    Span((timeout + values.span("retry").0.max(timeout / 10)) * 5)
 }
 
 pub(super) fn protocol(values: &Values) -> Picture {
     let (amount, outage) = (dollars(Transfer::payable(values).amount), outage(values).as_ms());
     let outage = Unit::Millis.text(Some(outage));
+    let (retry, remark) = slowed(values);
     let assumes = format!(
         "one transfer of {amount} and no broken rule. Halfway through comes an audit, or the \
-         coordinator crashes for {outage}, or Node\u{a0}2 is cut off for {outage}."
+         coordinator crashes for {outage}, or Node\u{a0}2 is cut off for {outage}.{remark}"
     );
     Picture::new(protocol_columns, assumes)
-        .base("mistake=none&off=none")
+        .base(format!("mistake=none&off=none{retry}"))
         .assuming("latency", "Jitter", JITTERS)
         .need(
             "Audits must always add up",

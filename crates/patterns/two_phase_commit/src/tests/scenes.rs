@@ -1,0 +1,40 @@
+//! Tests what the scene shows of an audit.
+
+use super::run;
+use crate::draw::Room;
+use crate::lesson::Direction;
+
+/// Returns the successive texts of the narrow inset, after checking its layout in every room.
+fn insets(query: &str) -> Vec<String> {
+    let (trace, mut all) = (run(&format!("latency=constant&{query}")), Vec::new());
+    for (event, room) in (0..=trace.last()).flat_map(|event| Room::ALL.map(|room| (event, room))) {
+        let scene = trace.stage().scene(&trace, event, room, &Direction::default()).unwrap();
+        let texts = scene.item("total").unwrap().texts();
+        let texts: Vec<_> = texts.iter().map(|text| text.content.as_str()).collect();
+        all.extend((room == Room::Narrow).then(|| texts.join(" ")));
+        let mut problems = scene.layout_problems();
+        problems.retain(|it| it.contains("total") && !it.contains("message"));
+        assert_eq!(problems, [""; 0], "{room:?} {event}");
+    }
+    all.dedup();
+    all
+}
+
+#[test]
+fn the_state_of_an_audit_replaces_the_total() {
+    let (total, runs) = ("All money $5,000", "The audit runs");
+    let locked = [total, runs, "The audit waits", runs, "The audit sees $5,000", total];
+    assert_eq!(insets("do=20ms.audit.C"), locked);
+    let saga = insets("protocol=saga&do=20ms.audit.C");
+    assert_eq!(saga, [total, runs, "The audit sees $4,000", total]);
+    let large = insets("protocol=saga&participants=6&balance=1000000&do=20ms.audit.C");
+    assert_eq!(large.len(), 4, "{large:?}");
+}
+
+#[test]
+fn an_audit_without_a_result_gives_way_to_the_total() {
+    for fault in ["25ms.crash.C~90ms.restart.C", "25ms.crash.N2"] {
+        let all = insets(&format!("skip=all&do=20ms.audit.C~{fault}"));
+        assert_eq!(all, ["All money $5,000", "The audit runs", "All money $5,000"], "{fault}");
+    }
+}

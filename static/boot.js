@@ -138,6 +138,10 @@
     await there;
     // What a visit does not begin with (page/src/lazy.rs) comes while nobody waits for anything.
     if (!embedded) (window.requestIdleCallback ?? setTimeout)(() => bring('later').catch(() => {}));
+    // The card about a setting must be there at its first change.
+    const warmCard = ({ target }) =>
+      target.closest?.('.key-setting, .field') && bring('trade-offs').catch(() => {});
+    for (const name of ['pointerover', 'focusin']) addEventListener(name, warmCard);
     const offline = find('meta[name=offline]');
     if (offline && !embedded) keepOffline(offline.content).catch(() => {});
   }

@@ -1,10 +1,10 @@
-//! Tests "Before and now", the comparison that follows a changed setting, and the explanation of a
-//! run that **Break it** found.
+//! Tests the card that follows a changed setting, and the explanation of a run that **Break it**
+//! found.
 
 use patternscope::fault_search::{RUNS, Search};
 use patternscope::lesson::{Kind, Param, Value, Values};
 use patternscope::link::Link;
-use patternscope::patterns::catalog;
+use patternscope::patterns::{catalog, trade_offs};
 use patternscope::session::{Action, Session};
 
 fn open(link: Link) -> Session {
@@ -13,6 +13,11 @@ fn open(link: Link) -> Session {
 
 fn set(session: &Session, name: &'static str, text: &str) -> Session {
     session.update(&catalog(), Action::SetParam(name, Some(text.into())))
+}
+
+/// Returns what the card says about the learner's run.
+fn own_run(session: &Session) -> Option<String> {
+    session.own_run(trade_offs(&session.link.pattern))?.sentence(session)
 }
 
 /// Returns a value of `param` next to the current one, if it has another.
@@ -31,9 +36,9 @@ fn neighbor(param: &Param, values: &Values) -> Option<String> {
     Some(param.text(param.of(amount)))
 }
 
-/// Changes each setting above the scene. Returns how many of the changes had a visible effect.
-fn change_each_setting(session: &Session) -> usize {
-    let (declared, mut effects) = (&session.declared, 0);
+/// Changes each setting above the scene.
+fn change_each_setting(session: &Session) {
+    let declared = &session.declared;
     for (name, label) in session.storyboard().unwrap().settings {
         let param = declared.params.get(name).filter(|it| it.applies(&declared.values));
         let Some(text) = param.and_then(|it| neighbor(it, &declared.values)) else { continue };
@@ -63,12 +68,8 @@ fn change_each_setting(session: &Session) -> usize {
             let chapter = |it: &Session| it.chapter().or(it.left_chapter()).map(|it| it.0);
             assert_eq!(chapter(&next), chapter(session), "{what}");
         }
-        if let Ok((before, now)) = change.facts {
-            assert!(before != now && before.ends_with('.') && now.ends_with('.'), "{what}");
-            effects += 1;
-        }
+        assert!(own_run(&next).is_none_or(|it| it.ends_with('.')), "{what}");
     }
-    effects
 }
 
 #[test]
@@ -79,8 +80,8 @@ fn every_setting_above_the_scene_keeps_the_place_and_says_what_it_changed() {
         let (setup, mut live) = (lesson.play_setup(), lesson.free_play());
         live.acts.push(format!("{}.traffic.on", setup.opens_at.exact()));
         live.at = Some(setup.opens_at.after(setup.screen_ms(30_000)).exact().to_string());
-        let effects = change_each_setting(&story) + change_each_setting(&open(live));
-        assert!(effects > 0, "no setting of {} has an effect", lesson.about().name);
+        change_each_setting(&story);
+        change_each_setting(&open(live));
     }
 }
 
@@ -97,10 +98,10 @@ fn a_change_at_a_question_does_not_answer_it() {
                 let param = params.get(name).filter(|it| it.applies(values));
                 let Some(text) = param.and_then(|it| neighbor(it, values)) else { continue };
                 let next = set(&session, name, &text);
-                let Some(change) = next.change().filter(|_| next.cursor < next.trace.last()) else {
+                if !next.has_changed_setting() || next.cursor == next.trace.last() {
                     continue;
-                };
-                assert!(change.facts.is_err(), "{}", next.link);
+                }
+                assert!(next.withholds_outcome() && own_run(&next).is_none(), "{}", next.link);
                 assert_eq!(next.until(), Some(next.cursor), "{}", next.link);
                 assert!(!next.update(&catalog(), Action::End).withholds_outcome());
             }
@@ -127,19 +128,36 @@ fn a_change_keeps_the_part_although_its_time_moves() {
 }
 
 #[test]
-fn quick_changes_are_compared_with_the_run_before_the_first() {
-    let session = set(&set(&open(Link::parse("quorum?at=19")), "w", "2"), "r", "2");
-    let change = session.change().unwrap();
-    assert!(change.title.ends_with("from 3 to 2.") && change.title.contains(" and "), "{change:?}");
+fn consecutive_steps_of_one_setting_are_one_change() {
+    let stepped = set(&set(&open(Link::parse("quorum?at=19")), "w", "2"), "w", "1");
+    let change = stepped.change().unwrap();
+    assert_eq!(change.title, "You changed W from 3 to 1.");
     assert_eq!(change.undo.params, []);
-    assert!(session.lacks_promise());
-    assert_eq!(session.update(&catalog(), Action::Settle).change(), None);
+    assert!(stepped.lacks_promise());
+    assert_eq!(set(&stepped, "w", "1").change().unwrap().title, change.title);
+    assert_eq!(set(&stepped, "r", "2").change().unwrap().title, "You changed R from 3 to 2.");
+    assert_eq!(stepped.update(&catalog(), Action::Settle).change(), None);
 }
 
 #[test]
-fn a_setting_without_an_effect_says_so() {
-    let session = set(&open(Link::parse("quorum?skip=all")), "r", "4");
-    assert!(session.change().unwrap().facts.is_err());
+fn a_change_lasts_while_the_run_plays_and_returns_with_redo() {
+    let visit =
+        |from: &Session, to: &Link| from.update(&catalog(), Action::Open(to.clone().into()));
+    for link in ["quorum?at=19", "quorum?workload=empty&live=on"] {
+        let changed = set(&open(Link::parse(link)), "w", "4");
+        assert!(changed.update(&catalog(), Action::End).has_same_change(&changed), "{link}");
+        let undone = visit(&changed, &changed.change().unwrap().undo);
+        assert_eq!(undone.change(), None, "{link}");
+        assert_eq!(visit(&undone, &changed.link).change(), changed.change(), "{link}");
+    }
+}
+
+#[test]
+fn the_own_run_is_mentioned_only_once_its_outcome_differs() {
+    assert_eq!(own_run(&set(&open(Link::parse("quorum?skip=all")), "r", "4")), None);
+    let failing = set(&open(Link::parse("quorum?at=end")), "w", "5");
+    assert!(own_run(&failing).is_some());
+    assert_eq!(own_run(&failing.update(&catalog(), Action::Home)), None);
 }
 
 #[test]
@@ -164,6 +182,7 @@ fn an_adapted_script_is_announced_and_both_settings_are_compared_on_it() {
     assert!(change.title.contains("adjusted"), "{}", change.title);
     assert_eq!(change.undo.acts, chapter.link.acts);
     let same_faults = open(Link { acts: adapted.link.acts.clone(), ..chapter.link.clone() });
-    let fair = set(&same_faults, "protocol", "three-phase").change().unwrap();
-    assert!(change.facts.is_ok() && change.facts == fair.facts, "{change:?}");
+    let fair = set(&same_faults, "protocol", "three-phase");
+    let at_end = |it: &Session| own_run(&it.update(&catalog(), Action::End));
+    assert_eq!(at_end(&adapted), at_end(&fair));
 }

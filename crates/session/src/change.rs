@@ -19,12 +19,13 @@ use std::rc::Rc;
 const REACH_MS: u64 = 1_000;
 
 /// The run before a setting was changed.
+#[derive(Clone)]
 pub(super) struct Before {
     pub(super) link: Link,
     pub(super) values: Values,
     pub(super) trace: Rc<Trace>,
-    /// The interventions right after the latest change, which may have adapted the script.
-    acts: Vec<String>,
+    /// The run right after the latest change. The change is shown only while that run is open.
+    after: Link,
     /// The names of the settings that the learner changed. The others moved with them.
     typed: Vec<&'static str>,
     /// The descriptions of the learner's actions that no longer apply.
@@ -92,7 +93,12 @@ impl Session {
         names: &[&'static str],
         applied: &Applied,
     ) -> Session {
-        if self.declared.values == earlier.declared.values || self.exercise.is_some() {
+        if self.exercise.is_some() {
+            return self;
+        }
+        if self.declared.values == earlier.declared.values {
+            let kept = |it: &Before| Before { after: self.link.experiment(), ..it.clone() };
+            self.before = earlier.before().map(kept).map(Rc::new);
             return self;
         }
         self = self.with_place_of(catalog, earlier);
@@ -123,13 +129,13 @@ impl Session {
         let is_adapted = self.has_other_script(&link) || self.has_other_script(&earlier.link);
         let comparable = is_adapted.then(|| self.with_own_script(catalog, &link));
         let trace = comparable.flatten().unwrap_or(trace);
-        let (acts, changed_at) = (self.link.acts.clone(), self.act_time());
+        let (after, changed_at) = (self.link.experiment(), self.act_time());
         let adapted = applied.adapted;
         let before = Before {
             link,
             values,
             trace,
-            acts,
+            after,
             typed,
             removed,
             adapted,
@@ -153,7 +159,7 @@ impl Session {
             trace: Rc::new(lesson.run(&link)),
             link,
             values,
-            acts: self.link.acts.clone(),
+            after: self.link.experiment(),
             typed,
             removed: Vec::new(),
             adapted: 0,
@@ -178,7 +184,24 @@ impl Session {
     }
 
     pub(super) fn before(&self) -> Option<&Before> {
-        self.before.as_deref().filter(|before| before.acts == self.link.acts)
+        self.before.as_deref().filter(|before| before.after.same_experiment(&self.link))
+    }
+
+    /// Returns this newly opened session with the latest change of `earlier`, so that Redo or Back
+    /// shows it again. A prepared run explains itself.
+    pub(super) fn with_change_of(mut self, earlier: &Session) -> Session {
+        let is_prepared = self.chapter.is_some() || self.experiment.is_some();
+        let is_hidden = |it: &Rc<Before>| is_prepared && it.after.same_experiment(&self.link);
+        let kept = earlier.before.clone().filter(|it| self.exercise.is_none() && !is_hidden(it));
+        self.before = self.before.or(kept);
+        self
+    }
+
+    /// Whether both sessions have the same settings, and show the same change of them or none.
+    #[doc(hidden)]
+    pub fn has_same_change(&self, other: &Session) -> bool {
+        let [ours, theirs] = [self, other].map(|it| it.before().map(std::ptr::from_ref));
+        Rc::ptr_eq(&self.declared, &other.declared) && ours == theirs
     }
 
     /// Whether the latest edit of the run was a change of settings.

@@ -153,7 +153,7 @@ impl Session {
             let next = Session { link, exercise, authorship, playing, ..self.clone() };
             return next.with_view_state();
         }
-        let fresh = Session::open(catalog, link);
+        let fresh = Session::open(catalog, link).map(|fresh| fresh.with_change_of(self));
         fresh.map_or_else(
             || self.clone(),
             |fresh| {

@@ -1,7 +1,8 @@
-//! The effect of a changed setting, and **Break it**, the search for a run that breaks a guarantee.
-//! The views load on demand. This file decides when they are shown.
+//! **Break it**, the search for a run that breaks a guarantee. Its views and the card about a
+//! changed setting load on demand. This file decides when they are shown.
 
 pub mod found;
+pub mod risk;
 pub mod search;
 
 use crate::algorithm::optional_rules::rules_off;
@@ -10,19 +11,16 @@ use crate::lazy::{LazyView, lazy, trade_off};
 use crate::panel::Panel;
 use crate::trade_offs::Part;
 use patternscope::session::Session;
-use std::cell::RefCell;
 use std::sync::Once;
 use yew::prelude::*;
 
-/// The card about the settings, if one has just changed, or if they give up a guarantee or switch a
-/// rule off.
-pub fn settings_card(panel: &Panel) -> Html {
+/// The line that offers **Break it** for settings that give up a guarantee or switch a rule off.
+/// After a change, the card offers it.
+pub fn risk_line(panel: &Panel) -> Html {
     let session = &panel.session;
-    if session.has_changed_setting() {
-        return change_card(panel);
-    }
     let is_told = session.found_verdict().is_some() || session.hides_story();
-    html! { if !is_told && warning(session).is_some() { { trade_off(Part::Card, panel) } } }
+    let is_shown = !is_told && !session.has_changed_setting() && warning(session).is_some();
+    html! { if is_shown { { trade_off(Part::Card, panel) } } }
 }
 
 /// The card about the settings, if one has just changed.
@@ -56,33 +54,12 @@ pub fn warning(session: &Session) -> Option<Warning> {
     (counts && !rules_off(session).is_empty()).then_some(Warning::RuleOff)
 }
 
-type Settings = Vec<(String, String)>;
-
-thread_local! {
-    /// The settings with which a search last found a failing run.
-    static FAILED: RefCell<Option<Settings>> = const { RefCell::new(None) };
-    static LISTENER: RefCell<Option<UseForceUpdateHandle>> = const { RefCell::new(None) };
-}
-
-/// Records that a search found a failing run with `settings`.
-fn report_failure(settings: &Settings) {
-    FAILED.set(Some(settings.clone()));
-    LISTENER.with_borrow(Option::clone).iter().for_each(UseForceUpdateHandle::force_update);
-}
-
-/// Returns whether a search found a failing run with `settings`. Only one component may use this.
-#[hook]
-pub fn use_has_failed(settings: &Settings) -> bool {
-    LISTENER.set(Some(use_force_update()));
-    FAILED.with_borrow(|failed| failed.as_ref() == Some(settings))
-}
-
 /// The explanation of a run that the search found.
 pub fn found_banner(panel: &Panel) -> Html {
     html! { if panel.session.found_verdict().is_some() { { lazy(LazyView::Found, panel) } } }
 }
 
-pub fn add_styles() {
+fn add_styles() {
     static STYLES: Once = Once::new();
     STYLES.call_once(|| adopt_styles(include_str!("style.css")));
 }

@@ -3,9 +3,7 @@
 
 use crate::app::navigate;
 use crate::browser::href;
-use crate::widgets::icon::icon;
 use crate::workers::{self, Job};
-use gloo_timers::callback::Timeout;
 use patternscope::fault_search::{FAULTS_TRIED, FEWER_RUNS, Finding, NOT_COUNTED, RUNS, Searched};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
@@ -13,31 +11,14 @@ use patternscope::session::Session;
 use patternscope::session::jobs::{Report, Request};
 use yew::prelude::*;
 
-/// A search that starts by itself waits this long, in ms, in case the setting changes again.
-const PAUSE_MS: u32 = 700;
-/// Number of runs of such a search.
-const RUNS_UNASKED: u32 = 2_000;
 const TESTING: &str = "Testing these settings with random faults";
-
-/// The way in which the search starts.
-#[derive(Copy, Clone, PartialEq, Eq)]
-pub enum Start {
-    /// With a small button.
-    Offered,
-    /// With a large button, because a failing run is expected.
-    Urged,
-    /// Without a click. A run that is found then opens only on request.
-    ByItself,
-}
 
 /// The search's settings. Give the component a key, so that other settings start afresh.
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub link: Link,
     /// The guarantees to break. If empty, the search chooses them.
-    #[prop_or_default]
     pub guarantees: Vec<String>,
-    pub start: Start,
 }
 
 pub enum Msg {
@@ -49,7 +30,6 @@ pub enum Msg {
 /// The button and its search.
 #[derive(Default)]
 pub struct BreakIt {
-    delay: Option<Timeout>,
     job: Option<Job>,
     searched: Option<Searched>,
     has_failed: bool,
@@ -59,19 +39,16 @@ impl Component for BreakIt {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(ctx: &Context<Self>) -> BreakIt {
+    fn create(_: &Context<Self>) -> BreakIt {
         super::add_styles();
-        let start = ctx.link().callback(|()| Msg::Start);
-        let is_unasked = ctx.props().start == Start::ByItself;
-        let delay = is_unasked.then(|| Timeout::new(PAUSE_MS, move || start.emit(())));
-        BreakIt { delay, ..BreakIt::default() }
+        BreakIt::default()
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let Props { link, guarantees, start } = ctx.props();
+        let Props { link, guarantees } = ctx.props();
         match msg {
             Msg::Start => {
-                let request = Request::Break(link.clone(), guarantees.clone(), runs(*start));
+                let request = Request::Break(link.clone(), guarantees.clone(), RUNS);
                 let notify = ctx.link().callback(|(report, _)| Msg::Progress(report));
                 *self =
                     BreakIt { job: Some(workers::start(request, notify)), ..BreakIt::default() };
@@ -79,11 +56,7 @@ impl Component for BreakIt {
             Msg::Stop => *self = BreakIt::default(),
             Msg::Progress(Report::Searched(searched)) => {
                 self.job.take_if(|_| searched.is_over);
-                if searched.is_over && searched.found.is_some() {
-                    super::report_failure(&link.params);
-                }
-                let opens = searched.is_over && *start != Start::ByItself;
-                if let Some(found) = searched.found.as_ref().filter(|_| opens) {
+                if let Some(found) = searched.found.as_ref().filter(|_| searched.is_over) {
                     navigate(&found.link);
                 }
                 self.searched = Some(*searched);
@@ -96,14 +69,8 @@ impl Component for BreakIt {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let result = self.searched.as_ref().filter(|searched| searched.is_over);
-        let is_clean = result.is_some_and(|searched| searched.found.is_none());
-        let tone = match (props.start, result) {
-            (Start::Urged, _) | (_, None) => None,
-            _ if is_clean => Some("is-clean"),
-            _ => Some("is-broken"),
-        };
         html! {
-            <div class={classes!("break-it", tone)} data-test="search">
+            <div class="break-it" data-test="search">
                 if result.is_none() { { self.controls(ctx) } }
                 <div role="status">
                     { for result.map(|searched| match &searched.found {
@@ -122,42 +89,43 @@ impl Component for BreakIt {
 impl BreakIt {
     /// The button that starts the search, and stops it while it runs.
     fn controls(&self, ctx: &Context<Self>) -> Html {
-        let (start, is_running) = (ctx.props().start, self.job.is_some() || self.delay.is_some());
+        let is_running = self.job.is_some();
         let onclick = ctx.link().callback(move |_| if is_running { Msg::Stop } else { Msg::Start });
-        let size = if start == Start::Urged && !is_running { "danger" } else { "small" };
         let about = match &self.searched {
             _ if !is_running => "Looks for a run that fails with these settings.".to_string(),
-            Some(Searched { found: Some(_), .. }) if start != Start::ByItself => {
+            Some(Searched { found: Some(_), .. }) => {
                 "A run failed. Looking for a simpler one…".to_string()
             }
             Some(searched) => format!("{TESTING}: {}", searched.runs_text()),
             None => format!("{TESTING}…"),
         };
+        let class = if is_running { "progress-of-search" } else { "about-search" };
         html! {
             <div class="break-controls">
-                <button class={classes!("button", size)} data-test="break-it" {onclick}>
+                <button class="button small" data-test="break-it" {onclick}>
                     if is_running { { "Stop" } } else { { bolt() }{ "Break it" } }
                 </button>
-                <span>{ about }</span>
+                <span {class}>{ about }</span>
             </div>
         }
     }
 }
 
-/// A small button that searches with the settings of `session`, for one guarantee or for any. An
-/// exercise has none, because the search could solve it.
+/// The button for a panel, which searches for one guarantee or for any. An exercise has none,
+/// because the search could solve it.
 pub fn offer(session: &Session, guarantee: Option<&str>) -> Html {
-    let link = Link { params: session.link.params.clone(), ..Link::of(&session.link.pattern) };
-    let (key, guarantees) = (link.to_string(), Vec::from_iter(guarantee.map(String::from)));
     html! {
         if session.exercise.is_none() && !session.trace.is_imported() {
-            <BreakIt {key} {link} {guarantees} start={Start::Offered} />
+            { button(session, Vec::from_iter(guarantee.map(String::from))) }
         }
     }
 }
 
-fn runs(start: Start) -> u32 {
-    if start == Start::ByItself { RUNS_UNASKED } else { RUNS }
+/// The button that searches with the settings of `session`.
+pub fn button(session: &Session, guarantees: Vec<String>) -> Html {
+    let link = Link { params: session.link.params.clone(), ..Link::of(&session.link.pattern) };
+    let key = link.to_string();
+    html! { <><BreakIt {key} {link} {guarantees} /></> }
 }
 
 fn bolt() -> Html {
@@ -172,14 +140,8 @@ fn found(props: &Props, finding: &Finding) -> Html {
     let statements = catalog().get(&props.link.pattern).map(|lesson| lesson.statements());
     let broken = statements.and_then(|it| it.happened(&finding.guarantee)).unwrap_or(&finding.why);
     html! {
-        <>
-            if props.start != Start::Urged {
-                <p><b>{ "These settings are not safe." }</b>
-                    { format!(" In one run, {broken}.") }</p>
-            }
-            <a class="button danger" data-test="show-found" href={href(&finding.link)}>
-                { bolt() }{ "Show the failing run" }</a>
-        </>
+        <p>{ format!("In one run, {broken}. ") }
+            <a data-test="show-found" href={href(&finding.link)}>{ "Show that run" }</a></p>
     }
 }
 
@@ -201,15 +163,14 @@ fn none_found(props: &Props, searched: &Searched) -> Html {
     }
     html! {
         <>
-            <p class="break-verdict" data-test="none-found">{ icon("check") }
-                <b>{ format!("{} with faults, and none broke {what}.", searched.runs_text()) }
-                </b></p>
+            <p data-test="none-found">
+                { format!("{} with faults, and none broke {what}.", searched.runs_text()) }</p>
             if !named.is_empty() {
                 <p data-test="untested">{ format!("Not tested: {}.", named.join(", ")) }</p>
             }
             <details>
                 <summary>{ "This is a test, not a proof. " }<u>{ "What was tried?" }</u></summary>
-                if searched.runs < runs(props.start) {
+                if searched.runs < RUNS {
                     <p>{ FEWER_RUNS }</p>
                 }
                 <p>{ format!("The runs had random requests, and {FAULTS_TRIED}. {NOT_COUNTED}") }

@@ -3,7 +3,7 @@
 
 use super::icons::{glyph, tone};
 use super::tasks::tasks;
-use crate::break_it::{found_banner, settings_card};
+use crate::break_it::{found_banner, risk_line};
 use crate::browser::href;
 use crate::context::PlayContext;
 use crate::panel::Panel;
@@ -57,7 +57,7 @@ pub fn feed(panel: &Panel, ticks: &[bool]) -> Html {
                 }
                 { tasks(session, run, ticks) }
             }
-            { settings_card(panel) }
+            { risk_line(panel) }
             <p class="live-pace" data-test="pace">{ pace(run, session.speed) }</p>
             <Entries {items} {now} send={panel.send.clone()} />
             if is_fresh {

@@ -2,10 +2,10 @@
 //! order. The Guarantees button carries a check mark or a cross.
 
 use super::{DefaultView, Props, Tool};
-use crate::break_it::{use_has_failed, warning};
-use crate::panel::Panel;
+use crate::break_it::warning;
 use crate::widgets::icon::icon;
 use patternscope::run::trace::Verdict;
+use patternscope::session::Session;
 use patternscope::session::verdict::Sign;
 use yew::prelude::*;
 
@@ -24,7 +24,7 @@ pub(super) fn tool_menu(Props { panel, open, show, .. }: &Props, base: DefaultVi
                 data-test={format!("panel-{word}")} {onclick}>
                 { title }
                 if which == Tool::Guarantees {
-                    <StatusIcon ..panel.clone() />
+                    { status_icon(&panel.session) }
                 }
             </button>
         }
@@ -33,9 +33,7 @@ pub(super) fn tool_menu(Props { panel, open, show, .. }: &Props, base: DefaultVi
 }
 
 /// An icon that shows whether any guarantee is broken so far, or is at risk.
-#[component]
-fn StatusIcon(Panel { session, .. }: &Panel) -> Html {
-    let has_failed = use_has_failed(&session.link.params);
+fn status_icon(session: &Session) -> Html {
     let broken = |verdict: &Verdict| session.guarantee_status(verdict).sign == Sign::Broken;
     let is_broken = session.trace.verdicts.iter().any(broken);
     let (class, icon_name, word) = if is_broken {
@@ -44,8 +42,6 @@ fn StatusIcon(Panel { session, .. }: &Panel) -> Html {
         ("tone-warn", "bar", "some are not promised here")
     } else if warning(session).is_some() {
         ("tone-warn", "bar", "a rule is off")
-    } else if has_failed {
-        ("tone-warn", "bar", "one breaks in another run")
     } else {
         ("tone-good", "check", "none is broken")
     };

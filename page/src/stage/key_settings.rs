@@ -39,7 +39,7 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
     let alarming = (is_alarming && session.chapter().is_none()).then_some("alarming");
     html! {
         <div class={classes!("key-settings", alarming)} data-test="key-settings">
-            <Settings panel={panel.clone()} {shown} />
+            <Settings panel={panel.clone()} {shown} moved={session.moved_settings()} />
             if let Some((text, color)) = verdict {
                 <strong data-test="live-verdict" style={format!("color:var({})", color.variable())}>
                     { match color {
@@ -59,6 +59,8 @@ struct Props {
     panel: Panel,
     /// The name and the label of each setting.
     shown: Vec<(&'static str, &'static str)>,
+    /// The names of the settings that moved with the latest change.
+    moved: Vec<&'static str>,
 }
 
 /// Compares the session only by its settings, so that playback does not render the controls again.
@@ -66,16 +68,16 @@ impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         Rc::ptr_eq(&self.panel.session.declared, &other.panel.session.declared)
             && self.panel.session.setting_note() == other.panel.session.setting_note()
-            && self.shown == other.shown
+            && (&self.shown, &self.moved) == (&other.shown, &other.moved)
     }
 }
 
 #[component]
-fn Settings(Props { panel, shown }: &Props) -> Html {
+fn Settings(Props { panel, shown, moved }: &Props) -> Html {
     let declared = &panel.session.declared;
     let params = shown.iter().filter_map(|(name, label)| Some((declared.params.get(name)?, label)));
     let params = params.filter(|(param, _)| param.applies(&declared.values));
-    params.map(|(param, label)| setting(panel, param, label)).collect()
+    params.map(|(param, label)| setting(panel, param, label, moved)).collect()
 }
 
 /// Splits a verdict at its colon, so that a narrow window can show only the first clause.
@@ -84,7 +86,7 @@ fn clauses(verdict: &str) -> Html {
     html! { <span>{ first }<span class="rest">{ rest }</span></span> }
 }
 
-fn setting(panel: &Panel, param: &Param, label: &'static str) -> Html {
+fn setting(panel: &Panel, param: &Param, label: &'static str, moved: &[&str]) -> Html {
     let (declared, name) = (&panel.session.declared, param.name);
     let editor = Editor { panel: panel.clone(), param: param.clone() };
     let (id, value) = (format!("key-{name}"), declared.values.get(name));
@@ -122,8 +124,9 @@ fn setting(panel: &Panel, param: &Param, label: &'static str) -> Html {
         }
         _ => amount(editor, value, &id),
     };
+    let class = classes!("key-setting", moved.contains(&name).then_some("moved"));
     html! {
-        <span class="key-setting" key={name} title={param.about}>
+        <span {class} key={name} title={param.about}>
             <label for={id.clone()}>{ label }</label>
             { control }
             <span class="hidden" id={format!("{id}-hint")}>{ param.about }</span>

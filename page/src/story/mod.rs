@@ -15,7 +15,7 @@ pub mod question;
 mod step_buttons;
 mod try_it_yourself;
 
-use crate::break_it::{change_card, found_banner, settings_card};
+use crate::break_it::{change_card, found_banner, risk_line};
 use crate::deferred_redraw::{Region, use_deferred};
 use crate::lazy::{LazyView, lazy};
 use crate::panel::{Memo, Panel};
@@ -67,19 +67,12 @@ fn Story(panel: &Panel) -> Html {
     let note = session.notes_now().first().map(|note| note.at);
     use_effect_with(note, |_| scroll_into_view(".column .own-note", (0.0, 12.0)));
     // When the run changes, scroll to the notice about the change, which is above the story. The
-    // selector skips the notice for teachers below an exercise, which is always there. The card
-    // about a changed setting matters more.
+    // selector skips the notice for teachers below an exercise, which is always there.
     let experiment = use_experiment(&session.link);
-    use_effect_with(experiment, |_| {
-        scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0));
-        scroll_into_view(".column .effect-facts", (0.0, 12.0));
-    });
+    use_effect_with(experiment, |_| scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0)));
     // On a small screen, the column's result stays in view below the other tabs.
-    let result = if session.has_changed_setting() {
-        Some("change")
-    } else {
-        (session.exercise.is_some() || session.found_verdict().is_some()).then_some("verdict")
-    };
+    let has_verdict = session.exercise.is_some() || session.found_verdict().is_some();
+    let result = (has_verdict && !session.has_changed_setting()).then_some("verdict");
     html! {
         <>
             <div class="column" data-test="story" data-result={result}>
@@ -96,20 +89,19 @@ fn Story(panel: &Panel) -> Html {
                     { lazy(LazyView::Solve, panel) }
                 } else if session.guide_reason().is_some() {
                     { lazy(LazyView::Reason, panel) }
-                    { change_card(panel) }
                 } else if session.hides_story() {
                     { current_part(panel, &page) }
-                    { settings_card(panel) }
                 } else {
                     { progress(panel, &page) }
                     { current_part(panel, &page) }
-                    { settings_card(panel) }
+                    { risk_line(panel) }
                     { question::earlier_answers(panel, &page.earlier) }
                     if session.cursor == session.trace.last() && session.chapter().is_none() {
                         { lazy(LazyView::End, panel) }
                     }
                 }
             </div>
+            { change_card(panel) }
             if session.exercise.is_none() {
                 { step_buttons(panel) }
             }

@@ -14,6 +14,8 @@ use std::rc::Rc;
 struct Finding {
     happens: String,
     absent: String,
+    /// The words before them. The statement of a guarantee may be in the past tense.
+    lead: &'static str,
     events: [Vec<u32>; 2],
 }
 
@@ -42,11 +44,13 @@ impl OwnRun {
             happens: statements.violation(verdict.name, verdict.title),
             absent: (statements.absent(verdict.name))
                 .map_or_else(|| format!("“{}” holds", verdict.title), String::from),
+            lead: "this time",
             events: traces.each_ref().map(|trace| broken(trace, verdict.name)),
         });
         let happenings = declared.happenings.iter().map(|it| Finding {
             happens: it.happens.to_string(),
             absent: it.absent.to_string(),
+            lead: "now",
             events: (traces.each_ref())
                 .map(|trace| (0..=trace.last()).filter(|at| (it.is_at)(trace, *at)).collect()),
         });
@@ -76,8 +80,8 @@ impl OwnRun {
         let (finding, counts) =
             self.difference(session.compared_time()).filter(|_| !session.withholds_outcome())?;
         Some(match counts {
-            [0, _] => format!("now {}.", finding.happens),
-            [_, 0] => format!("now {}.", finding.absent),
+            [0, _] => format!("{} {}.", finding.lead, finding.happens),
+            [_, 0] => format!("{} {}.", finding.lead, finding.absent),
             [before, now] => format!("{} {}, not {}.", finding.happens, times(now), times(before)),
         })
     }

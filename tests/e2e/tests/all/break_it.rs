@@ -1,4 +1,4 @@
-//! Tests what follows a changed setting: "Before and now", **Break it** and the trade-offs.
+//! Tests what follows a changed setting: the card and **Break it**.
 
 use e2e::Page;
 
@@ -9,8 +9,8 @@ fn an_unsafe_setting_leads_to_a_failing_run_and_its_remedy() {
     let page = Page::open("#/quorum?at=19");
     page.click("[data-test=key-w-1]");
     page.wait_text(CARD, "You changed W from 3 to 2.");
-    page.wait_text("[data-test=before]", "14 ms");
-    page.wait_text("[data-test=now]", "11 ms");
+    page.wait_text("[data-test=gain]", "You gain");
+    page.wait_text("[data-test=price]", "You pay");
     page.click("[data-test=risk] [data-test=break-it]");
     page.wait_text("[data-test=found]", "a doctor saw an outdated chart");
     let link = page.link();
@@ -24,12 +24,15 @@ fn an_unsafe_setting_leads_to_a_failing_run_and_its_remedy() {
 }
 
 #[test]
-fn a_safe_setting_is_tested_without_a_click_and_can_be_undone() {
+fn a_safe_setting_is_tested_under_guarantees_and_can_be_undone() {
     let page = Page::open("#/quorum?at=19");
     page.click("[data-test='key-w+1']");
-    page.wait_text("[data-test=none-found]", "2,000 runs with faults");
-    page.wait_text(CARD, "This is a test, not a proof.");
-    page.wait_for("[data-test=trade-offs] tbody tr");
+    page.wait_for("[data-test=change] [data-test=open-values]");
+    assert_eq!(page.count("[data-test=break-it]"), 0);
+    page.click("[data-test=panel-guarantees]");
+    page.click("[data-test=guarantees] > [data-test=search] [data-test=break-it]");
+    page.wait_text("[data-test=none-found]", "runs with faults");
+    page.wait_text("[data-test=guarantees]", "This is a test, not a proof.");
     page.click("[data-test=undo-change]");
     page.wait_gone(CARD);
     page.wait_event(19);
@@ -48,7 +51,7 @@ fn a_proof_for_other_settings_says_so_in_its_headline() {
 #[test]
 fn a_link_with_unsafe_settings_or_a_rule_off_offers_the_search() {
     let page = Page::open("#/quorum?w=1&r=1&at=22");
-    page.wait_text("[data-test=risk]", "not safe");
+    page.wait_text("[data-test=risk]", "Not guaranteed here: “");
     page.visit("#/quorum?at=22");
     page.wait_gone(CARD);
     page.visit("#/two-phase-commit?off=check-money");
@@ -72,7 +75,7 @@ fn an_open_panel_shows_the_effect_of_a_setting() {
         let page = Page::open(link);
         page.click("[data-test=panel-settings]");
         page.click("[data-test=key-w-1]");
-        page.wait_text("[data-test=story] > [data-test=change]", "You changed W from 3 to 2.");
+        page.wait_text(CARD, "You changed W from 3 to 2.");
         assert_eq!(page.count(CARD), 1);
     }
 }

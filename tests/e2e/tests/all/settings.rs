@@ -80,8 +80,24 @@ fn a_phone_shows_the_change_below_the_panel() {
         let page = Page::open_sized(link, 390, 750);
         page.click("[data-test=tab-more]");
         enter(&page, "#param-w", "2");
-        wait_in_view(&page, ".effect-facts h3");
+        wait_in_view(&page, "[data-test=undo-change]");
     }
+}
+
+#[test]
+fn the_card_is_in_view_beside_a_question_and_covers_the_story_on_a_phone() {
+    let page = Page::open_sized("#/quorum?seed=1&at=12", 1366, 650);
+    page.click("[data-test=key-r-1]");
+    for part in [".predict h3", ".option:last-child", ".effect-head", "[data-test=open-values]"] {
+        wait_in_view(&page, part);
+    }
+    page.wait_text("[data-test=price]", "Waits for the answer");
+    assert_eq!(page.axe(), [""; 0]);
+    page.set_viewport(390, 750);
+    wait_in_view(&page, "[data-test=open-values]");
+    assert_eq!(page.axe(), [""; 0]);
+    page.click("[data-test=change] [aria-label=Dismiss]");
+    wait_in_view(&page, "[data-test=tab-story]");
 }
 
 #[test]

@@ -48,7 +48,9 @@ fn time_to_failure(page: &Page) -> [Row; 2] {
 fn missed_frames(page: &Page) -> Row {
     page.visit("#/raft?at=20");
     page.click("[data-test='key-nodes+1']");
-    page.wait_text("[data-test=search]", "with random faults:");
+    page.click("[data-test=panel-guarantees]");
+    page.click("[data-test=guarantees] > [data-test=search] [data-test=break-it]");
+    page.wait_text("[data-test=guarantees]", "with random faults:");
     let missed = percent_missed(&numbers(&page.exec("return watch.gaps(3000)")));
     Row::new("Break it, frames missed during a search", "%", vec![missed]).at_most(0.0)
 }

@@ -102,7 +102,7 @@ window.watch = (() => {
     clearInterval(playing);
     const begin = performance.now();
     document.querySelector(css).click();
-    while (!find("found") && !find("search")?.textContent.includes("Found one")) {
+    while (!find("found") && !find("search")?.textContent.includes("A run failed")) {
       if (find("none-found")) throw new Error(`no failing run for ${location.hash}`);
       await new Promise((done) => setTimeout(done, 5));
     }

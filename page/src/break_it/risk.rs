@@ -1,0 +1,58 @@
+//! Finds the guarantees that the settings put at risk, because they give one up or switch a rule
+//! off. The card offers **Break it** for them.
+
+use crate::algorithm::optional_rules::{is_explicitly_off, off_setting, rules_off};
+use patternscope::fault_search::given_up;
+use patternscope::lesson::Group;
+use patternscope::lesson::algorithm::Line;
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::session::Session;
+
+pub struct Risk {
+    /// The guarantees that are given up. If there are none, a rule is off.
+    pub guarantees: Vec<String>,
+    /// A sentence that names the most important of them, or else the rules.
+    pub text: String,
+}
+
+impl Risk {
+    /// Compares the settings with the defaults, and with those `before` the latest change.
+    pub fn of(session: &Session, before: Option<&Link>) -> Option<Risk> {
+        lost_guarantees(session, before).or_else(|| missing_rules(session))
+    }
+}
+
+fn lost_guarantees(session: &Session, before: Option<&Link>) -> Option<Risk> {
+    let lesson = catalog().get(&session.link.pattern)?;
+    let default = Link::of(&session.link.pattern);
+    let earlier = [&default].into_iter().chain(before);
+    let lost: Vec<_> = earlier.flat_map(|link| given_up(lesson, link, &session.link)).collect();
+    let title = lesson.statements().most_important(lost.iter())?.title.trim_end_matches('.');
+    let guarantees = lost.iter().map(|verdict| verdict.name.to_string()).collect();
+    Some(Risk { guarantees, text: format!("Not guaranteed here: “{title}”.") })
+}
+
+/// The guarantee that a switched-off rule protects stays promised, so that its violation is blamed
+/// on the rule.
+fn missing_rules(session: &Session) -> Option<Risk> {
+    let lines = rules_off(session);
+    lines.iter().find(|line| line.rule.is_some())?;
+    let mut names: Vec<String> = lines.iter().map(|line| rule_name(session, line)).collect();
+    names.dedup();
+    let start = if names.len() == 1 { "A rule is" } else { "Rules are" };
+    Some(Risk { guarantees: Vec::new(), text: format!("{start} off: {}.", names.join("; ")) })
+}
+
+/// Names a rule by the setting that switches it off, or else quotes its line.
+fn rule_name(session: &Session, line: &Line) -> String {
+    let (params, values) = (&session.declared.params, &session.declared.values);
+    let setting = off_setting(session, line).filter(|_| !is_explicitly_off(session, line));
+    match setting.and_then(|name| params.get(name)).filter(|it| it.group != Group::Mistake) {
+        Some(param) => match param.text(values.get(param.name)).as_str() {
+            "off" => param.label.to_string(),
+            value => format!("{} is set to {value}", param.label),
+        },
+        None => format!("“{}”", line.text(params, values).trim().trim_end_matches(':')),
+    }
+}

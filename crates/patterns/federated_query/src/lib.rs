@@ -63,6 +63,7 @@
 //! | Judging a run | `history`, `oracle`, `guarantees`, `model_checks`, `measures`, `verdicts` |
 //! | Teaching | `about`, `chapters`, `script`, `story`, `experiments`, `guide`, `text` |
 //! | Free play | `free_play` |
+//! | Gains and prices of settings | `trade_offs` |
 //! | Display | `scene`, `cards`, `pseudocode`, `tree` |
 //!
 //! The planner does not reorder joins. The query language omits INTERSECT ALL, EXCEPT ALL,

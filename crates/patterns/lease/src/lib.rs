@@ -50,6 +50,7 @@
 //! | Teaching | `about`, `chapters`, `script`, `story`, `story_*`, `experiments` |
 //! | Display | `scene`, `cards`, `pseudocode`, `text`, `guide` |
 //! | Free play | `free_play` |
+//! | Gains and prices of settings | `trade_offs` |
 
 use ::lesson::*;
 

@@ -136,7 +136,7 @@ fn timeout_effects(change: &Change<'_>) -> Effects {
         ("The leader, Node A, crashes and restarts at once.", query)
     };
     let wait = Figure::metric("election_ms", Unit::Millis);
-    let mut crash = Effect::new("crash", title, query, wait, tell_takeover);
+    let mut crash = Effect::new("crash", title, query, wait, tell_takeover).stopping_early();
     if has_successor {
         let text = "After the leader crashes, sensors wait about **{now}** for another, not \
                     {before}.";
@@ -161,8 +161,9 @@ fn timeout_effects(change: &Change<'_>) -> Effects {
         ]
     });
     let (least, most) = change.range("election");
-    let text = "Almost nothing: the two timeouts are less than 10\u{a0}ms apart.";
-    if most - least < 10_000 { effects.or_gain(text).or_price(text) } else { effects }
+    let step = duration((most - least).cast_unsigned());
+    let text = format!("Almost nothing: the two timeouts are only {step} apart.");
+    if (most - least) * 15 < most { effects.or_gain(&text).or_price(text) } else { effects }
 }
 
 /// Returns the event at which a node becomes the leader after the first fault, and that node.
@@ -183,9 +184,8 @@ fn tell_pause(run: &Played<'_>) -> Outcome {
 
 fn tell_takeover(run: &Played<'_>) -> Outcome {
     match successor(run) {
-        Some((event, name)) => {
-            let text = format!("{name} leads after {} without a leader.", run.text());
-            Outcome::new(event, "new leader", text)
+        Some((event, _)) => {
+            Outcome::new(event, "new leader", format!("The next leader takes {}.", run.text()))
         }
         None => Outcome::new(run.end(), "no leader", "No node wins an election."),
     }
@@ -235,10 +235,10 @@ fn timeout_columns(values: &Values) -> Vec<Column> {
             "takeover",
             "Wait for a new leader after a crash",
             "workload=election",
-            40,
+            30,
             wait,
         ),
-        Column::new("needless", label, pauses, 40, elections)
+        Column::new("needless", label, pauses, 80 / voters(values), elections)
             .statistic(Statistic::Share(|leaders| leaders > 1.0))
             .failing(|it| it > 1.0, "Each node in turn pauses for 500\u{a0}ms.", tell_pause),
     ]
@@ -284,8 +284,10 @@ fn size_effects(change: &Change<'_>) -> Effects {
     ))
     .answering(MAJORITY_PARTS);
     let [had, has] = sides.map(voters);
-    let stored =
-        format!("Every alert is sent to and stored on **{}**, not {had}.", pluralize(has, "node"));
+    let stored = format!(
+        "Each alert costs messages and a disk write at **{}**, not {had}.",
+        pluralize(has, "node")
+    );
     let messages = Figure::metric("messages", Unit::Number);
     let query = format!("{start}&do={at}us.alert.S1");
     let copies = Effect::new("copies", "Sensor 1 sends an alert.", query, messages, tell_copies);

@@ -40,7 +40,7 @@ const SEED_FOR_NODES: u32 = 193_742;
 
 const QUIET: &str = "traffic=0&skip=all&latency=constant";
 const SPREAD: &str = "1,000 carts get typical random hashes, and Ana views hers.";
-const RUNS: u32 = 100;
+const RUNS: u32 = 80;
 
 fn typical_seeds(values: &Values) -> &'static [u32] {
     TYPICAL_SEEDS[values.count("nodes") as usize - 2]
@@ -137,7 +137,7 @@ fn vnodes_picture(values: &Values) -> Picture {
         .need(
             "Roughly even, with a small ring",
             "vnodes=16",
-            "On average, this removes over two thirds of the imbalance of 1 point per node.",
+            "On average, this removes most of the imbalance that 1 point per node has.",
         )
         .need(
             "Nearly equal shares",

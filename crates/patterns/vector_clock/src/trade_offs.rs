@@ -86,6 +86,10 @@ fn bytes() -> Figure {
     Figure::new(Source::Bytes, Unit::Number)
 }
 
+fn messages() -> Figure {
+    Figure::new(Source::Messages, Unit::Number)
+}
+
 fn likes_shown() -> Figure {
     Figure::metric("likes_most", LIKES)
 }
@@ -201,8 +205,7 @@ fn servers(change: &Change<'_>) -> Effects {
         Outcome::new(run.end(), mark, text)
     });
     let title = "User B likes the post, and each server syncs once.";
-    let figure = Figure::new(Source::Messages, Unit::Number);
-    let messages = Effect::new("messages", title, "", figure, |run| {
+    let sent = Effect::new("messages", title, "", messages(), |run| {
         let (servers, sent) = (run.values.count("servers"), format!("{} messages", run.text()));
         Outcome::new(run.end(), &sent, format!("{servers} servers send {sent}."))
     });
@@ -213,8 +216,7 @@ fn servers(change: &Change<'_>) -> Effects {
                 "The post goes offline only after **{now} servers crash**, not {down}."
             ))
             .worse(format!("The post goes offline once **{now} servers crash**, not {before}.")),
-        messages
-            .per_side(sides.map(|values| full_round(values, 2)))
+        sent.per_side(sides.map(|values| full_round(values, 2)))
             .either("When each server syncs once, they send **{now} messages**, not {before}."),
     ])
 }
@@ -227,7 +229,7 @@ fn servers_picture(_: &Values) -> Picture {
         vec![
             Column::new("online", "Crashed servers that the post survives", "", 1, figure)
                 .passes(series, |likes| likes > 0.0),
-            Column::new("messages", label, full_round(values, 2), 1, Figure::messages()),
+            Column::new("messages", label, full_round(values, 2), 1, messages()),
         ]
     };
     Picture::new(columns, "your topology, and one like that reaches every server before a crash.")
@@ -257,7 +259,7 @@ fn users_picture(_: &Values) -> Picture {
         let query = full_round(values, values.count("users"));
         vec![
             Column::new("likes", "Likes given", &query, 1, Figure::metric("likes_given", LIKES)),
-            Column::new("size", "Bytes to sync them", query, 1, Figure::bytes()),
+            Column::new("size", "Bytes to sync them", query, 1, bytes()),
         ]
     };
     let assumes = "your merge rule. Every user but the author likes the post, and each server \

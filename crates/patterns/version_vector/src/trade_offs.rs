@@ -352,7 +352,7 @@ fn clerks(change: &Change<'_>) -> Effects {
         1 => ["**One clerk** can write, and has no other clerk’s write to overwrite."; 2].into(),
         _ => (
             "When all clerks write through one warehouse at once, it **loses {now}**.",
-            "When all clerks write through one warehouse at once, it **keeps all {now}**.",
+            "When all clerks write through one warehouse at once, it **keeps every write**.",
         ),
     };
     let all =

@@ -69,7 +69,7 @@ impl<'v> Transfer<'v> {
         Transfer { values, amount: values.number("amount").min(values.number("balance")).max(1) }
     }
 
-    /// Returns the microsecond after the given numbers of message delays, in halves, and forced writes.
+    /// Returns the time in microseconds after this many half message delays and forced writes.
     fn after(self, half_delays: u64, writes: u64) -> u64 {
         let (delay, force) = (self.values.span("delay"), self.values.span("force"));
         START.0 + delay.0 * half_delays / 2 + force.0 * writes
@@ -110,7 +110,7 @@ impl<'v> Transfer<'v> {
 }
 
 /// Returns the end of a query that allows at most 10 retries in a vote timeout, and a sentence that
-/// says so. Both are empty if the learner's settings do. More would make an outage slow to simulate.
+/// says so. Both are empty if the learner's settings do. More would be slow to simulate.
 fn slowed(values: &Values) -> (String, String) {
     let least = Span(values.span("vote_timeout").0 / 10);
     if values.span("retry") >= least {

@@ -14,7 +14,7 @@ fn each_step_up_has_its_gain_and_price_and_each_step_down_the_reverse() {
         ("", "phi", "0.5 0.6 8 15.9 16", patience),
         ("model=logistic&window=5", "phi", "15.9 16", patience),
         ("model=exponential", "phi", "0.5 0.6 16", patience),
-        ("heartbeat=50ms&pause=1s&services=1", "phi", "8 8.1", patience),
+        ("heartbeat=50ms&pause=1s&action=alert", "phi", "8 8.1", patience),
         ("delay=400ms&sigma_min=200ms&off=sigma-floor", "phi", "8 8.1", patience),
         ("model=timeout", "timeout", "10ms 1.1s 5s 5.1s 600s", patience),
         ("model=adaptive", "margin", "0 1 2000", patience),
@@ -36,7 +36,8 @@ fn each_step_up_has_its_gain_and_price_and_each_step_down_the_reverse() {
 fn an_effect_that_other_settings_cancel_is_not_claimed() {
     for (query, name, from, to, reason) in [
         ("detector=swim", "k", "6", "7", "with 8 members, only 6 can be asked"),
-        ("detector=swim&probe=everybody", "k", "0", "3", "**Pings**"),
+        ("detector=swim&probe=everybody", "k", "0", "3", "heartbeats instead of pings"),
+        ("mistake=acts-on-alert", "phi", "8", "16", "**Broken rule**"),
         ("model=timeout", "timeout", "100ms", "1s", "up to the 1"),
     ] {
         let gain = &detectors().rows(query, name, from, to)[0];
@@ -46,7 +47,7 @@ fn an_effect_that_other_settings_cancel_is_not_claimed() {
 
 /// Returns the figures in two columns for the settings of each need.
 fn needs(query: &str, name: &str, columns: [&str; 2]) -> Vec<[f64; 2]> {
-    let (sheet, all) = detectors().measured(query, name, 3);
+    let (sheet, all) = detectors().measured(query, name, 2);
     let figures = |settings: &str| {
         let is_it = |(name, value): &(String, String)| format!("{name}={value}") == settings;
         let cell = sheet.cells.iter().position(|it| is_it(&it.settings[0])).expect(settings);

@@ -1,10 +1,11 @@
-//! What each setting buys and costs: the effects of a change, and what **Your run** looks for. The
-//! pictures of **All values** are in `trade_offs/pictures.rs`.
+//! What each setting of the monitor buys and costs, and what **Your run** looks for. The folder
+//! `trade_offs` has the effects of SWIM, and the pictures of **All values**.
 //!
 //! Every setting of the monitor moves a *limit*: the silence after which it acts. So they share two
 //! demonstrations. One is a crash, and the other a silence that ends between the two limits.
 
 mod pictures;
+mod swim;
 
 use crate::algorithm::{Line, RULES};
 use crate::gaps::Gaps;
@@ -23,11 +24,11 @@ pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("phi", patience, pictures::phi),
         Setting::new("timeout", timeout, pictures::timeout),
         Setting::new("margin", patience, pictures::margin),
-        Setting::new("k", indirect_pings, pictures::indirect_pings),
-        Setting::new("detector", detector, pictures::detector),
+        Setting::new("k", swim::indirect_pings, pictures::indirect_pings),
+        Setting::new("detector", swim::detector, pictures::detector),
         Setting::new("model", model, pictures::model),
         Setting::new("alert", alert, pictures::alert),
-        Setting::new("members", members, pictures::members).input(),
+        Setting::new("members", swim::members, pictures::members).input(),
     ],
     happenings: &[
         Happening {
@@ -45,15 +46,9 @@ pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
 
 /// Number of heartbeats before a fault. By then, σ has fallen to its default minimum.
 const WARM_UP: u64 = 12;
-/// Maximum number of members that the narrow scene draws.
-const GROUP_MAX: i64 = 10;
 const STEADY: &str = "workload=empty&latency=constant";
 /// The parts that ask what the monitor will do about a late heartbeat.
 const LATE: &[&str] = &["slows", "slow-network", "slow-again", "crash-and-pause"];
-/// The facts with which a SWIM member gives up on another one, and those with which it notices it.
-const DECLARED: &[&str] = &["declares-dead"];
-const NOTICED: &[&str] = &["suspects", "declares-dead"];
-const TWO_CRASHES: &str = "The monitor or Member 1 crashes, and then Service 1 or Member 2.";
 
 fn is(values: &Values, name: &str, word: &'static str) -> bool {
     values.get(name) == Value::Choice(word)
@@ -97,6 +92,8 @@ struct Silence {
     /// The time of the fault, halfway between two heartbeats.
     fault: u64,
     query: String,
+    /// The query in which the fault is a crash.
+    crash: String,
     /// The name of Service 1 in a title.
     name: &'static str,
 }
@@ -110,22 +107,20 @@ impl Silence {
             services if low > beat && high <= 20 * beat => (u64::from(services), "Service 1"),
             _ => (1, "The only service"),
         };
-        let first = beat / (2 * services);
+        let (first, delay) = (beat / (2 * services), change.now.span("delay").0);
         // A limit that even regular heartbeats reach allows no warm-up.
-        let fault = match change.now.span("delay").0 {
-            delay if low <= beat => first + delay + low / 4,
-            _ => first + (WARM_UP - 1) * beat + beat / 2,
-        };
+        let fault = first + if low <= beat { delay + low / 4 } else { WARM_UP * beat - beat / 2 };
         let query = format!("{STEADY}&services={services}");
-        Silence { low, high, is_raised: now > before, beat, fault, query, name }
+        let mut crash = format!("{query}&do={}.stop.S1", time(fault));
+        if is(change.now, "action", "alert") {
+            // Otherwise the engine looks far ahead for a repair that never comes.
+            crash += &format!("~{}.restore.S1", time(fault + 2 * (high + beat + delay)));
+        }
+        Silence { low, high, is_raised: now > before, beat, fault, query, crash, name }
     }
 
     fn of(values: &Values) -> Silence {
         Silence::new(&Change { before: values, now: values }, "phi")
-    }
-
-    fn crash_query(&self) -> String {
-        format!("{}&do={}.stop.S1", self.query, time(self.fault))
     }
 
     /// Returns the title, the query and the subject of a sentence for a silence that ends between
@@ -162,8 +157,9 @@ impl Silence {
 
 /// Returns the roundest duration within `slack` of `us`.
 fn round_near(us: u64, slack: u64) -> u64 {
-    let rounded = (0..8).rev().map(|digits| 10_u64.pow(digits)).map(|it| (us + it / 2) / it * it);
-    rounded.into_iter().find(|it| it.abs_diff(us) <= slack).unwrap_or(us)
+    let mut rounded =
+        (0..8).rev().map(|digits| 10_u64.pow(digits)).map(|it| (us + it / 2) / it * it);
+    rounded.find(|it| it.abs_diff(us) <= slack).unwrap_or(us)
 }
 
 /// Writes milliseconds precisely enough to tell neighboring thresholds apart.
@@ -186,16 +182,18 @@ fn late_heartbeat(played: &Played<'_>) -> u32 {
     heard.nth(usize::from(fault == 0)).unwrap_or(played.end())
 }
 
+/// Returns the event at which the process of Service 1 crashes, or else that of the last fault.
 fn last_fault(trace: &Trace) -> u32 {
-    trace.acts.iter().filter_map(|act| act.event).max().unwrap_or(0)
+    let crash = (0..=trace.last()).find(|at| has_fact(trace, *at, "crashes"));
+    crash.or(trace.acts.iter().filter_map(|act| act.event).max()).unwrap_or(0)
 }
 
 fn crash(silence: &Silence) -> Effect {
     let title = format!("{} crashes between two heartbeats.", silence.name);
     let figure = Figure::metric("detection_ms", Unit::Number);
-    Effect::new("crash", title, silence.crash_query(), figure, |it| {
-        let Some((at, ms)) = found(it.trace, DECLARED).zip(it.value()) else { return missed(it) };
-        Outcome::new(at, "detected", format!("The crash is detected after {}.", precise(ms)))
+    Effect::new("crash", title, &silence.crash, figure, |it| {
+        let Some((at, ms)) = found(it.trace, &[]).zip(it.value()) else { return missed(it) };
+        Outcome::new(at, "detected", format!("Detecting the crash takes {}.", precise(ms)))
     })
     .better("The monitor **detects a crash sooner**.")
     .worse("The monitor **takes longer to detect** a crash.")
@@ -218,7 +216,7 @@ fn false_alarm(change: &Change<'_>, silence: &Silence) -> Effect {
                 Outcome::new(at, "replaced", "Service 1 is alive, yet it is replaced.")
             }
             (_, Some(at)) => Outcome::new(at, "suspected", "Service 1 is alive, yet suspected."),
-            _ => Outcome::new(late_heartbeat(it), "in time", "Its heartbeat arrives in time."),
+            _ => Outcome::new(late_heartbeat(it), "in time", "The heartbeat arrives in time."),
         }
     })
     .better(format!("{service} is no longer {fate}."))
@@ -272,7 +270,7 @@ fn alert(change: &Change<'_>) -> Effects {
             .first("alerts")
         {
             Some(at) => Outcome::new(at, "alert", "The on-call team is alerted needlessly."),
-            None => Outcome::new(late_heartbeat(it), "in time", "Its heartbeat arrives in time."),
+            None => Outcome::new(late_heartbeat(it), "in time", "The heartbeat arrives in time."),
         })
         .better(format!("{service} no longer causes an alert."))
         .worse(format!("{service} now causes an alert."))
@@ -285,38 +283,15 @@ fn alert(change: &Change<'_>) -> Effects {
         .answering(LATE);
     let title = format!("{} crashes between two heartbeats.", silence.name);
     let figure = Figure { unit: Unit::Number, ..Figure::wait_for("alerts") };
-    let warning = Effect::new("warning", title, silence.crash_query(), figure, |it| {
+    let warning = Effect::new("warning", title, &silence.crash, figure, |it| {
         let text =
-            format!("The on-call team is alerted after {}.", precise(it.value().unwrap_or(0.0)));
+            format!("Alerting the on-call team takes {}.", precise(it.value().unwrap_or(0.0)));
         Outcome::new(it.first("alerts").unwrap_or(it.end()), "alert", text)
     })
     .better("The on-call team **hears of a crash sooner**.")
     .worse("The on-call team **hears of a crash later**.")
     .averaged("warning", "The on-call team hears of a crash after about **{now}**, not {before}.");
     Effects::of([needless.stopping_early(), warning.stopping_early()])
-}
-
-/// Returns the query of a SWIM group that fits the scene, and stops after `periods`.
-fn group(values: &Values, periods: i64) -> String {
-    format!("members={}&periods={periods}", values.number("members").min(GROUP_MAX))
-}
-
-/// Returns the query in which Service 1 or Member 2 crashes, and the time of that crash. It is the
-/// same for both detectors, unless that would take SWIM very many periods.
-fn one_crash(values: &Values) -> (String, u64) {
-    let (silence, period) = (Silence::of(values), values.span("period").0);
-    if is(values, "detector", "phi") {
-        return (silence.crash_query(), silence.fault);
-    }
-    let fault = silence.fault.min(30 * period);
-    let group = group(values, (fault / period).cast_signed() + 2 * GROUP_MAX);
-    (format!("{STEADY}&{group}&do={}.crash.M2", time(fault)), fault)
-}
-
-/// Like `one_crash`, but the monitor or Member 1 crashes just before.
-fn two_crashes(values: &Values) -> String {
-    let ((query, fault), is_monitor) = (one_crash(values), is(values, "detector", "phi"));
-    format!("{query}~{}.crash.{}", time(fault / 25 * 24), if is_monitor { "M" } else { "M1" })
 }
 
 /// Returns the node that the note `fact` at `event` is about.
@@ -337,142 +312,11 @@ fn found(trace: &Trace, facts: &[&str]) -> Option<u32> {
     (last_fault(trace)..=trace.last()).find(is_found)
 }
 
-fn time_to_find(trace: &Trace) -> Option<f64> {
-    let [crash, found] = [last_fault(trace), found(trace, DECLARED)?].map(|it| trace.record(it));
-    Some(found.time.since(crash.time).as_ms())
-}
-
 fn missed(played: &Played<'_>) -> Outcome {
     // Give the scene time to show the silence.
     let (trace, beat) = (played.trace, played.values.span("heartbeat"));
     let at = trace.event_at(trace.record(last_fault(trace)).time.after(beat));
     Outcome::new(at, "missed", "The crash goes undetected.")
-}
-
-fn tell_found(played: &Played<'_>, facts: &[&str]) -> Outcome {
-    let Some(at) = found(played.trace, facts) else { return missed(played) };
-    let name = if played.trace.node("S1").is_some() { "Service 1" } else { "Member 2" };
-    let fate = if has_fact(played.trace, at, "suspects") { "suspected" } else { "declared dead" };
-    Outcome::new(at, fate, format!("{name} is {fate} after {}.", played.wait(at)))
-}
-
-fn detector(change: &Change<'_>) -> Effects {
-    let sides = |query: fn(&Values) -> String| [change.before, change.now].map(query);
-    let is_found = Figure::of(|it| found(it, NOTICED).map(|_| 1.0), Unit::Number);
-    let watcher = Effect::new("watcher", TWO_CRASHES, "", is_found, |it| tell_found(it, NOTICED))
-        .per_side(sides(two_crashes))
-        .better("Members watch each other, so finding a crash **depends on no single node**.")
-        .worse("While **the one monitor** is down, no crash is detected.");
-    let (title, wait) = ("Service 1 or Member 2 crashes.", Figure::of(time_to_find, Unit::Millis));
-    let speed = Effect::new("speed", title, "", wait, |it| tell_found(it, DECLARED))
-        .per_side(sides(|it| one_crash(it).0))
-        .better("A crashed node **counts as dead sooner**.")
-        .worse("It **takes longer** until a crashed node counts as dead.")
-        .averaged("detection", "Detecting crashes takes about **{now}**, not {before}.")
-        .answering(&["crash"])
-        .stopping_early();
-    let figure = Figure::metric("messages", Unit::Number);
-    let load = Effect::new("load", "No node crashes.", "", figure, |it| {
-        Outcome::new(last_message(it), "", format!("Messages per node and round: {}.", it.text()))
-    })
-    .per_side(sides(quiet))
-    .either("Messages per node and round go from {before} to **{now}**.");
-    Effects::of([watcher, speed, load])
-}
-
-/// Returns the query of a short run without faults.
-fn quiet(values: &Values) -> String {
-    if is(values, "detector", "swim") {
-        format!("{STEADY}&{}", group(values, 2))
-    } else {
-        STEADY.into()
-    }
-}
-
-fn last_message(played: &Played<'_>) -> u32 {
-    (0..=played.end()).rfind(|at| played.trace.record(*at).message.is_some()).unwrap_or(0)
-}
-
-fn members(change: &Change<'_>) -> Effects {
-    let ([before, now], values) = (change.amounts("members"), change.now);
-    let (counts, share) = match values.get("probe") {
-        Value::Choice("everybody") => {
-            ([before, now].map(|it| it * (it - 1)), (now - 1).to_string())
-        }
-        _ => ([before, now].map(|it| it * 2), "still 2".to_string()),
-    };
-    let [all_before, all_now] = counts.map(|it| Unit::Number.text(Some(it as f64)));
-    let text = format!(
-        "A quiet period takes **{all_now} messages**, not {all_before}: {share} for each member."
-    );
-    let title = "For one period, no member fails and no message is late.";
-    let delay = values.span("delay").0.min(values.span("period").0 / 9);
-    let query = format!("{STEADY}&periods=1&delay={}", time(delay));
-    let load = Effect::new("load", title, query, Figure::messages(), |it| {
-        let text = format!("{} members send {}.", it.values.number("members"), it.text());
-        Outcome::new(last_message(it), it.text(), text)
-    });
-    Effects::of((before.max(now) <= GROUP_MAX).then(|| load.either(&text))).or_gain(text)
-}
-
-/// Returns the metric and the fact with which a member gives up on another, and the words for it.
-fn accusation(values: &Values) -> [&'static str; 3] {
-    if values.number("suspicion") == 0 || is_off(values, Line::TimeToRefute) {
-        return ["false_deaths", "declares-dead", "declared dead"];
-    }
-    ["suspicions", "suspects", "suspected"]
-}
-
-fn tell_accusations(played: &Played<'_>) -> Outcome {
-    let [_, fact, fate] = accusation(played.values);
-    let Some(at) = played.last(fact) else {
-        return Outcome::new(last_message(played), "trusted", format!("No member is {fate}."));
-    };
-    let times = Unit::Count("time", "times").text(played.value());
-    Outcome::new(at, fate, format!("A live member is {fate} {times}."))
-}
-
-fn asks_others(values: &Values) -> bool {
-    !is(values, "probe", "everybody") && !is_off(values, Line::AskOthers)
-}
-
-fn indirect_pings(change: &Change<'_>) -> Effects {
-    let (values, (low, _), is_raised) = (change.now, change.range("k"), change.is_raised("k"));
-    let (members, [metric, _, fate]) = (values.number("members"), accusation(values));
-    let (size, query) = (members.min(GROUP_MAX), format!("{STEADY}&{}", group(values, 1)));
-    if low >= members - 2 {
-        let text = format!("Nothing: with {members} members, only {} can be asked.", members - 2);
-        return Effects::default().or_gain(&text).or_price(text);
-    }
-    let [often, many] = if is_raised { ["less", "more"] } else { ["more", "fewer"] };
-    let trust = format!("When connections fail, live members are **{fate} {often} often**.");
-    if low >= size - 2 && asks_others(values) {
-        let load = format!("An unanswered ping causes **{many} messages**.");
-        let [gain, price] = if is_raised { [trust, load] } else { [load, trust] };
-        return Effects::default().or_gain(gain).or_price(price);
-    }
-    let title = format!("In a group of {size}, Member 1 is cut off for one period.");
-    let figure = Figure { unit: Unit::Number, ..Figure::messages() };
-    let load = Effect::new("load", title, format!("{query}&do=0.split.M1"), figure, |it| {
-        let at = it.first("asks-others").or(it.first("pings")).unwrap_or(0);
-        let (asked, all) = (it.trace.record(at).sent.len(), it.text());
-        let asked = if it.first("asks-others").is_some() { asked } else { 0 };
-        let text = format!("Helpers for each unanswered ping: {asked}. Messages in all: {all}.");
-        Outcome::new(at, format!("{asked} asked"), text)
-    });
-    let text = "With one member cut off, a period takes **{now} messages**, not {before}.";
-    let load = if is_raised { load.worse(text) } else { load.better(text) };
-    // The helpers are chosen at random, so only some of these scripts need the additional ones.
-    let detours = (2..=size).map(|other| {
-        let rest = (2..=size).filter(|it| (*it == other) == (low == 0)).map(|it| format!("M{it}"));
-        let query = format!("{query}&do=0.cut.M1-{}", rest.collect::<Vec<_>>().join(","));
-        let reach = if low == 0 { "cannot reach" } else { "can reach only" };
-        let title = format!("In a group of {size}, Member 1 {reach} Member {other}.");
-        let figure = Figure::metric(metric, Unit::Number);
-        let effect = Effect::new("detour", title, query, figure, tell_accusations);
-        if is_raised { effect.better(&trust) } else { effect.worse(&trust) }
-    });
-    Effects::of([load].into_iter().chain(detours))
 }
 
 /// Whether the process of `service` is running or paused, just before `event`.

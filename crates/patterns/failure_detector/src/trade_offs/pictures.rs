@@ -1,9 +1,10 @@
 //! The pictures of **All values** for both detectors, and the needs that they mark.
 
-use super::{
-    GROUP_MAX, NOTICED, STEADY, Silence, TWO_CRASHES, WARM_UP, accusation, asks_others, group, is,
-    is_off, limit, one_crash, quiet, subject_of, tell_found, time, two_crashes,
+use super::swim::{
+    GROUP_MAX, NOTICED, TWO_CRASHES, accusation, asks_others, group, one_crash, quiet, tell_found,
+    two_crashes,
 };
+use super::{STEADY, Silence, WARM_UP, is, is_off, limit, subject_of, time};
 use crate::algorithm::Line;
 use crate::kit::trade_offs::{Column, Figure, Outcome, Picture, Played, Statistic, Unit};
 use crate::lesson::Values;
@@ -114,14 +115,14 @@ pub(super) fn timeout(values: &Values) -> Picture {
 }
 
 pub(super) fn margin(values: &Values) -> Picture {
-    let needs = [[FAST, "margin=10", AT_A_PRICE], [CALM, "margin=100", RARE]];
+    let needs = [[FAST, "margin=10%", AT_A_PRICE], [CALM, "margin=100%", RARE]];
     with_needs(model(values).values("0 10 25 50 100 200 500 1000 2000"), values, &needs)
 }
 
 pub(super) fn alert(values: &Values) -> Picture {
     let columns = |values: &Values| {
         // Without jitter, a crash halfway between two heartbeats takes the average time.
-        let (query, wait) = (Silence::of(values).crash_query(), Figure::wait_for("alerts"));
+        let (query, wait) = (Silence::of(values).crash, Figure::wait_for("alerts"));
         let alerts = under_jitter("alerts", "Needless alerts a minute", values).failing(
             |count| count > 0.0,
             JITTERY,
@@ -157,9 +158,14 @@ pub(super) fn detector(values: &Values) -> Picture {
     Picture::new(columns, assumes)
 }
 
-pub(super) fn members(_: &Values) -> Picture {
+/// Returns the length of a run in which all members should learn of a crash.
+fn periods(values: &Values) -> u32 {
+    14 + 3 * values.count("suspicion")
+}
+
+pub(super) fn members(values: &Values) -> Picture {
     let columns = |values: &Values| {
-        let query = format!("workload=probe&periods={}", 14 + 3 * values.count("suspicion"));
+        let query = format!("workload=probe&periods={}", periods(values));
         let runs = (200 / values.count("members")).clamp(1, 20);
         let known = Figure::metric("known", Unit::Count("period", "periods"));
         let (short, load) =
@@ -169,7 +175,9 @@ pub(super) fn members(_: &Values) -> Picture {
             Column::new("known", "Time until all know of a crash", query, runs, known),
         ]
     };
-    Picture::new(columns, "one crash, and no lost messages.").values("3 5 8 12 20 50 100")
+    let assumes =
+        format!("one crash and no lost messages, in runs of {} periods.", periods(values));
+    Picture::new(columns, assumes).values("3 5 8 12 20 50 100")
 }
 
 pub(super) fn indirect_pings(values: &Values) -> Picture {

@@ -37,8 +37,7 @@ pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
 const QUIET: &str = "skip=all&latency=constant";
 /// A query shortly before the central copy is refreshed.
 const LATE_QUERY: &str = "skip=all&latency=constant&do=9s.ask.M";
-const OUTAGE: &str = "skip=all&latency=constant&do=8.9s.split.M,E~9s.ask.M";
-const OUTAGE_TITLE: &str = "The engine is cut off from all sources, then the manager asks.";
+const OUTAGE: &str = "All nodes of one source crash, then the manager asks.";
 const BYTES: Unit = Unit::Count("byte", "bytes");
 /// Number of queries in a run of the freshness bound's picture. They are spread over a minute.
 const QUERIES: u32 = 20;
@@ -91,15 +90,21 @@ fn tell_partial(run: &Played<'_>) -> Outcome {
     received(run, "partial", "The result is partial, and says what is missing.")
 }
 
+fn outage_query(values: &Values) -> String {
+    let crash = |node| format!("6s.crash.{}{node}~", needed_source(values));
+    let crashes: String = (1..=values.count("replicas")).map(crash).collect();
+    format!("{QUIET}&do={crashes}6.1s.ask.M")
+}
+
 fn copy_effects(change: &Change<'_>) -> Effects {
     let title = "The manager asks 9\u{a0}s after the latest copy was made.";
-    let outage = Effect::new("outage", OUTAGE_TITLE, OUTAGE, partial(), tell_partial);
+    let outage = Effect::new("outage", OUTAGE, outage_query(change.now), partial(), tell_partial);
     let age = Effect::new("age", title, LATE_QUERY, age(), tell_age).answering(&["market-drops"]);
     let wait = Effect::new("wait", "The manager sends her query.", LATE_QUERY, wait(), tell_wait)
         .either("The manager waits **{now}** for a result, not {before}.");
     if change.now.is_on("centralised") {
         Effects::of([
-            outage.better("The manager gets **a complete result** even while sources are down."),
+            outage.better("The manager gets **a complete result** even while a source is down."),
             age.worse("Between two copies, the manager's data gets **{now} old**, not {before}."),
             wait,
         ])
@@ -115,15 +120,20 @@ fn copy_effects(change: &Change<'_>) -> Effects {
 }
 
 fn copy_picture(_: &Values) -> Picture {
-    let columns =
-        |_: &Values| {
-            vec![
-                Column::new("wait", "Wait for a result", LATE_QUERY, 1, wait()),
-                Column::new("age", "Age of the data", LATE_QUERY, 1, age()),
-                Column::new("outage", "Partial results in an outage", OUTAGE, 1, partial())
-                    .failing(|it| it > 0.0, OUTAGE_TITLE, tell_partial),
-            ]
-        };
+    let columns = |values: &Values| {
+        vec![
+            Column::new("wait", "Wait for a result", LATE_QUERY, 1, wait()),
+            Column::new("age", "Age of the data", LATE_QUERY, 1, age()),
+            Column::new(
+                "outage",
+                "Partial results in an outage",
+                outage_query(values),
+                1,
+                partial(),
+            )
+            .failing(|it| it > 0.0, OUTAGE, tell_partial),
+        ]
+    };
     Picture::new(columns, "constant delays, and a query 9\u{a0}s after the copy was made.")
 }
 
@@ -161,12 +171,12 @@ fn execution_picture(_: &Values) -> Picture {
         .base("centralised=off")
 }
 
-/// Returns the code of a primary that the query reads from.
-fn needed_primary(values: &Values) -> &'static str {
+/// Returns the code of a source that the query reads from. Its primary is node 1.
+fn needed_source(values: &Values) -> &'static str {
     match (values.get("query"), values.count("sources")) {
-        (Value::Choice("largest" | "crowded"), ..=4) => "P1",
-        (Value::Choice("largest" | "crowded"), _) => "PA1",
-        _ => "FA1",
+        (Value::Choice("largest" | "crowded"), ..=4) => "P",
+        (Value::Choice("largest" | "crowded"), _) => "PA",
+        _ => "FA",
     }
 }
 
@@ -216,7 +226,7 @@ fn freshness_effects(change: &Change<'_>) -> Effects {
     let outage = Effect::new(
         "outage",
         format!("The replicas lag {behind} behind, and a primary crashes. The manager asks."),
-        format!("{start}{ask}us.crash.{}~{ask}us.ask.M", needed_primary(values)),
+        format!("{start}{ask}us.crash.{}1~{ask}us.ask.M", needed_source(values)),
         partial(),
         tell_partial,
     );
@@ -254,7 +264,7 @@ fn freshness_picture(values: &Values) -> Picture {
     let columns = |values: &Values| {
         let asks = (0..QUERIES).map(|index| format!("{}ms.ask.M", 1_500 + index * 3_000));
         let asks = asks.collect::<Vec<_>>().join("~");
-        let outage = format!("{QUIET}&do=1500ms.crash.{}~{asks}", needed_primary(values));
+        let outage = format!("{QUIET}&do=1500ms.crash.{}1~{asks}", needed_source(values));
         let share = partial().times(1.0 / f64::from(QUERIES));
         let tell = |run: &Played<'_>| {
             let event = (0..run.end()).find(|at| has_result(run.trace, *at, "partial"));

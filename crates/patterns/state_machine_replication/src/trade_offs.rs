@@ -1,14 +1,16 @@
 //! What each setting of Raft buys and costs: the sentences of the card, the runs that demonstrate
-//! them, and the pictures of **All values**.
+//! them, and the events of **Your run**.
+
+mod pictures;
 
 use crate::kit::trade_offs::{
-    Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting,
-    Statistic, TradeOffs, Unit, has_fact,
+    Change, Effect, Effects, Figure, Happening, Outcome, Played, Setting, TradeOffs, Unit, has_fact,
 };
 use crate::lesson::text::pluralize;
 use crate::lesson::{Value, Values};
 use crate::run::trace::{Record, StretchKind, Trace};
 use crate::sim::Span;
+use pictures::{replication_picture, size_picture, timeout_picture};
 
 pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
@@ -41,8 +43,6 @@ const QUIET: &str = "skip=all&latency=constant";
 /// leader that pauses then.
 const SEED: u32 = 575_874_702;
 const WORST_HEARTBEAT: u64 = 20;
-/// The pause that the picture of the timeout tries, in milliseconds.
-const TRIED_PAUSE_MS: u64 = 500;
 const NODES: Unit = Unit::Count("node", "nodes");
 /// The parts whose questions ask how many nodes must have an entry.
 const MAJORITY_PARTS: &[&str] = &["appends", "replicates"];
@@ -85,6 +85,10 @@ fn duration(us: u64) -> String {
     Unit::Millis.text(Some(Span(us).as_ms()))
 }
 
+fn force_us(values: &Values) -> u64 {
+    values.span_or_off("force").unwrap_or_default().0
+}
+
 /// Returns the duration of the PreVote round in microseconds.
 fn prevote_us(values: &Values) -> u64 {
     if values.is_on("prevote") { 2 * values.span("delay").0 } else { 0 }
@@ -92,8 +96,7 @@ fn prevote_us(values: &Values) -> u64 {
 
 /// Returns the time from a node's timeout until it leads, in microseconds.
 fn campaign_us(values: &Values) -> u64 {
-    let force = values.span_or_off("force").unwrap_or_default();
-    prevote_us(values) + 2 * (values.span("delay").0 + force.0)
+    prevote_us(values) + 2 * (values.span("delay").0 + force_us(values))
 }
 
 /// Returns a time in microseconds by which every node knows its leader, under any seed that has no
@@ -110,60 +113,91 @@ fn safe_pause_us(values: &Values) -> u64 {
     limit - limit % if limit < 1_000_000 { 5_000 } else { 10_000 }
 }
 
-fn timeout_effects(change: &Change<'_>) -> Effects {
-    let is_raised = change.is_raised("election");
-    let [low, high] =
-        if is_raised { [change.before, change.now] } else { [change.now, change.before] };
+/// Returns the time of a fault in microseconds: just before the worst heartbeat of the side with
+/// the `low` timeout, or else when the other side has its leader too.
+fn fault_us([low, high]: [&Values; 2], campaign_us: fn(&Values) -> u64) -> u64 {
     let elected = |it: &Values| it.span("election").0 + campaign_us(it);
     // An fsync takes a random draw too, and a follower has made two by then.
     let heartbeats = WORST_HEARTBEAT + if low.span_or_off("force").is_some() { 1 } else { 3 };
     let worst = elected(low) + heartbeats * low.span("heartbeat").0 - 100;
-    let at = worst.max(elected(high) + campaign_us(high) + 10_000);
-    let start = format!("{QUIET}&seed={SEED}&do={at}us");
+    worst.max(elected(high) + campaign_us(high) + 10_000)
+}
 
-    let [short, long] = [low, high].map(|it| duration(safe_pause_us(it)));
-    let title = format!("The leader, Node A, pauses for {long} and then resumes.");
-    let query = format!("{start}.pause.A~{}us.resume.A", at + safe_pause_us(high));
-    let elections = Figure::metric("leaders", Unit::Number);
-    let pause = Effect::new("pause", title, query, elections, tell_pause);
-
-    // Without a majority of the others, the old leader has to come back.
-    let has_successor = voters(low) > 2;
-    let (title, query) = if has_successor {
-        ("The leader, Node A, crashes.", format!("{start}.crash.A"))
-    } else {
-        let query = format!("{start}.crash.A~{}us.restart.A", at + 1_000);
-        ("The leader, Node A, crashes and restarts at once.", query)
+/// Declares a crash of the leader at `at_us`. `query` has further settings.
+fn crash(values: &Values, title: &str, query: &str, at_us: u64) -> Effect {
+    let query = format!("{QUIET}{query}&seed={SEED}&do={at_us}us.crash.A");
+    let effect = |title: String, query: String| {
+        let wait = Figure::metric("election_ms", Unit::Millis);
+        Effect::new("crash", title, query, wait, tell_takeover).stopping_early()
     };
-    let wait = Figure::metric("election_ms", Unit::Millis);
-    let mut crash = Effect::new("crash", title, query, wait, tell_takeover).stopping_early();
-    if has_successor {
-        let text = "After the leader crashes, sensors wait about **{now}** for another, not \
-                    {before}.";
-        crash = crash.averaged("takeover", text);
+    if voters(values) < 3 {
+        // Every majority includes the old leader, so it has to come back.
+        let query = format!("{query}~{}us.restart.A", at_us + 1_000);
+        return effect(format!("{title} and restarts at once."), query);
     }
+    let text = "After the leader crashes, sensors wait about **{now}** for another, not {before}.";
+    effect(format!("{title}."), query).averaged("takeover", text)
+}
 
-    // The other direction could only be the luck of one draw.
-    let effects = Effects::of(if is_raised {
-        [
-            pause.better(format!(
-                "The leader can pause for **{long}** without a needless election, up from {short}."
-            )),
-            crash.worse("After the leader crashes, sensors **wait longer** for another."),
-        ]
+fn timeout_effects(change: &Change<'_>) -> Effects {
+    let is_raised = change.is_raised("election");
+    let sides = if is_raised { [change.before, change.now] } else { [change.now, change.before] };
+    let votes_us = campaign_us(sides[0]) - prevote_us(sides[0]);
+    if votes_us > sides[0].span("election").0 {
+        return hasty_timeout_effects(change, &duration(votes_us));
+    }
+    let at = fault_us(sides, campaign_us);
+    let [short, long] = sides.map(|it| duration(safe_pause_us(it)));
+    let pause = Effect::new(
+        "pause",
+        format!("The leader, Node A, pauses for {long} and then resumes."),
+        format!(
+            "{QUIET}&seed={SEED}&do={at}us.pause.A~{}us.resume.A",
+            at + safe_pause_us(sides[1])
+        ),
+        Figure::metric("leaders", Unit::Number),
+        tell_pause,
+    );
+    // On a slow network, one split vote can outweigh the timeout.
+    let fast_campaign_us =
+        |it: &Values| (if it.is_on("prevote") { 4_000 } else { 2_000 }) + 2 * force_us(it);
+    let fast = fault_us(sides, fast_campaign_us);
+    let crashes = [
+        crash(change.now, "The leader, Node A, crashes", "", at),
+        crash(change.now, "On a fast network, the leader crashes", "&delay=1ms", fast),
+    ];
+    // Each effect has one direction, because the other could only be the luck of one draw.
+    let effects = if is_raised {
+        let gain = format!(
+            "The leader can pause for **{long}** without a needless election, up from {short}."
+        );
+        let price = "After the leader crashes, sensors **wait longer** for another.";
+        Effects::of(crashes.map(|it| it.worse(price)).into_iter().chain([pause.better(gain)]))
     } else {
-        [
-            crash.better("After the leader crashes, sensors get **a new leader sooner**."),
-            pause.worse(format!(
-                "A leader's pause over **{short}** risks a needless election; it took {long} \
-                 before."
-            )),
-        ]
-    });
+        let gain = "After the leader crashes, sensors get **a new leader sooner**.";
+        let price = format!(
+            "A leader's pause over **{short}** risks a needless election; it took {long} before."
+        );
+        Effects::of(crashes.map(|it| it.better(gain)).into_iter().chain([pause.worse(price)]))
+    };
     let (least, most) = change.range("election");
     let step = duration((most - least).cast_unsigned());
     let text = format!("Almost nothing: the two timeouts are only {step} apart.");
     if (most - least) * 15 < most { effects.or_gain(&text).or_price(text) } else { effects }
+}
+
+/// Describes a timeout that is shorter than a round of votes. No run is tried, because it may have
+/// thousands of elections and no leader to pause or crash.
+fn hasty_timeout_effects(change: &Change<'_>, votes: &str) -> Effects {
+    if change.is_raised("election") {
+        Effects::default()
+            .or_gain(format!("Candidates get **more time for their votes**, which take {votes}."))
+            .or_price("Followers **notice a crashed leader later**.")
+    } else {
+        Effects::default().or_gain("Followers **notice a crashed leader sooner**.").or_price(
+            format!("Candidates can **time out before their votes**, which take {votes}."),
+        )
+    }
 }
 
 /// Returns the event at which a node becomes the leader after the first fault, and that node.
@@ -189,59 +223,6 @@ fn tell_takeover(run: &Played<'_>) -> Outcome {
         }
         None => Outcome::new(run.end(), "no leader", "No node wins an election."),
     }
-}
-
-fn timeout_picture(values: &Values) -> Picture {
-    let size = if voters(values) > 2 {
-        format!("your {} nodes", voters(values))
-    } else {
-        "3 nodes, the fewest that can replace a leader".to_string()
-    };
-    let assumes = format!(
-        "{size}. Either the leader crashes, or each node in turn pauses. Short timeouts also \
-         shorten heartbeats and long delays."
-    );
-    let lasting = |pause_ms: u64| {
-        let heartbeat_ms = values.span("heartbeat").0.div_ceil(1_000).max(50);
-        format!("election={}ms", (pause_ms + heartbeat_ms).next_multiple_of(50).min(2_000))
-    };
-    let reason = "It covers the pause and one heartbeat. More only delays the next leader.";
-    Picture::new(timeout_columns, assumes)
-        .values("50ms 100ms 150ms 250ms 350ms 450ms 550ms 1050ms 1500ms 2s")
-        .base(if voters(values) > 2 { "" } else { "nodes=3&standby=0" })
-        .assuming(
-            "latency",
-            "Jitter",
-            &[("constant", "none"), ("uniform", "some"), ("exponential", "heavy")],
-        )
-        .need("Quick takeover, pauses of up to 100\u{a0}ms", lasting(100), reason)
-        .need("Keep a leader that pauses for 500\u{a0}ms", lasting(TRIED_PAUSE_MS), reason)
-        .need("Keep a leader that pauses for 1\u{a0}s", lasting(1_000), reason)
-}
-
-fn timeout_columns(values: &Values) -> Vec<Column> {
-    // The leader depends on the seed, so every node takes a turn.
-    let pause = |index: u32| {
-        let at = settled_us(values) / 1_000 + u64::from(index) * (TRIED_PAUSE_MS + 50);
-        format!("{at}ms.pause.{0}~{1}ms.resume.{0}", code(index), at + TRIED_PAUSE_MS)
-    };
-    let pauses: Vec<String> = (0..voters(values)).map(pause).collect();
-    let pauses = format!("skip=all&do={}", pauses.join("~"));
-    let (wait, elections) =
-        (Figure::metric("election_ms", Unit::Millis), Figure::metric("leaders", Unit::Number));
-    let label = "Chance of a needless election from a 500\u{a0}ms pause";
-    vec![
-        Column::new(
-            "takeover",
-            "Wait for a new leader after a crash",
-            "workload=election",
-            30,
-            wait,
-        ),
-        Column::new("needless", label, pauses, 80 / voters(values), elections)
-            .statistic(Statistic::Share(|leaders| leaders > 1.0))
-            .failing(|it| it > 1.0, "Each node in turn pauses for 500\u{a0}ms.", tell_pause),
-    ]
 }
 
 /// Returns the number of crashes that leave a majority.
@@ -350,31 +331,6 @@ fn tell_copies(run: &Played<'_>) -> Outcome {
     Outcome::new(run.first("alert-answered").unwrap_or(run.end()), "stored", text)
 }
 
-fn size_picture(_: &Values) -> Picture {
-    let columns = |values: &Values| {
-        let size = voters(values);
-        let query = |count| format!("{QUIET}&{}", crashes(size, count, settled_us(values)));
-        let answered = Figure::metric("answered", NODES).more_is_better();
-        let title = "Half of the nodes or more crash, then Sensor 1 sends an alert.";
-        vec![
-            Column::new("crashes", "Crashed nodes that an alert survives", "", 1, answered)
-                .passes((1..=tolerated(values) + 1).map(query).collect(), |it| it > 0.0)
-                .failing(|it| it == 0.0, title, tell_alert),
-            messages_column(),
-        ]
-    };
-    Picture::new(columns, "Raft, in which every node votes. Messages include heartbeats.")
-        .values("1 2 3 4 5 6 7 8 9")
-        .base("replication=raft&standby=0")
-}
-
-/// The steady workload sends 100 readings.
-fn messages_column() -> Column {
-    let each = Figure::metric("messages", Unit::Number).times(0.01);
-    let query = "workload=steady&sensors=1&latency=constant";
-    Column::new("messages", "Messages for each sensor reading", query, 1, each)
-}
-
 /// Returns a run in which Sensor 1 sends an alert that does not reach every node directly.
 fn alert_query(values: &Values) -> String {
     let is_heard_by_all = values.count("sensors") == 1 && values.count("nodes") > 1;
@@ -429,24 +385,4 @@ fn tell_answer(run: &Played<'_>) -> Outcome {
     };
     let why = if is_replicated(run.values) { "once it is committed" } else { "by a node alone" };
     Outcome::new(event, "answered", format!("The alert is answered after {}, {why}.", run.text()))
-}
-
-fn replication_picture(values: &Values) -> Picture {
-    let columns = |values: &Values| {
-        let stopped = Figure::facts("machine-stops", NODES).more_is_better();
-        let wait = Figure::metric("answer_ms", Unit::Millis);
-        vec![
-            Column::new(
-                "stopped",
-                "An alert stops the machine on",
-                alert_query(values),
-                1,
-                stopped,
-            ),
-            Column::new("wait", "Wait for the answer", alert_query(values), 1, wait),
-            messages_column(),
-        ]
-    };
-    let nodes = pluralize(values.count("nodes"), "node");
-    Picture::new(columns, format!("your {nodes}, constant delays and no crash."))
 }

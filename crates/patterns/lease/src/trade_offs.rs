@@ -44,9 +44,8 @@ fn cut_off(values: &Values, delay: Span) -> String {
     format!("{}us.cut.A-{coordinators}", granted_us(values, delay))
 }
 
-/// The script of this workload has no fixed times, which a wait would be counted from.
 fn cut_query(values: &Values) -> String {
-    format!("{QUIET}&workload=crash&do={}", cut_off(values, values.span("delay")))
+    format!("{QUIET}&do={}", cut_off(values, values.span("delay")))
 }
 
 fn crash_query(values: &Values) -> String {

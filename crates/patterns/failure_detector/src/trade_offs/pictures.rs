@@ -58,7 +58,7 @@ fn detection(values: &Values) -> Column {
     let after = time(values.span("heartbeat").0 * WARM_UP);
     let query = format!("{ALONE}&workload=probe&after={after}&do=3600s.restore.S1");
     let figure = Figure::metric("detection_ms", SECONDS).times(0.001);
-    Column::new("detection", "Average time to detect a crash", query, runs(values), figure)
+    Column::new("detection", "Average seconds to detect a crash", query, runs(values), figure)
 }
 
 fn with_jitter(columns: fn(&Values) -> Vec<Column>, values: &Values) -> Picture {

@@ -53,9 +53,11 @@ fn a_saga_gives_up_isolation_and_an_audit_shows_it() {
     let (lesson, saga) = parse("two-phase-commit?protocol=saga");
     let lost = given_up(lesson, &Link::of("two-phase-commit"), &saga);
     assert_eq!(lost.iter().map(|it| it.name).collect::<Vec<_>>(), ["isolated"]);
-    let Finding { link, guarantee, .. } = found("two-phase-commit?protocol=saga");
-    assert_eq!((guarantee.as_str(), link.acts.len()), ("isolated", 2), "{link}");
-    assert!(link.acts[1].ends_with("audit.C"), "{link}");
+    for query in ["", "&delay=40ms&force=20ms&retry=200ms&vote_timeout=300ms"] {
+        let found = found(&format!("two-phase-commit?protocol=saga{query}"));
+        assert_eq!((found.guarantee.as_str(), found.faults), ("isolated", 0), "{}", found.link);
+        assert!(found.link.acts.iter().any(|act| act.ends_with("audit.C")), "{}", found.link);
+    }
 }
 
 #[test]

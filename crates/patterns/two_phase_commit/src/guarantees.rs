@@ -88,6 +88,19 @@ pub(super) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
     all
 }
 
+/// Excuses a saga's lack of isolation if it took a failed step to show. A saga never promises
+/// isolation, so no verdict changes. But **Break it** then prefers a wrong audit, which needs no
+/// fault.
+pub(super) fn excuse(
+    lesson: &TwoPhaseCommit,
+    world: &World<TwoPhaseCommit>,
+    guarantee: &str,
+) -> Option<String> {
+    let is_audited_well = || world.history().audits().iter().all(|it| *it == initial_total(lesson));
+    (guarantee == ISOLATED && lesson.variant == Variant::Saga && is_audited_well())
+        .then(|| unless::NOTHING_IS_LOCKED.to_string())
+}
+
 fn has_votes(lesson: &TwoPhaseCommit) -> CheckResult {
     match lesson.variant {
         Variant::None => Err(unless::NO_VOTES.to_string()),

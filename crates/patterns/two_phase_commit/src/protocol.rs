@@ -102,6 +102,10 @@ impl Protocol for TwoPhaseCommit {
         guarantees::all(self)
     }
 
+    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
+        guarantees::excuse(self, world, property)
+    }
+
     /// Treats the messages and timers of retries as background traffic, which does not keep a run
     /// going. A node retries forever if its peer stays down.
     fn background(&self, activity: PendingActivity<'_, Self>) -> bool {

@@ -223,7 +223,7 @@ fn false_alarm(change: &Change<'_>, silence: &Silence) -> Effect {
     .worse(format!("{service} is now {fate}."))
     .averaged(
         "false_alarms",
-        format!("{cause} causes **{{now}} false alarms** a minute, {trend} from {{before}}."),
+        format!("{cause} causes **{{now}} false alarm{{s}}** a minute, {trend} from {{before}}."),
     )
     .answering(LATE)
 }
@@ -255,7 +255,7 @@ fn model(change: &Change<'_>) -> Effects {
     let effects = Effects::of(error.map(|it| Effect { averaged: None, ..it }));
     if is_exact {
         (effects.or_gain("Only precision: φ follows the bell curve exactly."))
-            .or_price("Only simplicity: the exact φ takes a longer formula.")
+            .or_price("Only complexity: the exact φ takes a longer formula.")
     } else {
         (effects.or_gain("Only simplicity: a shorter formula gives a similar φ."))
             .or_price("Only precision: φ follows the bell curve approximately.")

@@ -87,7 +87,7 @@ fn outage_column(values: &Values) -> Column {
 }
 
 fn takeover(change: &Change<'_>) -> Effect {
-    let text = "After the holder crashes, no node can set prices for **{now}**, not {before}.";
+    let text = "After the holder crashes, prices resume after **{now}**, not {before}.";
     let tell = |run: &Played<'_>| match run.last("holds").filter(|_| run.value().is_some()) {
         Some(event) => {
             Outcome::new(event, "new holder", format!("The next holder takes {}.", run.text()))

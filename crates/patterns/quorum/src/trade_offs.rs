@@ -323,9 +323,8 @@ fn crashes(sides @ [before, now]: [Design; 2], request: &Request) -> Option<Effe
         .per_side(sides.map(|it| it.crash_query(down.clone(), request)))
         .answering(request.parts);
     Some(if has > had {
-        let (down, fatal) = (count(CLINICS, has), count(Unit::Count("was", "were"), had + 1));
-        effect
-            .better(format!("A {noun} can succeed with **{down} down**; {fatal} too many before."))
+        let down = count(CLINICS, has);
+        effect.better(format!("A {noun} can succeed with **{down} down**, up from {had}."))
     } else {
         let fatal = count(Unit::Count("crashed clinic** fails", "crashed clinics** fail"), has + 1);
         effect.worse(format!("**{fatal} every {noun}; it took {} before.", had + 1))

@@ -33,11 +33,15 @@ pub struct Claim {
 }
 
 impl Claim {
-    /// Whether the sentence would answer the question that `session` shows.
+    /// Whether the sentence could answer the question that `session` shows. A sentence without runs
+    /// declares no questions, so it waits for any, unless it is only about simplicity.
     pub fn answers_question_of(&self, session: &Session) -> bool {
-        let asked = session.page().question.map(|question| question.told.name);
-        let answers = self.shown.as_ref().map_or(&[][..], |(_, effect)| effect.answers);
-        session.withholds_outcome() && asked.is_some_and(|name| answers.contains(&name))
+        let answers = |name: &str| match &self.shown {
+            Some((_, effect)) => effect.answers.contains(&name),
+            None => !self.text.starts_with("Only "),
+        };
+        session.withholds_outcome()
+            && session.page().question.is_some_and(|it| answers(it.told.name))
     }
 }
 
@@ -124,6 +128,11 @@ impl Pair {
         others.retain(|it| {
             now.param(it.name).is_some_and(|text| before.param(it.name) == Some(text))
         });
+        // A setting such as the detector decides whether the changed one applies at all.
+        others.retain(|other| {
+            let values = self.params.resolve(&now.clone().with_param(other.name, None).params).0;
+            self.names.iter().filter_map(|it| self.params.get(it)).all(|it| it.applies(&values))
+        });
         let returns_without = |reset: &[&Param]| {
             let without = |link: &Link| {
                 reset.iter().fold(link.clone(), |link, param| link.with_param(param.name, None))
@@ -189,5 +198,6 @@ pub(super) fn judge(figure: &Figure, figures: [Option<f64>; 2]) -> Option<Role> 
 }
 
 fn filled(template: &str, [before, now]: [String; 2]) -> String {
-    template.replace("{before}", &before).replace("{now}", &now)
+    let plural = if now == "1" { "" } else { "s" };
+    template.replace("{before}", &before).replace("{now}", &now).replace("{s}", plural)
 }

@@ -79,8 +79,8 @@ pub type Tell = fn(&Played<'_>) -> Outcome;
 
 /// One thing that a change may improve or worsen.
 ///
-/// In its sentences, `{before}` and `{now}` stand for the two figures, and `**` encloses the words
-/// that matter most.
+/// In its sentences, `{before}` and `{now}` stand for the two figures, `{s}` is the plural's "s"
+/// unless the figure is now 1, and `**` encloses the words that matter most.
 #[derive(Clone, Debug)]
 pub struct Effect {
     /// A stable id, for tests.

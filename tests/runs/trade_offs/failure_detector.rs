@@ -29,6 +29,8 @@ fn each_step_up_has_its_gain_and_price_and_each_step_down_the_reverse() {
             assert_eq!(rows(step[1], step[0]), [price, gain], "{query} {name} {step:?}");
         }
     }
+    let too_long = detectors().rows("model=timeout&heartbeat=50ms", "timeout", "5s", "600s");
+    assert!(too_long[0].contains("silent for longer"), "{too_long:?}");
     assert_eq!(detectors().rows("detector=swim", "members", "8", "9"), ["load"]);
 }
 

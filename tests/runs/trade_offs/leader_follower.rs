@@ -12,6 +12,8 @@ fn each_change_has_its_gain_and_price() {
         ("", "replication", "sync", "async", &["wait", "lost"]),
         ("", "replication", "sync", "semi", &["blocked", "outdated"]),
         ("reads=leader", "replication", "semi", "sync", &["copies", "blocked"]),
+        ("lag=5s", "replication", "async", "sync", &["outdated", "late"]),
+        ("lag=5s", "replication", "semi", "async", &["late", "lost"]),
         ("nodes=2", "replication", "semi", "sync", &["Nothing", "Nothing"]),
         ("off=wait-for-acks", "replication", "async", "semi", &["Nothing while", "Nothing while"]),
         ("", "reads", "any", "session", &["own-change", "held"]),

@@ -46,6 +46,8 @@ pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
 
 /// Number of heartbeats before a fault. By then, σ has fallen to its default minimum.
 const WARM_UP: u64 = 12;
+/// Maximum number of heartbeats in a silence that is simulated. More would be slow.
+const SILENCE_MAX: u64 = 1_200;
 const STEADY: &str = "workload=empty&latency=constant";
 /// The parts that ask what the monitor will do about a late heartbeat.
 const LATE: &[&str] = &["slows", "slow-network", "slow-again", "crash-and-pause"];
@@ -188,6 +190,9 @@ fn last_fault(trace: &Trace) -> u32 {
     crash.or(trace.acts.iter().filter_map(|act| act.event).max()).unwrap_or(0)
 }
 
+const SOONER: &str = "The monitor **detects a crash sooner**.";
+const SLOWER: &str = "The monitor **takes longer to detect** a crash.";
+
 fn crash(silence: &Silence) -> Effect {
     let title = format!("{} crashes between two heartbeats.", silence.name);
     let figure = Figure::metric("detection_ms", Unit::Number);
@@ -195,9 +200,9 @@ fn crash(silence: &Silence) -> Effect {
         let Some((at, ms)) = found(it.trace, &[]).zip(it.value()) else { return missed(it) };
         Outcome::new(at, "detected", format!("Detecting the crash takes {}.", precise(ms)))
     })
-    .better("The monitor **detects a crash sooner**.")
-    .worse("The monitor **takes longer to detect** a crash.")
-    .averaged("detection", "Detecting crashes takes about **{now}**, not {before}.")
+    .better(SOONER)
+    .worse(SLOWER)
+    .averaged("detection", "On average, detecting a crash takes **{now}**, not {before}.")
     .answering(&["crash"])
     .stopping_early()
 }
@@ -231,6 +236,14 @@ fn false_alarm(change: &Change<'_>, silence: &Silence) -> Effect {
 /// The effects of any setting that moves the limit for a failover.
 fn patience(change: &Change<'_>) -> Effects {
     let silence = Silence::new(change, "phi");
+    if silence.high > SILENCE_MAX * silence.beat {
+        let [gain, price] = if silence.is_raised {
+            ["A service may be **silent for longer** before it is suspected.", SLOWER]
+        } else {
+            [SOONER, "A **shorter silence** gets a live service suspected."]
+        };
+        return Effects::default().or_gain(gain).or_price(price);
+    }
     let differs = silence.high > silence.beat && silence.high > silence.low;
     Effects::of([crash(&silence)].into_iter().chain(differs.then(|| false_alarm(change, &silence))))
 }

@@ -116,7 +116,10 @@ fn attempts(change: &Change<'_>) -> Effects {
     // With keys, their lifetime grows with the attempts, so no further retry is charged.
     if !change.now.is_on("keys") {
         let again = charges(change, "charges", "every reply is lost", "~100ms.cut.S-Ana");
-        all.push(again.either("Without keys, lost replies can **cost Ana {now}**, not {before}."));
+        let bound = if is_raised { "up to" } else { "at most" };
+        let text =
+            format!("Without keys, lost replies **cost Ana {bound} {{now}}**, not {{before}}.");
+        all.push(again.either(text));
     }
     let (title, sent) =
         (title(change, "the service crashes"), pluralize(now.unsigned_abs(), "request"));
@@ -275,7 +278,7 @@ fn backoff_picture(values: &Values) -> Picture {
             Column::new("paid", "Paid in a rush", &query, runs, paid()),
             Column::new("failed", "Rushes with a failure", query, runs, Figure::broken("paid"))
                 .failing(|broken| broken > 0.0, title, tell_rush),
-            Column::new("wait", "Wait if a request is lost", losing(1), runs, wait),
+            Column::new("wait", "“Paid” after a lost request", losing(1), runs, wait),
             Column::new("outage", "Keeps trying for", purchase(OUTAGE), runs, end.more_is_better()),
         ]
     };

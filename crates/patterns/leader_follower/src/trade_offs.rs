@@ -197,9 +197,12 @@ fn replication(change: &Change<'_>) -> Effects {
     let wait = save_wait(change)
         .better("Ana sees “Saved” **without waiting for a follower**.")
         .worse("Ana **waits for a follower** before she sees “Saved”.");
+    let late = effect(("late", SAVES), change, |_| save("", ""), share("timeouts"), tell_save)
+        .better("Saves **no longer time out**, because they wait for no follower.")
+        .worse("**Saves time out**, because the followers take longer than Ana waits.");
     Effects::of(match change.words("replication") {
-        [_, "async"] | ["async", "semi"] => vec![lost, wait],
-        ["async", _] => vec![outdated, lost, blocked, wait],
+        [_, "async"] | ["async", "semi"] => vec![lost, late, wait],
+        ["async", _] => vec![outdated, lost, late, blocked, wait],
         _ => vec![outdated, copies, blocked],
     })
 }

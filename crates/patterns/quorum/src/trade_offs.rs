@@ -187,7 +187,7 @@ fn quorums(change: &Change<'_>) -> Effects {
         wait(sides, first),
         wait(sides, second),
     ];
-    let effects = certain(sides, all);
+    let effects = paced(change, certain(sides, all));
     let is_safe = |it: &Design| it.overlaps() && it.is_strict();
     if !sides.iter().all(is_safe) || (before.n, before.w) != (now.n, now.w) {
         effects
@@ -206,6 +206,7 @@ fn size(change: &Change<'_>) -> Effects {
     let all = [outdated(sides), crashes(sides, &WRITE), crashes(sides, &READ)];
     let mut effects = certain(sides, all);
     effects.all.push(messages());
+    let effects = paced(change, effects);
     let spare = |it: Design| it.spare(&WRITE).min(it.spare(&READ));
     if spare(before) != spare(now) || !now.asks_all || !now.is_patient {
         return effects;
@@ -227,6 +228,18 @@ fn certain(sides: [Design; 2], all: impl IntoIterator<Item = Option<Effect>>) ->
     if sides.iter().all(|it| it.keeps_rules && it.is_patient) {
         effects.gain = effects.all.iter().find_map(|it| it.better.clone());
         effects.price = effects.all.iter().find_map(|it| it.worse.clone());
+    }
+    effects
+}
+
+/// Allows one anti-entropy exchange per delay. More would be slow to simulate.
+fn paced(change: &Change<'_>, mut effects: Effects) -> Effects {
+    let delay = change.now.span("delay");
+    if change.now.span_or_off("anti_entropy").is_some_and(|period| period < delay) {
+        for effect in &mut effects.all {
+            effect.title += &format!(" Anti-entropy runs only every {delay}.");
+            effect.queries.iter_mut().for_each(|it| *it += &format!("&anti_entropy={}us", delay.0));
+        }
     }
     effects
 }

@@ -124,6 +124,10 @@ fn has_locks(values: &Values) -> bool {
     !matches!(values.get("protocol"), Value::Choice("none" | "saga"))
 }
 
+fn has_backups(change: &Change<'_>) -> bool {
+    change.range("coordinators").1 > 1
+}
+
 fn initial_total(values: &Values) -> i64 {
     values.number("balance") * values.number("participants")
 }
@@ -149,18 +153,16 @@ fn protocol(change: &Change<'_>) -> Effects {
     let messages = transfer.effect(messages, &[], figure, outcomes::messages);
     all.push(messages.either("A transfer takes **{now} messages**, not {before}."));
     let (effects, words) = (Effects::of(all), change.words("protocol"));
-    let has_backups =
-        change.now.number("coordinators").max(change.before.number("coordinators")) > 1;
     match words {
         ["basic", "presumed-abort"] => effects
             .or_price("Only certainty: the coordinator never learns whether its ABORT arrived."),
         ["presumed-abort", "basic"] => {
             effects.or_gain("Only certainty: the nodes acknowledge an ABORT, as they do a COMMIT.")
         }
-        ["basic" | "presumed-abort", "three-phase"] if has_backups => {
+        ["basic" | "presumed-abort", "three-phase"] if has_backups(change) => {
             effects.or_gain("Only fewer machines: the nodes take over without backup coordinators.")
         }
-        ["three-phase", "basic" | "presumed-abort"] if has_backups => {
+        ["three-phase", "basic" | "presumed-abort"] if has_backups(change) => {
             effects.or_price("Only more machines: it takes backup coordinators to take over.")
         }
         _ => effects,
@@ -207,8 +209,7 @@ fn isolation(transfer: Transfer<'_>) -> Vec<Effect> {
     vec![
         audit.better(format!("An audit during a transfer finds **all {all}**, not {part}.")),
         crash(transfer, "blocked", outcomes::locked_at_end).worse(STAY_LOCKED).answering(IN_DOUBT),
-        locks
-            .worse("**A transfer locks its accounts**, and for longer if the coordinator crashes."),
+        locks.worse("A transfer **locks its accounts** until the nodes know the decision."),
     ]
 }
 
@@ -253,6 +254,12 @@ fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
             "A node that misses the decision **stays locked** until the coordinator is back.",
         ];
         all.insert(0, toward(peer, (now, "cooperative"), texts));
+        if has_backups(change) {
+            // The cooperative protocol does not use them.
+            let blocked = crash(transfer, "blocked", outcomes::locked_at_end).answering(IN_DOUBT);
+            let unlocks = "If the coordinator crashes, **a backup takes over** and ends the wait.";
+            all.insert(0, toward(blocked, (now == "cooperative", false), [unlocks, STAY_LOCKED]));
+        }
         let (figure, tell) = (Figure::metric("messages", Unit::Number), outcomes::asking);
         let asking = Effect { figure, tell, ..crash(transfer, "asking", outcomes::locked_at_end) };
         let texts = [

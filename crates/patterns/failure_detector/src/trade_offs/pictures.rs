@@ -176,7 +176,7 @@ pub(super) fn members(values: &Values) -> Picture {
         ]
     };
     let assumes =
-        format!("one crash and no lost messages, in runs of {} periods.", periods(values));
+        format!("one crash, no lost messages, and probes for {} periods.", periods(values));
     Picture::new(columns, assumes).values("3 5 8 12 20 50 100")
 }
 

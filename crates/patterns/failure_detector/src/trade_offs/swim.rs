@@ -65,7 +65,7 @@ pub(super) fn detector(change: &Change<'_>) -> Effects {
         .per_side(sides(|it| one_crash(it).0))
         .better("A crashed node **counts as dead sooner**.")
         .worse("It **takes longer** until a crashed node counts as dead.")
-        .averaged("detection", "Detecting crashes takes about **{now}**, not {before}.")
+        .averaged("detection", "On average, detecting a crash takes **{now}**, not {before}.")
         .answering(&["crash"])
         .stopping_early();
     let figure = Figure::metric("messages", Unit::Number);

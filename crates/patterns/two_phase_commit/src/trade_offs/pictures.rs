@@ -31,7 +31,7 @@ pub(super) fn protocol(values: &Values) -> Picture {
         .need(
             "Audits must always add up",
             "protocol=basic",
-            "No fault loses money, but a crash of the coordinator keeps accounts locked.",
+            "No fault loses money, but a crash of the coordinator can keep accounts locked.",
         )
         .need(
             "Accounts must never be locked",
@@ -41,7 +41,7 @@ pub(super) fn protocol(values: &Values) -> Picture {
         .need(
             "Short locks, and the network never splits",
             "protocol=three-phase",
-            "The nodes decide without the coordinator, but a split would lose money.",
+            "The nodes decide without the coordinator, but a split can lose money.",
         )
 }
 

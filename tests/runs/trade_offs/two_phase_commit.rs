@@ -23,6 +23,8 @@ fn what_a_change_gains_is_the_price_of_the_way_back() {
     let rows = |name, from, to| subject(PATTERN).rows("", name, from, to);
     assert_eq!(rows("protocol", "none", "basic"), ["lost", "blocked"]);
     assert_eq!(rows("protocol", "basic", "presumed-abort")[0], "aborts");
+    let slow = "delay=40ms&force=20ms&vote_timeout=300ms";
+    assert_eq!(subject(PATTERN).rows(slow, "protocol", "three-phase", "saga"), ["locks", "audit"]);
     assert_eq!(rows("amount", "2499", "2500"), ["balance"]);
     assert_eq!(rows("amount", "2500", "2501"), ["rejected"]);
 }

@@ -192,7 +192,7 @@ const STAY_LOCKED: &str = "**Accounts can stay locked** for as long as the coord
 /// Returns the effects of a change between a protocol with locks and one without.
 fn isolation(transfer: Transfer<'_>) -> Vec<Effect> {
     let names = ("audit", "An audit adds up the accounts during {}.");
-    let figure = Figure::metric("audit", Unit::Dollars).more_is_better();
+    let figure = Figure::of(outcomes::missed_by_audit, Unit::Dollars);
     let acts = [(transfer.after(1, 1), "audit.C")];
     let audit = transfer.effect(names, &acts, figure, outcomes::audit).stopping_early();
     let locks = crash(transfer, "locks", outcomes::locked_at_crash);
@@ -207,7 +207,7 @@ fn isolation(transfer: Transfer<'_>) -> Vec<Effect> {
         ];
     }
     vec![
-        audit.better(format!("An audit during a transfer finds **all {all}**, not {part}.")),
+        audit.better(format!("An audit that completes finds **all {all}**, not {part}.")),
         crash(transfer, "blocked", outcomes::locked_at_end).worse(STAY_LOCKED).answering(IN_DOUBT),
         locks.worse("A transfer **locks its accounts** until the nodes know the decision."),
     ]

@@ -1,7 +1,7 @@
 //! Reads from a demonstration's run how it ends: the event that shows it, and a sentence.
 
 use super::{ABORTS, ACCOUNTS, Transfer, has_locks, initial_total};
-use crate::kit::trade_offs::{Outcome, Played, Unit, has_fact};
+use crate::kit::trade_offs::{Figure, Outcome, Played, Unit, has_fact};
 use crate::kit::words::dollars;
 use crate::lesson::Picture;
 use crate::run::Trace;
@@ -34,6 +34,14 @@ pub(super) fn locked_at_end(trace: &Trace) -> Option<f64> {
 pub(super) fn accounts_paid(trace: &Trace) -> Option<f64> {
     let both = accounts(trace, 0).into_iter().zip(accounts(trace, trace.last()));
     Some(both.skip(1).filter(|(first, last)| first.0 != last.0).count() as f64)
+}
+
+/// Returns the money that the audit overlooks, which is none if it times out.
+pub(super) fn missed_by_audit(trace: &Trace) -> Option<f64> {
+    let read = |name| Figure::metric(name, Unit::Dollars).read(trace);
+    let found =
+        read("audit").filter(|_| (0..=trace.last()).any(|at| has_fact(trace, at, "adds-up")));
+    Some(found.zip(read("money")).map_or(0.0, |(found, all)| all - found))
 }
 
 /// Returns the last event with one of `facts`, or the end of the run.

@@ -8,6 +8,7 @@ const QUERY: &str = "federated-query";
 fn each_change_has_its_gain_and_price() {
     let marks = "Nothing: the bound only marks the central copy, and never refreshes it.";
     let simplicity = "Only simplicity: the engine waits for one source at a time.";
+    let slow = "Nothing while the sources are slower than the engine's **timeout**.";
     for (query, name, from, to, rows) in [
         ("", "freshness", "off", "3s", ["age", "outage"]),
         ("", "freshness", "3s", "4s", ["outage", "age"]),
@@ -15,6 +16,7 @@ fn each_change_has_its_gain_and_price() {
         ("centralised=on", "freshness", "off", "3s", ["marked", marks]),
         ("", "centralised", "off", "on", ["outage", "age"]),
         ("", "centralised", "on", "off", ["age", "outage"]),
+        ("work=1s", "centralised", "off", "on", [slow, slow]),
         ("", "execution", "parallel", "sequential", ["rows", "wait"]),
         ("", "execution", "sequential", "parallel", ["wait", "rows"]),
         ("join=hash", "execution", "parallel", "sequential", [simplicity, "wait"]),

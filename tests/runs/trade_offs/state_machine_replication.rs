@@ -3,6 +3,7 @@
 use super::subject;
 
 const RAFT: &str = "state-machine-replication";
+const SLOW: &str = "Nothing in practice: votes outlast most timeouts, so elections keep failing.";
 
 #[test]
 fn each_change_has_its_gain_and_price() {
@@ -24,6 +25,8 @@ fn each_change_has_its_gain_and_price() {
         ("", "nodes", "5", "6", ["Nothing yet: 6 nodes survive 2 crashes, as 5 do.", "copies"]),
         ("", "nodes", "4", "3", ["copies", "Nothing: 3 nodes survive 1 crash, as 4 do."]),
         ("", "replication", "raft", "none", ["wait", "agreement"]),
+        ("standby=2", "replication", "raft", "none", ["wait", "agreement"]),
+        ("delay=1s", "nodes", "4", "5", [SLOW, SLOW]),
         ("sensors=1", "replication", "none", "raft", ["agreement", "wait"]),
     ] {
         assert_eq!(subject(RAFT).rows(query, name, from, to), rows, "{query} {name} {from} {to}");

@@ -12,9 +12,7 @@ fn each_change_has_its_gain_and_price_and_the_way_back_swaps_them() {
     for query in ["", "servers=4&topology=line&delay=1s&gossip=50ms"] {
         for (name, from, to, [gain, price]) in [
             ("merge", MAX, SET, ["double", "size"]),
-            ("merge", MAX, "add", ["size", "twice"]),
             ("merge", SET, LAST, ["size", "lost"]),
-            ("merge", SET, "add", ["size", "twice"]),
             ("merge", LAST, "add", ["lost", "twice"]),
             ("servers", "2", "3", ["online", "messages"]),
             ("servers", "5", "6", ["online", "messages"]),
@@ -32,6 +30,16 @@ fn one_total_saves_bytes_only_with_many_servers() {
     let rows = |query| subject("vector-clock").rows(query, "merge", MAX, LAST);
     assert!(rows("")[0].starts_with("Only simplicity"));
     assert_eq!(rows("servers=6"), ["size", "lost"]);
+}
+
+#[test]
+fn adding_totals_gains_only_simplicity() {
+    for rule in [MAX, SET] {
+        let rows = |from, to| subject("vector-clock").rows("servers=4", "merge", from, to);
+        let (there, back) = (rows(rule, "add"), rows("add", rule));
+        assert!(there[0].starts_with("Only simplicity") && there[1] == "twice", "{there:?}");
+        assert!(back[0] == "twice" && back[1].starts_with("Only bookkeeping"), "{back:?}");
+    }
 }
 
 #[test]

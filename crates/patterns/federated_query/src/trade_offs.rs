@@ -96,16 +96,28 @@ fn outage_query(values: &Values) -> String {
     format!("{QUIET}&do={crashes}6.1s.ask.M")
 }
 
+/// Describes a change under which the engine gives up on every node of a source before it answers.
+fn timed_out(values: &Values) -> Option<Effects> {
+    let answer_us = 2 * values.span("delay").0 + values.span("work").0;
+    let text = "Nothing while the sources are slower than the engine's **timeout**.";
+    (answer_us >= values.span("timeout").0 * u64::from(values.count("replicas")))
+        .then(|| Effects::default().or_gain(text).or_price(text))
+}
+
 fn copy_effects(change: &Change<'_>) -> Effects {
+    if let Some(effects) = timed_out(change.now) {
+        return effects;
+    }
     let title = "The manager asks 9\u{a0}s after the latest copy was made.";
-    let outage = Effect::new("outage", OUTAGE, outage_query(change.now), partial(), tell_partial);
+    let outage = Effect::new("outage", OUTAGE, outage_query(change.now), partial(), tell_partial)
+        .answering(&["primary-down"]);
     let age = Effect::new("age", title, LATE_QUERY, age(), tell_age).answering(&["market-drops"]);
     let wait = Effect::new("wait", "The manager sends her query.", LATE_QUERY, wait(), tell_wait)
         .either("The manager waits **{now}** for a result, not {before}.");
     if change.now.is_on("centralised") {
         Effects::of([
             outage.better("The manager gets **a complete result** even while a source is down."),
-            age.worse("Between two copies, the manager's data gets **{now} old**, not {before}."),
+            age.worse("Between two copies, the manager's data ages to **{now}**, not {before}."),
             wait,
         ])
         .or_price("Every table is copied again every 10\u{a0}s, even if no query needs it.")
@@ -141,6 +153,9 @@ fn execution_effects(change: &Change<'_>) -> Effects {
     if change.now.is_on("centralised") {
         let text = "Nothing: with the central copy, the manager's query asks no source.";
         return Effects::default().or_gain(text).or_price(text);
+    }
+    if let Some(effects) = timed_out(change.now) {
+        return effects;
     }
     let title = "The manager sends her query.";
     let wait = Effect::new("wait", title, LATE_QUERY, wait(), tell_wait)
@@ -246,7 +261,7 @@ fn freshness_effects(change: &Change<'_>) -> Effects {
         ]
     } else {
         [
-            age.better(format!("Replicas send only data **up to {bound} old**, not {loose}.")),
+            age.better(format!("Replicas send only data **up to {bound} old**, not data {loose}.")),
             outage.worse(format!(
                 "If a primary is down and its replicas lag over {bound}, **results are partial**."
             )),

@@ -48,6 +48,14 @@ fn cut_query(values: &Values) -> String {
     format!("{QUIET}&do={}", cut_off(values, values.span("delay")))
 }
 
+/// Like [`cut_query`]. If a clock in `all` is slow, a late repair keeps the run going until it has
+/// stopped Node A.
+fn outage_query(values: &Values, all: &[&Values]) -> String {
+    let slow = all.iter().filter(|it| it.number("skew") < 0).map(|it| it.span("lease").0).max();
+    let end = |lease| 2 * lease + granted_us(values, values.span("delay"));
+    cut_query(values) + &slow.map(|it| format!("~{}us.heal", end(it))).unwrap_or_default()
+}
+
 fn crash_query(values: &Values) -> String {
     format!("{QUIET}&do={}us.crash.A", granted_us(values, values.span("delay")))
 }
@@ -75,7 +83,8 @@ fn outage(change: &Change<'_>) -> Effect {
         None => Outcome::new(run.end(), "no stop", "Node A never gives up a lease."),
     };
     let figure = || Figure::wait_for("stops").more_is_better();
-    with_same_delay(change, |it| Effect::new("outage", CUT_OFF, cut_query(it), figure(), tell))
+    let query = |it: &Values| outage_query(it, &[change.before, change.now]);
+    with_same_delay(change, |it| Effect::new("outage", CUT_OFF, query(it), figure(), tell))
         .either(text)
         .averaged("outage", text)
         .stopping_early()
@@ -83,7 +92,8 @@ fn outage(change: &Change<'_>) -> Effect {
 
 fn outage_column(values: &Values) -> Column {
     let figure = Figure::wait_for("stops").more_is_better();
-    Column::new("outage", "Time that a cut-off holder can set prices", cut_query(values), 1, figure)
+    let query = outage_query(values, &[values]);
+    Column::new("outage", "Time that a cut-off holder can set prices", query, 1, figure)
 }
 
 fn takeover(change: &Change<'_>) -> Effect {
@@ -149,6 +159,18 @@ fn or_slight(effects: Effects, change: &Change<'_>, name: &str) -> Effects {
     if (most - least) * 10 < most { effects.or_gain(&text).or_price(text) } else { effects }
 }
 
+/// Describes a change with a side whose grants are too slow to be used, so its runs have no holder.
+fn late_grants(change: &Change<'_>) -> Option<Effects> {
+    let is_late = |it: &Values| granted_us(it, it.span("delay")) > it.span("deadline").0 + 1_000;
+    let (none, same) = (Effects::default(), "Nothing: grants still arrive too late to be used.");
+    Some(match [change.before, change.now].map(is_late) {
+        [false, false] => return None,
+        [true, false] => none.or_gain("Grants now **arrive in time** for a node to use the lease."),
+        [false, true] => none.or_price("Grants **arrive too late** for a node to use the lease."),
+        [true, true] => none.or_gain(same).or_price(same),
+    })
+}
+
 fn lease_effects(change: &Change<'_>) -> Effects {
     if change.now.get("coordination") != Value::Choice("lease") {
         let text = "Nothing: these nodes do not use a lease.";
@@ -158,7 +180,7 @@ fn lease_effects(change: &Change<'_>) -> Effects {
     let is_proportional = (used_share(change.before) - used_share(change.now)).abs() < 0.001;
     let margin = margin(change).filter(|_| !is_proportional);
     let effects = Effects::of([takeover(change), outage(change)].into_iter().chain(margin));
-    or_slight(effects, change, "lease")
+    late_grants(change).unwrap_or_else(|| or_slight(effects, change, "lease"))
 }
 
 fn lease_picture(_: &Values) -> Picture {
@@ -173,9 +195,12 @@ fn lease_picture(_: &Values) -> Picture {
 }
 
 fn deadline_effects(change: &Change<'_>) -> Effects {
+    if let Some(effects) = late_grants(change) {
+        return effects;
+    }
     let effects = Effects::of([outage(change)].into_iter().chain(margin(change)));
     let effects = or_slight(effects, change, "deadline");
-    let text = "Nothing in practice: two holders would take a clock that runs over 89% slow.";
+    let text = "Nothing in practice: only a clock over 89% slow could cause two holders.";
     match used_share(change.before).max(used_share(change.now)) {
         0.11.. => effects,
         _ if change.is_raised("deadline") => effects.or_price(text),

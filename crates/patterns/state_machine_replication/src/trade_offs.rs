@@ -139,12 +139,32 @@ fn crash(values: &Values, title: &str, query: &str, at_us: u64) -> Effect {
     effect(format!("{title}."), query).averaged("takeover", text)
 }
 
+/// Describes a change with a side whose votes outlast most timeouts. No run is tried, because it
+/// may have thousands of elections.
+fn slow_votes(change: &Change<'_>) -> Option<Effects> {
+    let is_slow = |it: &Values| {
+        let long_us = (it.span("election").0 + 3 * it.span("election_most").0) / 4;
+        is_replicated(it) && voters(it) > 1 && campaign_us(it) - prevote_us(it) > long_us
+    };
+    let (none, why) = (Effects::default(), "votes outlast most timeouts");
+    let same = format!("Nothing in practice: {why}, so elections keep failing.");
+    Some(match [change.before, change.now].map(is_slow) {
+        [false, false] => return None,
+        [true, false] => none.or_gain("Slow votes **no longer block** the sensors' requests."),
+        [false, true] => none.or_price(format!("**Elections keep failing**, because {why}.")),
+        [true, true] => none.or_gain(&same).or_price(same),
+    })
+}
+
 fn timeout_effects(change: &Change<'_>) -> Effects {
     let is_raised = change.is_raised("election");
     let sides = if is_raised { [change.before, change.now] } else { [change.now, change.before] };
     let votes_us = campaign_us(sides[0]) - prevote_us(sides[0]);
     if votes_us > sides[0].span("election").0 {
         return hasty_timeout_effects(change, &duration(votes_us));
+    }
+    if let Some(effects) = slow_votes(change) {
+        return effects;
     }
     let at = fault_us(sides, campaign_us);
     let [short, long] = sides.map(|it| duration(safe_pause_us(it)));
@@ -179,6 +199,11 @@ fn timeout_effects(change: &Change<'_>) -> Effects {
             "A leader's pause over **{short}** risks a needless election; it took {long} before."
         );
         Effects::of(crashes.map(|it| it.better(gain)).into_iter().chain([pause.worse(price)]))
+    };
+    let effects = match voters(change.now) {
+        ..3 => effects,
+        _ if is_raised => effects.or_gain("Followers **tolerate a longer silence** of the leader."),
+        _ => effects.or_price("Followers **give up sooner** on a leader that has only paused."),
     };
     let (least, most) = change.range("election");
     let step = duration((most - least).cast_unsigned());
@@ -243,7 +268,13 @@ fn size_effects(change: &Change<'_>) -> Effects {
     if !is_replicated(change.now) {
         return unreplicated_size_effects(before, now);
     }
-    let (start, at) = (format!("{QUIET}&seed={SEED}"), settled_us(change.now));
+    if let Some(effects) = slow_votes(change) {
+        return effects;
+    }
+    // Frequent heartbeats would only make the runs longer.
+    let heartbeat_us = change.now.span("heartbeat").0.max(change.now.span("election").0 / 10);
+    let start = format!("{QUIET}&seed={SEED}&heartbeat={heartbeat_us}us");
+    let at = settled_us(change.now);
     let [was, is] = sides.map(tolerated);
     let (size, count) = (voters(change.before).min(voters(change.now)), was.min(is) + 1);
     let crashed = pluralize(count, "node") + if count == 1 { " crashes" } else { " crash" };
@@ -265,14 +296,15 @@ fn size_effects(change: &Change<'_>) -> Effects {
     ))
     .answering(MAJORITY_PARTS);
     let [had, has] = sides.map(voters);
-    let stored = format!(
-        "Each alert costs messages and a disk write at **{}**, not {had}.",
-        pluralize(has, "node")
-    );
+    let nodes = pluralize(has, "node");
     let messages = Figure::metric("messages", Unit::Number);
     let query = format!("{start}&do={at}us.alert.S1");
     let copies = Effect::new("copies", "Sensor 1 sends an alert.", query, messages, tell_copies);
-    let copies = if has > had { copies.worse(stored) } else { copies.better(stored) };
+    let copies = if has > had {
+        copies.worse(format!("Each alert must be sent to and stored on **{nodes}**, not {had}."))
+    } else {
+        copies.better(format!("Each alert is sent to and stored on **only {nodes}**, not {had}."))
+    };
     if had == has {
         let text = "Nothing: the number of voting nodes stays the same.";
         return Effects::default().or_gain(text).or_price(text);
@@ -336,15 +368,20 @@ fn alert_query(values: &Values) -> String {
     let is_heard_by_all = values.count("sensors") == 1 && values.count("nodes") > 1;
     let at = settled_us(values);
     let cut = if is_heard_by_all { format!("{at}us.cut.S1-B~") } else { String::new() };
-    format!("{QUIET}&do={cut}{at}us.alert.S1")
+    format!("{QUIET}&standby=0&do={cut}{at}us.alert.S1")
 }
 
 fn replication_effects(change: &Change<'_>) -> Effects {
+    if let Some(effects) = slow_votes(change) {
+        return effects;
+    }
     let is_on = is_replicated(change.now);
     let raft = if is_on { change.now } else { change.before };
     let (query, title) = (alert_query(raft), "The machine overheats, and Sensor 1 sends an alert.");
     let cut = "Sensor 1 loses its connection to Node B, then sends an alert.";
     let title = if query.contains("cut") { cut } else { title };
+    let title =
+        &format!("{title}{}", if raft.count("standby") > 0 { " No node stands by." } else { "" });
     let stopped = Figure::facts("machine-stops", NODES).more_is_better();
     let agreement = Effect::new("agreement", title, &query, stopped, tell_agreement)
         .answering(&["overheats", "alert"]);

@@ -132,15 +132,16 @@ fn merge(change: &Change<'_>) -> Effects {
             .worse("When two users click at once on different servers, **one like is lost**.");
         all.push(lost.answering(&["two-likes", "merge"]));
     }
-    if change.involves("merge", "add") {
-        let twice = Effect::new("twice", AT_ONCE, two_likes(values), likes_shown(), tell_count)
-            .better("Syncs **no longer count a like again**; before, 2 likes showed as {before}.")
-            .worse("Syncs **count the same like again**, so 2 likes show as {now}.");
-        all.push(twice.answering(&["two-more", "merge"]));
-    }
     let title = "Seven users like the post, and each server syncs once.";
     let size = Effect::new("size", title, full_round(values, 8), bytes(), tell_bytes);
-    if change.involves("merge", "set-of-users") {
+    if change.involves("merge", "add") {
+        // Adding totals miscounts, so its smaller messages are no gain.
+        let shown = Figure::metric("likes_most", Unit::Number);
+        let twice = Effect::new("twice", AT_ONCE, two_likes(values), shown, tell_count)
+            .better("Syncs **no longer count a like again**; before, 2 likes showed as {before}.")
+            .worse("Syncs **count the same like again**, so 2 likes show as {now}.");
+        all.push(twice.answering(&["two-more", "merge", "again"]));
+    } else if change.involves("merge", "set-of-users") {
         let query = double_click(values);
         all.extend([
             Effect::new("double", DOUBLE_CLICK, query, likes_shown(), tell_double)
@@ -151,14 +152,19 @@ fn merge(change: &Change<'_>) -> Effects {
             )
             .worse("With users’ names, syncing 7 likes takes **{now} bytes**, not {before}."),
         ]);
-        return Effects::of(all);
+    } else {
+        all.push(size.either("Syncing 7 likes takes **{now} bytes**, not {before}."));
     }
-    all.push(size.either("Syncing 7 likes takes **{now} bytes**, not {before}."));
-    match change.words("merge") {
-        ["per-slot-max", _] => Effects::of(all)
-            .or_gain("Only simplicity: servers keep **one total**, not a count for each server."),
-        [_, "per-slot-max"] => Effects::of(all)
-            .or_price("Only bookkeeping: servers keep **a count for each server**, not one total."),
+    let kept = change.words("merge").map(|word| match word {
+        "per-slot-max" => Some("a count for each server"),
+        "set-of-users" => Some("the users’ names"),
+        _ => None,
+    });
+    match kept {
+        [Some(was), None] => Effects::of(all)
+            .or_gain(format!("Only simplicity: servers keep **one total**, not {was}.")),
+        [None, Some(is)] => Effects::of(all)
+            .or_price(format!("Only bookkeeping: servers keep **{is}**, not one total.")),
         _ => Effects::of(all),
     }
 }

@@ -320,7 +320,7 @@ fn opening(change: &Change<'_>) -> Effects {
     let all = ITEMS.text(Some((low + 1) as f64));
     Effects::of([Effect::new("oversold", title, query, left, tell_left)
         .better(format!("Two warehouses can now ship {all} between them **without overselling**."))
-        .worse(format!("Two warehouses can still ship {all} between them, and so **oversell**."))
+        .worse(format!("Two warehouses that ship {all} between them **now oversell**."))
         .answering(&["first-sale"])])
 }
 

@@ -26,7 +26,7 @@ pub(super) fn timeout_picture(values: &Values) -> Picture {
     };
     let reason = "It covers the pause and one heartbeat. More only delays the next leader.";
     Picture::new(timeout_columns, assumes)
-        .values("50ms 100ms 150ms 250ms 350ms 450ms 550ms 1050ms 1500ms 2s")
+        .values("50ms 150ms 250ms 350ms 450ms 550ms 1050ms 2s")
         .base(if voters(values) > 2 { "" } else { "nodes=3&standby=0" })
         .assuming(
             "latency",
@@ -54,10 +54,10 @@ fn timeout_columns(values: &Values) -> Vec<Column> {
             "takeover",
             "Wait for a new leader after a crash",
             "workload=election",
-            30,
+            20,
             wait,
         ),
-        Column::new("needless", label, pauses, 80 / voters(values), elections)
+        Column::new("needless", label, pauses, 50 / voters(values), elections)
             .statistic(Statistic::Share(|leaders| leaders > 1.0))
             .failing(|it| it > 1.0, "Each node in turn pauses for 500\u{a0}ms.", tell_pause),
     ]
@@ -105,5 +105,5 @@ pub(super) fn replication_picture(values: &Values) -> Picture {
         ]
     };
     let nodes = pluralize(values.count("nodes"), "node");
-    Picture::new(columns, format!("your {nodes}, constant delays and no crash."))
+    Picture::new(columns, format!("your {nodes}, constant delays, no standby and no crash."))
 }

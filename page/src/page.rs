@@ -38,7 +38,9 @@ use super::widgets::experiment::use_experiment;
 use super::widgets::icon::icon;
 use super::widgets::node_picker::node_lists;
 use crate::chunks::when_loaded;
-use crate::lazy::{CHUNK, Lazy, LazyView, lazy};
+use crate::lazy::{CHUNK, Lazy, LazyView, lazy, trade_off};
+use crate::trade_offs;
+use patternscope::session::Action;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -67,6 +69,26 @@ pub fn Page(props: &Props) -> Html {
         // picks one.
         let browsing = browsing.setter();
         use_effect_with(experiment, move |_| browsing.set(None));
+    }
+    let is_showing = session.showing().is_some();
+    // The lists and the editor need the left column, which a demonstration turns off.
+    let close = (is_showing && (browsing.is_some() || *is_editing)).then(|| props.send.clone());
+    use_effect_with(close, |close| close.iter().for_each(|send| send.emit(Action::Show(None))));
+    let has_values = session.shown_values.is_some();
+    {
+        // All values and a panel need the same room, so each closes the other.
+        let (close, active_tab, send) = (open.setter(), active_tab.setter(), props.send.clone());
+        use_effect_with(has_values, move |has_values| {
+            if *has_values {
+                close.set(None);
+                active_tab.set("story");
+            }
+        });
+        use_effect_with(open.is_some(), move |is_open| {
+            if *is_open && has_values {
+                send.emit(Action::ShowValues(None));
+            }
+        });
     }
     let inspect = {
         let (open, active_tab) = (open.setter(), active_tab.setter());
@@ -126,7 +148,7 @@ pub fn Page(props: &Props) -> Html {
         let presenting = presenting.setter();
         Callback::from(move |()| presenting.set(false))
     };
-    if session.live.is_some() {
+    if session.live.is_some() && !(*presenting && is_showing) {
         let list = browsing.map(|list| list_of(list, &panel));
         let (open, leave) = (open.clone(), presenting.then_some(leave));
         let props = free_play::Props { run: props, top, list, open, leave };
@@ -142,7 +164,7 @@ pub fn Page(props: &Props) -> Html {
     let base = DefaultView::of(session);
     let has_chart = !session.trace.charts.is_empty();
     let shows_story = browsing.is_none() && !*is_editing;
-    if session.is_closed() && shows_story {
+    if session.is_closed() && shows_story && !is_showing {
         return html! {
             <div class="lab closed">{ top }{ lazy(LazyView::Closing, &panel) }</div>
         };
@@ -160,6 +182,8 @@ pub fn Page(props: &Props) -> Html {
         is_editing.then_some("preparing"),
         (has_listing && is_docked).then_some("docked"),
         has_bar.then_some("solving"),
+        is_showing.then_some("showing"),
+        (has_values && !is_showing).then_some("valued"),
         mechanism_class(session),
     );
     let has_question = session.question().is_some() && !*is_editing;
@@ -207,12 +231,20 @@ pub fn Page(props: &Props) -> Html {
                     </div>
                 }
             </aside>
-            <main class="middle">
-                <Stage ..props.clone() />
-                if has_bar { { lazy(LazyView::ExerciseBar, &panel) } }
-                { caption_with(&panel, diagram_size(&diagram)) }
-                <Diagram ..props.clone() />
-            </main>
+            if is_showing {
+                { trade_off(trade_offs::Part::ShowMe, &panel) }
+            } else {
+                <main class="middle">
+                    <Stage ..props.clone() />
+                    if has_bar { { lazy(LazyView::ExerciseBar, &panel) } }
+                    { caption_with(&panel, diagram_size(&diagram)) }
+                    if has_values {
+                        { trade_off(trade_offs::Part::AllValues, &panel) }
+                    } else {
+                        <Diagram ..props.clone() />
+                    }
+                </main>
+            }
             <Deferred panel={panel.clone()} region={Region::Story} view={panels} />
             { lazy(LazyView::Print, &panel) }
             <Memo panel={panel.clone()} view={node_lists as fn(&Panel) -> Html} />

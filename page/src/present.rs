@@ -19,8 +19,10 @@ use super::story::{current_part, next_button, progress};
 use super::widgets::scroll::scroll_into_view;
 use super::widgets::size::use_size;
 use crate::app::navigate;
-use crate::lazy::{LazyView, lazy};
+use crate::break_it::change_card;
+use crate::lazy::{LazyView, lazy, trade_off};
 use crate::stage::{lanes_style, mechanism_class};
+use crate::trade_offs::Part;
 use patternscope::link::Link;
 use patternscope::session::Action;
 use web_sys::Element;
@@ -46,7 +48,7 @@ pub struct Props {
 
 /// The page for a projector.
 #[component]
-pub fn Present(Props { run, leave }: &Props) -> Html {
+pub fn Present(props @ Props { run, leave }: &Props) -> Html {
     let on_leave_key = use_callback(leave.clone(), |key: String, leave| {
         let is_handled = matches!(key.as_str(), "Escape" | "f" | "F");
         if is_handled {
@@ -55,6 +57,26 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
         is_handled
     });
     use_keys(on_leave_key);
+    html! {
+        if run.session.showing().is_some() {
+            <div class="show-alone projected" data-test="lecture">
+                { trade_off(Part::ShowMe, &run.panel()) }{ leave_button(leave) }
+            </div>
+        } else {
+            <Lecture ..props.clone() />
+        }
+    }
+}
+
+fn leave_button(leave: &Callback<()>) -> Html {
+    html! {
+        <button class="button" data-test="leave" onclick={leave.reform(|_: MouseEvent| ())}>
+            { "Leave" }</button>
+    }
+}
+
+#[component]
+fn Lecture(Props { run, leave }: &Props) -> Html {
     let view = use_state(|| 0);
     let switch = use_callback(view.clone(), |(), view| view.set((**view + 1) % VIEWS.len()));
     let on_switch_key = use_callback(switch.clone(), |key: String, switch| {
@@ -88,10 +110,7 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     let hint = |key: &'static str, text: &'static str| {
         html! { <span><kbd>{ key }</kbd>{ text }</span> }
     };
-    let leave_button = html! {
-        <button class="button" data-test="leave" onclick={leave.reform(|_: MouseEvent| ())}>
-            { "Leave" }</button>
-    };
+    let leave_button = leave_button(leave);
     if session.is_closed() {
         return html! {
             <div class="lecture over" data-test="lecture">
@@ -106,16 +125,22 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     let class = if has_scene { Some("wide") } else { crowded.then_some("crowded") };
     let text_px = if has_scene { SCENE_TEXT_PX } else { run.text_px };
     let title = session.experiment().filter(|_| !session.hides_story()).map(|it| it.title);
+    let valued = session.shown_values.map(|_| "valued");
     html! {
-        <div class={classes!("lecture", class, mechanism_class(session))}
+        <div class={classes!("lecture", class, valued, mechanism_class(session))}
             data-test="lecture" data-view={VIEWS[*view].0}
             style={lanes_style(session)}>
             <main class="run">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
                 <Stage {text_px} ..run.clone() />
                 { caption(&panel) }
-                <Diagram ..run.clone() />
+                if valued.is_some() {
+                    { trade_off(Part::AllValues, &panel) }
+                } else {
+                    <Diagram ..run.clone() />
+                }
             </main>
+            { change_card(&panel) }
             <aside ref={story_area} class="speech" aria-label="Story">
                 if let Some(title) = title {
                     <h2 class="talk-title" data-test="talk-title">{ title }</h2>

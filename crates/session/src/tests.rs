@@ -1,9 +1,11 @@
 //! Tests of sessions, written as sequences of actions on the quorum pattern.
 
+mod all_values;
 mod branches;
 mod exercises;
 mod free_play;
 mod interaction;
+mod showing;
 mod undo;
 mod verdicts;
 

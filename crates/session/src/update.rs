@@ -86,6 +86,7 @@ impl Session {
             }
             Action::BackToStory => match self.leads_to(&action) {
                 Some(link) => Session { story: None, ..self.opened(catalog, link) },
+                None if self.showing().is_some() => self.clone().with_showing(None),
                 None => self.clone(),
             },
             Action::Tell => Session { story: None, ..self.opened(catalog, self.link.clone()) },
@@ -106,9 +107,11 @@ impl Session {
             Action::SetParam(name, text) => self.with_setting(catalog, name, text.as_deref()),
             Action::SetParams(all) => self.with_settings(catalog, &chosen(&all)).without_note(),
             Action::Show(showing) => self.clone().with_showing(showing.as_ref()),
-            Action::ShowValues(shown_values) => {
+            Action::ShowValues(_) if self.exercise.is_some() => self.clone(),
+            Action::ShowValues(shown_values) if self.showing().is_some() => {
                 Session { shown_values, ..self.clone().with_showing(None) }
             }
+            Action::ShowValues(shown_values) => Session { shown_values, ..self.clone() },
             Action::Switch(..)
             | Action::Insert(_)
             | Action::Arrive(..)

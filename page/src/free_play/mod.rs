@@ -32,10 +32,12 @@ use crate::break_it::change_card;
 use crate::browser::{adopt_styles, href};
 use crate::deferred_redraw::{Deferred, Region};
 use crate::diagram::Diagram;
+use crate::lazy::trade_off;
 use crate::panel::{Memo, Panel};
 use crate::panels::{Panels, Tool};
 use crate::shortcuts::use_keys;
 use crate::stage::{Props as Run, lanes_style};
+use crate::trade_offs;
 use crate::widgets::icon::icon;
 use crate::widgets::node_picker::node_lists;
 use crate::widgets::undo::History;
@@ -125,22 +127,31 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
     let room = if open.is_some() { "more" } else { *tab };
     let room = if list.is_some() { "list" } else { room };
     let tree = session.trace.tree.map(|_| "with-tree");
-    let class = classes!("lab", "free", tree, leave.is_some().then_some("presenting"));
+    let mut class = classes!("lab", "free", tree, leave.is_some().then_some("presenting"));
+    let is_showing = session.showing().is_some();
+    class.push(is_showing.then_some("showing"));
+    let has_values = session.shown_values.is_some() && !is_showing;
+    class.push(has_values.then_some("valued"));
     html! {
         <div {class} data-test="free" data-room={room} style={lanes_style(session)}
             data-panel={open.map(|open| open.label_and_id().1)}>
             { leave.as_ref().map_or_else(|| top.clone(), |leave| presenter_bar(&panel, leave)) }
-            <main class="live-run">
-                <LiveStage run={run.clone()} clock={Rc::clone(&clock)} {set_held}
-                    is_covered={**open == Some(Tool::Measure)} />
-                { action_bar::action_bar(&panel) }
-                if *shows_diagram {
-                    <Diagram ..run.clone() />
-                } else {
-                    { scoreboard::scoreboard(session) }
-                }
-                { timeline::timeline(&panel, is_held.then_some(HELD), &shows_diagram) }
-            </main>
+            if is_showing {
+                { trade_off(trade_offs::Part::ShowMe, &panel) }
+            } else {
+                <main class="live-run">
+                    <LiveStage run={run.clone()} clock={Rc::clone(&clock)} {set_held}
+                        is_covered={**open == Some(Tool::Measure)} />
+                    { action_bar::action_bar(&panel) }
+                    if has_values { { trade_off(trade_offs::Part::AllValues, &panel) } }
+                    if *shows_diagram && !has_values {
+                        <Diagram ..run.clone() />
+                    } else {
+                        { scoreboard::scoreboard(session) }
+                    }
+                    { timeline::timeline(&panel, is_held.then_some(HELD), &shows_diagram) }
+                </main>
+            }
             <aside class="live-left" aria-label="Free play">
                 if list.is_none() { { tabs(&panel, room, &tab, open) } }
                 { match (list, *tab) {
@@ -148,12 +159,11 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
                     (None, "code") => html! {
                         <div class="live-room code">
                             <Listing panel={panel.clone()} shown=true />
-                            { change_card(&panel) }
                         </div>
                     },
                     (None, _) => feed::feed(&panel, &ticks),
                 } }
-                if list.is_none() { <Foot ..panel.clone() /> }
+                if list.is_none() { { change_card(&panel) }<Foot ..panel.clone() /> }
             </aside>
             <Deferred panel={panel.clone()} region={Region::Story} view={panels} />
             <Memo panel={panel.clone()} view={node_lists as fn(&Panel) -> Html} />

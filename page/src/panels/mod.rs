@@ -19,8 +19,9 @@ mod settings;
 mod survey;
 mod tool_menu;
 
-use crate::lazy::{LazyView, lazy};
+use crate::lazy::{LazyView, lazy, trade_off};
 use crate::panel::Panel;
+use crate::trade_offs::Part;
 use crate::widgets::icon::icon;
 use patternscope::session::Session;
 use tool_menu::tool_menu;
@@ -124,6 +125,18 @@ pub fn Panels(props: &Props) -> Html {
         Some(tree @ Tool::Tree(_)) => sheet(*tree, lazy(LazyView::Tree, panel)),
         Some(Tool::Inspect) => sheet(Tool::Inspect, lazy(LazyView::State, panel)),
     };
+    // Unlike the other tools, All values leaves with the panel, which stops its runs.
+    let has_values = session.storyboard().is_some() && session.exercise.is_none();
+    let measure = || {
+        html! {
+            <>
+                if has_values && *open == Some(Tool::Measure) {
+                    <div class="values-slot">{ trade_off(Part::Measure, panel) }</div>
+                }
+                { lazy(LazyView::Measure, panel) }
+            </>
+        }
+    };
     html! {
         <aside class="right" aria-label="Algorithm and tools">
             if base != DefaultView::Listing {
@@ -134,7 +147,7 @@ pub fn Panels(props: &Props) -> Html {
             <div class="side opened" hidden={closed}>
                 { body }
                 if *was_measure_opened.borrow() {
-                    { sheet(Tool::Measure, lazy(LazyView::Measure, panel)) }
+                    { sheet(Tool::Measure, measure()) }
                 }
             </div>
             { tool_menu(props, base) }

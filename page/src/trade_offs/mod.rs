@@ -7,6 +7,7 @@ mod measurements;
 mod show_me;
 
 use crate::panel::Panel;
+use all_values::{AllValues, Place};
 use patternscope::session::Session;
 use patternscope::session::trade_offs::TradeOffs;
 use patternscope::split_point;
@@ -21,6 +22,8 @@ pub enum Part {
     Card,
     ShowMe,
     AllValues,
+    /// **All values** in the Measure panel.
+    Measure,
 }
 
 fn declared(session: &Session) -> TradeOffs {
@@ -29,10 +32,12 @@ fn declared(session: &Session) -> TradeOffs {
 
 fn render((part, panel): &(Part, &Panel)) -> Html {
     let panel = (*panel).clone();
+    measurements::open_pattern(&panel.session.link.pattern);
     match part {
         Part::Card => html! { <card::Card ..panel /> },
         Part::ShowMe => html! { <show_me::ShowMe ..panel /> },
-        Part::AllValues => html! { <all_values::AllValues ..panel /> },
+        Part::AllValues => html! { <AllValues {panel} place={Place::BesideScene} /> },
+        Part::Measure => html! { <AllValues {panel} place={Place::Measure} /> },
     }
 }
 

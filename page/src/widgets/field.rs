@@ -202,18 +202,18 @@ pub fn choice(
 }
 
 #[derive(Properties, PartialEq)]
-struct SelectProps {
-    id: String,
+pub struct SelectProps {
+    pub id: String,
     /// The value of the selected option.
-    word: String,
-    onchange: Callback<Event>,
-    children: Html,
+    pub word: String,
+    pub onchange: Callback<Event>,
+    pub children: Html,
 }
 
 /// A list that always shows `word`. The `selected` attribute alone has no effect on an option that
 /// the user has picked before.
 #[component]
-fn Select(SelectProps { id, word, onchange, children }: &SelectProps) -> Html {
+pub fn Select(SelectProps { id, word, onchange, children }: &SelectProps) -> Html {
     let list = use_node_ref();
     use_effect({
         let (list, word) = (list.clone(), word.clone());

@@ -20,8 +20,8 @@ pub fn max_workers() -> usize {
     cores().saturating_sub(1).max(1)
 }
 
-/// Returns the maximum number of workers for the test of a challenge. The learner waits for it, so
-/// it uses both cores of a machine with two.
+/// Returns the maximum number of workers for the test of a challenge and for **All values**. The
+/// learner waits for these, so they use both cores of a machine with two.
 pub fn max_test_workers() -> usize {
     max_workers().max(cores().min(2))
 }
@@ -33,8 +33,8 @@ fn cores() -> usize {
 /// Starts `request` as job `number`.
 pub fn start(number: u32, request: Request, notify: OnProgress) {
     POOL.with_borrow_mut(|pool| {
-        let is_test = matches!(request, Request::Test(_));
-        let worker = pool.least_busy(if is_test { max_test_workers() } else { max_workers() });
+        let is_awaited = matches!(request, Request::Test(_) | Request::Figures(..));
+        let worker = pool.least_busy(if is_awaited { max_test_workers() } else { max_workers() });
         pool.tasks.push(Task { number, request, notify, worker });
         pool.dispatch(number);
     });
@@ -200,12 +200,12 @@ fn start_on_main_thread(number: u32, is_loaded: bool) {
 /// Runs one time slice on the main thread.
 fn slice() {
     let until = js_sys::Date::now() + SLICE_MS;
-    let report = POOL.with_borrow_mut(|pool| {
-        let report = pool.scheduler.run_slice(&|| js_sys::Date::now() < until);
-        pool.schedule();
-        report
-    });
-    if let Some(report) = report {
+    let has_time = || js_sys::Date::now() < until;
+    while let Some(report) = POOL.with_borrow_mut(|pool| pool.scheduler.run_slice(&has_time)) {
         deliver_report(report);
+        if !has_time() {
+            break;
+        }
     }
+    POOL.with_borrow_mut(Pool::schedule);
 }

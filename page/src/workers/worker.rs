@@ -71,15 +71,17 @@ fn schedule(number: u32, request: Option<Request>) {
     });
 }
 
-/// Runs time slices while there is work, yielding between them to receive messages.
+/// Runs time slices while there is work, yielding between them to receive messages. Short jobs
+/// share a slice, because the browser delays each timer by 4 ms.
 fn schedule_slice() {
     let slice = || {
         let until = Date::now() + SLICE_MS;
-        if let Some(report) =
-            SCHEDULER.with_borrow_mut(|scheduler| scheduler.run_slice(&|| Date::now() < until))
-        {
+        let has_time = || Date::now() < until;
+        while let Some(report) = SCHEDULER.with_borrow_mut(|it| it.run_slice(&has_time)) {
             post_report(&report);
-            schedule_slice();
+            if !has_time() {
+                return schedule_slice();
+            }
         }
     };
     Timeout::new(0, slice).forget();

@@ -8,8 +8,10 @@ use crate::link::Link;
 use crate::sim::sorted::sort_by_key;
 use crate::survey::{SurveyRow, Tally};
 
-/// Maximum number of links whose results are kept. The oldest go first.
+/// Number of links beyond which results that nothing shows are dropped.
 const LINKS_MAX: usize = 1_000;
+/// The percentage of a probe's runs that is done after each round.
+const ROUND_PERCENTS: [u32; 4] = [2, 15, 55, 100];
 
 /// The runs of one link, with seeds from 1, and the figures to read from them.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,6 +45,7 @@ pub struct Reading {
     pub value: Option<f64>,
     /// The value with its unit.
     pub text: String,
+    pub unit: Unit,
     /// Whether all its runs are done.
     pub is_final: bool,
     /// The lowest seed of a run that **Show one** can play.
@@ -54,6 +57,9 @@ pub struct Reading {
 pub struct Measurements(Vec<(Probe, SurveyRow)>);
 
 impl Measurements {
+    /// Number of rounds in which a probe is measured. The first is short, for a first figure.
+    pub const ROUNDS: usize = ROUND_PERCENTS.len();
+
     fn row(&self, probe: &Probe) -> Option<&SurveyRow> {
         self.0.iter().find(|(known, _)| known == probe).map(|(_, row)| row)
     }
@@ -66,10 +72,30 @@ impl Measurements {
         ranges.map(|(first, last)| (first, last.min(runs))).collect()
     }
 
+    /// Returns the inclusive range of seeds that `probe` still needs in this round.
+    pub fn batch(&self, probe: &Probe, round: usize) -> Option<(u32, u32)> {
+        let end = |round: usize| (probe.runs * ROUND_PERCENTS[round]).div_ceil(100);
+        let start = round.checked_sub(1).map_or(0, end) + 1;
+        let (first, last) = self.pending(probe, end(round)).pop()?;
+        (start <= last).then_some((first.max(start), last))
+    }
+
+    /// Returns the share of the runs of `probes` that is done.
+    pub fn progress(&self, probes: &[Probe]) -> f64 {
+        let done: u32 = probes.iter().filter_map(|it| Some(self.row(it)?.done)).sum();
+        f64::from(done) / f64::from(probes.iter().map(|it| it.runs).sum::<u32>().max(1))
+    }
+
+    /// Keeps only the wanted results, if there are too many.
+    pub fn make_room(&mut self, is_wanted: impl Fn(&Probe) -> bool) {
+        if self.0.len() > LINKS_MAX {
+            self.0.retain(|(probe, _)| is_wanted(probe));
+        }
+    }
+
     /// Adds the results of a [request](Probe::request).
     pub fn merge(&mut self, probe: &Probe, tally: Tally) {
         let index = self.0.iter().position(|(known, _)| known == probe).unwrap_or_else(|| {
-            self.0.drain(..self.0.len().saturating_sub(LINKS_MAX));
             self.0.push((probe.clone(), SurveyRow::of(probe.link.clone())));
             self.0.len() - 1
         });
@@ -120,6 +146,6 @@ impl Measurements {
             all.find(|(_, value)| (failure.is_one)(*value)).map(|(seed, _)| seed)
         });
         let is_final = rows.iter().zip(probes).all(|(row, probe)| row.done >= probe.runs);
-        Some(Reading { value, text: unit.text(value), is_final, failure })
+        Some(Reading { value, text: unit.text(value), unit, is_final, failure })
     }
 }

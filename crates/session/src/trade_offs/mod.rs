@@ -2,6 +2,7 @@
 //! gain and the price of a change, `own_run.rs` its effect on the learner's run, and
 //! `demonstration.rs` the runs of **Show me**. `sheet.rs` lists the runs of **All values**, and
 //! `measurements.rs` holds their results.
+//! `playback.rs` paces a demonstration, and `timeline.rs` marks it.
 //!
 //! The page loads all this on demand, so nothing else in the crate may call it.
 
@@ -9,14 +10,18 @@ mod claim;
 mod demonstration;
 mod measurements;
 mod own_run;
+mod playback;
 mod sheet;
+mod timeline;
 
 pub use crate::kit::trade_offs::*;
 pub use claim::{Claim, Role};
 pub use demonstration::{Demonstration, Side};
 pub use measurements::{Measurements, Probe, Reading};
 pub use own_run::OwnRun;
-pub use sheet::{Assumed, Cell, Sheet};
+pub use playback::Playback;
+pub use sheet::{Assumed, Cell, Control, Offer, Sheet};
+pub use timeline::{Mark, MarkKind, SIDES};
 
 use crate::Session;
 use crate::change::{setting_label, value_name};

@@ -1,7 +1,11 @@
 //! The values that **All values** shows for a setting, and the runs behind each of their figures.
 
-use super::{Column, Measurements, Picture, Probe, Reading, Setting, design, is_valid, with_query};
+use super::{
+    CIRCUMSTANCES, Column, Measurements, Need, Picture, Probe, Reading, Setting, design, is_valid,
+    named_value, with_query,
+};
 use crate::change::value_name;
+use crate::kit::words::listed;
 use crate::lesson::{AnyLesson, Kind, Param, Params, Value, Values, setting_change};
 use crate::link::Link;
 use crate::sim::sorted::sort_by_key;
@@ -21,6 +25,8 @@ pub struct Cell {
     pub values: Values,
     /// The columns whose runs are valid with these settings.
     pub columns: Vec<Column>,
+    /// The probes of each column.
+    probes: Vec<Vec<Probe>>,
     link: Link,
 }
 
@@ -28,20 +34,55 @@ impl Cell {
     pub(super) fn links(&self, column: &Column) -> Vec<Link> {
         column.queries.iter().map(|query| with_query(&self.link, query)).collect()
     }
+
+    /// Returns the value of the setting `name` as a number. `None` for `off` and for an option.
+    pub fn amount(&self, name: &str) -> Option<i64> {
+        amount(self.values.get(name))
+    }
+}
+
+/// A [need](Need) as the picture offers it.
+#[derive(Clone, Debug)]
+pub struct Offer {
+    pub need: Need,
+    /// The settings that meet it, starting with those of the picture.
+    pub settings: Vec<(&'static str, String)>,
+    /// Their names and values: "R = 2 and W = 4".
+    pub label: String,
+    /// The index of the cell with these settings.
+    pub cell: Option<usize>,
+    /// Whether the learner has these settings.
+    pub is_met: bool,
+}
+
+/// The control of an [assumption](super::Assumption).
+#[derive(Clone, Debug)]
+pub struct Control {
+    pub name: &'static str,
+    pub label: &'static str,
+    /// (value in a link, display name) pairs. The value at the start is always among them.
+    pub options: Vec<(String, String)>,
+    pub chosen: String,
 }
 
 /// A picture with its values.
 #[derive(Clone, Debug)]
 pub struct Sheet {
     pub picture: Picture,
-    /// The settings that the runs assume, before any value is chosen.
-    pub assumed: Values,
+    /// The setting, or the two of a grid.
+    pub names: Vec<&'static str>,
+    /// The columns for the learner's settings.
+    pub columns: Vec<Column>,
     /// The values in ascending order. A grid has them row by row.
     pub cells: Vec<Cell>,
     /// The index of the cell with the value before the latest change, if that is another one.
     pub before: Option<usize>,
     /// The index of the cell with the learner's value.
     pub now: Option<usize>,
+    pub offers: Vec<Offer>,
+    pub controls: Vec<Control>,
+    /// The changed assumptions that this picture uses.
+    pub assumed: Assumed,
 }
 
 impl Sheet {
@@ -53,114 +94,180 @@ impl Sheet {
         (wanted, marked): (&Link, [Option<&Link>; 2]),
         assumed: &Assumed,
     ) -> Option<Sheet> {
-        let params = lesson.params();
+        let (params, link) = (lesson.params(), marked[1]?);
         let marked = marked.map(|link| link.map(|link| params.resolve(&link.params).0));
         let own = marked[1].as_ref()?;
-        params.get(setting.name).filter(|param| param.applies(own))?;
+        let first = params.get(setting.name).filter(|param| param.applies(own))?;
         let picture = (setting.picture)(own);
         let names = picture.grid.map_or(vec![setting.name], Vec::from);
-        // Without the varied settings, the runs stay the same when the learner picks another value.
-        let start = names.iter().fold(wanted.clone(), |link, name| link.with_param(name, None));
-        let start = with_query(&design(&params, &start), &picture.base);
-        let offered = assumed.iter().filter(|(name, value)| {
+        let first = params.get(names[0]).unwrap_or(first);
+        let start = designs(&params, own, link, wanted).map(|it| with_query(&it, &picture.base));
+        let mut assumed = assumed.clone();
+        assumed.retain(|(name, value)| {
             let mut all = picture.assumptions.iter().filter(|it| it.name == name);
             all.any(|it| it.options.iter().any(|(option, _)| option == value))
         });
-        let start = changed(lesson, &start, &offered.cloned().collect::<Vec<_>>())?;
-        let assumed = params.resolve(&start.params).0;
+        // Each value is set as the learner would set it, so that dependent settings move.
+        let changed = |settings: &[(String, String)]| {
+            let all = assumed.iter().chain(settings);
+            let changes: Vec<_> = all.map(|(name, text)| (&**name, Some(&**text))).collect();
+            let link = setting_change::apply(lesson, (&start[0], &start[1]), &changes).ok()?.link;
+            let values = params.resolve(&link.params).0;
+            // One spelling, so that the results are found again after a change.
+            Some((Link { params: params.differing(&values), ..link }, values))
+        };
+        let around = changed(&[])?.1;
         let mut all: Vec<Vec<(String, String)>> = vec![Vec::new()];
         for name in &names {
-            let texts = listed_values(&params, params.get(name)?, &picture, &assumed, &marked);
+            let texts = listed_values(&params, params.get(name)?, &picture, &around, &marked);
             let with = |text: &String, known: &Vec<(String, String)>| {
                 [known.clone(), vec![(name.to_string(), text.clone())]].concat()
             };
             all = texts.iter().flat_map(|text| all.iter().map(|known| with(text, known))).collect();
         }
-        let first = params.get(names[0])?;
         let cell = |settings: Vec<(String, String)>| {
-            let link = changed(lesson, &start, &settings)?;
-            let values = params.resolve(&link.params).0;
+            let (link, values) = changed(&settings)?;
             let label = value_name(lesson.storyboard(), first, values.get(first.name));
-            let mut cell = Cell { settings, label, columns: Vec::new(), link, values };
-            let mut columns = (picture.columns)(&cell.values);
-            let is_diagonal = cell.settings.iter().all(|it| it.1 == cell.settings[0].1);
+            let is_diagonal = settings.iter().all(|it| it.1 == settings[0].1);
+            let mut columns = (picture.columns)(&values);
             columns.retain(|column| {
-                (column.along.is_none() || is_diagonal)
-                    && cell.links(column).iter().all(|link| is_valid(lesson, &params, link))
+                let fits = |query: &String| is_valid(lesson, &params, &with_query(&link, query));
+                (column.along.is_none() || is_diagonal) && column.queries.iter().all(fits)
             });
-            cell.columns = columns;
-            Some(cell)
+            let probes = columns.iter().map(|column| probes(&link, &columns, column)).collect();
+            Some(Cell { settings, label, values, columns, probes, link })
         };
         let cells: Vec<Cell> = all.into_iter().filter_map(cell).collect();
-        let [before, now] = marked.map(|values| {
-            let values = values?;
-            cells
-                .iter()
-                .position(|it| names.iter().all(|name| it.values.get(name) == values.get(name)))
-        });
-        Some(Sheet { picture, assumed, cells, before: before.filter(|_| before != now), now })
+        let find = |values: &Values| {
+            let is_same = |it: &Cell, name: &str| it.values.get(name) == values.get(name);
+            cells.iter().position(|it| names.iter().all(|name| is_same(it, name)))
+        };
+        let [before, now] = marked.each_ref().map(|values| find(values.as_ref()?));
+        let offer = |need: &Need| {
+            let asked = Link::parse(&format!("{}?{}", link.pattern, need.settings)).params;
+            let settings = asked.into_iter().filter_map(|it| Some((params.get(&it.0)?.name, it.1)));
+            let mut settings: Vec<_> = settings.collect();
+            sort_by_key(&mut settings, |(name, _)| i64::from(!names.contains(name)));
+            let values = params.resolve(&with_query(link, &need.settings).params).0;
+            let label = |(name, _): &(&str, _)| named_value(lesson, &params, name, &values);
+            let label = listed(&settings.iter().filter_map(label).collect::<Vec<_>>());
+            let is_shown = settings.first().is_some_and(|(name, _)| names.contains(name));
+            let is_met = settings.iter().all(|(name, _)| own.get(name) == values.get(name));
+            let cell = find(&values).filter(|_| is_shown);
+            Offer { need: need.clone(), settings, label, cell, is_met }
+        };
+        Some(Sheet {
+            offers: picture.needs.iter().map(offer).collect(),
+            controls: controls(lesson, &picture, [&params.resolve(&start[0].params).0, &around]),
+            columns: (picture.columns)(&around),
+            before: before.filter(|_| before != now),
+            picture,
+            names,
+            cells,
+            now,
+            assumed,
+        })
     }
 
-    /// Returns the cell that has the column `id` for `cell`. In a grid, a figure that depends on
-    /// one setting is measured where both settings have its value.
-    fn owner(&self, cell: usize, id: &str) -> Option<(&Cell, &Column)> {
+    /// Returns the index of the cell that measures the column `id` for `cell`, and that of the
+    /// column in it. In a grid, a figure that depends on one setting is measured where both
+    /// settings have its value.
+    pub fn owner(&self, cell: usize, id: &str) -> Option<(usize, usize)> {
         let own = self.cells.get(cell)?;
-        let candidates = [own].into_iter().chain(&self.cells);
-        let mut all = candidates.flat_map(|cell| cell.columns.iter().map(move |it| (cell, it)));
-        all.find(|(cell, column)| {
-            let is_same = |name: &str| cell.values.get(name) == own.values.get(name);
-            column.id == id && column.along.map_or(std::ptr::eq(*cell, own), is_same)
-        })
+        let along = self.columns.iter().find(|column| column.id == id).and_then(|it| it.along);
+        let has_column = |at: usize| {
+            let is_same = |name| self.cells[at].values.get(name) == own.values.get(name);
+            let column = self.cells[at].columns.iter().position(|column| column.id == id)?;
+            along.is_none_or(is_same).then_some((at, column))
+        };
+        has_column(cell).or_else(|| along.and_then(|_| (0..self.cells.len()).find_map(has_column)))
     }
 
     /// Returns the column `id` of the cell with this index.
     pub fn column(&self, cell: usize, id: &str) -> Option<&Column> {
-        Some(self.owner(cell, id)?.1)
+        self.owner(cell, id).map(|(cell, column)| &self.cells[cell].columns[column])
     }
 
     /// Returns the runs of the whole picture.
     pub fn probes(&self) -> Vec<Probe> {
-        let own =
-            |cell: &Cell| cell.columns.iter().flat_map(|it| probes(cell, it)).collect::<Vec<_>>();
         let mut all: Vec<Probe> = Vec::new();
-        for probe in self.cells.iter().flat_map(own) {
-            if !all.contains(&probe) {
-                all.push(probe);
+        for probe in self.cells.iter().flat_map(|cell| cell.probes.iter().flatten()) {
+            if !all.contains(probe) {
+                all.push(probe.clone());
             }
         }
         all
     }
 
     pub(super) fn probes_of(&self, cell: usize, id: &str) -> Vec<Probe> {
-        self.owner(cell, id).map(|(cell, column)| probes(cell, column)).unwrap_or_default()
+        let probes = |(cell, column): (usize, usize)| self.cells[cell].probes[column].clone();
+        self.owner(cell, id).map(probes).unwrap_or_default()
     }
 
     /// Returns the figure in the column `id` of the cell with this index, once it has a first one.
     pub fn reading(&self, cell: usize, id: &str, all: &Measurements) -> Option<Reading> {
-        all.reading(self.column(cell, id)?, &self.probes_of(cell, id))
+        let (cell, column) = self.owner(cell, id)?;
+        all.reading(&self.cells[cell].columns[column], &self.cells[cell].probes[column])
     }
 }
 
-/// Returns a probe for each query of `column`, with the figures of all columns that share it.
-fn probes(cell: &Cell, column: &Column) -> Vec<Probe> {
-    let probe = |(query, link): (&String, Link)| {
-        let sharing = cell.columns.iter().filter(|it| it.queries.contains(query));
-        let runs = sharing.clone().map(|it| it.runs).max().unwrap_or(1);
-        Probe::new(link, sharing.map(|it| &it.figure.source), runs)
+/// Returns the designs of the learner's `link` and of what they `wanted`. The latter keeps the
+/// values from which a setting had to move.
+fn designs(params: &Params, own: &Values, link: &Link, wanted: &Link) -> [Link; 2] {
+    let now = design(params, link);
+    let has_moved = |name: &str, text: &str| {
+        params.get(name).is_some_and(|param| param.text(own.get(name)) != text)
+            && link.param(name) != Some(text)
+            && !CIRCUMSTANCES.contains(&name)
     };
-    column.queries.iter().zip(cell.links(column)).map(probe).collect()
+    let mut params = wanted.params.clone();
+    params.retain(|(name, text)| now.param(name).is_some() || has_moved(name, text));
+    [now.clone(), Link { params, ..now }]
 }
 
-/// Sets `settings` as the learner would, so that dependent settings move.
-fn changed(lesson: &dyn AnyLesson, link: &Link, settings: &[(String, String)]) -> Option<Link> {
-    let changes: Vec<_> = settings.iter().map(|(name, text)| (&**name, Some(&**text))).collect();
-    if changes.is_empty() {
-        return Some(link.clone());
+/// Returns a probe for each query of `column`, with the figures of all `columns` that share it.
+fn probes(link: &Link, columns: &[Column], column: &Column) -> Vec<Probe> {
+    let probe = |query: &String| {
+        let sharing = columns.iter().filter(|it| it.queries.contains(query));
+        let runs = sharing.clone().map(|it| it.runs).max().unwrap_or(1);
+        Probe::new(with_query(link, query), sharing.map(|it| &it.figure.source), runs)
+    };
+    column.queries.iter().map(probe).collect()
+}
+
+/// Returns the controls of the assumptions that apply, given the settings without and with the
+/// learner's changes to them.
+fn controls(lesson: &dyn AnyLesson, picture: &Picture, [start, now]: [&Values; 2]) -> Vec<Control> {
+    let params = lesson.params();
+    let control = |&super::Assumption { name, label, options }| {
+        let param = params.get(name).filter(|param| param.applies(now))?;
+        let option = |(text, shown): &(&str, &str)| {
+            Some((param.parse(text, now).ok()?, text.to_string(), shown.to_string()))
+        };
+        let mut all: Vec<_> = options.iter().filter_map(option).collect();
+        for value in [start.get(name), now.get(name)] {
+            if all.iter().all(|(known, ..)| *known != value) {
+                let at = all.partition_point(|(known, ..)| amount(*known) <= amount(value));
+                let shown = value_name(lesson.storyboard(), param, value);
+                all.insert(at, (value, param.text(value), shown));
+            }
+        }
+        let chosen = all.iter().find(|(value, ..)| *value == now.get(name))?.1.clone();
+        let options = all.into_iter().map(|(_, text, shown)| (text, shown)).collect();
+        Some(Control { name, label, options, chosen })
+    };
+    picture.assumptions.iter().filter_map(control).collect()
+}
+
+fn amount(value: Value) -> Option<i64> {
+    match value {
+        Value::Number(amount) => Some(amount),
+        Value::Span(span) => Some(span.0.cast_signed()),
+        _ => None,
     }
-    Some(setting_change::apply(lesson, (link, link), &changes).ok()?.link)
 }
 
-/// Returns the valid values of `param` that `picture` lists, and those of `marked`.
+/// Returns the valid values of `param` that `picture` lists or needs, and those of `marked`.
 fn listed_values(
     params: &Params,
     param: &Param,
@@ -170,17 +277,21 @@ fn listed_values(
 ) -> Vec<String> {
     let mut texts = picture.values.clone();
     if texts.is_empty() {
-        texts = values_to_try(params, values, param.name).unwrap_or_default();
+        // Around the default, so that the values stay the same when the learner picks one.
+        let mut others = params.differing(values);
+        others.retain(|(name, _)| name != param.name);
+        texts = values_to_try(params, &params.resolve(&others).0, param.name).unwrap_or_default();
     }
+    let needed = picture.needs.iter().flat_map(|need| need.settings.split('&'));
+    let needed = needed.filter_map(|it| it.strip_prefix(param.name)?.strip_prefix('='));
+    texts.extend(needed.map(String::from));
     texts.extend(marked.iter().flatten().map(|it| param.text(it.get(param.name))));
     let mut all: Vec<Value> = texts.iter().filter_map(|it| param.parse(it, values).ok()).collect();
     sort_by_key(&mut all, |value| match (*value, param.kind) {
-        (Value::Number(amount), _) => amount,
-        (Value::Span(span), _) => span.0.cast_signed(),
         (Value::Choice(word), Kind::Choice(words)) => {
             words.iter().take_while(|(other, _)| *other != word).count() as i64
         }
-        _ => i64::MAX,
+        _ => amount(*value).unwrap_or(i64::MAX),
     });
     all.dedup();
     all.into_iter().map(|value| param.text(value)).collect()

@@ -3,6 +3,7 @@
 
 mod accessibility;
 mod algorithm;
+mod all_values;
 mod assignments;
 mod break_it;
 mod challenges;
@@ -42,6 +43,7 @@ mod screens;
 mod search;
 mod settings;
 mod share;
+mod show_me;
 mod story;
 mod sweeps;
 mod physical_clocks;

@@ -1,0 +1,57 @@
+//! Tests of the sheets of **All values** and of their measurement in rounds.
+
+use super::*;
+use crate::patterns::trade_offs;
+use crate::trade_offs::{Measurements, Sheet};
+
+fn sheet(session: &Session, name: &str, assumed: &[(&str, &str)]) -> Sheet {
+    let assumed = assumed.iter().map(|it| (it.0.to_string(), it.1.to_string())).collect();
+    session.sheet(trade_offs(&session.link.pattern), name, &assumed).expect("a picture")
+}
+
+#[test]
+fn choosing_a_value_keeps_the_runs_of_its_picture() {
+    for (link, name) in [("quorum", "w"), ("failure-detector", "phi"), ("2pc", "protocol")] {
+        let (mut session, catalog) = (open(link), catalog());
+        let first = sheet(&session, name, &[]);
+        for cell in [0, first.cells.len() - 1] {
+            let texts = first.cells[cell].settings.iter().map(|(_, text)| text.clone());
+            let settings = first.names.iter().copied().zip(texts).collect();
+            session = session.update(&catalog, Action::SetParams(settings));
+            let next = sheet(&session, name, &[]);
+            assert_eq!((next.now, next.before), (Some(cell), first.now), "{link}");
+            assert!(next.probes() == first.probes(), "{link}");
+        }
+    }
+}
+
+#[test]
+fn the_present_value_is_measured_with_the_settings_that_depend_on_it() {
+    let sheet = sheet(&open("quorum?n=7&r=6"), "n", &[]);
+    let reads: Vec<_> = sheet.cells.iter().filter_map(|cell| cell.amount("r")).collect();
+    assert_eq!(reads, [1, 2, 3, 4, 5, 6, 6, 6, 6]);
+}
+
+#[test]
+fn an_assumption_keeps_offering_the_value_at_the_start() {
+    let sheet = sheet(&open("quorum?delay=7ms"), "w", &[("delay", "20ms"), ("n", "3")]);
+    let delay = sheet.controls.iter().find(|it| it.name == "delay").expect("a control");
+    assert!(delay.options.iter().any(|(value, _)| value == "7ms"));
+    assert_eq!((delay.chosen.as_str(), sheet.assumed.len(), sheet.cells.len()), ("20ms", 1, 25));
+}
+
+#[test]
+fn the_rounds_run_each_seed_once() {
+    let (probe, mut all) = (&sheet(&open("quorum"), "w", &[]).probes()[0], Measurements::default());
+    all.measure(catalog().get("quorum").expect("a pattern"), probe, 3);
+    let batches = (0..Measurements::ROUNDS).filter_map(|round| all.batch(probe, round));
+    assert!(batches.flat_map(|(first, last)| first..=last).eq(4..=probe.runs));
+}
+
+#[test]
+fn opening_the_picture_does_not_pause_free_play() {
+    let catalog = catalog();
+    let playing = Session { playing: true, ..open("quorum?live=on&skip=all") };
+    let next = playing.update(&catalog, Action::ShowValues(Some("w")));
+    assert!(next.playing && next.shown_values == Some("w"));
+}

@@ -90,6 +90,7 @@ impl Pair {
                 Some(_) => worse,
                 None => None,
             };
+            let sentence = sentence.filter(|(_, text)| can_fill(text, figures));
             found.extend(sentence.map(|(role, text)| {
                 let text = filled(&text, figures.map(|it| effect.figure.unit.text(it)));
                 Claim { role, text, shown: Some((name, effect)) }
@@ -179,7 +180,8 @@ impl Pair {
         let (before, now, effect) = (before?, now?, &claim.shown.as_ref()?.1);
         let Column { figure, .. } = sheet.column(cells[1], id)?;
         let role = judge(figure, [before.value, now.value]).filter(|_| before.text != now.text)?;
-        let template = &effect.averaged.as_ref()?.1;
+        let template =
+            &effect.averaged.as_ref().filter(|it| can_fill(&it.1, [before.value, now.value]))?.1;
         [role, Role::Effect]
             .contains(&claim.role)
             .then(|| filled(template, [before.text, now.text]))
@@ -195,6 +197,14 @@ pub(super) fn judge(figure: &Figure, figures: [Option<f64>; 2]) -> Option<Role> 
         _ => now.is_some(),
     };
     Some(if is_better { Role::Gain } else { Role::Price })
+}
+
+/// Whether the runs have every figure that `template` quotes.
+fn can_fill(template: &str, figures: [Option<f64>; 2]) -> bool {
+    ["{before}", "{now}"]
+        .iter()
+        .zip(figures)
+        .all(|(it, value)| value.is_some() || !template.contains(it))
 }
 
 fn filled(template: &str, [before, now]: [String; 2]) -> String {

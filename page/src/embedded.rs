@@ -5,11 +5,12 @@
 
 use crate::algorithm::Listing;
 use crate::diagram::Diagram;
-use crate::lazy::{LazyView, lazy};
+use crate::lazy::{LazyView, lazy, trade_off};
 use crate::playback_controls::playback_controls;
 use crate::stage::caption::caption;
 use crate::stage::{Props, Stage, lanes_style};
 use crate::story;
+use crate::trade_offs::Part;
 use patternscope::exercise::assignment::{is_assignment, student_of};
 use patternscope::session::Embed;
 use yew::prelude::*;
@@ -17,6 +18,9 @@ use yew::prelude::*;
 /// The layout for embedding in an iframe.
 pub fn embedded(props: &Props, part: Embed) -> Html {
     let (session, panel) = (&props.session, props.panel());
+    if session.showing().is_some() {
+        return html! { <div class="show-alone">{ trade_off(Part::ShowMe, &panel) }</div> };
+    }
     let scenic = session.storyboard().map(|_| "has-scene");
     let class = classes!("embedded", format!("part-{}", part.word()), scenic);
     let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);

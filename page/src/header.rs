@@ -136,8 +136,9 @@ fn PresentButton(PresentProps { present }: &PresentProps) -> Html {
 /// Moves the focus past the story to the stage. The usual skip link (`href="#stage"`) would not
 /// work, because the page parses the URL fragment as the link to a run.
 fn focus_stage() {
+    const STAGE: &str = "[data-test=stage], .show-title";
     let document = window().document();
-    let stage = document.and_then(|it| it.query_selector("[data-test=stage]").ok().flatten());
+    let stage = document.and_then(|it| it.query_selector(STAGE).ok().flatten());
     if let Some(stage) = stage.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
         let _ = stage.focus();
     }

@@ -10,6 +10,7 @@
 //! - `code/screen.rs`: Ctrl+Enter
 //! - `header.rs`: the key that starts presentation mode
 //! - `present.rs`: the presenter's keys
+//! - `trade_offs/show_me/player.rs`: all keys of a run, while a demonstration hides it
 //! - `story/question.rs`: the keys that answer a question
 //! - `help.rs`: `?`
 //! - `static/search-button.js`: Ctrl+K
@@ -158,13 +159,17 @@ pub fn listen(send: Callback<Action>, go_history: Callback<i32>) -> Listener {
 /// Offers each shortcut's action to `handler` before `listen` sees it. If `handler` returns `true`,
 /// the action is not sent to the session.
 pub fn intercept(handler: Callback<Action, bool>) -> Listener {
-    let listener = move |event: KeyboardEvent| {
+    capture(move |event| {
         let action = unclaimed_key(&event).and_then(|key| action_for(&key, event.shift_key()));
         if action.is_some_and(|action| handler.emit(action)) {
             event.prevent_default();
         }
-    };
-    Listener::in_phase(listener, Phase::Capture)
+    })
+}
+
+/// Calls `handler` with each key press, before any element or other listener sees it.
+pub fn capture(handler: impl FnMut(KeyboardEvent) + 'static) -> Listener {
+    Listener::in_phase(handler, Phase::Capture)
 }
 
 /// Whether any element matches the selector.
@@ -210,7 +215,7 @@ fn history_step(event: &KeyboardEvent) -> Option<i32> {
 }
 
 /// Returns the key, unless it belongs to the browser, a form field or a dialog.
-fn unclaimed_key(event: &KeyboardEvent) -> Option<String> {
+pub fn unclaimed_key(event: &KeyboardEvent) -> Option<String> {
     if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
     }
@@ -225,7 +230,7 @@ fn unclaimed_key(event: &KeyboardEvent) -> Option<String> {
 }
 
 /// Whether the event's target or one of its ancestors matches the selector.
-fn is_inside(event: &KeyboardEvent, css: &str) -> bool {
+pub fn is_inside(event: &KeyboardEvent, css: &str) -> bool {
     let target = event.target();
     let element = target.and_then(|target| target.dyn_into::<web_sys::Element>().ok());
     element.is_some_and(|element| element.closest(css).ok().flatten().is_some())

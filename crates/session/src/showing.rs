@@ -4,10 +4,13 @@
 //! `with=price~w:3` shows the price of changing W from 3 to its value in the link. A further group
 //! has the settings that moved with it: `with=gain~phi:8~alert:3`. `with=one.stale.17~r:1,w:1`
 //! plays the run with seed 17 that the column `stale` counts for R = W = 1, and its further group
-//! has the changed assumptions.
+//! has the changed assumptions. In free play, `with=own.1.5s~w:3` has the time of the change.
 
-use super::Session;
+use super::free_play::time_text;
+use super::{Session, Time, parse_us};
 use crate::lesson::Param;
+use crate::link::{Complaint, Link};
+use std::rc::Rc;
 
 type Settings = Vec<(String, String)>;
 
@@ -41,11 +44,14 @@ pub struct Showing {
 }
 
 impl Showing {
-    fn parse(text: &str) -> Option<Showing> {
+    /// Reads `text`, with the time of the change if it has one.
+    fn parse(text: &str) -> Option<(Showing, Option<Time>)> {
         let mut groups = text.split('~');
         let head = groups.next()?;
+        let time = head.strip_prefix("own.").and_then(parse_us).map(Time);
         let subject = match head.strip_prefix("one.").and_then(|rest| rest.split_once('.')) {
             Some((column, seed)) => Subject::One(column.to_string(), seed.parse().ok()?),
+            None if time.is_some() => Subject::OwnRun,
             None => WORDS.into_iter().find(|(word, _)| *word == head)?.1,
         };
         let settings = |group: &str| -> Option<Settings> {
@@ -54,13 +60,16 @@ impl Showing {
         };
         let (settings, further) =
             (settings(groups.next()?)?, groups.next().map_or(Some(Vec::new()), settings)?);
-        groups.next().is_none().then_some(Showing { subject, settings, further })
+        groups.next().is_none().then_some((Showing { subject, settings, further }, time))
     }
 
-    fn text(&self) -> String {
-        let mut text = match &self.subject {
-            Subject::One(column, seed) => format!("one.{column}.{seed}"),
-            other => WORDS.iter().find(|(_, it)| it == other).map_or("", |it| it.0).to_string(),
+    fn text(&self, changed_at: Option<Time>) -> String {
+        let mut text = match (&self.subject, changed_at) {
+            (Subject::One(column, seed), _) => format!("one.{column}.{seed}"),
+            (Subject::OwnRun, Some(time)) => format!("own.{}", time_text(time)),
+            (other, _) => {
+                WORDS.iter().find(|(_, it)| it == other).map_or("", |it| it.0).to_string()
+            }
         };
         for group in [&self.settings, &self.further] {
             for (index, (name, value)) in group.iter().enumerate() {
@@ -76,9 +85,8 @@ impl Session {
     /// could solve it.
     #[doc(hidden)]
     pub fn showing(&self) -> Option<Showing> {
-        let showing = Showing::parse(self.link.with.as_ref()?)?;
-        let is_known = |(name, _): &(String, String)| self.declared.params.get(name).is_some();
-        let is_valid = showing.settings.iter().chain(&showing.further).all(is_known);
+        let showing = Showing::parse(self.link.with.as_ref()?)?.0;
+        let is_valid = !self.complaints.iter().any(|it| it.part.starts_with("with="));
         (is_valid && self.exercise.is_none()).then_some(showing)
     }
 
@@ -97,36 +105,80 @@ impl Session {
         (!settings.is_empty()).then_some(Showing { subject, settings, further })
     }
 
-    /// Opens `showing` over the paused run, or closes what is open.
+    /// Whether the link's `with` is meant for this module, and not to compare events or nodes.
+    pub(super) fn asks_to_show(&self) -> bool {
+        let Some(text) = &self.link.with else { return false };
+        let head = text.split(['~', '.']).next();
+        text.contains('~') || head == Some("one") || WORDS.iter().any(|it| Some(it.0) == head)
+    }
+
+    /// Returns the link of the learner's run, without what is shown over it.
+    pub(super) fn own_link(&self) -> Link {
+        Link { with: self.link.with.clone().filter(|_| !self.asks_to_show()), ..self.link.clone() }
+    }
+
+    /// Opens `showing` over the paused run, or closes what is open. Free play then goes on if it
+    /// was running.
     pub(super) fn with_showing(self, showing: Option<&Showing>) -> Session {
-        let mut next = self.with_selection(None).with_compared_event(None);
-        next.link.with = showing.map(Showing::text);
-        Session { playing: false, ..next }
+        let runs = self.live.is_some() && (self.playing || self.is_held);
+        let changed_at = self.before().filter(|_| self.live.is_some()).map(|it| it.changed_at);
+        let mut next = self.with_compared_event(None);
+        next.link.with = showing.map(|showing| showing.text(changed_at));
+        Session { playing: runs && showing.is_none(), is_held: runs && showing.is_some(), ..next }
     }
 
     /// Returns this session, whose settings were changed while `earlier` was shown. The same
     /// subject is shown for the new change.
     pub(super) fn with_showing_of(self, earlier: &Session) -> Session {
-        let Some(Showing { subject, .. }) = earlier.showing() else { return self };
-        let showing = self.showing_of(subject).filter(|it| !matches!(it.subject, Subject::One(..)));
-        self.with_showing(showing.as_ref())
+        let subject = earlier.showing().map(|showing| showing.subject);
+        if subject.is_none() && !self.asks_to_show() {
+            return self;
+        }
+        let subject = subject.filter(|it| !matches!(it, Subject::One(..)));
+        let showing = subject.and_then(|subject| self.showing_of(subject));
+        Session { is_held: earlier.is_held, ..self }.with_showing(showing.as_ref())
     }
 
-    /// Restores the change that an opened link shows.
-    pub(super) fn with_shown_change(self) -> Session {
-        let Some(shown) = self.showing().filter(|it| !matches!(it.subject, Subject::One(..)))
-        else {
+    /// Restores the change that an opened link shows, or complains that there is none.
+    pub(super) fn with_shown_change(mut self) -> Session {
+        let Some(text) = self.link.with.clone().filter(|_| self.asks_to_show()) else {
             return self;
         };
-        if self.showing_of(shown.subject.clone()).as_ref() == Some(&shown) {
-            return self;
+        self.restored(&text).unwrap_or_else(|why| {
+            let why = format!("{why}, so the run itself is shown");
+            self.complaints.push(Complaint::new(&format!("with={text}"), &why));
+            self
+        })
+    }
+
+    fn restored(&self, text: &str) -> Result<Session, &'static str> {
+        if self.exercise.is_some() {
+            return Err("an exercise has no demonstrations");
         }
-        let mut link = crate::link::Link { with: None, run: None, ..self.link.clone() };
+        let (shown, changed_at) =
+            Showing::parse(text).ok_or("that is not the form of a demonstration")?;
+        let (params, mut link) = (&self.declared.params, Link { run: None, ..self.own_link() });
+        let mut names = Vec::new();
         for (name, value) in shown.settings.iter().chain(&shown.further) {
+            names.push(params.get(name).ok_or("this pattern has no such setting")?.name);
             link = link.with_param(name, Some(value));
         }
-        let names = shown.settings.iter().filter_map(|(name, _)| self.declared.params.get(name));
-        let names = names.map(|param| param.name).collect();
-        self.with_before(link, names)
+        names.truncate(shown.settings.len());
+        let mut next = Session { playing: false, ..self.clone() };
+        if matches!(shown.subject, Subject::One(..)) {
+            return Ok(Session { shown_values: next.shown_values.or(names.pop()), ..next });
+        }
+        if next.showing_of(shown.subject.clone()).as_ref() != Some(&shown) {
+            let complaints = |link: &Link| params.resolve(&link.params).1;
+            if complaints(&link).iter().any(|it| !complaints(&self.link).contains(it)) {
+                return Err("the setting cannot have had that value");
+            }
+            next = next.with_before(link, names);
+            next.showing_of(shown.subject).ok_or("that is no change of the settings")?;
+        }
+        if let Some((before, time)) = next.before.as_mut().zip(changed_at) {
+            Rc::make_mut(before).changed_at = time.min(self.act_time());
+        }
+        Ok(next)
     }
 }

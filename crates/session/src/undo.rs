@@ -53,7 +53,7 @@ impl Undo {
         if mode != self.open.mode {
             let known = self.others.iter().position(|steps| steps.mode == mode);
             let steps = known.map(|index| self.others.remove(index));
-            let new = || Steps { mode, current: next.link.clone(), ..Steps::default() };
+            let new = || Steps { mode, current: next.own_link(), ..Steps::default() };
             let left = std::mem::replace(&mut self.open, steps.unwrap_or_else(new));
             self.others.insert(0, left);
         }
@@ -66,7 +66,7 @@ impl Undo {
                 self.open.change_to(&stem);
             }
         }
-        self.open.change_to(&next.link);
+        self.open.change_to(&next.own_link());
     }
 
     /// Records that `action` made `next` of `before` at the time `now_ms`.
@@ -87,9 +87,9 @@ impl Undo {
         (self.gesture, self.is_dragging) = (setting.map(|name| (name, now_ms)), continues);
         if std::mem::take(&mut self.is_at_start) || !continues {
             self.open.move_to(before);
-            return self.open.change_to(&next.link);
+            return self.open.change_to(&next.own_link());
         }
-        self.open.current.clone_from(&next.link);
+        self.open.current = next.own_link();
         self.is_at_start = self.open.earlier.pop_if(|it| it.same_experiment(&next.link)).is_some();
     }
 
@@ -194,7 +194,7 @@ impl Steps {
     /// Takes the moment of `session`, if it shows the current run.
     fn move_to(&mut self, session: &Session) {
         if self.shows(session) {
-            self.current.clone_from(&session.link);
+            self.current = session.own_link();
             // The menu of a selection would open again, and hold the clock.
             self.current.select.take_if(|_| session.live.is_some());
         }

@@ -57,7 +57,7 @@ impl Session {
                 },
             }
         }
-        let (whole_page, is_showing) = (self.embed().is_none(), self.showing().is_some());
+        let (whole_page, is_showing) = (self.embed().is_none(), self.asks_to_show());
         let mut complain = |name: &str, text: &str, why: &str| {
             self.complaints.push(Complaint::new(&format!("{name}={text}"), why));
         };

@@ -2,6 +2,9 @@
 //! mode replaces that entry. A pasted address stays as it is until the user changes the run or
 //! moves within it, so that they can correct it.
 //!
+//! **Show me** gets an entry over that of the run. Closing it and Back both return to the run's
+//! entry, and keep the session with any settings that were changed meanwhile.
+//!
 //! Browsers list every address among the visited pages, so the address does not follow a run that
 //! plays. It catches up at the next action, and when the page loses the focus. Back and a reload
 //! leave no time for that, so `moments.rs` keeps the moment at which an entry was left.
@@ -24,6 +27,7 @@ thread_local! {
 /// The content of `history.state`.
 #[derive(Default)]
 struct Entry {
+    /// The id of an entry over another one starts with that entry's id and a `+`.
     id: String,
     mode: Mode,
 }
@@ -81,6 +85,8 @@ struct State {
     is_behind: bool,
     /// Whether a moment may be stored for the entry.
     has_moment: bool,
+    /// Whether this page has asked the browser to return to the entry below.
+    is_returning: bool,
     timer: Option<Timeout>,
     /// The time of the last write that a released pointer or key caused, in ms.
     released_at: f64,
@@ -118,7 +124,7 @@ pub fn enter() -> Arrival {
 
 /// Whether the user or the browser has left the entry that the page shows.
 pub fn has_changed() -> bool {
-    STATE.with_borrow(State::is_left)
+    STATE.with_borrow(State::is_elsewhere)
 }
 
 /// Gives the entry its newly opened session.
@@ -148,6 +154,30 @@ pub fn follow(session: &Rc<Session>) {
     });
 }
 
+/// Goes back to the entry below this one. Returns `false` if there is none.
+pub fn go_below() -> bool {
+    STATE.with_borrow_mut(|state| {
+        if state.entry.id.contains('+') && !state.is_left() {
+            state.catch_up();
+            state.is_returning = window().history().and_then(|it| it.back()).is_ok();
+        }
+        state.is_returning
+    })
+}
+
+/// If the browser has gone to the entry below, returns whether this page asked for that.
+pub fn has_gone_below() -> Option<bool> {
+    STATE.with_borrow(|state| {
+        (state.entry.id.rsplit_once('+')?.0 == Entry::read()?.id).then_some(state.is_returning)
+    })
+}
+
+/// Gives the entry that was just entered `session`, in place of what its address says.
+pub fn adopt(session: &Rc<Session>, mode: &Mode) {
+    STATE.with_borrow_mut(|state| (state.is_behind, state.has_moved) = (true, true));
+    open(session, mode);
+}
+
 /// Adds an entry for `session`.
 pub fn push(session: &Rc<Session>, mode: &Mode) {
     STATE.with_borrow_mut(|state| {
@@ -156,7 +186,10 @@ pub fn push(session: &Rc<Session>, mode: &Mode) {
         }
         state.catch_up();
         state.keep_moment();
-        let (entry, text) = (Entry::new(mode.clone()), href(&session.address()));
+        let (mut entry, text) = (Entry::new(mode.clone()), href(&session.address()));
+        if session.showing().is_some() {
+            entry.id = format!("{}+{}", state.entry.id, entry.id);
+        }
         let pushed = (window().history())
             .and_then(|history| history.push_state_with_url(&entry.state(), "", Some(&text)));
         // If the browser refuses, the old entry serves the new mode.
@@ -212,6 +245,10 @@ pub fn leave() {
 
 impl State {
     fn is_left(&self) -> bool {
+        self.is_returning || self.is_elsewhere()
+    }
+
+    fn is_elsewhere(&self) -> bool {
         self.known != hash() || Entry::read().is_some_and(|entry| entry.id != self.entry.id)
     }
 
@@ -234,7 +271,7 @@ impl State {
     }
 
     fn keep_moment(&mut self) {
-        let Some(session) = &self.shown else { return };
+        let Some(session) = self.shown.as_ref().filter(|_| !self.is_returning) else { return };
         let address = self.has_moved.then(|| href(&session.address()));
         moments::keep(&self.entry.id, Some(Moment { address, is_playing: session.playing }));
         self.has_moment = true;

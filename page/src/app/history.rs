@@ -122,9 +122,15 @@ impl App {
         }
         // The story's closing page has its own entry, so that Back returns to the last event. A
         // frame adds no entries, because it shares the history of its host.
-        let is_visit = *memory.undo.mode() != mode || next.is_closed() != before.is_closed();
+        let [showed, shows] = [before, next].map(|it| it.showing().is_some());
+        let is_visit = *memory.undo.mode() != mode
+            || next.is_closed() != before.is_closed()
+            || shows && !showed;
         if is_visit && !next.embedded() {
             return address::push(next, memory.undo.mode());
+        }
+        if showed && !shows && address::go_below() {
+            return;
         }
         address::follow(next);
         let is_dragged = matches!(action, Action::SetParam(..) | Action::SetParams(_))
@@ -135,6 +141,27 @@ impl App {
         } else {
             address::write_soon();
         }
+    }
+
+    /// Follows the browser from the entry of **Show me** to the one below. `is_asked` tells whether
+    /// the demonstration was closed already.
+    pub(super) fn return_below(&mut self, is_asked: bool) -> Option<()> {
+        let mut session = self.session().filter(|_| self.arrival.is_none())?;
+        let mode = self.memory.borrow().undo.mode().clone();
+        let run = match session.showing() {
+            Some(_) => Rc::new(session.update(&self.catalog, Action::Show(None))),
+            None => session.clone(),
+        };
+        address::enter();
+        address::adopt(&run, &mode);
+        if is_asked && session.showing().is_some() {
+            // It was opened again before the browser had returned.
+            address::push(&session, &mode);
+        } else {
+            session = run;
+        }
+        self.route = Route::Lesson(session);
+        Some(())
     }
 
     /// Shows the route of a new address.

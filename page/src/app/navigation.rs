@@ -57,6 +57,9 @@ impl App {
         if !address::has_changed() {
             return false;
         }
+        if address::has_gone_below().and_then(|is_asked| self.return_below(is_asked)).is_some() {
+            return true;
+        }
         let arrival = self.arrival.insert(address::enter());
         let link = self.catalog.resolve_alias(Link::parse(&arrival.text));
         self.go_to(ctx, link);

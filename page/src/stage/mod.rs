@@ -4,7 +4,7 @@
 //!
 //! `partition_gesture.rs` handles drags.
 
-mod animation;
+pub mod animation;
 mod announcer;
 mod broken_guarantee;
 pub mod caption;

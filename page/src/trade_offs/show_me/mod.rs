@@ -1,9 +1,92 @@
-//! ShowMe.
+//! **Show me** and **Show one**, which take the place of the run while the link has them. The
+//! settings stay in reach, and changing one plays the new comparison.
+//!
+//! `player.rs` has the clock and the keys, `side.rs` one scene, and `timeline.rs` the controls.
+//! `surroundings.rs` moves the focus and turns the rest of the left column off.
 
+mod player;
+mod side;
+mod surroundings;
+mod timeline;
+
+use crate::browser::adopt_styles;
 use crate::panel::Panel;
+use crate::stage::key_settings::key_settings;
+use crate::widgets::icon::icon;
+use patternscope::draw::{Color, Room};
+use patternscope::session::showing::Subject;
+use patternscope::session::trade_offs::Playback;
+use patternscope::session::{Action, Session};
+use player::Player;
+use std::rc::Rc;
+use std::sync::Once;
 use yew::prelude::*;
+
+/// A playback, which equals only itself.
+#[derive(Clone)]
+struct Shared(Rc<Playback>);
+
+impl PartialEq for Shared {
+    fn eq(&self, other: &Shared) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
 
 #[component]
 pub fn ShowMe(panel: &Panel) -> Html {
-    html! { super::declared(&panel.session).settings.len() }
+    static STYLES: Once = Once::new();
+    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    let session = &panel.session;
+    let recorded = use_memo(session.link.clone(), |_| {
+        let playback = Playback::new(session.demonstration(super::declared(session))?);
+        Some((verdict(session, &playback), Shared(Rc::new(playback))))
+    });
+    let subject = session.showing().map(|showing| showing.subject);
+    let root = use_node_ref();
+    surroundings::use_focus(&root, subject.clone().filter(|_| !session.embedded()));
+    surroundings::use_inert_column();
+    let close = use_callback(panel.send.clone(), |(), send| send.emit(Action::Show(None)));
+    let is_one = matches!(subject, Some(Subject::One(..)));
+    let way_back = match session.live {
+        _ if is_one && !session.embedded() => "Back to all values",
+        Some(_) => "Back to free play",
+        None => "Back to the story",
+    };
+    let (verdict, playback) = (*recorded).clone().unzip();
+    let title = playback.as_ref().map_or("There is nothing to show.", |it| &it.0.shown.title);
+    let why = match subject {
+        Some(Subject::Gain) => "With these settings, the change has no gain to play.",
+        Some(Subject::Price) => "With these settings, the change has no price to play.",
+        Some(Subject::One(..)) => "With these settings, the link names no run that fails.",
+        _ => "With these settings, the change has no difference to play.",
+    };
+    html! {
+        <main class="show-me" data-test="demonstration" ref={root}>
+            <h1 class="hidden show-pattern">{ session.declared.about.title }</h1>
+            <div class="show-bar">
+                { key_settings(panel, verdict.flatten().as_ref()) }
+                <button class="button primary show-back" data-test="show-back"
+                    aria-keyshortcuts="Escape" onclick={close.reform(drop)}>
+                    { icon("right") }{ way_back }</button>
+            </div>
+            <h2 class="show-title" data-test="show-title" tabindex="-1">{ title }</h2>
+            if let Some(playback) = playback.clone() {
+                <Player {playback} session={session.clone()} {close} />
+            } else {
+                <player::Nothing {why} {close} />
+            }
+        </main>
+    }
+}
+
+/// Returns the line beside the settings, if it is about them and not about one run's events.
+fn verdict(session: &Session, playback: &Playback) -> Option<(String, Color)> {
+    let own = session.scene(Room::Narrow)?.verdict;
+    let index = playback.shown.sides.len() - 1;
+    let is_same = |position: &f64| {
+        let (trace, moment) =
+            (&playback.shown.sides[index].trace, playback.moment(index, *position));
+        side::scene(trace, moment, Room::Narrow).is_some_and(|scene| scene.verdict == own)
+    };
+    [0.0, playback.end].iter().all(is_same).then_some(own)?
 }

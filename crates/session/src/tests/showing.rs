@@ -1,0 +1,87 @@
+//! Tests the link of **Show me**, and the pace and the marks of its playback.
+
+use super::*;
+use crate::showing::Subject;
+use crate::trade_offs::Playback;
+
+const PRICE: &str = "quorum?w=5&at=13&with=price~w:3";
+const LIVE: &str = "quorum?live=on&skip=all&do=1s.crash.E~20s.write.A.latex&at=21s";
+
+fn playback(session: &Session) -> Playback {
+    let declared = crate::patterns::trade_offs(&session.link.pattern);
+    Playback::new(session.demonstration(declared).expect("a demonstration"))
+}
+
+fn set_w(text: &str) -> Action {
+    Action::SetParam("w", Some(text.to_string()))
+}
+
+fn shown(session: &Session, subject: Subject) -> Session {
+    session.update(&catalog(), Action::Show(session.showing_of(subject)))
+}
+
+#[test]
+fn closing_restores_the_moment_and_undo_does_not_reopen() {
+    let (catalog, mut undo) = (catalog(), Undo::default());
+    let run = after("quorum?at=13&select=B", &[set_w("5")]);
+    let showing = shown(&run, Subject::Price);
+    assert!(showing.showing().is_some() && showing.update(&catalog, Action::Escape) == run);
+    undo.visit(None, &showing, None);
+    let changed = showing.update(&catalog, set_w("4"));
+    undo.follow((&showing, &changed), &set_w("4"), 0.0);
+    assert_eq!(changed.showing(), showing.showing());
+    assert_eq!(undo.undo(&changed).expect("a step").with, None);
+    assert_eq!(undo.redo(&run).expect("a step").with, None);
+}
+
+#[test]
+fn a_link_that_shows_nothing_gets_one_complaint_and_keeps_the_run() {
+    for with in ["price", "price~w", "price~x:3", "price~w:99", "price~w:5", "best~w:3", "one.x"] {
+        let session = open(&format!("quorum?w=5&at=13&with={with}"));
+        assert_eq!((session.complaints().count(), session.cursor), (1, 13), "{with}");
+        assert!(session.showing().is_none() && !session.has_changed_setting(), "{with}");
+        assert!(session.update(&catalog(), set_w("4")).showing().is_none(), "{with}");
+    }
+}
+
+#[test]
+fn free_play_waits_and_its_link_shows_the_same_difference() {
+    let later = Action::Advance(Time(22_000_000));
+    let run = after(LIVE, &[set_w("5"), Action::TogglePlay, later]);
+    let showing = shown(&run, Subject::OwnRun);
+    assert!(!showing.playing && showing.update(&catalog(), Action::Escape).playing);
+    let [own, shared] = [&showing, &open(&showing.share().address())].map(playback);
+    assert_eq!(own.shown.stop, shared.shown.stop);
+    assert!(own.time(0.0) > Time(19_000_000), "it starts near the difference");
+}
+
+#[test]
+fn a_demonstration_takes_4_to_10_seconds_and_ends_at_its_outcomes() {
+    let long = ["failure-detector?phi=0.5&with=gain~phi:8", "raft?n=7&with=gain~n:5"];
+    for link in [PRICE, "quorum?w=5&at=13&with=own~w:3"].into_iter().chain(long) {
+        let playback = playback(&open(link));
+        assert!((3_900.0..10_000.0).contains(&playback.stop), "{link}: {}", playback.stop);
+        assert!(playback.next(playback.opening()) - playback.opening() < 100.0, "{link}");
+        assert_eq!(playback.time(playback.stop), playback.shown.stop, "{link}");
+        for (index, side) in playback.shown.sides.iter().enumerate() {
+            assert_eq!(playback.moment(index, playback.end).0, side.outcome.event, "{link}");
+        }
+    }
+}
+
+#[test]
+fn labels_neither_overlap_nor_leave_the_timeline() {
+    for link in [PRICE, "quorum?w=5&at=13&with=own~w:3", "quorum?n=7&with=gain~n:5"] {
+        let session = open(link);
+        let playback = playback(&session);
+        for width in [160.0, 300.0, 500.0, 900.0] {
+            let mut edge = -18.0;
+            let marks = playback.marks(&session.declared.commands, width);
+            for mark in marks.iter().filter(|mark| !mark.label.is_empty()) {
+                assert!(mark.label_x - mark.reach() > edge - 0.01, "{link}: {marks:?}");
+                edge = mark.label_x + mark.reach();
+            }
+            assert!(edge < width + 18.0, "{link}: {marks:?}");
+        }
+    }
+}

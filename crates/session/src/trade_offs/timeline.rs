@@ -1,0 +1,183 @@
+//! The marks on the timeline of a demonstration, and the places of their labels.
+
+use super::playback::interventions;
+use super::{Playback, Side};
+use crate::lesson::CommandSpec;
+use crate::lesson::text::capitalize;
+use crate::link::intervention::split_time;
+use crate::run::trace::{RecordKind, Source};
+use crate::sim::sorted::sort_by_key;
+
+/// The names of the two sides.
+pub const SIDES: [&str; 2] = ["Before", "Now"];
+/// Interventions that are closer than this share a mark, in pixels.
+const MARK_PX: f64 = 22.0;
+/// A generous width of a label's character, and the space between labels, in pixels.
+const CHARACTER_PX: f64 = 7.2;
+const GAP_PX: f64 = 10.0;
+/// Labels may reach this far beyond the ends of the timeline, in pixels.
+const OVERHANG_PX: f64 = 12.0;
+/// A shorter timeline has no labels for the outcomes, in pixels.
+const SHORT_PX: f64 = 300.0;
+/// A longer description is no label.
+const LABEL_CHARACTERS: usize = 24;
+
+/// Faults by a word of their description, with the label for one and for several.
+const FAULTS: [(&str, MarkKind, &str, &str); 13] = [
+    ("restart", MarkKind::Repair, "Restart", "restarts"),
+    ("resume", MarkKind::Repair, "Resume", "resume"),
+    ("again", MarkKind::Repair, "Repair", "repairs"),
+    ("crash", MarkKind::Fault, "Crash", "crashes"),
+    ("pause", MarkKind::Fault, "Pause", "pauses"),
+    ("clock", MarkKind::Fault, "Clock", "clocks"),
+    ("disk", MarkKind::Fault, "Disk", "disks"),
+    ("drop", MarkKind::Fault, "Loss", "losses"),
+    ("duplicate", MarkKind::Fault, "Duplicate", "duplicates"),
+    ("slow", MarkKind::Fault, "Delay", "delays"),
+    ("held", MarkKind::Fault, "Delay", "delays"),
+    ("split", MarkKind::Fault, "Split", "splits"),
+    ("cut", MarkKind::Fault, "Cut", "cuts"),
+];
+
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum MarkKind {
+    Request,
+    Fault,
+    Repair,
+    Outcome,
+    /// The outcome of the side that ends worse.
+    Worse,
+}
+
+/// A mark on the timeline. Places are in pixels from its start.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Mark {
+    pub kind: MarkKind,
+    pub x: f64,
+    /// It is empty if there is no room for it.
+    pub label: String,
+    /// The place of the label's center.
+    pub label_x: f64,
+    /// The label to use where `label` does not fit.
+    short: String,
+}
+
+impl Mark {
+    fn new(kind: MarkKind, x: f64, label: String, short: String) -> Mark {
+        Mark { kind, x, label, label_x: x, short }
+    }
+
+    pub fn is_outcome(&self) -> bool {
+        matches!(self.kind, MarkKind::Outcome | MarkKind::Worse)
+    }
+
+    /// Returns half the width that the label needs.
+    pub(crate) fn reach(&self) -> f64 {
+        (self.label.chars().count() as f64 * CHARACTER_PX + GAP_PX) / 2.0
+    }
+}
+
+impl Playback {
+    /// Returns the marks of a timeline that is `width` pixels long, from left to right. The
+    /// interventions are those of the last side.
+    pub fn marks(&self, commands: &[CommandSpec], width: f64) -> Vec<Mark> {
+        let sides = &self.shown.sides;
+        let place = |time| Some(self.position(time)? / self.end * width);
+        let mut groups: Vec<Vec<Mark>> = Vec::new();
+        let side = &sides[sides.len() - 1];
+        for event in interventions(&side.trace) {
+            let Some(x) = place(side.trace.record(event).time) else { continue };
+            let mark = intervention(side, event, commands, x);
+            match groups.last_mut().filter(|group| x - group[0].x < MARK_PX) {
+                Some(group) => group.push(mark),
+                None => groups.push(vec![mark]),
+            }
+        }
+        let mut marks: Vec<Mark> = groups.iter().map(|group| merged(group)).collect();
+        for (side, name) in sides.iter().zip(SIDES) {
+            let label = match side.outcome.mark.as_str() {
+                words if words.is_empty() || width < SHORT_PX => String::new(),
+                words if sides.len() == 1 => capitalize(words),
+                words => format!("{name}: {words}"),
+            };
+            let kind = if side.is_worse { MarkKind::Worse } else { MarkKind::Outcome };
+            marks.extend(place(side.time()).map(|x| Mark::new(kind, x, label.clone(), label)));
+        }
+        sort_by_key(&mut marks, |mark| mark.x as u64);
+        while let Some(index) = spread(&mut marks, width) {
+            let mark = &mut marks[index];
+            mark.label = if mark.label == mark.short { String::new() } else { mark.short.clone() };
+        }
+        marks
+    }
+}
+
+fn intervention(side: &Side, event: u32, commands: &[CommandSpec], x: f64) -> Mark {
+    let (trace, record) = (&side.trace, side.trace.record(event));
+    let (text, lowercase) = (record.text.trim_end_matches('.'), record.text.to_lowercase());
+    let fitting = |text: &str| (text.chars().count() <= LABEL_CHARACTERS).then(|| text.to_string());
+    let words = || lowercase.split(' ').chain(record.notes.iter().map(|note| note.fact));
+    let mentions = |stem: &str| words().any(|word| word.starts_with(stem));
+    if record.kind != RecordKind::Command {
+        let known = FAULTS.iter().find(|fault| mentions(fault.0));
+        let (kind, short) = known.map_or((MarkKind::Fault, ""), |fault| (fault.1, fault.2));
+        return Mark::new(kind, x, fitting(text).unwrap_or(short.into()), short.into());
+    }
+    let typed = record.act.and_then(|act| match trace.acts[act as usize].source {
+        Source::Link(index) => split_time(side.link.acts.get(index as usize)?)?.1.split('.').next(),
+        _ => None,
+    });
+    // A line of a script has no verb, but its description usually has.
+    let is_meant =
+        |it: &&CommandSpec| typed.map_or_else(|| mentions(it.verb), |own| own == it.verb);
+    let command = commands.iter().find(is_meant);
+    let node = record.node.map_or("", |node| trace.name(node));
+    let short = command.map_or_else(|| node.to_string(), |it| capitalize(it.verb));
+    let label = command.filter(|_| typed.is_some()).and_then(|it| fitting(it.label));
+    Mark::new(MarkKind::Request, x, label.unwrap_or_else(|| short.clone()), short)
+}
+
+/// Returns one mark for `group`: "3 crashes" or "Crash, Write".
+fn merged(group: &[Mark]) -> Mark {
+    let mut names: Vec<String> = Vec::new();
+    for Mark { short, .. } in group.iter().filter(|mark| !mark.short.is_empty()) {
+        let count = group.iter().filter(|other| other.short == *short).count();
+        let name = match FAULTS.iter().find(|fault| fault.2 == short) {
+            _ if count == 1 => short.clone(),
+            Some(fault) => format!("{count} {}", fault.3),
+            None => format!("{short} ×{count}"),
+        };
+        if !names.contains(&name) {
+            names.push(name);
+        }
+    }
+    match (group, names.first()) {
+        ([_, _, ..], Some(first)) => {
+            let short = if names.len() > 1 { format!("{first}, …") } else { first.clone() };
+            Mark::new(group[0].kind, group[0].x, names.join(", "), short)
+        }
+        _ => group[0].clone(),
+    }
+}
+
+/// Moves the labels apart. If one of them then leaves its mark, returns the one to shorten.
+fn spread(marks: &mut [Mark], width: f64) -> Option<usize> {
+    let margin = OVERHANG_PX + GAP_PX / 2.0;
+    let mut edge = -margin;
+    for mark in marks.iter_mut().filter(|mark| !mark.label.is_empty()) {
+        mark.label_x = mark.x.max(edge + mark.reach());
+        edge = mark.label_x + mark.reach();
+    }
+    edge = width + margin;
+    for mark in marks.iter_mut().rev().filter(|mark| !mark.label.is_empty()) {
+        mark.label_x = mark.label_x.min(edge - mark.reach());
+        edge = mark.label_x - mark.reach();
+    }
+    let labeled = || (0..marks.len()).filter(|index| !marks[*index].label.is_empty());
+    // An outcome's label names its side, so it may stand beside its mark.
+    let is_astray = |it: &Mark| !it.is_outcome() && (it.label_x - it.x).abs() > it.reach() - GAP_PX;
+    let astray = labeled().find(|index| is_astray(&marks[*index]));
+    let astray = astray.or(labeled().next().filter(|_| edge < -margin - 0.5))?;
+    let is_long = |index: &usize| marks[*index].label != marks[*index].short;
+    Some(labeled().filter(is_long).find(|index| index.abs_diff(astray) <= 1).unwrap_or(astray))
+}

@@ -1,0 +1,87 @@
+//! The scene of one side. A run without a scene of that size gets the ring of cards.
+
+use super::Shared;
+use crate::lazy::{Lazy, LazyView};
+use crate::stage::TEXT_PX;
+use crate::stage::animation::Animation;
+use crate::stage::ring::Ring;
+use crate::stage::scene::{Fitted, rooms};
+use crate::widgets::size::use_size;
+use crate::widgets::svg::picture;
+use patternscope::draw::{Room, Scene};
+use patternscope::lesson::Direction;
+use patternscope::run::Trace;
+use patternscope::session::Time;
+use patternscope::view::{TopologyOptions, number, stage};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// A scene is enlarged as for a projector, if there is room.
+const LARGE_TEXT_PX: f64 = 20.0;
+
+#[derive(Properties)]
+pub(super) struct Props {
+    pub playback: Shared,
+    pub index: usize,
+    pub moment: (u32, Time),
+    /// How long the transition to this moment takes.
+    pub duration_ms: f64,
+}
+
+/// The duration matters only when the moment changes.
+impl PartialEq for Props {
+    fn eq(&self, other: &Props) -> bool {
+        (&self.playback, self.index, self.moment) == (&other.playback, other.index, other.moment)
+    }
+}
+
+pub(super) fn scene(trace: &Trace, (event, now): (u32, Time), room: Room) -> Option<Scene> {
+    match trace.live() {
+        Some(_) => trace.live_scene(event, now, room),
+        None => stage::scene(trace, event, room, &Direction::default()),
+    }
+}
+
+#[component]
+pub(super) fn SideView(Props { playback, index, moment, duration_ms }: &Props) -> Html {
+    let container = use_node_ref();
+    let size @ (width, height) = use_size(&container);
+    let sides = &playback.0.shown.sides;
+    let (trace, event) = (&sides[*index].trace, moment.0);
+    let mut rooms = rooms(size, TEXT_PX);
+    if sides.len() > 1 {
+        rooms.insert(0, Room::Narrow);
+    }
+    let redraw = use_force_update();
+    let on_ring_loaded = use_callback((), move |(), ()| redraw.force_update());
+    let is_measured = width > 0.0 && height > 0.0;
+    let found = rooms.iter().filter(|_| is_measured).find_map(|room| scene(trace, *moment, *room));
+    let label = found.as_ref().map_or(&trace.record(event).text, |scene| &scene.summary).clone();
+    let drawing = match found {
+        Some(scene) => {
+            let Fitted { scene, frame, .. } = Fitted::new(Rc::new(scene), size, LARGE_TEXT_PX);
+            let view_box = [frame.x, frame.y, frame.width, frame.height].map(number).join(" ");
+            // A live scene is drawn anew for every frame.
+            let duration_ms = if trace.live().is_some() { 0.0 } else { *duration_ms };
+            html! {
+                // Keyed, so that a new run does not grow out of the old one's last scene.
+                <><svg key={Rc::as_ptr(&playback.0) as usize} class="scene" viewBox={view_box}>
+                    <Animation {scene} handles={Rc::default()} position={(event, 0)} {duration_ms} />
+                </svg></>
+            }
+        }
+        None if !is_measured => html! {},
+        None => match Ring::get() {
+            Some(ring) => {
+                let compact = width < 460.0 || height < 230.0;
+                let options = TopologyOptions { width, height, compact, ..Default::default() };
+                picture(&(ring.topology)(trace, event, &options))
+            }
+            None => html! { <Lazy view={LazyView::Ring(on_ring_loaded)} /> },
+        },
+    };
+    html! {
+        <div class="show-scene" role="img" aria-label={label} ref={container}
+            data-event={event.to_string()}><div inert=true>{ drawing }</div></div>
+    }
+}

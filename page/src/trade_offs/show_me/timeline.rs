@@ -1,0 +1,110 @@
+//! The controls of a demonstration: play, speed, the position with its marks, and the time.
+
+use super::Shared;
+use super::player::Msg;
+use crate::widgets::icon::icon;
+use crate::widgets::size::use_size;
+use patternscope::live::duration;
+use patternscope::session::trade_offs::{Mark, MarkKind};
+use patternscope::session::{Session, Span};
+use patternscope::view::number;
+use std::rc::Rc;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+const SPEEDS: [(u16, &str); 4] = [(25, "¼×"), (50, "½×"), (100, "1×"), (200, "2×")];
+/// Number of positions of the slider.
+const STEPS: f64 = 500.0;
+/// A drag that ends this close to the stop goes to the stop, as a share of the timeline.
+const SNAP: f64 = 0.01;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub playback: Shared,
+    pub session: Rc<Session>,
+    pub position: f64,
+    pub is_playing: bool,
+    pub speed: u16,
+    pub send: Callback<Msg>,
+}
+
+#[component]
+pub(super) fn Timeline(props: &Props) -> Html {
+    let Props { playback, session, position, is_playing, speed, send } = props;
+    let track = use_node_ref();
+    let (width, _) = use_size(&track);
+    let marks = use_memo((playback.clone(), width), |_| {
+        playback.0.marks(&session.declared.commands, width)
+    });
+    let (stop, end) = (playback.0.stop, playback.0.end);
+    let (label, name) = match is_playing {
+        false if *position >= end => ("Replay", "undo"),
+        false => ("Play", "play"),
+        _ => ("Pause", "pause"),
+    };
+    let onchange = send.reform(|event: Event| {
+        let select: HtmlSelectElement = event.target_unchecked_into();
+        Msg::Speed(select.value().parse().unwrap_or(100))
+    });
+    let oninput = send.reform(move |event: InputEvent| {
+        let wanted = event.target_unchecked_into::<HtmlInputElement>().value_as_number() / STEPS;
+        Msg::Seek(if (wanted - stop / end).abs() < SNAP { stop } else { wanted * end })
+    });
+    let option = |(percent, text): (u16, &str)| {
+        html! { <option value={percent.to_string()} selected={percent == *speed}>{ text }</option> }
+    };
+    let (time, done) = (duration(Span(playback.0.time(*position).0)), position / end);
+    html! {
+        <div class="show-timeline" role="group" aria-label="Transport">
+            <button class="round big" aria-label={label} title={label} data-test="show-play"
+                onclick={send.reform(|_| Msg::Toggle)}>{ icon(name) }</button>
+            <select class="speed" aria-label="Speed" data-test="show-speed" {onchange}>
+                { for SPEEDS.map(option) }</select>
+            <div class="show-track" ref={track}>
+                <input type="range" min="0" max={number(STEPS)} {oninput} aria-label="Time"
+                    value={number((done * STEPS).round())} aria-valuetext={time.clone()}
+                    style={format!("--share:{done:.4}")} data-test="show-position" />
+                <Marks {marks} has_outcomes={*position >= stop} />
+            </div>
+            <b class="show-time" data-test="show-time">{ time }</b>
+        </div>
+    }
+}
+
+fn bolt() -> Html {
+    html! {
+        <svg class="icon filled" viewBox="0 0 16 16" aria-hidden="true">
+            <path d="M9.2 1.8L3.8 9h3.6l-.8 5.2L12.2 7H8.5z" />
+        </svg>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct MarksProps {
+    marks: Rc<Vec<Mark>>,
+    has_outcomes: bool,
+}
+
+#[component]
+fn Marks(MarksProps { marks, has_outcomes }: &MarksProps) -> Html {
+    let mark = |mark: &Mark| {
+        let (class, sign) = match mark.kind {
+            MarkKind::Request => ("request", icon("right")),
+            MarkKind::Fault => ("fault", bolt()),
+            MarkKind::Repair => ("repair", icon("check")),
+            MarkKind::Outcome => ("ending", html! {}),
+            MarkKind::Worse => ("ending worse", html! {}),
+        };
+        let place = |x: f64| format!("left:{}px", number(x));
+        html! {
+            <>
+                <i {class} style={place(mark.x)}>{ sign }</i>
+                if !mark.label.is_empty() {
+                    <span {class} style={place(mark.label_x)}>{ &mark.label }</span>
+                }
+            </>
+        }
+    };
+    let shown = marks.iter().filter(|mark| *has_outcomes || !mark.is_outcome());
+    html! { <div class="show-marks" data-test="show-marks">{ for shown.map(mark) }</div> }
+}

@@ -11,7 +11,9 @@ fn sheet(session: &Session, name: &str, assumed: &[(&str, &str)]) -> Sheet {
 
 #[test]
 fn choosing_a_value_keeps_the_runs_of_its_picture() {
-    for (link, name) in [("quorum", "w"), ("failure-detector", "phi"), ("2pc", "protocol")] {
+    for (link, name) in
+        [("quorum", "w"), ("failure-detector", "phi"), ("two-phase-commit", "protocol")]
+    {
         let (mut session, catalog) = (open(link), catalog());
         let first = sheet(&session, name, &[]);
         for cell in [0, first.cells.len() - 1] {
@@ -21,6 +23,9 @@ fn choosing_a_value_keeps_the_runs_of_its_picture() {
             let next = sheet(&session, name, &[]);
             assert_eq!((next.now, next.before), (Some(cell), first.now), "{link}");
             assert!(next.probes() == first.probes(), "{link}");
+            let declared = trade_offs(&session.link.pattern);
+            let faster = session.sheet_after(Some(&first), declared, name, &Vec::new());
+            assert!(faster.is_some_and(|it| it.now == next.now && it.probes() == next.probes()));
         }
     }
 }

@@ -78,9 +78,20 @@ impl Session {
 
     /// Returns the picture of the setting `name` around the learner's other settings.
     pub fn sheet(&self, declared: TradeOffs, name: &str, assumed: &Assumed) -> Option<Sheet> {
+        self.sheet_after(None, declared, name, assumed)
+    }
+
+    /// Like [`sheet`](Self::sheet), but faster if it shares cells with an `earlier` one.
+    pub fn sheet_after(
+        &self,
+        earlier: Option<&Sheet>,
+        declared: TradeOffs,
+        name: &str,
+        assumed: &Assumed,
+    ) -> Option<Sheet> {
         let before = self.before().map(|before| &before.link);
         let links = (self.wanted_link(), [before, Some(&self.link)]);
-        Sheet::new(self.lesson?, declared.setting(name)?, links, assumed)
+        Sheet::after(earlier, self.lesson?, declared.setting(name)?, links, assumed)
     }
 }
 

@@ -10,6 +10,7 @@ use crate::lesson::{AnyLesson, Kind, Param, Params, Value, Values, setting_chang
 use crate::link::Link;
 use crate::sim::sorted::sort_by_key;
 use crate::survey::values_to_try;
+use std::rc::Rc;
 
 /// The [assumptions](super::Assumption) that the learner has changed, as (name, value) pairs.
 pub type Assumed = Vec<(String, String)>;
@@ -26,7 +27,7 @@ pub struct Cell {
     /// The columns whose runs are valid with these settings.
     pub columns: Vec<Column>,
     /// The probes of each column.
-    probes: Vec<Vec<Probe>>,
+    probes: Rc<Vec<Vec<Probe>>>,
     link: Link,
 }
 
@@ -91,6 +92,18 @@ impl Sheet {
     pub fn new(
         lesson: &dyn AnyLesson,
         setting: &Setting,
+        links: (&Link, [Option<&Link>; 2]),
+        assumed: &Assumed,
+    ) -> Option<Sheet> {
+        Sheet::after(None, lesson, setting, links, assumed)
+    }
+
+    /// Like [`new`](Self::new), but takes the unchanged cells from an `earlier` sheet, because
+    /// listing and checking their runs takes longer than a frame.
+    pub(super) fn after(
+        earlier: Option<&Sheet>,
+        lesson: &dyn AnyLesson,
+        setting: &Setting,
         (wanted, marked): (&Link, [Option<&Link>; 2]),
         assumed: &Assumed,
     ) -> Option<Sheet> {
@@ -125,17 +138,23 @@ impl Sheet {
             };
             all = texts.iter().flat_map(|text| all.iter().map(|known| with(text, known))).collect();
         }
+        let earlier =
+            earlier.filter(|it| std::ptr::fn_addr_eq(it.picture.columns, picture.columns));
+        let known = earlier.map_or(&[][..], |it| &it.cells);
         let cell = |settings: Vec<(String, String)>| {
             let (link, values) = changed(&settings)?;
             let label = value_name(lesson.storyboard(), first, values.get(first.name));
+            let is_same = |it: &&Cell| it.settings == settings && it.link == link;
+            if let Some(known) = known.iter().find(is_same) {
+                return Some(known.clone());
+            }
             let is_diagonal = settings.iter().all(|it| it.1 == settings[0].1);
-            let mut columns = (picture.columns)(&values);
-            columns.retain(|column| {
-                let fits = |query: &String| is_valid(lesson, &params, &with_query(&link, query));
-                (column.along.is_none() || is_diagonal) && column.queries.iter().all(fits)
-            });
-            let probes = columns.iter().map(|column| probes(&link, &columns, column)).collect();
-            Some(Cell { settings, label, values, columns, probes, link })
+            let mut all = (picture.columns)(&values);
+            all.retain(|column| column.along.is_none() || is_diagonal);
+            let measured = all.iter().map(|column| (column.clone(), probes(&link, &all, column)));
+            let fits = |probe: &Probe| is_valid(lesson, &params, &probe.link);
+            let (columns, probes) = measured.filter(|(_, probes)| probes.iter().all(fits)).unzip();
+            Some(Cell { settings, label, values, columns, probes: Rc::new(probes), link })
         };
         let cells: Vec<Cell> = all.into_iter().filter_map(cell).collect();
         let find = |values: &Values| {

@@ -55,7 +55,7 @@ pub fn Curves(Props { figures, label }: &Props) -> Html {
             let x = (f64::from(event.client_x()) - bounds.left()) * width / bounds.width();
             let nearest = (0..xs.len()).min_by_key(|cell| ((xs[*cell] - x).abs() * 10.0) as i64);
             figures.set(nearest.unwrap_or(0));
-            focus(&root, "[role=slider]");
+            focus(Some(element), "[role=slider]");
         })
     };
     // The horizontal position at which the pointer went down, until it has moved enough to drag.
@@ -209,7 +209,7 @@ impl Layout<'_> {
         let marked = [sheet.now, sheet.before].into_iter().flatten();
         let mut obstacles: Vec<(Area, u32)> = Vec::new();
         for cell in marked.clone() {
-            obstacles.push((Area((self.xs[cell], start), (self.xs[cell], bottom)), 5));
+            obstacles.push((Area((self.xs[cell] - 5.0, start), (self.xs[cell] + 5.0, bottom)), 7));
             obstacles.extend(point(cell).map(|at| (Area::around(at, 7.0), 200)));
         }
         obstacles.extend(known.iter().map(|(_, at)| (Area::around(*at, 3.0), 8)));

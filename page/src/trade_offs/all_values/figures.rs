@@ -222,17 +222,13 @@ pub fn on_keys(figures: &Shared<Figures>, width: usize, up: isize) -> Callback<K
         event.prevent_default();
         let Some(to) = to else { return };
         let body = event.target_unchecked_into::<Element>().closest(".values-body");
-        focus_in(body.ok().flatten(), &format!("[data-cell='{to}']"));
+        focus(body.ok().flatten(), &format!("[data-cell='{to}']"));
         figures.set(to);
     })
 }
 
 /// Focuses the first element in `root` that matches `selector`.
-pub fn focus(root: &NodeRef, selector: &str) {
-    focus_in(root.cast(), selector);
-}
-
-fn focus_in(root: Option<Element>, selector: &str) {
+pub fn focus(root: Option<Element>, selector: &str) {
     if let Some(found) = root.and_then(|root| root.query_selector(selector).ok()?) {
         let _ = found.unchecked_into::<HtmlElement>().focus();
     }

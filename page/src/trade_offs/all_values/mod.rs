@@ -17,14 +17,14 @@ use crate::panel::Panel;
 use crate::widgets::field::Select;
 use crate::widgets::icon::icon;
 use figures::{Figures, Shared, badge, focus};
+use gloo_timers::callback::Timeout;
 use patternscope::lesson::Kind;
 use patternscope::session::change::setting_label;
 use patternscope::session::trade_offs::{Control, Offer, Probe, Sheet, Unit};
 use patternscope::session::{Action, Session};
 use std::rc::Rc;
 use std::sync::Once;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlSelectElement};
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// The place of the picture on the page.
@@ -90,12 +90,17 @@ pub fn AllValues(Props { panel, place }: &Props) -> Html {
     let name = if *place == Place::Measure { *measured } else { session.shown_values };
     let settings = (session.link.pattern.clone(), session.declared.values.clone());
     let key = (settings, session.has_changed_setting(), name, assumed);
+    let latest = use_mut_ref(|| None::<Rc<Sheet>>);
     let built = use_memo(key, |(.., name, assumed)| {
-        let entries = entries(session);
-        let is_named = |entry: &Entry| name.is_some_and(|name| entry.names.contains(&name));
-        let index = entries.iter().position(is_named).unwrap_or(0);
-        let sheet = session.sheet(declared(session), entries.get(index)?.names[0], assumed)?;
-        Some((Rc::new(entries), index, Shared(Rc::new(sheet))))
+        let (entries, earlier) = (entries(session), latest.take());
+        // The picture stays, even if a click in it makes an earlier setting apply.
+        let mut names = name.iter().chain(earlier.iter().flat_map(|sheet| &sheet.names));
+        let find = |name| entries.iter().position(|entry| entry.names.contains(name));
+        let index = names.find_map(find).unwrap_or(0);
+        let name = entries.get(index)?.names[0];
+        let sheet = session.sheet_after(earlier.as_deref(), declared(session), name, assumed)?;
+        let sheet = latest.borrow_mut().insert(Rc::new(sheet)).clone();
+        Some((Rc::new(entries), index, Shared(sheet)))
     });
     let Some((entries, index, sheet)) = (*built).clone() else { return Html::default() };
     html! { <Frame {entries} {index} {sheet} {choose} place={*place} send={panel.send.clone()} /> }
@@ -182,22 +187,20 @@ fn Frame(props: &FrameProps) -> Html {
 }
 
 /// Beside the scene, moves the focus to the learner's value. Returns the callback that closes the
-/// picture and moves the focus back.
+/// picture and moves the focus back to the card.
 #[hook]
 fn use_closing(place: Place, root: &NodeRef, send: &Callback<Action>) -> Option<Callback<()>> {
-    let opener = use_memo((), |()| window().document()?.active_element());
     let (root, send, is_beside) = (root.clone(), send.clone(), place == Place::BesideScene);
     use_effect_with(is_beside, move |is_beside| {
         if *is_beside {
-            focus(&root, ".values-body [tabindex='0']");
+            focus(root.cast(), ".values-body [tabindex='0']");
         }
     });
     let close = move |()| {
         send.emit(Action::ShowValues(None));
-        if let Some(opener) = (*opener).clone().and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
-            // On a phone, it is hidden until the picture is gone.
-            gloo_timers::callback::Timeout::new(0, move || drop(opener.focus())).forget();
-        }
+        // On a phone, the card is hidden until the picture is gone.
+        let page = window().document().and_then(|it| it.document_element());
+        Timeout::new(0, || focus(page, ".effect-all")).forget();
     };
     is_beside.then(|| Callback::from(close))
 }

@@ -3,7 +3,7 @@
 
 use e2e::Page;
 
-use crate::page::{SLIDERS, measure_drag, numbers, percent_missed, percentile_95, start};
+use crate::page::{numbers, percent_missed, percentile_95, start};
 use crate::table::{Row, Table, catch_panic};
 
 const BUTTON: &str = "[data-test=risk] [data-test=break-it]";
@@ -25,7 +25,6 @@ pub fn measure(table: &Table) {
     };
     table.measure("time to a failing run", || Ok(time_to_failure(&page).into()));
     table.measure("frames during a search", || Ok(vec![missed_frames(&page)]));
-    table.measure("dragging a setting", || Ok(SLIDERS.map(|it| measure_drag(&page, it)).into()));
 }
 
 /// Includes starting the worker and loading its code.

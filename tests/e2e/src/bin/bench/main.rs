@@ -7,8 +7,8 @@
 //!        │        │        └─ benches/peers, built natively
 //!        └────────┴─ benches/engine: built natively, and as a page for the browser
 //!
-//! bench --only <group>...    weight, first-visit, page, free-play, break-it or challenges; needs
-//!                            only the page in dist/ or E2E_DIST
+//! bench --only <group>...    weight, first-visit, page, free-play, break-it, trade-offs or
+//!                            challenges; needs only the page in dist/ or E2E_DIST
 //! ```
 //!
 //! `cargo xtask bench` builds all four inputs and runs the first form.
@@ -26,6 +26,7 @@ mod page;
 mod peers;
 mod proofs;
 mod table;
+mod trade_offs;
 mod download_size;
 
 use std::env;
@@ -53,15 +54,17 @@ enum Group {
     Page,
     FreePlay,
     BreakIt,
+    TradeOffs,
     Challenges,
 }
 
-const GROUPS: [(&str, Group); 6] = [
+const GROUPS: [(&str, Group); 7] = [
     ("weight", Group::DownloadSize),
     ("first-visit", Group::FirstVisit),
     ("page", Group::Page),
     ("free-play", Group::FreePlay),
     ("break-it", Group::BreakIt),
+    ("trade-offs", Group::TradeOffs),
     ("challenges", Group::Challenges),
 ];
 
@@ -77,6 +80,7 @@ impl Group {
             Group::Page => page::measure(table, minutes),
             Group::FreePlay => free_play::measure(table),
             Group::BreakIt => break_it::measure(table),
+            Group::TradeOffs => trade_offs::measure(table),
             Group::Challenges => challenges::measure(table),
         }
     }
@@ -111,6 +115,7 @@ fn measure() -> Result<(), String> {
             Group::Page.measure(&table, minutes);
             Group::FreePlay.measure(&table, minutes);
             Group::BreakIt.measure(&table, minutes);
+            Group::TradeOffs.measure(&table, minutes);
             Group::Challenges.measure(&table, minutes);
         }
         _ => return Err("Run `cargo xtask bench`, or pass `--only` and groups.".to_owned()),

@@ -23,7 +23,7 @@ const TWO_FRAMES: f64 = 33.4;
 pub const SLIDERS: [(&str, &str, &str); 3] = [
     ("R", "#/quorum?at=20", "[data-test=param-r] .slider"),
     ("W", "#/quorum?at=20", "[data-test=param-w] .slider"),
-    ("φ", "#/failure-detector?detector=phi&at=80", ".key-settings .slider"),
+    ("φ", "#/failure-detector?detector=phi&at=80", "[data-test=param-phi] .slider"),
 ];
 /// Operations in the long run, of eleven events each.
 const OPERATIONS: usize = 910;

@@ -109,6 +109,46 @@ window.watch = (() => {
     return performance.now() - begin;
   };
 
+  /**
+   * Presses **Show me** for the price. Returns the time until both scenes have moved.
+   * @returns {Promise<number>}
+   */
+  watch.showMe = async () => {
+    const begin = performance.now();
+    document.querySelector("[data-test=price] [data-test=show-me]").click();
+    const moved = new Set();
+    while (moved.size < 2) {
+      await painted();
+      if (performance.now() > begin + 10000) throw new Error("the scenes do not move");
+      for (const side of [0, 1]) {
+        if (find(`show-side-${side}`)?.querySelector("[data-moving]")) moved.add(side);
+      }
+    }
+    return performance.now() - begin;
+  };
+
+  /**
+   * Opens **All values**. Returns the times until its first and its final figures, and the times
+   * between the frames after it has appeared.
+   * @returns {Promise<{first: number, last: number, gaps: number[]}>}
+   */
+  watch.allValues = async () => {
+    const begin = performance.now();
+    find("open-values").click();
+    await painted();
+    const gaps = [];
+    let [first, before] = [0, await new Promise(request)];
+    for (let state = ""; state !== "final"; ) {
+      const now = await new Promise(request);
+      gaps.push(now - before);
+      before = now;
+      state = find("all-values")?.dataset.state;
+      if (state === "first" || state === "final") first ||= performance.now() - begin;
+      if (performance.now() > begin + 30000) throw new Error("the figures are never final");
+    }
+    return { first, last: performance.now() - begin, gaps };
+  };
+
   const drawing = () => document.querySelector("[data-test=diagram] .drawing");
   const turnWheel = (options) => {
     const { left, top, width, height } = drawing().getBoundingClientRect();

@@ -57,7 +57,10 @@ fn free_play_waits_and_its_link_shows_the_same_difference() {
 
 #[test]
 fn a_demonstration_takes_4_to_10_seconds_and_ends_at_its_outcomes() {
-    let long = ["failure-detector?phi=0.5&with=gain~phi:8", "raft?n=7&with=gain~n:5"];
+    let long = [
+        "failure-detector?phi=0.5&with=gain~phi:8",
+        "state-machine-replication?nodes=7&with=gain~nodes:5",
+    ];
     for link in [PRICE, "quorum?w=5&at=13&with=own~w:3"].into_iter().chain(long) {
         let playback = playback(&open(link));
         assert!((3_900.0..10_000.0).contains(&playback.stop), "{link}: {}", playback.stop);

@@ -2,10 +2,11 @@
 //! goes to the events after an intervention and before an outcome, however long the runs are.
 
 use super::{Demonstration, Side};
+use crate::live::duration;
 use crate::run::Trace;
 use crate::run::trace::{RecordKind, Source};
 use crate::sim::sorted::SortedSet;
-use crate::sim::time::Time;
+use crate::sim::time::{Span, Time};
 
 /// The position of the first intervention.
 const LEAD_MS: f64 = 400.0;
@@ -26,6 +27,8 @@ pub struct Playback {
     knots: Vec<(f64, Time)>,
     /// The knots at which the scenes change.
     steps: Vec<(f64, Time)>,
+    /// For each side, the time of its outcome.
+    pub outcomes: Vec<Time>,
     /// For each side, the time from which it stays at its outcome.
     held: Vec<Time>,
     /// The position at which it stops by itself, and the outcomes appear.
@@ -37,7 +40,12 @@ pub struct Playback {
 impl Playback {
     pub fn new(shown: Demonstration) -> Playback {
         let sides = &shown.sides;
-        let outcomes: Vec<Time> = sides.iter().map(Side::time).collect();
+        // An outcome without a mark is no event of its own, but the state at the stop.
+        let outcome = |side @ Side { outcome, trace, .. }: &Side| {
+            let is_state = outcome.mark.is_empty() && outcome.event == trace.event_at(shown.stop);
+            if is_state { shown.stop } else { side.time() }
+        };
+        let outcomes: Vec<Time> = sides.iter().map(outcome).collect();
         let end = outcomes.iter().copied().fold(shown.stop, Time::max);
         let times = |side: &Side| -> Vec<Time> {
             interventions(&side.trace).map(|at| side.trace.record(at).time).collect()
@@ -83,7 +91,7 @@ impl Playback {
             }
         }
         let (stop, end) = (knots[at_stop + 1].0, knots[knots.len() - 1].0);
-        Playback { shown, knots, steps, held, stop, end }
+        Playback { shown, knots, steps, outcomes, held, stop, end }
     }
 
     /// Returns the position at which it opens, just before the scenes first change.
@@ -99,6 +107,15 @@ impl Playback {
         Time(time.0 + (next.since(time).0 as f64 * (position - from) / (to - from)) as u64)
     }
 
+    /// Formats a time of this playback. A short part of a long run needs its milliseconds.
+    pub fn text(&self, time: Time) -> String {
+        let (start, end) = (self.time(0.0), self.time(self.end));
+        if end.0 >= 1_000_000 && end.since(start).0 < 1_000_000 {
+            return format!("{}.{:03}\u{a0}s", time.0 / 1_000_000, time.0 / 1_000 % 1_000);
+        }
+        duration(Span(time.0))
+    }
+
     /// Returns the position of an event's time, or `None` if that is not played.
     pub(super) fn position(&self, time: Time) -> Option<f64> {
         let knots = &self.knots[1..];
@@ -107,7 +124,7 @@ impl Playback {
 
     /// Returns the event and the time that a side shows at `position`.
     pub fn moment(&self, side: usize, position: f64) -> (u32, Time) {
-        let own @ Side { trace, .. } = &self.shown.sides[side];
+        let Side { trace, outcome, .. } = &self.shown.sides[side];
         if position < LEAD_MS {
             let before = trace.records.partition_point(|record| record.time < self.knots[1].1);
             return (before.saturating_sub(1) as u32, self.knots[0].1);
@@ -115,7 +132,7 @@ impl Playback {
         let step = self.steps[index_at(&self.steps, position)].1;
         let time = if is_live(&self.shown) { self.time(position) } else { step };
         if time >= self.held[side] {
-            return (own.outcome.event, own.time());
+            return (outcome.event, self.outcomes[side]);
         }
         (trace.event_at(time), time)
     }
@@ -123,7 +140,7 @@ impl Playback {
     /// Whether a side stays at its outcome while the clock is at a later time.
     pub fn is_held(&self, side: usize, position: f64) -> bool {
         let time = self.time(position);
-        time >= self.held[side] && time > self.shown.sides[side].time()
+        time >= self.held[side] && time > self.outcomes[side]
     }
 
     /// Returns the position of the next change of the scenes, or the end.

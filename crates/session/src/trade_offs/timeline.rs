@@ -87,21 +87,22 @@ impl Playback {
         let side = &sides[sides.len() - 1];
         for event in interventions(&side.trace) {
             let Some(x) = place(side.trace.record(event).time) else { continue };
-            let mark = intervention(side, event, commands, x);
+            let mark = intervention((side, event), commands, &self.shown.title, x);
             match groups.last_mut().filter(|group| x - group[0].x < MARK_PX) {
                 Some(group) => group.push(mark),
                 None => groups.push(vec![mark]),
             }
         }
         let mut marks: Vec<Mark> = groups.iter().map(|group| merged(group)).collect();
-        for (side, name) in sides.iter().zip(SIDES) {
+        let ends = sides.iter().zip(SIDES).zip(&self.outcomes);
+        for ((side, name), time) in ends.filter(|((side, _), _)| !side.outcome.mark.is_empty()) {
             let label = match side.outcome.mark.as_str() {
-                words if words.is_empty() || width < SHORT_PX => String::new(),
+                _ if width < SHORT_PX => String::new(),
                 words if sides.len() == 1 => capitalize(words),
                 words => format!("{name}: {words}"),
             };
             let kind = if side.is_worse { MarkKind::Worse } else { MarkKind::Outcome };
-            marks.extend(place(side.time()).map(|x| Mark::new(kind, x, label.clone(), label)));
+            marks.extend(place(*time).map(|x| Mark::new(kind, x, label.clone(), label)));
         }
         sort_by_key(&mut marks, |mark| mark.x as u64);
         while let Some(index) = spread(&mut marks, width) {
@@ -112,7 +113,13 @@ impl Playback {
     }
 }
 
-fn intervention(side: &Side, event: u32, commands: &[CommandSpec], x: f64) -> Mark {
+/// Returns the mark of an event. A request is named by its verb if `title` uses that word.
+fn intervention(
+    (side, event): (&Side, u32),
+    commands: &[CommandSpec],
+    title: &str,
+    x: f64,
+) -> Mark {
     let (trace, record) = (&side.trace, side.trace.record(event));
     let (text, lowercase) = (record.text.trim_end_matches('.'), record.text.to_lowercase());
     let fitting = |text: &str| (text.chars().count() <= LABEL_CHARACTERS).then(|| text.to_string());
@@ -133,7 +140,9 @@ fn intervention(side: &Side, event: u32, commands: &[CommandSpec], x: f64) -> Ma
     let command = commands.iter().find(is_meant);
     let node = record.node.map_or("", |node| trace.name(node));
     let short = command.map_or_else(|| node.to_string(), |it| capitalize(it.verb));
-    let label = command.filter(|_| typed.is_some()).and_then(|it| fitting(it.label));
+    let label = command
+        .filter(|it| typed.is_some() && !title.contains(it.verb))
+        .and_then(|it| fitting(it.label));
     Mark::new(MarkKind::Request, x, label.unwrap_or_else(|| short.clone()), short)
 }
 

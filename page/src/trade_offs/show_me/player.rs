@@ -7,9 +7,8 @@ use super::timeline::Timeline;
 use crate::browser::window;
 use crate::shortcuts::{Listener, capture, is_inside, unclaimed_key};
 use crate::widgets::player::reduced_motion;
-use patternscope::live::duration;
+use patternscope::session::Session;
 use patternscope::session::trade_offs::{Playback, SIDES, Side};
-use patternscope::session::{Session, Span};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -17,8 +16,9 @@ use yew::prelude::*;
 
 /// A frame counts for at most this long, in ms. So no time passes while the tab is hidden.
 const FRAME_MAX_MS: f64 = 100.0;
-/// Maximum length of a scene's transition, in ms.
-const TRANSITION_MS: f64 = 700.0;
+/// The length of a scene's transition in ms: the most while it plays, and after a step.
+const PLAYING_MS: f64 = 1_600.0;
+const STEP_MS: f64 = 700.0;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -127,7 +127,8 @@ impl Component for Player {
         let name = |index: usize| if is_pair { SIDES[index] } else { "One of the counted runs" };
         let side = |(index, side): (usize, &Side)| {
             let rest = playback.0.rest(index, position).filter(|_| self.target.is_some());
-            let rest = rest.unwrap_or(TRANSITION_MS).min(TRANSITION_MS);
+            let rest = rest.map_or(STEP_MS, |ms| ms.min(PLAYING_MS));
+            let time = playback.0.text(playback.0.outcomes[index]);
             let class = classes!(
                 "show-side",
                 (is_pair && index == 1).then_some("now"),
@@ -140,7 +141,7 @@ impl Component for Player {
                     <h3>
                         <span>{ name(index) }</span>{ " " }<b>{ &side.label }</b>
                         if playback.0.is_held(index, position) {
-                            <small>{ format!(" at {}", duration(Span(side.time().0))) }</small>
+                            <small>{ format!(" at {}", time) }</small>
                         }
                     </h3>
                     <SideView playback={playback.clone()} {index}

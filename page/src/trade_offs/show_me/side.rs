@@ -37,7 +37,11 @@ impl PartialEq for Props {
 
 pub(super) fn scene(trace: &Trace, (event, now): (u32, Time), room: Room) -> Option<Scene> {
     match trace.live() {
-        Some(_) => trace.live_scene(event, now, room),
+        Some(_) => trace.live_scene(event, now, room).map(|mut scene| {
+            // Nothing can be clicked here.
+            scene.items.retain(|item| !item.key.starts_with("repair-node-"));
+            scene
+        }),
         None => stage::scene(trace, event, room, &Direction::default()),
     }
 }
@@ -66,7 +70,8 @@ pub(super) fn SideView(Props { playback, index, moment, duration_ms }: &Props) -
             html! {
                 // Keyed, so that a new run does not grow out of the old one's last scene.
                 <><svg key={Rc::as_ptr(&playback.0) as usize} class="scene" viewBox={view_box}>
-                    <Animation {scene} handles={Rc::default()} position={(event, 0)} {duration_ms} />
+                    <Animation {scene} handles={Rc::default()} position={(event, 0)}
+                        {duration_ms} />
                 </svg></>
             }
         }

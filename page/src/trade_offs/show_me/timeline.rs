@@ -4,15 +4,16 @@ use super::Shared;
 use super::player::Msg;
 use crate::widgets::icon::icon;
 use crate::widgets::size::use_size;
-use patternscope::live::duration;
+use patternscope::session::Session;
 use patternscope::session::trade_offs::{Mark, MarkKind};
-use patternscope::session::{Session, Span};
 use patternscope::view::number;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 const SPEEDS: [(u16, &str); 4] = [(25, "¼×"), (50, "½×"), (100, "1×"), (200, "2×")];
+const REPLAY: &str = "M2.6 2.6v3.6h3.6M2.9 6.2A5.5 5.5 0 1 1 2.6 9";
+const BOLT: &str = "M9.2 1.8L3.8 9h3.6l-.8 5.2L12.2 7H8.5z";
 /// Number of positions of the slider.
 const STEPS: f64 = 500.0;
 /// A drag that ends this close to the stop goes to the stop, as a share of the timeline.
@@ -37,10 +38,10 @@ pub(super) fn Timeline(props: &Props) -> Html {
         playback.0.marks(&session.declared.commands, width)
     });
     let (stop, end) = (playback.0.stop, playback.0.end);
-    let (label, name) = match is_playing {
-        false if *position >= end => ("Replay", "undo"),
-        false => ("Play", "play"),
-        _ => ("Pause", "pause"),
+    let (label, sign) = match is_playing {
+        false if *position >= end => ("Replay", glyph("icon", REPLAY)),
+        false => ("Play", icon("play")),
+        _ => ("Pause", icon("pause")),
     };
     let onchange = send.reform(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
@@ -53,11 +54,11 @@ pub(super) fn Timeline(props: &Props) -> Html {
     let option = |(percent, text): (u16, &str)| {
         html! { <option value={percent.to_string()} selected={percent == *speed}>{ text }</option> }
     };
-    let (time, done) = (duration(Span(playback.0.time(*position).0)), position / end);
+    let (time, done) = (playback.0.text(playback.0.time(*position)), position / end);
     html! {
         <div class="show-timeline" role="group" aria-label="Transport">
             <button class="round big" aria-label={label} title={label} data-test="show-play"
-                onclick={send.reform(|_| Msg::Toggle)}>{ icon(name) }</button>
+                onclick={send.reform(|_| Msg::Toggle)}>{ sign }</button>
             <select class="speed" aria-label="Speed" data-test="show-speed" {onchange}>
                 { for SPEEDS.map(option) }</select>
             <div class="show-track" ref={track}>
@@ -71,12 +72,8 @@ pub(super) fn Timeline(props: &Props) -> Html {
     }
 }
 
-fn bolt() -> Html {
-    html! {
-        <svg class="icon filled" viewBox="0 0 16 16" aria-hidden="true">
-            <path d="M9.2 1.8L3.8 9h3.6l-.8 5.2L12.2 7H8.5z" />
-        </svg>
-    }
+fn glyph(class: &'static str, d: &'static str) -> Html {
+    html! { <svg {class} viewBox="0 0 16 16" aria-hidden="true"><path {d} /></svg> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -90,7 +87,7 @@ fn Marks(MarksProps { marks, has_outcomes }: &MarksProps) -> Html {
     let mark = |mark: &Mark| {
         let (class, sign) = match mark.kind {
             MarkKind::Request => ("request", icon("right")),
-            MarkKind::Fault => ("fault", bolt()),
+            MarkKind::Fault => ("fault", glyph("icon filled", BOLT)),
             MarkKind::Repair => ("repair", icon("check")),
             MarkKind::Outcome => ("ending", html! {}),
             MarkKind::Worse => ("ending worse", html! {}),

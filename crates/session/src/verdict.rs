@@ -76,13 +76,6 @@ impl Session {
         })
     }
 
-    /// Whether the whole run breaks no guarantee, promised or not, and no request fails in it.
-    #[doc(hidden)]
-    pub fn is_run_fine(&self) -> bool {
-        let is_broken = |it: &Verdict| matches!(it.standing, PropertyStatus::Broken(..));
-        !self.trace.verdicts.iter().any(is_broken) && !self.trace.has_failed_request()
-    }
-
     /// Returns the status of `verdict` at the cursor.
     pub fn guarantee_status(&self, verdict: &Verdict) -> GuaranteeStatus {
         let is_at_end = self.cursor == self.trace.last() && self.live.is_none();

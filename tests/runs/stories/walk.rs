@@ -127,8 +127,8 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
         }
     }
     let is_broken = trace.records.iter().any(|record| !record.breaks.is_empty());
-    if session.is_run_fine() != (!is_broken && failures(oracle, trace).is_empty()) {
-        all.push(format!("“This run is fine” is {}", session.is_run_fine()));
+    if !is_broken && session.trace.has_failed_request() == failures(oracle, trace).is_empty() {
+        all.push("the story is wrong about whether a request failed".to_string());
     }
     all
 }

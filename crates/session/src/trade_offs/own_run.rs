@@ -6,7 +6,7 @@ use crate::Session;
 use crate::lesson::text::capitalize;
 use crate::link::Link;
 use crate::run::Trace;
-use crate::run::trace::{PropertyStatus, Source};
+use crate::run::trace::{PropertyStatus, RecordKind, Source};
 use crate::sim::time::Time;
 use std::rc::Rc;
 
@@ -153,11 +153,20 @@ impl Session {
             let (label, trace) = (pair.label(side), run.traces[side].clone());
             Side { label, link, trace, outcome, is_worse: side == worse }
         });
-        let is_same_script =
-            self.live.is_some() && before.adapted == 0 || has_same_script(&run.traces);
+        let is_same_script = match self.live {
+            Some(_) => given(&run.traces[0], stop).eq(given(&run.traces[1], stop)),
+            None => has_same_script(&run.traces),
+        };
         let title = "Your run, before and after the change.".to_string();
         Some(Demonstration { title, sides: sides.collect(), stop, is_same_script })
     }
+}
+
+/// Returns the requests and faults up to `stop`. Those of Traffic and Chaos depend on the run.
+fn given(trace: &Trace, stop: Time) -> impl Iterator<Item = (Time, &str)> {
+    let past = trace.records.iter().take_while(move |record| record.time <= stop);
+    let given = past.filter(|it| matches!(it.kind, RecordKind::Command | RecordKind::Fault));
+    given.map(|record| (record.time, record.text.as_str()))
 }
 
 /// Returns the skips that give the script lines of `before` the times that they have in `now`. A

@@ -1,8 +1,9 @@
 //! Plays the sides of a demonstration on one clock, and takes the keys that would move the run
-//! behind it. A narrow window shows one side, with a switch.
+//! behind it. A narrow window shows one side with a switch, and so does a run that needs the whole
+//! width.
 
 use super::Shared;
-use super::side::SideView;
+use super::side::{SideView, needs_width};
 use super::timeline::Timeline;
 use crate::browser::window;
 use crate::shortcuts::{Listener, capture, is_inside, unclaimed_key};
@@ -49,6 +50,8 @@ pub(super) struct Player {
     target: Option<f64>,
     speed: u16,
     side: usize,
+    /// Whether one side takes the whole width in any window.
+    is_alone: bool,
     last_frame_ms: Option<f64>,
     on_frame: Closure<dyn FnMut(f64)>,
     /// The id of the pending animation frame.
@@ -68,6 +71,7 @@ impl Component for Player {
             target: None,
             speed: 100,
             side: 0,
+            is_alone: false,
             last_frame_ms: None,
             on_frame: Closure::new(move |now_ms| link.send_message(Msg::Frame(now_ms))),
             request: None,
@@ -144,7 +148,7 @@ impl Component for Player {
                             <small>{ format!(" at {}", time) }</small>
                         }
                     </h3>
-                    <SideView playback={playback.clone()} {index}
+                    <SideView playback={playback.clone()} {index} is_alone={self.is_alone}
                         moment={playback.0.moment(index, position)}
                         duration_ms={rest * 100.0 / f64::from(self.speed)} />
                     <p class="show-outcome" data-test={format!("show-outcome-{index}")}>
@@ -165,6 +169,7 @@ impl Component for Player {
         let told = |(index, side): (usize, &Side)| {
             format!("{}, {}: {} ", name(index), side.label, side.outcome.text)
         };
+        let switched = (is_pair && self.is_alone).then_some("switched");
         let sides = || shown.sides.iter().enumerate();
         html! {
             <>
@@ -172,7 +177,8 @@ impl Component for Player {
                     <p class="show-same" data-test="show-same">
                         { "Both sides get the same requests and faults." }</p>
                 }
-                <div class="show-sides">{ for sides().map(side) }</div>
+                <div class={classes!("show-sides", switched)}>
+                    { for sides().map(side) }</div>
                 if is_pair {
                     <div class="show-switch" role="group" aria-label="Side">
                         { for sides().map(option) }</div>
@@ -204,7 +210,9 @@ impl Component for Player {
 
 impl Player {
     fn open(&mut self, playback: &Playback) {
-        self.side = playback.shown.sides.len() - 1;
+        let sides = &playback.shown.sides;
+        self.side = sides.len() - 1;
+        self.is_alone = sides.len() == 1 || sides.iter().any(needs_width);
         self.target = (!reduced_motion()).then_some(playback.stop);
         self.position = self.target.map_or(playback.stop, |_| playback.opening());
     }

@@ -12,6 +12,7 @@ use patternscope::draw::{Room, Scene};
 use patternscope::lesson::Direction;
 use patternscope::run::Trace;
 use patternscope::session::Time;
+use patternscope::session::trade_offs::Side;
 use patternscope::view::{TopologyOptions, number, stage};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -23,6 +24,8 @@ const LARGE_TEXT_PX: f64 = 20.0;
 pub(super) struct Props {
     pub playback: Shared,
     pub index: usize,
+    /// Whether it has the whole width.
+    pub is_alone: bool,
     pub moment: (u32, Time),
     /// How long the transition to this moment takes.
     pub duration_ms: f64,
@@ -46,14 +49,19 @@ pub(super) fn scene(trace: &Trace, (event, now): (u32, Time), room: Room) -> Opt
     }
 }
 
+/// Whether a side has a wide scene, but too many nodes for a narrow one.
+pub(super) fn needs_width(side: &Side) -> bool {
+    let has = |room| scene(&side.trace, (side.outcome.event, side.time()), room).is_some();
+    !has(Room::Narrow) && has(Room::Wide)
+}
+
 #[component]
-pub(super) fn SideView(Props { playback, index, moment, duration_ms }: &Props) -> Html {
+pub(super) fn SideView(Props { playback, index, is_alone, moment, duration_ms }: &Props) -> Html {
     let container = use_node_ref();
     let size @ (width, height) = use_size(&container);
-    let sides = &playback.0.shown.sides;
-    let (trace, event) = (&sides[*index].trace, moment.0);
+    let (trace, event) = (&playback.0.shown.sides[*index].trace, moment.0);
     let mut rooms = rooms(size, TEXT_PX);
-    if sides.len() > 1 {
+    if !is_alone {
         rooms.insert(0, Room::Narrow);
     }
     let redraw = use_force_update();

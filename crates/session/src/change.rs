@@ -9,7 +9,7 @@ use crate::lesson::setting_change::Applied;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{Group, Kind, Param, Value, Values};
 use crate::link::Link;
-use crate::live::{Figure, Score, ScoreName};
+use crate::live::{Figure, Score};
 use crate::run::trace::{Source, Trace, Verdict};
 use crate::sim::time::Time;
 use course::catalog::Catalog;
@@ -116,7 +116,8 @@ impl Session {
         if let Some(run) = trace.live() {
             link.at.clone_from(&self.link.at);
             if self.act_time().after(run.setup.screen_ms(REACH_MS)) > run.horizon {
-                trace = catalog.run(&link).map_or(trace, Rc::new);
+                trace =
+                    trace.continued(&link).or_else(|| catalog.run(&link)).map_or(trace, Rc::new);
             }
         }
         let (mut typed, mut removed) =
@@ -263,7 +264,7 @@ impl Session {
     /// the change. The others are `None`.
     pub fn scores_before(&self) -> Vec<Option<String>> {
         let Some(before @ Before { changed_at, .. }) = self.before() else { return Vec::new() };
-        let pairs = self.score_pairs(before).map(|(_, pair)| pair);
+        let pairs = self.score_pairs(before);
         let was = |(then, now): (Score, Score)| {
             let text = then.text(*changed_at).0;
             (then.figure != Figure::None && text != now.text(*changed_at).0).then_some(text)
@@ -337,14 +338,12 @@ impl Session {
     }
 
     /// Returns each figure of the scoreboard at the time of the change, before it and now.
-    fn score_pairs(&self, before: &Before) -> impl Iterator<Item = (ScoreName, (Score, Score))> {
+    fn score_pairs(&self, before: &Before) -> impl Iterator<Item = (Score, Score)> {
         let score = |trace: &Trace, name| {
             Some(trace.live()?.journal.score_at(name, trace.event_at(before.changed_at)))
         };
         let names = self.trace.live().map_or(&[][..], |run| run.setup.scores).iter();
-        names.filter_map(move |it| {
-            Some((*it, score(&before.trace, *it).zip(score(&self.trace, *it))?))
-        })
+        names.filter_map(move |it| score(&before.trace, *it).zip(score(&self.trace, *it)))
     }
 }
 

@@ -44,7 +44,7 @@ impl Session {
         if self.chapter.is_none() || self.exercise.is_some() {
             return self.left_part.clone();
         }
-        Some(self.story.clone().unwrap_or_else(|| Rc::new(self.link.clone())))
+        Some(self.story.clone().unwrap_or_else(|| Rc::new(self.own_link())))
     }
 
     /// Returns the link to the last part of the previous chapter, if the current chapter's first

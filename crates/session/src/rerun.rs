@@ -135,7 +135,10 @@ impl Session {
             previous: (self.live.or(fresh.live).is_none()).then(|| (self.trace.clone(), differs)),
             playing: self.playing && self.live.and(fresh.live).is_some(),
             ghost: self.ghost,
-            shown_values: self.shown_values.filter(|_| fresh.exercise.is_none()),
+            shown_values: fresh
+                .shown_values
+                .or(self.shown_values)
+                .filter(|_| fresh.exercise.is_none()),
             story: self.story.clone(),
             choices: self.choices_for(&fresh),
             left_part: self.last_part_link(),
@@ -150,7 +153,10 @@ impl Session {
             let is_same = exercise == self.exercise;
             let authorship = if is_same { self.authorship } else { Authorship::Opened };
             let playing = self.playing && self.live.is_some();
-            let next = Session { link, exercise, authorship, playing, ..self.clone() };
+            let mut next = Session { link, exercise, authorship, playing, ..self.clone() };
+            if next.exercise.is_some() {
+                (next.before, next.shown_values) = (None, None);
+            }
             return next.with_view_state();
         }
         let fresh = Session::open(catalog, link).map(|fresh| fresh.with_change_of(self));

@@ -152,8 +152,8 @@ impl Session {
     }
 
     fn restored(&self, text: &str) -> Result<Session, &'static str> {
-        if self.exercise.is_some() {
-            return Err("an exercise has no demonstrations");
+        if self.exercise.is_some() || self.link.pattern == challenges::PATTERN {
+            return Err("exercises and challenges have no demonstrations");
         }
         let (shown, changed_at) =
             Showing::parse(text).ok_or("that is not the form of a demonstration")?;

@@ -79,7 +79,7 @@ impl Session {
                     Some(_) => self.opened(catalog, self.without_exercise()),
                     None => self.clone(),
                 };
-                Session { story: Some(Rc::new(self.link.clone())), pending_parts: 0, ..free }
+                Session { story: Some(Rc::new(self.own_link())), pending_parts: 0, ..free }
             }
             Action::BackToStory if self.live.is_some() && self.story.is_none() => {
                 self.switched_to(catalog, self.left_story())

@@ -213,7 +213,8 @@ pub fn claim_faults(pair: &Pair) -> Vec<String> {
         check(claim.text.split_whitespace().count() <= WORDS_MAX, "too long");
         check(is_sentence(&claim.text), "not a sentence");
         let Some((_, effect)) = &claim.shown else { continue };
-        let Some(Demonstration { title, sides, is_same_script, stop }) = pair.demonstration(&claim)
+        let Some(Demonstration { title, sides, is_same_script, stop, .. }) =
+            pair.demonstration(&claim)
         else {
             check(false, "the recorded runs do not differ");
             continue;

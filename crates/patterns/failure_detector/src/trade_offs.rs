@@ -204,7 +204,6 @@ fn crash(silence: &Silence) -> Effect {
     .worse(SLOWER)
     .averaged("detection", "On average, detecting a crash takes **{now}**, not {before}.")
     .answering(&["crash"])
-    .stopping_early()
 }
 
 fn false_alarm(change: &Change<'_>, silence: &Silence) -> Effect {
@@ -304,7 +303,7 @@ fn alert(change: &Change<'_>) -> Effects {
     .better("The on-call team **hears of a crash sooner**.")
     .worse("The on-call team **hears of a crash later**.")
     .averaged("warning", "The on-call team hears of a crash after about **{now}**, not {before}.");
-    Effects::of([needless.stopping_early(), warning.stopping_early()])
+    Effects::of([needless, warning])
 }
 
 /// Returns the node that the note `fact` at `event` is about.

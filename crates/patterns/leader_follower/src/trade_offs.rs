@@ -152,7 +152,6 @@ fn save_latency() -> Figure {
 fn save_wait(change: &Change<'_>) -> Effect {
     effect(("wait", SAVES), change, |_| save("", ""), save_latency(), tell_save)
         .averaged("wait", MEAN_WAIT)
-        .stopping_early()
 }
 
 fn ben_reloads(change: &Change<'_>, title: &str) -> Effect {
@@ -228,7 +227,6 @@ fn reads(change: &Change<'_>) -> Effects {
     let held = |title, script: fn(&Design) -> String| {
         let figure = Figure::facts("holds-read", Unit::Number);
         effect(("held", title), change, script, figure, tell_reload)
-            .stopping_early()
             .better("A reload **never waits** for a follower to catch up.")
             .worse("A reload **may have to wait** until its follower has caught up.")
     };
@@ -273,8 +271,7 @@ fn lag(change: &Change<'_>) -> Effects {
             |_| save("", ""),
             Figure::of(copy_time, Unit::Millis),
             tell,
-        )
-        .stopping_early(),
+        ),
         ["they get Ana’s address sooner", "they get Ana’s address later"],
     );
     let is_async = Design::of(change.now).acks == 0;

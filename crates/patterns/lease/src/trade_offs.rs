@@ -87,7 +87,6 @@ fn outage(change: &Change<'_>) -> Effect {
     with_same_delay(change, |it| Effect::new("outage", CUT_OFF, query(it), figure(), tell))
         .either(text)
         .averaged("outage", text)
-        .stopping_early()
 }
 
 fn outage_column(values: &Values) -> Column {
@@ -110,7 +109,6 @@ fn takeover(change: &Change<'_>) -> Effect {
         .either(text)
         .averaged("takeover", text)
         .answering(&["crash", "holder-crashes"])
-        .stopping_early()
 }
 
 /// Returns the share of the lease that its holder uses. A clock at that rate is the slowest that is

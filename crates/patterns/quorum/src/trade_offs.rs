@@ -179,7 +179,7 @@ fn named(range: std::ops::Range<u16>, [one, many]: [&str; 2]) -> String {
 fn quorums(change: &Change<'_>) -> Effects {
     let sides @ [before, now] = [change.before, change.now].map(Design::of);
     let [first, second] = if before.w == now.w { [&READ, &WRITE] } else { [&WRITE, &READ] };
-    let all = [
+    let mut all = [
         outdated(sides),
         copies(sides),
         crashes(sides, first),
@@ -187,6 +187,10 @@ fn quorums(change: &Change<'_>) -> Effects {
         wait(sides, first),
         wait(sides, second),
     ];
+    if before.r != now.r {
+        // If R and W both change, reads and writes are weighed against each other.
+        all[1..4].rotate_left(1);
+    }
     let effects = paced(change, certain(sides, all));
     let is_safe = |it: &Design| it.overlaps() && it.is_strict();
     if !sides.iter().all(is_safe) || (before.n, before.w) != (now.n, now.w) {
@@ -337,7 +341,9 @@ fn crashes(sides @ [before, now]: [Design; 2], request: &Request) -> Option<Effe
         .answering(request.parts);
     Some(if has > had {
         let down = count(CLINICS, has);
-        effect.better(format!("A {noun} can succeed with **{down} down**, up from {had}."))
+        let waits_less = (request.quorum)(&now) < (request.quorum)(&before) && before.n == now.n;
+        let sooner = if waits_less { "waits for fewer clinics, and " } else { "" };
+        effect.better(format!("A {noun} {sooner}can succeed with **{down} down**, up from {had}."))
     } else {
         let fatal = count(Unit::Count("crashed clinic** fails", "crashed clinics** fail"), has + 1);
         effect.worse(format!("**{fatal} every {noun}; it took {} before.", had + 1))

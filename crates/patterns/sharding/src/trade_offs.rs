@@ -142,7 +142,7 @@ fn vnodes_picture(values: &Values) -> Picture {
         .need(
             "Nearly equal shares",
             "vnodes=128",
-            "The fullest node averages less than 20% above a fair share. More points add little.",
+            "The fullest node comes close to a fair share, and more points add little.",
         )
 }
 

@@ -128,7 +128,7 @@ fn crash(values: &Values, title: &str, query: &str, at_us: u64) -> Effect {
     let query = format!("{QUIET}{query}&seed={SEED}&do={at_us}us.crash.A");
     let effect = |title: String, query: String| {
         let wait = Figure::metric("election_ms", Unit::Millis);
-        Effect::new("crash", title, query, wait, tell_takeover).stopping_early()
+        Effect::new("crash", title, query, wait, tell_takeover)
     };
     if voters(values) < 3 {
         // Every majority includes the old leader, so it has to come back.

@@ -179,7 +179,8 @@ impl Pair {
         let [before, now] = cells.map(|cell| sheet.reading(cell, id, all).filter(|it| it.is_final));
         let (before, now, effect) = (before?, now?, &claim.shown.as_ref()?.1);
         let Column { figure, .. } = sheet.column(cells[1], id)?;
-        let role = judge(figure, [before.value, now.value]).filter(|_| before.text != now.text)?;
+        let role = judge(figure, [before.value, now.value])
+            .filter(|_| before.text.replace("almost ", "") != now.text.replace("almost ", ""))?;
         let template =
             &effect.averaged.as_ref().filter(|it| can_fill(&it.1, [before.value, now.value]))?.1;
         [role, Role::Effect]

@@ -20,6 +20,8 @@ pub struct Demonstration {
     pub stop: Time,
     /// Whether both sides get the same requests and faults at the same times.
     pub is_same_script: bool,
+    /// Whether the card quotes the average of many runs, and not the figures of these two.
+    pub is_example: bool,
 }
 
 /// One run of a demonstration.
@@ -60,6 +62,7 @@ impl Pair {
             title: effect.title.clone(),
             stop: if effect.stops_early { before.min(now) } else { before.max(now) },
             is_same_script: has_same_script(&traces),
+            is_example: effect.averaged.is_some(),
             sides: sides.into(),
         })
     }
@@ -117,6 +120,7 @@ impl Session {
         let label = listed(&showing.settings.iter().filter_map(label).collect::<Vec<_>>());
         let side = Side { label, link, trace, outcome, is_worse: true };
         let title = failure.title.clone();
-        Some(Demonstration { title, stop: side.time(), sides: vec![side], is_same_script: false })
+        let (stop, sides) = (side.time(), vec![side]);
+        Some(Demonstration { title, sides, stop, is_same_script: false, is_example: false })
     }
 }

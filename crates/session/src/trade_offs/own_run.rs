@@ -158,7 +158,13 @@ impl Session {
             None => has_same_script(&run.traces),
         };
         let title = "Your run, before and after the change.".to_string();
-        Some(Demonstration { title, sides: sides.collect(), stop, is_same_script })
+        Some(Demonstration {
+            title,
+            sides: sides.collect(),
+            stop,
+            is_same_script,
+            is_example: false,
+        })
     }
 }
 

@@ -242,7 +242,7 @@ fn runs(probes: &[Probe], sheet: &Sheet, noun: &str) -> String {
     } else if Some(least) == most {
         format!("{} per {noun}.", text(most))
     } else {
-        format!("{} to {} per {noun}.", Unit::Number.text(Some(least.into())), text(most))
+        format!("Up to {} per {noun}.", text(most))
     }
 }
 

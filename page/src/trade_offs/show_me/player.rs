@@ -173,7 +173,10 @@ impl Component for Player {
         let sides = || shown.sides.iter().enumerate();
         html! {
             <>
-                if shown.is_same_script {
+                if shown.is_example {
+                    <p class="show-same" data-test="show-same">
+                        { "This is one run. The card gives the average." }</p>
+                } else if shown.is_same_script {
                     <p class="show-same" data-test="show-same">
                         { "Both sides get the same requests and faults." }</p>
                 }

@@ -66,8 +66,7 @@ pub(super) fn detector(change: &Change<'_>) -> Effects {
         .better("A crashed node **counts as dead sooner**.")
         .worse("It **takes longer** until a crashed node counts as dead.")
         .averaged("detection", "On average, detecting a crash takes **{now}**, not {before}.")
-        .answering(&["crash"])
-        .stopping_early();
+        .answering(&["crash"]);
     let figure = Figure::metric("messages", Unit::Number);
     let load = Effect::new("load", "No node crashes.", "", figure, |it| {
         Outcome::new(last_message(it), "", format!("Messages per node and round: {}.", it.text()))

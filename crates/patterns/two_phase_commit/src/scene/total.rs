@@ -5,6 +5,7 @@
 use super::SceneContext;
 use super::audit::Audit;
 use super::bank::{color, fit_amount};
+use crate::Variant;
 use crate::balances::{bank_state, initial_total};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, text, things};
@@ -26,8 +27,7 @@ struct Segment {
 /// as before" or "$4,000: $1,000 is gone".
 pub(super) fn total_text(ctx: &SceneContext<'_>) -> String {
     let sum = money(initial_total(ctx.lesson) - ctx.missing_money());
-    let balances = ctx.lesson.banks().map(|id| bank_state(ctx.lesson, ctx.shot.world, id).balance);
-    let in_transit = (initial_total(ctx.lesson) - balances.sum::<i64>()).abs();
+    let in_transit = outside_accounts(ctx).abs();
     match ctx.missing_money() {
         0 if in_transit > 0 => {
             let in_transit = money(in_transit);
@@ -44,15 +44,28 @@ pub(super) fn total_text(ctx: &SceneContext<'_>) -> String {
     }
 }
 
+/// Returns the money that is in no account.
+fn outside_accounts(ctx: &SceneContext<'_>) -> i64 {
+    let balances = ctx.lesson.banks().map(|id| bank_state(ctx.lesson, ctx.shot.world, id).balance);
+    initial_total(ctx.lesson) - balances.sum::<i64>()
+}
+
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let (audit, initial) = (Audit::of(ctx), initial_total(ctx.lesson));
+    // The narrow panel has no bar, which would explain why the accounts add up to less.
+    let is_in_transit = ctx.layout.room == Room::Narrow
+        && ctx.lesson.variant == Variant::Saga
+        && ctx.missing_money() == 0
+        && outside_accounts(ctx) > 0;
     let (border, ink, sign) = match (audit, ctx.missing_money()) {
+        (None, _) if is_in_transit => (Color::Edge, Color::Ink, Sign::Wait),
         (Some(Audit::Runs | Audit::Waits), _) => (Color::Edge, Color::Ink, Sign::Wait),
         (Some(Audit::Sees(sum)), _) if sum != initial => (Color::Warn, Color::Warn, Sign::Alert),
         (Some(_), _) | (None, 0) => (Color::Edge, Color::Answer, Sign::Check),
         (None, _) => (Color::Bad, Color::Bad, Sign::Cross),
     };
     let (title, label) = match (ctx.layout.room, audit) {
+        (_, None) if is_in_transit => ("In transit", fit_amount(outside_accounts(ctx), 76.0)),
         (Room::Narrow, None) => ("All money", fit_amount(initial - ctx.missing_money(), 76.0)),
         (Room::Narrow, Some(Audit::Runs)) => ("The audit", "runs".to_string()),
         (Room::Narrow, Some(Audit::Waits)) => ("The audit", "waits".to_string()),

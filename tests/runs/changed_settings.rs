@@ -156,7 +156,8 @@ fn a_change_lasts_while_the_run_plays_and_returns_with_redo() {
 fn the_own_run_is_mentioned_only_once_its_outcome_differs() {
     assert_eq!(own_run(&set(&open(Link::parse("quorum?skip=all")), "r", "4")), None);
     let failing = set(&open(Link::parse("quorum?at=end")), "w", "5");
-    assert!(own_run(&failing).is_some());
+    let at_end = failing.update(&catalog(), Action::End);
+    assert_eq!(own_run(&at_end).as_deref(), Some("now a write fails."));
     assert_eq!(own_run(&failing.update(&catalog(), Action::Home)), None);
 }
 

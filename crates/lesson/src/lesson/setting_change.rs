@@ -37,8 +37,13 @@ impl Scope {
         link.acts.retain(|text| {
             Act::parse(&self.commands, &self.cast, text).is_ok_and(|(_, act)| (self.accepts)(&act))
         });
-        link.skips.retain(|text| !text.parse().is_ok_and(|line: usize| line > self.script_lines));
+        link.skips.retain(|text| skipped_line(text).is_none_or(|line| line <= self.script_lines));
     }
+}
+
+/// Returns the line that a skip names, with or without a time.
+fn skipped_line(text: &str) -> Option<usize> {
+    text.split('.').next()?.parse().ok()
 }
 
 /// The result of a change.
@@ -140,7 +145,7 @@ impl Applied {
         let has_left =
             live::is_live(&self.link) && self.link.skips.contains(&old_lines.to_string());
         let is_lost = |line: usize| (new_lines + 1..=old_lines).contains(&line);
-        self.link.skips.retain(|text| !text.parse().is_ok_and(is_lost));
+        self.link.skips.retain(|text| !skipped_line(text).is_some_and(is_lost));
         if has_left {
             self.link.skips.extend((old_lines + 1..=new_lines).map(|line| line.to_string()));
         }

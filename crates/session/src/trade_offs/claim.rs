@@ -1,6 +1,7 @@
 //! Finds the gain and the price of a change. An effect is claimed only if its run, with the
 //! learner's other settings, differs as its sentence says.
 
+use super::sheet::Extent;
 use super::{
     Assumed, Change, Column, Effect, Effects, Figure, Measurements, Pair, Probe, Sheet, Source,
     is_valid, with_query,
@@ -162,7 +163,8 @@ impl Pair {
         let (name, effect) = claim.shown.as_ref()?;
         let (column, links) = (effect.averaged.as_ref()?.0, self.links.each_ref().map(Some));
         let setting = self.declared.setting(name)?;
-        let sheet = Sheet::new(self.lesson, setting, (&self.wanted, links), assumed)?;
+        let sheet =
+            Sheet::of(Extent::Marked, self.lesson, setting, (&self.wanted, links), assumed)?;
         let cells = [sheet.before?, sheet.now?];
         Some((sheet, cells, column))
     }

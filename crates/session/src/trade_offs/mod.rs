@@ -91,7 +91,13 @@ impl Session {
     ) -> Option<Sheet> {
         let before = self.before().map(|before| &before.link);
         let links = (self.wanted_link(), [before, Some(&self.link)]);
-        Sheet::after(earlier, self.lesson?, declared.setting(name)?, links, assumed)
+        Sheet::of(
+            sheet::Extent::Whole(earlier),
+            self.lesson?,
+            declared.setting(name)?,
+            links,
+            assumed,
+        )
     }
 }
 

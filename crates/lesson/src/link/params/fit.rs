@@ -18,9 +18,8 @@ impl Param {
     /// Reads a number that has too many digits.
     fn rounded(&self, text: &str) -> Option<Value> {
         let Kind::Number { decimals, unit } = self.kind else { return None };
-        let number: f64 = text.trim().trim_end_matches(unit).trim().parse().ok()?;
-        let amount = (number * f64::from(10_u32.pow(decimals.into()))).round();
-        number.is_finite().then_some(Value::Number(amount as i64))
+        let amount = scaled(text.trim().trim_end_matches(unit).trim(), decimals)?;
+        Some(Value::Number(amount.round() as i64))
     }
 
     fn clamp(&self, value: Value, (least, most): (i64, i64)) -> Value {
@@ -88,5 +87,39 @@ impl Params {
             }
         }
         next
+    }
+}
+
+/// Reads a number such as `-2.35` or `1e9`, and multiplies it by 10 to the power of `decimals`.
+/// The standard parser of floats would add 17 KB to a first visit.
+fn scaled(text: &str, decimals: u8) -> Option<f64> {
+    let (number, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
+    let digits = number.strip_prefix(['-', '+']).unwrap_or(number);
+    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
+    let fraction = fraction.get(..18).unwrap_or(fraction);
+    let mut all = whole.chars().chain(fraction.chars()).peekable();
+    all.peek()?;
+    let value =
+        all.try_fold(0.0, |sum, digit| Some(sum * 10.0 + f64::from(digit.to_digit(10)?)))?;
+    let shift =
+        i32::from(exponent.parse::<i8>().ok()?) + i32::from(decimals) - fraction.len() as i32;
+    let factor = (0..shift.abs()).fold(1.0, |factor, _| factor * 10.0);
+    let value = if shift < 0 { value / factor } else { value * factor };
+    Some(if number.starts_with('-') { -value } else { value })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::scaled;
+
+    #[test]
+    fn a_typed_number_is_scaled_or_refused() {
+        for (text, value) in [("2.35", 23.5), ("-.5", -5.0), ("+3.", 30.0), ("1e3", 1e4)] {
+            assert_eq!(scaled(text, 1), Some(value), "{text}");
+        }
+        for text in ["", ".", "-", "e3", "1e", "1.2.3", "--1", "inf", "NaN", "0.éééééééééé"]
+        {
+            assert_eq!(scaled(text, 1), None, "{text}");
+        }
     }
 }

@@ -36,7 +36,7 @@ pub(super) fn metrics(store: &Sharding, run: &Run<'_, Sharding>) -> Vec<Metric> 
         ),
         Metric::new("slowest_ms", "slowest answer (ms)", history.slowest.map(|it| it.as_ms())),
         Metric::new("unanswered", "requests without an answer", Some(unanswered.into())),
-        Metric::new("ring_points", "points on the ring at first", Some(points.into())),
+        Metric::new("virtual_nodes", "points on the ring at first", Some(points.into())),
     ]
 }
 

@@ -72,7 +72,7 @@ fn moved() -> Figure {
 }
 
 fn ring_points() -> Figure {
-    Figure::metric("ring_points", Unit::Number)
+    Figure::metric("virtual_nodes", Unit::Number)
 }
 
 /// Declares how full the fullest node is. Only the direction that the settings call for has a

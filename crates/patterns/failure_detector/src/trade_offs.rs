@@ -1,4 +1,4 @@
-//! What each setting of the monitor buys and costs, and what **Your run** looks for. The folder
+//! The trade-offs of each setting of the monitor, and the events for **Your run**. The folder
 //! `trade_offs` has the effects of SWIM, and the pictures of **All values**.
 //!
 //! Every setting of the monitor moves a *limit*: the silence after which it acts. So they share two

@@ -1,4 +1,4 @@
-//! What each setting of the federated query buys and costs: the sentences of the card, the runs
+//! The trade-offs of each setting of the federated query: the sentences of the card, the runs
 //! that demonstrate them, and the pictures of **All values**.
 
 use crate::kit::trade_offs::{

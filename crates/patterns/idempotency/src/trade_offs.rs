@@ -1,4 +1,4 @@
-//! What each setting buys and costs: the sentences of the card, the runs that demonstrate them, and
+//! The trade-offs of each setting: the sentences of the card, the runs that demonstrate them, and
 //! the pictures of **All values**.
 
 use crate::kit::trade_offs::{

@@ -1,4 +1,4 @@
-//! What replication and reads buy and cost, and what the lag changes: lost saves, outdated pages,
+//! The trade-offs of replication and reads, and the effects of the lag: lost saves, outdated pages,
 //! waits and requests without an answer.
 
 use super::guarantees::{FRESH, MONOTONIC, OWN_WRITES};

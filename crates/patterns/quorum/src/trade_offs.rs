@@ -1,4 +1,4 @@
-//! What N, R and W buy and cost: outdated reads, copies, crashes survived, waits and messages. The
+//! The trade-offs of N, R and W: outdated reads, copies, crashes survived, waits and messages. The
 //! measurements of **All values** are in `trade_offs/pictures.rs`.
 
 mod pictures;

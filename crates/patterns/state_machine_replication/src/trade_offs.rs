@@ -1,4 +1,4 @@
-//! What each setting of Raft buys and costs: the sentences of the card, the runs that demonstrate
+//! The trade-offs of each setting of Raft: the sentences of the card, the runs that demonstrate
 //! them, and the events of **Your run**.
 
 mod pictures;

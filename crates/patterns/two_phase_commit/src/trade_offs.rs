@@ -1,4 +1,4 @@
-//! What each setting buys and costs: the sentences of the card, and the runs that demonstrate them.
+//! The trade-offs of each setting: the sentences of the card, and the runs that demonstrate them.
 //! The outcomes of those runs are in `trade_offs/outcomes.rs`, and the pictures of **All values**
 //! in `trade_offs/pictures.rs`.
 

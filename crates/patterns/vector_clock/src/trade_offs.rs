@@ -1,4 +1,4 @@
-//! What each setting buys and costs: the sentences of the card, the runs that demonstrate them, and
+//! The trade-offs of each setting: the sentences of the card, the runs that demonstrate them, and
 //! the pictures of **All values**. The runs replace gossip with syncs at fixed times, so that
 //! nothing in them is random.
 

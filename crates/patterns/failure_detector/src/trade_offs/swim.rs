@@ -1,4 +1,4 @@
-//! What SWIM buys and costs compared with a monitor, and the effects of its own settings.
+//! The trade-offs of SWIM compared with a monitor, and the effects of its own settings.
 
 use super::{STEADY, Silence, found, is, is_off, last_fault, missed, time};
 use crate::algorithm::Line;

@@ -34,6 +34,7 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("crates/sim/src/linearizable.rs", "BTreeSet"),
     // Serialized as JSON objects, only by the command and by Share.
     ("crates/export/src/json.rs", "BTreeMap"),
+    ("crates/export/src/key_order.rs", "BTreeMap"),
     ("crates/export/src/seed_line.rs", "BTreeMap"),
     // Only tests call it.
     ("crates/sim/src/search/reduction/oracle.rs", "BTreeMap"),

@@ -54,6 +54,7 @@ pub struct Document<'t> {
     /// The run's costs.
     pub costs: Costs,
     /// The run's metrics, by name.
+    #[serde(serialize_with = "crate::key_order::metrics")]
     pub metrics: BTreeMap<&'static str, Option<f64>>,
     /// The reason that the run ended.
     pub end: &'static str,

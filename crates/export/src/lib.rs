@@ -12,6 +12,7 @@ pub mod csv;
 #[doc(hidden)]
 pub mod host_clocks;
 pub mod json;
+mod key_order;
 pub mod mermaid;
 mod questions;
 mod seed_line;

@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 #[derive(Serialize)]
 pub struct SeedLine {
     seed: u64,
+    #[serde(serialize_with = "crate::key_order::metrics")]
     metrics: BTreeMap<&'static str, Option<f64>>,
     properties: BTreeMap<&'static str, &'static str>,
     events: u32,

@@ -109,6 +109,8 @@ impl Searched {
 /// A search that can be continued in time slices.
 pub struct Search<'l> {
     lesson: &'l dyn AnyLesson,
+    /// The learner's link, and its settings alone.
+    link: Link,
     base: Link,
     judge: Judge<'l>,
     nemesis: Option<Nemesis>,
@@ -143,6 +145,7 @@ impl<'l> Search<'l> {
         Search {
             lesson,
             judge: Judge::new(lesson, &base, guarantees),
+            link: link.clone(),
             base,
             nemesis: None,
             prepared: [story].into_iter().chain(own).collect(),
@@ -252,7 +255,7 @@ impl<'l> Search<'l> {
         let used = self.work().max(u64::from(self.tried) * WORK_PER_RUN);
         let (lesson, base, work) = (self.lesson, &self.base, &self.judge.work);
         let nemesis = self.nemesis.get_or_insert_with(|| {
-            let nemesis = Nemesis::new(lesson, base, trial);
+            let nemesis = Nemesis::for_verbs_of(&self.link, lesson, base, trial);
             work.add(trial, 1);
             nemesis
         });

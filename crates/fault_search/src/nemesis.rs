@@ -36,13 +36,26 @@ pub struct Nemesis {
 impl Nemesis {
     /// Creates the generator for the settings of `base`, which `trial` simulates.
     pub fn new(lesson: &dyn AnyLesson, base: &Link, trial: &mut dyn Trial) -> Nemesis {
+        Nemesis::for_verbs_of(base, lesson, base, trial)
+    }
+
+    /// Like `new`, but the interventions of `link` decide which commands are drawn.
+    pub(crate) fn for_verbs_of(
+        link: &Link,
+        lesson: &dyn AnyLesson,
+        base: &Link,
+        trial: &mut dyn Trial,
+    ) -> Nemesis {
         let values = lesson.params().resolve(&base.params).0;
+        let mut commands = lesson.commands(&values);
+        let verb =
+            |text: &String| Some(Act::parse_live(&commands, trial.cast(), text).ok()?.1.verb());
+        let used: Vec<&str> = link.given.iter().chain(&link.acts).filter_map(verb).collect();
+        commands.retain(|spec| lesson.is_searched(spec.verb, &used));
         Nemesis {
             seed: values.number("seed").unsigned_abs(),
             cast: trial.cast().to_vec(),
-            commands: (lesson.commands(&values).into_iter())
-                .filter(|spec| !lesson.bulk_commands().contains(&spec.verb))
-                .collect(),
+            commands,
             scales: Scales::measure(trial, base),
             ready: lesson.play_setup().opens_at.0,
         }

@@ -1,20 +1,28 @@
-//! Finds faults in a story's pictures that `Scene::layout_problems` allows: covered marks, cramped
-//! text, clipped highlights, leftover marks, early effects and restarts without a sign.
+//! Finds faults in a story's pictures that `Scene::layout_problems` allows: covered marks, crossed
+//! labels, merged lines, cramped text, clipped highlights, leftover marks, early effects and
+//! restarts without a sign.
 //!
 //! These rules are for the parts of a story. Other runs may be too crowded to follow them.
 
-use crate::draw::{Form, Geometry, Item, Progress, Rect, Scene, Shape, Subject, Text};
+use crate::draw::{
+    Capsule, Form, Geometry, Item, Point, Progress, Rect, Scene, Shape, Subject, Text,
+};
 use crate::run::Trace;
 use crate::run::trace::{Ending, StretchKind};
 use crate::sim::NodeId;
 use view::stage::NEW_RUN;
-use view::stage::obstacles::{cross_bounds, distance};
+use view::stage::obstacles::{cross_bounds, crosses, distance};
 
 /// Minimum distance between a text and the left and right sides of its border. Above and below,
 /// the text's bounds already include some space.
 const PADDING: f64 = 2.0;
 /// Minimum distance between a highlight and the edge of the scene.
 const HALO_MARGIN: f64 = 1.0;
+/// Distance between the points at which a message's line is checked.
+const TRAIL_STEP: f64 = 4.0;
+/// Two lines look like one where they are closer than this, if they stay so for this length.
+const MERGED_GAP: f64 = 4.0;
+const MERGED_LENGTH: f64 = 48.0;
 
 /// The place of a story part in its run.
 #[derive(Copy, Clone)]
@@ -33,6 +41,8 @@ pub struct PartMoment<'t> {
 pub fn problems(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
     [
         covered_marks(scene),
+        crossed_labels(scene),
+        merged_trails(scene),
         cramped_texts(scene),
         clipped_highlights(scene),
         leftovers(scene, moment),
@@ -73,6 +83,52 @@ pub fn covered_marks(scene: &Scene) -> Vec<String> {
         let others = marks[index + 1..].iter().chain(&fixed);
         let covered = others.filter(|other| other.0 != *key && other.2.overlaps(*bounds));
         problems.extend(covered.map(|other| format!("{name} lies on {}", other.1)));
+    }
+    problems
+}
+
+/// Returns the messages with a label, each with points along the line that it has traveled.
+fn trails(scene: &Scene) -> Vec<(&Capsule, Vec<Point>)> {
+    let points = |capsule: &Capsule| {
+        let end = if capsule.flight.progress == Progress::Arrived { 1.0 } else { capsule.fraction };
+        let step = TRAIL_STEP / capsule.track.length();
+        (0..=(end / step) as u32).map(|index| capsule.track.at(f64::from(index) * step)).collect()
+    };
+    let labeled = scene.visible_capsules().filter(|capsule| capsule.form != Form::Dot);
+    labeled.map(|capsule| (capsule, points(capsule))).collect()
+}
+
+/// Finds a message's line that runs through a text or under the label of another message. Messages
+/// that follow each other on one track may share its line.
+pub fn crossed_labels(scene: &Scene) -> Vec<String> {
+    let (trails, mut problems) = (trails(scene), Vec::new());
+    for (capsule, points) in &trails {
+        let others = trails.iter().filter(|(other, _)| other.track != capsule.track);
+        let messages = others.map(|(other, _)| (&other.content.label, other.body()));
+        let texts = scene.items.iter().flat_map(Item::texts).map(|it| (&it.content, it.bounds()));
+        let crossed = messages.chain(texts).filter(|(_, it)| crosses(points, it.grown(-PADDING)));
+        let label = &capsule.content.label;
+        problems.extend(crossed.map(|(text, _)| format!("line of “{label}” crosses “{text}”")));
+    }
+    problems
+}
+
+/// Finds two messages that travel in opposite directions on what looks like one line.
+pub fn merged_trails(scene: &Scene) -> Vec<String> {
+    let (trails, mut problems) = (trails(scene), Vec::new());
+    for (index, (capsule, points)) in trails.iter().enumerate() {
+        for (other, others) in &trails[index + 1..] {
+            let opposes = |a: &[Point], b: &[Point]| {
+                let along = (a[1].x - a[0].x) * (b[1].x - b[0].x);
+                along + (a[1].y - a[0].y) * (b[1].y - b[0].y) < 0.0
+                    && a[0].distance(b[0]) < MERGED_GAP
+            };
+            let shared = points.windows(2).filter(|a| others.windows(2).any(|b| opposes(a, b)));
+            if shared.count() as f64 * TRAIL_STEP > MERGED_LENGTH {
+                let labels = (&capsule.content.label, &other.content.label);
+                problems.push(format!("“{}” and “{}” share one line", labels.0, labels.1));
+            }
+        }
     }
     problems
 }

@@ -71,10 +71,10 @@ pub trait AnyLesson: Sync {
     fn adapt_act(&self, _old: &Act, same: Option<Act>, _values: [&Values; 2]) -> Option<Act> {
         same
     }
-    /// Returns the verbs of the [commands that stand for many requests](Lesson::bulk_commands).
+    /// Whether **Break it** [draws a command](Lesson::is_searched).
     #[doc(hidden)]
-    fn bulk_commands(&self) -> &'static [&'static str] {
-        &[]
+    fn is_searched(&self, _verb: &str, _used: &[&str]) -> bool {
+        true
     }
     /// Returns the experiment with this id.
     fn experiment(&self, id: &str) -> Option<&'static Preset> {
@@ -275,8 +275,8 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         L::adapt_act(old, same, values)
     }
 
-    fn bulk_commands(&self) -> &'static [&'static str] {
-        L::bulk_commands()
+    fn is_searched(&self, verb: &str, used: &[&str]) -> bool {
+        L::is_searched(verb, used)
     }
 
     fn topics(&self) -> &'static [Phrase] {

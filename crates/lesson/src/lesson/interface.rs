@@ -290,11 +290,12 @@ pub trait Lesson: Protocol {
         TradeOffs::NONE
     }
 
-    /// Returns the verbs of the commands that stand for many requests. **Break it** leaves them
-    /// out, because the run that it shows must be short.
+    /// Whether **Break it** draws the command `verb`, for a link whose interventions have the verbs
+    /// `used`. A pattern leaves out a command that stands for many requests, because the run that
+    /// is shown must be short, and a command of a scenario that the link is not about.
     #[doc(hidden)]
-    fn bulk_commands() -> &'static [&'static str] {
-        &[]
+    fn is_searched(_verb: &str, _used: &[&str]) -> bool {
+        true
     }
 
     /// Whether the page opens at the first part of the story instead of at the start of the run.

@@ -2,10 +2,9 @@
 //! `target/code/code-engine.wasm`.
 //!
 //! The sources are QuickJS, from the crate `rquickjs-sys`, and `crates/script/guest`. The linker is
-//! Rust's own. `meter` then adds the counters for steps and call depth.
+//! Rust's own. `xtask/meter` then adds the counters for steps and call depth.
 
 mod compiler;
-mod meter;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -21,7 +20,7 @@ use compiler::Compiler;
 /// `crates/script/src/native.rs` has the same name and sources.
 pub const ENGINE: Product = Product {
     name: "code-engine.wasm",
-    sources: &[GUEST, "xtask/quickjs", "xtask/src/engine", "xtask/src/engine.rs"],
+    sources: &[GUEST, "xtask/meter", "xtask/quickjs", "xtask/src/engine", "xtask/src/engine.rs"],
     missing_tool: compiler::missing_tool,
     build,
 };
@@ -76,8 +75,8 @@ fn build(toolbox: &mut Toolbox, work: &Path, output: &Path) -> Result<String> {
     let mut link = shell.command(&linker(shell)?.to_string_lossy(), options.split_whitespace());
     shell::run(link.arg(sys.join("vendor/wasi-libc/lib/libc.a")).current_dir(work))?;
 
-    let linked = fs::read(work.join("linked.wasm")).map_err(io_error(work))?;
-    fs::write(output, meter::add_counters(&linked, STACK_BYTES)?).map_err(io_error(output))?;
+    let mut meter = shell.cargo("run --quiet --profile tool --package meter --");
+    shell::run(meter.arg(work.join("linked.wasm")).arg(output).arg(STACK_BYTES.to_string()))?;
     notices(shell, &sys)
 }
 
@@ -137,6 +136,7 @@ mod tests {
     fn the_native_loader_checks_the_same_file_against_the_same_sources() {
         let loader = include_str!("../../crates/script/src/native.rs");
         assert!(loader.contains(&format!("{:?}", ENGINE.name)));
-        assert!(loader.contains(&format!("{:?}", ENGINE.sources)));
+        let packed = |text: &str| text.split_whitespace().collect::<String>().replace(",]", "]");
+        assert!(packed(loader).contains(&packed(&format!("{:?}", ENGINE.sources))));
     }
 }

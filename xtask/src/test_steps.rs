@@ -30,10 +30,10 @@ pub const PAGE: &str = "page";
 // compile dependencies again.
 
 /// The product and xtask.
-const MAIN: &str =
-    "--workspace --exclude e2e --exclude compress --exclude devserver --exclude split";
+const MAIN: &str = "--workspace --exclude e2e --exclude compress --exclude devserver \
+                    --exclude meter --exclude split";
 /// The programs that xtask runs to build a page. They are tested in the profile that they run in.
-const TOOLS: [&str; 3] = ["compress", "devserver", "split"];
+const TOOLS: [&str; 4] = ["compress", "devserver", "meter", "split"];
 /// The browser tests and their harness, whose WebDriver client is slow to compile.
 const E2E: &str = "--package e2e";
 

@@ -298,7 +298,7 @@ static no_inline int run_code(enum Operation operation, int node, int length) {
 
 EXPORT(buffer) char *buffer(void) { return BUFFER; }
 
-// xtask/src/engine/meter.rs adds a prologue that resets the stack and stores the fuel.
+// xtask/meter adds a prologue that resets the stack and stores the fuel.
 EXPORT(run) int run(enum Operation operation, int node, int length, int _fuel) {
     return operation == EXPLAIN ? explain() : run_code(operation, node, length);
 }

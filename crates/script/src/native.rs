@@ -13,8 +13,13 @@ use crate::{Engine, Exit, Operation};
 pub const FILE_NAME: &str = "code-engine.wasm";
 
 /// The files and folders that the engine is built from, as in `xtask/src/engine.rs`.
-const SOURCES: [&str; 4] =
-    ["crates/script/guest", "xtask/quickjs", "xtask/src/engine", "xtask/src/engine.rs"];
+const SOURCES: [&str; 5] = [
+    "crates/script/guest",
+    "xtask/meter",
+    "xtask/quickjs",
+    "xtask/src/engine",
+    "xtask/src/engine.rs",
+];
 
 static MODULE: OnceLock<Module> = OnceLock::new();
 

@@ -20,7 +20,7 @@ fn without_tools(name: &str) -> Project {
 fn fill_cache(project: &Project, names: &[&str]) {
     let sources = "Cargo.toml LICENSE crates/script/guest page/editor xtask/quickjs \
         xtask/src/editor.rs xtask/src/engine xtask/src/engine.rs xtask/src/licenses.rs \
-        static/development-worker.js";
+        xtask/meter static/development-worker.js";
     sources.split(' ').for_each(|name| project.write(name, ""));
     for name in ["crates.txt", "code-engine.txt", "code-editor.txt"].iter().chain(names) {
         project.write(&format!("target/code/{name}"), &format!("{name} "));

@@ -1,4 +1,4 @@
-//! The list of challenges, with the nodes, requests and assumptions of each.
+//! The list of challenges, and the form of their nodes, requests and assumptions.
 
 use crate::lesson::{Choice, choice};
 use crate::requests::{self, RequestKind};
@@ -39,6 +39,41 @@ pub struct Spec {
     pub mortal: Range<u16>,
     /// The length of the calm period after which progress is required.
     pub grace: Span,
+    /// The faults besides crashes, and lost, late and repeated messages.
+    pub(crate) faults: &'static [Kind],
+    pub(crate) feature: Feature,
+    /// The ids of the guarantees that are judged.
+    pub(crate) guarantees: &'static [&'static str],
+}
+
+/// A way in which a challenge's clients or network differ from the usual ones.
+#[derive(Copy, Clone, Debug, PartialEq)]
+pub(crate) enum Feature {
+    None,
+    /// The clients' messages are unreliable, so clients repeat their requests.
+    LossyClients,
+    /// A client makes one request at a time, and sends the latest `token` that it got.
+    Tokens,
+    /// The cast has a store.
+    Store,
+    /// Losses and delays are limited, and there are no splits or pauses.
+    Timely,
+}
+
+/// A kind of intervention in a test.
+#[derive(Copy, Clone, Debug, PartialEq)]
+pub(crate) enum Kind {
+    Request,
+    Loss,
+    Delay,
+    Copy,
+    Crash,
+    Pause,
+    Split,
+    Clock,
+    Death,
+    /// A wrong clock also runs at a wrong rate. It is counted as `Clock`.
+    Drift,
 }
 
 const SERVER_CODES: [&str; 9] = ["A", "B", "C", "D", "E", "F", "G", "H", "I"];
@@ -62,8 +97,17 @@ impl Challenge {
         Challenge::WORDS[self as usize].1
     }
 
-    pub fn spec(self) -> &'static Spec {
-        &SPECS[self as usize]
+    /// Returns the phrases of the requests of the type `verb`.
+    pub(crate) fn phrases(self, verb: &str) -> [&'static str; 3] {
+        self.spec().requests.iter().find(|it| it.verb == verb).map_or([""; 3], |it| it.phrases)
+    }
+
+    pub(crate) fn has(self, feature: Feature) -> bool {
+        self.spec().feature == feature
+    }
+
+    pub(crate) fn suffers(self, kind: Kind) -> bool {
+        kind == Kind::Crash || self.spec().faults.contains(&kind)
     }
 
     /// Returns the nodes that run the code.
@@ -76,7 +120,7 @@ impl Challenge {
     }
 
     pub fn store(self) -> Option<NodeId> {
-        (self == Challenge::FencedLease).then_some(NodeId(self.spec().servers.len() as u16))
+        self.has(Feature::Store).then_some(NodeId(self.spec().servers.len() as u16))
     }
 
     /// Returns the client with this index, counted from 0.
@@ -130,112 +174,6 @@ impl Challenge {
 
     /// Whether the clients' messages are unreliable, so that clients repeat their requests.
     pub fn has_lossy_clients(self) -> bool {
-        self == Challenge::ChargeOnce
-    }
-
-    /// Whether a running server must answer every request at once, whatever the faults.
-    pub(crate) fn always_answers(self) -> bool {
-        use Challenge::{Gossip, LikeCounter, OrderNumbers, ShipOnce};
-        matches!(self, OrderNumbers | ShipOnce | LikeCounter | Gossip)
+        self.has(Feature::LossyClients)
     }
 }
-
-/// Returns the servers of one kind, from a title and their letters.
-macro_rules! servers {
-    ($kind:literal, $title:literal: $($letter:ident)+) => {
-        &[$((concat!($title, " ", stringify!($letter)), $kind)),+]
-    };
-}
-
-const ANA_AND_BEN: &[&str] = &["Ana", "Ben"];
-
-static SPECS: [Spec; 12] = [
-    Spec {
-        servers: servers!("checkout", "Checkout": A B C),
-        clients: ANA_AND_BEN,
-        requests: requests::ORDER_NUMBERS,
-        mortal: 0..0,
-        grace: Span::ms(100),
-    },
-    Spec {
-        servers: servers!("server", "Server": A),
-        clients: ANA_AND_BEN,
-        requests: requests::CHARGE_ONCE,
-        mortal: 0..0,
-        grace: Span::ms(100),
-    },
-    Spec {
-        servers: &[("Shop A", "shop"), ("Warehouse B", "warehouse")],
-        clients: ANA_AND_BEN,
-        requests: requests::SHIP_ONCE,
-        mortal: 0..0,
-        grace: Span::ms(1_000),
-    },
-    Spec {
-        servers: servers!("server", "Server": A B C),
-        clients: ANA_AND_BEN,
-        requests: requests::LIKE_COUNTER,
-        mortal: 0..0,
-        grace: Span::ms(1_000),
-    },
-    Spec {
-        servers: servers!("server", "Server": A B C D E F G H I),
-        clients: ANA_AND_BEN,
-        requests: requests::GOSSIP,
-        mortal: 0..9,
-        grace: Span::ms(2_000),
-    },
-    Spec {
-        servers: servers!("server", "Server": A B C),
-        clients: &[],
-        requests: &[],
-        mortal: 0..3,
-        grace: Span::ms(1_500),
-    },
-    Spec {
-        servers: &[("Leader A", "server"), ("Follower B", "server"), ("Follower C", "server")],
-        clients: &["Ana", "Ben", "Cleo"],
-        requests: requests::OWN_WRITES,
-        mortal: 0..0,
-        grace: Span::ms(1_000),
-    },
-    Spec {
-        servers: &[
-            ("Worker A", "worker"),
-            ("Worker B", "worker"),
-            ("Coordinator C", "coordinator"),
-        ],
-        clients: ANA_AND_BEN,
-        requests: requests::FENCED_LEASE,
-        mortal: 0..2,
-        grace: Span::ms(1_000),
-    },
-    Spec {
-        servers: servers!("clinic", "Clinic": A B C),
-        clients: &["Doctor 1", "Doctor 2"],
-        requests: requests::REGISTER,
-        mortal: 0..3,
-        grace: Span::ms(500),
-    },
-    Spec {
-        servers: &[("Bank A", "bank"), ("Bank B", "bank"), ("Coordinator C", "coordinator")],
-        clients: ANA_AND_BEN,
-        requests: requests::TRANSFER,
-        mortal: 0..0,
-        grace: Span::ms(1_000),
-    },
-    Spec {
-        servers: servers!("controller", "Controller": A B C),
-        clients: &[],
-        requests: &[],
-        mortal: 0..3,
-        grace: Span::ms(2_000),
-    },
-    Spec {
-        servers: servers!("controller", "Controller": A B C),
-        clients: ANA_AND_BEN,
-        requests: requests::REPLICATED_LOG,
-        mortal: 0..3,
-        grace: Span::ms(1_500),
-    },
-];

@@ -1,5 +1,4 @@
-//! The ids and titles of all guarantees, and the guarantees of each challenge. `judges` has their
-//! rules.
+//! The ids and titles of all guarantees. `definitions` has their rules.
 
 use crate::challenge::Challenge;
 use crate::kit::guarantees::guarantee;
@@ -62,25 +61,8 @@ pub const BUDGET: &str = "budget";
 /// The id of a failure of a run or a test to keep within the lab's limits.
 pub const LIMIT: &str = "limit";
 
-fn own_guarantees(challenge: Challenge) -> &'static [&'static str] {
-    match challenge {
-        Challenge::OrderNumbers => &[UNIQUE, IN_RANGE, ANSWERS],
-        Challenge::ChargeOnce => &[ONE_RECEIPT, CHARGED_ONCE, CHARGE_KEPT, ANSWERS],
-        Challenge::ShipOnce => &[IN_ORDER, PARCEL_KEPT, SHIPS, ANSWERS],
-        Challenge::LikeCounter => &[NO_EXTRA, NEVER_FALLS, CONVERGES, ANSWERS],
-        Challenge::Gossip => &[REAL_POSTS, SPREADS, ANSWERS],
-        Challenge::FailureDetector => &[ACCURATE, COMPLETE],
-        Challenge::OwnWrites => &[NEVER_BACK, REAL_ADDRESS, CATCHES_UP, ANSWERS],
-        Challenge::FencedLease => &[ONLY_GROWS, PRICED_ONCE, PRICE_KEPT, ANSWERS],
-        Challenge::Register => &[LINEARIZABLE, ANSWERS],
-        Challenge::Transfer => &[ATOMIC, ANSWERS],
-        Challenge::Election => &[ONE_LEADER, TERMS_GROW, ELECTS],
-        Challenge::ReplicatedLog => &[ONE_ORDER, LOGGED_ONCE, ANSWERS],
-    }
-}
-
 pub(crate) fn properties(challenge: Challenge) -> Vec<Property<Scripted>> {
-    let judged = own_guarantees(challenge).iter().chain(&[WELL_FORMED]);
+    let judged = challenge.spec().guarantees.iter().chain(&[WELL_FORMED]);
     let judged = judged.filter_map(|id| Some(property(id)?.within(is_judged)));
     judged.chain(property(NO_ERROR)).collect()
 }

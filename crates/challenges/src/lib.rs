@@ -2,12 +2,14 @@
 //!
 //! All challenges share one pattern, [`Scripted`], whose link names the challenge and carries the
 //! code. Clients and the store are nodes written in Rust. `history` records what they observe,
-//! `judges` applies each challenge's rules to that record, and `check` tests the code in many runs.
+//! `judges` applies the rules in `definitions` to that record, and `check` tests the code in many
+//! runs.
 
 use ::lesson::{draw, kit, lesson, link, live, run, sim};
 
 mod challenge;
 pub mod check;
+mod definitions;
 mod entry;
 mod free_play;
 pub mod guarantees;

@@ -1,4 +1,4 @@
-//! The requests of each challenge, and their form in links.
+//! The types of request, and their form in links.
 //!
 //! A request is a command to a client. Its arguments are the server, unless only one server takes
 //! such requests, and then the values: `write.c1.B.sulfa`, `pay.c2.k1.40`.
@@ -27,6 +27,9 @@ pub struct RequestKind {
     pub only: Option<NodeId>,
     /// The arguments in a link.
     pub args: &'static [Field],
+    /// The action to follow "had Ana", the client's words while it waits, and its words after a
+    /// success. `{name}` stands for that field of the request, or else of the answer.
+    pub(crate) phrases: [&'static str; 3],
 }
 
 impl RequestKind {
@@ -46,7 +49,7 @@ impl RequestKind {
         let value = |arg: &Field| match (arg.label, arg.kind) {
             ("payer", _) => Arg::Node(NodeId((serial % 2) as u16)),
             ("key", _) => Arg::Word(format!("k{}", serial + 1)),
-            ("price", _) => Arg::Number(FIRST_PRICE + serial as i64),
+            ("price", ArgKind::Number(.., first)) => Arg::Number(first + serial as i64),
             (_, ArgKind::Word(words)) => Arg::Word(match serial / words.len() {
                 0 => words[serial].to_string(),
                 round => format!("{}{}", words[serial % words.len()], round + 1),
@@ -84,82 +87,14 @@ impl RequestKind {
     }
 }
 
-const FIRST_PRICE: i64 = 91;
-
-const fn at(kind: &'static str) -> Field {
+pub(crate) const fn at(kind: &'static str) -> Field {
     Field { label: kind, kind: ArgKind::Node(kind) }
 }
 
-const fn word(label: &'static str, samples: &'static [&'static str]) -> Field {
+pub(crate) const fn word(label: &'static str, samples: &'static [&'static str]) -> Field {
     Field { label, kind: ArgKind::Word(samples) }
 }
 
-const fn number(label: &'static str, usual: i64) -> Field {
+pub(crate) const fn number(label: &'static str, usual: i64) -> Field {
     Field { label, kind: ArgKind::Number(1, 1_000_000, usual) }
 }
-
-const fn to_any(verb: &'static str, label: &'static str, args: &'static [Field]) -> RequestKind {
-    RequestKind { verb, label, only: None, args }
-}
-
-const fn to_one(
-    server: u16,
-    verb: &'static str,
-    label: &'static str,
-    args: &'static [Field],
-) -> RequestKind {
-    RequestKind { verb, label, only: Some(NodeId(server)), args }
-}
-
-const ITEMS: &[&str] = &["tea", "mug", "book", "lamp", "pen", "scarf", "soap", "vase"];
-const POSTS: &[&str] = &["hello", "lunch", "rain", "party", "sale", "goal", "snow", "cake"];
-const STREETS: &[&str] = &["Elm", "Pine", "Oak", "Maple", "Birch", "Cedar", "Willow", "Ash"];
-const ALLERGIES: &[&str] = &["sulfa", "latex", "nuts", "pollen", "soy", "egg", "iodine", "dust"];
-const STEPS: &[&str] = &["heat", "stir", "pour", "cool", "press", "cut", "drill", "pack"];
-
-pub(crate) const ORDER_NUMBERS: &[RequestKind] =
-    &[to_any("take", "Take a number", &[at("checkout")])];
-
-pub(crate) const CHARGE_ONCE: &[RequestKind] = &[
-    to_one(0, "pay", "Pay", &[word("key", &["k1", "k2", "k3"]), number("amount", 40)]),
-    to_one(0, "total", "Get total", &[]),
-];
-
-pub(crate) const SHIP_ONCE: &[RequestKind] = &[
-    to_one(0, "order", "Order", &[word("item", ITEMS)]),
-    to_one(1, "shipped", "List parcels", &[]),
-];
-
-pub(crate) const LIKE_COUNTER: &[RequestKind] =
-    &[to_any("like", "Like", &[at("server")]), to_any("count", "Count", &[at("server")])];
-
-pub(crate) const GOSSIP: &[RequestKind] = &[
-    to_any("post", "Post", &[at("server"), word("text", POSTS)]),
-    to_any("read", "Read", &[at("server")]),
-];
-
-pub(crate) const OWN_WRITES: &[RequestKind] = &[
-    to_one(0, "save", "Save", &[word("address", STREETS)]),
-    to_any("load", "Load", &[at("server")]),
-];
-
-pub(crate) const FENCED_LEASE: &[RequestKind] =
-    &[to_any("record", "Record", &[at("worker"), number("price", FIRST_PRICE)])];
-
-pub(crate) const REGISTER: &[RequestKind] = &[
-    to_any("write", "Write", &[at("clinic"), word("value", ALLERGIES)]),
-    to_any("read", "Read", &[at("clinic")]),
-];
-
-pub(crate) const TRANSFER: &[RequestKind] = &[
-    to_one(
-        2,
-        "transfer",
-        "Transfer",
-        &[Field { label: "payer", kind: ArgKind::Node("bank") }, number("amount", 40)],
-    ),
-    to_any("balance", "Get balance", &[at("bank")]),
-];
-
-pub(crate) const REPLICATED_LOG: &[RequestKind] =
-    &[to_any("append", "Append", &[at("controller"), word("entry", STEPS)])];

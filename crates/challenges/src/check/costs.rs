@@ -2,7 +2,6 @@
 
 use super::runner::Runner;
 use super::verdict::Failed;
-use crate::challenge::Challenge;
 use crate::guarantees::BUDGET;
 use crate::history::{Exhibit, Violation};
 use crate::link::Link;
@@ -18,7 +17,7 @@ pub struct Cost {
 }
 
 #[derive(Copy, Clone, PartialEq)]
-enum Measure {
+pub(crate) enum Measure {
     /// Messages between servers, or with the store, per unit.
     Messages,
     /// Handlers that change a disk, per unit.
@@ -29,43 +28,19 @@ enum Measure {
 }
 
 /// The costs of a challenge. All figures are in tenths.
-struct Table {
+pub(crate) struct Costs {
     /// The unit of work, such as "order".
-    unit: &'static str,
+    pub(crate) unit: &'static str,
     /// The type of the requests that count, or `None` for all.
-    counted: Option<&'static str>,
-    references: &'static [(Measure, u64)],
-    budget: Option<(Measure, u64)>,
-}
-
-fn table(challenge: Challenge) -> Table {
-    use Measure::{DiskWrites, Lines, Messages, Wait};
-    let (unit, counted, references): (_, _, &[_]) = match challenge {
-        Challenge::OrderNumbers => ("number", None, &[(DiskWrites, 1), (Lines, 130)]),
-        Challenge::ChargeOnce => ("payment", None, &[(DiskWrites, 10), (Lines, 130)]),
-        Challenge::ShipOnce => ("order", Some("order"), &[(Messages, 6), (Lines, 250)]),
-        Challenge::LikeCounter => ("like", Some("like"), &[(Messages, 21), (Lines, 150)]),
-        Challenge::Gossip => ("post", Some("post"), &[(Messages, 65), (Lines, 210)]),
-        Challenge::FailureDetector => ("second", None, &[(Messages, 212), (Lines, 190)]),
-        Challenge::OwnWrites => ("load", Some("load"), &[(Wait, 200), (Lines, 280)]),
-        Challenge::FencedLease => ("price", None, &[(Messages, 70), (Lines, 540)]),
-        Challenge::Register => ("request", None, &[(Messages, 80), (Wait, 600), (Lines, 440)]),
-        Challenge::Transfer => ("transfer", None, &[(Messages, 60), (Wait, 400), (Lines, 500)]),
-        Challenge::Election => ("second", None, &[(Messages, 214), (Lines, 470)]),
-        Challenge::ReplicatedLog => ("entry", None, &[(Messages, 134), (Wait, 500), (Lines, 670)]),
-    };
-    let budget = match challenge {
-        Challenge::Gossip => Some((Messages, 80)),
-        Challenge::OwnWrites => Some((Wait, 200)),
-        _ => None,
-    };
-    Table { unit, counted, references, budget }
+    pub(crate) counted: Option<&'static str>,
+    pub(crate) references: &'static [(Measure, u64)],
+    pub(crate) budget: Option<(Measure, u64)>,
 }
 
 /// Returns the costs of the run of `link`, which `runner` has just played without a violation, and
 /// a failure if they exceed the budget.
 pub(super) fn measure(runner: &Runner<'_>, link: Link) -> (Vec<Cost>, Option<Failed>) {
-    let table = table(runner.challenge());
+    let table = &runner.challenge().plan().costs;
     let cost = |(measure, reference): &(Measure, u64)| Cost {
         label: table.label(*measure),
         yours: measure.format(table.figure(runner, *measure)),
@@ -92,7 +67,7 @@ pub(super) fn measure(runner: &Runner<'_>, link: Link) -> (Vec<Cost>, Option<Fai
     (table.references.iter().map(cost).collect(), failed)
 }
 
-impl Table {
+impl Costs {
     fn label(&self, measure: Measure) -> String {
         match measure {
             Measure::Messages => format!("Messages per {}", self.unit),

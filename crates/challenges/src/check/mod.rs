@@ -4,13 +4,13 @@
 //! A [`Test`] hands out [`Task`]s, which may run anywhere and finish in any order. It reads their
 //! results in the order of the seeds, so the verdict does not depend on how the work was divided.
 
-mod costs;
+pub(crate) mod costs;
 mod nemesis;
 mod runner;
 mod shorten;
 mod task;
 mod verdict;
-mod workloads;
+pub(crate) mod workloads;
 
 pub use costs::Cost;
 pub use task::{Task, TaskResult, Work, begin};
@@ -21,6 +21,7 @@ use crate::link::Link;
 use crate::links::opening_link;
 use crate::sim::SortedMap;
 use nemesis::Tried;
+use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 use task::RunSummary;
 
@@ -43,11 +44,22 @@ fn steps_allowed(runs: u32) -> u64 {
     STEPS_ADVANCED + per_run * u64::from(runs)
 }
 
+/// The runs that a test plays. A worksheet keeps the version with which it was made.
+#[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
+pub enum Version {
+    /// Random requests and faults, as released in 0.4.0.
+    One,
+    /// Also aims its faults at what the code does.
+    #[default]
+    Two,
+}
+
 /// The state of a test.
 #[derive(Clone, Debug)]
 pub struct Test {
     /// The challenge and the code.
     link: Link,
+    version: Version,
     seeds: RangeInclusive<u32>,
     has_started: bool,
     /// The first seed that no task covers yet.
@@ -72,6 +84,7 @@ impl Test {
     pub fn new(challenge: Challenge, source: &str) -> Test {
         Test {
             link: opening_link(challenge, source),
+            version: Version::default(),
             seeds: 1..=RUNS,
             has_started: false,
             next_seed: 1,
@@ -85,6 +98,12 @@ impl Test {
             shortened: SortedMap::new(),
             fatal: None,
         }
+    }
+
+    /// Replaces the version of a test that has not started.
+    #[doc(hidden)]
+    pub fn with_version(self, version: Version) -> Test {
+        Test { version, ..self }
     }
 
     /// Replaces the seeds of a test that has not started. They must be below `u32::MAX`.
@@ -102,14 +121,19 @@ impl Test {
         }
         if let Some(seed) = self.failing.get(self.shortening) {
             self.shortening += 1;
-            return Some(Task::Shorten(self.link.clone(), *seed));
+            return Some(Task::Shorten(self.link.clone(), self.version, *seed));
         }
         let first = self.next_seed;
         let last = self.last_seed().min(first.saturating_add(BATCH - 1));
         (first <= last).then(|| {
             self.next_seed = last.saturating_add(1);
             let steps = steps_allowed(last - self.seeds.start() + 1) - self.steps;
-            Task::Try { link: self.link.clone(), seeds: (first, last), steps }
+            Task::Try {
+                link: self.link.clone(),
+                version: self.version,
+                seeds: (first, last),
+                steps,
+            }
         })
     }
 

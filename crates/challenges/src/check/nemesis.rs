@@ -5,8 +5,8 @@
 //! testing). Times are in milliseconds.
 
 use super::runner::Runner;
-use super::workloads::{self, chance, one_of};
-use crate::challenge::Challenge;
+use super::workloads::{self, Plan, chance, one_of};
+use crate::challenge::{Challenge, Feature, Kind};
 use crate::link::Link;
 use crate::live::{Act, Dice};
 use crate::protocol::{HOP, Scripted};
@@ -22,20 +22,6 @@ use std::rc::Rc;
 
 /// No further faults are drawn once a run has this many interventions, so that it fits in a link.
 const INTERVENTIONS_MAX: usize = ACTS_MAX - 100;
-
-/// A kind of intervention.
-#[derive(Copy, Clone, PartialEq)]
-enum Kind {
-    Request,
-    Loss,
-    Delay,
-    Copy,
-    Crash,
-    Pause,
-    Split,
-    Clock,
-    Death,
-}
 
 /// The label of each `Kind`.
 const LABELS: [&str; 9] = [
@@ -62,34 +48,6 @@ impl Tried {
     pub(super) fn labeled(&self) -> Vec<(&'static str, u32)> {
         LABELS.into_iter().zip(self.0).filter(|(_, count)| *count > 0).collect()
     }
-}
-
-/// The faults of a challenge. All have crashes, and lost, late and repeated messages.
-struct Mix {
-    /// The time at which the faults end.
-    end: u64,
-    /// The longest delay of a message.
-    slowest: u64,
-    further: &'static [Kind],
-}
-
-fn mix(challenge: Challenge) -> Mix {
-    use Kind::{Clock, Pause, Split};
-    let (end, slowest, further): (_, _, &[_]) = match challenge {
-        Challenge::OrderNumbers | Challenge::ShipOnce | Challenge::LikeCounter => {
-            (1_500, 800, &[Split])
-        }
-        Challenge::ChargeOnce => (1_500, 800, &[]),
-        Challenge::Gossip => (1_200, 400, &[Split]),
-        Challenge::FailureDetector => (4_000, 300, &[Clock]),
-        Challenge::OwnWrites => (1_500, 800, &[Split, Clock]),
-        Challenge::FencedLease => (3_000, 3_000, &[Split, Pause, Clock]),
-        Challenge::Register => (1_200, 800, &[Split, Clock]),
-        Challenge::Transfer => (1_200, 800, &[Split]),
-        Challenge::Election => (3_000, 800, &[Split, Pause]),
-        Challenge::ReplicatedLog => (2_000, 800, &[Split, Pause]),
-    };
-    Mix { end, slowest, further }
 }
 
 /// The chances of the faults of one type of message, in percent.
@@ -127,7 +85,7 @@ pub(super) fn play(runner: &mut Runner<'_>, base: &Link, seed: u32) -> (Scenario
 
 struct Nemesis {
     challenge: Challenge,
-    mix: Mix,
+    plan: &'static Plan,
     dice: Dice,
     interventions: Vec<(Time, Act)>,
     tried: Tried,
@@ -151,7 +109,7 @@ impl Nemesis {
         let kinds = [Kind::Loss, Kind::Delay, Kind::Copy, Kind::Crash].into_iter();
         Nemesis {
             challenge,
-            mix: mix(challenge),
+            plan: challenge.plan(),
             interventions: Vec::new(),
             tried: Tried::default(),
             death: None,
@@ -177,14 +135,13 @@ impl Nemesis {
     }
 
     fn plan(&mut self) {
-        let (challenge, end) = (self.challenge, self.mix.end);
-        if self.mix.further.contains(&Kind::Clock) {
+        let (challenge, end) = (self.challenge, self.plan.end);
+        if challenge.suffers(Kind::Clock) {
             challenge.servers().for_each(|server| self.maybe_set_clock(server));
         }
         self.plan_death();
         for kind in [Kind::Crash, Kind::Pause, Kind::Split] {
-            let is_possible = kind == Kind::Crash || self.mix.further.contains(&kind);
-            if is_possible && chance(&mut self.dice, 60) {
+            if challenge.suffers(kind) && chance(&mut self.dice, 60) {
                 (0..self.dice.between(1, 4)).for_each(|_| self.plan_outage(kind));
             }
         }
@@ -198,7 +155,7 @@ impl Nemesis {
     fn maybe_set_clock(&mut self, server: NodeId) {
         if self.dice.one_in(2) {
             let rates =
-                if self.challenge == Challenge::FencedLease { &[80, 100, 125][..] } else { &[100] };
+                if self.challenge.suffers(Kind::Drift) { &[80, 100, 125][..] } else { &[100] };
             let (offset, rate) = (self.dice.between(1, 5_000), one_of(&mut self.dice, rates));
             let (offset_us, rate_ppm) =
                 (offset.cast_signed() * 1_000, rate * (TRUE_RATE_PPM / 100));
@@ -207,10 +164,11 @@ impl Nemesis {
     }
 
     fn plan_death(&mut self) {
-        let (mortal, end) = (self.challenge.spec().mortal.clone(), self.mix.end);
-        if self.challenge == Challenge::Transfer && chance(&mut self.dice, 30) {
-            // This is just before the last balance, which a bank must then show without help.
-            self.add(Kind::Death, at(end + 3_550), Act::crash(NodeId(2)));
+        let (mortal, end) = (self.challenge.spec().mortal.clone(), self.plan.end);
+        if let Some((ms, server)) = self.plan.late_death
+            && chance(&mut self.dice, 30)
+        {
+            self.add(Kind::Death, at(end + ms), Act::crash(server));
         } else if !mortal.is_empty() && chance(&mut self.dice, 40) {
             let server = NodeId(self.dice.between(0, u64::from(mortal.end) - 1) as u16);
             let time = at(if self.dice.one_in(2) { end } else { self.dice.between(1, end) });
@@ -221,12 +179,12 @@ impl Nemesis {
 
     /// Plans a crash, a pause or a split, with its repair.
     fn plan_outage(&mut self, kind: Kind) {
-        let (challenge, start) = (self.challenge, self.dice.between(1, self.mix.end - 1));
+        let (challenge, start) = (self.challenge, self.dice.between(1, self.plan.end - 1));
         let servers: Vec<NodeId> = challenge.servers().collect();
-        let (server, longest) = (one_of(&mut self.dice, &servers), self.mix.end - start);
+        let (server, longest) = (one_of(&mut self.dice, &servers), self.plan.end - start);
         let length = match kind {
             Kind::Split => self.dice.between(100, 900),
-            _ if challenge == Challenge::FailureDetector && self.dice.one_in(2) => {
+            _ if challenge.has(Feature::Timely) && self.dice.one_in(2) => {
                 self.dice.between(1, longest)
             }
             _ => self.mostly_short(5, 1_200),
@@ -271,7 +229,7 @@ impl Nemesis {
         {
             self.release(*to, step.time);
         }
-        if step.time >= at(self.mix.end) {
+        if step.time >= at(self.plan.end) {
             return;
         }
         let sent = step.sent.iter().map(|id| &runner.messages()[*id as usize]);
@@ -325,12 +283,12 @@ impl Nemesis {
         let is_lost = |back| {
             self.lost.contains(&MessageName { ordinal: name.ordinal.saturating_sub(back), ..name })
         };
-        self.challenge != Challenge::FailureDetector || !(is_lost(1) && is_lost(2))
+        !self.challenge.has(Feature::Timely) || !(is_lost(1) && is_lost(2))
     }
 
     /// Draws the time by which a message is late, unless it is released earlier.
     fn draw_lateness(&mut self, name: MessageName, sent: Time) -> Span {
-        let slowest = self.mix.slowest;
+        let slowest = self.plan.slowest;
         Span::ms(if self.release_percent > 0 && chance(&mut self.dice, 70) {
             let due = sent.after(HOP);
             self.lurking.push((name, due, due.after(Span::ms(slowest))));

@@ -4,6 +4,7 @@
 use crate::challenge::Challenge;
 use crate::guarantees::LIMIT;
 use crate::history::{History, Violation};
+use crate::judges::Judge;
 use crate::lesson::{Lesson, intervention, limits};
 use crate::link::Link;
 use crate::live::{Act, shown_time};
@@ -135,11 +136,9 @@ impl<'p> Runner<'p> {
 
     /// Returns the time by which the judges have seen whether the servers recover from the faults.
     fn recovery_time(&self) -> Time {
-        let watched_for = match self.challenge() {
-            Challenge::FailureDetector => Span::ms(200),
-            // The leader must also be kept.
-            Challenge::Election => Span::ms(1_000),
-            _ => Span(0),
+        let watched_for = match self.challenge().judge() {
+            Judge::State(watching) => watching.lasts,
+            Judge::Answers(_) => Span(0),
         };
         let last_fault = self.history().faults.last_end().unwrap_or_default();
         last_fault.after(self.challenge().spec().grace).after(watched_for)

@@ -5,7 +5,7 @@ use super::nemesis::{self, Tried};
 use super::runner::Runner;
 use super::shorten::Shortener;
 use super::verdict::Failed;
-use super::{FAILURES_MAX, workloads};
+use super::{FAILURES_MAX, Version, workloads};
 use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::protocol::Scripted;
@@ -19,9 +19,9 @@ pub enum Task {
     Measure(Link),
     /// Play the runs of an inclusive range of seeds. Stop early if they take more than `steps`
     /// engine steps, or if enough of them have failed.
-    Try { link: Link, seeds: (u32, u32), steps: u64 },
+    Try { link: Link, version: Version, seeds: (u32, u32), steps: u64 },
     /// Shorten the failing run of a seed.
-    Shorten(Link, u32),
+    Shorten(Link, Version, u32),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
@@ -44,7 +44,7 @@ pub struct RunSummary {
 impl Task {
     pub fn link(&self) -> &Link {
         match self {
-            Task::Measure(link) | Task::Try { link, .. } | Task::Shorten(link, _) => link,
+            Task::Measure(link) | Task::Try { link, .. } | Task::Shorten(link, ..) => link,
         }
     }
 
@@ -107,16 +107,16 @@ impl Progress {
             (Task::Measure(_), Some(shortener)) => {
                 Some(TaskResult::Measured(Vec::new(), Some(shortener.step(runner)?)))
             }
-            (Task::Shorten(link, seed), None) => {
+            (Task::Shorten(link, _, seed), None) => {
                 let (run, _) = nemesis::play(runner, link, *seed);
                 self.shortener = Some(Shortener::new(runner, run));
                 None
             }
-            (Task::Shorten(_, seed), Some(shortener)) => {
+            (Task::Shorten(.., seed), Some(shortener)) => {
                 let failed = Failed { seed: Some(*seed), ..shortener.step(runner)? };
                 Some(TaskResult::Shortened(*seed, failed))
             }
-            (Task::Try { link, seeds: (first, last), steps }, _) => {
+            (Task::Try { link, seeds: (first, last), steps, .. }, _) => {
                 let seed = first + self.runs.len() as u32;
                 let (_, tried) = nemesis::play(runner, link, seed);
                 let run =

@@ -4,7 +4,8 @@
 //! whether it has spread. A client's menu sends a request to any server.
 
 use super::{is_waiting, next_request};
-use crate::challenge::Challenge;
+use crate::challenge::{Challenge, Feature};
+use crate::definitions::Cut;
 use crate::lesson::Shot;
 use crate::live::{Act, Button, Style, split_off};
 use crate::protocol::{Node, Scripted};
@@ -29,13 +30,13 @@ pub(super) fn all(challenge: Challenge, shot: &Shot<'_, Scripted>) -> Vec<Button
         }
     };
     buttons.push(stop("crash", "Crash", Style::Crash, Act::crash));
-    if matches!(challenge, Challenge::FencedLease | Challenge::Election) {
+    if challenge.controls().has_pause {
         buttons.push(stop("pause", "Pause", Style::Pause, Act::pause));
     }
-    buttons.push(match challenge {
-        Challenge::ChargeOnce => lose("Lose a reply", shot, (NodeId(0), challenge.client(0))),
-        Challenge::FailureDetector => lose("Lose a message", shot, (NodeId(0), NodeId(1))),
-        _ => split(challenge, shot),
+    buttons.push(match challenge.controls().cut {
+        Cut::Off(nodes) => split(shot, nodes),
+        Cut::Leader => split(shot, &[target(challenge, world).unwrap_or(NodeId(0))]),
+        Cut::Lose(label, from, to) => lose(label, shot, (from, to)),
     });
     buttons
 }
@@ -49,9 +50,9 @@ fn request(
     let button = Button::new(kind.verb, kind.label, style);
     let is_read = style == Style::Read;
     // These challenges are about what one and the same client sees.
-    let is_personal = matches!(challenge, Challenge::ChargeOnce | Challenge::OwnWrites);
+    let is_personal = challenge.has_lossy_clients() || challenge.has(Feature::Tokens);
     let client = challenge.client(usize::from(is_read && !is_personal));
-    if challenge == Challenge::OwnWrites && is_waiting(world, client) {
+    if challenge.has(Feature::Tokens) && is_waiting(world, client) {
         return button.unavailable("Ana is waiting");
     }
     let mut servers = kind.servers(challenge);
@@ -83,21 +84,12 @@ fn target(challenge: Challenge, world: &World<Scripted>) -> Option<NodeId> {
     leaders.chain(asked).chain(challenge.servers()).find(|node| world.is_up(*node))
 }
 
-fn split(challenge: Challenge, shot: &Shot<'_, Scripted>) -> Button {
+fn split(shot: &Shot<'_, Scripted>, nodes: &[NodeId]) -> Button {
     let button = Button::new("split", "Split", Style::Split);
     if !shot.world.cuts().is_empty() {
         return button.unavailable("already split");
     }
-    let count = challenge.spec().servers.len() as u16;
-    let nodes = match challenge {
-        Challenge::Gossip => vec![NodeId(count - 2), NodeId(count - 1)],
-        Challenge::Transfer => vec![NodeId(1)],
-        Challenge::FencedLease | Challenge::Election | Challenge::ReplicatedLog => {
-            vec![target(challenge, shot.world).unwrap_or(NodeId(0))]
-        }
-        _ => vec![NodeId(count - 1)],
-    };
-    split_off(button, shot.trace, &nodes)
+    split_off(button, shot.trace, nodes)
 }
 
 /// Returns the button that drops the message in flight on a connection, or else the next one.

@@ -12,7 +12,7 @@ use crate::sim::simulation::Envelope;
 use crate::sim::{
     Event, Fault, Intervention, MessageFault, MessageName, NodeId, Outcome, Status, Time,
 };
-use crate::texts::phrases::{answer, clock, fill, phrases};
+use crate::texts::phrases::{answer, clock, fill};
 
 /// Maximum number of lost messages that are listed for one fault after each action.
 const LOSSES_MAX: usize = 2;
@@ -42,7 +42,7 @@ pub(super) struct Feed {
 pub(super) fn title(challenge: Challenge, action: &Intervention<Scripted>) -> Option<String> {
     match action {
         Intervention::Command(client, command) => {
-            let action = fill(phrases(command.kind).action, &[&command.fields], 20);
+            let action = fill(challenge.phrases(command.kind)[0], &[&command.fields], 20);
             let (client, server) = (challenge.name_of(*client), challenge.name_of(command.to));
             Some(format!("had {client} {action} at {server}"))
         }

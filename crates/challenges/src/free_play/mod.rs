@@ -7,7 +7,7 @@ mod feed;
 #[cfg(test)]
 pub(crate) mod tests;
 
-use crate::challenge::Challenge;
+use crate::challenge::{Challenge, Feature, Kind};
 use crate::lesson::{Moment, Shot};
 use crate::live::{Act, Button, Dice, Journal, Play, Setup};
 use crate::protocol::{Node, Scripted};
@@ -63,8 +63,8 @@ impl Play<Scripted> for FreePlay {
         let last = challenge.spec().servers.len() as u64 - 1;
         let node = NodeId(dice.between(0, last) as u16);
         let fault = match dice.between(0, 2) {
-            0 if challenge != Challenge::FailureDetector => Act::split([node]),
-            1 if has_pauses(challenge) => Act::pause(node),
+            0 if !challenge.has(Feature::Timely) => Act::split([node]),
+            1 if challenge.suffers(Kind::Pause) => Act::pause(node),
             _ => Act::crash(node),
         };
         let repair = fault.undo();
@@ -75,11 +75,6 @@ impl Play<Scripted> for FreePlay {
     fn observe(&mut self, moment: &Moment<'_, Scripted>, journal: &mut Journal) {
         self.feed.observe(moment, journal);
     }
-}
-
-/// Whether the challenge's faults include pauses.
-fn has_pauses(challenge: Challenge) -> bool {
-    matches!(challenge, Challenge::FencedLease | Challenge::Election | Challenge::ReplicatedLog)
 }
 
 fn is_waiting(world: &World<Scripted>, client: NodeId) -> bool {

@@ -4,7 +4,7 @@
 //! the challenge must survive. A judge cannot know whether that server will restart, and neither
 //! can the code. Its crash and its restart still interrupt the calm.
 
-use crate::challenge::Challenge;
+use crate::challenge::{Challenge, Feature};
 use crate::protocol::HOP;
 use crate::sim::fault::Disturbance;
 use crate::sim::time::TRUE_RATE_PPM;
@@ -79,7 +79,7 @@ impl Faults {
         self.late.retain(|(name, due)| !is_replaced(*name) && due.is_none_or(|due| due > now));
         if it.fault != MessageFault::Drop {
             self.late.push((it.name, it.due));
-        } else if challenge == Challenge::FailureDetector {
+        } else if challenge.has(Feature::Timely) {
             self.lost.push(it.name);
         }
         if challenge.is_client(it.name.from) || challenge.is_client(it.name.to) {
@@ -145,7 +145,7 @@ impl Faults {
         it: &Disturbance,
     ) -> Option<&'static str> {
         let is_lost = it.fault == MessageFault::Drop;
-        if challenge != Challenge::FailureDetector {
+        if !challenge.has(Feature::Timely) {
             let is_reliable = challenge.is_client(it.name.from) && !challenge.has_lossy_clients();
             return (is_reliable && !is_lost)
                 .then_some("a client’s request was delayed or repeated");
@@ -168,7 +168,7 @@ pub(super) fn unexpected_fault(
     fault: &Fault,
 ) -> Option<&'static str> {
     match fault {
-        _ if challenge != Challenge::FailureDetector => None,
+        _ if !challenge.has(Feature::Timely) => None,
         Fault::Cut(_) => Some("the network was split"),
         Fault::Pause(_) => Some("a server was paused"),
         Fault::Clock(_, _, rate) if now > Time(0) || *rate != TRUE_RATE_PPM => {

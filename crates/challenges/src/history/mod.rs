@@ -10,9 +10,10 @@ pub use request::{Outcome, Request};
 pub use violation::{Exhibit, Violation};
 
 use crate::challenge::Challenge;
+use crate::definitions;
 use crate::guarantees::NO_ERROR;
 use crate::json;
-use crate::judges::{self, Watch};
+use crate::judges::{self, Seen, Watch};
 use crate::protocol::{Command, Handled, Message, Note};
 use crate::sim::fault::Disturbance;
 use crate::sim::{Fault, NodeId, Time};
@@ -43,7 +44,7 @@ pub struct History {
 impl Default for History {
     fn default() -> History {
         History {
-            challenge: Challenge::OrderNumbers,
+            challenge: Challenge::ALL[0],
             requests: Vec::new(),
             violations: Vec::new(),
             unjudged: None,
@@ -90,7 +91,7 @@ impl History {
             Note::Overdue(id) => self.judge(|it| judges::overdue(it, *id)),
             Note::Stored { by, prices } => {
                 let prices = json::parse(prices);
-                self.judge(|it| judges::stored(it, *by, &prices));
+                self.judge(|it| definitions::stored(it, *by, &prices));
                 self.prices = Rc::new(prices);
             }
             Note::Unexpected(why) => {
@@ -126,7 +127,12 @@ impl History {
             Err(error) => self.report_error(Violation::of_error(self.challenge, server, error)),
             Ok(step) if self.challenge.is_watched() => {
                 if handled.changes_disk || handled.changes_memory || !self.watch.knows(server) {
-                    let seen = self.watch.update(self.challenge, self.now, server, step);
+                    let seen = self.watch.update(&Seen {
+                        challenge: self.challenge,
+                        now: self.now,
+                        server,
+                        step,
+                    });
                     self.judge(|it| seen.and_then(|()| judges::watched(it)));
                 }
             }

@@ -1,7 +1,6 @@
 //! Decides whether a request that was refused or not answered had to succeed.
 
-use super::{Ruling, asked, got, server_of, transfer};
-use crate::challenge::Challenge;
+use super::{Ruling, asked, got, server_of};
 use crate::guarantees::ANSWERS;
 use crate::history::{Exhibit, History, Outcome, Request, Violation};
 use crate::protocol::{PATIENCE, PROMPT};
@@ -11,12 +10,30 @@ use crate::texts::phrases::clock;
 /// A request is alone if no other is sent within this time of it.
 const ALONE: Span = Span::ms(250);
 
+type Condition = fn(&History, &Request) -> bool;
+
+/// The requests that must succeed.
+#[derive(Copy, Clone)]
+pub(crate) enum Progress {
+    /// A running server answers every request promptly, whatever the faults.
+    Always,
+    /// A request that meets the condition succeeds in a calm period.
+    WhenCalm(Condition),
+    /// Like `WhenCalm`. A request that meets the second condition is answered promptly, for the
+    /// given reason.
+    Both(Condition, Condition, &'static str),
+}
+
 /// Judges a request that ended without success.
 pub(super) fn unanswered(history: &History, request: &Request) -> Ruling {
     prompt(history, request)?;
     let grace = history.challenge.spec().grace;
-    let is_bound = !history.challenge.always_answers()
-        && history.faults.is_calm(grace, request.began)
+    let (Progress::WhenCalm(is_easy) | Progress::Both(is_easy, ..)) =
+        history.challenge.judge().rules().progress
+    else {
+        return Ok(());
+    };
+    let is_bound = history.faults.is_calm(grace, request.began)
         && is_reachable(history, request)
         && is_easy(history, request);
     if !is_bound {
@@ -36,12 +53,10 @@ pub(super) fn unanswered(history: &History, request: &Request) -> Ruling {
 
 /// Judges a request that has not succeeded by the deadline for a prompt answer.
 pub(super) fn prompt(history: &History, request: &Request) -> Ruling {
-    let reason = if history.challenge.always_answers() {
-        "even if it cannot reach the others"
-    } else if transfer::is_settled(history, request) {
-        "because no transfer was in progress"
-    } else {
-        return Ok(());
+    let reason = match history.challenge.judge().rules().progress {
+        Progress::Always => "even if it cannot reach the others",
+        Progress::Both(_, is_urgent, reason) if is_urgent(history, request) => reason,
+        _ => return Ok(()),
     };
     if !is_reachable(history, request) {
         return Ok(());
@@ -56,19 +71,14 @@ fn is_reachable(history: &History, request: &Request) -> bool {
         && history.faults.has_reached(request.client, request.began)
 }
 
-/// Whether `request` meets the challenge's further conditions for success in a calm period.
-fn is_easy(history: &History, request: &Request) -> bool {
-    let distances = history.requests.iter().filter(|other| other.id != request.id);
-    let distances = distances.map(|other| Span(other.began.0.abs_diff(request.began.0)));
-    let is_alone = || distances.clone().all(|distance| distance > ALONE);
-    let grace = history.challenge.spec().grace;
-    match history.challenge {
-        Challenge::FencedLease => distances.clone().filter(|it| *it < grace).count() <= 1,
-        Challenge::Transfer => is_alone() && transfer::is_easy(history, request),
-        // The start counts as a fault, because there is no leader yet.
-        Challenge::ReplicatedLog => is_alone() && request.began.0 >= grace.0,
-        _ => true,
-    }
+/// Returns the number of other requests that were sent within `span` of `request`.
+pub(crate) fn others_within(history: &History, request: &Request, span: Span) -> usize {
+    let is_near = |it: &&Request| it.began.0.abs_diff(request.began.0) <= span.0;
+    history.requests.iter().filter(is_near).count() - 1
+}
+
+pub(crate) fn is_alone(history: &History, request: &Request) -> bool {
+    others_within(history, request, ALONE) == 0
 }
 
 fn violation(history: &History, request: &Request, text: &str, deadline: Span) -> Violation {

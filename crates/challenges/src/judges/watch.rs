@@ -1,22 +1,36 @@
 //! The part of the servers' state that the judges of challenges without clients read.
 
-use super::Ruling;
-use super::election::Terms;
+use super::{Judge, Ruling};
 use crate::challenge::Challenge;
+use crate::definitions::Terms;
+use crate::draw::Color;
 use crate::guarantees::WELL_FORMED;
-use crate::history::{Exhibit, Violation};
+use crate::history::{Exhibit, History, Violation};
 use crate::json;
-use crate::sim::{NodeId, SortedMap, Time};
+use crate::protocol::Server;
+use crate::sim::{NodeId, SortedMap, Span, Time};
 use crate::texts::phrases::clock;
 use script::Step;
 use serde_json::Value;
+
+/// The rules of a challenge without clients.
+pub(crate) struct Watching {
+    /// Returns the servers that a server names.
+    pub(crate) read: fn(&mut Watch, &Seen<'_>) -> Result<Vec<NodeId>, Violation>,
+    /// Judges all servers, after each change and as time passes.
+    pub(crate) judge: fn(&History) -> Ruling,
+    /// How long a test goes on watching after the grace period.
+    pub(crate) lasts: Span,
+    /// Describes what the server with this code names, to follow its name in the scene.
+    pub(crate) finding: fn(&Server, &str) -> Option<(String, Color)>,
+}
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Watch {
     /// For each running server, the servers that it names as suspects or as its leader, and the
     /// time since which it has named them.
-    pub(super) named: SortedMap<NodeId, (Vec<NodeId>, Time)>,
-    terms: Terms,
+    pub(crate) named: SortedMap<NodeId, (Vec<NodeId>, Time)>,
+    pub(crate) terms: Terms,
 }
 
 impl Watch {
@@ -29,45 +43,37 @@ impl Watch {
         self.named.remove(&server);
     }
 
-    /// Reads and judges the state of `server` after a handler.
-    pub(crate) fn update(
-        &mut self,
-        challenge: Challenge,
-        now: Time,
-        server: NodeId,
-        step: &Step,
-    ) -> Ruling {
-        let memory = json::parse(&step.memory);
-        let node = |code: &Value| challenge.servers().find(|it| *code == challenge.code(*it));
-        let malformed = |path: &str, value: Option<&Value>, form: &str| {
-            let label = format!("At {}, {} had", clock(now), challenge.name_of(server));
-            let value = value
-                .map_or_else(|| format!("no {path}"), |it| format!("{path} = {}", json::show(it)));
-            let text = format!("The lab watches {path}, which must be {form}.");
-            let violation =
-                Violation::new(WELL_FORMED, "A watched value has the wrong form", &text);
-            violation.showing([Exhibit { label, value, request: None }]).at(server)
-        };
-        let named = if challenge == Challenge::Election {
-            let disk = json::parse(&step.disk);
-            let term = disk["term"].as_i64();
-            let term =
-                term.ok_or_else(|| malformed("disk.term", disk.get("term"), "a whole number"))?;
-            let (value, leader) = (&memory["leader"], node(&memory["leader"]));
-            if leader.is_none() && !value.is_null() {
-                return Err(malformed("memory.leader", Some(value), "a node’s name or null"));
-            }
-            self.terms.record(now, server, term, leader)?;
-            leader.into_iter().collect()
-        } else {
-            let value = memory.get("suspects");
-            let all =
-                value.and_then(Value::as_array).and_then(|all| all.iter().map(node).collect());
-            all.ok_or_else(|| malformed("memory.suspects", value, "an array of node names"))?
-        };
-        if self.named.get(&server).is_none_or(|(before, _)| *before != named) {
-            self.named.insert(server, (named, now));
+    /// Reads and judges the state of a server.
+    pub(crate) fn update(&mut self, seen: &Seen<'_>) -> Ruling {
+        let Judge::State(watching) = seen.challenge.judge() else { return Ok(()) };
+        let named = (watching.read)(self, seen)?;
+        if self.named.get(&seen.server).is_none_or(|(before, _)| *before != named) {
+            self.named.insert(seen.server, (named, seen.now));
         }
         Ok(())
+    }
+}
+
+/// The state of a server after a handler.
+pub(crate) struct Seen<'s> {
+    pub(crate) challenge: Challenge,
+    pub(crate) now: Time,
+    pub(crate) server: NodeId,
+    pub(crate) step: &'s Step,
+}
+
+impl Seen<'_> {
+    pub(crate) fn server_called(&self, code: &Value) -> Option<NodeId> {
+        self.challenge.servers().find(|it| *code == self.challenge.code(*it))
+    }
+
+    /// Returns the violation for a value at `path` that does not have the required `form`.
+    pub(crate) fn malformed(&self, path: &str, value: Option<&Value>, form: &str) -> Violation {
+        let label = format!("At {}, {} had", clock(self.now), self.challenge.name_of(self.server));
+        let value =
+            value.map_or_else(|| format!("no {path}"), |it| format!("{path} = {}", json::show(it)));
+        let text = format!("The lab watches {path}, which must be {form}.");
+        let violation = Violation::new(WELL_FORMED, "A watched value has the wrong form", &text);
+        violation.showing([Exhibit { label, value, request: None }]).at(self.server)
     }
 }

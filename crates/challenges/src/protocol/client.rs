@@ -1,7 +1,7 @@
 //! A client, which sends requests and reports their answers and timeouts.
 
 use super::{Command, Message, Note, Scripted, Timer};
-use crate::challenge::Challenge;
+use crate::challenge::{Challenge, Feature};
 use crate::json;
 use crate::sim::{Context, Input, NodeId, Span};
 use std::rc::Rc;
@@ -54,7 +54,7 @@ impl Client {
     }
 
     fn ask(&mut self, challenge: Challenge, command: Command, io: &mut Context<'_, Scripted>) {
-        let has_tokens = challenge == Challenge::OwnWrites;
+        let has_tokens = challenge.has(Feature::Tokens);
         if has_tokens && !self.open.is_empty() {
             return io.note(Note::Busy);
         }
@@ -75,7 +75,7 @@ impl Client {
         // One more millisecond lets an answer count that arrives exactly at the deadline.
         let just_after = |span: Span| Span(span.0 + 1_000);
         io.arm(Timer::GiveUp(id), PATIENCE);
-        if challenge.always_answers() || challenge == Challenge::Transfer {
+        if challenge.judge().has_prompt_answers() {
             io.arm(Timer::Overdue(id), just_after(PROMPT));
         }
         if challenge.has_lossy_clients() {

@@ -4,13 +4,12 @@
 use super::SceneContext;
 use super::layout::Place;
 use super::values::cut_to_width;
-use crate::challenge::Challenge;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Rect, Sign, text};
 use crate::history::{Outcome, Request, outcome_of};
 use crate::protocol::Note;
 use crate::sim::NodeId;
-use crate::texts::phrases::{fill, phrases};
+use crate::texts::phrases::fill;
 
 /// The font size of a speech bubble.
 const SIZE: f64 = 14.0;
@@ -55,12 +54,13 @@ fn topics(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Request, Option<Request
     })
 }
 
-fn words(request: &Request, columns: usize) -> String {
-    let (phrases, fields) = (phrases(request.kind), request.fields.to_string());
-    let waiting = || fill(phrases.waiting, &[&fields], columns);
+fn words(ctx: &SceneContext<'_>, request: &Request, columns: usize) -> String {
+    let ([_, waiting, done], fields) =
+        (ctx.challenge.phrases(request.kind), request.fields.to_string());
+    let waiting = || fill(waiting, &[&fields], columns);
     match &request.outcome {
         Outcome::Open => format!("{}…", waiting()),
-        Outcome::Answered(answer) => fill(phrases.done, &[&fields, &answer.to_string()], columns),
+        Outcome::Answered(answer) => fill(done, &[&fields, &answer.to_string()], columns),
         Outcome::Refused => format!("{}:\nrefused", waiting()),
         Outcome::TimedOut => format!("{}:\nno answer", waiting()),
     }
@@ -69,7 +69,7 @@ fn words(request: &Request, columns: usize) -> String {
 /// Returns a sentence with the client's words, if it has made a request.
 pub(super) fn summary(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
     let (latest, earlier) = topics(ctx, id)?;
-    let all: Vec<_> = earlier.iter().chain([&latest]).map(|it| words(it, VALUE_MAX)).collect();
+    let all: Vec<_> = earlier.iter().chain([&latest]).map(|it| words(ctx, it, VALUE_MAX)).collect();
     let words = all.join(" ").replace('\n', " ");
     Some(format!("{} says: {words}", ctx.challenge.name_of(id)))
 }
@@ -86,9 +86,9 @@ pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
         Some(Outcome::Answered(_)) => (Mood::Glad, Color::Ink, Sign::Check),
         Some(Outcome::Refused | Outcome::TimedOut) => (Mood::Sad, Color::Warn, Sign::Alert),
     };
-    let look = match ctx.challenge {
-        Challenge::Register => (Color::Id(index as u16), Outfit::Doctor),
-        _ => (Color::Id([3, 1, 4][index % 3]), Outfit::Casual),
+    let look = match ctx.challenge.controls().outfit {
+        Outfit::Doctor => (Color::Id(index as u16), Outfit::Doctor),
+        Outfit::Casual => (Color::Id([3, 1, 4][index % 3]), Outfit::Casual),
     };
     let (key, feet, name) = (ctx.key(id), ctx.layout.feet(index), ctx.challenge.name_of(id));
     let mut person = things::person(&key, feet, name, look, mood).node(id);
@@ -101,7 +101,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
             let badge = Rect::around(feet.offset(36.0, -38.0), 20.0, 20.0);
             return Item::new(key, badge).shape(sign.shape(badge.center(), color, 1.0));
         }
-        let lines = lines(&latest, earlier.as_ref(), space.width - 14.0);
+        let lines = lines(ctx, &latest, earlier.as_ref(), space.width - 14.0);
         let widest = lines.iter().map(|line| text::width(line, SIZE)).fold(0.0, f64::max);
         let width = (widest + 24.0).min(space.width);
         let (x, tail) = if ctx.layout.faces_left(index) {
@@ -115,10 +115,15 @@ pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
 }
 
 /// Returns the lines of a bubble. The words about the `previous` request come first if they fit.
-fn lines(latest: &Request, previous: Option<&Request>, width: f64) -> Vec<String> {
+fn lines(
+    ctx: &SceneContext<'_>,
+    latest: &Request,
+    previous: Option<&Request>,
+    width: f64,
+) -> Vec<String> {
     let wrapped = |request| {
         let columns = ((width / 8.0) as usize).min(VALUE_MAX);
-        text::wrap(&words(request, columns), SIZE, width)
+        text::wrap(&words(ctx, request, columns), SIZE, width)
     };
     let own = wrapped(latest);
     let earlier = previous.map(wrapped).filter(|earlier| earlier.len() + own.len() <= 3);

@@ -2,31 +2,18 @@
 //! suspects, or its leader and term.
 
 use super::SceneContext;
-use super::values::{cut, cut_to_width, member, members, unquoted};
-use crate::challenge::Challenge;
+use super::values::cut_to_width;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, things};
-use crate::kit::words::listed;
+use crate::judges::Judge;
 use crate::protocol::Node;
 use crate::sim::{NodeId, Status};
 
 /// Returns a server's finding without its subject, and its color.
 fn finding(ctx: &SceneContext<'_>, id: NodeId) -> Option<(String, Color)> {
     let Node::Server(server) = ctx.shot.world.node(id) else { return None };
-    if ctx.challenge == Challenge::FailureDetector {
-        let suspects = members(member(&server.memory, "suspects")?);
-        let names: Vec<_> = suspects.iter().take(3).map(|it| cut(unquoted(it.json), 6)).collect();
-        return Some(match names[..] {
-            [] => ("suspects nobody".to_string(), Color::Soft),
-            _ => (format!("suspects {}", listed(&names)), Color::Warn),
-        });
-    }
-    let term = cut(member(&server.disk, "term").filter(|_| ctx.challenge.is_watched())?, 6);
-    Some(match unquoted(member(&server.memory, "leader")?) {
-        "null" => (format!("has no leader in term {term}"), Color::Warn),
-        leader if leader == ctx.challenge.code(id) => (format!("leads term {term}"), Color::Answer),
-        leader => (format!("follows {} in term {term}", cut(leader, 6)), Color::Soft),
-    })
+    let Judge::State(watching) = ctx.challenge.judge() else { return None };
+    (watching.finding)(server, ctx.challenge.code(id))
 }
 
 /// Returns a server's finding as the rest of a sentence about it.

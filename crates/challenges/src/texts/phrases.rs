@@ -4,7 +4,6 @@
 use crate::challenge::Challenge;
 use crate::json;
 use crate::kit::words::dollars;
-use crate::lesson::pluralize;
 use crate::live::duration;
 use crate::protocol::Message;
 use crate::scene::values::{cut, member, shortened};
@@ -18,52 +17,13 @@ const FLAG_MAX: usize = 15;
 /// Maximum number of characters of an answer in a sentence.
 const ANSWER_MAX: usize = 60;
 
-/// The templates for one type of request.
-pub(crate) struct Phrases {
-    /// The action, to follow "had Ana".
-    pub(crate) action: &'static str,
-    /// The client's words while it waits.
-    pub(crate) waiting: &'static str,
-    /// The client's words after a success. Fields of the request come before the answer's.
-    pub(crate) done: &'static str,
-}
-
-/// Returns the templates for requests of the type `kind`.
-pub(crate) fn phrases(kind: &str) -> Phrases {
-    let (action, waiting, done) = match kind {
-        "take" => ("take a number", "Ordering", "I got number\u{a0}{number}."),
-        "pay" => {
-            ("pay ${amount} with key {key}", "Paying ${amount}", "I got receipt\u{a0}{receipt}.")
-        }
-        "total" => ("ask for the total", "Checking", "The total is ${total}."),
-        "order" => ("order {item}", "Ordering {item}", "I ordered {item}."),
-        "shipped" => ("list the parcels", "Checking", "Shipped: {items}"),
-        "like" => ("like the post", "Liking", "I liked it."),
-        "count" => ("count the likes", "Counting", "Likes: {count}"),
-        "post" => ("post {text}", "Posting {text}", "I posted {text}."),
-        "save" => ("save {address}", "Saving {address}", "I saved {address}."),
-        "load" => ("load the address", "Loading", "I see {address}."),
-        "record" => ("record ${price}", "Adding ${price}", "I added ${price}."),
-        "write" => ("write {value}", "Writing {value}", "I wrote {value}."),
-        "transfer" => {
-            ("move ${amount} from {payer} to {payee}", "Moving ${amount}", "I moved ${amount}.")
-        }
-        "balance" => ("ask for the balance", "Checking", "Balance: ${balance}"),
-        "append" => ("append {entry}", "Adding {entry}", "The log is {log}."),
-        // Gossip answers a read with `texts`, and the register with `value`.
-        _ => ("read", "Reading", "I read {value|texts}."),
-    };
-    Phrases { action, waiting, done }
-}
-
 /// Fills `template` from the first of the JSON `objects` that has each field. A value takes at most
 /// `columns` characters, and a missing one reads as in JavaScript.
 pub(crate) fn fill(template: &str, objects: &[&str], columns: usize) -> String {
     let mut pieces = template.split(['{', '}']);
     let mut text = pieces.next().unwrap_or_default().to_string();
-    while let (Some(names), Some(after)) = (pieces.next(), pieces.next()) {
-        let find = |json| names.split('|').find_map(|name| member(json, name));
-        let value = objects.iter().copied().find_map(find);
+    while let (Some(name), Some(after)) = (pieces.next(), pieces.next()) {
+        let value = objects.iter().find_map(|json| member(json, name));
         text += &value.map_or_else(|| "undefined".to_string(), |it| shortened(it, columns));
         text += after;
     }
@@ -77,15 +37,15 @@ pub(crate) fn clock(time: Time) -> String {
 
 /// Formats the value of a field with its name or its unit: "receipt 2", "total $80", "3 likes".
 pub(crate) fn quantity(challenge: Challenge, name: &str, value: &Value) -> String {
-    match (challenge, name, value.as_i64()) {
-        (Challenge::ChargeOnce | Challenge::Transfer, "amount", Some(sum))
-        | (Challenge::FencedLease, "price", Some(sum)) => dollars(sum),
-        (Challenge::ChargeOnce, "total", Some(sum))
-        | (Challenge::Transfer, "balance", Some(sum)) => format!("{name} {}", dollars(sum)),
-        (Challenge::LikeCounter, "count", Some(likes @ 0..)) => {
-            pluralize(likes.unsigned_abs(), "like")
-        }
-        _ => format!("{} {}", name.escape_debug(), json::show(value)),
+    let with_unit = value.as_i64().and_then(|number| (challenge.controls().quantity)(name, number));
+    with_unit.unwrap_or_else(|| format!("{} {}", name.escape_debug(), json::show(value)))
+}
+
+/// Formats a field that is an `amount`, or the sum of money called `total`.
+pub(crate) fn money(name: &str, sum: i64, total: &str) -> Option<String> {
+    match name {
+        "amount" => Some(dollars(sum)),
+        _ => (name == total).then(|| format!("{name} {}", dollars(sum))),
     }
 }
 

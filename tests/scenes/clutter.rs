@@ -13,13 +13,7 @@ const KEPT_MESSAGES: &[&str] =
     &["message “Charge $40” is left over", "message “Paid” is left over"];
 
 /// Known faults in the narrow room, which has no space to avoid them.
-const KNOWN_IN_NARROW: &[(&str, &str)] = &[
-    ("failure-detector", "tip of message “Fail back” lies on gateway"),
-    ("failure-detector", "tip of message “Ack + “3 is suspect”” lies on decision"),
-    ("leader-follower", "“No answer” touches its border in phone-Ana"),
-    ("state-machine-replication", "“overheating” touches its border in machine"),
-    ("state-machine-replication", "focus-machine is cut off at the edge"),
-];
+const KNOWN_IN_NARROW: &[(&str, &str)] = &[];
 
 fn is_accepted(pattern: &str, room: Room, problem: &str) -> bool {
     (pattern == "idempotency" && KEPT_MESSAGES.contains(&problem))
@@ -93,6 +87,27 @@ fn a_message_an_arrowhead_or_a_cross_on_a_box_is_found() {
     }
     scene.capsules[0].fraction = 0.5;
     assert_eq!(clutter::covered_marks(&scene), ["message “PAY” lies on cross of cut-wire"]);
+}
+
+#[test]
+fn a_line_through_a_label_and_opposite_messages_on_one_line_are_found() {
+    let exchange = |drop: f64| {
+        let mut scene = Scene::new(Room::Wide);
+        let [start, end] = [1.0, 0.0].map(|it| track().at(it).offset(0.0, drop));
+        for (id, label, track) in [(0, "PAY", track()), (1, "OK", Track::from(start).line_to(end))]
+        {
+            let flight = Flight { id, is_reply: id == 1, progress: Progress::Moving(1.0) };
+            scene.send(flight, track, CapsuleContent::new(label, label));
+        }
+        scene
+    };
+    let (mut apart, merged) = (exchange(40.0), exchange(0.0));
+    assert_eq!([clutter::crossed_labels(&apart), clutter::merged_trails(&apart)].concat(), [""; 0]);
+    assert_eq!(clutter::merged_trails(&merged), ["“PAY” and “OK” share one line"]);
+    let expected = ["line of “PAY” crosses “OK”", "line of “OK” crosses “PAY”"];
+    assert_eq!(clutter::crossed_labels(&merged), expected);
+    apart.add(Item::of_text("note", Shape::label(track().at(0.5), "Total", 14.0)));
+    assert_eq!(clutter::crossed_labels(&apart), ["line of “PAY” crosses “Total”"]);
 }
 
 #[test]

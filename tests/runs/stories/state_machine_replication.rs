@@ -103,6 +103,14 @@ fn is_true(asked: &Asked, option: &str) -> bool {
                 }
             })
         }
+        "contradicted" => {
+            let stops = facts(trace, "machine-stops").into_iter().any(|(_, it)| it.node == who);
+            if stops { "It shuts the machine down" } else { "It keeps the machine running" }
+        }
+        "unheard" => match next("read-answered", &|_| true) {
+            Some((at, _)) if trace.record(at).text.contains("shut down") => "It is shut down",
+            _ => "It is running",
+        },
         part => panic!("unknown question in {part}"),
     };
     option == right

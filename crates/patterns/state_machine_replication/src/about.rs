@@ -68,4 +68,5 @@ const TRADE_OFFS: &[TradeOff] = &[
     good(15, "Nodes can be added, removed and replaced while the cluster works"),
     good(17, "With a lease, a leader answers reads without asking the other nodes"),
     bad(18, "A lease is safe only as long as no clock is much slower than the others"),
+    bad(19, "The nodes agree on the order of inputs, even if an input is false or missing"),
 ];

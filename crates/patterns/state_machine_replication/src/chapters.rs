@@ -34,7 +34,7 @@ pub(super) static STORYBOARD: Storyboard = Storyboard {
         Word::new("2 of 5", Color::Warn),
         Word::new("never committed", Color::Bad),
     ],
-    suggested: &["leader-crashes", "majority", "slow-leader"],
+    suggested: &["leader-crashes", "majority", "false-alert"],
 };
 
 const LOGS: &[&str] = &["logs"];
@@ -399,8 +399,8 @@ const LIMIT: Chapter = Chapter {
         .with_runs(&[
             (
                 "See a retry applied once",
-                "latency=constant&skip=all&do=0.drop.D-S1.2~320ms.reading.S1.temperature.71~\
-                 400ms.split.B,C.A,D,E,S1,S2,ES,DB,OP~420ms.alert.S1&at=268",
+                "latency=constant&skip=all&do=0.drop.C-S1.1~\
+                 400ms.split.A,E.B,C,D,S1,S2,ES,DB,OP~420ms.alert.S1&at=219",
             ),
             (
                 "Let the sensor reach the majority",

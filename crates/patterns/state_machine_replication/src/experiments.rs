@@ -182,6 +182,17 @@ pub(super) const PRESETS: &[Preset] = &[
     BUILDER.broken("wait-after-restart", lease::RESTARTED_MISTAKE),
     BUILDER.broken("lease-start", lease::LATE_ANSWER_MISTAKE),
     BUILDER.broken("lease-margin", lease::SLOW_LEADER_MISTAKE),
+    BUILDER.claim(
+        19,
+        "false-alert",
+        "latency=constant&skip=all&do=320ms.reading.S1.temperature.20~400ms.alert.S2~\
+         600ms.read.OP",
+    ),
+    BUILDER.claim(
+        19,
+        "unheard-alert",
+        "latency=constant&skip=all&do=0.cut.S1-A,B,C,D,E~400ms.alert.S1~800ms.read.OP",
+    ),
 ];
 
 /// Returns the setting to compare and the run to measure by default.

@@ -42,7 +42,7 @@
 //! | Engine | `protocol`, `server`, `rules`, `algorithm`, `pseudocode`, `run_end` |
 //! | Consensus | `election`, `leader`, `follower`, `membership`, `disk`, `recovery` |
 //! | Serving clients | `client`, `service`, `read_index`, `lease`, `stream` |
-//! | Recording a run | `history`, `calls`, `deliveries`, `timings`, `leaderless` |
+//! | Recording a run | `history`, `calls`, `deliveries`, `timings`, `leaderless`, `alerts` |
 //! | Judging a run | `guarantees`, `model_checks`, `measures`, `verdicts`, `leadership` |
 //! | Prepared runs | `script`, `chapter_scripts`, `experiments`, `paper`, `lease_runs` |
 //! | Teaching | `about`, `chapters`, `story`, `cards`, `scene`, `text`, `guide`, `free_play` |
@@ -52,6 +52,7 @@
 use ::lesson::*;
 
 mod about;
+mod alerts;
 #[doc(hidden)]
 pub mod algorithm;
 #[doc(hidden)]

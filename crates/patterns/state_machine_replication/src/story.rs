@@ -9,6 +9,7 @@
 //! Parts depend on a run's events, not on `script.rs`, so they can narrate any run. The learner can
 //! switch off rules of the algorithm, so a part names a rule as a cause only if that rule was on.
 
+mod alerts;
 mod captions;
 mod chapter_texts;
 mod crashes;
@@ -97,6 +98,10 @@ pub(super) fn narration(raft: &Raft) -> Narration<Raft> {
         .part(part("partition", network::partition))
         .part(part("stuck", network::stuck))
         .part(part("healed", network::heals))
+        .part(part("contradicted", alerts::contradicted))
+        .part(part("unheard", alerts::unheard))
+        .question("contradicted", alerts::judgment)
+        .question("unheard", alerts::next_read)
         .question("stands", questions::election)
         .question("appends", questions::apply_time)
         .question("alert", questions::applied_count)

@@ -24,9 +24,10 @@ pub use placement::{menu_position, sides_of_line};
 #[doc(hidden)]
 pub use signs::NEW_RUN;
 
-use crate::draw::{Item, Room, Scene};
+use crate::draw::{Form, Item, Room, Scene};
 use crate::lesson::{AnyLesson, Direction};
 use crate::run::Trace;
+use crate::sim::sorted::sort_by_key;
 
 /// Returns the scene after `event`, or `None` if the pattern draws no scene. The items in
 /// `direction.focus` are highlighted. If the scene has none of those items, the node of the event
@@ -41,6 +42,8 @@ pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Op
         spacing::hide_stray_dots(&mut scene);
         spacing::remove_covered_crosses(&mut scene);
     }
+    // Dots pass under the labels.
+    sort_by_key(&mut scene.capsules, |capsule| capsule.form != Form::Dot);
     signs::add(&mut scene, trace, event, direction);
     for key in direction.focus {
         scene.highlight(key);

@@ -1,7 +1,7 @@
 //! Shows the consistency check of AppendEntries in the story part about log repair: the entry that
 //! the leader names as the previous one, and the followers that have it.
 
-use super::row::Window;
+use super::row::{Window, inner};
 use super::{SceneContext, cue, footer_lines};
 use crate::draw::{Color, Item, Rect, Shape};
 use crate::kit::words::listed;
@@ -54,7 +54,7 @@ impl Check {
         let ring = |id: &NodeId| {
             let y = grid.cells.y + f64::from(id.0) * grid.row_height;
             let cell = Rect::new(x, y, window.cell, grid.row_height);
-            Shape::rect(cell.grown(-1.0), 6.0).hollow().stroke(Color::Request, 3.0)
+            Shape::rect(inner(cell), 5.0).hollow().stroke(Color::Request, 2.2)
         };
         let rings = self.followers.iter().chain([&self.leader]).map(ring);
         Some(Item::new("checked", grid.cells).shapes(rings).backdrop())

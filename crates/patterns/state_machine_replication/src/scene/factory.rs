@@ -3,7 +3,7 @@
 //! the reply.
 
 use super::factory_state::{Condition, FactoryState};
-use super::{GUIDED, SceneContext};
+use super::{GUIDED, SceneContext, cue};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use crate::machine::{Action, Quantity};
@@ -119,7 +119,10 @@ fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     let name = Shape::text(start.offset(0.0, 4.6 - spread), format!("Sensor {number}"), MIN_SIZE);
     let max_width = frame.width - indent - 3.0;
     let tries = ctx.factory.tries[id.index()];
-    let retried = format!("{value} try {tries}");
+    let retried = match ctx.shot.world.node(id).client() {
+        Some(client) if ctx.shot.has_cue(cue::SAME_ID) => format!("{value} ID {}", client.sequence),
+        _ => format!("{value} try {tries}"),
+    };
     let wordings = [retried.as_str(), &value, "reading"];
     let skipped = usize::from(tries < 2 || outage.is_some());
     let value = text::first_fitting(&wordings[skipped..], MIN_SIZE, max_width).to_string();

@@ -7,15 +7,16 @@
 //!
 //! A request, such as a sensor's alert, takes effect on the machine as soon as any node applies the
 //! request. The machine overheats from the moment a sensor sends an alert until any alert takes
-//! effect.
+//! effect. An alert that another sensor contradicts may be false, so it shows no heat.
 
-use crate::Raft;
+use crate::alerts::ColdReading;
 use crate::draw::Color;
 use crate::lesson::Shot;
 use crate::machine::{Action, Occurrence, Status, View};
 use crate::message::{Item, Note};
 use crate::sim::{Span, Time};
 use crate::text::names;
+use crate::{Raft, Replication};
 
 /// The visible state of the machine, or of a node's copy of it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -76,6 +77,8 @@ pub(super) struct FactoryState {
     overheating_since: Option<Time>,
     /// The duration of the last overheating period that has ended.
     pub overheated: Option<Span>,
+    /// The reading that contradicts the last alert, until a reset or the next temperature.
+    pub contradiction: Option<ColdReading>,
     /// The angle of the large gear, in degrees.
     pub angle: f64,
     /// The last request of each client, indexed by node id.
@@ -95,6 +98,7 @@ impl FactoryState {
             view,
             overheating_since: None,
             overheated: None,
+            contradiction: None,
             angle: 0.0,
             last_request,
             tries,
@@ -103,12 +107,16 @@ impl FactoryState {
         let (mut applied, mut since) = (vec![0; node_count], Time(0));
         // For each `Status`, whether the machine has had it since the operator's last request.
         let mut had_status = [false; 3];
+        let mut cold: Option<ColdReading> = None;
         for (event, who, note) in shot.notes() {
             match note {
                 Note::Asked { ask, .. } => {
                     factory.last_request[who.index()] = Some(*ask);
                     factory.tries[who.index()] = 1;
                     if *ask == Action::Alert {
+                        let is_replicated = raft.replication == Replication::Raft;
+                        factory.contradiction =
+                            cold.filter(|it| is_replicated && it.sensor != *who);
                         factory.overheating_since.get_or_insert(shot.trace.record(*event).time);
                     }
                     if *who == operator {
@@ -124,6 +132,10 @@ impl FactoryState {
                     let time = shot.trace.record(*event).time;
                     factory.turn_gears(time.since(std::mem::replace(&mut since, time)).as_ms());
                     factory.view = factory.view.after(request.ask);
+                    cold = ColdReading::after(cold, *request);
+                    if cold.is_none() {
+                        factory.contradiction = None;
+                    }
                     if request.ask == Action::Alert {
                         factory.overheated =
                             factory.overheating_since.take().map(|start| time.since(start));
@@ -153,10 +165,9 @@ impl FactoryState {
     }
 
     pub fn condition(&self) -> Condition {
+        let is_hot = self.overheating_since.is_some() && self.contradiction.is_none();
         match self.view.status {
-            Status::Running | Status::Slowed if self.overheating_since.is_some() => {
-                Condition::Overheating
-            }
+            Status::Running | Status::Slowed if is_hot => Condition::Overheating,
             status => status.into(),
         }
     }

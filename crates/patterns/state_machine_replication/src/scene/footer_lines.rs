@@ -4,10 +4,13 @@
 //! them.
 
 use super::SceneContext;
-use super::cue::{ODD_SIZE, OVERWRITTEN, ROUTINE};
+use super::cue::{APPENDING, ODD_SIZE, OVERWRITTEN};
+use super::factory_state::Condition;
+use super::node::has_successor;
 use crate::draw::{Color, Sign};
 use crate::kit::words::listed;
 use crate::log::{Entry, Payload};
+use crate::machine::Action;
 use crate::message::Note;
 use crate::rules::Answer;
 use crate::sim::{NodeId, Span};
@@ -86,7 +89,7 @@ pub(super) fn replica_counts(ctx: &SceneContext<'_>) -> Vec<ReplicaCount> {
 /// Returns the number of votes that a candidate has received. A leader no longer stores its votes,
 /// so for a new leader this returns the size of a majority. A leader counts as new until it appends
 /// anything after its no-op or commits an entry of its term.
-pub(super) fn votes(ctx: &SceneContext<'_>, server: &Server) -> Option<usize> {
+fn votes(ctx: &SceneContext<'_>, server: &Server) -> Option<usize> {
     let voters = ctx.raft.voters(server);
     match &server.role {
         Role::Candidate(votes) => {
@@ -124,6 +127,7 @@ pub(super) fn truncations<'s>(ctx: &SceneContext<'s>) -> Vec<(NodeId, u32, &'s [
 pub(super) fn lines(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Vec<StatusLine> {
     let copies = counts.iter().filter_map(|count| copies(ctx, count, counts.len()));
     let (mut lines, mut settled) = (Vec::from_iter(overwritten(ctx)), Vec::new());
+    lines.extend(uncommitted(ctx));
     if counts.len() < 2 {
         lines.extend(elections(ctx));
     }
@@ -138,13 +142,11 @@ pub(super) fn lines(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Vec<Stat
         let wording = ["new inputs must wait", "inputs wait"];
         lines.push(line("no-leader", "no leader".to_string(), wording, PENDING));
     }
+    lines.extend(doubtful_alert(ctx));
     lines.extend(membership(ctx));
     lines.extend(failures(ctx));
-    if ctx.shot.has_cue(ROUTINE) {
-        let style = (Color::Soft, Sign::Heart);
-        lines.push(line("dots", "dots".to_string(), ["heartbeats and replies"], style));
-    } else if !ctx.shot.has_cue(ODD_SIZE) {
-        // Those two parts count nodes in another way, which "5 of 5" would seem to contradict.
+    // The part about odd sizes counts in another way, which "5 of 5" would seem to contradict.
+    if !ctx.shot.has_cue(ODD_SIZE) {
         lines.extend(settled);
     }
     lines
@@ -169,15 +171,39 @@ fn overwritten(ctx: &SceneContext<'_>) -> Option<StatusLine> {
     ))
 }
 
+/// Returns the line that replaces the count of copies in the story part about appending.
+fn uncommitted(ctx: &SceneContext<'_>) -> Option<StatusLine> {
+    let (_, leader) = ctx.leaders().next().filter(|_| ctx.shot.has_cue(APPENDING))?;
+    let name = names::entry(leader.log.get(leader.commit + 1)?);
+    Some(line("uncommitted", name, ["is not committed yet"], PENDING))
+}
+
+/// Returns the line about an alert that no node can hear, or that another sensor contradicts.
+fn doubtful_alert(ctx: &SceneContext<'_>) -> Option<StatusLine> {
+    let alert = names::request(Action::Alert);
+    if ctx.raft.unheard_sensor(ctx.shot.world).is_some() {
+        return Some(line("unheard", alert, ["is in no node's log"], BAD));
+    }
+    let reading =
+        ctx.factory.contradiction.filter(|_| ctx.factory.condition() == Condition::ShutDown)?;
+    let wording = format!("not checked against {} °C", reading.degrees);
+    Some(line("unchecked", alert, [&wording, "not checked"], (Color::Warn, Sign::Alert)))
+}
+
+/// Returns the votes of each new leader, and of each candidate for a term that has no leader.
 fn elections(ctx: &SceneContext<'_>) -> Vec<StatusLine> {
     let election = |(id, server): (NodeId, &Server)| {
-        let figure = share(votes(ctx, server)?, ctx.raft.voters(server));
-        let (wording, style) = if server.lead().is_some() {
-            (format!("votes: {} leads term {}", letter(id), server.term), GOOD)
+        let (count, name, term) = (votes(ctx, server)?, letter(id), server.term);
+        let (key, figure) = (format!("votes-{}", id.0), share(count, ctx.raft.voters(server)));
+        Some(if server.lead().is_some() {
+            line(&key, figure, [&format!("votes: {name} leads term {term}"), "votes"], GOOD)
+        } else if ctx.leaders().any(|(_, leader)| leader.term >= term) {
+            return None;
+        } else if count == 0 {
+            line(&key, format!("term {term}"), [&format!("{name} starts an election")], PENDING)
         } else {
-            (format!("votes for {} in term {}", letter(id), server.term), PENDING)
-        };
-        Some(line(&format!("votes-{}", id.0), figure, [&wording, "votes"], style))
+            line(&key, figure, [&format!("votes for {name} in term {term}"), "votes"], PENDING)
+        })
     };
     ctx.servers().filter(|(id, _)| !ctx.is_down(*id)).filter_map(election).collect()
 }
@@ -185,13 +211,9 @@ fn elections(ctx: &SceneContext<'_>) -> Vec<StatusLine> {
 fn copies(ctx: &SceneContext<'_>, count: &ReplicaCount, leader_count: usize) -> Option<StatusLine> {
     let server = ctx.shot.world.node(count.leader).server()?;
     let (voters, entry) = (ctx.raft.voters(server), server.log.get(count.index));
-    if count.stored.is_empty() && leader_count == 1 && votes(ctx, server).is_some() {
+    let is_elected = count.stored.is_empty() && votes(ctx, server).is_some();
+    if is_elected && leader_count == 1 {
         // Until the new leader has its no-op on disk, show its votes instead of a replica count.
-        return None;
-    }
-    if ctx.shot.has_cue(OVERWRITTEN) {
-        // Hide the count in the chapter part about overwritten entries. The counted entry has the
-        // same name as the removed one, so the two would be confused.
         return None;
     }
     let is_old = entry.is_some_and(|entry| entry.term < server.term);
@@ -209,7 +231,19 @@ fn copies(ctx: &SceneContext<'_>, count: &ReplicaCount, leader_count: usize) -> 
     };
     let named = entry.filter(|entry| !matches!(entry.what, Payload::Voters(_)));
     let name = named.map_or_else(|| format!("entry {}", count.index), names::entry);
-    let mut figure = share(count.stored.len(), voters);
+    let (mut figure, wording, style) = match count.stored.len() {
+        _ if count.is_committed && !count.is_current && has_successor(ctx, server) => {
+            let wording = format!("{} has a successor", letter(count.leader));
+            let figure = if leader_count > 1 { "old" } else { "old leader" };
+            (figure.to_string(), wording, PENDING)
+        }
+        0 if is_elected => {
+            let votes = share(voters.majority(), voters);
+            ("won".to_string(), format!("with {votes} votes"), GOOD)
+        }
+        0 => ("saving".to_string(), format!("{name} to disk"), PENDING),
+        stored => (share(stored, voters), format!("{verb} {name}{ending}"), style),
+    };
     if leader_count > 1 {
         // Identify the leader by its term. From term 10 on, use its letter instead, because the
         // narrow layout has no room for two digits.
@@ -220,7 +254,7 @@ fn copies(ctx: &SceneContext<'_>, count: &ReplicaCount, leader_count: usize) -> 
     }
     let key = format!("copies-{}-{}", count.leader.0, count.index);
     let short = format!("{name} is {state}");
-    Some(line(&key, figure, [&format!("{verb} {name}{ending}"), &short, state], style))
+    Some(line(&key, figure, [&wording, &short, state], style))
 }
 
 fn read(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<StatusLine> {

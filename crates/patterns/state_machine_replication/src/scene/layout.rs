@@ -8,6 +8,8 @@ use crate::{Raft, Replication};
 
 /// The radius of the smallest nodes, which have no room for the word “term”.
 pub(super) const SMALL: f64 = 15.0;
+/// The width that tracks leave free for the label with a node's role.
+const LABEL_WIDTH: f64 = 76.0;
 /// The bends to try for a track, in order of preference. Each is the distance of the curve's
 /// control point from the straight line. Positive values bend toward the center of the ring.
 const BENDS: [f64; 9] = [0.0, 50.0, -50.0, 100.0, -100.0, 160.0, -160.0, 230.0, -230.0];
@@ -34,6 +36,8 @@ pub(super) struct Layout {
     /// Whether there is room for a second line of text under a node's role, such as "leader".
     pub has_second_line: bool,
     pub nodes: Vec<Point>,
+    /// Whether Node A, which then has no crown, has its label above it.
+    has_label_above: bool,
     /// The box around the centers of the nodes.
     pub ring: Rect,
     pub machine: Point,
@@ -58,17 +62,17 @@ impl Layout {
             (Room::Presenting, ..=7) => (25.0, Rect::new(222.0, 44.0, 282.0, 256.0)),
             (Room::Presenting, _) => (SMALL, Rect::new(212.0, 30.0, 294.0, 282.0)),
             (Room::Narrow, ..=2) if raft.sensors <= 2 => {
-                (SMALL, Rect::new(122.0, 28.0, 96.0, 104.0))
+                (SMALL, Rect::new(146.0, 42.0, 116.0, 72.0))
             }
             (Room::Narrow, ..=5) if raft.sensors <= 2 => {
-                (SMALL, Rect::new(123.5, 28.0, 198.5, 118.0))
+                (SMALL, Rect::new(133.0, 28.0, 187.0, 118.0))
             }
             (Room::Narrow, _) => return None,
         };
         let (machine, machine_scale, machine_label) = match room {
             Room::Wide => (Point::new(76.0, 220.0), 1.0, Rect::new(8.0, 264.0, 148.0, 32.0)),
             Room::Presenting => (Point::new(62.0, 180.0), 0.75, Rect::new(4.0, 213.0, 128.0, 28.0)),
-            Room::Narrow => (Point::new(38.0, 98.0), 0.56, Rect::new(0.0, 123.0, 85.0, 22.0)),
+            Room::Narrow => (Point::new(38.0, 98.0), 0.56, Rect::new(2.0, 123.0, 89.0, 22.0)),
         };
         let observers = match room {
             Room::Wide => [(870.0, 394.0), (1000.0, 394.0), (690.0, 394.0)],
@@ -79,7 +83,8 @@ impl Layout {
             room,
             radius,
             has_second_line: room != Room::Narrow && raft.nodes <= 5,
-            nodes: ring_of(raft.nodes, ring),
+            nodes: ring_of(raft.nodes, ring, room),
+            has_label_above: raft.nodes == 2 && raft.replication == Replication::None,
             ring,
             machine,
             machine_scale,
@@ -97,6 +102,13 @@ impl Layout {
     /// Returns the minimum track length on which the eye can follow a message.
     pub fn min_track_length(&self) -> f64 {
         if self.is_narrow() { 66.0 } else { 96.0 }
+    }
+
+    /// Returns the place of the label with a node's role.
+    pub fn label(&self, id: NodeId) -> Rect {
+        let side = if self.has_label_above && id.0 == 0 { -1.0 } else { 1.0 };
+        let center = self.nodes[id.index()].offset(0.0, side * (self.radius + 16.0));
+        Rect::around(center, LABEL_WIDTH, 16.0)
     }
 
     /// Returns the path of a message. Both directions share one path.
@@ -117,7 +129,8 @@ impl Layout {
 
     fn port(&self, id: NodeId) -> Port {
         let Some(client) = id.index().checked_sub(self.nodes.len()) else {
-            return (self.nodes[id.index()], self.radius + 8.0);
+            let gap = if self.is_narrow() { 6.0 } else { 8.0 };
+            return (self.nodes[id.index()], self.radius + gap);
         };
         match client.checked_sub(self.sensors.len()) {
             None => {
@@ -137,8 +150,9 @@ impl Layout {
         let center = self.ring.center();
         let inward =
             if x * (center.x - middle.x) + y * (center.y - middle.y) < 0.0 { -1.0 } else { 1.0 };
-        let bent = |bend: f64| {
-            let control = middle.offset(x * bend * inward, y * bend * inward);
+        let control = |bend: f64| middle.offset(x * bend * inward, y * bend * inward);
+        let bent = |bend: f64, from_rim: f64, to_rim: f64| {
+            let control = control(bend);
             let start = from.toward(control, from_rim / from.distance(control).max(1.0));
             let end = to.toward(control, to_rim / to.distance(control).max(1.0));
             if bend == 0.0 {
@@ -146,19 +160,35 @@ impl Layout {
             }
             Track::from(start).curve_to(start.toward(control, 0.67), end.toward(control, 0.67), end)
         };
-        let mut best: Option<(usize, Track)> = None;
-        for track in BENDS.into_iter().map(bent).filter(|it| it.length() >= self.min_track_length())
-        {
+        let mut best = (usize::MAX, 300.0);
+        for bend in BENDS {
+            let track = bent(bend, from_rim, to_rim);
+            if track.length() < self.min_track_length() {
+                continue;
+            }
             let samples = (1..16).map(|step| track.at(f64::from(step) / 16.0));
             let penalty = samples.map(|point| self.penalty_at(point, [from, to])).sum();
-            if penalty == 0 {
-                return track;
+            if penalty < best.0 {
+                best = (penalty, bend);
             }
-            if best.as_ref().is_none_or(|(lowest, _)| penalty < *lowest) {
-                best = Some((penalty, track));
+            if penalty == 0 {
+                break;
             }
         }
-        best.map_or_else(|| bent(300.0), |(_, track)| track)
+        let bend = best.1;
+        let past_label = |port: Port| self.rim_past_label(port, control(bend));
+        let clear = bent(bend, past_label((from, from_rim)), past_label((to, to_rim)));
+        if clear.length() >= self.min_track_length() { clear } else { bent(bend, from_rim, to_rim) }
+    }
+
+    /// Returns the distance from a port at which a track toward `target` has passed the label with
+    /// the node's role. In the narrow room, most nodes have no label.
+    fn rim_past_label(&self, (center, rim): Port, target: Point) -> f64 {
+        let index = self.nodes.iter().position(|it| *it == center).filter(|_| !self.is_narrow());
+        let Some(label) = index.map(|it| self.label(NodeId(it as u16))) else { return rim };
+        let at = |distance: f64| center.toward(target, distance / center.distance(target).max(1.0));
+        let mut steps = (0..24).rev().map(|step| rim + 2.0 * f64::from(step));
+        steps.find(|it| label.contains(Rect::around(at(*it), 0.0, 0.0))).map_or(rim, |it| it + 3.0)
     }
 
     /// Returns the penalty for a track between `ends` that passes through `point`.
@@ -176,9 +206,12 @@ impl Layout {
 
 /// Spreads the nodes over an ellipse that fills `ring`. Node C, which is the first leader with the
 /// default seed, is placed nearest to the sensors.
-fn ring_of(count: u16, ring: Rect) -> Vec<Point> {
+fn ring_of(count: u16, ring: Rect, room: Room) -> Vec<Point> {
     match count {
         1 => return vec![ring.center()],
+        2 if room == Room::Narrow => {
+            return vec![ring.at(ring.width, 0.0), ring.at(0.0, ring.height)];
+        }
         2 => return vec![ring.at(ring.width / 2.0, 0.0), ring.at(ring.width / 2.0, ring.height)],
         _ => {}
     }
@@ -186,7 +219,10 @@ fn ring_of(count: u16, ring: Rect) -> Vec<Point> {
     let unit: Vec<Point> = (0..count).map(|at| Point::default().polar(1.0, angle(at))).collect();
     let (right, low) = unit.iter().fold((0.0, 0.0), |(x, y), it| (it.x.max(x), it.y.max(y)));
     let position = |it: &Point| {
-        ring.at(ring.width * (it.x + 1.0) / (right + 1.0), ring.height * (it.y / low + 1.0) / 2.0)
+        let share = (it.x + 1.0) / (right + 1.0);
+        // In the narrow room, the neighbors of Node C move away to make room for its messages.
+        let share = if room == Room::Narrow && share > 0.1 { share.max(0.5) } else { share };
+        ring.at(ring.width * share, ring.height * (it.y / low + 1.0) / 2.0)
     };
     unit.iter().map(position).collect()
 }
@@ -199,7 +235,7 @@ fn sensor(at: u16, count: u16, room: Room) -> Rect {
         (Room::Wide, _) => (14.0, 128.0, 36.0, 3.0),
         (Room::Presenting, ..=2) => (6.0, 124.0, 42.0, 30.0),
         (Room::Presenting, _) => (6.0, 124.0, 32.0, 2.0),
-        (Room::Narrow, _) => (1.0, 84.0, 33.0, 2.0),
+        (Room::Narrow, _) => (2.0, 84.0, 33.0, 2.0),
     };
     let floor = if room == Room::Narrow { 185.0 } else { room.area().height };
     let y = if at < count.div_ceil(2) {

@@ -20,6 +20,8 @@ use crate::text::{self, letter, names};
 /// Maximum number of messages to draw, starting with the latest. A paused node can have thousands
 /// waiting.
 const DRAWN_MAX: usize = 80;
+/// The length of track that a lost capsule and its cross take up.
+const LOST_CAPSULE_ROOM: f64 = 96.0;
 
 pub(super) fn add_messages(
     ctx: &SceneContext<'_>,
@@ -32,14 +34,15 @@ pub(super) fn add_messages(
     let mut all: Vec<_> =
         flights.map(|it| (capsule_content(ctx, counts, &it.1), it.0, it.1)).collect();
     // Hide unlabeled (routine) messages where they would distract from a chapter's text: while a
-    // labeled message is shown, and in the parts about stepping down, overwritten logs and IDs.
+    // labeled message is shown, and in the parts about two leaders, stepping down, overwritten logs
+    // and IDs.
     let is_labeled = |content: &CapsuleContent, flight: &Flight| {
         !content.label.is_empty() && flight.progress != Progress::Arrived
     };
     let has_labeled = all.iter().any(|(content, flight, _)| is_labeled(content, flight));
     let hides_dots =
         [cue::STEPS_DOWN, cue::OVERWRITTEN, cue::SAME_ID].iter().any(|cue| ctx.shot.has_cue(cue));
-    if hides_dots || (ctx.shot.has_cue(GUIDED) && has_labeled) {
+    if hides_dots || (ctx.shot.has_cue(GUIDED) && (has_labeled || counts.len() > 1)) {
         all.retain(|(content, ..)| !content.label.is_empty());
     }
     for (content, flight, sent) in all {
@@ -56,7 +59,7 @@ pub(super) fn add_messages(
             Some(share)
                 if is_lost
                     && ctx.shot.has_cue(GUIDED)
-                    && share * track.length() < ctx.layout.min_track_length() => {}
+                    && share * track.length() < LOST_CAPSULE_ROOM => {}
             Some(share) if is_lost => scene.send(flight, shortened(ctx, &track, share), content),
             Some(share) if is_dot && flight.is_in_transit() => {
                 let rest = ((1.0 - share) * track.length() + 16.0).min(track.length());
@@ -180,6 +183,8 @@ fn capsule_content(
         Message::Request { ask: ask @ Action::Alert, .. } => {
             plain(names::request(*ask)).colored(Color::Bad)
         }
+        // The part about appending follows only the alert.
+        Message::Request { .. } if ctx.shot.has_cue(cue::APPENDING) => CapsuleContent::default(),
         Message::Request { ask, .. } => plain(names::request(*ask)),
         // "shut down" on its way to a sensor would look like a command.
         Message::Reply { .. } if ctx.shot.has_cue(GUIDED) && sent.to < ctx.raft.stream() => {

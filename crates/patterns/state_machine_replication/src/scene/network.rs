@@ -9,6 +9,9 @@ use crate::kit::words::pluralize;
 use crate::sim::NodeId;
 use crate::state::Role;
 
+/// With more cut connections than this, only those of leaders and candidates are drawn.
+const IDLE_CUTS_MAX: usize = 10;
+
 /// A line across the ring that separates the two sides of a partition.
 pub(super) struct PartitionLine {
     ends: [Point; 2],
@@ -42,7 +45,8 @@ impl PartitionLine {
         shares.find(|share| self.is_left(track.at(*share)) != side)
     }
 
-    fn item(&self, ctx: &SceneContext<'_>) -> Item {
+    /// Returns the corners of the whole line, which extends beyond the ring.
+    fn corners(&self, ctx: &SceneContext<'_>) -> Vec<Point> {
         let ([a, b], ring) = (self.ends, ctx.layout.ring);
         let reach = 2.6 * ctx.layout.radius;
         let outward = |end: Point| {
@@ -66,9 +70,25 @@ impl PartitionLine {
             Some(y) => vec![Point::new(ring.x - 20.0, y), Point::new(2.0, y)],
             None => vec![outward(end)],
         };
-        let corners: Vec<Point> =
-            tail(a, b).into_iter().rev().chain([a, b]).chain(tail(b, a)).collect();
-        let item = Item::new("crack", ring).backdrop();
+        tail(a, b).into_iter().rev().chain([a, b]).chain(tail(b, a)).collect()
+    }
+
+    /// Whether the whole line passes through `frame`.
+    fn touches(&self, ctx: &SceneContext<'_>, frame: Rect) -> bool {
+        self.corners(ctx).windows(2).any(|pair| {
+            let mut points = (0..=32).map(|step| pair[0].toward(pair[1], f64::from(step) / 32.0));
+            points.any(|point| frame.contains(Rect::around(point, 0.0, 0.0)))
+        })
+    }
+
+    /// Whether `track` crosses the whole line anywhere.
+    fn meets(&self, ctx: &SceneContext<'_>, track: &Track) -> bool {
+        let (corners, at) = (self.corners(ctx), |step: u32| track.at(f64::from(step) / 12.0));
+        (0..12).any(|step| separates(&corners, at(step), at(step + 1)))
+    }
+
+    fn item(&self, ctx: &SceneContext<'_>) -> Item {
+        let (corners, item) = (self.corners(ctx), Item::new("crack", ctx.layout.ring).backdrop());
         item.shape(jagged(&corners)).shapes(sensor_fences(ctx, &corners))
     }
 
@@ -77,7 +97,8 @@ impl PartitionLine {
     fn add_labels(&self, ctx: &SceneContext<'_>, scene: &mut Scene) {
         let (ring, floor) = (ctx.layout.ring, ctx.layout.room.area().bottom() - 16.0);
         let (left, right) = (ring.x - 6.0, ring.right() - 30.0);
-        let corners = [(left, 16.0), (right, floor), (left, floor), (right, 16.0)];
+        let corners =
+            [(left, 16.0), (right, floor), (left, floor), (right, 16.0), (left + 36.0, 16.0)];
         for side in [true, false] {
             let is_here = |id: &NodeId| self.is_left(ctx.layout.nodes[id.index()]) == side;
             let members = || ctx.voters.iter().filter(is_here);
@@ -99,6 +120,7 @@ impl PartitionLine {
             let is_free = |chip: &Item| {
                 let mut solid = scene.items.iter().filter(|it| !it.is_backdrop);
                 !solid.any(|it| it.bounds.overlaps(chip.bounds))
+                    && !self.touches(ctx, chip.bounds.grown(4.0))
             };
             let positions = corners.into_iter().map(|(x, y)| Point::new(x, y));
             let found = positions.filter(|at| self.is_left(*at) == side).map(chip).find(is_free);
@@ -197,6 +219,8 @@ pub(super) fn add_tracks(
     partition: Option<&PartitionLine>,
     scene: &mut Scene,
 ) {
+    // Once a side works again, the partition line is enough. In free play, crosses take clicks.
+    let is_settled = !ctx.is_live() && ctx.raft.working_leader(ctx.shot.world).is_some();
     for (a, b) in pairs(ctx, partition) {
         let (key, track) = (format!("{}-{}", a.0, b.0), ctx.layout.track(a, b));
         let is_confirmed = counts.iter().filter(|count| count.is_current).any(|count| {
@@ -209,6 +233,7 @@ pub(super) fn add_tracks(
             let is_on_its_side = b.0 < ctx.raft.nodes || ctx.shot.has_cue(GUIDED);
             let crossing = partition.filter(|_| is_on_its_side).and_then(|it| it.crossing(&track));
             match crossing.map(|share| track.at(share)) {
+                Some(_) if is_settled && b.0 < ctx.raft.nodes => {}
                 Some(at) => scene.add(track.idle(format!("cut-{key}")).shapes([
                     Shape::circle(at, 8.0).solid(BACKGROUND),
                     Sign::Cross.shape(at, Color::Bad, 0.9),
@@ -222,7 +247,8 @@ pub(super) fn add_tracks(
                 Shape::rect(badge, 10.0).solid(Color::Answer),
                 Sign::Check.shape(at, Color::On, 0.8),
             ]));
-        } else {
+        } else if ctx.is_live() || !partition.is_some_and(|it| it.meets(ctx, &track)) {
+            // A working connection that crosses the partition line would look cut.
             scene.add(track.idle(format!("track-{key}")));
         }
     }
@@ -241,6 +267,10 @@ pub(super) fn add_tracks(
 /// Returns the connections to draw, each with the lower id first.
 fn pairs(ctx: &SceneContext<'_>, partition: Option<&PartitionLine>) -> Vec<(NodeId, NodeId)> {
     let (raft, mut pairs) = (ctx.raft, Vec::new());
+    let cuts = |id: NodeId| {
+        raft.others(id).filter(move |other| id < *other && ctx.shot.is_cut(id, *other))
+    };
+    let is_legible = ctx.is_live() || raft.servers().flat_map(cuts).count() <= IDLE_CUTS_MAX;
     for (id, server) in ctx.servers() {
         match &server.role {
             _ if ctx.is_down(id) => {}
@@ -250,8 +280,9 @@ fn pairs(ctx: &SceneContext<'_>, partition: Option<&PartitionLine>) -> Vec<(Node
             }
             Role::Follower(_) | Role::Halted => {}
         }
-        let is_cut = |other: &NodeId| partition.is_none() && ctx.shot.is_cut(id, *other);
-        pairs.extend(raft.others(id).filter(is_cut).map(|other| (id, other)));
+        if partition.is_none() && is_legible {
+            pairs.extend(cuts(id).map(|other| (id, other)));
+        }
     }
     let clients = (1..=raft.sensors).map(|number| raft.sensor(number)).chain([raft.operators()]);
     for id in clients.filter(|id| *id != raft.operators() || observers::is_shown(ctx, *id)) {

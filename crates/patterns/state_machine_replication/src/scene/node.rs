@@ -1,17 +1,18 @@
 //! Draws a Raft node with its letter, term, clock rate and role, such as "timed out". A leader gets
-//! a crown. Dots count a node's votes, and an arc counts down its election timer or lease.
+//! a crown, which turns gray once it has a successor. An arc counts down a node's election timer or
+//! lease.
 
 use super::factory_state::Condition;
 use super::layout::SMALL;
 use super::{BACKGROUND, SceneContext, TIMER, footer_lines, remarks, term_color};
 use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
+use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::lease::lease_duration;
 use crate::sim::NodeId;
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::state::{Health, Role, Server};
 use crate::text::letter;
-use crate::voters::{MembershipStatus, Voters};
+use crate::voters::MembershipStatus;
 
 pub(super) const CROWN: &str = "M-11 7l-2-13 7 5 6-8 6 8 7-5-2 13z";
 const FOLLOWER: &str = "follower";
@@ -25,6 +26,7 @@ pub(super) fn role(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> (&'st
     match &server.role {
         Role::Halted => ("log lost", Color::Bad),
         _ if !ctx.is_replicated() => (condition.word(), condition.color()),
+        Role::Leader(_) if has_successor(ctx, server) => ("old leader", Color::Warn),
         Role::Leader(_) => ("leader", Color::Ink),
         Role::Candidate(_) => ("candidate", Color::Ink),
         Role::PreCandidate(_) if ctx.voters.has(id) => ("timed out", Color::Warn),
@@ -37,6 +39,15 @@ pub(super) fn role(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> (&'st
             }
         }
     }
+}
+
+/// Whether a later term than the node's has had a leader.
+pub(super) fn has_successor(ctx: &SceneContext<'_>, server: &Server) -> bool {
+    ctx.shot.world.history().leaders.last_key_value().is_some_and(|(term, _)| *term > server.term)
+}
+
+pub(super) fn crown_color(ctx: &SceneContext<'_>, leader: &Server) -> Color {
+    if has_successor(ctx, leader) { Color::METAL } else { Color::GOLD }
 }
 
 /// Returns the term of a node. A crashed node has only the one on its disk.
@@ -88,7 +99,7 @@ pub(super) fn node(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Item 
         .children(outage.map(|(word, _, sign)| marked(word, sign.shape(corner(1.0), color, size))))
         .children(is_damaged.then(|| marked("damaged", disk)))
         .children(label(ctx, id, server))
-        .children(second_line(ctx, id, server));
+        .children(clock_rate(ctx, id));
     item.bounds = item.children.iter().fold(frame, |all, child| all.union(child.bounds));
     item
 }
@@ -129,7 +140,7 @@ fn crown(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
     let outline = Shape::path(at, CROWN).scaled(scale);
     let shape = match server.role {
         _ if ctx.is_down(id) => return None,
-        Role::Leader(_) => outline.fill(Color::GOLD),
+        Role::Leader(_) => outline.fill(crown_color(ctx, server)),
         Role::Candidate(_) => {
             outline.fill(Color::Panel).stroke(Color::Warn, 1.3).dash(Dash::Dashed)
         }
@@ -145,7 +156,7 @@ fn label(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
     if word == FOLLOWER && ctx.layout.is_narrow() {
         return None;
     }
-    let center = ctx.layout.nodes[id.index()].offset(0.0, ctx.layout.radius + 16.0);
+    let center = ctx.layout.label(id).center();
     let size = if ctx.layout.radius >= 30.0 && color != Color::Soft { 15.0 } else { MIN_SIZE };
     let frame = Rect::around(center, text::width(word, size) + 4.0, 16.0);
     let caption = if color == Color::Soft {
@@ -157,47 +168,31 @@ fn label(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
     Some(Item::new(format!("role-{word}"), frame).shapes([plate, caption.fill(color)]))
 }
 
-/// Returns the line below a node's role: the votes of a candidate or a new leader, or else the
-/// node's clock rate if its clock drifts.
-fn second_line(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
+/// Returns the line below a node's role, if its clock drifts.
+fn clock_rate(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     if !ctx.layout.has_second_line || ctx.is_down(id) {
         return None;
     }
     let center = ctx.layout.nodes[id.index()].offset(0.0, ctx.layout.radius + 32.5);
-    if let Some(votes) = footer_lines::votes(ctx, server).filter(|_| ctx.layout.room == Room::Wide)
-    {
-        return Some(vote_dots(center, votes, ctx.raft.voters(server)));
-    }
     let rate = ctx.shot.world.slot(id).clock.rate_ppm();
     let label = Shape::label(center, format!("clock {}%", rate / 10_000), MIN_SIZE);
-    let clock = Item::of_text("clock", label.fill(Color::Warn));
+    let mut clock = Item::of_text("clock", label.fill(Color::Warn));
+    clock.shapes.insert(0, Shape::rect(clock.bounds, 6.0).solid(BACKGROUND));
     (rate != TRUE_RATE_PPM && ctx.layout.room.area().contains(clock.bounds)).then_some(clock)
-}
-
-/// Returns a row of small circles, one for each voter. `votes` is the number of filled circles. A
-/// vertical bar marks how many circles make a majority.
-fn vote_dots(center: Point, votes: usize, voters: Voters) -> Item {
-    let (count, majority) = (voters.count(), voters.majority());
-    let frame = Rect::around(center, 14.0 * count as f64 + 8.0, 15.0);
-    let dot = |at: usize| {
-        let x = 7.0 + 14.0 * at as f64 + if at < majority { 0.0 } else { 8.0 };
-        let edge = if at < majority { Color::Answer } else { Color::Soft };
-        let fill = if at < votes { Color::Answer } else { Color::Panel };
-        Shape::circle(frame.at(x, 7.5), 5.2).fill(fill).stroke(edge, 1.3)
-    };
-    let bar = Shape::path(frame.at(14.0 * majority as f64 + 4.0, 0.0), "M0 0v15");
-    Item::new("votes", frame)
-        .shape(Shape::rect(frame, 6.0).solid(BACKGROUND))
-        .shapes((0..count).map(dot))
-        .shape(bar)
 }
 
 /// Returns the label "election timer", which points to the arc around the bottommost node.
 pub(super) fn timer_label(ctx: &SceneContext<'_>) -> Option<Item> {
-    let lowest = ctx.layout.nodes.iter().reduce(|low, it| if it.y > low.y { it } else { low });
-    let center = lowest.filter(|_| ctx.shot.has_cue(TIMER))?;
-    let start = center.polar(ctx.layout.radius + 8.0, 110.0);
-    let label = Shape::text(start.offset(24.0, 19.0), "election timer", MIN_SIZE).bold();
-    let line = Shape::path(start, "M0 0l14 14h6").stroke(Color::Soft, 1.2);
-    Some(Item::of_text("timer-label", label.fill(Color::Soft)).shape(line))
+    let center = |id: NodeId| ctx.layout.nodes[id.index()];
+    let lowest =
+        ctx.raft.servers().reduce(|low, id| if center(id).y > center(low).y { id } else { low });
+    let id = lowest.filter(|_| ctx.shot.has_cue(TIMER))?;
+    let arc = 360.0 * ctx.shot.trace.countdown(id, ctx.shot.event)?.left(ctx.shot.now());
+    let on_arc = |angle: f64| center(id).polar(ctx.layout.radius + 6.0, angle);
+    let end = on_arc(110.0).offset(if ctx.layout.is_narrow() { 10.0 } else { 22.0 }, 18.0);
+    let label = Shape::text(end.offset(3.0, 5.0), "election timer", MIN_SIZE).bold();
+    let corners = [on_arc((arc - 6.0).min(110.0)), end.offset(-5.0, 0.0), end];
+    let line = Shape::line(&corners).stroke(Color::Soft, 1.2);
+    // The line to a shorter arc would cross the node.
+    (arc > 45.0).then(|| Item::of_text("timer-label", label.fill(Color::Soft)).shape(line))
 }

@@ -32,8 +32,8 @@ pub(crate) mod cue {
     pub const ROUTINE: &str = "routine";
     /// States that no node acts on an uncommitted entry, and that “5 mm/s” is a vibration reading.
     pub const APPENDING: &str = "appending";
-    /// States that a check mark on a log entry means "reported as stored", and that “5 mm/s” is a
-    /// vibration reading.
+    /// States that a check mark on a log entry is a copy that the leader counts, and that “5 mm/s”
+    /// is a vibration reading.
     pub const CONFIRMED: &str = "confirmed";
     /// Marks the node that has restarted.
     pub const RESTARTED: &str = "restarted";
@@ -91,8 +91,11 @@ fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
             ["No node acts before the commit", "Dashed entry: not committed yet", VIBRATION];
         remark(&lines, "no node acts before the commit")
     } else if has(cue::CONFIRMED) {
-        let lines =
-            ["Check mark: reported as stored", "The followers apply it once told", VIBRATION];
+        let lines = [
+            "Check mark: the leader counts this copy",
+            "The followers apply it once told",
+            VIBRATION,
+        ];
         remark(&lines, "")
     } else if has(cue::SILENCE) {
         let lines = ["Each heartbeat resets a timer", "A timer that runs out reveals the crash"];

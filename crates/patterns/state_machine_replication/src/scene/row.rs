@@ -2,10 +2,10 @@
 //! machine's state. Each entry is a tile, dashed until it is committed. Chooses which indexes are
 //! in view, and when tiles shrink to show only their term. Entries are named in `../text/names.rs`.
 
-use super::cue::OVERWRITTEN;
+use super::cue::{OVERWRITTEN, SAME_ID};
 use super::factory_state::Condition;
 use super::footer_lines::ReplicaCount;
-use super::node::CROWN;
+use super::node::{CROWN, crown_color};
 use super::{SceneContext, factory, remarks, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
@@ -70,6 +70,14 @@ enum EntryState {
     Removed,
 }
 
+/// The lower half of a tile.
+#[derive(PartialEq, Eq)]
+enum Footnote {
+    Text(String),
+    /// A check mark: the leader counts this copy. A low tile has only a green outline.
+    Counted,
+}
+
 /// Draws a node's row. If the node has just truncated its log, `removed` holds the index of the
 /// first removed entry and the removed entries.
 pub(super) fn row(
@@ -88,25 +96,19 @@ pub(super) fn row(
     row = row.shape(name.fill(if is_down { Color::Bad } else { Color::Ink }));
     if server.lead().is_some() && !is_down {
         let at = Point::new((frame.x + grid.cells.x - 15.0) / 2.0, middle);
-        let crown = Shape::path(at, CROWN).scaled(0.62).fill(Color::GOLD).stroke(Color::Ink, 1.1);
+        let crown = Shape::path(at, CROWN).scaled(0.62).stroke(Color::Ink, 1.1);
+        let crown = crown.fill(crown_color(ctx, server));
         row = row.child(Item::new("crown", frame).shape(crown).backdrop());
     }
     let cells = Rect { x: grid.cells.x, width: grid.cells.width, ..frame };
     let overwritten = removed.filter(|_| ctx.shot.has_cue(OVERWRITTEN));
-    let tiles = tiles(ctx, window, cells, (id, server), overwritten);
+    // With two leaders, a check mark would not say whose count it belongs to.
+    let current = counts.iter().filter(|it| it.is_current && counts.len() == 1);
+    let counted = current.filter(|it| it.stored.contains(&id));
+    let counted: Vec<u32> = counted.map(|it| it.index).collect();
+    let tiles = tiles(ctx, window, cells, (id, server), overwritten, &counted);
     let opacity = if is_down { 0.5 } else { 1.0 };
     row = row.child(Item { opacity, ..Item::new("log", cells).children(tiles) });
-    let checked = counts.iter().filter(|it| it.is_current && it.stored.contains(&id));
-    for count in checked.filter(|it| window.indexes().contains(&it.index)) {
-        let radius = (grid.row_height / 6.4).max(4.5);
-        let at = Point::new(window.right_edge(count.index) - 4.0, y + 2.5);
-        let check =
-            Item::new(format!("stored-{}-{}", count.leader.0, count.index), frame).shapes([
-                Shape::circle(at, radius).fill(Color::Answer).stroke(Color::Panel, 1.0),
-                Sign::Check.shape(at, Color::On, radius / 12.0),
-            ]);
-        row = row.child(check.backdrop());
-    }
     let rest = Rect { x: cells.right(), width: frame.right() - cells.right(), ..frame };
     row.child(state(ctx, rest, (id, server)))
 }
@@ -117,6 +119,7 @@ fn tiles(
     cells: Rect,
     (id, server): (NodeId, &Server),
     overwritten: Option<(u32, &[Entry])>,
+    counted: &[u32],
 ) -> Vec<Item> {
     let (log, committed) = (ctx.log_of(id, server), ctx.shot.world.history().committed());
     let span = |from: u32, to: u32| Rect {
@@ -149,7 +152,15 @@ fn tiles(
         };
         let Some(entry) = entry else { continue };
         let key = format!("entry-{index}-{}", entry.term);
-        tiles.push(tile(key, span(index, index), entry, entry_state));
+        let footnote = match entry.what {
+            _ if counted.contains(&index) => Footnote::Counted,
+            Payload::Voters(voters) => Footnote::Text(voters.iter().map(letter).collect()),
+            Payload::Apply(request) if ctx.shot.has_cue(SAME_ID) => {
+                Footnote::Text(format!("ID {}", request.sequence))
+            }
+            Payload::Noop | Payload::Apply(_) => Footnote::Text(format!("term {}", entry.term)),
+        };
+        tiles.push(tile(key, span(index, index), entry, entry_state, footnote));
     }
     if let Some((from, entries)) = overwritten {
         let (next, end) = (from + entries.len() as u32, window.indexes().end - 1);
@@ -171,7 +182,8 @@ fn remark(frame: Rect, wordings: &[String], color: Color) -> Item {
         .shapes([Shape::rect(frame.grown(-1.0), 0.0).solid(Color::Panel), label])
 }
 
-fn inner(cell: Rect) -> Rect {
+/// Returns the frame of the tile in `cell`.
+pub(super) fn inner(cell: Rect) -> Rect {
     let margin = if cell.height > 30.0 { 2.5 } else { 1.2 };
     cell.part(2.0, margin, cell.width - 4.0, cell.height - 2.0 * margin)
 }
@@ -188,10 +200,18 @@ fn snapshot(frame: Rect, last: u32) -> Item {
 
 /// Draws the tile of a log entry in the color of its term. Its outline is dashed until the entry is
 /// committed.
-fn tile(key: String, cell: Rect, entry: &Entry, entry_state: EntryState) -> Item {
+fn tile(
+    key: String,
+    cell: Rect,
+    entry: &Entry,
+    entry_state: EntryState,
+    footnote: Footnote,
+) -> Item {
     let color =
         if entry_state == EntryState::Removed { Color::Bad } else { term_color(entry.term) };
-    let outline = Shape::rect(inner(cell), 5.0).stroke(color, 1.3);
+    let (frame, is_counted) = (inner(cell), footnote == Footnote::Counted);
+    let (edge, width) = if is_counted { (Color::Answer, 2.4) } else { (color, 1.3) };
+    let outline = Shape::rect(frame, 5.0).stroke(edge, width);
     let outline = match entry_state {
         EntryState::Uncommitted => outline.dash(Dash::Dashed),
         EntryState::Committed if entry.term == 0 => outline.fill(Color::WALL),
@@ -205,26 +225,30 @@ fn tile(key: String, cell: Rect, entry: &Entry, entry_state: EntryState) -> Item
     wordings.push(String::new());
     let max_width = if is_dense { cell.width - 1.0 } else { (cell.width - 7.0).max(47.0) };
     let first = text::first_fitting(&wordings, MIN_SIZE, max_width);
-    let second = match entry.what {
-        _ if is_dense || cell.height < 32.0 || entry.term == 0 => String::new(),
-        Payload::Voters(voters) => voters.iter().map(letter).collect(),
-        Payload::Noop | Payload::Apply(_) => format!("term {}", entry.term),
+    let is_tall = cell.height >= 32.0 && entry.term > 0;
+    let second = match footnote {
+        Footnote::Text(text) if is_tall && !is_dense => text,
+        _ => String::new(),
     };
+    let band = frame.part(0.0, 0.54 * frame.height, frame.width, 0.46 * frame.height);
+    let check = (is_tall && is_counted).then(|| {
+        [
+            Shape::rect(band, 4.0).solid(Color::Answer),
+            Sign::Check.shape(band.center(), Color::On, 0.85),
+        ]
+    });
     let has_second = !second.is_empty() && text::width(&second, MIN_SIZE) <= cell.width - 1.0;
     let line = |label: &str, shift: f64| {
         let at = cell.center().offset(0.0, 4.8 + shift);
         Shape::text(at, label, MIN_SIZE).anchor(Anchor::Middle).fill(color)
     };
     let spread = if cell.height > 40.0 { 8.0 } else { 6.8 };
-    let first = line(first, if has_second { -spread } else { 0.0 });
+    let first = line(first, if has_second || check.is_some() { -spread } else { 0.0 });
     let is_alert = matches!(entry.what, Payload::Apply(request) if request.ask == Action::Alert);
-    let stroke = [cell.at(5.0, cell.height - 5.0), cell.at(cell.width - 5.0, 5.0)];
     Item::new(key, cell)
         .shapes([outline, if is_alert { first.bold() } else { first }])
         .shapes(has_second.then(|| line(&second, spread)))
-        .shapes(
-            (entry_state == EntryState::Removed).then(|| Shape::line(&stroke).stroke(color, 1.6)),
-        )
+        .shapes(check.into_iter().flatten())
 }
 
 /// Draws the state of the node's own copy of the machine.

@@ -3,7 +3,7 @@
 //! text of the status lines is in `footer_lines.rs`, and `row.rs` draws the entries.
 
 use super::consistency_check::Check;
-use super::cue::OVERWRITTEN;
+use super::cue::{APPENDING, OVERWRITTEN, ROUTINE};
 use super::factory_state::OperatorUpdate;
 use super::footer_lines::{self, ReplicaCount, StatusLine};
 use super::row::{self, Window};
@@ -15,6 +15,9 @@ pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
     if let Some(chart) = timer_chart::item(ctx) {
         return chart.children(footer(ctx, counts));
     }
+    // These parts are not about counting copies.
+    let counts =
+        if ctx.shot.has_cue(APPENDING) || ctx.shot.has_cue(OVERWRITTEN) { &[] } else { counts };
     let (frame, window) = (ctx.layout.grid.frame, Window::of(ctx));
     let title = match (ctx.is_replicated(), window.is_dense) {
         _ if ctx.layout.is_narrow() => "",
@@ -93,41 +96,34 @@ fn headings(ctx: &SceneContext<'_>, window: &Window) -> Vec<Item> {
     headings
 }
 
-/// Returns the vertical line after the last committed entry. In the row of a node whose log
-/// conflicts with the committed entries, the line shifts left to just before the first conflict.
+/// Returns the vertical line after the last committed entry. It leaves out the row of a node whose
+/// log conflicts with the committed entries.
 fn commit_line(ctx: &SceneContext<'_>, window: &Window, title: &str) -> Option<Item> {
     let (grid, committed) = (&ctx.layout.grid, ctx.shot.world.history().committed());
     let last = (committed.len() as u32).min(window.indexes().end - 1);
-    if last == 0 || last + 1 < window.first {
+    if last == 0 || last + 1 < window.first || ctx.shot.has_cue(OVERWRITTEN) {
         return None;
     }
-    let removed = footer_lines::truncations(ctx);
     let mut item = Item::new("commit-line", grid.frame).backdrop();
-    let (mut previous, mut y) = (window.right_edge(last), grid.cells.y);
-    let bar = |frame: Rect| Shape::rect(frame.grown(1.2), 1.2).solid(Color::Ink);
+    let (x, y) = (window.right_edge(last), grid.cells.y);
+    let bar = |frame: Rect| Shape::rect(frame.grown(1.0), 1.0).solid(Color::Ink);
     let mut top = y - 14.0;
     if !title.is_empty() {
         let earliest = grid.frame.x + text::width(title, MIN_SIZE) + 96.0;
-        let end = (previous - 7.0).max(earliest);
-        top = if end < previous { grid.frame.y + 9.0 } else { top };
+        let end = (x - 7.0).max(earliest);
+        top = if end < x { grid.frame.y + 9.0 } else { top };
         let label = Shape::text(Point::new(end, grid.frame.y + 22.0), "committed", MIN_SIZE);
         item = item.shape(label.bold().anchor(Anchor::End));
     }
-    item = item.shape(bar(Rect::new(previous, top, 0.0, y - top)));
+    item = item.shape(bar(Rect::new(x, top, 0.0, y - top)));
     for (id, server) in ctx.servers() {
         let log = ctx.log_of(id, server);
-        let conflicts = |index: &u32| {
-            let is_struck = removed.iter().any(|it| it.0 == id && it.1 == *index);
-            let differs = log.get(*index).is_some_and(|it| *it != committed[*index as usize - 1]);
-            differs || (is_struck && ctx.shot.has_cue(OVERWRITTEN))
-        };
-        let x = window
-            .right_edge((window.first..=last).find(conflicts).map_or(last, |index| index - 1));
-        item = item.shapes([
-            bar(Rect::new(x.min(previous), y, (x - previous).abs(), 0.0)),
-            bar(Rect::new(x, y, 0.0, grid.row_height)),
-        ]);
-        (previous, y) = (x, y + grid.row_height);
+        let conflicts =
+            |index: u32| log.get(index).is_some_and(|it| *it != committed[index as usize - 1]);
+        if !(window.first..=last).any(conflicts) {
+            let y = y + f64::from(id.0) * grid.row_height;
+            item = item.shape(bar(Rect::new(x, y, 0.0, grid.row_height)));
+        }
     }
     Some(item)
 }
@@ -150,8 +146,23 @@ fn footer(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Vec<Item> {
     let slot = |at: f64| {
         Rect::new(frame.x + margin + at * step.x, cells.bottom() + gap + at * step.y, width, height)
     };
+    if ctx.shot.has_cue(ROUTINE) {
+        return vec![dot_key(slot(0.0))];
+    }
     let lines = footer_lines::lines(ctx, counts).into_iter().take(shown);
     lines.zip([0.0, 1.0]).map(|(line, at)| footer_line(&line, slot(at))).collect()
+}
+
+/// Explains the two kinds of dots that travel between the nodes.
+fn dot_key(slot: Rect) -> Item {
+    let entry = |x: f64, label: &str, color: Color, fill: Color| {
+        let at = slot.at(x, slot.height / 2.0);
+        let label = Shape::label(at.offset(12.0, 0.0), label, MIN_SIZE).anchor(Anchor::Start);
+        [Shape::circle(at, 6.0).fill(fill).stroke(color, 1.8), label.fill(color)]
+    };
+    Item::new("dots", slot)
+        .shapes(entry(8.0, "heartbeat", Color::Request, Color::Request))
+        .shapes(entry(116.0, "reply to a heartbeat", Color::Answer, Color::Answer.tint()))
 }
 
 fn footer_line(line: &StatusLine, slot: Rect) -> Item {

@@ -64,7 +64,7 @@ fn every_part_shows_the_machine_and_the_roles_that_its_text_states_in_every_room
         ("elected", "running", "node-C", "leader"),
         ("through-the-log", "running", "row-D", "71 °C"),
         ("follower-crashes", "running", "node-E", "crashed"),
-        ("replicates", "overheating", "logs", "1 of 5 known to have"),
+        ("replicates", "overheating", "logs", "ALERT is not committed yet"),
         ("majority-commits", "shut down", "logs", "3 of 5"),
         ("same-state", "shut down", "row-E", "ALERT"),
         ("leader-fails", "shut down", "node-A", "timed out"),
@@ -75,6 +75,8 @@ fn every_part_shows_the_machine_and_the_roles_that_its_text_states_in_every_room
         ("minority-stuck", "overheating", "logs", "2 of 5 stored ALERT: too few"),
         ("two-leaders", "overheating", "logs", "term 1: 2 of 5"),
         ("two-leaders", "overheating", "logs", "term 2: 3 of 5"),
+        ("two-leaders", "overheating", "node-C", "old leader"),
+        ("consistency-first", "shut down", "sensor-1", "ALERT ID 1"),
         ("gives-up", "overheating", "row-B", "ALERT"),
         ("heals", "overheating", "logs", "old ALERT"),
         ("heals", "overheating", "remark", "entry 2"),
@@ -127,10 +129,11 @@ fn the_larger_rooms_spell_out_counts_and_retries() {
         ("follower-crashes", "remark", "5 nodes need 3, so 2 may crash"),
         ("elected", "remark", "C A E 3 votes for C B D 2 cannot elect a rival"),
         ("through-the-log", "remark", "C A E first 3 copies: committed B D"),
-        ("replicates", "logs", "1 of 5 known to have ALERT"),
+        ("replicates", "remark", "Dashed entry: not committed yet"),
+        ("consistency-first", "row-C", "ALERT ID 1"),
         ("retry", "sensor-1", "ALERT try 4"),
         ("retry", "logs", "5 of 5 stored ALERT: committed"),
-        ("consistency-first", "remark", "applied once ID 2 repeat: skipped"),
+        ("consistency-first", "remark", "applied once ID 1 repeat: skipped"),
     ] {
         for room in [Room::Wide, Room::Presenting] {
             let text = item_text(&part(id, room), key);
@@ -183,10 +186,34 @@ fn each_variant_shows_its_own_state() {
         ("read-lease", "answers-alone", "logs", "left of Node C's lease"),
         ("read-index", "takes-read", "logs", "1 of 5 confirm C for a read"),
         ("subscribers", "machine-slows", "machine", "slowed"),
+        ("cost", "takes-request", "logs", "saving 71 °C to disk"),
+        ("false-alert", "sends-alert", "machine", "running"),
+        ("false-alert", "machine-stops", "logs", "ALERT not checked against 20 °C"),
+        ("unheard-alert", "read-answered", "machine", "overheating"),
+        ("unheard-alert", "read-answered", "logs", "ALERT is in no node's log"),
     ] {
         let text = item_text(&first_scene_with(experiment(id), fact), key);
         assert!(text.contains(expected), "{id}: {text}");
     }
+}
+
+#[test]
+fn no_election_shows_a_count_of_zero() {
+    for nodes in [3, 5, 9] {
+        let trace = run::<Raft>(&format!("nodes={nodes}&skip=all&do=400ms.split.C~1s.heal"));
+        for event in events(&trace, "stands").chain(events(&trace, "leads")) {
+            let text = item_text(&scene_at(&trace, event), "logs");
+            assert!(!text.contains("0 of"), "{nodes} nodes at {event}: {text}");
+        }
+    }
+}
+
+#[test]
+fn dots_lie_under_the_labels_of_a_crowded_election() {
+    let scene = stage::scene(&run::<Raft>("nodes=9"), 30, Room::Presenting, &Direction::default());
+    let has_label: Vec<bool> =
+        scene.expect("a scene").visible_capsules().map(|it| it.form != draw::Form::Dot).collect();
+    assert!(has_label.is_sorted() && has_label.first() != has_label.last(), "{has_label:?}");
 }
 
 #[test]

@@ -39,6 +39,9 @@ pub(super) fn ending(run: &Finished<'_, Raft>) -> Epilogue {
     if let Some(sentence) = text::final_status(&statuses, Cluster::new(voters, raft.nodes)) {
         ending.state(sentence);
     }
+    if let Some(sentence) = super::alerts::outcome(run) {
+        ending.state(sentence);
+    }
     ending
 }
 

@@ -39,9 +39,19 @@ pub(super) fn partition(now: &Now<'_>) -> Option<String> {
             let cluster = cluster(now, voters_of(now, leader)?);
             Partition::Led(leader, reached(now, leader).len(), cluster)
         }
-        (Replication::Raft, None) => Partition::Leaderless,
+        (Replication::Raft, None) => {
+            cut_off_sensor(now).map_or(Partition::Leaderless, |id| Partition::Sensor(name(now, id)))
+        }
     };
     Some(text::partition(&effect))
+}
+
+/// Returns a sensor that reaches no node, if the nodes all reach each other.
+fn cut_off_sensor(now: &Now<'_>) -> Option<NodeId> {
+    let (raft, world) = (now.protocol, now.world);
+    let is_whole = raft.servers().all(|a| raft.others(a).all(|b| world.reaches(a, b)));
+    let mut sensors = (1..=raft.sensors).map(|number| raft.sensor(number));
+    sensors.find(|sensor| is_whole && raft.servers().all(|id| !world.reaches(*sensor, id)))
 }
 
 /// Whether the leader keeps its majority in this step's partition.

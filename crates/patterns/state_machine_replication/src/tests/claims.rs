@@ -358,3 +358,45 @@ fn claim_14_subscribers_get_what_is_committed_in_order() {
     assert!(down.first_time("DB", second) > 900_000, "it was down");
     assert_eq!(taken("OP"), database[..3], "until it had enough");
 }
+
+/// Returns the text of a story part, and the right answer to its question.
+fn told<'t>(trace: &'t Trace, id: &str) -> (&'t str, Option<&'static str>) {
+    let part = trace.beats.iter().find(|part| part.name == id).expect(id);
+    (&part.text, part.predict.as_ref().and_then(|it| Some(it.options[it.answer?.0])))
+}
+
+#[test]
+fn claim_19_a_false_alert_shuts_the_machine_down() {
+    let faulty = experiment("false-alert");
+    assert_no_violations(&faulty.trace);
+    let shutdowns = faulty.all_times(is_shut_down);
+    assert!(shutdowns.len() == 5 && shutdowns.iter().all(|at| *at <= 455_000), "{shutdowns:?}");
+    assert!(faulty.has(|note| {
+        matches!(note, Note::Answered { ask: Action::Read, view, .. }
+            if view.status == Status::ShutDown && view.reading(Quantity::Temperature) == 20)
+    }));
+    assert_eq!(told(&faulty.trace, "contradicted").1, Some("It shuts the machine down"));
+    assert!(told(&faulty.trace, "ending").0.contains("may be false"));
+    for query in ["", link("same-order"), &link("false-alert").replace("S2", "S1")] {
+        assert!(!has_part(&run(query), "contradicted"), "{query}");
+    }
+}
+
+#[test]
+fn claim_19_an_alert_that_reaches_no_node_changes_nothing() {
+    let cut_off = experiment("unheard-alert");
+    assert_no_violations(&cut_off.trace);
+    assert!(!announces(&cut_off.trace, "takes-request") && !cut_off.has(is_shut_down));
+    assert!(cut_off.has(|note| {
+        matches!(note, Note::Answered { ask: Action::Read, view, .. }
+            if view.status == Status::Running)
+    }));
+    assert_eq!(told(&cut_off.trace, "unheard").1, Some("It is running"));
+    assert!(told(&cut_off.trace, "ending").0.contains("no node can act"));
+    let healed = run(&format!(
+        "{}~750ms.heal~1.5s.read.OP",
+        link("unheard-alert").replace("~800ms.read.OP", "")
+    ));
+    assert_eq!(told(&healed, "unheard").1, Some("It is shut down"));
+    assert!(!told(&healed, "ending").0.contains("no node can act"));
+}

@@ -275,6 +275,18 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "The clock of Node C runs at 40%, and the settings allow for that. Watch the read at 625 \
          ms: without the margin the lease is not over yet, so the answer is stale.",
     ),
+    phrase(
+        "false-alert",
+        "Does consensus check that an alert is correct?",
+        "Sensor 1 reports 20 °C, and 80 ms later a faulty sensor, Sensor 2, raises a heat alert. \
+         Watch the logs and the machine from 400 ms on.",
+    ),
+    phrase(
+        "unheard-alert",
+        "Does consensus notice an alert that never arrives?",
+        "Sensor 1 is cut off from all five nodes when the machine overheats. Watch the logs, and \
+         the answer that the operator gets after 800 ms.",
+    ),
 ];
 
 /// Headings that group the experiments, each keyed by the id of its first experiment.
@@ -301,6 +313,11 @@ pub const TOPICS: &[Phrase] = &[
         "Each run switches off a rule that makes adding or removing a node safe.",
     ),
     phrase("read-index", "Reads and leases", "The setting Reads chooses how a leader answers."),
+    phrase(
+        "false-alert",
+        "Agreement and truth",
+        "The nodes work correctly, but a sensor does not.",
+    ),
 ];
 
 /// The sweeps, which measure many runs for each value of one setting. Each has a title, and a hint

@@ -1,6 +1,7 @@
 //! Text for the story that narrates a run: each part's title and narration, and the questions that
 //! some parts ask.
 
+mod alerts;
 mod clauses;
 mod crashes;
 mod elections;
@@ -13,6 +14,7 @@ mod parts;
 mod questions;
 mod requests;
 
+pub use alerts::*;
 #[cfg(test)]
 pub use clauses::*;
 pub use crashes::*;

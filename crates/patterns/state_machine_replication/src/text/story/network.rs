@@ -13,6 +13,8 @@ pub enum Partition {
     Led(NodeId, usize, Cluster),
     /// No running node leads.
     Leaderless,
+    /// This sensor reaches no node, and no connection between nodes is cut.
+    Sensor(String),
     /// Without replication: a sensor, the number of listeners that it reaches, and their total.
     Unreplicated(String, usize, usize),
 }
@@ -33,6 +35,9 @@ pub fn partition(effect: &Partition) -> String {
         Partition::Leaderless => {
             "No running node leads now, and a candidate can win only if it reaches a majority."
                 .to_string()
+        }
+        Partition::Sensor(sensor) => {
+            format!("{sensor} reaches no node now, but no connection between nodes is cut.")
         }
         Partition::Unreplicated(sensor, reached, 1) => {
             let reaches = if *reached == 0 { "cannot reach" } else { "still reaches" };

@@ -104,6 +104,8 @@ pub const PARTS: &[Phrase] = &[
     phrase("partition", "Connections are cut", ""),
     phrase("stuck", "A request reaches a leader without a majority", ""),
     phrase("healed", "The connections are restored", ""),
+    phrase("contradicted", "Two sensors disagree", ""),
+    phrase("unheard", "A sensor reaches no node", ""),
     phrase("figure-8-a", "Figure 8 (a): an entry reaches two disks", ""),
     phrase("figure-8-b", "Figure 8 (b): another leader, another entry", ""),
     phrase("figure-8-c", "Figure 8 (c): a majority has the old entry", ""),

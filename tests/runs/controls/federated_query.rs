@@ -2,6 +2,7 @@
 
 use super::board::Board;
 use patternscope::live::Figure;
+use patternscope::run::trace::{PropertyStatus::Broken, Verdict};
 
 pub(super) fn check(board: &Board<'_>) {
     let Board { trace, event, link } = *board;
@@ -24,6 +25,9 @@ pub(super) fn check(board: &Board<'_>) {
     assert("partial", &|it| matches!(*it, Figure::Rate(n, all) if all == recent && n <= partial));
     let stale = results.min(at_most("stale")) as u64;
     assert("stale", &|it| matches!(*it, Figure::Count(count) if count <= stale));
+    let is_equal = |it: &Verdict| it.name == "equal" && matches!(it.standing, Broken(..));
+    let wrong = if trace.verdicts.iter().any(is_equal) { results as u64 } else { 0 };
+    assert("wrong", &|it| matches!(*it, Figure::Count(count) if count <= wrong));
     assert("wait", &|it| is_span_if(it, results > 0));
     assert("age", &|it| *it == Figure::None || is_span_if(it, results > 0));
     assert("copy", &|it| is_span_if(it, count("copied") > 0));

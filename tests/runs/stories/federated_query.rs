@@ -33,9 +33,28 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         ("sells", "The expected price") => next("sold").1.contains("as expected"),
         ("sells", "Less") => next("sold").1.contains("less in all"),
         ("sells", "More") => next("sold").1.contains("more in all"),
+        ("file", "Only the rows for the result" | "Every row that it has") => {
+            let top = asked.question.split(' ').find_map(|word| word.parse().ok()).unwrap();
+            (reply_size(trace, event) > top) == (option == "Every row that it has")
+        }
+        ("cents", "Convert them to dollars") => says_after(trace, event, "Cents are converted"),
+        ("cents", "Use them as if they were dollars") => says_after(trace, event, "count as"),
+        ("cents", "Reject them with an error") => !says_after(trace, event, "Cents"),
         ("update-lost", _) => option == next_result(trace, event, next("has-result")),
         _ => panic!("unknown option “{option}” of “{}”", asked.question),
     }
+}
+
+/// Returns the number of rows in the next reply of the node that `event` is at.
+fn reply_size(trace: &Trace, event: u32) -> u32 {
+    let is_own = |it: &&Message| Some(it.name.from) == trace.record(event).node;
+    let mut sent = trace.letters.iter().filter(is_own).filter(|it| it.sent_by > event);
+    sent.find_map(|it| it.label.split_once(" ROW")?.0.parse().ok()).unwrap()
+}
+
+/// Whether the engine says these words about rows that arrive after `event`.
+fn says_after(trace: &Trace, event: u32, words: &str) -> bool {
+    notes(trace, "gets-rows").iter().any(|(at, text)| *at > event && text.contains(words))
 }
 
 /// Classifies the result at event `end` by the fate of the replica that missed an update at `lost`.
@@ -109,6 +128,9 @@ fn each_setting_is_told_for_what_it_does_differently() {
         ("execution=sequential&freshness=0", "Sent one by one"),
         ("freshness=0", "Even fresh rows get older"),
         ("freshness=60s", "within the freshness bound"),
+        ("formats=mixed", "divides by 100"),
+        ("formats=mixed&query=crowded", "sends all 200 rows"),
+        ("formats=changed", "took the cents of Feed B for dollars"),
     ] {
         assert!(run(query).beats.iter().any(|part| part.text.contains(words)), "{query}");
     }

@@ -26,6 +26,13 @@ fn each_change_has_its_gain_and_price() {
 }
 
 #[test]
+fn a_change_of_the_formats_shows_the_wrong_result_or_else_the_rows() {
+    for (to, row) in [("mixed", "rows"), ("changed", "wrong")] {
+        assert_eq!(subject(QUERY).rows("", "formats", "same", to), [row]);
+    }
+}
+
+#[test]
 fn a_looser_bound_trades_fresh_data_for_complete_results() {
     let (sheet, all) = subject(QUERY).measured("rows=10&sources=2&tick=10s", "freshness", 1);
     let figures = |id| -> Vec<f64> {

@@ -13,7 +13,8 @@ money.";
 const OMITTED: &str = "\
 A sale does not change what a client holds, and only prices change during a run. A source sends \
 10\u{a0}MB of rows a second, and the network adds no time for long messages. The engine's own work \
-takes no time. You can read the SQL, but not write your own.";
+takes no time. CSV and JSON sources differ in abilities and units, but their rows are not sent as \
+text. You can read the SQL, but not write your own.";
 
 const TRADE_OFFS: &[TradeOff] = &[
     good(2, "Data stays where it is, and nothing is copied beforehand"),
@@ -26,6 +27,7 @@ const TRADE_OFFS: &[TradeOff] = &[
     bad(5, "A cache is fast, but its rows are older"),
     bad(9, "One slow source holds up all queries"),
     bad(11, "The prices in a result come from different moments"),
+    bad(12, "The engine must know each source's format, abilities and units"),
 ];
 
 pub(super) const ABOUT: About = About {

@@ -4,9 +4,10 @@
 
 use super::cast::Node;
 use super::engine::{Engine, RunningQuery, Stage, SubQueryRun};
+use super::formats::{Format, Formats};
 use super::manager::Manager;
 use super::source::Source;
-use super::text::{bytes, cards as words, money, short_duration};
+use super::text::{bytes, cards as words, formats, money, short_duration};
 use super::{Federation, Workload};
 use crate::kit::words::listed;
 use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Switch, Tone};
@@ -148,6 +149,11 @@ fn engine_card(it: &Federation, engine: &Engine) -> Card {
         let copied = engine.copies.values().map(|copy| copy.rows.bytes()).sum();
         rows.push(Row::volatile(words::COPY, bytes(copied)));
     }
+    if let Some(feed) = it.json_feed() {
+        let tone = if it.formats() == Formats::Changed { Tone::Bad } else { Tone::Plain };
+        let name = words::adapter_for(&it.source_name(feed));
+        rows.push(Row::durable(&name, formats::adapter_work(it.formats())).tone(tone));
+    }
     let line = match (engine.running.is_empty(), engine.queue.len()) {
         (true, 0) => words::IDLE.to_string(),
         (_, 0) => at_work,
@@ -183,6 +189,11 @@ fn source_card(it: &Federation, world: &Cluster, id: NodeId, source: &Source) ->
             all.iter().map(|(name, table)| (&**name, table.rows().len())).collect()
         });
     let mut rows = vec![Row::durable(words::TABLES, words::tables(&tables))];
+    if it.formats() != Formats::Same {
+        let format = it.format(source_index);
+        let unit = if format == Format::Json { ", replies in cents" } else { "" };
+        rows.push(Row::durable(words::FORMAT, format!("{}{unit}", formats::names(format)[0])));
+    }
     let price = price(it, source_index, source);
     if let Some((symbol, price)) = &price {
         rows.push(Row::durable(&words::price_of(symbol), price).tone(staleness_tone));

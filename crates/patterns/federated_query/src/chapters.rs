@@ -37,7 +37,7 @@ pub(super) static STORYBOARD: Storyboard = Storyboard {
         Word::new("34\u{a0}ms", Color::Answer),
         Word::new("missing", Color::Bad),
     ],
-    suggested: &["fail-over", "cache", "say-missing"],
+    suggested: &["fail-over", "changed-unit", "say-missing"],
 };
 
 const SCREEN: &[&str] = &["screen"];

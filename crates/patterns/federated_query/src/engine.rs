@@ -364,6 +364,7 @@ impl Federation {
         if sub.awaits_other_keys(reply.rows.request_checksum.take()) {
             return;
         }
+        reply.rows = self.adapt(sub.query.source, reply.rows);
         let Some(attempt) = sub.attempts.get_mut(id.attempt_index()) else { return };
         let was_closed = std::mem::replace(&mut attempt.is_closed, true);
         let latency = now.since(attempt.sent);

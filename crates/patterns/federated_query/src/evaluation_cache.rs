@@ -7,7 +7,7 @@
 //! depend only on the plan and its tables.
 
 use super::plan::{Cursor, Plan, Progress};
-use super::relation::{Error, Relation, Row, Schema, Snapshot};
+use super::relation::{Decimal, Error, Relation, Row, Schema, Snapshot, Value};
 use crate::run::in_slices;
 use std::cell::RefCell;
 
@@ -18,6 +18,7 @@ const ROWS_MAX: usize = 500_000;
 /// many of them accumulate.
 const PLANS_MAX: usize = 64;
 const CONCATENATIONS_MAX: usize = 16;
+const SCALINGS_MAX: usize = 16;
 /// Number of rows processed between two checks of the time budget.
 const SLICE: u64 = 1_000;
 
@@ -34,7 +35,18 @@ struct CacheEntry {
 /// Several relations and their concatenation.
 type Concatenation = (Vec<Relation>, Relation);
 
+/// A change of the unit of all decimals.
+#[derive(Copy, Clone, PartialEq)]
+pub(super) enum Scale {
+    ToCents,
+    ToDollars,
+}
+
+/// A relation before and after a change of its unit.
+type Scaling = (Relation, Scale, Relation);
+
 thread_local! {
+    static SCALINGS: RefCell<Vec<Scaling>> = const { RefCell::new(Vec::new()) };
     static PLANS: RefCell<Vec<CacheEntry>> = const { RefCell::new(Vec::new()) };
     static CONCATENATIONS: RefCell<Vec<Concatenation>> = const { RefCell::new(Vec::new()) };
 }
@@ -118,6 +130,27 @@ pub(super) fn concatenated(schema: Schema, parts: &[Relation]) -> Relation {
         all.truncate(CONCATENATIONS_MAX);
     });
     relation
+}
+
+/// Changes the unit of every decimal. As with [`concatenated`], the same input gives the same
+/// allocation of rows.
+pub(super) fn scaled(input: &Relation, scale: Scale) -> Relation {
+    let value = |value: &Value| match (value, scale) {
+        (Value::Decimal(it), Scale::ToCents) => Value::Decimal(Decimal(it.0.saturating_mul(100))),
+        (Value::Decimal(it), Scale::ToDollars) => Value::Decimal(Decimal(it.0 / 100)),
+        _ => value.clone(),
+    };
+    SCALINGS.with_borrow_mut(|all| {
+        let found = all.iter().position(|it| it.1 == scale && it.0.shares_rows_with(input));
+        let entry = found.map(|at| all.remove(at)).unwrap_or_else(|| {
+            let rows = input.rows().iter().map(|row| row.iter().map(value).collect()).collect();
+            (input.clone(), scale, Relation::new_unchecked(input.schema().clone(), rows))
+        });
+        let output = entry.2.renamed(input.schema().clone());
+        all.truncate(SCALINGS_MAX - 1);
+        all.insert(0, entry);
+        output
+    })
 }
 
 fn same_tables(a: &Snapshot, b: &Snapshot) -> bool {

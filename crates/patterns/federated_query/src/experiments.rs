@@ -8,8 +8,8 @@ use crate::lesson::{Plot, Preset, Setting, Spacing, Study, Sweep};
 
 const BUILDER: Experiments = Experiments(EXPERIMENTS);
 
-/// The experiments (prepared runs). First come those that demonstrate the pattern's numbered
-/// claims, then one for each rule that the setting `mistake` can break.
+/// The experiments (prepared runs). Each demonstrates one of the pattern's numbered claims, or
+/// breaks a rule with the setting `mistake`.
 ///
 /// Timing, for reading the links below: with constant delays of 10 ms and a service time of 10 ms,
 /// parallel sub-queries take 30 ms. Each primary sends an update every 2 s, the first at 0.4 s
@@ -104,6 +104,13 @@ pub(super) const PRESETS: &[Preset] = &[
         "mistake=averages&query=crowded&sources=5&latency=constant&skip=all&do=2s.ask.M",
     ),
     BUILDER.broken("one-moment", "mistake=moments&latency=constant"),
+    BUILDER.claim(12, "mixed-formats", "formats=mixed&latency=constant&skip=all&do=2s.ask.M"),
+    BUILDER.claim(
+        12,
+        "csv-file",
+        "formats=mixed&query=crowded&latency=constant&skip=all&do=2s.ask.M",
+    ),
+    BUILDER.claim(12, "changed-unit", "formats=changed&latency=constant&skip=all&do=2s.ask.M"),
 ];
 
 /// The parameter sweeps. Each varies one setting, such as the number of sources, and plots metrics.

@@ -10,6 +10,7 @@ use super::Federation;
 use super::cast::{ENGINE, MANAGER, Node};
 use super::manager::Manager;
 use super::message::Command;
+use super::text;
 use super::tree::operator_of_step;
 use crate::lesson::{Arg, Moment, Shot, Switch};
 use crate::live::{
@@ -88,7 +89,7 @@ impl Play<Federation> for FreePlay {
                 Act::command(MANAGER, "sell", [Arg::Node(lesson.replica(feed, 0))]),
             )),
             "manager" | "bubble" | "screen" | "total" => {
-                Some(Click::Act(super::text::ASK.to_string(), query()))
+                Some(Click::Act(text::ASK.to_string(), query()))
             }
             // A click on a stopped engine starts it again.
             _ if !shot.world.is_up(ENGINE) => None,
@@ -184,6 +185,9 @@ impl Play<Federation> for FreePlay {
             let count = moment.protocol.sources;
             let text = format!("The manager's data is spread over {count} separate sources.");
             journal.tell(Journal::GREETING, &text);
+            let lesson = moment.protocol;
+            let feed = lesson.source_name(lesson.json_feed().unwrap_or_default());
+            journal.tell(Journal::GREETING, &text::formats::greeting(lesson.formats(), &feed));
         }
         let result = self.requests.observe(moment, journal);
         self.sources.observe(moment, result.as_ref(), journal);
@@ -280,7 +284,7 @@ fn label(lesson: &Federation, node: NodeId) -> String {
 fn name(lesson: &Federation, node: NodeId) -> String {
     match node {
         MANAGER => "the manager's laptop".to_string(),
-        ENGINE => format!("the {}", super::text::engine(lesson.centralised).to_ascii_lowercase()),
+        ENGINE => format!("the {}", text::engine(lesson.centralised).to_ascii_lowercase()),
         _ if lesson.replicas == 1 => lesson.node_name(node),
         _ => lesson.node_in_sentence(node),
     }

@@ -50,7 +50,8 @@ pub(super) fn all() -> Vec<Property<Federation>> {
         guarantee(EQUAL, Always, |it, world| {
             results(world).try_for_each(|result| it.check_result(result, world.history()))
         })
-        .of_history(),
+        .of_history()
+        .given(knows_every_unit),
         guarantee(TRACED, Always, |it, world| {
             results(world).try_for_each(|result| check_provenance(it, world, result))
         })
@@ -105,6 +106,10 @@ fn results(world: &Cluster) -> impl Iterator<Item = &Answer> {
 
 fn has_freshness_bound(it: &Federation) -> CheckResult {
     it.freshness.map(|_| ()).ok_or_else(|| unless::NO_BOUND.to_string())
+}
+
+fn knows_every_unit(it: &Federation) -> CheckResult {
+    it.misread_feed().map_or(Ok(()), |_| Err(unless::CHANGED_UNIT.to_string()))
 }
 
 fn has_fresh_catalog(it: &Federation) -> CheckResult {
@@ -187,7 +192,9 @@ fn check_complete(it: &Federation, world: &Cluster) -> CheckResult {
     // A stale catalog can make the planner skip a needed source, which `result.absent` does not
     // record. Detect this by comparing the rows with those of a single database.
     let skipped = |result: &Answer| {
-        !it.is_enabled(Line::ProveFirst) && it.check_result(result, world.history()).is_err()
+        !it.is_enabled(Line::ProveFirst)
+            && it.check_result(result, world.history()).is_err()
+            && it.unit_error(result, world.history()).is_none()
     };
     let is_complete = |result: &Answer| {
         let all_fresh = result.reads.iter().all(|read| is_fresh(result, read));

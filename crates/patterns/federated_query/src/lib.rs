@@ -58,7 +58,7 @@
 //! | Setting up a run | `settings`, `setup`, `planner_options`, `stale_catalog`, `relevance` |
 //! | Vocabulary | `cast`, `message`, `commands`, `split`, `answer` |
 //! | Simulation | `protocol`, `algorithm` |
-//! | Query engine | `engine`, `failover`, `hedging`, `cache`, `central_copy` |
+//! | Query engine | `engine`, `failover`, `hedging`, `cache`, `central_copy`, `formats` |
 //! | Other nodes | `manager`, `source`, `prices` |
 //! | Judging a run | `history`, `oracle`, `guarantees`, `model_checks`, `measures`, `verdicts` |
 //! | Teaching | `about`, `chapters`, `script`, `story`, `experiments`, `guide`, `text` |
@@ -94,6 +94,7 @@ mod evaluation_cache;
 mod experiments;
 mod failover;
 mod fingerprint;
+mod formats;
 mod free_play;
 #[doc(hidden)]
 pub mod guarantees;
@@ -161,7 +162,7 @@ impl Lesson for Federation {
     }
 
     fn params() -> Params {
-        Federation::settings().working("freshness", settings::working_freshness)
+        settings::params().working("freshness", settings::working_freshness)
     }
 
     fn phrases() -> Phrases {

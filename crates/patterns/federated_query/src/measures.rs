@@ -2,6 +2,7 @@
 //! Also computes the theoretical latency, if a formula applies under the current settings. The
 //! labels are in `text/metrics.rs`.
 
+use super::formats::Formats;
 use super::message::Message;
 use super::{Execution, Federation, Hedge, Join, Mistake, Service, Workload, text};
 use crate::lesson::{Latency, Metric, Run, Switch, Theory, sort_by_key};
@@ -66,6 +67,7 @@ pub(super) fn theory(it: &Federation) -> Vec<Theory> {
         && it.workload == Workload::Probe
         && it.join == Join::Hash
         && it.pushdown == Switch::On
+        && it.formats() == Formats::Same
         && it.hedge == Hedge::Off
         && it.centralised == Switch::Off
         && it.cache.is_none()

@@ -12,10 +12,26 @@ use super::evaluation_cache::{concatenated, evaluate};
 use super::history::History;
 use super::message::Tick;
 use super::prices::total;
-use super::relation::{Relation, Snapshot, Tables};
+use super::relation::{Error, Relation, Snapshot, Tables};
 use super::split::Request;
 use super::text::broken;
 use std::rc::Rc;
+
+/// The error of a result that is wrong only because the engine took cents for dollars.
+pub(crate) struct UnitError {
+    /// The name of the feed that quotes cents.
+    pub(crate) feed: String,
+    /// The result's total and the right one, in cents, if there is a total.
+    pub(crate) totals: Option<(i64, i64)>,
+}
+
+/// The unit in which the single database holds prices.
+#[derive(Copy, Clone, PartialEq)]
+enum Prices {
+    True,
+    /// The numbers that the engine gets from its adapters.
+    Adapted,
+}
 
 impl Federation {
     /// Returns the query's tables as a single database would hold them. `versions` returns the
@@ -24,6 +40,7 @@ impl Federation {
         &self,
         versions: impl Fn(u8) -> Vec<Tick>,
         absent: impl Fn(u8, &str) -> bool,
+        prices: Prices,
     ) -> Snapshot {
         let query = &self.split.plan.query;
         let mut all = Snapshot::new();
@@ -31,28 +48,47 @@ impl Federation {
             let mut parts = Vec::new();
             for source in (0..self.data.sources.len() as u8).filter(|it| !absent(*it, &name)) {
                 let tables = self.tables(source, &versions(source), query);
-                parts.extend(tables.table(&name).cloned());
+                parts.extend(tables.table(&name).cloned().map(|rows| match prices {
+                    Prices::True => rows,
+                    Prices::Adapted => self.adapt(source, self.in_unit_of(source, rows)),
+                }));
             }
             all.set(&name, concatenated(data::schema(&name), &parts));
         }
         all
     }
 
-    /// Checks that a result has the rows that a single database would return. That database holds
+    /// Returns the rows that a single database gives for the query of `answer`. That database holds
     /// the versions that the engine read. It leaves out the rows of sub-queries that got no answer.
-    pub(super) fn check_result(&self, answer: &Answer, history: &History) -> Result<(), String> {
+    fn expected(
+        &self,
+        answer: &Answer,
+        history: &History,
+        prices: Prices,
+    ) -> Result<Relation, Error> {
         let version = |source: u8| {
             let read = answer.reads.iter().rev().find(|read| read.source == source);
             history.version(source, read.map_or(1, |read| read.version))
         };
-        let central = self.central_snapshot(version, |source, table| {
-            self.is_table_missing(answer, source, table)
-        });
-        let expected = match evaluate(&self.split.plan.query, &central) {
-            Ok(rows) => rows,
-            Err(error) => return Err(broken::no_evaluation(&error)),
-        };
-        if expected.sorted().rows() == answer.rows.sorted().rows() {
+        let absent = |source, table: &str| self.is_table_missing(answer, source, table);
+        evaluate(&self.split.plan.query, &self.central_snapshot(version, absent, prices))
+    }
+
+    /// Returns the error of a result, if a misread unit is its only cause.
+    pub(super) fn unit_error(&self, answer: &Answer, history: &History) -> Option<UnitError> {
+        let feed = self.source_name(self.misread_feed()?);
+        let right = self.expected(answer, history, Prices::True).ok()?;
+        let misread = self.expected(answer, history, Prices::Adapted).ok()?;
+        let totals = answer.total.zip(total(&right)).filter(|(got, right)| got != right);
+        (has_rows_of(answer, &misread) && !has_rows_of(answer, &right))
+            .then_some(UnitError { feed, totals })
+    }
+
+    /// Checks that a result has the rows that a single database would return.
+    pub(super) fn check_result(&self, answer: &Answer, history: &History) -> Result<(), String> {
+        let expected = self.expected(answer, history, Prices::True);
+        let expected = expected.map_err(|error| broken::no_evaluation(&error))?;
+        if has_rows_of(answer, &expected) {
             return Ok(());
         }
         let count = |rows: &Relation| (rows.rows().len() as u64, total(rows));
@@ -74,10 +110,14 @@ impl Federation {
     /// Returns the total, in cents, that a result would have with the latest prices.
     pub(super) fn current_total(&self, answer: &Answer, history: &History) -> Option<i64> {
         let latest = |source: u8| history.version(source, u32::MAX);
-        let central = self
-            .central_snapshot(latest, |source, table| self.is_table_missing(answer, source, table));
+        let absent = |source, table: &str| self.is_table_missing(answer, source, table);
+        let central = self.central_snapshot(latest, absent, Prices::True);
         evaluate(&self.split.plan.query, &central).ok().as_ref().and_then(total)
     }
+}
+
+fn has_rows_of(answer: &Answer, expected: &Relation) -> bool {
+    expected.sorted().rows() == answer.rows.sorted().rows()
 }
 
 /// Describes the first value that differs from the expected rows, with its row and the expected

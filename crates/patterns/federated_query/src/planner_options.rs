@@ -58,15 +58,19 @@ impl Federation {
         all
     }
 
+    fn pushes_down(&self) -> bool {
+        self.pushdown == Switch::On && self.query.is_pushed_down(self.formats())
+    }
+
     /// Returns whether several sources each send their top rows, so that the engine must reapply
     /// the limit.
     pub(super) fn is_limited_twice(&self) -> bool {
-        self.pushdown == Switch::On && self.query.is_limited_twice(self.sources.into())
+        self.pushes_down() && self.query.is_limited_twice(self.sources.into())
     }
 
     /// Returns whether an average is merged from several sources.
     pub(super) fn averages_sources(&self) -> bool {
-        self.pushdown == Switch::On && self.query.averages_sources(self.sources.into())
+        self.pushes_down() && self.query.averages_sources(self.sources.into())
     }
 
     /// Returns whether the query filters on a column that a left join pads with NULL.

@@ -3,6 +3,7 @@
 
 use super::algorithm::{Line, RULES, switched_off};
 use super::central_copy::COPY_EVERY;
+use super::formats::Formats;
 use super::text::short_duration;
 use super::{Execution, Federation, Hedge, Moment};
 use crate::lesson::algorithm::Pseudocode;
@@ -97,6 +98,10 @@ on Update(newData, time):
   data = newData
   asOf = time";
 
+const CENTS: &str = "
+on sending Rows:
+  rows.prices *= 100  // in cents";
+
 /// Returns the pseudocode for these settings.
 pub(super) fn listing(it: &Federation) -> Algorithm {
     let mut code = Pseudocode::parse("", &RULES, switched_off(it));
@@ -131,12 +136,23 @@ pub(super) fn listing(it: &Federation) -> Algorithm {
     for (_, text) in optional.into_iter().filter(|(applies, _)| *applies) {
         code.append(text);
     }
+    if let Some(feed) = it.queried_json_feed().map(|feed| it.source_name(feed)) {
+        code.append(&format!("## {feed}: a JSON API{CENTS}"));
+        code.append(&format!("## Adapter: in the engine\non Rows from {feed}, first:"));
+        code.append(match it.formats() {
+            Formats::Changed => "  keep rows.prices  // expects dollars",
+            _ => "  rows.prices /= 100  // to dollars",
+        });
+    }
     code.finish(Lines::NONE)
 }
 
 /// Appends the handlers with which the engine fetches rows from the sources.
 fn append_sub_queries(it: &Federation, code: &mut Pseudocode<Line>) {
     code.append(ENGINE);
+    if it.formats() != Formats::Same {
+        code.reword(Line::PushDown, "push work into subs, except to CSV");
+    }
     if it.cut == Moment::Common {
         code.append(&format!(
             "  subs.moment = now - {} # +split",

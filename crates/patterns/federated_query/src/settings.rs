@@ -4,6 +4,7 @@
 
 use super::algorithm::Line;
 use super::data::Data;
+use super::formats::Formats;
 use super::plan::Catalog;
 use super::queries::Question;
 use super::relation::Name;
@@ -15,7 +16,8 @@ use super::text::{
 use super::{algorithm, setup};
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
-use crate::lesson::{Choice, Group, Latency, Param, Switch, Value, Values, choice};
+use crate::lesson::phrase::phrase_by_id;
+use crate::lesson::{Choice, Group, Latency, Param, Params, Switch, Value, Values, choice};
 use crate::sim::{Lines, Span};
 use std::rc::Rc;
 
@@ -109,6 +111,21 @@ settings! {
         /// For each market feed, the stock whose price appears on the feed's card.
         shown: Rc<[Option<Name>]> = |_| Rc::new([]);
     }
+}
+
+/// Returns all parameters. `Federation` is released, so it has no field for `formats`, whose value
+/// is in its `split`.
+pub(super) fn params() -> Params {
+    let (declared, shared) = (Federation::settings(), Params::new(Vec::new()));
+    let mut all = Vec::new();
+    for param in declared.iter().filter(|param| shared.get(param.name).is_none()) {
+        all.push(param.clone());
+        if param.name == "sources" {
+            let phrase = const { phrase_by_id("formats", SETTINGS) };
+            all.push(Param::choice::<Formats>(phrase.id, phrase.title).about(phrase.text));
+        }
+    }
+    Params::new(all)
 }
 
 /// Reads the settings from the values of a link. `setup::federation` completes the result.
@@ -259,6 +276,11 @@ impl Asked {
         matches!(self, Asked::Movers | Asked::Largest | Asked::Crowded)
     }
 
+    /// Returns whether the sources of this query can apply its LIMIT or compute its average.
+    pub(super) fn is_pushed_down(self, formats: Formats) -> bool {
+        formats == Formats::Same || self == Asked::Movers
+    }
+
     /// Returns whether a result can contain prices from several feeds. With two sources there is
     /// only one feed.
     pub(super) fn compares_prices(self, sources: u32) -> bool {
@@ -288,7 +310,7 @@ impl Mistake {
     /// Returns whether this mistake can have an effect under these settings.
     fn has_effect(self, values: &Values) -> bool {
         let (query, sources) = (selected_query(values), values.count("sources"));
-        let pushes = values.is_on("pushdown");
+        let pushes = values.is_on("pushdown") && query.is_pushed_down(values.choice("formats"));
         match self {
             Mistake::None | Mistake::Silent => true,
             Mistake::Double => is_replicated(values),

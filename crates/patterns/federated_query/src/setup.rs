@@ -6,6 +6,7 @@
 //! `planner_options.rs`.
 
 use super::data::{Data, Generator, SECTORS, Setup};
+use super::formats::{Formats, turn_into_files};
 use super::plan::Catalog;
 use super::queries::Question;
 use super::relation::Name;
@@ -51,18 +52,21 @@ pub(super) fn federation(values: &Values) -> Federation {
         lag_us: it.lag.0,
         now_us: 0,
     };
-    (it.data, it.known) = cached_sources(DataKey(setup, it.catalog, it.delay.0 * 2 + it.work.0));
+    let (formats, latency_us) = (values.choice("formats"), it.delay.0 * 2 + it.work.0);
+    (it.data, it.known) = cached_sources(DataKey(setup, it.catalog, latency_us, formats));
     if let Some(plan) = it.federated(&it.options()) {
-        it.split = Rc::new(SplitQuery::new(plan, &it.known));
+        let mut split = SplitQuery::new(plan, &it.known);
+        split.formats = formats;
+        it.split = Rc::new(split);
     }
     it.shown = it.all_sources().map(|source| it.displayed_symbol(source)).collect();
     it
 }
 
 /// The inputs that determine the tables and the catalog: the data generator's settings, whether the
-/// catalog is fresh or stale, and the expected sub-query latency in microseconds.
+/// catalog is fresh or stale, the expected sub-query latency in microseconds, and the formats.
 #[derive(Copy, Clone, PartialEq)]
-struct DataKey(Setup, Known, u64);
+struct DataKey(Setup, Known, u64, Formats);
 
 /// The tables and the engine's catalog.
 type Sources = (Rc<Data>, Rc<Catalog>);
@@ -96,6 +100,9 @@ fn cached_sources(data_key: DataKey) -> Sources {
         // row is negligible, so it is entered as 0.
         (source.row_us, source.bytes_per_ms) = (0, BYTES_PER_US * 1_000);
         source.replicas.iter_mut().for_each(|replica| replica.latency_us = data_key.2);
+    }
+    if data_key.3 != Formats::Same {
+        turn_into_files(&mut data);
     }
     let catalog = Federation::planning_catalog(&mut data, data_key.1);
     let sources = (Rc::new(data), Rc::new(catalog));

@@ -247,7 +247,9 @@ impl Federation {
                 }
                 Ok((version, as_of)) => {
                     let ticks = &node.ticks[..version];
-                    let (rows, scanned) = self.read(self.source_of(io.me()), ticks, &job.query);
+                    let source = self.source_of(io.me());
+                    let (rows, scanned) = self.read(source, ticks, &job.query);
+                    let rows = self.in_unit_of(source, rows);
                     let duration = self.service_time(node, scanned, rows.bytes(), io);
                     let since = ticks.last().map_or(INITIAL_TICK.at, |tick| tick.at).min(as_of);
                     let version = version as u32;

@@ -14,6 +14,7 @@
 use super::Federation;
 use super::algorithm::Line;
 use super::evaluation_cache::{self, evaluate};
+use super::formats::Formats;
 use super::plan::{Catalog, Federated, Lineage, Plan, Range, Scan, SourceId};
 use super::relation::{Name, Relation, Row, Schema, Snapshot, Value};
 use super::sql::sql;
@@ -70,6 +71,8 @@ pub struct SplitQuery {
     /// The final step, which combines the rows of all parts. It is instrumented to track which
     /// parts contribute to each row.
     lineage: Option<Rc<Lineage>>,
+    /// The formats of the sources.
+    pub(crate) formats: Formats,
 }
 
 impl SplitQuery {
@@ -101,7 +104,7 @@ impl SplitQuery {
             }
         }
         let lineage = Lineage::of(&plan.finish).ok().map(Rc::new);
-        SplitQuery { plan: Rc::new(plan), parts, queried, pruned, lineage }
+        SplitQuery { plan: Rc::new(plan), parts, queried, pruned, lineage, formats: Formats::Same }
     }
 
     /// Returns the sub-queries that build the central copy: a full scan of every table at every
@@ -138,7 +141,7 @@ impl SplitQuery {
         };
         let plan = Rc::new(plan);
         let (parts, queried, pruned) = (Vec::new(), Vec::new(), Vec::new());
-        SplitQuery { plan, parts, queried, pruned, lineage: None }
+        SplitQuery { plan, parts, queried, pruned, lineage: None, formats: Formats::Same }
     }
 
     /// Returns the request for the part at index `at`.

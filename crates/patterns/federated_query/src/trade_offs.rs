@@ -14,6 +14,7 @@ pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("freshness", freshness_effects, freshness_picture),
         Setting::new("centralised", copy_effects, copy_picture),
         Setting::new("execution", execution_effects, execution_picture),
+        Setting::new("formats", format_effects, format_picture).input(),
     ],
     happenings: &[
         Happening {
@@ -37,6 +38,7 @@ pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
 const QUIET: &str = "skip=all&latency=constant";
 /// A query shortly before the central copy is refreshed.
 const LATE_QUERY: &str = "skip=all&latency=constant&do=9s.ask.M";
+const ASKS: &str = "The manager sends her query.";
 const OUTAGE: &str = "All nodes of one source crash, then the manager asks.";
 const BYTES: Unit = Unit::Count("byte", "bytes");
 /// Number of queries in a run of the freshness bound's picture. They are spread over a minute.
@@ -112,7 +114,7 @@ fn copy_effects(change: &Change<'_>) -> Effects {
     let outage = Effect::new("outage", OUTAGE, outage_query(change.now), partial(), tell_partial)
         .answering(&["primary-down"]);
     let age = Effect::new("age", title, LATE_QUERY, age(), tell_age).answering(&["market-drops"]);
-    let wait = Effect::new("wait", "The manager sends her query.", LATE_QUERY, wait(), tell_wait)
+    let wait = Effect::new("wait", ASKS, LATE_QUERY, wait(), tell_wait)
         .either("The manager waits **{now}** for a result, not {before}.");
     if change.now.is_on("centralised") {
         Effects::of([
@@ -157,13 +159,10 @@ fn execution_effects(change: &Change<'_>) -> Effects {
     if let Some(effects) = timed_out(change.now) {
         return effects;
     }
-    let title = "The manager sends her query.";
-    let wait = Effect::new("wait", title, LATE_QUERY, wait(), tell_wait)
+    let wait = Effect::new("wait", ASKS, LATE_QUERY, wait(), tell_wait)
         .either("The manager waits **{now}** for a result, not {before}.")
         .answering(&["split", "rows-return"]);
-    let tell =
-        |run: &Played<'_>| received(run, "result", format!("The sources sent {}.", run.text()));
-    let rows = Effect::new("rows", title, LATE_QUERY, Figure::metric("bytes", BYTES), tell);
+    let rows = Effect::new("rows", ASKS, LATE_QUERY, Figure::metric("bytes", BYTES), tell_bytes);
     if change.words("execution")[1] == "sequential" {
         let text = "Early rows narrow later sub-queries, so sources send **{now}**, not {before}.";
         Effects::of([wait, rows.better(text)])
@@ -180,6 +179,44 @@ fn execution_picture(_: &Values) -> Picture {
         vec![
             Column::new("wait", "Wait for a result", LATE_QUERY, 1, wait()),
             Column::new("rows", "Sent by sources", LATE_QUERY, 1, Figure::metric("bytes", BYTES)),
+        ]
+    };
+    Picture::new(columns, "your query, constant delays and no central copy.")
+        .base("centralised=off")
+}
+
+fn tell_bytes(run: &Played<'_>) -> Outcome {
+    received(run, "result", format!("The sources sent {}.", run.text()))
+}
+
+fn tell_wrong(run: &Played<'_>) -> Outcome {
+    if run.value() == Some(0.0) {
+        return received(run, "right", "The result equals that of a single database.");
+    }
+    received(run, "wrong", "The result is wrong, and carries no warning.")
+}
+
+fn format_effects(change: &Change<'_>) -> Effects {
+    let wrong = Effect::new("wrong", ASKS, LATE_QUERY, Figure::broken("equal"), tell_wrong)
+        .worse("The engine takes one feed's cents for dollars, so **the result is wrong**.")
+        .better("The engine reads every price in its true unit, so **the result is right**.");
+    let rows = Effect::new("rows", ASKS, LATE_QUERY, Figure::metric("bytes", BYTES), tell_bytes)
+        .worse("A CSV file cannot filter, so the sources send **{now}**, not {before}.")
+        .better("A SQL database can filter, so the sources send **{now}**, not {before}.");
+    // A broken rule can make a result wrong under one plan only, whatever the unit.
+    let wrong = change.involves("formats", "changed").then(|| wrong.answering(&["cents"]));
+    Effects::of(wrong.into_iter().chain([rows.answering(&["file"])]))
+}
+
+fn format_picture(_: &Values) -> Picture {
+    let columns = |_: &Values| {
+        vec![
+            Column::new("rows", "Sent by sources", LATE_QUERY, 1, Figure::metric("bytes", BYTES)),
+            Column::new("wrong", "Wrong results", LATE_QUERY, 1, Figure::broken("equal")).failing(
+                |it| it > 0.0,
+                ASKS,
+                tell_wrong,
+            ),
         ]
     };
     Picture::new(columns, "your query, constant delays and no central copy.")
@@ -233,7 +270,7 @@ fn freshness_effects(change: &Change<'_>) -> Effects {
     let title = if values.count("replicas") > 1 {
         format!("The replicas lag {behind} behind their primaries. The manager asks.")
     } else {
-        "The manager sends her query.".to_string()
+        ASKS.to_string()
     };
     let query = format!("{start}{ask}us.ask.M");
     let age = Effect::new("age", &title, &query, age(), tell_age);

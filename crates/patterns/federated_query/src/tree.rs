@@ -8,6 +8,7 @@ mod memo;
 use super::answer::Answer;
 use super::cast::ENGINE;
 use super::engine::{Engine, Reply, Stage, SubQueryRun};
+use super::formats::Format;
 use super::plan::{Node, Plan, Rule, Site};
 use super::text::{self, plan as words, short_duration};
 use super::{Federation, evaluation_cache};
@@ -84,7 +85,16 @@ pub(super) fn operator_of_step(protocol: &Federation, step: &str) -> Option<usiz
 fn remarks(protocol: &Federation) -> Vec<String> {
     let decisions = protocol.split.plan.decisions.iter().filter(|it| it.rule != Rule::Replica);
     let turns = (protocol.replicas > 1).then(|| words::REPLICAS_TAKE_TURNS.to_string());
-    decisions.map(|it| it.text.to_string()).chain(turns).collect()
+    let mut files = protocol.split.queried.clone();
+    files.retain(|source| protocol.format(*source) == Format::Csv);
+    let files = (!files.is_empty()).then(|| text::formats::files_in_plan(&protocol.names(&files)));
+    let formats = files.into_iter().chain(adapter_remark(protocol));
+    formats.chain(decisions.map(|it| it.text.to_string())).chain(turns).collect()
+}
+
+fn adapter_remark(protocol: &Federation) -> Option<String> {
+    let feed = protocol.source_name(protocol.queried_json_feed()?);
+    Some(text::formats::adapter_in_plan(&feed, protocol.formats()))
 }
 
 /// Returns the plans that the user can compare, each with its estimated time and bytes.
@@ -176,6 +186,7 @@ impl<'w> View<'w> {
                 let sub = self.sub_query(part);
                 let reply = sub.and_then(SubQueryRun::reply);
                 let is_root = node.operator == 0;
+                let is_misread = protocol.misread_feed() == Some(self.source(part));
                 let all = self.rows(op);
                 let rows = all.as_ref().and_then(|all| all.get(node.operator as usize));
                 let as_of = reply.map(|reply| reply.as_of);
@@ -192,6 +203,7 @@ impl<'w> View<'w> {
                     progress: self.progress(op),
                     tone: match sub.map(|sub| &sub.stage) {
                         Some(Stage::Missing) => Tone::Bad,
+                        Some(Stage::Done(_)) if is_root && is_misread => Tone::Bad,
                         _ if is_stale && is_root => Tone::Warn,
                         _ => Tone::Plain,
                     },

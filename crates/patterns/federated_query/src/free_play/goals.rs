@@ -8,6 +8,7 @@ use crate::live::{ScoreName, Task};
 pub(super) const RESULTS: ScoreName = ScoreName { id: "results", label: "Results" };
 pub(super) const PARTIAL: ScoreName = ScoreName { id: "partial", label: "Partial" };
 pub(super) const STALE: ScoreName = ScoreName { id: "stale", label: "Stale results" };
+pub(super) const WRONG: ScoreName = ScoreName { id: "wrong", label: "Wrong results" };
 pub(super) const WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
 pub(super) const AGE: ScoreName = ScoreName { id: "age", label: "Age of the oldest data" };
 pub(super) const ROWS: ScoreName = ScoreName { id: "rows", label: "Rows fetched" };
@@ -42,6 +43,8 @@ pub(super) const TASKS: &[Task] = &[FAIL_OVER, LOSE_PART, LOSE_MONEY];
 
 pub(super) fn scores(lesson: &Federation) -> &'static [ScoreName] {
     match (lesson.centralised, lesson.freshness) {
+        (_, None) if lesson.misread_feed().is_some() => &[WRONG, RESULTS, PARTIAL, WAIT, AGE],
+        (_, Some(_)) if lesson.misread_feed().is_some() => &[WRONG, STALE, PARTIAL, WAIT, AGE],
         (Switch::Off, None) => SCORES,
         (Switch::Off, Some(_)) => &[STALE, PARTIAL, WAIT, AGE, ROWS],
         (Switch::On, None) => &[COPY, PARTIAL, WAIT, AGE, ROWS],

@@ -12,7 +12,7 @@ use crate::lesson::Tone;
 use crate::live::{EntryId, Figure, Journal, Request, duration};
 use crate::message::{Command, Message, Note, Why};
 use crate::sim::{MessageFault, Outcome, SortedMap, Span, Time};
-use crate::text::{age_verb, are, money};
+use crate::text::{age_verb, are, formats, money};
 use crate::{Federation, Moment};
 
 /// The manager's open queries and sell orders, each by its number.
@@ -22,6 +22,8 @@ pub(super) struct Requests {
     sales: SortedMap<u32, Option<EntryId>>,
     /// Number of stale results.
     stale: u64,
+    /// Number of results that differ from a single database's, while a unit is misread.
+    wrong: u64,
     /// Number of rows that the engine has received.
     rows: u64,
     /// Whether the learner has acted since Chaos was last on. With a tight freshness bound, Traffic
@@ -74,6 +76,7 @@ impl Requests {
             }
         }
         journal.count(goals::STALE, self.stale, Tone::Warn);
+        journal.count(goals::WRONG, self.wrong, Tone::Bad);
         journal.count(goals::ROWS, self.rows, Tone::Plain);
         if moment.step.index == 0 || arrival.is_some() {
             let results = moment.world.history().stats.latencies.len();
@@ -164,6 +167,12 @@ impl Requests {
                 format!("Query {number} took {after}, and the data of {stale} is too old.{why}");
             report(journal, entry, "A result was stale.", &text);
         }
+        let history = moment.world.history();
+        if lesson.misread_feed().is_some() && lesson.check_result(answer, history).is_err() {
+            self.wrong += 1;
+            let text = formats::in_feed(lesson.unit_error(answer, history).as_ref());
+            report(journal, entry, "A result was wrong.", &text);
+        }
         let detour = detour.filter(|(why, _)| *why != Why::Rejected).map(|(_, text)| text);
         Some(Arrival { number, wait, is_partial, detour })
     }
@@ -177,9 +186,15 @@ impl Requests {
                 journal.pend(entry, "Waiting");
                 self.sales.insert(manager(moment.world).map_or(0, |it| it.orders), entry);
             }
-            (Note::Sold { expected, paid, .. }, Some((.., Message::Sold { number, .. }))) => {
-                journal.tell(self.sales.remove(number).flatten(), &note.to_string());
-                journal.task(goals::LOSE_MONEY, paid < expected);
+            (Note::Sold { expected, paid, .. }, Some((from, _, Message::Sold { number, .. }))) => {
+                let (lesson, entry) = (moment.protocol, self.sales.remove(number).flatten());
+                journal.tell(entry, &note.to_string());
+                let mut quoted = *expected;
+                if lesson.misread_feed() == Some(lesson.source_of(from)) {
+                    journal.tell(entry, formats::MISREAD_SALE);
+                    quoted /= 100;
+                }
+                journal.task(goals::LOSE_MONEY, *paid < quoted);
             }
             _ => {}
         }

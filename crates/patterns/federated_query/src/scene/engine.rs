@@ -11,7 +11,7 @@ use crate::answer::Answer;
 use crate::cast::ENGINE;
 use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, Track, things};
 use crate::engine::{Stage, SubQueryRun};
-use crate::kit::words::pluralize;
+use crate::kit::words::{dollars, pluralize};
 use crate::lesson::Switch;
 use crate::text::{self, short_duration};
 use crate::{Asked, Moment};
@@ -97,8 +97,8 @@ fn join_labels(ctx: &SceneContext<'_>, answer: &Answer) -> Vec<String> {
 }
 
 fn sum_labels(_: &SceneContext<'_>, answer: &Answer) -> Vec<String> {
-    let total = answer.total.map(format::price);
-    total.into_iter().chain([format::rows(answer.rows.rows().len())]).collect()
+    let total = answer.total.map(|total| [format::price(total), dollars(total / 100)]);
+    total.into_iter().flatten().chain([format::rows(answer.rows.rows().len())]).collect()
 }
 
 fn scan_title(ctx: &SceneContext<'_>, source: u8) -> Vec<String> {
@@ -142,6 +142,8 @@ pub(super) fn scan_state(ctx: &SceneContext<'_>, source: u8) -> StepState {
     let (rows, color) = (format::rows(count), ctx.color(source));
     if own().any(|sub| !sub.extra_replies.is_empty()) {
         StepState::Done(vec![format!("{rows} twice"), "twice".into()], Color::Bad)
+    } else if count > 0 && ctx.lesson.misread_feed() == Some(source) {
+        StepState::Done(vec!["prices × 100".into(), "× 100".into()], Color::Bad)
     } else if own().filter_map(SubQueryRun::reply).all(|reply| reply.is_cached) {
         StepState::Done(vec![format!("{count} cached"), "cached".into()], color)
     } else {
@@ -169,7 +171,8 @@ pub(super) fn step(key: &str, frame: Rect, title: Vec<String>, state: StepState)
                 if color == Color::Ink { outline.fill(Color::WALL) } else { outline.tinted(color) };
             if is_flat {
                 let name = title.last().map_or("", String::as_str);
-                let both = output.iter().map(|it| format!("{name} {it}"));
+                let colon = if name.ends_with(|c: char| c.is_ascii_digit()) { ":" } else { "" };
+                let both = output.iter().map(|it| format!("{name}{colon} {it}"));
                 let line = Line::bold(both.chain([name.to_string()]).collect(), color);
                 return Item::new(key, frame).shape(outline).shapes(shapes::lines(face, &[line]));
             }
@@ -193,10 +196,14 @@ fn copy_cylinder(ctx: &SceneContext<'_>, source: u8) -> Item {
         let empty = Line::plain(vec!["no copy yet".into(), "no copy".into()], Color::Soft);
         return shapes::cylinder(&key, frame, 0.0, CylinderStyle::dashed(Color::Edge), &[empty]);
     };
-    let content = sources::content(ctx, source, copy.version as usize);
+    let mut content = sources::content(ctx, source, copy.version as usize);
+    let is_misread = ctx.lesson.misread_feed() == Some(source);
+    if is_misread {
+        content = vec!["prices × 100".into(), "× 100".into()];
+    }
     let age = format::age(ctx.clock(ENGINE).since(copy.as_of));
     let is_stale = ctx.has_jumped(source, copy.version);
-    let (style, lines) = if is_stale {
+    let (style, lines) = if is_stale || is_misread {
         (CylinderStyle::stale(), [Line::bold(content, Color::Bad), Line::bold(age, Color::Bad)])
     } else {
         let style = CylinderStyle::new(ctx.color(source), Color::Ink);

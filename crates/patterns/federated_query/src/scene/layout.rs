@@ -222,15 +222,16 @@ impl Layout {
     fn sub_query_track(&self, source: u8, replica: u16) -> Track {
         let (scan, primary) = (self.scan(source), self.primary(source));
         if self.is_narrow() {
-            let down =
-                |x: f64, y: f64| Track::from(Point::new(x, scan.y)).line_to(Point::new(x, y));
+            // The track runs from below the scan's text into the lid of the cylinder.
+            let top = scan.bottom() - 4.0;
+            let down = |x: f64, y: f64| Track::from(Point::new(x, top)).line_to(Point::new(x, y));
             if self.replicas == 0.0 {
                 return down(primary.center().x, primary.y);
             }
             let (beside, frame) = (primary.right() - 6.0, self.replica(source, replica.max(1)));
             return match replica {
                 0 => down(beside, primary.y + 3.0),
-                1 => down(frame.center().x, frame.y),
+                1 => down(frame.center().x, frame.y + 5.0),
                 _ => down(beside, frame.center().y).line_to(frame.center()),
             };
         }

@@ -3,11 +3,12 @@
 //! a chapter changes the scene.
 //!
 //! The engine is drawn with its plan, and the sources are drawn with their replicas. The scene also
-//! has a small chart, called the inset. This chart either shows the latency of each sub-query, or
-//! compares a live price with an older copy.
+//! has a small chart, called the inset. This chart shows the latency of each sub-query, a live
+//! price beside an older copy, or what the engine makes of other formats.
 //!
 //! This overview shows everything. The story's chapters ask for the scene in `close_up/` instead.
 
+mod adapters;
 mod close_up;
 mod engine;
 mod format;
@@ -172,15 +173,18 @@ impl<'s> SceneContext<'s> {
     fn inset(&self, speech: Option<&manager::Speech>) -> Item {
         let frame = self.layout.inset;
         let chart = price_chart::PriceChart::of(self);
+        let passages = adapters::passages(self);
         if self.layout.is_narrow() {
             let spoken = speech.and_then(|it| Some((it.summary.clone()?, it.color)));
             let line = spoken.or_else(|| chart.map(|it| it.summary()));
+            let line = line.or_else(|| adapters::summary(&passages));
             let (label, color) = line.unwrap_or_else(|| latency_bars::summary(self));
             let line = shapes::fitted(frame.center(), &[&label, ""], frame.width, color);
             return Item::new(INSET, frame).shape(line);
         }
         match chart {
             Some(chart) => chart.inset(frame),
+            None if !passages.is_empty() => adapters::inset(frame, &passages),
             None => price_chart::before_copy(self).unwrap_or_else(|| latency_bars::inset(self)),
         }
     }

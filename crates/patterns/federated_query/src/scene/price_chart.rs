@@ -36,7 +36,8 @@ impl<'s> PriceChart<'s> {
     /// gets one only if it has missed an update and `replaces_latency_bars` is true.
     pub(super) fn of(ctx: &SceneContext<'s>) -> Option<PriceChart<'s>> {
         let (lesson, feed) = (ctx.lesson, ctx.lesson.last_feed());
-        let ticks = &ctx.source(lesson.replica(feed, 0)).filter(|_| lesson.reads_prices())?.ticks;
+        let is_comparable = lesson.reads_prices() && lesson.misread_feed().is_none();
+        let ticks = &ctx.source(lesson.replica(feed, 0)).filter(|_| is_comparable)?.ticks;
         let (holder, version, as_of, now) = if ctx.is_central() {
             let copy = ctx.engine()?.copies.get(&(feed, "quotes".into()))?;
             ("copy", copy.version as usize, copy.as_of, ctx.clock(ENGINE))

@@ -15,8 +15,10 @@ use crate::{Asked, Moment, Workload};
 /// The result that the manager sees.
 pub(super) struct ShownResult<'s> {
     pub(super) answer: &'s Answer,
-    /// Whether a broken rule has made the result wrong or incomplete without a warning.
+    /// Whether the result is wrong or incomplete without a warning.
     pub(super) is_wrong: bool,
+    /// Whether it is wrong only because the engine took cents for dollars.
+    pub(super) is_misread: bool,
 }
 
 /// A row on the screen.
@@ -30,9 +32,9 @@ pub(super) struct Row {
     /// The age of the row's price when the result was computed. A row without a price uses the age
     /// of its oldest input.
     pub(super) age: Option<Span>,
-    /// The highlight color. It is amber if the result reports the row's source as too old.
-    /// Otherwise it is green if the source has replicas and the row came from the primary. A row
-    /// whose price has jumped since it was read (`is_stale`) is never green.
+    /// The highlight color. It is red if the row has a misread price, and amber if the result
+    /// reports its source as too old. Otherwise it is green if the source has replicas and the row
+    /// came from the primary. A row whose price has jumped (`is_stale`) is never green.
     pub(super) highlight: Option<Color>,
     /// Whether the row's price has jumped since it was read. The manager cannot see this.
     pub(super) is_stale: bool,
@@ -47,11 +49,11 @@ impl<'s> ShownResult<'s> {
         let is_current = manager.open.is_empty() || lesson.workload == Workload::Burst;
         let answer = manager.last.as_deref().filter(|_| is_current)?;
         let hides_gap = !answer.absent.is_empty() && answer.missing.is_empty();
-        let differs = || lesson.check_result(answer, ctx.shot.world.history()).is_err();
-        Some(ShownResult {
-            answer,
-            is_wrong: hides_gap || (!broken_rules(lesson).is_empty() && differs()),
-        })
+        let history = ctx.shot.world.history();
+        let is_misread = lesson.unit_error(answer, history).is_some();
+        let differs =
+            || !broken_rules(lesson).is_empty() && lesson.check_result(answer, history).is_err();
+        Some(ShownResult { answer, is_wrong: hides_gap || is_misread || differs(), is_misread })
     }
 
     /// Returns up to `count` rows from the start of the result, and the number of rows omitted. The
@@ -111,13 +113,15 @@ impl<'s> ShownResult<'s> {
             }
         };
         let is_stale = read.is_some_and(|it| ctx.has_jumped(it.source, it.version));
+        let highlight = read.and_then(highlight).filter(|it| !is_stale || *it == Color::Warn);
+        let is_misread = answer.reads_of(index).any(|it| lesson.misread_feed() == Some(it.source));
         Row {
             color: read.map_or(Color::Edge, |it| ctx.color(it.source)),
             name,
             detail,
             value,
             age: read.map(|it| answer.finished_at.since(it.as_of)),
-            highlight: read.and_then(highlight).filter(|it| !is_stale || *it == Color::Warn),
+            highlight: is_misread.then_some(Color::Bad).or(highlight),
             is_stale,
         }
     }

@@ -108,7 +108,8 @@ pub(super) fn cylinder(
     content: &[Line],
 ) -> Item {
     let spare = frame.height - 16.0 * content.len() as f64;
-    let bulge = ((spare - 2.0) / 2.0).clamp(2.0, 7.0) as i32;
+    let bulge = ((spare - 2.0) / if content.len() == 1 { 3.5 } else { 2.0 }).clamp(2.0, 7.0);
+    let bulge = bulge.min(frame.height / 5.0) as i32;
     let (radius, side) = ((frame.width + tuck) as i32 / 2, frame.height as i32 - 2 * bulge);
     let (top, across) = (frame.at(0.0, f64::from(bulge)), 2 * radius);
     let arc = format!("a{radius} {bulge} 0 0 0");

@@ -1,15 +1,17 @@
 //! Draws the data sources under their column headings. A primary shows its live data, and a replica
 //! shows the age of its data. A node may be labeled "live", "slow" or "queued". A replica that has
-//! missed an update is "stale".
+//! missed an update is "stale". If the sources differ in format, each primary names its own.
 
 use super::shapes::{self, CylinderStyle, Line, plain};
 use super::{SceneContext, format};
 use crate::Federation;
 use crate::draw::{Anchor, Color, Flight, Item, Point, Shape, Sign, things};
+use crate::formats::Formats;
 use crate::lesson::SentMessage;
 use crate::message::Message;
 use crate::relation::Tables;
 use crate::sim::NodeId;
+use crate::text::formats;
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let (lesson, layout) = (ctx.lesson, &ctx.layout);
@@ -69,11 +71,14 @@ fn primary(ctx: &SceneContext<'_>, source: u8) -> Item {
         None => {
             let version = ctx.source(node).map_or(0, |it| it.ticks.len());
             let live = || Line::state("live", Color::Answer, Sign::Check);
-            let lines = vec![
-                Line::bold(names, color),
-                Line::plain(content(ctx, source, version), Color::Ink),
-                load_status(ctx, node).unwrap_or_else(live),
-            ];
+            let content = Line::plain(content(ctx, source, version), Color::Ink);
+            let lines = if ctx.lesson.formats() == Formats::Same {
+                vec![Line::bold(names, color), content, load_status(ctx, node).unwrap_or_else(live)]
+            } else {
+                let format = formats::names(ctx.lesson.format(source)).map(String::from);
+                let format = Line::bold(format.to_vec(), Color::Ink);
+                vec![Line::bold(names, color), format, load_status(ctx, node).unwrap_or(content)]
+            };
             (CylinderStyle::new(color, Color::Ink), lines)
         }
     };

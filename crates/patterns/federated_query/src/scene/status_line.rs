@@ -2,7 +2,7 @@
 //! the scene's summary for screen readers.
 
 use super::result::ShownResult;
-use super::{SceneContext, format, price_chart};
+use super::{SceneContext, adapters, format, price_chart};
 use crate::algorithm::Line;
 use crate::cast::ENGINE;
 use crate::draw::{Color, things};
@@ -20,6 +20,7 @@ pub(super) fn verdict<'s>(
     };
     let (answer, age) = (shown.answer, short_duration(shown.answer.age()));
     match answer.names_of(&answer.missing)[..] {
+        _ if shown.is_misread => ("Wrong result: cents read as dollars".to_string(), Color::Bad),
         _ if shown.is_wrong => ("Wrong result, with no warning".to_string(), Color::Bad),
         [] if !answer.stale.is_empty() => (format!("Over the bound: {age} old"), Color::Warn),
         [] if !ctx.lesson.is_enabled(Line::TimeAtSource) => {
@@ -55,6 +56,7 @@ impl<'s> SceneContext<'s> {
         }
         sentences
             .extend(price_chart::PriceChart::of(self).map(|it| format!("{}.", it.summary().0)));
+        sentences.extend(adapters::summary(&adapters::passages(self)).map(|it| it.0 + "."));
         sentences.join(" ")
     }
 }

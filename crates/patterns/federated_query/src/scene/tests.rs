@@ -66,7 +66,7 @@ const CLAIMS: &[(&str, &str, &str)] = &[
     ("join-and-sum", "engine", "sources 34 ms trip 23 ms"),
     ("join-and-sum", "screen", "Total $156,551.05"),
     ("falls-behind", "replica-2", "$181.79"),
-    ("falls-behind", "source-2", "price of SAGE connection cut"),
+    ("falls-behind", "source-2", "price of SAGE cut"),
     ("falls-behind", "primary-2", "$166.24"),
     ("stale-result", "screen", "$181.79 5.2 s old"),
     ("stale-result", "stale", "live price: $165.36"),

@@ -3,9 +3,10 @@
 
 use crate::Federation;
 use crate::answer::Answer;
+use crate::guarantees::EQUAL;
 use crate::lesson::narration::{Epilogue, Finished};
 use crate::message::Note;
-use crate::text::{age_verb, ending as text};
+use crate::text::{age_verb, ending as text, formats};
 
 pub(super) fn ending(run: &Finished<'_, Federation>) -> Epilogue {
     let (it, stats) = (run.protocol, &run.world.history().stats);
@@ -31,6 +32,20 @@ pub(super) fn ending(run: &Finished<'_, Federation>) -> Epilogue {
     ];
     let mut epilogue = Epilogue::default();
     failures.into_iter().flatten().for_each(|sentence| epilogue.failed(sentence));
+    let history = run.world.history();
+    let error = run.notes.iter().find_map(|(.., note)| match note {
+        Note::Answered { answer } => it.unit_error(answer, history),
+        _ => None,
+    });
+    if let Some(error) = error {
+        epilogue.harm(&[EQUAL], &formats::harm(&error));
+    } else if let Some(last) = results.last()
+        && let rows @ 1.. = it.rows_from_files(last)
+        && last.absent.is_empty()
+        && it.check_result(last, history).is_ok()
+    {
+        epilogue.state(formats::cost_of_files(rows));
+    }
     if stats.sold > 0 {
         epilogue.state(text::sales(stats.lost));
     }

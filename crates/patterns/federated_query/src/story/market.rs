@@ -77,7 +77,11 @@ pub(super) fn sells(now: &Now) -> Option<String> {
 }
 
 pub(super) fn pays(now: &Now) -> Option<String> {
+    let (it, exchange) = (now.protocol, now.arrived()?.0);
     note(now, |_, note| match note {
+        Note::Sold { expected, paid, .. } if it.misread_feed() == Some(it.source_of(exchange)) => {
+            Some(text::formats::sale(*expected, *paid))
+        }
         Note::Sold { shares, expected, paid, answer, .. } => {
             Some(text::pays(*shares, *expected, *paid, preventing_bound(now, answer)))
         }

@@ -9,6 +9,7 @@ mod bound;
 mod chapter_texts;
 mod ending;
 mod fallbacks;
+mod formats;
 mod market;
 mod planning;
 mod questions;
@@ -72,6 +73,13 @@ pub(super) fn narration() -> Narration<Federation> {
         .part(part("over-bound", bound::exceeded))
         .part(part("within-bound", bound::too_loose))
         .part(part("new-prices", market::new_prices))
+        .part(part("file", formats::file))
+        .part(part("cents", formats::cents))
+        .part(part("adapter", formats::adapter))
+        .part(part("whole-file", formats::whole_file))
+        .part(part("misread", formats::misread))
+        .question("file", formats::what_is_sent)
+        .question("cents", formats::what_is_used)
         .question("split", questions::is_faster)
         .question("hedge", questions::whose_rows)
         .question("update-lost", questions::next_result)

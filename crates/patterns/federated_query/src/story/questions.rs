@@ -3,7 +3,7 @@
 
 use super::market::pays;
 use super::planning::planned;
-use super::results::{has_several_sub_queries, wait_times};
+use super::results::{compares_orders, wait_times};
 use super::{Now, computed_result, note, received_result};
 use crate::algorithm::Line;
 use crate::answer::Read;
@@ -25,13 +25,15 @@ pub const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("update-lost", 1, "freshness=3s&at=30"),
     when("update-lost", 2, "freshness=3s&do=6s.crash.FB1&at=30"),
     when("update-lost", 3, "do=4s.heal&at=30"),
+    when("cents", 0, "formats=mixed&latency=constant&skip=all&do=2s.ask.M&at=17"),
+    when("cents", 2, "formats=changed&latency=constant&skip=all&do=2s.ask.M&at=17"),
     when("sells", 0, "freshness=3s&at=64"),
     when("sells", 2, "skip=3&do=3.8s.tick.FB1.8&at=62"),
 ];
 
 /// Asks whether the query beats sequential sub-queries. A saving below 5% is neither answer.
 pub(super) fn is_faster(now: &Now) -> Option<Question<Federation>> {
-    let number = planned(now).filter(|_| has_several_sub_queries(now))?;
+    let number = planned(now).filter(|_| compares_orders(now))?;
     let is_parallel = now.protocol.execution == Execution::Parallel;
     let times =
         move |now: &Now| wait_times(now, received_result(now).filter(|it| it.number == number)?);

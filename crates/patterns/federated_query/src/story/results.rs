@@ -8,6 +8,7 @@ use super::{Now, received_result};
 use crate::answer::{Answer, Consistency};
 use crate::cast::ENGINE;
 use crate::engine::FinishedQuery;
+use crate::formats::Formats;
 use crate::guarantees::{check_snapshot, current_violations, excuse};
 use crate::lesson::Switch;
 use crate::sim::Span;
@@ -60,8 +61,11 @@ pub(super) fn wait_times(now: &Now, result: &Answer) -> Option<(Span, Span)> {
     Some((Span(latencies.sum()), result.finished_at.since(running.started_at)))
 }
 
-pub(super) fn has_several_sub_queries(now: &Now) -> bool {
-    now.protocol.split.parts.len() > 2 && now.protocol.cache.is_none()
+/// Whether the story compares parallel with sequential sub-queries. If the sources differ in
+/// format, it is about that instead.
+pub(super) fn compares_orders(now: &Now) -> bool {
+    let it = now.protocol;
+    it.split.parts.len() > 2 && it.cache.is_none() && it.formats() == Formats::Same
 }
 
 /// Returns the caption's remark on whether the sub-queries ran in parallel or sequentially.
@@ -71,7 +75,7 @@ pub(super) fn has_several_sub_queries(now: &Now) -> bool {
 fn parallelism(now: &Now, result: &Answer) -> Parallelism {
     let it = now.protocol;
     let is_alone = it.centralised == Switch::Off && it.workload != Workload::Burst;
-    let is_explained = is_alone && has_several_sub_queries(now) && result.absent.is_empty();
+    let is_explained = is_alone && compares_orders(now) && result.absent.is_empty();
     match (wait_times(now, result).filter(|_| is_explained), it.execution) {
         (None, _) => Parallelism::NoRemark,
         (Some((sum, _)), Execution::Sequential) => Parallelism::Sequential(sum),

@@ -4,6 +4,7 @@ mod algorithm;
 mod captions;
 mod claims;
 mod corrections;
+mod formats;
 mod free_play;
 mod relational;
 mod story;

@@ -69,6 +69,10 @@ pub fn busy(busy: usize, waiting: usize, workers: u32) -> String {
     }
 }
 
+pub fn adapter_for(feed: &str) -> String {
+    format!("adapter for {feed}")
+}
+
 pub fn at_work(busy: usize, workers: u32) -> String {
     format!("{busy} of {workers} at work")
 }
@@ -104,6 +108,7 @@ pub fn rows(count: usize) -> String {
 
 // Sources.
 
+pub const FORMAT: &str = "format";
 pub const TABLES: &str = "tables";
 pub const UPDATES: &str = "updates";
 pub const AS_OF: &str = "data of";

@@ -6,6 +6,7 @@ use super::{are, bytes, money, short_duration};
 use crate::Federation;
 use crate::algorithm::Line;
 use crate::answer::{Answer, Consistency};
+use crate::formats::Formats;
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::Switch;
 use crate::message::{Bound, Command, Message, Note, SubId, Timer, Why};
@@ -265,7 +266,14 @@ pub fn note(lesson: &Federation, world: &World<Federation>, note: &Note) -> Stri
             format!("It asks {} as well.", lesson.node_in_sentence(*to))
         }
         Note::Sent { to, .. } => format!("It retries at {}.", lesson.node_in_sentence(*to)),
-        Note::RowsReceived { age, .. } => format!("The data {is} {} old.", short_duration(*age)),
+        Note::RowsReceived { age, source, rows, .. } => {
+            let unit = match lesson.formats() {
+                _ if *rows == 0 || lesson.json_feed() != Some(*source) => "",
+                Formats::Changed => " Cents count as dollars.",
+                _ => " Cents are converted.",
+            };
+            format!("The data {is} {} old.{unit}", short_duration(*age))
+        }
         Note::Ignored { had_rows: true, .. } => {
             "The sub-query already has its rows, so these are ignored.".to_string()
         }

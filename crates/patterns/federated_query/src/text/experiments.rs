@@ -189,6 +189,24 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "Watch the second result, at 6.4\u{a0}s. It claims prices from the same moment, but those \
          of Feed B are from 1.2\u{a0}s and those of Feed A from 4.8\u{a0}s.",
     ),
+    phrase(
+        "mixed-formats",
+        "Can one query join SQL, CSV and JSON sources?",
+        "Under Settings, “Source formats” is mixed. Watch what Portfolio DB and Feed B send, and \
+         what the engine makes of it.",
+    ),
+    phrase(
+        "csv-file",
+        "Does pushdown work on a CSV file?",
+        "Under Settings, “Source formats” is mixed. Watch the reply of Portfolio DB, then choose \
+         same and compare the bytes under Plan.",
+    ),
+    phrase(
+        "changed-unit",
+        "What if a feed switches from dollars to cents?",
+        "Under Settings, “Source formats” is changed. No node fails and no message is lost. Follow \
+         the price of SAGE from Feed B to the manager's screen.",
+    ),
 ];
 
 /// Headings for groups of experiments, each keyed by the id of the group's first experiment.
@@ -202,6 +220,7 @@ pub const TOPICS: &[Phrase] = &[
     phrase("few-rows", "Joining two sources", "The planner picks the cheaper way to join."),
     phrase("apart", "Prices from different moments", "Sources share no common snapshot."),
     phrase("count-once", "Broken rules", "Each run leaves out one line of the algorithm."),
+    phrase("mixed-formats", "Unlike sources", "Sources differ in format, abilities and units."),
 ];
 
 /// The parameter sweeps, each with a hint on what to watch.

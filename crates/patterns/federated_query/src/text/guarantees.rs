@@ -97,6 +97,7 @@ pub(super) const EXPORTED: &[(&str, &str)] = &[
 pub mod unless {
     pub const NO_BOUND: &str = "there is no freshness bound";
     pub const STALE_CATALOG: &str = "a stale catalog proves nothing";
+    pub const CHANGED_UNIT: &str = "a feed has switched to cents, and its adapter expects dollars";
     pub const SKEWED: &str = "a clock was set, and the age of data is measured with two clocks";
 }
 

@@ -18,6 +18,7 @@ pub mod ending;
 mod events;
 mod experiments;
 mod format;
+pub(crate) mod formats;
 mod guarantees;
 mod messages;
 mod metrics;

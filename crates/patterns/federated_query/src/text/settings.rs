@@ -30,6 +30,11 @@ pub const SETTINGS: &[Phrase] = &[
     phrase("workers", "Workers", "How many queries the engine works on at the same time"),
     phrase("sources", "Sources", "How many databases and price feeds hold the data"),
     phrase(
+        "formats",
+        "Source formats",
+        "Whether the sources differ in format, abilities and units",
+    ),
+    phrase(
         "replicas",
         "Nodes per source",
         "How many nodes each source has: the primary and its replicas",
@@ -103,6 +108,12 @@ pub const HEDGE: &[(&str, &str)] = &[
 pub const KNOWN: &[(&str, &str)] = &[
     ("fresh", "it knows which shares each feed has prices for"),
     ("stale", "some shares have moved to another feed since it was written"),
+];
+
+pub const FORMATS: &[(&str, &str)] = &[
+    ("same", "every source takes SQL and quotes dollars"),
+    ("mixed", "portfolios are CSV files, and the last feed is a JSON API that quotes cents"),
+    ("changed", "like mixed, but the engine still expects dollars from that feed"),
 ];
 
 pub const SERVICE: &[(&str, &str)] = &[

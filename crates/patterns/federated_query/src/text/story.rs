@@ -54,6 +54,11 @@ pub const PARTS: &[Phrase] = &[
     phrase("over-bound", "A result is compared with the bound", ""),
     phrase("within-bound", "The bound lets old prices through", ""),
     phrase("new-prices", "The next result", ""),
+    phrase("file", "One source is a CSV file", ""),
+    phrase("whole-file", "The rows of the file arrive", ""),
+    phrase("cents", "A feed replies in cents", ""),
+    phrase("adapter", "The adapter reads the prices", ""),
+    phrase("misread", "The engine combines the rows", ""),
 ];
 
 // The query.

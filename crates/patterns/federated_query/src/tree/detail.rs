@@ -2,7 +2,7 @@
 //! operator's SQL, status and first 12 output rows. Each row names its sources and the age of its
 //! data.
 
-use super::{FlatOperator, View, memo};
+use super::{FlatOperator, View, adapter_remark, memo};
 use crate::Federation;
 use crate::engine::{Stage, SubQueryRun};
 use crate::kit::words::listed;
@@ -132,6 +132,9 @@ impl View<'_> {
                 }
             };
             all.push(words::status_text(&name, status));
+            if self.protocol.json_feed() == Some(self.source(part)) && op.node.operator == 0 {
+                all.extend(adapter_remark(self.protocol));
+            }
             let attempts = sub.map(|it| it.attempts.len() as u64).filter(|it| *it > 1);
             all.extend(attempts.map(words::attempts));
             all.extend(sub.and_then(|sub| sub.query.keys).map(words::keys));

@@ -11,11 +11,11 @@ mod seats;
 mod source_cards;
 
 use super::result::ShownResult;
-use super::timeline::Attempt;
+use super::timeline::{Attempt, Outcome};
 use super::{SceneContext, cue, messages};
 use crate::cast::{ENGINE, MANAGER};
-use crate::draw::{CapsuleContent, Point, Scene};
-use crate::message::Message;
+use crate::draw::{CapsuleContent, Color, Point, Scene};
+use crate::message::{Message, Why};
 use crate::text;
 use seats::Seats;
 
@@ -64,11 +64,15 @@ impl CloseUp<'_, '_> {
         self.ctx.timeline.as_ref().map_or(&[], |timeline| &timeline.attempts)
     }
 
-    /// Adds the tracks to the followed sources, with the outcomes of rejected and failed attempts.
+    /// Adds the tracks to the sources, with the outcomes of rejected and failed attempts.
     fn add_tracks(&self, scene: &mut Scene) {
         let (lesson, seats) = (self.ctx.lesson, &self.seats);
         scene.add(seats.track(lesson, MANAGER, ENGINE).idle("track-query"));
-        for source in lesson.all_sources().filter(|it| self.follows(*it)) {
+        for source in lesson.all_sources() {
+            if !self.follows(source) {
+                scene.items.extend(seats.stub(source).map(|it| it.idle(format!("stub-{source}"))));
+                continue;
+            }
             for number in 0..lesson.replicas {
                 let node = lesson.replica(source, number);
                 let attempt = self.attempts().iter().rfind(|it| it.to == node);
@@ -77,7 +81,14 @@ impl CloseUp<'_, '_> {
                 }
                 let track = seats.track(lesson, ENGINE, node);
                 let center = Point::new(seats.label_x(), seats.entry(source, number));
-                scene.add(track.idle(format!("track-{}-{}", ENGINE.0, node.0)));
+                let key = format!("track-{}-{}", ENGINE.0, node.0);
+                let has_rescued =
+                    attempt.is_some_and(|it| it.why != Why::First && it.outcome == Outcome::Rows);
+                scene.add(if has_rescued {
+                    track.used(key, Color::Answer)
+                } else {
+                    track.idle(key)
+                });
                 scene.items.extend(attempt.and_then(|it| messages::outcome(self.ctx, it, center)));
             }
         }

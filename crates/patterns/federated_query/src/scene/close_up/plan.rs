@@ -6,7 +6,7 @@ use super::board::Board;
 use super::source_cards::data_name;
 use crate::central_copy::COPY_EVERY;
 use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Track};
+use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Track};
 use crate::message::Why;
 use crate::scene::engine::{self, StepState};
 use crate::scene::shapes::{self, CylinderStyle, Line, plain};
@@ -109,15 +109,25 @@ pub(super) fn latencies(view: &CloseUp<'_, '_>) -> Option<Board> {
         let (is_followed, card) = (view.follows(source), view.seats.card(source));
         let (y, height) = match view.seats.enlarged {
             None => (card.center().y, 0.6 * card.height),
-            Some(_) if !is_followed => (card.center().y, 20.0),
+            Some(_) if !is_followed => (card.center().y + 8.0, 4.0),
             Some(_) => (view.seats.entry(source, ctx.lesson.replica_of(attempt.to)), 22.0),
         };
         let width = (x(attempt.end) - x(attempt.start)).max(2.0);
         let bar = Rect::new(x(attempt.start), y - height / 2.0, width, height);
         let is_slowest = timeline.answer.is_some() && attempt.end == timeline.elapsed;
+        let key =
+            format!("bar-{}-{}-{}", attempt.id.query, attempt.id.sub_query, attempt.id.attempt);
+        let item = Item::new(key, frame).backdrop();
+        if !is_followed {
+            let (name, label) = (ctx.lesson.source_name(source), attempt_label(view, attempt).0);
+            let label = format!("{name}: {label}");
+            picture = picture.child(item.shapes([
+                Shape::rect(bar, 2.0).solid(ctx.color(source)),
+                plain(bar.at(0.0, -9.0), &label, Anchor::Start, Color::Soft),
+            ]));
+            continue;
+        }
         let (label, color) = match attempt.outcome {
-            Outcome::Rows if !is_followed => ("answered".to_string(), Color::Soft),
-            _ if !is_followed => (String::new(), Color::Soft),
             Outcome::Rows if is_slowest && attempt.why == Why::First => {
                 (format!("{}: the slowest", short_duration(attempt.latency())), ctx.color(source))
             }
@@ -131,16 +141,11 @@ pub(super) fn latencies(view: &CloseUp<'_, '_>) -> Option<Board> {
         } else {
             Point::new(frame.right() - 12.0 - needed, bar.y - 11.0)
         };
-        let key =
-            format!("bar-{}-{}-{}", attempt.id.query, attempt.id.sub_query, attempt.id.attempt);
-        picture = picture.child(Item::new(key, frame).backdrop().shapes([
+        picture = picture.child(item.shapes([
             Shape::rect(bar, 4.0).tinted(color),
             plain(at, &label, Anchor::Start, color).bold(),
         ]));
     }
-    let ends = [view.seats.card(0).y + 2.0, frame.bottom() - 5.0]
-        .map(|y| Point::new(left + full + 2.0, y));
-    picture = picture.shape(Shape::line(&ends).stroke(Color::Soft, 1.5).dash(Dash::Dashed));
     let waited = short_duration(timeline.elapsed);
     let timeout = timeline.attempts.iter().find(|it| it.outcome == Outcome::TimedOut);
     let headline = match (timeline.answer, timeout) {
@@ -171,7 +176,7 @@ fn attempt_label(view: &CloseUp<'_, '_>, attempt: &Attempt) -> (String, Color) {
         Outcome::Rows if attempt.why == Why::First => (time, color),
         Outcome::Rows => (format!("{role}: {time}"), color),
         Outcome::Running | Outcome::Overtaken => (format!("{role}: waiting"), Color::Warn),
-        Outcome::TooOld => (format!("{role}: too old"), Color::Bad),
+        Outcome::TooOld => (format!("{role}: too old ({time})"), Color::Bad),
         Outcome::TimedOut => (format!("{role}: no reply for {time}"), Color::Bad),
     }
 }

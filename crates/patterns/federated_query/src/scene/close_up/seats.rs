@@ -32,14 +32,14 @@ impl Seats {
                 rect(14.0, 8.0, 212.0, 150.0),
                 rect(322.0, 8.0, 346.0, 388.0),
                 rect(784.0, 100.0, 249.0, 296.0),
-                40.0,
+                33.0,
             )
         } else {
             (
                 rect(12.0, 8.0, 168.0, 122.0),
                 rect(274.0, 8.0, 274.0, 306.0),
                 rect(648.0, 85.0, 209.0, 229.0),
-                30.0,
+                27.0,
             )
         };
         let feet = Point::new(screen.center().x, room.area().bottom() - 29.0);
@@ -79,9 +79,12 @@ impl Seats {
         }
         let (top, height) = match self.enlarged {
             // The first source shows its table below its machines.
-            Some(0) if is_large => (23.0, 28.0),
-            Some(_) if is_large => (26.0, card.height - 66.0),
-            Some(_) => (0.0, card.height),
+            Some(0) if is_large => (24.0, 0.22 * card.height),
+            Some(_) if is_large => (24.0, card.height - 80.0),
+            Some(_) => {
+                let x = if number == 0 { 32.0 } else { 6.0 };
+                return Rect::around(card.at(x + 10.0, card.height / 2.0), 20.0, 16.0);
+            }
             None => (22.0, card.height - 26.0),
         };
         let width = 0.39 * card.width;
@@ -92,7 +95,7 @@ impl Seats {
     /// passes below the replica.
     pub(super) fn entry(&self, source: u8, number: u16) -> f64 {
         if number == 0 && self.has_replicas {
-            self.card(source).bottom() - 11.0
+            self.card(source).bottom() - 19.0
         } else {
             self.machine(source, number).center().y
         }
@@ -101,6 +104,13 @@ impl Seats {
     /// Returns the x of the labels on the tracks between the engine and the sources.
     pub(super) fn label_x(&self) -> f64 {
         self.engine.right() + 55.0
+    }
+
+    /// Returns the line from the engine to a source that is not followed, if it can be straight.
+    pub(super) fn stub(&self, source: u8) -> Option<Track> {
+        let end = self.card(source).at(0.0, self.card(source).height / 2.0);
+        let track = Track::from(Point::new(self.engine.right(), end.y)).line_to(end);
+        (end.y < self.engine.bottom()).then_some(track)
     }
 
     /// Returns the track between two nodes that talk to each other.

@@ -1,5 +1,5 @@
 //! Draws the sources of the close-up. Each is one card that holds its primary and its replica. Only
-//! an enlarged source shows its data, and the sources beside it are plain outlines.
+//! an enlarged source shows its data, and the sources beside it shrink to their names.
 
 use super::CloseUp;
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, text, things};
@@ -14,7 +14,7 @@ const TABLE_COLUMNS: usize = 25;
 pub(super) fn items(view: &CloseUp<'_, '_>) -> Vec<Item> {
     let (lesson, mut items) = (view.ctx.lesson, Vec::new());
     for source in lesson.all_sources() {
-        if view.follows(source) && lesson.replicas > 1 {
+        if lesson.replicas > 1 {
             items.push(card(view, source));
         }
         items.extend((0..lesson.replicas).map(|number| machine(view, source, number)));
@@ -34,14 +34,19 @@ pub(super) fn data_name(view: &CloseUp<'_, '_>, source: u8) -> &'static str {
 fn card(view: &CloseUp<'_, '_>, source: u8) -> Item {
     let (ctx, seats) = (view.ctx, &view.seats);
     let (frame, color) = (seats.card(source), ctx.color(source));
-    let symbol = ctx.quote(source, 1).filter(|_| view.has(cue::FEED));
+    let symbol = ctx.quote(source, 1).filter(|_| view.has(cue::FEED) && view.follows(source));
     let data =
         symbol.map_or(data_name(view, source).to_string(), |it| format!("price of {}", it.0));
     let title = format!("{}: {data}", ctx.lesson.source_name(source));
     let (primary, replica) = (seats.machine(source, 0), seats.machine(source, 1));
-    let y = replica.center().y;
+    let (key, y) = (format!("source-{source}"), replica.center().y);
+    if !view.follows(source) {
+        let title = plain(Point::new(primary.right() + 8.0, y), &title, Anchor::Start, Color::Soft);
+        let outline = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
+        return Item::new(key, frame).shapes([outline, title]).backdrop();
+    }
     let (from, to) = (Point::new(primary.x, y), Point::new(replica.right() + 2.0, y));
-    let card = Item::new(format!("source-{source}"), frame)
+    let card = Item::new(key, frame)
         .shape(Shape::rect(frame, 10.0).tinted(color).stroke(color, 1.0))
         .shape(plain(frame.at(9.0, 12.0), &title, Anchor::Start, color).bold())
         .children(table(view, source))
@@ -53,8 +58,7 @@ fn card(view: &CloseUp<'_, '_>, source: u8) -> Item {
         return card.child(link.shapes([Shape::line(&[from, to]).stroke(Color::Soft, 1.5), head]));
     }
     let middle = from.toward(to, 0.5);
-    let below = Point::new(middle.x, primary.bottom() + 12.0);
-    let label = plain(below, "connection cut", Anchor::Middle, Color::Bad).bold();
+    let label = plain(middle.offset(0.0, -19.0), "cut", Anchor::Middle, Color::Bad).bold();
     let cut = Item { key: "cut".to_string(), ..link }.shapes([
         Shape::line(&[from, to]).stroke(Color::Bad, 1.5),
         Shape::circle(middle, 9.0).tinted(Color::Bad),
@@ -102,11 +106,14 @@ fn machine(view: &CloseUp<'_, '_>, source: u8, number: u16) -> Item {
         0 => (format!("primary-{source}"), "primary"),
         _ => (format!("replica-{source}-{number}"), "replica"),
     };
+    if !view.follows(source) && ctx.lesson.replicas > 1 {
+        let style = CylinderStyle::new(ctx.color(source), Color::Soft);
+        return shapes::cylinder(&key, frame, 0.0, style, &[]).node(node);
+    }
     if !view.follows(source) {
         let frame = Rect::around(frame.center(), frame.width, frame.height.min(26.0));
         let names = [name, ctx.lesson.short_source_name(source)];
         let name = text::first_fitting(&names, text::MIN_SIZE, frame.width - 4.0);
-        let name = if number == 0 { name } else { role };
         let outline = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
         let name = plain(frame.center(), name, Anchor::Middle, Color::Soft);
         return Item::new(key, frame).shapes([outline, name]).node(node);

@@ -9,7 +9,7 @@ use crate::run::trace::PropertyStatus;
 const RUNS: u64 = 1_200;
 
 /// The parameters that select the query and its strategy, with their values.
-const CHOICES: [(&str, &[&str]); 14] = [
+const CHOICES: [(&str, &[&str]); 15] = [
     ("query", &["holdings", "sectors", "limits", "movers", "largest", "crowded"]),
     ("sector", &["all", "energy", "travel"]),
     ("risk", &["bold", "balanced", "cautious"]),
@@ -24,6 +24,7 @@ const CHOICES: [(&str, &[&str]); 14] = [
     ("replicas", &["1", "2", "3"]),
     ("catalog", &["fresh", "stale"]),
     ("service", &["constant", "exponential", "tail"]),
+    ("formats", &["same", "mixed", "changed"]),
 ];
 
 fn random_link(rng: &mut Rng) -> Link {
@@ -57,6 +58,36 @@ fn check(link: &Link, trace: &Trace) {
         let broken = matches!(verdict.standing, PropertyStatus::Broken(..));
         assert!(!broken, "{link}\n{}: {:?}", verdict.name, verdict.standing);
     }
+}
+
+/// Prices stand still while the queries run, so that a different plan reads the same versions. In
+/// half of the runs, a source is down.
+#[test]
+fn mixed_formats_give_the_rows_of_equal_formats() {
+    let (mut rng, mut rows) = (Rng(77), 0);
+    for _ in 0..effort::cases(150) {
+        let central = rng.choose(&["off", "off", "on"]);
+        let mut link = random_link(&mut rng).with_param("centralised", Some(central));
+        // The first feed updates after more than 3 s.
+        for (name, value) in [("tick", "10s"), ("timeout", "200ms"), ("moment", "latest")] {
+            link = link.with_param(name, Some(value));
+        }
+        link.skips.push("all".to_string());
+        link.acts.extend(["1ms.ask.M", "500ms.ask.M"].map(String::from));
+        if rng.below(2) == 0 {
+            link = link.with_param("replicas", Some("1"));
+            let cast = crate::tests::lesson().run_within(&link, 1).cast;
+            link.acts.push(format!("0.crash.{}", rng.choose(&cast[2..]).code));
+        }
+        let [same, mixed] = ["same", "mixed"].map(|formats| {
+            let link = link.clone().with_param("formats", Some(formats)).to_string();
+            let all = crate::tests::results(link.split_once('?').unwrap().1);
+            all.iter().map(|(_, it)| it.rows.clone()).collect::<Vec<_>>()
+        });
+        assert_eq!((same.len(), &same), (2, &mixed), "{link}");
+        rows += same[0].rows().len();
+    }
+    assert!(rows as f64 > effort::minimum(200), "{rows} rows tell too little");
 }
 
 #[test]

@@ -1,0 +1,164 @@
+//! The text about sources of different formats: their names, the story's parts and questions, and
+//! the sentences in the feed, on the cards and under the plan.
+
+use super::{are, money};
+use crate::formats::{Conversion, FileRows, Format, Formats};
+use crate::kit::words::{listed, pluralize};
+use crate::oracle::UnitError;
+
+/// Returns the long and the short name of a format.
+pub(crate) fn names(format: Format) -> [&'static str; 2] {
+    match format {
+        Format::Sql => ["SQL database", "SQL"],
+        Format::Csv => ["CSV file", "CSV"],
+        Format::Json => ["JSON API", "JSON"],
+    }
+}
+
+// CSV files.
+
+pub(crate) fn file(source: &str) -> String {
+    format!(
+        "{source} gets its sub-query. In this run it is not a SQL database but a CSV file: plain \
+         text with one line for each row."
+    )
+}
+
+pub(crate) fn what_is_sent(top: u32, source: &str) -> String {
+    format!("Pushdown is on, and the result has at most {top} rows. What will {source} send?")
+}
+
+pub(crate) const ONLY_NEEDED: &str = "Only the rows for the result";
+pub(crate) const EVERY_ROW: &str = "Every row that it has";
+
+pub(crate) fn few_rows(count: u64) -> String {
+    format!("It sends only {}.", pluralize(count, "row"))
+}
+
+pub(crate) fn every_row(count: u64) -> String {
+    format!("It sends all {count} rows, because pushdown needs a source that can compute.")
+}
+
+pub(crate) fn whole_file(sources: &[String], FileRows { sent, kept }: FileRows) -> String {
+    let subject = match sources {
+        [one] => format!("{one} sends"),
+        _ => format!("The {} files send", sources.len()),
+    };
+    let rest = if kept < sent {
+        format!(" The engine does that work itself, which leaves {}.", pluralize(kept, "row"))
+    } else {
+        String::new()
+    };
+    format!("{subject} all {sent} rows, because a file cannot filter, group or sort.{rest}")
+}
+
+pub(crate) fn cost_of_files(rows: u64) -> String {
+    format!(
+        "The formats did not change the last result. But it took all {rows} positions, because a \
+         CSV file can only be read whole."
+    )
+}
+
+pub(crate) fn files_in_plan(sources: &[String]) -> String {
+    let files = if sources.len() == 1 { "a CSV file" } else { "CSV files" };
+    format!("{} {} {files}, which can only be read whole.", listed(sources), are(sources))
+}
+
+// Cents.
+
+pub(crate) fn cents(feed: &str, price: &Conversion, formats: Formats) -> String {
+    let (quotes, expects) = match formats {
+        Formats::Changed => ("has switched from dollars to cents", "was written for dollars"),
+        _ => ("quotes cents", "was written for cents"),
+    };
+    format!(
+        "{feed} is a JSON API that {quotes}, so it sends {} when {} costs {}. The engine reads it \
+         through an adapter, which {expects}.",
+        price.sent,
+        price.symbol,
+        money(price.sent)
+    )
+}
+
+pub(crate) const WHAT_IS_USED: &str = "What will the engine do with these prices?";
+pub(crate) const CONVERTS: &str = "Convert them to dollars";
+pub(crate) const REPORTS: &str = "Reject them with an error";
+pub(crate) const MISREADS: &str = "Use them as if they were dollars";
+
+pub(crate) fn adapter(Conversion { symbol, sent, used }: &Conversion) -> String {
+    let price = money(*used);
+    if used == sent {
+        return format!(
+            "The adapter divides by 100, so {sent} for {symbol} becomes {price}. The rest of the \
+             engine sees only dollars."
+        );
+    }
+    format!(
+        "The adapter takes {sent} for dollars, so {symbol} counts as {price} instead of {}. Cents \
+         and dollars are both plain numbers, so the engine cannot notice.",
+        money(*sent)
+    )
+}
+
+/// Returns a clause that says how a result is wrong.
+fn wrong(error: &UnitError) -> String {
+    match error.totals {
+        Some((got, right)) => format!("the total is {} instead of {}", money(got), money(right)),
+        None => "the rows are wrong".to_string(),
+    }
+}
+
+/// `absent` is the number of sub-queries that got no rows.
+pub(crate) fn misread(error: &UnitError, absent: usize) -> String {
+    let lead =
+        if absent == 0 { "No source is missing, yet" } else { "Even for the rows that came," };
+    format!(
+        "{lead} {}, because each price from {} counts 100 times. Nothing in the result warns of \
+         that.",
+        wrong(error),
+        error.feed
+    )
+}
+
+pub(crate) fn harm(error: &UnitError) -> String {
+    let totals = error.totals.map(|(got, right)| (money(got), money(right)));
+    let totals = totals.map_or_else(String::new, |it| format!(", {} instead of {}", it.0, it.1));
+    format!(
+        "A query returned a wrong result{totals}, because the engine took the cents of {} for \
+         dollars.",
+        error.feed
+    )
+}
+
+/// Describes a wrong result in the feed. `error` is `None` if the unit is not the only cause.
+pub(crate) fn in_feed(error: Option<&UnitError>) -> String {
+    let Some(error) = error else { return "A single database gives other rows.".to_string() };
+    format!("The engine took the cents of {} for dollars, so {}.", error.feed, wrong(error))
+}
+
+pub(crate) const MISREAD_SALE: &str = "The engine had taken this feed's cents for dollars.";
+
+pub(crate) fn sale(expected: i64, paid: i64) -> String {
+    format!("The exchange pays {} per share, not {}. {MISREAD_SALE}", money(paid), money(expected))
+}
+
+/// Returns what the adapter does, as the predicate of a sentence.
+pub(crate) fn adapter_work(formats: Formats) -> &'static str {
+    if formats == Formats::Changed {
+        "takes cents for dollars"
+    } else {
+        "converts cents to dollars"
+    }
+}
+
+pub(crate) fn adapter_in_plan(feed: &str, formats: Formats) -> String {
+    format!("{feed} is a JSON API that quotes cents. Its adapter {}.", adapter_work(formats))
+}
+
+pub(crate) fn greeting(formats: Formats, feed: &str) -> String {
+    match formats {
+        Formats::Same => "To make them differ, change “Source formats” in Settings.".to_string(),
+        Formats::Mixed => format!("Holdings are stored as CSV, and {feed} quotes cents."),
+        Formats::Changed => format!("{feed} now quotes cents, but the engine expects dollars."),
+    }
+}

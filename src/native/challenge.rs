@@ -14,7 +14,8 @@ use std::io::{self, Read, Write};
 use std::sync::{Condvar, Mutex};
 use std::thread;
 
-/// Prints the verdict, with the costs or the link of a failing run. A failure is an error.
+/// Prints the verdict, with the costs, or with the link and the warnings of a failing run. A
+/// failure is an error.
 pub(super) fn challenge(name: &str, file: &str, out: &mut impl Write) -> Result<(), String> {
     let challenge = Challenge::named(name).ok_or_else(|| {
         let names = Challenge::ALL.iter().map(|it| it.name()).collect::<Vec<_>>().join(", ");
@@ -25,7 +26,11 @@ pub(super) fn challenge(name: &str, file: &str, out: &mut impl Write) -> Result<
     let verdict = finish_on_all_cores(Test::new(challenge, &source));
     let details = match &verdict {
         Verdict::Passed { costs, .. } => costs.iter().map(cost_sentence).collect(),
-        Verdict::Failed(failed) => vec![failed.link.address()],
+        Verdict::Failed(failed) => {
+            let warnings = challenges::protocol::warnings_of(&failed.link).into_iter();
+            let warnings = warnings.map(|it| format!("Warning for line {}: {}", it.line, it.text));
+            std::iter::once(failed.link.address()).chain(warnings).collect()
+        }
     };
     let mut lines = std::iter::once(sentences(&verdict)).chain(details);
     let written = lines.try_for_each(|line| writeln!(out, "{line}")).and_then(|()| out.flush());

@@ -27,13 +27,16 @@ pub const ENGINE: Product = Product {
 
 const GUEST: &str = "crates/script/guest";
 
+/// The scripts in `GUEST`, in the order in which `engine.c` runs them.
+const SCRIPTS: [&str; 5] = ["api.js", "source.js", "watch.js", "hidden.js", "advice.js"];
+
 const C_FLAGS: &str = "--target=wasm32-unknown-unknown -Os -w -mbulk-memory -mno-reference-types \
                        -DNDEBUG -D_GNU_SOURCE -DEMSCRIPTEN=1 -DFE_DOWNWARD=0 -DFE_UPWARD=0";
 
 /// The stack comes first, so that an overflow traps and overwrites nothing.
 const STACK_BYTES: u32 = 256 << 10;
 /// Enough for the layout in `crates/script/guest/memory.h`.
-const MEMORY_BYTES: u32 = 17 << 20;
+const MEMORY_BYTES: u32 = 27 << 20;
 
 /// Checks that the engine is cached or can be built. Compiles and installs nothing.
 pub fn check_prerequisite(toolbox: &Toolbox) -> Result {
@@ -55,8 +58,12 @@ fn build(toolbox: &mut Toolbox, work: &Path, output: &Path) -> Result<String> {
     let sys = quickjs_crate(shell)?;
     report("Compiling the JavaScript engine for the challenges.");
     let guest = shell.root().join(GUEST);
-    let api = fs::read_to_string(guest.join("api.js")).map_err(io_error(&guest))?;
-    fs::write(work.join("api.inc"), c_bytes(&without_comments(&api))).map_err(io_error(work))?;
+    let mut scripts = String::new();
+    for name in SCRIPTS {
+        let script = fs::read_to_string(guest.join(name)).map_err(io_error(&guest))?;
+        scripts += &(without_comments(&script) + "\0");
+    }
+    fs::write(work.join("scripts.inc"), c_bytes(&scripts)).map_err(io_error(work))?;
 
     let mut compile = compiler.command(shell);
     compile.args(C_FLAGS.split_whitespace()).current_dir(work);
@@ -116,7 +123,7 @@ fn linker(shell: &Shell) -> Result<PathBuf> {
     found.ok_or_else(|| "Neither rust-lld nor lld is installed.".to_owned())
 }
 
-/// Drops indentation, and comments that have their own lines. The script is part of the engine's
+/// Drops indentation, and comments that have their own lines. The scripts are part of the engine's
 /// download.
 fn without_comments(script: &str) -> String {
     let is_code = |line: &&str| !["//", "/*", "*"].iter().any(|start| line.starts_with(start));

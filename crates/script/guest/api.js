@@ -156,6 +156,32 @@
     },
   };
 
+  const console = {
+    /** @type {(holds: unknown, ...parts: unknown[]) => void} */
+    assert(holds, ...parts) {
+      if (!holds) api.log('Assertion failed', ...parts);
+    },
+  };
+  const LOGGING = 'log info warn error debug trace dir dirxml table group groupCollapsed count';
+  const SILENT = 'groupEnd clear countReset time timeLog timeEnd timeStamp profile profileEnd';
+  const ignore = () => {};
+  for (const name of LOGGING.split(' ')) console[name] = api.log;
+  for (const name of SILENT.split(' ')) console[name] = ignore;
+
+  /** @type {(value: any, copies: Map<object, object>) => any} */
+  const clone = (value, copies) => {
+    if (typeof value === 'function') fail('structuredClone() cannot copy a function.');
+    if (typeof value !== 'object' || value === null) return value;
+    if (copies.has(value)) return copies.get(value);
+    if (value instanceof Set || value instanceof Map) {
+      return new value.constructor(clone([...value], copies));
+    }
+    const copy = isArray(value) ? new Array(value.length) : {};
+    copies.set(value, copy);
+    for (const key of Object.keys(value)) copy[key] = clone(value[key], copies);
+    return copy;
+  };
+
   /**
    * Defines a global that the program may shadow.
    * @type {(name: string, descriptor: PropertyDescriptor) => void}
@@ -167,7 +193,8 @@
   const unavailable = (name, instead) => () => fail(`${name} is not available. Use ${instead}.`);
 
   for (const name in api) define(name, { value: api[name] });
-  define('console', { value: { log: api.log } });
+  define('console', { value: console });
+  define('structuredClone', { value: (value) => clone(value, new Map()), writable: true });
   define('disk', { get: () => disk, set: (value) => (disk = value) });
   define('memory', { get: () => memory, set: (value) => (memory = value) });
   define('Date', { get: unavailable('Date', 'now()') });

@@ -11,8 +11,10 @@
 // Holds the input of an operation, and then its output.
 #define BUFFER HEAP_END
 #define BUFFER_BYTES (256 * KB)
-// One image for each node, and one from before any program ran.
+// One image for each node, and one from before any program ran. The same follows for a watched
+// program, from this index on. src/runtime.rs has it too.
 #define BASE_IMAGE 9
+#define WATCHED_IMAGES 10
 #define IMAGE_BYTES (1 * MB)
 
 typedef struct {

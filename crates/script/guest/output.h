@@ -92,6 +92,10 @@ static bool put_object(JSContext *context, JSValueConst object, int depth) {
 }
 
 static bool put_container(JSContext *context, JSValueConst value, int depth) {
+    // Only watch.js can create a proxy.
+    if (JS_VALUE_GET_OBJ(value)->class_id == JS_CLASS_PROXY) {
+        value = JS_VALUE_GET_OBJ(value)->u.proxy_data->target;
+    }
     JSObject *object = JS_VALUE_GET_OBJ(value), *prototype = object->shape->proto;
     if (depth == DATA_DEPTH) return refuse("is nested too deeply, or contains itself.", depth);
     if (object->class_id == JS_CLASS_ARRAY) return put_array(context, value, depth);

@@ -7,8 +7,13 @@
 //! A host provides an [`Engine`]. A [`Program`] then turns a [`Call`] into a [`Step`].
 //! Every call starts from a saved memory image, so its result can be cached. Browsers run
 //! `engine.wasm` directly, and the command line uses `wasmi`.
+//!
+//! Warnings and the advice in errors come from a second, watched copy of the program, which has
+//! images of its own. It runs only after an exception and for a [`Diagnosis`], and never decides
+//! the result or the steps of a call.
 
 mod cache;
+mod diagnosis;
 mod engine;
 mod error;
 pub mod limits;
@@ -22,6 +27,7 @@ mod step;
 mod tokens;
 mod wire;
 
+pub use diagnosis::{Diagnosis, Warning};
 pub use engine::{Engine, Exit, Operation};
 pub use error::{Error, ErrorKind};
 pub use outline::{Handler, Outline};

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use crate::{Call, Error, Outline, Step, limits, runtime};
+use crate::{Call, Diagnosis, Error, Outline, Step, limits, runtime};
 
 /// Plain data that is cheap to clone. The engine and the cache belong to the thread, and hold the
 /// program that ran last.
@@ -53,5 +53,10 @@ impl Program {
     /// `random(n)`, even if the result comes from the cache, and must not run a program itself.
     pub fn step(&self, call: &Call, roll: &mut dyn FnMut(u32) -> u32) -> Result<Rc<Step>, Error> {
         runtime::with(self, |runtime| runtime.step(call, roll))
+    }
+
+    /// Runs a handler again, with the numbers that its `random` calls got from [`Self::step`].
+    pub fn diagnose(&self, call: &Call, rolls: &[u32]) -> Diagnosis {
+        runtime::with(self, |runtime| runtime.diagnose(call, rolls)).unwrap_or_default()
     }
 }

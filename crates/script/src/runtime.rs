@@ -5,14 +5,20 @@ use std::rc::Rc;
 
 use crate::cache::Cache;
 use crate::wire::{self, Answer, Outcome};
-use crate::{Call, Engine, Error, ErrorKind, Operation, Outline, Program, Step, limits};
+use crate::{Call, Diagnosis, Engine, Error, ErrorKind, Operation, Outline, Program, Step, limits};
 
 /// Fuel for the engine's own operations, which run no code of the program.
 const AMPLE_FUEL: u32 = 1 << 30;
 
 /// Steps that are charged for a call on top of those that the engine counted, so that the total
 /// also bounds the number of calls. The smallest call then costs about 5,000 steps.
-const CALL_OVERHEAD: u32 = 2_800;
+const CALL_OVERHEAD: u32 = 2_750;
+
+/// The index of the first watched node's image, as in `guest/memory.h`.
+const WATCHED_IMAGES: usize = 10;
+
+/// Fuel for a watched program, whose proxies make it slower.
+const WATCH_FUEL: u32 = 10 * limits::CALL_STEPS;
 
 thread_local! {
     static RUNTIME: RefCell<Option<Runtime>> = const { RefCell::new(None) };
@@ -21,8 +27,8 @@ thread_local! {
 
 /// Makes `engine` run the programs of this thread.
 pub fn install(engine: Box<dyn Engine>) {
-    let runtime = Runtime { engine, program: None, outlines: Vec::new(), cache: Cache::default() };
-    RUNTIME.set(Some(runtime));
+    let (outlines, watched, cache) = Default::default();
+    RUNTIME.set(Some(Runtime { engine, program: None, outlines, watched, cache }));
 }
 
 /// Returns whether this thread can run programs.
@@ -62,6 +68,8 @@ pub(crate) struct Runtime {
     program: Option<Program>,
     /// The result of the top level for each node that has run it.
     outlines: Vec<Option<Result<Rc<Outline>, Error>>>,
+    /// Whether the top level succeeded, for each node that has run it under watch.
+    watched: [Option<bool>; limits::NODES],
     cache: Cache,
 }
 
@@ -70,7 +78,7 @@ impl Runtime {
         if self.program.as_ref() != Some(program) {
             self.program = None;
             self.outlines = vec![None; program.node_count()];
-            self.cache = Cache::default();
+            (self.watched, self.cache) = Default::default();
             self.engine.reset();
             if self.engine.run(Operation::Init, 0, "", AMPLE_FUEL).output.as_deref() != Some("") {
                 let message = "The JavaScript engine did not start.";
@@ -96,7 +104,45 @@ impl Runtime {
             return Err(Error::new(ErrorKind::Limit, "The code is longer than 16 KB."));
         }
         let input = wire::load_input(program, node);
-        wire::parse_outline(&self.run(Operation::Load, node, &input).0?)
+        let (output, _) = self.run(Operation::Load, node, &input, limits::CALL_STEPS);
+        wire::parse_outline(&output).map_err(|error| match error.kind {
+            ErrorKind::Exception => with_advice(error, wire::parse_advice(&self.watch(node))),
+            _ => error,
+        })
+    }
+
+    /// Runs the top level under watch, and returns the output.
+    fn watch(&mut self, node: usize) -> String {
+        let program = self.program.as_ref().expect("a runtime is only lent with a program");
+        let input = wire::load_input(program, node);
+        let (output, _) = self.run(Operation::Load, WATCHED_IMAGES + node, &input, WATCH_FUEL);
+        self.watched[node] = Some(wire::parse_outline(&output).is_ok());
+        output
+    }
+
+    /// Runs a handler under watch.
+    fn watched_answer(&mut self, call: &Call, rolls: &[u32], fuel: u32) -> Option<Answer> {
+        if self.watched[call.node].is_none() {
+            self.watch(call.node);
+        }
+        let is_loaded = self.watched[call.node] == Some(true);
+        is_loaded.then(|| self.answer(WATCHED_IMAGES + call.node, call, rolls, fuel))
+    }
+
+    pub(crate) fn diagnose(&mut self, call: &Call, rolls: &[u32]) -> Result<Diagnosis, Error> {
+        self.outline(call.node)?;
+        let plain = self.answer(call.node, call, rolls, limits::CALL_STEPS);
+        let logs = match &plain.outcome {
+            Outcome::Done(Ok(step)) => wire::logs(&step.effects),
+            _ => plain.diagnosis.map(|it| it.logs.clone()).unwrap_or_default(),
+        };
+        // With more fuel, a handler that was stopped would reach lines that it never ran.
+        let fuel = match &plain.outcome {
+            Outcome::Done(Err(error)) if error.kind == ErrorKind::Limit => plain.steps,
+            _ => WATCH_FUEL,
+        };
+        let watched = self.watched_answer(call, rolls, fuel).and_then(|answer| answer.diagnosis);
+        Ok(Diagnosis { logs, warnings: watched.map(|it| it.warnings.clone()).unwrap_or_default() })
     }
 
     pub(crate) fn step(
@@ -110,11 +156,15 @@ impl Runtime {
         // handler runs again with one more. The steps of all attempts share one limit.
         let mut steps = 0;
         loop {
-            let answer = self.answer(call, &rolls);
+            let answer = self.answer(call.node, call, &rolls, limits::CALL_STEPS);
             let charged = answer.steps + CALL_OVERHEAD;
             STEPS_USED.set(STEPS_USED.get() + u64::from(charged));
             steps += charged;
             match answer.outcome {
+                Outcome::Done(Err(error)) if error.kind == ErrorKind::Exception => {
+                    let watched = self.watched_answer(call, &rolls, WATCH_FUEL);
+                    return Err(with_advice(error, watched.and_then(|answer| answer.advice)));
+                }
                 Outcome::Done(result) => return result,
                 Outcome::Roll(_) if steps > limits::CALL_STEPS => {
                     let message = "The handler took too many steps for its random numbers.";
@@ -127,8 +177,8 @@ impl Runtime {
 
     /// Returns the cached answer, or calls the engine. The time is part of the key only if the
     /// handler read it.
-    fn answer(&mut self, call: &Call, rolls: &[u32]) -> Answer {
-        let mut input = wire::timeless_input(call, rolls);
+    fn answer(&mut self, image: usize, call: &Call, rolls: &[u32], fuel: u32) -> Answer {
+        let mut input = wire::timeless_input(image, call, rolls);
         let timeless = input.len();
         let known = self.cache.get(&input);
         if let Some(answer) = known.filter(|answer| !answer.read_clock) {
@@ -139,14 +189,14 @@ impl Runtime {
         if is_known_to_read_clock && let Some(answer) = self.cache.get(&input) {
             return answer.clone();
         }
-        let (output, steps) = self.run(Operation::Call, call.node, &input);
-        let size = output.as_ref().map_or(0, String::len);
+        let (output, steps) = self.run(Operation::Call, image, &input, fuel);
+        let size = output.len();
         let name_count = self.program.as_ref().map_or(0, |program| program.names().len());
         let handler_count = match &self.outlines[call.node] {
             Some(Ok(outline)) => outline.handlers.len(),
             _ => 0,
         };
-        let answer = wire::parse_answer(output, steps, wire::Bounds { name_count, handler_count });
+        let answer = wire::parse_answer(&output, steps, wire::Bounds { name_count, handler_count });
         if !is_known_to_read_clock {
             self.cache.insert(&input[..timeless], answer.clone(), size);
         }
@@ -156,14 +206,20 @@ impl Runtime {
         answer
     }
 
-    /// Runs code of the program. Returns the output or the reason for a trap, and the steps used.
-    fn run(&mut self, work: Operation, node: usize, input: &str) -> (Result<String, Error>, u32) {
-        let exit = self.engine.run(work, node as u32, input, limits::CALL_STEPS);
-        let steps = limits::CALL_STEPS.saturating_sub(exit.fuel.max(0).unsigned_abs());
-        let output = exit.output.ok_or_else(|| {
+    /// Runs code of the program. Returns the output, also after a trap, and the steps used.
+    fn run(&mut self, work: Operation, image: usize, input: &str, fuel: u32) -> (String, u32) {
+        let exit = self.engine.run(work, image as u32, input, fuel);
+        let steps = fuel.saturating_sub(exit.fuel.max(0).unsigned_abs());
+        let output = exit.output.unwrap_or_else(|| {
             let explanation = self.engine.run(Operation::Explain, 0, "", AMPLE_FUEL).output;
-            wire::parse_trap(&explanation.unwrap_or_default(), exit.fuel)
+            wire::trap_output(explanation.unwrap_or_default(), exit.fuel)
         });
         (output, steps)
     }
+}
+
+/// Returns `error` with the text of `advice`, and with its line if it has one.
+fn with_advice(error: Error, advice: Option<Rc<Error>>) -> Error {
+    let Some(advice) = advice else { return error };
+    Error { line: advice.line.or(error.line), message: advice.message.clone(), ..error }
 }

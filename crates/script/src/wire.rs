@@ -1,14 +1,18 @@
 //! The texts that go into the engine and come out of it. `guest/api.js` is the other side.
 //!
 //! An input is JSON. An output has one value per line, and its last line says how the operation
-//! ended: `ok`, `roll SIDES`, `error LINE MESSAGE` or `limit LINE MESSAGE`. The engine runs a
-//! stranger's code, so nothing here trusts its output.
+//! ended: `ok`, `roll SIDES`, `error LINE MESSAGE` or `limit LINE MESSAGE`. A watched program
+//! can also end with `advice LINE MESSAGE`. The engine runs a stranger's code, so nothing here
+//! trusts its output.
 
 use std::fmt::Write;
 use std::rc::Rc;
 use std::str::{FromStr, Split};
 
-use crate::{Action, Call, Effect, Error, ErrorKind, Handler, Input, Outline, Program, Step};
+use crate::{
+    Action, Call, Diagnosis, Effect, Error, ErrorKind, Handler, Input, Outline, Program, Step,
+    Warning,
+};
 
 const TOO_MANY_STEPS: &str = "The code took too many steps. Is there an endless loop?";
 
@@ -19,6 +23,10 @@ pub(crate) struct Answer {
     /// Whether the outcome may depend on the time.
     pub read_clock: bool,
     pub steps: u32,
+    /// The warnings, and the log lines of a call that failed. `None` if there are none.
+    pub diagnosis: Option<Rc<Diagnosis>>,
+    /// The better account of the error of a watched handler.
+    pub advice: Option<Rc<Error>>,
 }
 
 #[derive(Clone)]
@@ -45,11 +53,11 @@ pub(crate) fn load_input(program: &Program, node: usize) -> String {
     text + "]\n" + program.source()
 }
 
-/// Returns `[node, type or timer, sender, fields, disk, memory, rolls, `, which
+/// Returns `[image, type or timer, sender, fields, disk, memory, rolls, `, which
 /// [`append_time`] completes.
-pub(crate) fn timeless_input(call: &Call, rolls: &[u32]) -> String {
+pub(crate) fn timeless_input(image: usize, call: &Call, rolls: &[u32]) -> String {
     let mut text = String::with_capacity(call.disk.len() + call.memory.len() + 160);
-    let _ = write!(text, "[{},", call.node);
+    let _ = write!(text, "[{image},");
     match call.input {
         Input::Start => text.push_str("null,null,{}"),
         Input::Timer(timer) => _ = write!(text, "{timer},null,{{}}"),
@@ -129,26 +137,34 @@ pub(crate) fn parse_outline(output: &str) -> Result<Outline, Error> {
     parse().ok_or_else(garbled)
 }
 
-pub(crate) fn parse_answer(output: Result<String, Error>, steps: u32, bounds: Bounds) -> Answer {
-    let failed = |error| Answer { outcome: Outcome::Done(Err(error)), read_clock: true, steps };
-    let output = match output {
-        Ok(output) => output,
-        Err(error) => return failed(error),
-    };
-    let (values, end) = split(&output);
+pub(crate) fn parse_answer(output: &str, steps: u32, bounds: Bounds) -> Answer {
+    let (mut values, end) = split(output);
     let (end, read_clock) = end.strip_prefix("clock ").map_or((end, false), |rest| (rest, true));
-    let outcome = match end.strip_prefix("roll ").map(str::parse) {
-        Some(Ok(sides @ 1..)) => Outcome::Roll(sides),
+    let (mut effects, mut diagnosis) = (Vec::new(), Diagnosis::default());
+    let state = parse_entries(&mut values, bounds, &mut effects, &mut diagnosis.warnings);
+    let (outcome, read_clock) = match end.strip_prefix("roll ").map(str::parse) {
+        Some(Ok(sides @ 1..)) => (Outcome::Roll(sides), read_clock),
         _ if end == "ok" => {
-            Outcome::Done(parse_step(values, bounds).map(Rc::new).ok_or_else(garbled))
+            let step = state.map(|(disk, memory)| Rc::new(Step { disk, memory, effects }));
+            (Outcome::Done(step.ok_or_else(garbled)), read_clock)
         }
-        _ => return failed(parse_error(end)),
+        _ => {
+            diagnosis.logs = logs(&effects);
+            (Outcome::Done(Err(parse_error(end))), true)
+        }
     };
-    Answer { outcome, read_clock, steps }
+    let diagnosis = (diagnosis != Diagnosis::default()).then(|| Rc::new(diagnosis));
+    Answer { outcome, read_clock, steps, diagnosis, advice: parse_advice(end) }
 }
 
-fn parse_step(mut values: Values, bounds: Bounds) -> Option<Step> {
-    let mut effects = Vec::new();
+/// Reads the effects and the warnings, as far as they are complete. Returns the disk and the
+/// memory that follow them.
+fn parse_entries(
+    values: &mut Values,
+    bounds: Bounds,
+    effects: &mut Vec<Effect>,
+    warnings: &mut Vec<Warning>,
+) -> Option<(Rc<str>, Rc<str>)> {
     loop {
         let action = match values.text()? {
             "send" => Action::Send {
@@ -162,17 +178,31 @@ fn parse_step(mut values: Values, bounds: Bounds) -> Option<Step> {
             }
             "cancel" => Action::Cancel { timer: values.timer(bounds)? },
             "log" => Action::Log(printable(values.text()?).into()),
-            "state" => {
-                return Some(Step {
-                    disk: values.text()?.into(),
-                    memory: values.text()?.into(),
-                    effects,
-                });
+            "warn" => {
+                let (text, is_routine) = (printable(values.text()?).into(), values.text()? == "1");
+                warnings.push(Warning { text, is_routine, line: values.number()? });
+                continue;
             }
+            "state" => return Some((values.text()?.into(), values.text()?.into())),
             _ => return None,
         };
         effects.push(Effect { line: values.number()?, action });
     }
+}
+
+/// Returns the line and the text of each `log` among `effects`.
+pub(crate) fn logs(effects: &[Effect]) -> Vec<(u32, Rc<str>)> {
+    let log = |effect: &Effect| match &effect.action {
+        Action::Log(text) => Some((effect.line, text.clone())),
+        _ => None,
+    };
+    effects.iter().filter_map(log).collect()
+}
+
+/// Returns the advice with which the output of a watched program ends.
+pub(crate) fn parse_advice(output: &str) -> Option<Rc<Error>> {
+    let (_, end) = split(output);
+    end.starts_with("advice ").then(|| Rc::new(parse_error(end)))
 }
 
 fn parse_error(end: &str) -> Error {
@@ -189,10 +219,13 @@ fn parse_error(end: &str) -> Error {
     parse().unwrap_or_else(garbled)
 }
 
-/// Returns the error for a trap. `fuel` is the fuel that was left.
-pub(crate) fn parse_trap(explanation: &str, fuel: i32) -> Error {
-    let error = parse_error(explanation);
-    if fuel < 0 { Error { message: TOO_MANY_STEPS.to_owned(), ..error } } else { error }
+/// Returns the output for a trap, given its explanation and the fuel that was left.
+pub(crate) fn trap_output(mut explanation: String, fuel: i32) -> String {
+    let start = explanation.len() - split(&explanation).1.len();
+    if fuel < 0 && explanation[start..].starts_with("limit") {
+        explanation.replace_range(start..start + "limit".len(), "steps");
+    }
+    explanation
 }
 
 fn garbled() -> Error {

@@ -2,6 +2,7 @@
 //! written in Rust.
 
 mod client;
+mod diagnosis;
 mod message;
 mod note;
 mod server;
@@ -9,6 +10,7 @@ mod store;
 
 pub use client::Client;
 pub(crate) use client::{PATIENCE, PROMPT};
+pub use diagnosis::{diagnosis, warnings_of, warnings_until};
 pub use message::{Command, Message, REFUSED, Timer};
 pub use note::{Handled, Note, Trigger};
 pub use server::Server;

@@ -1,5 +1,6 @@
 //! The notes from which the history, the captions and the marked lines of code are made.
 
+use super::diagnosis::Inputs;
 use super::{Command, Message};
 use crate::challenge::Challenge;
 use crate::sim::NodeId;
@@ -49,6 +50,8 @@ pub struct Handled {
     pub changes_memory: bool,
     /// Number of engine steps that the call took.
     pub(crate) steps: u64,
+    /// `None` if the top level failed, so that no handler could be called.
+    pub(super) inputs: Option<Inputs>,
 }
 
 /// The reason why a handler ran.

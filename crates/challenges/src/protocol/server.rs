@@ -1,9 +1,11 @@
 //! A node that runs the learner's code. It calls the engine and carries out the handler's effects.
 //! After an error it runs nothing more, so that faulty code cannot keep the lab busy.
 
+use super::diagnosis::Inputs;
 use super::{Handled, Message, Note, Scripted, Timer, Trigger};
 use crate::sim::{Context, Input, NodeId, Span};
 use script::{Action, Call, Error, ErrorKind, Handler, Outline, Step};
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 /// The wait before the first `start` handler. Clocks that a link sets at time 0 are then in place.
@@ -15,6 +17,9 @@ pub(crate) const WATCH_PERIOD: Span = Span::ms(100);
 const STEPS: Limit = Limit { burst: 8_000_000, per_ms: 4_000 };
 /// The limit on a server's handler calls and effects together.
 const ACTIONS: Limit = Limit { burst: 2_000, per_ms: 2 };
+
+/// The inputs of a call, and its result.
+type Called = (Option<Inputs>, Result<Rc<Step>, Error>);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
@@ -56,7 +61,7 @@ impl Server {
         }
         let outline = match protocol.outline(io.me()) {
             Ok(outline) => outline,
-            Err(error) => return self.finish(Trigger::Start, None, Err(error), io),
+            Err(error) => return self.finish(Trigger::Start, None, (None, Err(error)), io),
         };
         match input {
             Input::Boot => self.boot(protocol, &outline, io),
@@ -107,15 +112,24 @@ impl Server {
         protocol: &Scripted,
         input: script::Input<'_>,
         io: &mut Context<'_, Scripted>,
-    ) -> Result<Rc<Step>, Error> {
+    ) -> Called {
         let (node, now) = (io.me().index(), io.now().0.div_euclid(1_000));
-        let call = Call { node, disk: &self.disk, memory: &self.memory, now, input };
+        let (disk, memory, mut rolls) = (self.disk.clone(), self.memory.clone(), Vec::new());
+        let call = Call { node, disk: &disk, memory: &memory, now, input };
+        let mut roll = |sides| {
+            let number = io.roll(sides);
+            rolls.push(number);
+            number
+        };
         let steps_before = script::steps_used();
-        let result = protocol.program()?.step(&call, &mut |sides| io.roll(sides));
+        let result = protocol.program().and_then(|program| program.step(&call, &mut roll));
         self.load.latest_steps = script::steps_used() - steps_before;
-        let step = result?;
-        self.load.add(io.monotonic_now().0 / 1_000, step.effects.len() as u64 + 1)?;
-        Ok(step)
+        let result = result.and_then(|step| {
+            self.load.add(io.monotonic_now().0 / 1_000, step.effects.len() as u64 + 1)?;
+            Ok(step)
+        });
+        let timer = if let script::Input::Timer(index) = input { index } else { 0 };
+        (Some(Inputs { node, disk, memory, now, timer, rolls, diagnosis: OnceCell::new() }), result)
     }
 
     /// Saves the state and carries out the effects. The note comes first, because a crash in
@@ -124,7 +138,7 @@ impl Server {
         &mut self,
         trigger: Trigger,
         handler: Option<&Handler>,
-        result: Result<Rc<Step>, Error>,
+        (inputs, result): Called,
         io: &mut Context<'_, Scripted>,
     ) {
         io.note(Note::Handled(Rc::new(Handled {
@@ -134,6 +148,7 @@ impl Server {
             changes_memory: result.as_ref().is_ok_and(|step| step.memory != self.memory),
             result: result.clone(),
             steps: std::mem::take(&mut self.load.latest_steps),
+            inputs,
         })));
         match result {
             Ok(step) => {

@@ -1,6 +1,7 @@
 //! Tests the challenges with real code, which runs in the native engine.
 
 mod browser;
+mod diagnosis;
 mod limits;
 mod rules;
 mod scheduling;

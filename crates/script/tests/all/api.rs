@@ -120,6 +120,14 @@ fn a_failed_send_that_is_caught_leaves_no_trace() {
 }
 
 #[test]
+fn console_methods_and_structured_clone_work() {
+    let body = "const old = { list: [1], seen: new Set([2]) }, copy = structuredClone(old);
+        copy.list.push(3); console.time(); console.assert(true, 'a'); console.assert(false, 'b');
+        console.error(old.list, copy.list); console.table([...copy.seen]);";
+    assert_eq!(logs(&handle(body).unwrap()), ["Assertion failed b", "[1] [1,3]", "[2]"]);
+}
+
+#[test]
 fn a_misuse_names_its_line_and_the_remedy() {
     for (body, part) in [
         ("send('Z', 'x');", "no node called \"Z\""),

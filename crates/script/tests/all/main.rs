@@ -1,7 +1,9 @@
 //! Tests that run programs in the engine.
 
+mod advice;
 mod api;
 mod limits;
+mod warnings;
 
 use std::rc::Rc;
 

@@ -16,6 +16,12 @@ const NOT_CODE = ['String', 'TemplateString', 'LineComment', 'BlockComment', 'Re
 const NOT_A_USE = [
   ...NOT_CODE, 'VariableDefinition', 'PropertyDefinition', 'PropertyName', '.', '?.',
 ];
+/** The help for the fields that the lab puts into a message. */
+const MESSAGE_FIELDS = new Map([
+  ['from', 'The sender’s name'],
+  ['type', 'The message’s type'],
+  ['id', 'The sender’s mark, which a reply repeats'],
+]);
 
 /**
  * Returns the keys of the object that the top level assigns to `owner`.
@@ -44,9 +50,11 @@ function completeField(context, requestFields) {
   const used = [...state.doc.toString().matchAll(new RegExp(`\\b${owner}\\.(\\w+)`, 'g'))]
     .filter(({ index, 0: whole }) => pos < index || pos > index + whole.length)
     .map(([, field]) => field);
+  const isMessage = owner === 'msg';
   const known =
-    owner === 'msg' ? ['from', 'type', 'id', ...requestFields] : declaredFields(state, owner);
-  const options = [...new Set([...known, ...used])].map((label) => ({ label }));
+    isMessage ? [...MESSAGE_FIELDS.keys(), ...requestFields] : declaredFields(state, owner);
+  const options = [...new Set([...known, ...used])]
+    .map((label) => ({ label, info: isMessage ? MESSAGE_FIELDS.get(label) : undefined }));
   return { from: typed.from + owner.length + 1, options, validFor: /^\w*$/ };
 }
 

@@ -113,7 +113,8 @@ impl Render<'_> {
         let (min, max) = param.range_for(&declared.values);
         let ends = [min, max].map(|end| end as f64 / chart.unit_factor(param));
         let on_key = {
-            let (set, step) = (set.clone(), y_axis.step());
+            // A step below the setting's resolution would be rounded away.
+            let (set, step) = (set.clone(), y_axis.step().max(1.0 / chart.unit_factor(param)));
             Callback::from(move |event: KeyboardEvent| {
                 let to = match event.key().as_str() {
                     "ArrowUp" | "ArrowRight" => value + step,

@@ -102,7 +102,9 @@ impl Viewport {
         if !hidden {
             return self;
         }
-        let from = (at - width * 0.15).clamp(0.0, 1.0 - width);
+        // A chart shows how the values came about, so it needs room before the playhead.
+        let past = if session.trace.charts.is_empty() { 0.15 } else { 0.75 };
+        let from = (at - width * past).clamp(0.0, 1.0 - width);
         Viewport { from, to: from + width, ..self }
     }
 

@@ -29,6 +29,8 @@ const SAMPLE_SPACING: f64 = 2.0;
 /// Minimum distance between labels on the y-axis.
 const Y_LABEL_GAP: f64 = 26.0;
 const TEXT_SIZE: f64 = SMALL;
+/// Horizontal distance between the candidate positions of a threshold's label.
+const LEVEL_LABEL_PITCH: f64 = 24.0;
 
 /// Options for drawing a chart.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -95,8 +97,8 @@ pub fn chart(
         chart_options,
         playhead_x,
     };
-    let mut placer = Placer::default();
-    let mut shapes = frame.axes(&mut placer);
+    let mut placer = frame.placer();
+    let mut shapes = frame.axes();
     let lines = || chart.lines.iter().zip(curves).enumerate();
     for (at, (line, curve)) in lines() {
         shapes.extend(frame.shades(at, line, curve));
@@ -123,7 +125,19 @@ pub fn chart(
 }
 
 impl Frame<'_> {
-    fn axes(&self, placer: &mut Placer) -> Vec<Shape> {
+    /// Returns a placer that keeps labels off the title, the playhead and the thresholds' lines.
+    fn placer(&self) -> Placer {
+        let (mut placer, right) = (Placer::default(), self.scale.right);
+        placer.reserve(BoundingBox { left: 0.0, top: 0.0, right, bottom: 14.0 });
+        let playhead = Point::new(self.playhead_x, self.y_axis.floor);
+        placer.reserve(BoundingBox::around(playhead, 6.0, 2.0 * self.y_axis.floor));
+        for y in self.chart.levels.iter().map(|level| self.y_axis.y(level.value)) {
+            placer.reserve(BoundingBox { left: 0.0, top: y, right, bottom: y });
+        }
+        placer
+    }
+
+    fn axes(&self) -> Vec<Shape> {
         let (left, right, y_axis) = (self.scale.left, self.scale.right, &self.y_axis);
         let unit = if self.chart.unit.is_empty() { "" } else { ", " };
         let title = format!("{}{unit}{}", self.chart.title, self.chart.unit);
@@ -146,8 +160,6 @@ impl Frame<'_> {
             let at = Point::new(x.clamp(left, right + 8.0 - half), self.chart_options.height - 3.0);
             shapes.push(Shape::text(at, Anchor::Middle, text, "tick"));
         }
-        // Keep line names out of the title row.
-        placer.reserve(BoundingBox { left: 0.0, top: 0.0, right, bottom: 12.0 });
         shapes
     }
 
@@ -293,28 +305,29 @@ impl Frame<'_> {
         overlays.into_iter().filter_map(overlay).collect()
     }
 
+    /// Draws a threshold. Its label takes the leftmost free place above the line, or else below it.
+    /// The other two rows lie beyond a second threshold that is too close.
     fn level(&self, level: &Level, placer: &mut Placer) -> Shape {
-        let y = self.y_axis.y(level.value);
+        let (y, Scale { left, right, .. }) = (self.y_axis.y(level.value), &self.scale);
         let text = format!("{} {}", level.label, format_number(Some(level.value)));
         let width = text_width(&text, TEXT_SIZE, Face::Sans);
-        let x = self.scale.left + 8.0;
-        let space = |y: f64| {
-            BoundingBox::around(Point::new(x + width / 2.0, y - 3.5), width, TEXT_SIZE + 1.0)
+        let space = |at: &Point| {
+            let center = Point::new(at.x + width / 2.0, at.y - 3.5);
+            BoundingBox::around(center, width + 8.0, TEXT_SIZE + 1.0)
         };
-        let candidates = [y - 3.0, y + 11.0, y - 14.0];
-        let at = placer.place(candidates.map(space)).map_or(candidates[0], |at| candidates[at]);
-        Shape::Group(Group {
-            class: format!("level {}", tone_class(level.tone)).into(),
-            shapes: vec![
-                Shape::line(
-                    Point::new(self.scale.left, y),
-                    Point::new(self.scale.right, y),
-                    "level-line",
-                ),
-                Shape::text(Point::new(x, at), Anchor::Start, text, "level-text"),
-            ],
-            ..Group::default()
-        })
+        let mut candidates = Vec::new();
+        for baseline in [y - 4.0, y + 12.0, y - 18.0, y + 26.0] {
+            let column = |index: u8| left + 10.0 + LEVEL_LABEL_PITCH * f64::from(index);
+            candidates.extend((0..16).map(|index| Point::new(column(index), baseline)));
+        }
+        candidates.retain(|at| at.x + width <= *right && at.y < self.y_axis.floor);
+        let line = Shape::line(Point::new(*left, y), Point::new(*right, y), "level-line");
+        let mut shapes = vec![line];
+        if let Some(index) = placer.place(candidates.iter().map(space)) {
+            shapes.push(Shape::text(candidates[index], Anchor::Start, text, "level-text"));
+        }
+        let class = format!("level {}", tone_class(level.tone)).into();
+        Shape::Group(Group { class, shapes, ..Group::default() })
     }
 
     /// Labels a line at its right end, if there is room.

@@ -10,8 +10,8 @@ use crate::diagram::x_axis::nice_ceil;
 use crate::lesson::chart::Chart;
 use crate::run::trace::Trace;
 
-/// Height of the top margin, which holds the title.
-const MARGIN_TOP: f64 = 18.0;
+/// Height of the top margin, which holds the title and half of the highest value's label.
+const MARGIN_TOP: f64 = 22.0;
 /// The height of a row of event marks.
 pub const ROW_HEIGHT: f64 = 6.0;
 /// Height of the time labels at the bottom.

@@ -33,6 +33,7 @@ use super::present;
 use super::stage::caption::caption_with;
 use super::stage::{Props, Stage, lanes_style, mechanism_class};
 use super::story::Column;
+use super::story::experiments::OpenMeasure;
 use super::story::question::use_answer_keys;
 use super::widgets::experiment::use_experiment;
 use super::widgets::icon::icon;
@@ -94,6 +95,13 @@ pub fn Page(props: &Props) -> Html {
         let (open, active_tab) = (open.setter(), active_tab.setter());
         use_callback((), move |(), ()| {
             open.set(Some(Tool::Inspect));
+            active_tab.set("more");
+        })
+    };
+    let measure = {
+        let (open, active_tab) = (open.setter(), active_tab.setter());
+        use_callback((), move |(), ()| {
+            open.set(Some(Tool::Measure));
             active_tab.set("more");
         })
     };
@@ -222,7 +230,11 @@ pub fn Page(props: &Props) -> Html {
                     None if *is_editing => html! {
                         <Lazy view={LazyView::Editor(panel.clone(), close_editor)} />
                     },
-                    None => html! { <Column ..panel.clone() /> },
+                    None => html! {
+                        <ContextProvider<OpenMeasure> context={OpenMeasure(measure)}>
+                            <Column ..panel.clone() />
+                        </ContextProvider<OpenMeasure>>
+                    },
                 } }
                 if has_listing {
                     <div class="side base" hidden={!shows_story && *active_tab != "code"}>

@@ -17,16 +17,37 @@ fn is_current(panel: &Panel, preset: &Preset) -> bool {
     panel.session.experiment().is_some_and(|own| std::ptr::eq(own, preset))
 }
 
+/// The context that opens the Measure panel.
+#[derive(Clone, PartialEq)]
+pub struct OpenMeasure(pub Callback<()>);
+
+/// The button below a hint that names a sweep.
+#[component]
+fn SweepButton() -> Html {
+    let context = use_context::<OpenMeasure>();
+    let Some(OpenMeasure(open)) = context else { return html! {} };
+    let onclick = open.reform(|_: MouseEvent| ());
+    html! {
+        <p><button class="inline" data-test="to-sweep" {onclick}>{ "Go to the sweep" }</button></p>
+    }
+}
+
 /// The title of the current experiment and its hint about what to watch for, shown above the story.
 pub fn current_experiment(panel: &Panel) -> Html {
     let Some(preset) = panel.session.experiment() else { return html! {} };
     let story = panel.session.story_link();
+    let lesson = catalog().get(panel.session.declared.about.name);
+    let sweeps = lesson.map_or(&[][..], |lesson| lesson.sweeps());
+    let names_sweep = sweeps.iter().any(|sweep| preset.watch.contains(sweep.title));
     html! {
         <section class="what-if" aria-label="Experiment" data-test="what-if">
             <p class="kind">{ "Experiment" }
                 <a href={href(&story)} data-test="default-story">{ "Back to the story" }</a></p>
             <h2>{ preset.title }</h2>
             <p data-test="watch">{ preset.watch }</p>
+            if names_sweep {
+                <SweepButton />
+            }
         </section>
     }
 }

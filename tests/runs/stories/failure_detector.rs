@@ -93,6 +93,11 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         ("suspected", "The service recovers by itself") => {
             is_first("resumes", ["failover", "runs"])
         }
+        ("unlike", _) => {
+            let crash = next("crashes").min(crash_of(trace, node));
+            let (is_faster, is_wrong_less) = against_timeout(trace, node, crash);
+            option.starts_with("Faster") == is_faster && option.contains("less") == is_wrong_less
+        }
         ("member-crash", "Within one period") => first_ping() <= 1,
         ("member-crash", "In the second period") => first_ping() == 2,
         ("member-crash", "Later") => first_ping() > 2,
@@ -108,6 +113,36 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         }
         unknown => panic!("no oracle for {unknown:?}"),
     }
+}
+
+/// Returns the event at which the machine of `node` first crashes.
+fn crash_of(trace: &Trace, node: NodeId) -> u32 {
+    trace.stretches.iter().find(|it| it.kind == StretchKind::Down(node)).map_or(NEVER, |it| it.from)
+}
+
+/// Returns whether the monitor detects the crash of `node` sooner than a timeout of two periods
+/// would, and whether it has until then waited out more such silences than it has acted on.
+fn against_timeout(trace: &Trace, node: NodeId, crash: u32) -> (bool, bool) {
+    let detection = next(trace, crash, "suspects", node);
+    let (mut is_faster, mut lead) = (false, 0);
+    for service in (0..trace.cast.len() as u16).map(NodeId) {
+        let is_service = trace.cast[service.index()].kind == "service";
+        let mut heard = if is_service { next(trace, 0, "heard", service) } else { NEVER };
+        while heard < detection {
+            let [again, suspected] =
+                ["heard", "suspects"].map(|it| next(trace, heard, it, service));
+            let is_long = |end| time(trace, end) - time(trace, heard) > 2 * PERIOD;
+            if suspected < again.min(detection) {
+                lead -= 1;
+            } else if again < detection {
+                lead += i32::from(is_long(again));
+            } else if service == node {
+                is_faster = !is_long(detection);
+            }
+            heard = again;
+        }
+    }
+    (is_faster, lead > 0)
 }
 
 /// Returns whether a member that was asked in `event` passes an ack back within that period.

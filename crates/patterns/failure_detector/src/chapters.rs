@@ -51,7 +51,7 @@ pub(super) static STORYBOARD: Storyboard = Storyboard {
         Word::new("crashed", Color::Bad),
         Word::new("paused", Color::Warn),
     ],
-    suggested: &["jitter-phi", "own-pause", "slow-refutes"],
+    suggested: &["calm-crash", "own-pause", "slow-refutes"],
 };
 
 const MONITOR: &[&str] = &["monitor"];

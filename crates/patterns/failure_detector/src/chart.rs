@@ -12,8 +12,9 @@ use crate::lesson::{Chart, Distribution, Line, Tone};
 use crate::sim::{Event, NodeId, Span, Time, World};
 
 const PHI: &str = "phi";
-/// Upper limit of the φ axis. The highest possible threshold is 16.
-const PHI_AXIS_MAX: f64 = 18.0;
+/// The limits of the φ axis's maximum. The highest possible threshold is 16.
+const PHI_AXIS_MIN: f64 = 1.0;
+const PHI_AXIS_MAX: f64 = 20.0;
 /// Number of line segments in the density curve.
 const SEGMENTS: u32 = 160;
 
@@ -31,15 +32,16 @@ pub(super) fn charts(detector: &FailureDetector) -> Vec<Chart> {
         Model::Normal | Model::Logistic | Model::Exponential => {
             let alert = detector.alert_threshold().unwrap_or_default();
             let alert = level(words::ALERT, alert, Some("alert"), Tone::Warn);
-            let failover = level(words::FAILOVER, threshold, Some("phi"), Tone::Bad);
-            (words::PHI, "", (threshold * 1.5).clamp(6.0, PHI_AXIS_MAX), vec![alert, failover])
+            let action = level(words::action(detector.action), threshold, Some("phi"), Tone::Bad);
+            let top = (threshold * 1.5).clamp(PHI_AXIS_MIN, PHI_AXIS_MAX);
+            (words::PHI, "", top, vec![alert, action])
         }
         Model::Timeout => {
             let timeout = level(words::TIMEOUT, threshold, Some("timeout"), Tone::Bad);
             (words::SILENCE, "s", threshold * 1.5, vec![timeout])
         }
         Model::Adaptive => {
-            let adaptive = level(words::LEARNED_TIMEOUT, threshold, None, Tone::Bad);
+            let adaptive = level(words::TIMEOUT, threshold, None, Tone::Bad);
             (words::SHARE, "", threshold * 1.5, vec![adaptive])
         }
     };

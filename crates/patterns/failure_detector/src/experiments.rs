@@ -8,8 +8,7 @@ use crate::lesson::{Plot, Preset, Setting, Spacing, Study, Sweep};
 
 const EXPERIMENTS: Experiments = Experiments(PHRASES.experiments);
 
-/// The experiments that demonstrate the pattern's numbered claims, in claim order, followed by
-/// those that demonstrate broken rules.
+/// The experiments, in the order of their topics.
 pub(super) const PRESETS: &[Preset] = &[
     EXPERIMENTS.claim(
         1,
@@ -140,6 +139,16 @@ pub(super) const PRESETS: &[Preset] = &[
         "new-instance",
         "detector=swim&mistake=same-life&skip=all&do=2s.crash.M8~40s.restart.M8",
     ),
+    EXPERIMENTS.claim(
+        5,
+        "calm-crash",
+        "phi=4&jitter=400ms&workload=probe&after=30s&seed=11&do=0.jitter.S3~0.jitter.S4",
+    ),
+    EXPERIMENTS.claim(
+        5,
+        "jittery-crash",
+        "phi=4&jitter=400ms&workload=probe&after=30s&seed=11&do=0.jitter.S1~0.jitter.S2",
+    ),
 ];
 
 /// The parameter sweeps of both detectors.
@@ -213,6 +222,30 @@ pub(super) const SWEEPS: &[Sweep] = &[
         ],
         plots: &[Plot::of("downtime_ms")],
         seeds: 30,
+    },
+    Sweep {
+        name: "uneven",
+        title: phrase_by_id("uneven", text::SWEEPS).title,
+        watch: phrase_by_id("uneven", text::SWEEPS).text,
+        claim: 5,
+        base: "workload=probe&action=alert&after=120s",
+        over: "jitter",
+        values: &["100ms", "200ms", "300ms", "400ms", "600ms"],
+        spacing: Spacing::Linear,
+        lines: &[
+            Setting { name: "φ, calm", link: "phi=4&do=0.jitter.S3~0.jitter.S4" },
+            Setting {
+                name: "timeout, calm",
+                link: "model=timeout&timeout=2s&do=0.jitter.S3~0.jitter.S4",
+            },
+            Setting { name: "φ, jittery", link: "phi=4&do=0.jitter.S1~0.jitter.S2" },
+            Setting {
+                name: "timeout, jittery",
+                link: "model=timeout&timeout=2s&do=0.jitter.S1~0.jitter.S2",
+            },
+        ],
+        plots: &[Plot::of("detection_ms"), Plot::of("false_alarms_per_hour")],
+        seeds: 60,
     },
 ];
 

@@ -95,6 +95,7 @@ mod settings;
 #[doc(hidden)]
 pub mod story;
 mod story_chapters;
+mod story_comparison;
 mod story_ending;
 mod story_questions;
 pub mod suspicion_level;

@@ -10,7 +10,9 @@ use super::monitor::Recovered;
 use super::service::Process;
 use super::text::StartReason;
 use super::watch::Watch;
-use super::{FailureDetector, story_chapters, story_ending, story_questions, text};
+use super::{
+    FailureDetector, story_chapters, story_comparison, story_ending, story_questions, text,
+};
 use crate::kit::faults::crashed;
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
@@ -43,6 +45,9 @@ pub(super) fn narration() -> Narration<FailureDetector> {
     let narration = Narration::ending_with(story_ending::ending)
         .part(part("collects", collects))
         .part(part("in-time", in_time))
+        .part(part("unlike", story_comparison::unlike))
+        .part(part("outlasts", story_comparison::outlasts))
+        .question("unlike", story_comparison::comparison)
         .question("slows", story_questions::first_event)
         .question("crash", story_questions::detection_time)
         .question("suspected", story_questions::recovery)

@@ -30,6 +30,14 @@ fn level(now: &Now, service: NodeId) -> Option<Level> {
     watch(now, service).filter(|_| now.world.is_up(MONITOR)).map(|it| it.level)
 }
 
+/// Returns whether the monitor corrects for its own pause or a jump of its clock. After that, the
+/// silence that it reports is not the real one.
+pub(super) fn corrects_silence(now: &Now) -> bool {
+    now.notes().any(|(_, note)| {
+        matches!(note, Note::Slept { .. } | Note::SetBack { .. } | Note::SetForward { .. })
+    })
+}
+
 /// Asks what follows first when the connection of a trusted service slows down.
 pub(super) fn first_event(now: &Now) -> Option<Question<FailureDetector>> {
     let service = find_note(now, |node, note| {
@@ -85,15 +93,11 @@ pub(super) fn detection_time(now: &Now) -> Option<Question<FailureDetector>> {
             })
         }
     };
-    // After a correction, the silence that the monitor reports is not the real one.
-    let is_correction = |note: &Note| {
-        matches!(note, Note::Slept { .. } | Note::SetBack { .. } | Note::SetForward { .. })
-    };
     let is_over = move |now: &Now| {
         let is_down = |it: &ServiceHistory| it.failures.last().is_some_and(|it| it.ended.is_none());
         level(now, service).is_none_or(|level| level == Level::Suspected)
             || !service_history(now, service).is_some_and(is_down)
-            || now.notes().any(|(_, note)| is_correction(note))
+            || corrects_silence(now)
     };
     let [first, second, later] = text::DETECTION_TIMES;
     let question = Question::new(text::detection_time_question(service))

@@ -11,6 +11,7 @@ mod violations;
 
 use crate::browser::href;
 use crate::widgets::progress_bar::ProgressBar;
+use crate::widgets::scroll::scroll_into_view;
 use crate::workers::{self, Job};
 use charts::{SurveyKind, SurveyResults};
 use patternscope::lesson::{AnyLesson, Catalog, Plot, SortedMap, Sweep};
@@ -125,6 +126,13 @@ impl Component for Surveys {
             }
         }
         true
+    }
+
+    /// Shows the sweep that the hint of the current experiment names.
+    fn rendered(&mut self, _: &Context<Self>, is_first: bool) {
+        if is_first {
+            scroll_into_view("[data-named]", (0.0, 120.0));
+        }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -258,8 +266,10 @@ impl Surveys {
     /// A predefined survey with its results so far.
     fn item(&self, ctx: &Context<Self>, at: usize, sweep: &Sweep) -> Html {
         let id = SurveyId::Declared(at);
+        let experiment = ctx.props().session.experiment();
+        let is_named = experiment.is_some_and(|preset| preset.watch.contains(sweep.title));
         html! {
-            <li data-test="sweep">
+            <li data-test="sweep" data-named={is_named.then_some("true")}>
                 <div class="row">
                     <span>{ sweep.title }</span>
                     { self.button(ctx, id, "Measure", sweep.title) }

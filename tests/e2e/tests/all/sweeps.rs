@@ -119,6 +119,15 @@ fn a_sweep_is_stopped_and_resumed() {
     page.assert_no_console_errors();
 }
 
+#[test]
+fn an_experiment_leads_to_the_sweep_that_it_names() {
+    let run = "phi=4&jitter=400ms&workload=probe&after=30s&seed=11&do=0.jitter.S3~0.jitter.S4";
+    let page = Page::open(&format!("#/failure-detector?{run}"));
+    page.click("[data-test=to-sweep]");
+    page.wait_text("[data-test=sweep][data-named]", "When φ beats a timeout");
+    page.assert_no_console_errors();
+}
+
 /// Only experiments have a banner, which says what to watch for.
 #[test]
 fn only_experiments_have_a_banner() {

@@ -11,7 +11,7 @@ use super::{
 use crate::draw::{Room, Scene};
 use crate::message::{FIRST, GATEWAY, Level, MONITOR, Message, Note, ORCHESTRATOR, STANDBY};
 use crate::sim::NodeId;
-use crate::{Action, FailureDetector};
+use crate::{FailureDetector, text};
 
 /// The drawing context for the services and their monitor: one moment of the run, with its layout.
 pub(super) struct Fleet<'s> {
@@ -54,13 +54,15 @@ fn add_overview(fleet: &Fleet<'_>, subject: &Row<'_>, scene: &mut Scene) {
     machines::add(fleet, scene);
     scene.add(monitor::monitor(fleet));
     scene.add(inset::inset(fleet, subject).part_of(subject.id));
+    let is_chapter = fleet.shot.has_cue(cue::CLOSE_UP);
     for (flight, sent) in fleet.shot.flights() {
         let track = fleet.layout.track(sent.from, sent.to);
         let content = messages::capsule_content(&fleet.layout, sent.message);
-        if matches!(sent.message, Message::Heartbeat { .. }) {
-            scene.deliver(flight, track, content);
-        } else {
-            scene.send(flight, track, content);
+        match sent.message {
+            Message::Heartbeat { .. } => scene.deliver(flight, track, content),
+            // The chapters never mention the replies to the monitor's orders.
+            Message::Routed { .. } | Message::Started { .. } if is_chapter => {}
+            _ => scene.send(flight, track, content),
         }
     }
 }
@@ -111,11 +113,7 @@ impl<'s> Fleet<'s> {
 
     /// Returns the label for what happens when a service reaches the failover threshold.
     pub(super) fn action(&self) -> &'static str {
-        match self.detector.action {
-            Action::Failover => "failover",
-            Action::Restart => "restart",
-            Action::Alert => "suspect",
-        }
+        text::chart::action(self.detector.action)
     }
 
     fn add_tracks(&self, scene: &mut Scene) {

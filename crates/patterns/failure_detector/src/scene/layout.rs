@@ -275,7 +275,8 @@ impl Layout {
         match (from, to) {
             (MONITOR, GATEWAY) => Track::from(at(62.0, top))
                 .curve_to(at(62.0, 144.0), at(2.0, 160.0), at(2.0, 120.0))
-                .line_to(at(2.0, 66.0)),
+                .line_to(at(2.0, 92.0))
+                .curve_to(at(2.0, 80.0), at(6.0, 80.0), at(12.0, self.gateway.bottom())),
             (MONITOR, ORCHESTRATOR) => Track::from(at(166.0, top)).curve_to(
                 at(166.0, entrance.y),
                 at(190.0, entrance.y),

@@ -71,7 +71,8 @@ pub(super) mod cue {
     pub(crate) const PREVIEW: &str = "preview";
     /// Shows the long silence that a heartbeat has just ended in time.
     pub(crate) const SPARED: &str = "spared";
-    /// Words a SWIM member's refutation plainly, because the story has not introduced incarnations.
+    /// Introduces SWIM: names it, hides its routine traffic, and words a member's refutation
+    /// plainly, because the story has not introduced incarnations.
     pub(crate) const OBJECTION: &str = "objection";
 }
 

@@ -59,7 +59,7 @@ fn every_part_shows_the_words_and_figures_of_its_text() {
         ("needless-restart", &["Service 2 starting", "0.10 s too late", "5 s timeout"]),
         ("no-fixed-timeout", &["No fixed timeout", "guess", "failover after 2.40 s"]),
         ("learn-normal", &["gaps of Service 2", "measured gap", "failover after 1.89 s"]),
-        ("suspicion-number", &["φ = 1: 1 gap in 10 is over 1.20 s", "φ = 2: 1 gap in 100 "]),
+        ("suspicion-number", &["1 gap in 10 is over 1.20 s, so φ = 1", "1 gap in 100 ", "φ = 2"]),
         ("slow-again", &["slow network", "On call"]),
         ("suspicious", &["silent 1.49 s", "1 gap in 1,000 is this long: φ = 3.0", "Alerted"]),
         ("adapts", &["new gap: 1.60 s", "failover after 2.59 s", "before: 1.89 s", "On call"]),
@@ -71,7 +71,7 @@ fn every_part_shows_the_words_and_figures_of_its_text() {
         ("crash-and-pause", &["Service 2 crashed", "Service 3 paused", "no heartbeats"]),
         ("same-silence", &["both count as dead", "dead after 1.89 s"]),
         ("no-right-threshold", &["in time, after 2.08 s", "dead after 2.30 s", "No false alarm"]),
-        ("plan-for-false-alarms", &["Objects: I am alive", "suspect"]),
+        ("plan-for-false-alarms", &["SWIM", "Objects: I am alive", "suspect"]),
     ];
     let count: usize = STORYBOARD.chapters.iter().map(|it| it.parts.len()).sum();
     assert_eq!(parts.len(), count);

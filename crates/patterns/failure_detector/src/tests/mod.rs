@@ -4,8 +4,10 @@
 
 mod sentences;
 mod algorithm;
+mod chart;
 mod checker;
 mod clock_jumps;
+mod comparison;
 mod first_heartbeat;
 mod free_play;
 mod quality;

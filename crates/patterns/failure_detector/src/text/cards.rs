@@ -6,16 +6,23 @@
 pub mod chart {
     use crate::message::name;
     use crate::sim::{NodeId, Span};
-    use crate::text::format_level;
+    use crate::{Action, text::format_level};
 
     /// The chart's title, which also explains φ.
     pub const PHI: &str = "Suspicion φ (φ = 3: only 1 gap in 1,000 should last this long)";
     pub const SILENCE: &str = "Silence";
     pub const SHARE: &str = "Silence, in percent of the timeout learned from the gaps";
     pub const ALERT: &str = "alert";
-    pub const FAILOVER: &str = "failover";
     pub const TIMEOUT: &str = "timeout";
-    pub const LEARNED_TIMEOUT: &str = "learned timeout";
+
+    /// Returns the label for what happens when a service reaches the failover threshold.
+    pub fn action(action: Action) -> &'static str {
+        match action {
+            Action::Failover => "failover",
+            Action::Restart => "restart",
+            Action::Alert => "suspect",
+        }
+    }
 
     pub fn gaps(service: NodeId) -> String {
         format!("Gaps between heartbeats of {}", name(service))

@@ -52,9 +52,9 @@ pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "unlike-connections",
         "Two connections are noisy, and one timeout is for all",
-        "A timeout that suits the noisy connections is slow on the others. Over many runs φ = 4 \
-         raises a fifth of the false alarms of an equally fast timeout, and it is a fifth faster \
-         than one that is wrong as often.",
+        "Watch a timeout of 2 s suspect the jittery Services 1 and 2 again and again. A longer one \
+         would be slow on the calm connections too. Under Measure, the sweep “When φ beats a \
+         timeout” compares it with φ.",
     ),
     phrase(
         "alike-connections",
@@ -124,6 +124,20 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "The connection of Service 2 is only slow. Watch the monitor at 4.9 s: it moves the \
          traffic of a live service and has it restarted.",
     ),
+    phrase(
+        "calm-crash",
+        "Is φ both faster and less often wrong than a timeout?",
+        "Two of four connections are jittery, and a service on a calm one crashes. Watch how much \
+         silence φ = 4 allows each service. Under Measure, the sweep “When φ beats a timeout” \
+         compares many runs.",
+    ),
+    phrase(
+        "jittery-crash",
+        "Does φ beat a timeout if a jittery service crashes?",
+        "Two of four connections are jittery, and a service on one of them crashes. Watch how much \
+         silence φ = 4 allows it. Under Measure, the sweep “When φ beats a timeout” compares many \
+         runs.",
+    ),
 ];
 
 /// Headings that group the experiments, each keyed by the id of its first experiment.
@@ -151,6 +165,7 @@ pub const TOPICS: &[Phrase] = &[
     phrase("with-failover", "Failover", "A standby shortens the time that clients have to wait."),
     phrase("skip-outage", "Break a rule of the monitor", "Each run switches off one line."),
     phrase("own-incarnation", "Break a rule of SWIM", "Each run switches off one line."),
+    phrase("calm-crash", "φ against a timeout", "Some connections are jittery, and some are calm."),
 ];
 
 /// Parameter sweeps: the title of each, and a hint on what to watch.
@@ -179,5 +194,12 @@ pub const SWEEPS: &[Phrase] = &[
         "What a crash costs the clients",
         "A service crashes, and each model notices it in its own time. With a standby, clients \
          wait until then. Without one they also wait for the start, which takes 30 s.",
+    ),
+    phrase(
+        "uneven",
+        "When φ beats a timeout",
+        "Two of four connections are jittery, and a service on a calm or a jittery one crashes. \
+         φ = 4 is both faster and less often wrong than a timeout of 2 s only if the jitter is \
+         large and the crash is on a calm connection.",
     ),
 ];

@@ -14,6 +14,7 @@ mod metrics;
 mod rules;
 mod settings;
 mod story;
+pub(crate) mod story_comparison;
 pub(crate) mod story_ending;
 mod story_questions;
 

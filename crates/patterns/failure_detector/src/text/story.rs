@@ -55,6 +55,8 @@ pub const PARTS: &[Phrase] = &[
     ),
     phrase("collects", "A service collects garbage", ""),
     phrase("in-time", "A heartbeat ends a long gap", ""),
+    phrase("unlike", "The connections differ", ""),
+    phrase("outlasts", "A very late heartbeat", ""),
 ];
 
 /// The parts whose text says that their step sends a message. All of them are SWIM's.

@@ -5,7 +5,7 @@ use crate::message::name;
 use crate::sim::{NodeId, Span};
 
 /// Names up to two services, and counts more.
-fn services(all: &[NodeId]) -> String {
+pub(super) fn services(all: &[NodeId]) -> String {
     match all.len() {
         0..=2 => listed(&all.iter().map(|id| name(*id)).collect::<Vec<String>>()),
         count => format!("{count} services"),

@@ -195,8 +195,8 @@ impl Chart<'_> {
             let y = self.frame.y + self.frame.height * (0.45 * phi - 0.4);
             let at = Point::new(self.at(span).x + 8.0, y);
             let (level, odds) = (format_threshold(phi), odds(phi));
-            let short = format!("φ = {level}: 1 gap in {odds}");
-            let wordings = [format!("{short} is over {}", seconds(span)), short];
+            let wordings = [format!(" is over {}", seconds(span)), String::new()]
+                .map(|length| format!("1 gap in {odds}{length}, so φ = {level}"));
             let text = text::first_fitting(&wordings, canvas.size, self.frame.right() - at.x);
             marks.push(self.item(format!("phi-{level}")).shapes([
                 plot.area(span.0 as f64).solid(color),

@@ -46,11 +46,12 @@ impl Canvas {
     }
 
     /// Returns a bar that is labeled with the first wording that fits into it. If none does, the
-    /// first one follows the bar.
+    /// first one follows the bar. A bar that is too short to look like one is left out.
     pub(super) fn bar(self, key: &str, frame: Rect, wordings: &[String], color: Color) -> Item {
         let fits = |it: &&String| text::width(it, self.size) + 28.0 <= frame.width;
         let text = match wordings.iter().find(fits) {
-            Some(text) => self.label(frame.center(), text, color),
+            // A heart may cover the start of the bar.
+            Some(text) => self.label(frame.center().offset(0.2 * frame.height, 0.0), text, color),
             None => {
                 let after =
                     frame.at(frame.width.max(0.45 * frame.height) + 8.0, frame.height / 2.0);
@@ -60,9 +61,8 @@ impl Canvas {
         // The plate keeps an axis from running through a label that follows the bar.
         let plate = text.as_text().map_or(frame, |it| it.bounds().grown(2.0));
         let plate = Shape::rect(plate, 0.0).solid(Color::Panel);
-        Item::new(key, self.area)
-            .shapes([plate, Shape::rect(frame, 5.0).tinted(color), text])
-            .backdrop()
+        let bar = (frame.width > 0.7 * frame.height).then(|| Shape::rect(frame, 5.0).tinted(color));
+        Item::new(key, self.area).shape(plate).shapes(bar).shape(text).backdrop()
     }
 }
 

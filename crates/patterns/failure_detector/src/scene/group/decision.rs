@@ -2,7 +2,7 @@
 //! member.
 
 use super::{Group, add_chip, swim_note};
-use crate::draw::{Color, Room, Scene, Sign, things};
+use crate::draw::{Color, Point, Rect, Room, Scene, Sign, things};
 use crate::scene::cue;
 use crate::sim::{NodeId, Span};
 use crate::swim::member_status::State;
@@ -32,7 +32,8 @@ fn decision(group: &Group<'_>, note: &Note) -> Option<Decision> {
         Note::Misses { about, .. } => dead(*about),
         Note::Confirmed { .. } => ("Suspicion confirmed".to_string(), Color::Warn, Sign::Alert),
         Note::Refutes { .. } if group.shot.has_cue(cue::OBJECTION) => {
-            ("Objects: I am alive".to_string(), Color::Answer, Sign::Check)
+            let text = if room == Room::Narrow { "I am alive" } else { "Objects: I am alive" };
+            (text.to_string(), Color::Answer, Sign::Check)
         }
         Note::Refutes { of } => {
             (format!("Refutes: incarnation {}", of.number), Color::Answer, Sign::Check)
@@ -77,6 +78,18 @@ impl Group<'_> {
             candidates.push(at.offset(dx * inward, dy * outward));
         }
         candidates.extend([0.4, 0.7, 1.0].map(|share| at.toward(center, share)));
+        // Prefer the places that leave the line of the message that has just arrived in view.
+        if let Some(message) = self.shot.trace.record(self.shot.event).message {
+            let track = self.ring.track(self.shot.trace.letters[message as usize].name.from, id);
+            let is_clear = |center: &Point| {
+                let chip = things::chip("", *center, &text, color, Some(icon)).bounds.grown(6.0);
+                let point = |step: u8| Rect::around(track.at(f64::from(step) / 32.0), 1.0, 1.0);
+                !(0..=32).any(|step| chip.overlaps(point(step)))
+            };
+            let (clear, covering): (Vec<Point>, Vec<Point>) =
+                candidates.into_iter().partition(is_clear);
+            candidates = [clear, covering].concat();
+        }
         add_chip(scene, "decision", &candidates, (&text, color, Some(icon)));
     }
 }

@@ -13,7 +13,7 @@ mod ring;
 mod status_line;
 
 use super::labels::label;
-use super::{DetectorShot, Outage, latest_outage};
+use super::{DetectorShot, Outage, cue, latest_outage};
 use crate::draw::{
     Capsule, CapsuleContent, Color, Dash, Form, Item, Point, Progress, Rect, Room, Scene, Shape,
     Sign, things,
@@ -56,7 +56,8 @@ pub(super) fn draw(
         scene.add(group.member(id, member, if is_prober { Color::Request } else { Color::Ink }));
     }
     scene.add(beliefs::inset(&group, subject).part_of(subject));
-    scene.add(connections::recent_traffic(&group));
+    let is_introduction = shot.has_cue(cue::OBJECTION);
+    scene.add(if is_introduction { group.heading() } else { connections::recent_traffic(&group) });
     connections::add_cuts(&group, &mut scene);
     if let Some((id, decision)) = decided {
         group.add_decision(id, decision, &mut scene);
@@ -85,7 +86,7 @@ pub(super) fn draw(
                 track,
                 CapsuleContent::new(message_title(message), message_name(message)),
             );
-        } else if !(is_probe && flight.progress == Progress::Lost) {
+        } else if !(is_introduction || is_probe && flight.progress == Progress::Lost) {
             scene.deliver(flight, track, CapsuleContent::default());
         }
     }
@@ -123,6 +124,22 @@ fn add_chip(scene: &mut Scene, key: &str, candidates: &[Point], (text, color, ic
 impl<'s> Group<'s> {
     fn is_live(&self) -> bool {
         self.shot.has_cue(crate::live::CUE)
+    }
+
+    /// Returns the protocol's name and idea, for the top right corner.
+    fn heading(&self) -> Item {
+        let (x, y, size) = match self.ring.room {
+            Room::Narrow => (290.0, 12.0, 14.0),
+            Room::Presenting => (self.ring.inset.center().x, 18.0, 17.0),
+            Room::Wide => (self.ring.inset.center().x, 40.0, 20.0),
+        };
+        let line = |index: f64, text: &str| {
+            let at = Point::new(x, y + 1.3 * size * index);
+            Item::of_text(text, Shape::label(at, text, size).fill(Color::Ink))
+        };
+        let lines = [line(0.0, "SWIM: members"), line(1.0, "ping each other")];
+        let frame = Rect::around(Point::new(x, y + 0.65 * size), 9.5 * size, 2.8 * size);
+        Item::new("heading", frame).children(lines)
     }
 
     fn members(&self) -> impl Iterator<Item = (NodeId, &'s Member)> + use<'s> {

@@ -21,6 +21,10 @@ pub(super) fn check(board: &Board<'_>) {
     }
     assert_eq!(board.figure("read-wait") == Some(Figure::None), reads == 0, "{at:?}");
 
+    // Only a confirmed add can be lost, and only to another add.
+    let Some(Figure::Count(lost)) = board.figure("lost") else { panic!("{at:?}") };
+    assert!(lost as usize <= count("confirmed").min(count("adds").saturating_sub(1)), "{at:?}");
+
     // Each request has succeeded, has failed, or is still open.
     let Some(Figure::Count(failed)) = board.figure("failed") else { panic!("{at:?}") };
     let timeouts = count("read-fails") + count("write-fails");

@@ -13,6 +13,7 @@ pub const ORACLE: Oracle = Oracle {
     failures,
     harms: &[
         ("fresh", "although it was confirmed"),
+        ("complete", "although it was confirmed"),
         ("linearizable", "but a later one"),
         ("linearizable", "single chart"),
         ("converged", "copies still differ"),
@@ -78,7 +79,17 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
         let at = (event..=read).find(|at| copy(id, *at) >= newest)?;
         trace.letters[trace.record(at).message? as usize].label.split(' ').next()
     };
+    let shows_both = || {
+        let adds: Vec<u32> = events(trace, "adds").take_while(|at| *at <= event).collect();
+        let confirmed = adds.iter().filter_map(|at| end(trace, *at, "confirmed")).max()?;
+        let read = events(trace, "answered").find(|at| request(trace, *at) > confirmed)?;
+        let entry = |at: &u32| trace.record(*at).text.split(['“', '”']).nth(1);
+        let seen = &trace.record(read).notes.iter().find(|it| it.fact == "answered")?.text;
+        Some(adds.iter().filter_map(entry).all(|entry| seen.contains(entry)))
+    };
     match (part, option) {
+        ("next-add", "Yes, it shows both") => shows_both() == Some(true),
+        ("next-add", "No, an entry is missing") => shows_both() == Some(false),
         ("write", "The other clinics are enough") => {
             acks.is_some_and(|it| !it.iter().any(was_down))
         }
@@ -104,10 +115,12 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
 }
 
 fn failures(trace: &Trace) -> Vec<String> {
-    let kinds = [("write", "writes", "confirmed"), ("read", "reads", "answered")];
-    let failed = kinds.into_iter().filter(|(_, begins, succeeds)| {
-        events(trace, begins).count() > events(trace, succeeds).count()
-    });
+    let count = |fact| events(trace, fact).count();
+    let kinds = [
+        ("write", count("writes") + count("adds"), count("confirmed")),
+        ("read", count("reads"), count("answered")),
+    ];
+    let failed = kinds.into_iter().filter(|(_, begun, succeeded)| begun > succeeded);
     failed.map(|(noun, ..)| noun.to_string()).collect()
 }
 
@@ -131,6 +144,20 @@ fn last_chapter_with(name: &'static str, value: u16) -> Session {
 
 fn told<'s>(session: &'s Session, name: &str) -> Vec<&'s NarratedPart> {
     session.trace.beats.iter().filter(|it| it.name == name && it.at.is_some()).collect()
+}
+
+#[test]
+fn the_stories_of_adds_are_true_with_any_quorums() {
+    let catalog = catalog();
+    let lesson = catalog.get("quorum").unwrap();
+    for preset in lesson.presets().iter().filter(|it| it.link.contains(".add.")) {
+        for settings in ["", "&r=1&w=1&seed=2", "&r=5&w=5", "&write_back=on"] {
+            let link = Link::parse(&format!("quorum?{}{settings}", preset.link));
+            let trace = lesson.run(&link);
+            assert!(trace.beats.iter().any(|it| it.name == "next-add" && it.predict.is_some()));
+            assert_eq!(super::walk::faults(&ORACLE, &trace), [""; 0], "{link}");
+        }
+    }
 }
 
 fn read_answer(link: &str) -> Option<&'static str> {

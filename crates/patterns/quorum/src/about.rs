@@ -14,7 +14,8 @@ const OMITTED: &str = "\
 There is one record, and the set of clinics is fixed. A copy is on disk when its message arrives: \
 the forced write is part of the message's delay and is not counted among the costs. With \
 siblings, a write replaces the versions that its clinic knows of, whether or not the doctor has \
-read them. In Dynamo it replaces only what the client has read.";
+read them. In Dynamo it replaces only what the client has read. An add takes the union of the \
+entries that it has read, so it cannot remove an entry, and a chart holds at most 32.";
 
 const TRADE_OFFS: &[TradeOff] = &[
     good(1, "Reads and writes succeed while some clinics are down or slow"),
@@ -26,6 +27,7 @@ const TRADE_OFFS: &[TradeOff] = &[
     bad(8, "A sloppy quorum gives up the overlap"),
     bad(9, "Of two writes at once, one is lost unless both are kept"),
     bad(10, "Without write-back, the clinics do not behave like a single copy"),
+    bad(12, "Without siblings, an added entry can be lost although R + W > N"),
 ];
 
 pub(super) const ABOUT: About = About {

@@ -2,6 +2,7 @@
 //! copy. Also picks two groups of clinics to outline: those that have the last write, and those
 //! that answered the last read. The wording is in `text/cards.rs`.
 
+use super::chart;
 use super::coordinator::{Op, Phase};
 use super::guarantees::required_versions;
 use super::record::{Copy, Version, letter};
@@ -45,6 +46,19 @@ fn wait_status(quorum: &Quorum, op: &Op) -> Option<String> {
     }
 }
 
+/// Returns the rows with the contents of `copy`: one for each kind of entry that it has.
+fn content_rows(copy: &Copy) -> Vec<Row> {
+    if !chart::has_chart(copy) {
+        return vec![Row::durable(words::ALLERGIES, copy.value())];
+    }
+    let entries = chart::union(copy);
+    let row = |(kind, name)| {
+        let texts: Vec<_> = entries.iter().filter(|it| it.kind == kind).map(|it| it.text).collect();
+        (!texts.is_empty()).then(|| Row::durable(name, texts.join(", ")))
+    };
+    chart::KINDS.into_iter().zip(words::KINDS).filter_map(row).collect()
+}
+
 /// Returns a clinic's state for the inspector.
 pub(super) fn card(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> Card {
     let slot = world.slot(node);
@@ -63,7 +77,7 @@ pub(super) fn card(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> Card
     if replica {
         let tone = if stale { Tone::Warn } else { Tone::Plain };
         rows.push(Row::durable(words::VERSION, &clinic.copy).tone(tone));
-        rows.push(Row::durable(words::ALLERGIES, clinic.copy.value()));
+        rows.extend(content_rows(&clinic.copy));
         if let Some(time) = clinic.copy.newest().time {
             rows.push(Row::durable(words::WRITTEN_AT, time));
         }

@@ -3,7 +3,7 @@
 //! suggested experiments and the settings above the scene.
 
 use super::scene::cue::{
-    NO_OVERLAP, NO_QUORUMS, NO_REPAIR, REPAIR, SETUP, TWO_WRITERS, WRITE_BACK,
+    NO_OVERLAP, NO_QUORUMS, NO_REPAIR, REPAIR, RESTARTS, SETUP, TRADE_OFF, TWO_WRITERS, WRITE_BACK,
 };
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
@@ -25,7 +25,7 @@ pub(super) static STORYBOARD: Storyboard = Storyboard {
         Word::node("Clinic D", Color::Ink, "D"),
         Word::node("Clinic E", Color::Ink, "E"),
     ],
-    suggested: &["last-writer-wins", "sloppy", "hint"],
+    suggested: &["add-at-once", "sloppy", "hint"],
 };
 
 const CLINICS: &[&str] = &["clinic-A", "clinic-B", "clinic-C", "clinic-D", "clinic-E"];
@@ -182,7 +182,7 @@ const PATTERN: Chapter = Chapter {
              W\u{a0}=\u{a0}5. Then one [[crashed]] clinic stops all writes.",
         )
         .with_focus(&["writer", "clinic-E"])
-        .with_cues(&[NO_OVERLAP])
+        .with_cues(&[NO_OVERLAP, TRADE_OFF])
         .lasting()
         .with_runs(&[(
             "Play it with R = 1 and W = 5",
@@ -233,6 +233,7 @@ const LIMIT: Chapter = Chapter {
             "The clinics are back. [[Doctor 2]] opens the chart, and B, D, and E reply first. \
              [[Clinic B]] has v2, so she sees the allergy.",
         )
+        .with_cues(&[RESTARTS])
         .with_focus(&["reader"])
         .with_quiz(Quiz {
             question: "Doctor 2 has seen the allergy, and R\u{a0}+\u{a0}W\u{a0}>\u{a0}N. Is her \

@@ -7,6 +7,7 @@
 //! (`read_repair.rs`) and hinted handoff (`hinted_handoff.rs`).
 
 use super::algorithm::Line;
+use super::chart;
 use super::message::{Message, Note, OpKind, Timer};
 use super::record::{Copy, Item, Version};
 use super::replica::Clinic;
@@ -133,7 +134,7 @@ impl Quorum {
     /// Starts a write. Its version must be newer than every write confirmed earlier. With
     /// `write_back`, the coordinator first queries R clinics for the newest version (Lynch and
     /// Shvartsman 1997). Without it, the coordinator relies on its own clock, as in Cassandra, and
-    /// the write takes only one round trip.
+    /// the write takes only one round trip. An add always reads the chart first.
     pub(super) fn begin_write(
         &self,
         clinic: &mut Clinic,
@@ -141,9 +142,11 @@ impl Quorum {
         io: &mut Context<'_, Self>,
     ) {
         let id = self.next_op_id(clinic, io.me());
-        io.line(Line::OnWrite);
-        if io.line(Line::AskFirst) {
-            io.note(Note::Asking { op: id, value: value.clone(), needs: self.r });
+        let is_add = chart::is_chart(&value);
+        io.line(if is_add { Line::SendRead } else { Line::OnWrite });
+        if is_add || io.line(Line::AskFirst) {
+            let needs = if is_add { self.replies_needed() } else { self.r };
+            io.note(Note::Asking { op: id, value: value.clone(), needs });
             self.query(clinic, id, OpKind::Write, value, io);
             return;
         }
@@ -269,7 +272,8 @@ impl Quorum {
         let counts_once = io.line(Line::CountOnce);
         if op.phase == Phase::Query && (!is_duplicate || !counts_once) {
             op.counted += 1;
-            io.line(if op.ask == OpKind::Read { Line::WaitForR } else { Line::AskFirst });
+            let reads_chart = op.ask == OpKind::Read || chart::is_chart(&op.value);
+            io.line(if reads_chart { Line::WaitForR } else { Line::AskFirst });
             if op.counted >= self.replies_needed() {
                 self.on_read_quorum(clinic, id, &mut op, from, io);
             }
@@ -301,6 +305,9 @@ impl Quorum {
         if op.ask == OpKind::Write {
             let mut base = copy;
             base.merge(&clinic.copy, self.conflict);
+            if chart::is_chart(&op.value) && !self.extend_chart(id, op, &base, io) {
+                return;
+            }
             op.counted = 0;
             self.write(clinic, id, op, &base, io);
         } else if io.line(Line::WriteBack) {
@@ -315,6 +322,25 @@ impl Quorum {
             io.note(Note::Answered { op: id, copy, newest, last, needs, heard });
             self.repair(op, None, io);
         }
+    }
+
+    /// Turns an add into a write of `base` with the new entry, which gets a timeout of its own.
+    /// Returns false if the chart is full, and rejects the add.
+    fn extend_chart(&self, id: OpId, op: &mut Op, base: &Copy, io: &mut Context<'_, Self>) -> bool {
+        io.disarm(Timer::Deadline(id.number));
+        let extended = chart::added(&op.value).and_then(|entry| chart::extended(base, entry));
+        let Some(value) = extended else {
+            op.phase = Phase::Over;
+            let (had, needs) = (op.counted, self.replies_needed());
+            io.note(Note::Refused { op: id, ask: OpKind::Write, had, needs, sent: false });
+            return false;
+        };
+        op.value = value;
+        io.line(Line::OnWrite);
+        if self.is_enabled(Line::GiveUp) {
+            io.arm(Timer::Deadline(id.number), self.timeout);
+        }
+        true
     }
 
     /// Returns the merge of all read replies.

@@ -11,7 +11,8 @@ use crate::lesson::{Plot, Preset, Setting, Spacing, Study, Sweep};
 const PRESET_TEXTS: Experiments = Experiments(EXPERIMENTS);
 
 /// The experiments. Most demonstrate a claim, which is a numbered statement about the pattern, and
-/// are sorted by that number. Then comes one for each value of the `mistake` setting.
+/// are sorted by that number. Then comes one for each value of the `mistake` setting, and then
+/// those about adding to the chart.
 pub(super) const PRESETS: &[Preset] = &[
     PRESET_TEXTS.claim(1, "two-down", "skip=all&do=1ms.crash.D~2ms.crash.E~6ms.write.A.penicillin"),
     PRESET_TEXTS.claim(
@@ -113,6 +114,24 @@ pub(super) const PRESETS: &[Preset] = &[
         "save-first",
         "mistake=forgetful&skip=all&do=6ms.write.A.penicillin~40ms.crash.A~41ms.crash.B~\
          42ms.crash.C~50ms.restart.A~51ms.restart.B~52ms.restart.C~60ms.read.A",
+    ),
+    PRESET_TEXTS.claim(
+        12,
+        "add-in-turn",
+        "latency=constant&skip=all&do=5ms.add.A.history.asthma~40ms.add.D.lab.anemia~80ms.read.C",
+    ),
+    PRESET_TEXTS.claim(
+        12,
+        "add-at-once",
+        "latency=constant&skip=all&\
+         do=5ms.add.A.history.asthma~6ms.add.D.prescription.iron~80ms.read.C",
+    ),
+    PRESET_TEXTS.claim(
+        12,
+        "add-siblings",
+        "conflict=siblings&latency=constant&skip=all&\
+         do=5ms.add.A.history.asthma~6ms.add.D.prescription.iron~80ms.read.C~\
+         120ms.add.B.allergy.latex",
     ),
 ];
 

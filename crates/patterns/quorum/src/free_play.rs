@@ -1,21 +1,27 @@
 //! Free play: the doctors' buttons and clicks, Traffic and Chaos, and the observer that writes the
 //! feed and the scoreboard. The sentences of the feed are in `text/free_play.rs`.
 
-use super::Quorum;
+use super::chart::{self, KINDS};
 use super::message::{Command, Message, Note, OpKind};
 use super::record::{Copy, Version, clinic};
-use super::text::free_play as feed;
+use super::text::{ENTRIES, adds, free_play as feed};
+use super::{Quorum, completeness};
 use crate::lesson::{Arg, Moment, Shot, Tone};
 use crate::live::{
     Act, Button, Click, Dice, EntryId, Figure, Journal, Play, Request, ScoreName, Setup, Style,
     Target, Task, fault_and_repair, split_off,
 };
 use crate::sim::{
-    Event, Fault, Intervention, NodeId, OpId, Outcome, SortedMap, Span, Status, Time, World,
+    Event, Fault, Intervention, NodeId, OpId, Outcome, SortedMap, SortedSet, Span, Status, Time,
+    World,
 };
+use std::ops::Range;
 
-/// The allergies that Doctor 1 records, in turn.
+/// The allergies with which Traffic replaces the chart, in turn, until an entry is added.
 const ALLERGIES: [&str; 7] = ["penicillin", "latex", "aspirin", "pollen", "iodine", "soy", "sulfa"];
+/// The labels of the controls that add an entry, for each of `KINDS`.
+const ADD_LABELS: [&str; 4] =
+    ["Record an allergy", "Add to the history", "Add a lab result", "Add a prescription"];
 const READ: Act = Act::Command(Target::role("reader"), "read", Vec::new());
 
 const TASK_TWO_DOWN: Task = Task {
@@ -37,6 +43,7 @@ const TASK_FAILED_WRITE: Task = Task {
 };
 
 const OUTDATED: ScoreName = ScoreName { id: "outdated", label: "Outdated reads" };
+const LOST: ScoreName = ScoreName { id: "lost", label: "Lost entries" };
 const FAILED: ScoreName = ScoreName { id: "failed", label: "Failed requests" };
 const READ_WAIT: ScoreName = ScoreName { id: "read-wait", label: "Typical read" };
 const READS_SURVIVE: ScoreName = ScoreName { id: "reads-survive", label: "Reads survive" };
@@ -58,6 +65,8 @@ pub(crate) struct FreePlay {
     /// The version of the write that was sent last.
     latest_write: Option<Version>,
     failed: u64,
+    /// The versions of the adds whose loss has been reported.
+    lost: SortedSet<Version>,
 }
 
 impl Play<Quorum> for FreePlay {
@@ -68,10 +77,11 @@ impl Play<Quorum> for FreePlay {
         greeting: "The clinics are open.",
         traffic: Some((
             7,
-            "Doctor 1 records an allergy every {}, and Doctor 2 reads after each one.",
+            "Doctor 1 writes every {}, and Doctor 2 reads after her. She replaces the chart until \
+             you add an entry, and then adds entries too.",
         )),
         tasks: &[TASK_TWO_DOWN, TASK_OUTDATED, TASK_FAILED_WRITE],
-        scores: &[OUTDATED, FAILED, READ_WAIT, READS_SURVIVE, WRITES_SURVIVE],
+        scores: &[OUTDATED, LOST, FAILED, READ_WAIT, READS_SURVIVE, WRITES_SURVIVE],
         requests: "Wait for each read",
     };
 
@@ -81,12 +91,15 @@ impl Play<Quorum> for FreePlay {
             Some(node) => button.does(action, format!("at {}", clinic(node))),
             None => button.unavailable("no clinic runs"),
         };
-        let write = Button::new("write", "Record an allergy", Style::Request);
+        let write = Button::new("write", ADD_LABELS[0], Style::Request);
+        let (kind, other) = next_add(world, Target::role("reader"), 1..KINDS.len());
+        let add = Button::new("add", ADD_LABELS[kind], Style::Request);
         let read = Button::new("read", "Read the chart", Style::Read);
         let crash = Button::new("crash", "Crash a clinic", Style::Crash);
         let split = Button::new("split", "Split the network", Style::Split);
         vec![
-            request(write, OpKind::Write, next_write(world)),
+            request(write, OpKind::Write, next_allergy(world)),
+            request(add, OpKind::Read, other),
             request(read, OpKind::Read, READ),
             match next_to_crash(quorum, world) {
                 Some(node) => crash.does(Act::crash(Target::role("next")), clinic(node)),
@@ -109,7 +122,7 @@ impl Play<Quorum> for FreePlay {
         if key.starts_with("reader") || (key == "seat" && shows_read()) {
             Some(Click::Act("Read the chart".to_string(), READ))
         } else if key.starts_with("writer") || key == "seat" {
-            Some(Click::Act("Record an allergy".to_string(), next_write(shot.world)))
+            Some(Click::Act(ADD_LABELS[0].to_string(), next_allergy(shot.world)))
         } else {
             None
         }
@@ -129,13 +142,20 @@ impl Play<Quorum> for FreePlay {
     fn title(_: &Quorum, _: &World<Quorum>, intervention: &Intervention<Quorum>) -> Option<String> {
         let Intervention::Command(node, command) = intervention else { return None };
         Some(match command {
-            Command::Write(value) => format!("recorded an allergy to {value}"),
+            Command::Write(value) => match chart::added(value) {
+                Some(entry) => format!("added “{entry}” at {}", clinic(*node)),
+                None => format!("recorded an allergy to {value}, replacing the chart"),
+            },
             Command::Read => format!("read the chart at {}", clinic(*node)),
         })
     }
 
     fn traffic(&mut self, _: &Quorum, world: &World<Quorum>, _: &mut Dice) -> Vec<Act> {
-        vec![next_write(world)]
+        if world.history().has_add() {
+            vec![next_add(world, Target::role("writer"), 0..KINDS.len()).1]
+        } else {
+            vec![next_write(world)]
+        }
     }
 
     fn chaos(quorum: &Quorum, world: &World<Quorum>, dice: &mut Dice) -> Vec<(Span, Act)> {
@@ -158,7 +178,10 @@ impl Play<Quorum> for FreePlay {
     fn observe(&mut self, moment: &Moment<'_, Quorum>, journal: &mut Journal) {
         let (quorum, step) = (moment.protocol, moment.step);
         match (&step.event, step.applied.outcome) {
-            (Some(Event::Start), _) => journal.tell(Journal::GREETING, &feed::greeting(quorum)),
+            (Some(Event::Start), _) => {
+                journal.tell(Journal::GREETING, &feed::greeting(quorum));
+                journal.count(LOST, 0, Tone::Bad);
+            }
             (Some(Event::Fault(fault)), Outcome::Done) => {
                 journal.tell(journal.action(), &fault_outcome(moment, fault));
             }
@@ -206,20 +229,24 @@ impl FreePlay {
             Note::Saved { op, needs, .. } => {
                 let OpenRequest { entry, senders } = self.finish(*op, OpKind::Write, journal);
                 journal.tell(entry, &feed::saved(*needs, wait(op), &senders));
+                self.report_losses(moment, journal);
             }
             Note::Answered { op, copy, heard, .. } => {
                 let is_bad = self.on_answer(moment, *op, (copy, heard), journal);
                 journal.request(Request { wait: wait(op), is_bad });
                 score_reads(journal);
+                self.report_losses(moment, journal);
             }
             Note::Refused { op, ask, had, needs, sent } => {
                 let entry = self.finish(*op, *ask, journal).entry;
                 let reason = match (ask, sent) {
+                    _ if note.is_full_chart() => adds::chart_is_full(),
                     (OpKind::Write, true) => feed::unconfirmed(*had, *needs),
                     _ => feed::timed_out(*ask, *had, *needs),
                 };
                 self.fail(entry, &reason, journal);
-                journal.task(TASK_FAILED_WRITE, entry.is_some() && *ask == OpKind::Write);
+                let has_timed_out = *ask == OpKind::Write && !note.is_full_chart();
+                journal.task(TASK_FAILED_WRITE, entry.is_some() && has_timed_out);
             }
             _ => {}
         }
@@ -251,6 +278,15 @@ impl FreePlay {
         }
     }
 
+    /// Counts the entries that are lost now, and reports each loss once.
+    fn report_losses(&mut self, moment: &Moment<'_, Quorum>, journal: &mut Journal) {
+        let lost = completeness::lost(moment.protocol, moment.world);
+        journal.count(LOST, lost.len() as u64, Tone::Bad);
+        for (add, by) in lost.iter().filter(|(add, _)| self.lost.insert(add.version)) {
+            journal.incident("A saved entry was lost.", &feed::lost(moment.protocol, add, by));
+        }
+    }
+
     /// Reports an answered read, and returns whether it is stale.
     fn on_answer(
         &mut self,
@@ -269,10 +305,11 @@ impl FreePlay {
                 None => journal.incident("Doctor 2 read an outdated chart.", &reason),
             }
         } else if entry.is_some() {
+            let missing = history.missing(copy, read.began, quorum.conflict);
             let unseen = self.latest_write.filter(|it| !copy.covers(*it, quorum.conflict));
             let unseen = unseen.and_then(|it| history.write_of(it)).filter(|it| !it.precedes(read));
             let wait = moment.step.time.since(read.began_at);
-            journal.tell(entry, &feed::answered(copy, wait, unseen));
+            journal.tell(entry, &feed::answered(copy, wait, unseen, &missing));
         }
         journal.task(TASK_TWO_DOWN, entry.is_some() && crashed(moment) >= 2);
         journal.task(TASK_OUTDATED, entry.is_some() && missed.is_some());
@@ -360,6 +397,23 @@ fn whereabouts(quorum: &Quorum, world: &World<Quorum>, kind: OpKind) -> NodeId {
 fn next_to_crash(quorum: &Quorum, world: &World<Quorum>) -> Option<NodeId> {
     let homes = [OpKind::Read, OpKind::Write].map(|kind| home(quorum, kind));
     quorum.replicas().filter(|id| !homes.contains(id)).chain(homes).find(|id| world.is_up(*id))
+}
+
+/// Returns the index of a kind among `kinds`, and an add of such an entry. It is the first of the
+/// suggested entries that has been requested least often.
+fn next_add(world: &World<Quorum>, to: Target, kinds: Range<usize>) -> (usize, Act) {
+    let mut counts = [0_u32; ENTRIES.len()];
+    for entry in world.history().entries().filter_map(|(_, it)| chart::added(&it.value)) {
+        ENTRIES.iter().position(|it| *it == entry.text).into_iter().for_each(|at| counts[at] += 1);
+    }
+    let candidates = (0..ENTRIES.len()).filter(|at| kinds.contains(&(at % KINDS.len())));
+    let at = candidates.min_by_key(|at| counts[*at]).unwrap_or(0);
+    let words = [KINDS[at % KINDS.len()], ENTRIES[at]].map(|word| Arg::Word(word.to_string()));
+    (at % KINDS.len(), Act::command(to, "add", words))
+}
+
+fn next_allergy(world: &World<Quorum>) -> Act {
+    next_add(world, Target::role("writer"), 0..1).1
 }
 
 fn next_write(world: &World<Quorum>) -> Act {

@@ -3,10 +3,11 @@
 //! skewed clock. `history.rs` decides what counts as a stale read. The model checks are in
 //! `model_checks.rs`.
 
+use super::chart::is_chart;
 use super::record::Version;
 use super::text::{broken, unless};
 use super::{Conflict, Handoff, Quorum};
-use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
+use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
 use crate::sim::When::{Always, Sometimes};
 use crate::sim::{NodeId, Property, Status, World};
 
@@ -24,6 +25,8 @@ pub const CONVERGED: &str = "converged";
 pub const ANSWERED: &str = "answered";
 /// At least one write is confirmed.
 pub const PROGRESS: &str = "progress";
+/// A read shows every entry that was added and confirmed before it began. Requires siblings.
+pub const COMPLETE: &str = "complete";
 
 pub(super) fn all() -> Vec<Property<Quorum>> {
     vec![
@@ -37,6 +40,7 @@ pub(super) fn all() -> Vec<Property<Quorum>> {
         final_guarantee!(CONVERGED, converged).given(has_anti_entropy),
         final_guarantee!(ANSWERED, answered),
         guarantee(PROGRESS, Sometimes, progress).of_history(),
+        guarantee(COMPLETE, Always, complete).of_history().given(has_siblings),
     ]
 }
 
@@ -64,6 +68,11 @@ fn has_write_back(quorum: &Quorum) -> Result<(), String> {
     }
 }
 
+fn has_siblings(quorum: &Quorum) -> Result<(), String> {
+    has_overlapping_quorums(quorum)?;
+    require(quorum.keeps_siblings(), unless::NO_SIBLINGS)
+}
+
 fn has_anti_entropy(quorum: &Quorum) -> Result<(), String> {
     quorum.anti_entropy.map(|_| ()).ok_or_else(|| unless::NO_ANTI_ENTROPY.to_string())
 }
@@ -86,7 +95,11 @@ pub(super) fn excuse(quorum: &Quorum, world: &World<Quorum>, guarantee: &str) ->
     }
     // Either the returned write is stamped too late, or the missed one too early.
     let skew = |version: Version| {
-        Some(i128::from(version.time?.0) - i128::from(history.write_of(version)?.began_at.0))
+        let (time, write) = (i128::from(version.time?.0), history.write_of(version)?);
+        // An add is stamped after its read, at some time before it ends.
+        let ended = write.ended.as_ref().filter(|_| is_chart(&write.value));
+        let latest = ended.map_or(write.began_at, |(_, at, _)| *at);
+        Some(time - time.clamp(write.began_at.0.into(), latest.0.into()))
     };
     let ahead = Some(copy.newest()).filter(|it| skew(*it).is_some_and(|skew| skew > 0));
     let behind = missed.first().copied().filter(|it| skew(*it).is_some_and(|skew| skew < 0));
@@ -104,6 +117,13 @@ fn fresh(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
             Err(broken::fresh((op.at, entry.began_at), copy, *missed, by_clocks))
         }
     }
+}
+
+fn complete(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
+    let history = world.history();
+    let Some((op, read, copy, _)) = history.last_read() else { return Ok(()) };
+    let missing = history.missing(copy, read.began, quorum.conflict);
+    missing.first().map_or(Ok(()), |add| Err(broken::complete((op.at, read.began_at), add)))
 }
 
 fn newest(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {

@@ -72,6 +72,7 @@ impl History {
                 let entry =
                     Rc::make_mut(self.entries.get_mut(op).expect("the operation was just added"));
                 entry.version = Some(*version);
+                entry.value.clone_from(value);
                 if version.time.is_some_and(|time| i128::from(time.0) != i128::from(now.0)) {
                     self.skewed.get_or_insert(node);
                 }

@@ -22,6 +22,9 @@
 //! `write_back` setting, a write first queries a read quorum for the newest version, so versions
 //! are ordered by a counter instead (Lynch, Shvartsman 1997).
 //!
+//! An add is a read and then a write of the whole chart with one more entry. These two steps are
+//! not atomic, so one of two overlapping adds can be lost even if R + W > N. Siblings keep both.
+//!
 //! Not modeled: membership changes, a consistent-hashing ring with many keys, and the disk. A copy
 //! is durable as soon as its message arrives, and no fsync is counted. The disk time is instead
 //! part of the write message's delay, as in the measurements of Probabilistically Bounded Staleness
@@ -31,14 +34,15 @@
 //!
 //! | Part | Files |
 //! |---|---|
-//! | Vocabulary | `settings`, `latency`, `record`, `message`, `commands`, `note` |
+//! | Vocabulary | `settings`, `latency`, `record`, `chart`, `message`, `commands`, `note` |
 //! | Engine | `protocol`, `coordinator`, `replica`, `algorithm` |
 //! | Catching up | `read_repair`, `hinted_handoff`, `anti_entropy` |
-//! | Judging a run | `history`, `guarantees`, `linearizability`, `measures`, `verdicts` |
+//! | Judging a run | `history`, `guarantees`, `completeness`, `linearizability` |
+//! | Summing up a run | `measures`, `verdicts` |
 //! | Gains and prices | `trade_offs` |
 //! | Judging all runs | `model_checks`, `symmetry`, `predictions` |
 //! | Teaching | `about`, `chapters`, `changed_chapters`, `script`, `experiments` |
-//! | Narration | `story`, `story_questions`, `story_ending` |
+//! | Narration | `story`, `story_adds`, `story_questions`, `story_ending` |
 //! | Free play | `free_play` |
 //! | Display | `scene`, `cards`, `pseudocode`, `text`, `guide` |
 
@@ -50,7 +54,9 @@ mod anti_entropy;
 mod cards;
 mod changed_chapters;
 mod chapters;
+mod chart;
 mod compat;
+mod completeness;
 pub mod coordinator;
 mod experiments;
 mod fingerprint;
@@ -79,6 +85,7 @@ mod commands;
 mod settings;
 #[doc(hidden)]
 pub mod story;
+mod story_adds;
 mod story_ending;
 mod story_questions;
 mod symmetry;
@@ -235,6 +242,12 @@ impl Lesson for Quorum {
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
         Command::parse(verb, args)
+    }
+
+    /// Draws adds in place of writes if the link has an add, or the search is for `complete`.
+    fn is_searched(verb: &str, used: &[&str]) -> bool {
+        let is_about_adds = used.contains(&"add") || used.contains(&guarantees::COMPLETE);
+        verb != if is_about_adds { "write" } else { "add" }
     }
 
     fn look(message: &Message) -> MessageRole {

@@ -2,6 +2,7 @@
 //! failed and unfinished requests. A history with more than `MAX_CHECKED_OPS` operations is not
 //! checked. That limit is in `lesson/src/kit/linearizability.rs`.
 
+use super::chart::has_chart;
 use super::history::{Entry, History, Outcome};
 use super::message::OpKind;
 use super::record::INITIAL_VERSION;
@@ -37,6 +38,9 @@ impl History {
 
     /// Whether the whole history could be checked. The error names the limit that was reached.
     pub fn within_limits(&self) -> Result<(), String> {
+        if self.entries.values().any(|entry| entry.returns_charts()) {
+            return Err(text::unless::SEVERAL_CHARTS.to_string());
+        }
         match self.entries.len() {
             count if count <= SHORT => Ok(()),
             count if count > MAX_CHECKED_OPS => Err(too_long(MAX_CHECKED_OPS)),
@@ -54,7 +58,7 @@ impl History {
             // An unanswered read and a write that was never sent constrain nothing.
             (None | Some((_, _, Outcome::Refused)), OpKind::Read) => false,
             (Some((_, _, Outcome::Refused)), OpKind::Write) => entry.version.is_some(),
-            _ => true,
+            _ => !entry.returns_charts(),
         });
         // Values may repeat, so identify a read's result by its set of versions. Intern the sets as
         // integers, which compare quickly.
@@ -72,6 +76,13 @@ impl History {
 }
 
 impl Entry {
+    /// Whether this read returned sibling charts. The check compares versions, so it cannot tell
+    /// whether a single chart could have had all their entries.
+    fn returns_charts(&self) -> bool {
+        let Some((_, _, Outcome::Answered { copy, .. })) = &self.ended else { return false };
+        copy.items().len() > 1 && has_chart(copy)
+    }
+
     fn operation(&self, intern: &mut impl FnMut(Vec<(u32, u16)>) -> u32) -> RegisterOp {
         let call = match (self.ask, self.version) {
             (OpKind::Write, Some(version)) => RegisterCall::Write(intern(vec![version.id()])),

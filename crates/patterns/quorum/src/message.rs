@@ -57,7 +57,8 @@ pub enum Timer {
 /// A doctor's request to a clinic.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
-    /// Write this allergy into the record.
+    /// Replace the record with this allergy. The verb `add` also gives this command, with a private
+    /// encoding of its entry.
     Write(String),
     /// Read the record.
     Read,

@@ -1,6 +1,7 @@
 //! The notes that a clinic reports, such as "a write is confirmed", with their stable ids. Decides
 //! which ones mark the start and the completion of a request. The wording is in `text/events.rs`.
 
+use super::chart::is_chart;
 use super::message::OpKind;
 use super::record::{Copy, Version};
 use crate::lesson::Milestone;
@@ -11,7 +12,7 @@ use crate::sim::{NodeId, OpId};
 pub enum Note {
     /// A read begins.
     Reading { op: OpId, needs: u16 },
-    /// A write begins by asking for the newest version (`write_back` only).
+    /// A write begins by asking for the newest version (an add, or `write_back`).
     Asking { op: OpId, value: String, needs: u16 },
     /// A write with this version is sent. `to` is the number of replicas that it goes to.
     Writing { op: OpId, version: Version, value: String, to: u16, needs: u16 },
@@ -31,7 +32,8 @@ pub enum Note {
         heard: Vec<(NodeId, Copy)>,
     },
     /// An operation timed out with too few replies. `had` is the number of replies. `sent` says
-    /// whether a copy had already gone to the replicas, which may then have stored it.
+    /// whether a copy had already gone to the replicas, which may then have stored it. An add to a
+    /// full chart is rejected although it has all its replies.
     Refused { op: OpId, ask: OpKind, had: u16, needs: u16, sent: bool },
     /// Read repair sends the newest copy to a stale replica. `owner` is that replica, and `had` is
     /// the copy that it replied with.
@@ -55,10 +57,18 @@ impl Note {
         }
     }
 
+    /// Whether this note rejects an add because the chart is full.
+    pub(super) fn is_full_chart(&self) -> bool {
+        matches!(self, Note::Refused { had, needs, sent: false, .. } if had >= needs)
+    }
+
     /// Returns the stable id of the fact that this note reports.
     pub(super) fn fact(&self) -> &'static str {
         match self {
             Note::Reading { .. } => "reads",
+            Note::Asking { value, .. } if is_chart(value) => "adds",
+            Note::Writing { value, .. } if is_chart(value) => "writes-chart",
+            _ if self.is_full_chart() => "chart-full",
             Note::Asking { .. } => "asks-first",
             Note::Writing { .. } => "writes",
             Note::WritingBack { .. } => "writes-back",

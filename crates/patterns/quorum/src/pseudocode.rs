@@ -57,6 +57,15 @@ on Read:
 about every {anti_entropy}:                 # +compare
   if antiEntropy: sync with a clinic        # compare";
 
+const ADD: &str = "
+## Adding an entry: also at the coordinator
+on ClientAdd(entry):
+  newest = read as in ClientRead
+  merge my own copy into newest
+  chart = all entries in newest + entry
+  if chart is too large: reject
+  else: ClientWrite(chart), after newest";
+
 const SIBLING_VERSION: &str = "
   v = highest number I know + 1             # new-version
   v.replaces = all versions I know          # +new-version";
@@ -96,6 +105,7 @@ pub(super) fn listing(quorum: &Quorum) -> Algorithm {
     if quorum.anti_entropy.is_none() {
         code.replace(Line::Compare, NO_ANTI_ENTROPY);
     }
+    code.append(ADD);
     code.finish(Lines::from(Line::CountOnce).with(Line::SendAck.into()))
 }
 

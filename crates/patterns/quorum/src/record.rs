@@ -3,6 +3,7 @@
 //! such as "Clinic A".
 
 use super::Conflict;
+use super::text::adds::value_text;
 pub use crate::kit::names::letter;
 use crate::kit::names::named;
 use crate::sim::sorted::SortedSet;
@@ -174,7 +175,7 @@ impl Copy {
 
     /// Returns the values as text: "penicillin", or "latex | penicillin" for siblings.
     pub fn value(&self) -> String {
-        let values: Vec<&str> = self.items.iter().map(|item| item.value.as_str()).collect();
+        let values: Vec<String> = self.items.iter().map(|item| value_text(&item.value)).collect();
         values.join(" | ")
     }
 

@@ -5,11 +5,13 @@
 //! A part depends only on the run's events, not on `script.rs`, so it can narrate any run. Some
 //! parts ask the learner a question from `story_questions.rs`. The last is in `story_ending.rs`.
 
+use super::chart::{has_chart, is_chart};
+use super::completeness::Add;
 use super::history::{self, Entry, History};
 use super::message::{Message, Note, OpKind};
 use super::record::{Copy, INITIAL_VERSION, Version};
 use super::text::{self, CrashLoss, MissReason, Unconfirmed};
-use super::{Conflict, Line, Quorum, changed_chapters, story_ending, story_questions};
+use super::{Conflict, Line, Quorum, changed_chapters, story_adds, story_ending, story_questions};
 use crate::kit::faults::{crashed, restarted};
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
@@ -58,6 +60,7 @@ pub(super) fn narration(quorum: &Quorum) -> Narration<Quorum> {
         .question("restart", story_questions::restart)
         .question("read", story_questions::read)
         .retold("answer", |now| Some(read_result(now)?.kind()));
+    let narration = story_adds::extend(narration);
     if quorum.n == 5 { changed_chapters::keep_texts(narration) } else { narration }
 }
 
@@ -87,7 +90,7 @@ fn restart(now: &Now) -> Option<String> {
 
 fn writes(now: &Now) -> Option<String> {
     now.notes().find_map(|(node, note)| match note {
-        Note::Writing { version, value, to, needs, .. } => {
+        Note::Writing { version, value, to, needs, .. } if !is_chart(value) => {
             Some(text::write(node, value, *version, *to, *needs))
         }
         _ => None,
@@ -96,7 +99,7 @@ fn writes(now: &Now) -> Option<String> {
 
 pub(super) fn write_fails(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
-        Note::Refused { ask: OpKind::Write, had, needs, sent, .. } => {
+        Note::Refused { ask: OpKind::Write, had, needs, sent, .. } if !note.is_full_chart() => {
             Some(text::write_fails(*had, *needs, *sent))
         }
         _ => None,
@@ -160,10 +163,14 @@ pub(super) fn newer_result_before<'h>(
 enum ReadResult<'h> {
     /// It lacks this confirmed write.
     Stale(Version),
+    /// It lacks no confirmed write, but the entry of this add, which a newer chart has left out.
+    Incomplete(Add<'h>),
     /// It lacks no confirmed write, but is older than this result of an earlier read.
     WentBack(&'h Copy),
     /// No write that was confirmed before the read accounts for it.
     Unconfirmed(Unconfirmed),
+    /// It is fresh, and consists of several charts.
+    Siblings,
     Fresh,
 }
 
@@ -172,6 +179,8 @@ impl ReadResult<'_> {
     fn kind(&self) -> &'static str {
         match self {
             ReadResult::Stale(_) => "stale",
+            ReadResult::Incomplete(_) => "incomplete",
+            ReadResult::Siblings => "siblings",
             ReadResult::WentBack(_) => "went back",
             ReadResult::Unconfirmed(Unconfirmed::Failed) => "failed write",
             ReadResult::Unconfirmed(Unconfirmed::Pending) => "pending write",
@@ -191,6 +200,8 @@ fn read_result<'m>(now: &Now<'m>) -> Option<ReadResult<'m>> {
         |seen: &&Copy| history.saved_before(read.began).all(|saved| saved != seen.newest());
     Some(if let Some(version) = missed(now) {
         ReadResult::Stale(version)
+    } else if let Some(add) = history.missing(copy, read.began, now.protocol.conflict).first() {
+        ReadResult::Incomplete(*add)
     } else if let Some(seen) = newer.filter(was_unconfirmed) {
         ReadResult::WentBack(seen)
     } else if outcomes.contains(&Some(&history::Outcome::Refused)) {
@@ -201,6 +212,8 @@ fn read_result<'m>(now: &Now<'m>) -> Option<ReadResult<'m>> {
         ReadResult::Unconfirmed(Unconfirmed::Pending)
     } else if history.saved_before(read.began).next().is_none() {
         ReadResult::Unconfirmed(Unconfirmed::Recent)
+    } else if has_chart(copy) && copy.items().len() > 1 {
+        ReadResult::Siblings
     } else {
         ReadResult::Fresh
     })
@@ -211,6 +224,11 @@ pub(super) fn answer(now: &Now) -> Option<String> {
     let history = now.world.history();
     let (_, _, copy, newest) = history.last_read()?;
     let miss = match result {
+        ReadResult::Incomplete(lost) => {
+            let by = history.overwriter(&lost, copy);
+            return Some(text::adds::incomplete_answer(now.protocol, copy, &lost, by));
+        }
+        ReadResult::Siblings => return Some(text::adds::sibling_answer(copy)),
         ReadResult::WentBack(seen) => return Some(text::older_answer(copy, seen)),
         ReadResult::Unconfirmed(kind) => return Some(text::unconfirmed_answer(copy, kind)),
         ReadResult::Stale(version) => Some(miss_reason(now, version, copy, newest)),
@@ -299,8 +317,9 @@ pub(super) fn common_copy(quorum: &Quorum, world: &World<Quorum>) -> Option<Copy
     quorum.replicas().all(|id| copy_at(quorum, world, id) == copy).then_some(copy)
 }
 
+/// Returns the value and version of a plain write. Adds have parts of their own.
 fn versioned_value(write: &Entry) -> Option<text::VersionedValue<'_>> {
-    Some((write.value.as_str(), write.version?))
+    Some((write.value.as_str(), write.version?)).filter(|_| !is_chart(&write.value))
 }
 
 /// Narrates a lost update: a confirmed write that no read can return anymore, because every read

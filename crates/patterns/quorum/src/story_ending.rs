@@ -1,11 +1,12 @@
 //! The facts for the story's last part: which requests failed, which reads broke a guarantee, and
 //! what the copies hold at the end. The wording is in `text/ending.rs`.
 
-use super::Quorum;
-use super::guarantees::{CONVERGED, FRESH, LINEARIZABLE};
+use super::guarantees::{COMPLETE, CONVERGED, FRESH, LINEARIZABLE};
 use super::history::{Entry, Outcome};
 use super::story::{common_copy, copy_at, newer_result_before};
+use super::text::adds::{change_text, lost_entries};
 use super::text::ending as text;
+use super::{Quorum, completeness};
 use crate::lesson::narration::{Epilogue, Finished};
 use crate::sim::NodeId;
 
@@ -18,13 +19,24 @@ pub(super) fn ending(run: &End) -> Epilogue {
     let reads = history.reads();
     let stale = reads.iter().find_map(|(op, read, copy, _)| {
         let missed = history.write_of(*history.missed(copy, read.began, conflict).first()?)?;
-        Some(text::stale_read(op.at, &missed.value))
+        Some(text::stale_read(op.at, &change_text(&missed.value)))
     });
     let went_back = reads.iter().find_map(|(_, read, copy, _)| {
         Some(text::went_back(newer_result_before(history, read, copy, conflict)?, copy))
     });
     if let Some(sentence) = stale {
         ending.harm(&[FRESH], &sentence);
+    }
+    let incomplete = reads.iter().find_map(|(op, read, copy, _)| {
+        let missing = history.missing(copy, read.began, conflict);
+        Some((op.at, missing.first()?.entry))
+    });
+    if let Some((at, entry)) = incomplete {
+        ending.harm(&[COMPLETE], &text::stale_read(at, &entry.to_string()));
+    }
+    let lost = completeness::lost(run.protocol, run.world);
+    if let Some((add, _)) = lost.first() {
+        ending.state(lost_entries(add.entry, lost.len(), incomplete.map(|it| it.1)));
     }
     ending.harm(&[LINEARIZABLE], went_back.as_deref().unwrap_or(text::NOT_ONE_CHART));
     if let Some(sentence) = final_copies(run) {

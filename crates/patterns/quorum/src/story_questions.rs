@@ -25,6 +25,18 @@ pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("read", 1, "r=2&seed=2&at=12"),
     when("read", 2, "r=5&do=24ms.crash.B&at=13"),
     when("read", 3, "w=5&at=15"),
+    when(
+        "next-add",
+        0,
+        "conflict=siblings&latency=constant&skip=all&\
+         do=5ms.add.A.history.asthma~6ms.add.D.prescription.iron~80ms.read.C&at=2",
+    ),
+    when(
+        "next-add",
+        1,
+        "latency=constant&skip=all&\
+         do=5ms.add.A.history.asthma~6ms.add.D.prescription.iron~80ms.read.C&at=2",
+    ),
 ];
 
 /// Asks how a write ends that begins while clinics are down.

@@ -12,6 +12,11 @@ pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 const GUARANTEES: &[Statement] = &[
     statement("fresh", "a doctor saw an outdated chart", "no doctor has seen an outdated chart"),
     statement(
+        "complete",
+        "a doctor saw a chart without a confirmed entry",
+        "no read has lacked an added entry",
+    ),
+    statement(
         "durable",
         "a confirmed write had too few copies",
         "no confirmed write has had too few copies",

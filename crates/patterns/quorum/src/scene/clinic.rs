@@ -1,13 +1,16 @@
 //! Draws a clinic as a building, with its copy of the patient's chart on a clipboard. The chart's
 //! color and labels ("repaired", "hint") are chosen here, as is the look of a crashed clinic.
 
-use super::cue::NO_QUORUMS;
+use super::cue::{NO_QUORUMS, RESTARTS};
 use super::labels::{self, first_fitting};
 use super::{READ, SceneContext, WRITE};
+use crate::chart;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
 use crate::record::{Copy, clinic as name, letter};
+use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, Status};
+use crate::text::adds::entry_count;
 
 /// Minimum width at which a clinic has a window and a door.
 const FULL_WIDTH: f64 = 140.0;
@@ -76,6 +79,28 @@ pub(super) fn is_current(ctx: &SceneContext<'_>, copy: &Copy) -> bool {
     latest.map_or(!labels::is_blank(copy), |version| copy.covers(version, ctx.lesson.conflict))
 }
 
+/// Returns the first line of a clipboard, and the words before its version: the allergy, or else
+/// the latest entry and the number of entries.
+fn heading(copy: &Copy, max_width: f64) -> (String, Option<String>) {
+    let entries = chart::union(copy);
+    match entries.last().filter(|_| chart::has_chart(copy)) {
+        Some(_) if copy.items().len() > 1 => {
+            let all: Vec<&str> = entries.iter().map(|entry| entry.text).collect();
+            let wordings = [labels::capitalized(&all.join(", ")), entry_count(all.len())];
+            (first_fitting(&wordings, max_width), None)
+        }
+        Some(latest) => {
+            let text = labels::shortened(&labels::capitalized(latest.text), max_width);
+            (text, Some(entry_count(entries.len())))
+        }
+        None => {
+            let value = first_fitting(&[labels::capitalized(&labels::allergies(copy))], max_width);
+            let is_named = !value.is_empty() && !labels::is_blank(copy);
+            (value, is_named.then(|| "allergy".to_string()))
+        }
+    }
+}
+
 fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
     let clinic = ctx.shot.world.node(id);
     let copy = ctx.copy(id);
@@ -101,10 +126,13 @@ fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
         let plain = [version.clone(), labels::short_version(copy)];
         let is_repaired = color == WRITE && ctx.requests.repaired.contains(&id);
         let repaired = is_repaired.then(|| format!("{version}, repaired"));
-        let value = first_fitting(&[labels::capitalized(&labels::allergies(copy))], max_width);
-        let names_drug = frame.height > 45.0 && !value.is_empty() && !labels::is_blank(copy);
-        let allergy = names_drug.then(|| format!("allergy, {version}"));
-        let versions: Vec<_> = with_hints.chain(repaired).chain(allergy).chain(plain).collect();
+        let mut outages = ctx.shot.trace.stretches.iter().filter(|it| it.from <= ctx.shot.event);
+        let was_down =
+            ctx.shot.has_cue(RESTARTS) && outages.any(|it| it.kind == StretchKind::Down(id));
+        let status = repaired.or(was_down.then(|| format!("{version}, restarted")));
+        let (value, caption) = heading(copy, max_width);
+        let caption = caption.filter(|_| frame.height > 45.0).map(|it| format!("{it}, {version}"));
+        let versions: Vec<_> = with_hints.chain(status).chain(caption).chain(plain).collect();
         (value, first_fitting(&versions, max_width))
     } else {
         (
@@ -114,8 +142,9 @@ fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
     };
     let value =
         if frame.height > 45.0 { first_fitting(&[value], max_width) } else { String::new() };
+    let is_allergy = color == WRITE && !chart::has_chart(copy);
     let has_alert =
-        color == WRITE && !value.is_empty() && text::width(&value, MIN_SIZE) + 20.0 < max_width;
+        is_allergy && !value.is_empty() && text::width(&value, MIN_SIZE) + 20.0 < max_width;
     let (middle, shift) = (frame.width / 2.0, if has_alert { 9.0 } else { 0.0 });
     let alert = frame.at(middle - text::width(&value, MIN_SIZE) / 2.0 - 1.0, 20.0);
     let version_at =

@@ -36,7 +36,10 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>, side: OpKind, key: &str) -> It
     };
     let note = match request.map(|request| &request.state) {
         Some(State::Lost) => Some("A crash lost the request"),
-        Some(State::Querying) => Some("Reads the versions first"),
+        Some(State::Full) => Some("The chart is full"),
+        Some(State::Querying) if !request.is_some_and(Request::reads_first) => {
+            Some("Reads the versions first")
+        }
         _ => None,
     };
     let item = item.children(match note {
@@ -55,7 +58,8 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>, side: OpKind, key: &str) -> It
 /// circle for each reply that the request needs.
 fn reply_counter(ctx: &SceneContext<'_>, side: OpKind, body: Rect) -> Vec<Item> {
     let request = ctx.requests.latest(side);
-    let ([one, several], needs) = match ctx.kind(side) {
+    let reads_first = request.is_some_and(Request::reads_first);
+    let ([one, several], needs) = match if reads_first { OpKind::Read } else { ctx.kind(side) } {
         OpKind::Write => (["ACK", "ACKs"], ctx.lesson.acks_needed()),
         OpKind::Read => (["reply", "replies"], ctx.lesson.replies_needed()),
     };
@@ -69,6 +73,7 @@ fn reply_counter(ctx: &SceneContext<'_>, side: OpKind, body: Rect) -> Vec<Item> 
     let tally = match (chosen, request) {
         _ if takes_first && side == OpKind::Write => "Waits for only one reply".to_string(),
         _ if takes_first => "Trusts the first reply".to_string(),
+        _ if reads_first => format!("Reads first: has {} of {needs}", counted.len()),
         (Some(copy), _) => format!("Newest of {needs} replies: {}", version(copy)),
         (_, Some(request)) if request.state == State::WritingBack => {
             "Writes the newest back".to_string()

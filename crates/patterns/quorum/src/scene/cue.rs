@@ -13,5 +13,9 @@ pub(crate) const NO_REPAIR: &str = "no-repair";
 pub(crate) const REPAIR: &str = "repair";
 /// Show the first read's write-back in place of the write, once that write-back has begun.
 pub(crate) const WRITE_BACK: &str = "write-back";
+/// Compare the usual quorums with R = 1 and W = N, below the rows.
+pub(crate) const TRADE_OFF: &str = "trade-off";
+/// Say on the chart of each clinic that has crashed before that it has restarted.
+pub(crate) const RESTARTS: &str = "restarts";
 /// Let Doctor 2 make the second write, in a run without reads.
 pub(crate) const TWO_WRITERS: &str = "two-writers";

@@ -3,14 +3,17 @@
 
 use super::coordinator::coordinator;
 use super::cue::WRITE_BACK;
+use super::entries::Listing;
 use super::labels::{allergies, capitalized, is_blank, version};
 use super::requests::{Request, State};
 use super::{SceneContext, color};
+use crate::chart::{self, ChartEntry};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Point, Rect, Room, Shape};
 use crate::message::OpKind;
 use crate::record::{Copy, clinic};
+use crate::text::adds::entry_count;
 
 /// A doctor's speech bubble, with alternative wordings from long to short. The last one is the
 /// fallback, so it contains no user-entered text, which could be too long.
@@ -62,7 +65,9 @@ pub(super) fn items(ctx: &SceneContext<'_>, side: OpKind) -> Vec<Item> {
     if ctx.layout.room == Room::Narrow && side != ctx.requests.active() {
         return items;
     }
-    if let Some(Speech { wordings, color, .. }) = speech {
+    if let Some(listing) = Listing::of(ctx).filter(|_| side == OpKind::Read) {
+        items.push(listing.bubble("reader-speech", slot));
+    } else if let Some(Speech { wordings, color, .. }) = speech {
         let max_width = slot.width - 12.0;
         let fits = |wording: &&String| {
             let wrapped = text::wrap(wording, 14.0, max_width);
@@ -92,6 +97,9 @@ pub(super) fn speech(ctx: &SceneContext<'_>, side: OpKind) -> Option<Speech> {
     let say = |wordings: &[&str], mood, color| {
         Some(Speech { wordings: wordings.iter().map(ToString::to_string).collect(), mood, color })
     };
+    if let Some(speech) = chart::added(&request.value).and_then(|it| add_speech(request, it)) {
+        return Some(speech);
+    }
     let allergy = format!("{} allergy", capitalized(&request.value));
     match (&request.state, ctx.kind(side)) {
         (State::Saved, _) => say(
@@ -100,13 +108,13 @@ pub(super) fn speech(ctx: &SceneContext<'_>, side: OpKind) -> Option<Speech> {
             Color::Answer,
         ),
         (State::Answered(copy), _) => Some(answer_speech(ctx, request, copy)),
-        (State::TimedOut, OpKind::Write) => {
+        (State::TimedOut | State::Full, OpKind::Write) => {
             say(&["Timed out.\nWas it saved?", "Was it saved?"], Mood::Sad, Color::Warn)
         }
         (State::Lost, OpKind::Write) => {
             say(&["No reply.\nWas it saved?", "Was it saved?"], Mood::Sad, Color::Warn)
         }
-        (State::TimedOut | State::Lost, OpKind::Read) => {
+        (State::TimedOut | State::Full | State::Lost, OpKind::Read) => {
             say(&["I cannot open the chart."], Mood::Sad, Color::Warn)
         }
         (_, OpKind::Write) => {
@@ -119,12 +127,46 @@ pub(super) fn speech(ctx: &SceneContext<'_>, side: OpKind) -> Option<Speech> {
     }
 }
 
+/// Returns the words of a doctor who adds `entry`, unless they are those of any other write.
+fn add_speech(add: &Request, entry: ChartEntry<'_>) -> Option<Speech> {
+    let (text, count) = (entry.text, chart::entries(&add.value).count());
+    let (wordings, mood, color) = match add.state {
+        State::Querying => {
+            let wordings = [format!("Adding\n{entry}"), format!("Adding {text}")];
+            ([&wordings[..], &["Adding an entry".into()]].concat(), Mood::Plain, Color::Ink)
+        }
+        State::Waiting => {
+            let only =
+                [format!("Writing a chart\nwith only {text}"), format!("Writing only {text}")];
+            let only = only.into_iter().filter(|_| count == 1);
+            let size = entry_count(count);
+            let sized = [format!("Writing a chart\nwith {size}"), format!("Writing {size}")];
+            (only.chain(sized).collect(), Mood::Plain, Color::Ink)
+        }
+        State::Saved => {
+            let saved = format!("{} is saved.", capitalized(text));
+            (vec![saved, "It is saved.".into()], Mood::Glad, Color::Answer)
+        }
+        _ if add.reads_first() => (vec!["Nothing was saved.".into()], Mood::Sad, Color::Warn),
+        _ => return None,
+    };
+    Some(Speech { wordings, mood, color })
+}
+
 fn answer_speech(ctx: &SceneContext<'_>, read: &Request, copy: &Copy) -> Speech {
+    if let Some(listing) = Listing::of(ctx) {
+        let (mood, color) = match listing.missing[..] {
+            [] => (Mood::Glad, Color::Answer),
+            _ => (Mood::Sad, Color::Bad),
+        };
+        return Speech { wordings: vec![listing.sentence()], mood, color };
+    }
     let seen = allergies(copy);
     let earlier = ctx.requests.earlier_read.as_ref().and_then(Request::answer);
     let undone = earlier.filter(|earlier| !copy.covers(earlier.newest(), ctx.lesson.conflict));
     let is_stale = read.is_stale(ctx.lesson, ctx.shot);
     let missed = ctx.requests.write.as_ref().filter(|_| is_stale && is_blank(copy));
+    let missed = missed.filter(|write| !chart::is_chart(&write.value));
     let plain =
         if is_blank(copy) { "No allergies.".into() } else { format!("Allergic to {seen}!") };
     let mut wordings = vec![plain, format!("The chart has {}.", version(copy))];
@@ -136,6 +178,8 @@ fn answer_speech(ctx: &SceneContext<'_>, read: &Request, copy: &Copy) -> Speech 
         wordings.insert(1, format!("Still {seen}."));
     } else if let Some(write) = missed {
         wordings.insert(0, format!("No allergies. I can\ngive {}.", write.value));
+    } else if is_blank(copy) && ctx.requests.active() == OpKind::Write {
+        wordings.insert(0, "Earlier, I saw\nno allergies.".into());
     }
     let (mood, color) = match (undone, is_stale) {
         (Some(_), _) => (Mood::Sad, Color::Bad),

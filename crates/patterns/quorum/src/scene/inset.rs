@@ -1,29 +1,32 @@
 //! Draws the inset: the panel below the clinics that shows who is in each quorum and where the
-//! quorums overlap. Also draws the sum R + W, the legend of versions and labels such as "missed
-//! it".
+//! quorums overlap. Also draws the legend of versions and labels such as "missed it".
 //!
 //! The inset has one row for the write quorum and one for each read quorum, with a cell below each
 //! clinic. A clinic that is in both the write quorum and the read quorum gets a frame.
 
 use super::clinic::is_current;
-use super::cue::{NO_OVERLAP, NO_QUORUMS, WRITE_BACK};
+use super::cue::{NO_OVERLAP, NO_QUORUMS, TRADE_OFF, WRITE_BACK};
 use super::labels::{self, first_fitting};
 use super::requests::{Request, State};
+use super::results::results;
 use super::{READ, SceneContext, WRITE, repair};
+use crate::Handoff;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::kit::words::pluralize;
 use crate::message::{Message, OpKind};
 use crate::record::{Copy, letter};
 use crate::sim::{NodeId, SortedSet, Status};
-use crate::{Handoff, Quorum};
+
+/// The title of the row of an add that is still reading the chart.
+const READS_FIRST: &str = "Reads first";
 
 /// One quorum's row in the inset.
-struct Row<'s> {
+pub(super) struct Row<'s> {
     key: &'static str,
     title: &'static str,
-    color: Color,
-    request: Option<&'s Request>,
+    pub(super) color: Color,
+    pub(super) request: Option<&'s Request>,
 }
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
@@ -40,7 +43,7 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
 }
 
 /// Returns the first read, if the story shows its write-back and that write-back has begun.
-fn written_back<'s>(ctx: &'s SceneContext<'_>) -> Option<&'s Request> {
+pub(super) fn written_back<'s>(ctx: &'s SceneContext<'_>) -> Option<&'s Request> {
     let first = ctx.requests.earlier_read.as_ref().or(ctx.requests.read.as_ref())?;
     let has_begun = first.state == State::WritingBack || !first.written_back.is_empty();
     (has_begun && ctx.shot.has_cue(WRITE_BACK)).then_some(first)
@@ -54,7 +57,7 @@ fn is_write_back(ctx: &SceneContext<'_>, row: &Row<'_>) -> bool {
 fn is_member(ctx: &SceneContext<'_>, row: &Row<'_>, id: NodeId) -> bool {
     row.request.is_some_and(|request| {
         if is_write_back(ctx, row) {
-            request.written_back.contains(&id)
+            request.written_back.iter().take(ctx.lesson.w.into()).any(|it| *it == id)
         } else {
             request.has_reply_from(id)
         }
@@ -62,12 +65,28 @@ fn is_member(ctx: &SceneContext<'_>, row: &Row<'_>, id: NodeId) -> bool {
 }
 
 /// Returns the number of running clinics, if `request` is waiting and they are too few for it.
-fn too_few(ctx: &SceneContext<'_>, request: &Request) -> Option<usize> {
-    let can_reply =
-        |id: &NodeId| ctx.shot.status(*id) != Status::Down || request.has_reply_from(*id);
-    let count = ctx.nodes().filter(can_reply).count();
-    let is_waiting = request.state == State::Waiting && ctx.lesson.handoff != Handoff::Sloppy;
-    (is_waiting && count < usize::from(request.needs)).then_some(count)
+pub(super) fn too_few(ctx: &SceneContext<'_>, request: &Request) -> Option<usize> {
+    let is_up = |id: &NodeId| ctx.shot.status(*id) != Status::Down;
+    let flights = ctx.shot.flights();
+    // The reply of a clinic that has crashed since still counts.
+    let has_replied = |id: &NodeId| {
+        let mut replies =
+            flights.iter().filter(|(it, sent)| it.is_in_transit() && sent.from == *id);
+        request.has_reply_from(*id)
+            || replies.any(|(_, sent)| match sent.message {
+                Message::Ack { op, .. } => *op == request.op,
+                Message::Has { op, .. } => *op == request.op && request.version.is_none(),
+                _ => false,
+            })
+    };
+    let possible = ctx.lesson.replicas().filter(|id| is_up(id) || has_replied(id)).count();
+    let is_waiting = match request.state {
+        State::Waiting => ctx.lesson.handoff != Handoff::Sloppy,
+        State::Querying => request.reads_first(),
+        _ => false,
+    };
+    let running = ctx.lesson.replicas().filter(is_up).count();
+    (is_waiting && possible < usize::from(request.needs)).then_some(running)
 }
 
 /// Returns the labels of a clinic whose absence from a quorum decides the outcome: it is down while
@@ -90,19 +109,25 @@ fn gap_labels(ctx: &SceneContext<'_>, row: &Row<'_>, id: NodeId) -> Vec<String> 
 fn rows<'s>(ctx: &'s SceneContext<'_>) -> Vec<Row<'s>> {
     let (write, read) = (ctx.requests.write.as_ref(), ctx.requests.read.as_ref());
     if let Some(first) = written_back(ctx) {
-        let title = if ctx.requests.earlier_read.is_some() { "Next read" } else { "First read" };
-        return vec![
+        let next = Row { key: "read-row", title: "Next read", color: READ, request: read };
+        let steps = [
+            Row { key: "first-read-row", title: "First read", color: READ, request: Some(first) },
             Row { key: "write-row", title: "Write-back", color: WRITE, request: Some(first) },
-            Row { key: "read-row", title, color: READ, request: read },
         ];
+        return steps.into_iter().chain(ctx.requests.earlier_read.as_ref().map(|_| next)).collect();
     }
     if ctx.requests.has_two_writers {
+        let row = |key, title, color, request: Option<&'s Request>| {
+            let title = if request.is_some_and(Request::reads_first) { READS_FIRST } else { title };
+            Row { key, title, color, request }
+        };
         return vec![
-            Row { key: "write-row", title: "Earlier write", color: WRITE, request: write },
-            Row { key: "read-row", title: "Later write", color: READ, request: read },
+            row("write-row", "Earlier write", WRITE, write),
+            row("read-row", "Later write", READ, read),
         ];
     }
     let title = match write {
+        Some(write) if write.reads_first() => READS_FIRST,
         Some(write) if write.has_failed() => "Failed write",
         _ => "Write quorum",
     };
@@ -110,6 +135,9 @@ fn rows<'s>(ctx: &'s SceneContext<'_>) -> Vec<Row<'s>> {
     let reads = match &ctx.requests.earlier_read {
         Some(earlier) => vec![("First read", Some(earlier)), ("Next read", read)],
         None if read.is_some_and(Request::has_failed) => vec![("Failed read", read)],
+        None if read.is_some() && ctx.requests.active() == OpKind::Write => {
+            vec![("Earlier read", read)]
+        }
         None => vec![("Read quorum", read)],
     };
     let keyed = ["read-row", "second-read-row"].into_iter().zip(reads);
@@ -132,6 +160,12 @@ fn row(ctx: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
                 let owners = row.request.into_iter().flat_map(|it| it.replaced_by(id)).collect();
                 let wordings = reply_labels(copy.as_ref(), &owners);
                 ("counted", outline.solid(row.color), wordings, Color::On)
+            }
+            _ if is_write_back(ctx, row)
+                && row.request.is_some_and(|it| it.written_back.contains(&id)) =>
+            {
+                let outline = outline.hollow().stroke(Color::Edge, 1.2).dash(Dash::Dashed);
+                ("late", outline, vec!["stored, late ACK".into(), "late".into()], row.color)
             }
             _ if !gap.is_empty() => {
                 ("gap", outline.tinted(Color::Bad).dash(Dash::Dashed), gap, Color::Bad)
@@ -177,95 +211,24 @@ fn reply_labels(copy: Option<&Copy>, owners: &SortedSet<NodeId>) -> Vec<String> 
 /// Returns a frame around each clinic that both acknowledged the write and replied to the read. If
 /// two reads are shown, the frames refer to the read in the row directly below the write.
 fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
-    let is_answered = rows[1].request.is_some_and(|read| read.answer().is_some());
-    if !is_answered || ctx.shot.has_cue(NO_OVERLAP) {
-        return Vec::new();
-    }
-    // In free play, the read is often older than the write, so their overlap means nothing.
-    if ctx.shot.has_cue(crate::live::CUE) && ctx.requests.active() == OpKind::Write {
+    let at = usize::from(written_back(ctx).is_some());
+    let Some(pair) = rows.get(at..at + 2) else { return Vec::new() };
+    let is_answered = pair[1].request.is_some_and(|read| read.answer().is_some());
+    // If the read is older than the write, their overlap means nothing.
+    let is_later = ctx.requests.active() == OpKind::Read;
+    let has_written = !pair[0].request.is_some_and(Request::reads_first);
+    if !(is_answered && is_later && has_written) || ctx.shot.has_cue(NO_OVERLAP) {
         return Vec::new();
     }
     let frame = |id: NodeId| {
-        let top = if rows.len() == 2 { ctx.layout.clinic(id) } else { ctx.layout.cell(id, 0) };
+        let top = if rows.len() == 2 { ctx.layout.clinic(id) } else { ctx.layout.cell(id, at) };
         let margin = if ctx.layout.room == Room::Wide && rows.len() == 2 { 4.0 } else { 2.5 };
-        let bounds = top.union(ctx.layout.cell(id, 1)).grown(margin);
+        let bounds = top.union(ctx.layout.cell(id, at + 1)).grown(margin);
         let shape = Shape::rect(bounds, 9.0).tinted(Color::Answer).stroke(Color::Answer, 2.2);
         Item::new(format!("overlap-{}", letter(id.0)), bounds).shape(shape).backdrop()
     };
-    let in_both = |id: &NodeId| rows[..2].iter().all(|row| is_member(ctx, row, *id));
+    let in_both = |id: &NodeId| pair.iter().all(|row| is_member(ctx, row, *id));
     ctx.nodes().filter(in_both).map(frame).collect()
-}
-
-/// Returns the text to the right of the rows. Normally it compares R + W with N, once the read is
-/// answered. That comparison does not explain the outcome if the write failed or two reads are
-/// shown. In those cases, the text gives each request's result instead.
-fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
-    const MAX_WIDTH: f64 = 112.0;
-    let last = ctx.nodes().last().unwrap_or(NodeId(0));
-    let line = |index: usize, label: String, color: Color| {
-        let cell = ctx.layout.cell(last, index);
-        let text = Shape::label(cell.at(cell.width + 14.0, cell.height / 2.0), label, 16.0);
-        Item::of_text(
-            format!("result-{index}"),
-            text.anchor(Anchor::Start).fit(MAX_WIDTH).fill(color),
-        )
-    };
-    if ctx.requests.has_two_writers {
-        let fate = |(index, row): (usize, &Row<'_>)| {
-            let version = row.request.filter(|write| write.state == State::Saved)?.version?;
-            let holds = |id| ctx.copy(id).items().iter().any(|item| item.version == version);
-            let is_kept = ctx.lesson.replicas().any(holds);
-            let (label, color) = if is_kept { ("kept", row.color) } else { ("lost", Color::Bad) };
-            ctx.layout.is_wide().then(|| line(index, label.into(), color))
-        };
-        return rows.iter().enumerate().filter_map(fate).collect();
-    }
-    let blocked = rows[0].request.and_then(|write| Some((too_few(ctx, write)?, write.needs)));
-    if let Some((count, needs)) = blocked.filter(|_| ctx.layout.is_wide()) {
-        return vec![line(0, format!("{count} up, needs {needs}"), Color::Bad)];
-    }
-    let failed = rows[0].request.filter(|write| write.has_failed());
-    if rows.len() == 2 && failed.is_none() {
-        let is_answered = rows[1].request.is_some_and(|read| read.answer().is_some());
-        let Quorum { r, w, n, .. } = ctx.lesson;
-        let (relation, label, color) = if ctx.lesson.quorums_overlap() {
-            ('>', "must overlap", Color::Answer)
-        } else {
-            ('≤', "can miss", Color::Bad)
-        };
-        let sum = format!("{r} + {w} {relation} {n}");
-        let lines = if ctx.layout.is_wide() {
-            vec![line(0, sum, color), line(1, label.into(), color)]
-        } else {
-            let label = Shape::label(Point::new(180.0, 293.0), format!("{sum}: {label}"), 14.0);
-            vec![Item::of_text("result-0", label.fill(color))]
-        };
-        return lines
-            .into_iter()
-            .filter(|_| is_answered && !ctx.shot.has_cue(NO_OVERLAP))
-            .collect();
-    }
-    if !ctx.layout.is_wide() {
-        return Vec::new();
-    }
-    let shortfall = failed.map(|write| {
-        line(0, format!("Only {} of {}", write.counted.len(), write.needs), Color::Warn)
-    });
-    let earlier = ctx.requests.earlier_read.as_ref().and_then(Request::answer);
-    let has_seen_write = earlier.is_some_and(|copy| is_current(ctx, copy));
-    let answers = rows.iter().enumerate().filter_map(|(index, row)| {
-        let copy = row.request.filter(|_| row.color == READ)?.answer()?;
-        let wordings = [labels::capitalized(&labels::allergies(copy)), labels::version(copy)];
-        let color = if is_current(ctx, copy) {
-            WRITE
-        } else if index > 1 && has_seen_write {
-            Color::Bad
-        } else {
-            Color::Soft
-        };
-        Some(line(index, first_fitting(&wordings, MAX_WIDTH), color))
-    });
-    shortfall.into_iter().chain(answers).collect()
 }
 
 /// Returns the label below a clinic that shows whether the write reached it. The label appears only
@@ -302,7 +265,8 @@ fn legend(ctx: &SceneContext<'_>) -> Option<Item> {
     let wordings = [both, entry(newest)];
     let wordings = &wordings[usize::from(newest == oldest)..];
     let (center, max_width) = match ctx.layout.room {
-        Room::Narrow => (Point::new(180.0, 310.0), 350.0),
+        _ if ctx.shot.has_cue(TRADE_OFF) => return None,
+        Room::Narrow => (Point::new(180.0, 311.5), 350.0),
         _ if ctx.layout.clinic(NodeId(0)).width >= 106.0 => return None,
         _ if ctx.requests.earlier_read.is_some() => return None,
         Room::Wide => (Point::new(520.0, 424.0), 800.0),

@@ -1,5 +1,6 @@
 //! Text labels for a copy of the patient's medical chart: its allergies and its version.
 
+use crate::chart;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::kit::words::listed;
 use crate::record::{Copy, INITIAL_VERSION, letter};
@@ -15,10 +16,17 @@ pub(super) fn capitalized(word: &str) -> String {
 }
 
 /// Returns the allergies in lower case, such as "penicillin". If the copy holds concurrent versions
-/// (siblings), lists them all: "latex and iodine".
+/// (siblings), lists them all: "latex and iodine". A chart of entries gives its latest one and the
+/// number of others: "iron +2".
 pub(super) fn allergies(copy: &Copy) -> String {
     if is_blank(copy) {
         return "no allergies".to_string();
+    }
+    match chart::union(copy)[..] {
+        _ if !chart::has_chart(copy) => {}
+        [only] => return only.text.to_string(),
+        [ref earlier @ .., last] => return format!("{} +{}", last.text, earlier.len()),
+        [] => {}
     }
     listed(&copy.items().iter().map(|item| item.value.as_str()).collect::<Vec<_>>())
 }
@@ -47,6 +55,13 @@ pub(super) fn contents(copy: &Copy) -> String {
 /// Returns the letters of some clinics, such as "C, E".
 pub(super) fn letters<'n>(clinics: impl Iterator<Item = &'n NodeId>) -> String {
     clinics.map(|id| letter(id.0).to_string()).collect::<Vec<_>>().join(", ")
+}
+
+/// Returns `label`, cut off with an ellipsis if it is wider than `max_width`.
+pub(super) fn shortened(label: &str, max_width: f64) -> String {
+    let cuts = label.char_indices().rev().map(|(at, _)| format!("{}…", &label[..at]));
+    let mut wordings = std::iter::once(label.to_string()).chain(cuts);
+    wordings.find(|it| text::width(it, MIN_SIZE) <= max_width).unwrap_or_default()
 }
 
 /// Returns the first wording that fits in `max_width`, or an empty string. Users can enter any text

@@ -16,11 +16,17 @@ pub(super) struct Layout {
     pub(super) room: Room,
     /// The number of clinics, including fallback nodes.
     count: u16,
+    /// Whether the tracks of the two coordinators end side by side, because both are in use.
+    pub(super) has_two_lanes: bool,
 }
 
 impl Layout {
     pub(super) fn new(count: u16, room: Room) -> Option<Layout> {
-        (room == Room::Wide || count <= SMALL_ROOM_MAX).then_some(Layout { room, count })
+        (room == Room::Wide || count <= SMALL_ROOM_MAX).then_some(Layout {
+            room,
+            count,
+            has_two_lanes: false,
+        })
     }
 
     /// Returns whether the layout is wide or presenting. Only those draw both coordinators and the
@@ -67,7 +73,9 @@ impl Layout {
     /// Returns the path from a coordinator to a clinic. It ends in a vertical line, so that
     /// messages to different clinics are drawn side by side when they pause there.
     pub(super) fn to_clinic(&self, side: OpKind, node: NodeId) -> Track {
-        let (frame, end) = (self.coordinator(side), self.roof(node));
+        let lane = if self.has_two_lanes { self.clinic(node).width / 4.0 + 2.0 } else { 0.0 };
+        let end = self.roof(node).offset(if side == OpKind::Write { -lane } else { lane }, 0.0);
+        let frame = self.coordinator(side);
         let spread = (frame.width - 50.0) / f64::from(self.count.max(5));
         let start = frame.at(frame.width / 2.0 + spread * self.column_offset(node), frame.height);
         let knee = Point::new(
@@ -82,16 +90,22 @@ impl Layout {
         curve.line_to(end).resting_before_end(if self.room == Room::Wide { 34.0 } else { 28.0 })
     }
 
-    /// Returns a track that starts at the writing doctor and runs above the other messages. The
-    /// narrow layout needs it while its only coordinator box shows a read.
+    /// Returns a track that starts at the writing doctor and runs above the other messages. It is
+    /// for a write during a read, so its message rests beside the doctor, away from the read.
     pub(super) fn bypass(&self, node: NodeId) -> Track {
-        const LANE: f64 = 107.5;
-        let (start, end) = (Point::new(4.0, LANE), self.roof(node));
-        let corner = Point::new(end.x, LANE);
-        let track = Track::from(start).line_to(start.toward(corner, 0.9));
-        let track = track.curve_to(corner, corner, corner.offset(0.0, 20.0)).line_to(end);
+        let (start, rest) = match self.room {
+            Room::Wide => (Point::new(88.0, 112.0), 76.0),
+            Room::Presenting => (Point::new(81.0, 101.0), 62.0),
+            Room::Narrow => (Point::new(1.0, 98.0), 28.0),
+        };
+        let end = self.roof(node);
+        let turn = Point::new((end.x - 20.0).max(start.x + 2.0 * rest), start.y);
+        let (corner, knee) = (turn.offset(20.0, 0.0), Point::new(end.x, start.y + 40.0));
+        let track =
+            Track::from(start).line_to(turn).curve_to(corner, knee.offset(0.0, -20.0), knee);
+        let track = track.line_to(end);
         let length = track.length();
-        track.resting_before_end(length - 48.0)
+        track.resting_before_end(length - rest)
     }
 
     /// Returns an arc from one clinic to another, or to itself.

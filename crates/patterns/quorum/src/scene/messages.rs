@@ -3,9 +3,10 @@
 
 use super::clinic::is_current;
 use super::cue::{NO_QUORUMS, NO_REPAIR};
-use super::labels::{allergies, capitalized, contents, short_version, version};
+use super::labels::{allergies, capitalized, contents, first_fitting, short_version, version};
 use super::{SceneContext, WRITE, color};
 use crate::Quorum;
+use crate::chart::is_chart;
 use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene, Track};
 use crate::lesson::SentMessage;
 use crate::message::{Message, OpKind};
@@ -33,19 +34,39 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
             continue;
         }
         let (track, mut content) = (track(ctx, &sent), capsule_content(ctx, sent.message));
-        if ctx.layout.clinic(NodeId(0)).width < 100.0 {
+        if ctx.layout.clinic(NodeId(0)).width < 100.0 || ctx.layout.has_two_lanes {
             // A full label would cover the neighboring tracks.
             content.label.clone_from(&content.short);
+        }
+        if ctx.layout.has_two_lanes {
+            content = lane_content(ctx, sent.message, content);
         }
         if delivery.progress == Progress::Arrived && content.color == Some(Color::Bad) {
             scene.send(delivery, track, content);
         } else if is_obsolete(ctx, delivery, sent.message) {
-            let label = obsolete_label(ctx, &sent);
+            let label = Some(obsolete_label(ctx, &sent)).filter(|_| !ctx.layout.has_two_lanes);
+            let label = label.unwrap_or_default();
             scene.deliver(delivery, track, CapsuleContent { color: content.color, ..label });
         } else {
             scene.deliver(delivery, track, content);
         }
     }
+}
+
+/// Returns the content of a message that has only half the width of a clinic, because two adds are
+/// drawn. A write names its entry if that fits. In the narrowest lanes, all messages are dots.
+fn lane_content(
+    ctx: &SceneContext<'_>,
+    message: &Message,
+    short: CapsuleContent,
+) -> CapsuleContent {
+    let max_width = ctx.layout.clinic(NodeId(0)).width / 2.0 - 19.0;
+    let entry = match message {
+        Message::Write { copy, .. } => allergies(copy),
+        _ => short.label.clone(),
+    };
+    let label = first_fitting(&[entry, short.label], max_width);
+    CapsuleContent { color: short.color, ..CapsuleContent::new(label.clone(), label) }
 }
 
 /// Returns the label of a message that has outlived its request. Only messages of the latest write
@@ -54,7 +75,12 @@ fn obsolete_label(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Cap
     let latest = |side: OpKind, op: &OpId| ctx.requests.latest(side).filter(|it| it.op == *op);
     match sent.message {
         Message::Write { op, .. } if latest(OpKind::Write, op).is_some() => {
-            CapsuleContent::new(format!("slow write to {}", letter(sent.to.0)), "slow")
+            let to = if ctx.layout.is_wide() {
+                format!(" write to {}", letter(sent.to.0))
+            } else {
+                "".into()
+            };
+            CapsuleContent::new(format!("slow{to}"), "slow")
         }
         Message::Has { op, copy, .. } if ctx.layout.is_wide() => {
             let answer = latest(OpKind::Read, op).and_then(|read| read.answer());
@@ -68,6 +94,9 @@ fn obsolete_label(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Cap
         }
         Message::Ack { op, .. } if ctx.layout.is_wide() && latest(OpKind::Write, op).is_some() => {
             CapsuleContent::new("late reply", "late")
+        }
+        Message::Ack { op, .. } if latest(OpKind::Read, op).is_some() => {
+            CapsuleContent::new(if ctx.layout.is_wide() { "late ACK" } else { "late" }, "late")
         }
         _ => CapsuleContent::default(),
     }
@@ -100,7 +129,8 @@ fn side_of(ctx: &SceneContext<'_>, op: OpId, kind: OpKind) -> OpKind {
 /// Returns a message's track. If the coordinator of the message's request is drawn, the track runs
 /// between that coordinator and a clinic. Otherwise it runs from clinic to clinic.
 fn track(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Track {
-    let is_shown = |side: OpKind| ctx.layout.is_wide() || side == ctx.requests.active();
+    let shows_both = ctx.layout.is_wide() || ctx.layout.has_two_lanes;
+    let is_shown = |side: OpKind| shows_both || side == ctx.requests.active();
     let is_coordinated_by = |side: OpKind, node: NodeId| {
         is_shown(side) && ctx.requests.latest(side).is_some_and(|request| request.op.at == node)
     };
@@ -108,7 +138,9 @@ fn track(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Track {
         let entry = ctx.shot.world.history().entries.get(op);
         entry.map(|entry| side_of(ctx, *op, entry.ask)).filter(|it| is_coordinated_by(*it, op.at))
     };
-    let write = ctx.requests.write.as_ref().filter(|_| !is_shown(OpKind::Write));
+    let is_reading = ctx.kind(ctx.requests.active()) == OpKind::Read;
+    let write = ctx.requests.write.as_ref();
+    let write = write.filter(|it| !is_shown(OpKind::Write) || is_reading && !it.is_open());
     let track = match sent.message {
         Message::Write { op, .. } if write.is_some_and(|write| write.op == *op) => {
             Some(ctx.layout.bypass(sent.to))
@@ -133,9 +165,16 @@ fn capsule_content(ctx: &SceneContext<'_>, message: &Message) -> CapsuleContent 
             short_version(copy),
         )
     };
+    // The read with which an add begins has the color of that add.
+    let reading = |op: &OpId| {
+        let request = ctx.shot.world.history().entries.get(op);
+        let is_add = request.is_some_and(|it| is_chart(&it.value));
+        color(if is_add { side_of(ctx, *op, OpKind::Write) } else { OpKind::Read })
+    };
     match message {
         Message::Write { op, copy, .. } => {
             let is_read = ctx.lesson.write_back
+                && !ctx.requests.has_two_writers
                 && ctx.requests.read.as_ref().is_some_and(|read| read.op == *op);
             let verb = if is_read { "Write back" } else { "Write" };
             CapsuleContent::new(format!("{verb} {}", version(copy)), short_version(copy))
@@ -146,10 +185,10 @@ fn capsule_content(ctx: &SceneContext<'_>, message: &Message) -> CapsuleContent 
             CapsuleContent::new("ACK", "ACK").colored(color(side_of(ctx, *op, OpKind::Write)))
         }
         Message::Replayed { .. } => CapsuleContent::new("ACK", "ACK").colored(WRITE),
-        Message::Read { .. } => CapsuleContent::new("Read", "Read").colored(color(OpKind::Read)),
-        Message::Has { copy, .. } => {
+        Message::Read { op, .. } => CapsuleContent::new("Read", "Read").colored(reading(op)),
+        Message::Has { op, copy, .. } => {
             let is_harmful = ctx.shot.has_cue(NO_QUORUMS) && !is_current(ctx, copy);
-            let color = if is_harmful { Color::Bad } else { color(OpKind::Read) };
+            let color = if is_harmful { Color::Bad } else { reading(op) };
             CapsuleContent::new(contents(copy), short_version(copy)).colored(color)
         }
         Message::Repair { copy } => carrying("Repair", copy),

@@ -12,6 +12,7 @@ mod coordinator;
 mod crack;
 pub(super) mod cue;
 mod doctor;
+mod entries;
 mod inset;
 mod labels;
 mod layout;
@@ -19,6 +20,7 @@ mod messages;
 mod poster;
 mod repair;
 mod requests;
+mod results;
 mod rules_panel;
 mod status_line;
 mod summary;
@@ -31,7 +33,7 @@ use super::record::Copy;
 use crate::draw::{Color, Room, Scene};
 use crate::lesson::Shot;
 use crate::sim::NodeId;
-use cue::{NO_QUORUMS, REPAIR, SETUP};
+use cue::{NO_QUORUMS, REPAIR, SETUP, TRADE_OFF};
 use layout::Layout;
 pub(super) use poster::poster;
 use requests::Requests;
@@ -57,8 +59,10 @@ struct SceneContext<'s> {
 /// Draws the scene for one moment. Returns `None` if this many clinics do not fit in a scene of
 /// size `room`.
 pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Option<Scene> {
-    let layout = Layout::new(shot.world.slots().len() as u16, room)?;
-    let ctx = SceneContext { lesson, shot, layout, requests: Requests::of(lesson, shot) };
+    let mut layout = Layout::new(shot.world.slots().len() as u16, room)?;
+    let requests = Requests::of(lesson, shot);
+    layout.has_two_lanes = requests.has_two_writers && !shot.has_cue(cue::TWO_WRITERS);
+    let ctx = SceneContext { lesson, shot, layout, requests };
     let mut scene = Scene::new(room);
     if shot.has_cue(REPAIR) {
         repair::add_tracks(&ctx, &mut scene);
@@ -75,6 +79,7 @@ pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Opti
         scene.items.extend(crack::items(&ctx));
     }
     scene.items.extend(shot.has_cue(SETUP).then(|| rules_panel::rules(&ctx)));
+    scene.items.extend(shot.has_cue(TRADE_OFF).then(|| rules_panel::trade_off(&ctx)));
     scene.summary = ctx.summary();
     scene.verdict = (!shot.has_cue(NO_QUORUMS)).then(|| status_line::verdict(lesson));
     Some(scene)

@@ -8,6 +8,7 @@
 use super::cue::TWO_WRITERS;
 use crate::Quorum;
 use crate::algorithm::Line;
+use crate::chart::is_chart;
 use crate::lesson::Shot;
 use crate::message::{Message, Note, OpKind};
 use crate::record::{Copy, Version};
@@ -26,6 +27,8 @@ pub(super) enum State {
     Saved,
     Answered(Copy),
     TimedOut,
+    /// An add is rejected, because the chart is full.
+    Full,
     /// The coordinator crashed before it answered.
     Lost,
 }
@@ -44,7 +47,7 @@ pub(super) struct Request {
     pub(super) counted: Vec<(NodeId, Option<Copy>)>,
     /// The replica for which each of those replies counted. A fallback node can reply for several.
     owners: Vec<NodeId>,
-    /// The clinics that have acknowledged a read's write-back in time.
+    /// The clinics that have acknowledged a read's write-back, in order of arrival.
     pub(super) written_back: Vec<NodeId>,
     began: u32,
     /// The last event at which a reply could count.
@@ -67,7 +70,11 @@ impl Requests {
         let newest_first = || shot.notes().iter().rev().map(|(.., note)| note);
         let mut writes = newest_first().filter_map(|note| match note {
             Note::Asking { op, .. } => Some(*op),
-            Note::Writing { op, .. } if !lesson.is_enabled(Line::AskFirst) => Some(*op),
+            Note::Writing { op, value, .. }
+                if !lesson.is_enabled(Line::AskFirst) && !is_chart(value) =>
+            {
+                Some(*op)
+            }
             _ => None,
         });
         let mut reads = newest_first().filter_map(|note| match note {
@@ -77,12 +84,18 @@ impl Requests {
         let rebuild = |op: Option<OpId>, kind| Some(Request::of(lesson, shot, op?, kind));
         let mut write = rebuild(writes.next(), OpKind::Write);
         let mut read = rebuild(reads.next(), OpKind::Read);
-        let has_two_writers = shot.has_cue(TWO_WRITERS) && read.is_none();
-        if has_two_writers && let Some(earlier) = rebuild(writes.next(), OpKind::Write) {
+        let earlier = writes.next();
+        let is_latest = |write: &Request| read.as_ref().is_none_or(|it| it.began < write.began);
+        let are_adds_at_once = (earlier.zip(write.as_ref()))
+            .is_some_and(|(earlier, later)| is_latest(later) && overlap(shot, [earlier, later.op]));
+        let has_two_writers = are_adds_at_once || shot.has_cue(TWO_WRITERS) && read.is_none();
+        if has_two_writers && let Some(earlier) = rebuild(earlier, OpKind::Write) {
             read = write.replace(earlier);
         }
         let earlier_read = rebuild(reads.next(), OpKind::Read).filter(|earlier| {
-            earlier.answer().is_some() && write.as_ref().is_none_or(|it| it.began < earlier.began)
+            !has_two_writers
+                && earlier.answer().is_some()
+                && write.as_ref().is_none_or(|it| it.began < earlier.began)
         });
         let since = write.as_ref().map_or(0, |write| write.began);
         let recent = shot.deliveries().rev().take_while(|(event, _)| *event >= since);
@@ -104,6 +117,16 @@ impl Requests {
         let began = |kind| self.latest(kind).map(|request| request.began);
         if began(OpKind::Read) > began(OpKind::Write) { OpKind::Read } else { OpKind::Write }
     }
+}
+
+/// Whether both requests are adds, and the second began before the first had ended or was lost.
+fn overlap(shot: &Shot<'_, Quorum>, ops: [OpId; 2]) -> bool {
+    let [first, second] = ops.map(|op| &shot.world.history().entries[&op]);
+    let is_running = match first.ended {
+        Some((position, ..)) => second.began < position,
+        None => shot.world.node(ops[0].at).ops.contains_key(&ops[0].number),
+    };
+    is_chart(&first.value) && is_chart(&second.value) && is_running
 }
 
 impl Request {
@@ -132,9 +155,16 @@ impl Request {
         if let Some(crash) = crash.filter(|_| request.is_open()) {
             (request.state, request.closed_at) = (State::Lost, request.closed_at.min(crash));
         }
-        request.count_replies(lesson, shot, kind);
+        if request.reads_first() {
+            request.needs = lesson.replies_needed();
+        }
+        request.count_replies(
+            lesson,
+            shot,
+            if request.reads_first() { OpKind::Read } else { kind },
+        );
         if kind == OpKind::Read && lesson.write_back {
-            request.count_write_back(lesson, shot);
+            request.count_write_back(shot);
         }
         request
     }
@@ -153,6 +183,7 @@ impl Request {
             Note::WritingBack { op, .. } if *op == self.op => State::WritingBack,
             Note::Saved { op, .. } if *op == self.op => State::Saved,
             Note::Answered { op, copy, .. } if *op == self.op => State::Answered(copy.clone()),
+            Note::Refused { op, .. } if *op == self.op && note.is_full_chart() => State::Full,
             Note::Refused { op, .. } if *op == self.op => State::TimedOut,
             _ => return,
         };
@@ -184,7 +215,7 @@ impl Request {
         }
     }
 
-    fn count_write_back(&mut self, lesson: &Quorum, shot: &Shot<'_, Quorum>) {
+    fn count_write_back(&mut self, shot: &Shot<'_, Quorum>) {
         let recent = shot.deliveries().rev().take_while(|(event, _)| *event >= self.began);
         let acks = recent.filter_map(|(_, sent)| match sent.message {
             Message::Ack { op, .. } if *op == self.op => Some(sent.from),
@@ -192,8 +223,12 @@ impl Request {
         });
         let mut clinics: Vec<NodeId> = acks.collect();
         clinics.reverse();
-        clinics.truncate(lesson.acks_needed().into());
         self.written_back = clinics;
+    }
+
+    /// Whether this is an add that has not got beyond reading the chart.
+    pub(super) fn reads_first(&self) -> bool {
+        is_chart(&self.value) && self.version.is_none()
     }
 
     pub(super) fn is_open(&self) -> bool {
@@ -201,7 +236,7 @@ impl Request {
     }
 
     pub(super) fn has_failed(&self) -> bool {
-        matches!(self.state, State::TimedOut | State::Lost)
+        matches!(self.state, State::TimedOut | State::Full | State::Lost)
     }
 
     pub(super) fn answer(&self) -> Option<&Copy> {

@@ -1,11 +1,34 @@
 //! Draws the panel that states a chapter's rules, such as how many ACKs a write needs. The panel
-//! appears at the start of a chapter, in the space where messages are drawn later.
+//! appears at the start of a chapter, in the space where messages are drawn later. Also draws the
+//! comparison of two choices of R and W.
 
 use super::{READ, SceneContext, WRITE};
 use crate::Quorum;
-use crate::draw::{Color, Item, Point, Room, Sign, things};
+use crate::draw::text::MIN_SIZE;
+use crate::draw::{Color, Item, Point, Room, Shape, Sign, things};
 use crate::message::OpKind;
 use crate::sim::NodeId;
+
+/// Compares majorities with R = 1 and W = N.
+pub(super) fn trade_off(ctx: &SceneContext<'_>) -> Item {
+    let (n, area) = (ctx.lesson.n, ctx.layout.room.area());
+    let (majority, spare) = (n / 2 + 1, (n - 1) / 2);
+    let choices = [
+        (format!("R = {majority}, W = {majority}: works with {spare} down"), Color::Answer, -1.0),
+        (format!("R = 1, W = {n}: fast reads, but no write with 1 down"), Color::Warn, 1.0),
+    ];
+    let [usual, fast] = choices.map(|(label, color, side)| {
+        if ctx.layout.is_wide() {
+            let x = side * (things::chip_width(&label, None) / 2.0 + 6.0) - 60.0;
+            let center = Point::new(area.center().x + x, area.bottom() - 13.5);
+            things::chip(&label, center, &label, color, None)
+        } else {
+            let center = Point::new(area.center().x, 301.0 + side * 9.0);
+            Item::of_text(label.clone(), Shape::label(center, label, MIN_SIZE).fill(color))
+        }
+    });
+    Item::new("trade-off", usual.bounds.union(fast.bounds)).children([usual, fast])
+}
 
 pub(super) fn rules(ctx: &SceneContext<'_>) -> Item {
     let Quorum { n, r, w, .. } = ctx.lesson;

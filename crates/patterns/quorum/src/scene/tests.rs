@@ -37,7 +37,10 @@ fn with_write_back_the_second_read_finds_the_allergy() {
         (part("disappears-again", Room::Wide), part("write-back-first", Room::Wide));
     assert_eq!(texts(&real, "result-2"), ["No allergies"]);
     assert_eq!(texts(&real, "second-read-row")[..2], ["v2 missed"; 2]);
-    assert_eq!(texts(&remedy, "write-row"), ["stored v2", "stored v2", "stored v2", "Write-back"]);
+    let stored = texts(&remedy, "write-row");
+    assert_eq!(stored[..3], ["stored v2"; 3]);
+    assert_eq!(stored[3..], ["stored, late ACK", "stored, late ACK", "Write-back"]);
+    assert_eq!(texts(&remedy, "result-1"), ["then answers"]);
     assert!(texts(&remedy, "read-row").contains(&"replied v2"));
     assert!(remedy.item("overlap-C").is_some());
 }

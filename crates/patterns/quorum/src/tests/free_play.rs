@@ -40,7 +40,7 @@ fn requests_survive_as_many_crashes_as_the_scoreboard_says() {
             }
             assert_eq!(game.press(button).wait(11.0).score("failed"), "0", "{}", game.link);
             if game.press("crash").buttons()[0].action.is_some() {
-                assert_eq!(game.press(button).wait(11.0).score("failed"), "1", "{}", game.link);
+                assert_eq!(game.press(button).wait(13.0).score("failed"), "1", "{}", game.link);
             }
         }
     }
@@ -63,8 +63,8 @@ fn a_longer_delay_lengthens_the_timeout() {
 
 #[test]
 fn a_stand_in_that_counts_twice_is_explained() {
-    let mut game = Game::open(lesson(), "handoff=sloppy&latency=constant");
-    let feed = game.act("split.A,G").press("write").wait(6.0).feed().join(" ");
+    let mut game = Game::open(lesson(), "handoff=sloppy&r=1&latency=constant");
+    let feed = game.act("split.A,G").press("write").wait(8.0).feed().join(" ");
     assert!(feed.contains("3 ACKs from only 2 clinics. Clinic G stood in for C and E."), "{feed}");
     let scene = format!("{:?}", game.scene(Room::Wide).expect("a scene").item("write-row"));
     assert!(scene.contains("for C, E"), "{scene}");
@@ -115,7 +115,7 @@ fn a_crash_of_its_coordinator_ends_a_request() {
 #[test]
 fn a_split_can_be_healed_in_the_scene_before_any_request() {
     let mut game = Game::open(lesson(), "");
-    let can_split = |game: &Game| game.buttons()[3].action.is_some();
+    let can_split = |game: &Game| game.buttons()[4].action.is_some();
     assert!(!can_split(game.press("split")));
     assert!(can_split(game.click("cut-label")));
 }

@@ -6,6 +6,7 @@
 //! one of them.
 
 use super::{part_text, run};
+use crate::chart;
 use crate::kit::faults::{crashed, restarted};
 use crate::lesson::narration::ENDING;
 use crate::lesson::{Lesson, Moment};
@@ -14,6 +15,7 @@ use crate::record::{Copy, INITIAL_VERSION, Version};
 use crate::run::watch;
 use crate::sim::simulation::DeliveryStatus;
 use crate::sim::{Event, NodeId, OpId, Outcome, Protocol, Status, Time};
+use crate::text::adds::{self, Basis};
 use crate::text::{self, CrashLoss, MissReason, Unconfirmed};
 use crate::{Handoff, Line, Quorum};
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,6 +28,8 @@ use testing::support::{
 #[derive(Clone)]
 struct Write {
     value: String,
+    /// The copy in its messages.
+    copy: Copy,
     version: Version,
     invoked: Time,
     confirmed: Option<Time>,
@@ -55,6 +59,8 @@ struct Oracle {
     results: Vec<(Copy, u32)>,
     timed_out: BTreeSet<OpId>,
     reads: BTreeSet<OpId>,
+    /// The value in the command of each add.
+    adds: BTreeMap<OpId, String>,
     valid_texts: Vec<(&'static str, String)>,
 }
 
@@ -139,6 +145,19 @@ impl Oracle {
         if *command == Command::Read && now.step.applied.outcome == Outcome::Done {
             self.reads.insert(op);
         }
+        if let Command::Write(value) = command
+            && let Some(entry) = chart::added(value)
+            && now.step.applied.outcome == Outcome::Done
+        {
+            self.allow("add", adds::first_add(node, entry, now.protocol.replies_needed()));
+            for (earlier, value) in self.adds.clone() {
+                let is_confirmed =
+                    self.writes.get(&earlier).is_some_and(|it| it.confirmed.is_some());
+                let text = if is_confirmed { adds::add_after } else { adds::add_during };
+                self.allow("next-add", text(chart::added(&value).expect("an add"), node, entry));
+            }
+            self.adds.insert(op, value.clone());
+        }
         if *command == Command::Read && crashed(now) == Some(node) {
             self.allow("read", text::read_crashes(node));
         } else if *command == Command::Read {
@@ -158,7 +177,14 @@ impl Oracle {
                 Message::Write { op, copy, .. } if !self.writes.contains_key(op) => {
                     let (value, version, invoked_at) =
                         (copy.value(), copy.newest(), self.invoked_at[op]);
-                    let write = Write { value, version, invoked: invoked_at, confirmed: None };
+                    let write = Write {
+                        value,
+                        copy: copy.clone(),
+                        version,
+                        invoked: invoked_at,
+                        confirmed: None,
+                    };
+                    self.sent_chart(now.protocol, *op, &write);
                     self.writes.insert(*op, write.clone());
                     let acks = now.protocol.acks_needed();
                     let text = text::write(op.at, &write.value, version, to as u16, acks);
@@ -180,6 +206,31 @@ impl Oracle {
                 }
                 _ => {}
             }
+        }
+    }
+
+    /// Returns the sent adds whose entries `copy` lacks.
+    fn adds_not_in(&self, copy: &Copy) -> Vec<(String, Write)> {
+        let lacks = |value: &str| chart::entries(value).any(|it| !chart::union(copy).contains(&it));
+        let adds = self.adds.iter().filter(|(_, value)| lacks(value));
+        adds.filter_map(|(op, it)| Some((it.clone(), self.writes.get(op)?.clone()))).collect()
+    }
+
+    fn sent_chart(&mut self, quorum: &Quorum, op: OpId, write: &Write) {
+        let value = &write.copy.items()[0].value;
+        if !self.adds.contains_key(&op) {
+            return self.allow("replaces", adds::replaces(op.at, value));
+        }
+        let mut read = Copy::default();
+        for reply in self.latest_replies[&op].values() {
+            read.merge(reply, quorum.conflict);
+        }
+        let mut lacking = self.adds_not_in(&write.copy);
+        lacking.retain(|(_, it)| it.confirmed.is_none_or(|at| at >= write.invoked));
+        let lacks = lacking.iter().filter_map(|(it, _)| chart::added(it)).map(Basis::Lacks);
+        let others = chart::entries(value).count() - 1;
+        for basis in lacks.chain([Basis::Siblings(read.items().len()), Basis::Entries(others)]) {
+            self.allow("add-writes", adds::add_writes(write.version, value, basis));
         }
     }
 
@@ -218,6 +269,13 @@ impl Oracle {
             let sees = |miss| text::answer(now.protocol, copy, miss, has_clock_skew);
             if texts.is_empty() || self.returns_only_confirmed(copy) {
                 texts.extend(misses.into_iter().map(sees));
+            }
+            // `adds.rs` tests that the engine finds the missing entries.
+            if let Some(lost) = history.missing(copy, entry.began, now.protocol.conflict).first() {
+                let by = history.overwriter(lost, copy);
+                texts.push(adds::incomplete_answer(now.protocol, copy, lost, by));
+            } else if missed.is_empty() && copy.items().len() > 1 {
+                texts.push(adds::sibling_answer(copy));
             }
             texts.into_iter().for_each(|text| self.allow("answer", text));
             self.results.push((copy.clone(), now.step.index));
@@ -305,7 +363,16 @@ impl Oracle {
     fn confirm(&mut self, now: &Moment<'_, Quorum>, op: OpId) {
         let Some(write) = self.writes.get_mut(&op) else { return };
         write.confirmed = Some(now.step.time);
-        let version = write.version;
+        let (version, copy) = (write.version, write.copy.clone());
+        let own = self.adds.get(&op).cloned().unwrap_or_default();
+        for (other, write) in self.adds_not_in(&copy) {
+            if let (Some(a), Some(b)) = (chart::added(&other), chart::added(&own))
+                && write.confirmed.is_some()
+                && !chart::union(&write.copy).contains(&b)
+            {
+                self.allow("both-confirmed", adds::both_confirmed(now.protocol, a, b));
+            }
+        }
         let lacks = |id: &NodeId| !copy_at(now, *id).covers(version, now.protocol.conflict);
         let lacking = now.protocol.replicas().filter(lacks).count();
         let in_flight =

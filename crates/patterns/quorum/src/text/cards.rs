@@ -1,21 +1,25 @@
 //! The text on the clinics' cards, in the inspector and the ring view, and on the outlines around
 //! groups of clinics, such as "3 have the write".
 
+use crate::chart::has_chart;
 use crate::kit::names::letter;
 use crate::lesson::Picture;
+use crate::lesson::text::capitalize;
 use crate::message::OpKind;
 use crate::record::Copy;
 use crate::sim::NodeId;
 
 pub const VERSION: &str = "version";
 pub const ALLERGIES: &str = "allergies";
+/// The rows for `chart::KINDS`.
+pub const KINDS: [&str; 4] = [ALLERGIES, "history", "lab results", "prescriptions"];
 pub const WRITTEN_AT: &str = "written at";
 pub const LAST_ISSUED: &str = "last version given";
 pub const FALLBACK: &str = "Stand-in: no copy";
 pub const NO_ANSWER: &str = "none yet";
 
 pub fn line(copy: &Copy) -> String {
-    format!("Allergy: {}", copy.value())
+    if has_chart(copy) { capitalize(&copy.value()) } else { format!("Allergy: {}", copy.value()) }
 }
 
 /// Returns the picture of a clinic's copy of the chart.

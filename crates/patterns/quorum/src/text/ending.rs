@@ -1,6 +1,8 @@
 //! The wording of the story's last part: failed requests, harmful reads and the final copies.
 
+use super::adds::change_text;
 use super::names::read_result;
+use crate::chart::is_chart;
 use crate::history::Entry;
 use crate::kit::words::{listed, pluralize};
 use crate::message::OpKind;
@@ -11,6 +13,9 @@ use crate::sim::NodeId;
 pub(crate) fn failure(at: NodeId, request: &Entry) -> String {
     let outcome = if request.ended.is_some() { "failed" } else { "got no answer" };
     match request.ask {
+        OpKind::Write if is_chart(&request.value) => {
+            format!("The write that adds “{}” {outcome}.", change_text(&request.value))
+        }
         OpKind::Write => format!("The write of “{}” {outcome}.", request.value),
         OpKind::Read => format!("A read at {} {outcome}.", clinic(at)),
     }

@@ -1,9 +1,11 @@
 //! The wording of a run's events: message names, captions, and short labels (flags) on the diagram,
-//! such as "W = 3". Also has the labels of the commands, and the allergies that are suggested as
-//! values for the "Write" command.
+//! such as "W = 3". Also has the labels of the commands, and the values that their forms
+//! suggest.
 
+use super::adds::{change_text, chart_is_full, value_text};
 use super::names::{contents, copy_label, read_result, version_label};
 use super::story::timeout_clause;
+use crate::chart::{added, is_chart};
 use crate::kit::names::letter;
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::text::{capitalize, in_sentence};
@@ -15,10 +17,43 @@ use std::fmt;
 
 // Commands.
 
-pub(crate) const WRITE: &str = "Write";
+pub(crate) const WRITE: &str = "Replace the chart";
 pub(crate) const READ: &str = "Read";
 pub(crate) const ALLERGY: &str = "allergy";
 pub(crate) const ALLERGIES: &[&str] = &["penicillin", "latex", "peanuts", "aspirin"];
+pub(crate) const ADD: &str = "Add to the chart";
+pub(crate) const KIND: &str = "kind";
+pub(crate) const ENTRY: &str = "entry";
+/// Suggested entries, for each of `chart::KINDS` in turn.
+pub(crate) const ENTRIES: &[&str] = &[
+    "penicillin",
+    "asthma",
+    "anemia",
+    "iron",
+    "latex",
+    "migraine",
+    "high sugar",
+    "insulin",
+    "aspirin",
+    "fracture",
+    "low B12",
+    "inhaler",
+    "pollen",
+    "eczema",
+    "high LDL",
+    "statin",
+    "iodine",
+    "gout",
+    "low sodium",
+    "folate",
+    "soy",
+    "measles",
+    "high CRP",
+    "antacid",
+];
+pub(crate) const NO_KIND: &str = "the kind must be allergy, history, lab or prescription";
+pub(crate) const NO_ENTRY: &str = "the entry is blank";
+pub(crate) const NO_TEXT: &str = "the text has a control character";
 
 pub(crate) fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
@@ -34,6 +69,7 @@ pub(crate) fn flag(quorum: &Quorum, note: &Note) -> Option<String> {
             Some(quorum_flag('W', *needs, quorum.w))
         }
         Note::Answered { needs, .. } => Some(quorum_flag('R', *needs, quorum.r)),
+        _ if note.is_full_chart() => Some("full".to_string()),
         Note::Refused { had, needs, .. } => Some(shortfall_flag(*had, *needs)),
         _ => None,
     }
@@ -61,6 +97,9 @@ pub(crate) fn slow_write(to: NodeId, delay: impl fmt::Display) -> String {
 
 pub(crate) fn command_caption(node: NodeId, command: &Command) -> String {
     match command {
+        Command::Write(value) if is_chart(value) => {
+            format!("A doctor at {} adds “{}”.", clinic(node), change_text(value))
+        }
         Command::Write(value) => format!("A doctor at {} records “{value}”.", clinic(node)),
         Command::Read => format!("A doctor opens the record at {}.", clinic(node)),
     }
@@ -73,7 +112,7 @@ pub(crate) fn message_title(message: &Message) -> String {
             return "No allergies".to_string();
         }
         capitalize(&listed(
-            &copy.items().iter().map(|item| item.value.as_str()).collect::<Vec<_>>(),
+            &copy.items().iter().map(|item| value_text(&item.value)).collect::<Vec<_>>(),
         ))
     };
     match message {
@@ -168,7 +207,10 @@ impl fmt::Display for Timer {
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Command::Write(value) => write!(f, "write “{value}”"),
+            Command::Write(value) => match added(value) {
+                Some(entry) => write!(f, "add “{entry}”"),
+                None => write!(f, "write “{value}”"),
+            },
             Command::Read => f.write_str("read the record"),
         }
     }
@@ -181,6 +223,13 @@ impl fmt::Display for Note {
                 let answers = pluralize(*needs, "answer");
                 write!(f, "It asks for the current version and waits for {answers}.")
             }
+            Note::Asking { value, needs, .. } if is_chart(value) => {
+                write!(
+                    f,
+                    "It asks for the chart first and waits for {}.",
+                    pluralize(*needs, "answer")
+                )
+            }
             Note::Asking { value, needs, .. } => write!(
                 f,
                 "Before it sends “{value}”, it asks for the highest version and waits for {}.",
@@ -188,7 +237,8 @@ impl fmt::Display for Note {
             ),
             Note::Writing { version, value, to, needs, .. } => write!(
                 f,
-                "It sends “{value}” ({}) to {} and waits for {}.",
+                "It sends “{}” ({}) to {} and waits for {}.",
+                value_text(value),
                 version_label(*version),
                 pluralize(*to, "clinic"),
                 match needs {
@@ -216,6 +266,7 @@ impl fmt::Display for Note {
                 let (sees, last) = (read_result(copy), clinic(*last));
                 write!(f, "The reply of {last} is number {needs}, so the doctor sees {sees}.")
             }
+            _ if self.is_full_chart() => f.write_str(&chart_is_full()),
             Note::Refused { ask, had, needs, sent, .. } => {
                 let noun = if *sent { "acknowledgement" } else { "answer" };
                 let fails = match (ask, sent) {

@@ -131,6 +131,24 @@ pub(crate) const EXPERIMENTS: &[Phrase] = &[
         "Three clinics crash after the write is confirmed. Their copies were only in memory, so \
          the read at 60 ms finds nothing.",
     ),
+    phrase(
+        "add-in-turn",
+        "Two clinics add to one chart, one after the other",
+        "Clinic A adds to the patient's history, and Clinic D adds a lab result 35 ms later. Watch \
+         what each clinic reads before it writes.",
+    ),
+    phrase(
+        "add-at-once",
+        "Does R + W > N keep two entries that are added at once?",
+        "Clinic A adds to the patient's history, and Clinic D adds a prescription 1 ms later. \
+         Watch what each clinic reads before it writes.",
+    ),
+    phrase(
+        "add-siblings",
+        "Do siblings keep two entries that are added at once?",
+        "Clinics A and D add an entry 1 ms apart, and Conflict is set to siblings. Watch the read \
+         at 80 ms, and then the allergy that Clinic B adds.",
+    ),
 ];
 
 /// Headings that group the experiments. Each has the id of the first experiment in its group.
@@ -154,6 +172,7 @@ pub(crate) const TOPICS: &[Phrase] = &[
     ),
     phrase("hint", "Hinted handoff", "One clinic keeps a write for another until it is back."),
     phrase("count-once", "Broken rules", "Each run leaves out one rule, to show why it is needed."),
+    phrase("add-in-turn", "Adding to the chart", "An add reads the chart, then writes it back."),
 ];
 
 /// Sweeps: a title, and a hint on what to watch.

@@ -1,7 +1,10 @@
 //! The sentences of free play's feed: the outcomes of requests, and the effects of faults on the
 //! doctors. `../free_play.rs` decides when each one is shown.
 
+use super::adds::{change_text, why_lost};
 use super::names::{read_result, version_label};
+use crate::chart::is_chart;
+use crate::completeness::Add;
 use crate::guarantees::required_versions;
 use crate::history::Entry;
 use crate::kit::words::{listed, pluralize};
@@ -18,7 +21,7 @@ fn replies(count: u16) -> String {
 /// Names a write as in “latex” (v3).
 fn written(write: &Entry) -> String {
     let version = write.version.map(|version| format!(" ({})", version_label(version)));
-    format!("“{}”{}", write.value, version.unwrap_or_default())
+    format!("“{}”{}", change_text(&write.value), version.unwrap_or_default())
 }
 
 pub(crate) fn greeting(quorum: &Quorum) -> String {
@@ -33,10 +36,13 @@ pub(crate) fn sizes(quorum: &Quorum) -> String {
 
 /// Returns the figure for the crashes that requests of this kind survive.
 pub(crate) fn crashes_survived(quorum: &Quorum, kind: OpKind) -> String {
+    // An add reads before it writes, and no fallback node answers a read.
+    let reads = quorum.crashes_survived(OpKind::Read);
     match quorum.crashes_survived(kind) {
         count if kind == OpKind::Write && quorum.handoff == Handoff::Sloppy => {
-            format!("{count} or more")
+            format!("{count}+ (adds: {}{})", reads.min(count), if reads > count { "+" } else { "" })
         }
+        count if reads < count => format!("{count} (adds: {reads})"),
         1 => "1 crash".to_string(),
         count => format!("{count} crashes"),
     }
@@ -46,6 +52,9 @@ pub(crate) fn crashes_survived(quorum: &Quorum, kind: OpKind) -> String {
 pub(crate) fn waiting(note: &Note) -> Option<String> {
     let (subject, needed) = match note {
         Note::Reading { needs, .. } => ("The read".to_string(), replies(*needs)),
+        Note::Asking { value, needs, .. } if is_chart(value) => {
+            ("Reading the chart first".to_string(), replies(*needs))
+        }
         Note::Asking { needs, .. } => ("Finding the newest version".to_string(), replies(*needs)),
         Note::Writing { version, needs, .. } => {
             (format!("The write of {}", version_label(*version)), pluralize(*needs, "ACK"))
@@ -78,9 +87,13 @@ pub(crate) fn saved(acks: u16, wait: Span, senders: &SortedMap<NodeId, NodeId>) 
     format!("{saved} from only {}.{stand_ins}{why}", pluralize(nodes.len() as u64, "clinic"))
 }
 
-/// Describes a read that is not stale. `unseen` is an unconfirmed write that the read lacks.
-pub(crate) fn answered(copy: &Copy, wait: Span, unseen: Option<&Entry>) -> String {
+/// Describes a read that is not stale. `unseen` is an unconfirmed write that the read lacks,
+/// and `missing` are the confirmed entries that it lacks.
+pub(crate) fn answered(copy: &Copy, wait: Span, unseen: Option<&Entry>, missing: &[Add]) -> String {
     let shown = format!("After {}, the chart shows {}.", duration(wait), read_result(copy));
+    if let Some(add) = missing.last() {
+        return format!("{shown} It lacks “{}”, although that entry was saved.", add.entry);
+    }
     match unseen.map(written) {
         Some(write) => {
             format!("{shown} That is allowed, because {write} was not saved when the read began.")
@@ -105,6 +118,13 @@ pub(crate) fn outdated(
     let letters: Vec<String> = heard.iter().map(|(node, _)| letter(node.0).to_string()).collect();
     let noun = if letters.len() == 1 { "Clinic" } else { "Clinics" };
     format!("{shown} {noun} {} replied first, and did not have that write.", listed(&letters))
+}
+
+/// Describes the loss of the entry of `add`, which the add `by` has left out.
+pub(crate) fn lost(quorum: &Quorum, add: &Add<'_>, by: &Add<'_>) -> String {
+    let is_avoidable = !quorum.keeps_siblings();
+    let remedy = if is_avoidable { " Set Conflict to siblings to keep both charts." } else { "" };
+    format!("The newest chart lacks “{}”. {}{remedy}", add.entry, why_lost(add, by))
 }
 
 /// Describes a write that timed out after it was sent to the replicas.
@@ -156,8 +176,12 @@ pub(crate) fn reach(quorum: &Quorum, writer: (NodeId, u16), reader: (NodeId, u16
     };
     let has_fallback = quorum.handoff == Handoff::Sloppy && (1..w).contains(&writer.1);
     let fallback = if has_fallback { " Fallback nodes may stand in." } else { "" };
+    let replies = quorum.replies_needed();
+    let add = writer.1 < replies && (writer.1 >= w || has_fallback);
+    let add =
+        if add { format!(" But an add reads first, and needs {replies}.") } else { "".into() };
     let writer = sentence(1, writer, "write", w);
-    format!("{writer}{fallback} {}", sentence(2, reader, "read", r))
+    format!("{writer}{fallback}{add} {}", sentence(2, reader, "read", r))
 }
 
 pub(crate) fn running_again(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> String {

@@ -3,6 +3,7 @@
 
 use super::names::{origin, origins};
 use crate::Quorum;
+use crate::completeness::Add;
 use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};
 use crate::record::{Copy, Version, clinic};
@@ -51,9 +52,17 @@ pub(crate) const GUARANTEES: &[Phrase] = &[
         "A write is confirmed",
         "At some moment W clinics have acknowledged a write.",
     ),
+    phrase(
+        "complete",
+        "A read shows every entry that was added and confirmed",
+        "Only entries that were confirmed before the read began count, and none that a doctor has \
+         replaced on purpose. R + W > N is not enough: two clinics can read the same chart, and \
+         each write it back without the other's entry. Siblings keep both charts.",
+    ),
 ];
 
-/// The guarantees' titles in exports, unchanged since the first release.
+/// The guarantees' titles in exports, which never change. `--seeds` sorts them, so a new one must
+/// come last in the alphabet.
 pub(crate) const EXPORTED: &[(&str, &str)] = &[
     ("fresh", "A read sees the last confirmed write"),
     ("newest", "A read returns the newest of its answers"),
@@ -62,6 +71,7 @@ pub(crate) const EXPORTED: &[(&str, &str)] = &[
     ("converged", "In the end all live copies are equal"),
     ("answered", "Every request is answered or refused"),
     ("progress", "A write is confirmed"),
+    ("complete", "Whatever was added and confirmed is in every later read"),
 ];
 
 /// Reasons why a guarantee does not apply under the current settings.
@@ -80,6 +90,9 @@ pub(crate) mod unless {
     pub const SLOPPY_READS: &str = "a sloppy quorum counts hints, and a read does not see hints";
     pub const SLOPPY_WRITES: &str = "a sloppy quorum counts hints towards W";
     pub const SIBLINGS: &str = "siblings are several versions, not a single copy";
+    pub const SEVERAL_CHARTS: &str = "a read returned several charts as siblings";
+    pub const NO_SIBLINGS: &str = "without siblings, two adds can read the same chart, and only \
+                                   one of the charts that they write back is kept";
     pub const NO_WRITE_BACK: &str = "without write-back, clocks order the writes, and one read may \
                                      see a write that the next read misses";
     pub const NO_ANTI_ENTROPY: &str =
@@ -103,7 +116,7 @@ pub(crate) mod unless {
 
 /// Descriptions of guarantee violations.
 pub(crate) mod broken {
-    use super::{Copy, NodeId, Time, Version, clinic, origin, origins};
+    use super::{Add, Copy, NodeId, Time, Version, clinic, origin, origins};
 
     /// The coordinator and the start time of a read. `answered` uses it for writes too.
     pub type Read = (NodeId, Time);
@@ -118,6 +131,11 @@ pub(crate) mod broken {
         let (copy, missed) = (origins(copy), origin(missed));
         let later = if by_clocks { " and written later" } else { "" };
         format!("{} returned {copy}, although {missed} was confirmed before{later}", read(by))
+    }
+
+    pub fn complete(by: Read, add: &Add<'_>) -> String {
+        let (entry, node) = (add.entry, clinic(add.clinic()));
+        format!("{} lacked “{entry}”, although {node} had confirmed that entry", read(by))
     }
 
     pub fn newest(by: Read, copy: &Copy, newest: &Copy) -> String {

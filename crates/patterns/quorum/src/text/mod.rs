@@ -9,6 +9,7 @@
 //! | `settings` | Labels and help of the settings and their options |
 //! | `experiments` | Titles and hints of the experiments and sweeps |
 //! | `story` | The story parts |
+//! | `adds` | The story and the names of entries that are added to the chart |
 //! | `questions` | The story's questions, with their answers |
 //! | `ending` | The story's last part |
 //! | `events` | Messages, timers, notes and flags in the diagram and the event list |
@@ -21,6 +22,7 @@
 //!
 //! The pattern's `about.rs`, `chapters.rs`, `verdicts.rs` and `scene` folder hold their own text.
 
+pub(super) mod adds;
 pub(super) mod cards;
 pub(super) mod ending;
 mod events;

@@ -1,6 +1,7 @@
 //! Labels for the versions and copies of the patient record, such as "v2 from Clinic A". The
 //! clinics' names are in `../record.rs`, and the doctors' are in `../scene/doctor.rs`.
 
+use super::adds::value_text;
 use crate::kit::words::listed;
 use crate::record::{Copy, Item, Version, clinic};
 use crate::sim::NodeId;
@@ -24,7 +25,8 @@ pub(super) fn contents(copy: &Copy) -> String {
     if *copy == Copy::default() {
         return copy_label(copy);
     }
-    let one = |item: &Item| format!("“{}” ({})", item.value, version_label(item.version));
+    let one =
+        |item: &Item| format!("“{}” ({})", value_text(&item.value), version_label(item.version));
     listed(&copy.items().iter().map(one).collect::<Vec<_>>())
 }
 

@@ -47,10 +47,15 @@ pub(crate) const PARTS: &[Phrase] = &[
         "It takes a moment at which all copies have the same new version.",
     ),
     phrase("read-fails", "The time for a read runs out", ""),
+    phrase("add", "A doctor adds an entry", ""),
+    phrase("next-add", "Another entry is added", ""),
+    phrase("add-writes", "The chart is written back", ""),
+    phrase("both-confirmed", "Two charts are confirmed", ""),
+    phrase("replaces", "A doctor replaces the chart", ""),
 ];
 
 /// The parts whose text says that their step sends a message.
-pub(crate) const SENDING_PARTS: &[&str] = &["write", "repair"];
+pub(crate) const SENDING_PARTS: &[&str] = &["write", "repair", "add", "next-add", "add-writes"];
 
 pub(crate) fn record(quorum: &Quorum) -> String {
     let Quorum { n, r, w, .. } = *quorum;

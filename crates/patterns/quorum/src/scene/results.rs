@@ -1,0 +1,109 @@
+//! Draws the text beside the rows of the inset: the sum R + W, or the result of each request.
+
+use super::clinic::is_current;
+use super::cue::NO_OVERLAP;
+use super::entries::Listing;
+use super::inset::{Row, too_few, written_back};
+use super::labels::{self, first_fitting};
+use super::requests::{Request, State};
+use super::{READ, SceneContext, WRITE};
+use crate::draw::{Anchor, Color, Item, Point, Shape};
+use crate::sim::NodeId;
+use crate::{Quorum, chart};
+
+/// Returns the text to the right of the rows. Normally it compares R + W with N, once the read is
+/// answered. That comparison does not explain the outcome if the write failed or two reads are
+/// shown. In those cases, the text gives each request's result instead.
+pub(super) fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
+    const MAX_WIDTH: f64 = 112.0;
+    let last = ctx.nodes().last().unwrap_or(NodeId(0));
+    let line = |index: usize, label: String, color: Color| {
+        let cell = ctx.layout.cell(last, index);
+        let text = Shape::label(cell.at(cell.width + 14.0, cell.height / 2.0), label, 16.0);
+        Item::of_text(
+            format!("result-{index}"),
+            text.anchor(Anchor::Start).fit(MAX_WIDTH).fill(color),
+        )
+    };
+    let below = |label: String, color: Color| {
+        Item::of_text("result-0", Shape::label(Point::new(180.0, 293.0), label, 14.0).fill(color))
+    };
+    if ctx.requests.has_two_writers {
+        let fate = |(index, row): (usize, &Row<'_>)| {
+            let write = row.request.filter(|write| write.state == State::Saved)?;
+            let holds = |id| match chart::added(&write.value) {
+                Some(entry) => chart::union(ctx.copy(id)).contains(&entry),
+                None => ctx.copy(id).items().iter().any(|it| Some(it.version) == write.version),
+            };
+            let is_kept = ctx.lesson.replicas().any(holds);
+            let (label, color) = if is_kept { ("kept", row.color) } else { ("lost", Color::Bad) };
+            if ctx.layout.is_wide() {
+                return Some(line(index, label.into(), color));
+            }
+            let which = ["earlier", "later"][index];
+            (!is_kept).then(|| below(format!("The {which} write is lost"), color))
+        };
+        let most = if ctx.layout.is_wide() { 2 } else { 1 };
+        return rows.iter().enumerate().filter_map(fate).take(most).collect();
+    }
+    if let Some(first) = written_back(ctx).filter(|_| ctx.layout.is_wide()) {
+        let replies = first.counted.iter().filter_map(|(_, copy)| copy.as_ref());
+        let found = replies.max_by_key(|copy| copy.newest()).map(labels::short_version);
+        let next = rows.get(2).and_then(|row| row.request?.answer()).map(labels::short_version);
+        let lines = [
+            found.map(|it| line(0, format!("finds {it}"), READ)),
+            first.answer().map(|_| line(1, "then answers".into(), WRITE)),
+            next.map(|it| line(2, format!("finds {it}"), READ)),
+        ];
+        return lines.into_iter().flatten().collect();
+    }
+    let blocked = rows[0].request.and_then(|write| Some((too_few(ctx, write)?, write.needs)));
+    if let Some((count, needs)) = blocked.filter(|_| ctx.layout.is_wide()) {
+        return vec![line(0, format!("{count} up, needs {needs}"), Color::Bad)];
+    }
+    let failed = rows[0].request.filter(|write| write.has_failed());
+    if rows.len() == 2 && failed.is_none() {
+        let is_answered = rows[1].request.is_some_and(|read| read.answer().is_some());
+        let Quorum { r, w, n, .. } = ctx.lesson;
+        let missing = Listing::of(ctx).map_or(0, |listing| listing.missing.len());
+        let lacks = format!("yet {missing} missing");
+        let (relation, label, color) = if ctx.lesson.quorums_overlap() && missing > 0 {
+            ('>', lacks.as_str(), Color::Bad)
+        } else if ctx.lesson.quorums_overlap() {
+            ('>', "must overlap", Color::Answer)
+        } else {
+            ('≤', "can miss", Color::Bad)
+        };
+        let sum = format!("{r} + {w} {relation} {n}");
+        let lines = if ctx.layout.is_wide() {
+            vec![line(0, sum, color), line(1, label.into(), color)]
+        } else {
+            vec![below(format!("{sum}: {label}"), color)]
+        };
+        return lines
+            .into_iter()
+            .filter(|_| is_answered && !ctx.shot.has_cue(NO_OVERLAP))
+            .collect();
+    }
+    if !ctx.layout.is_wide() {
+        return Vec::new();
+    }
+    let shortfall = failed.filter(|write| write.state != State::Full).map(|write| {
+        line(0, format!("Only {} of {}", write.counted.len(), write.needs), Color::Warn)
+    });
+    let earlier = ctx.requests.earlier_read.as_ref().and_then(Request::answer);
+    let has_seen_write = earlier.is_some_and(|copy| is_current(ctx, copy));
+    let answers = rows.iter().enumerate().filter_map(|(index, row)| {
+        let copy = row.request.filter(|_| row.color == READ)?.answer()?;
+        let wordings = [labels::capitalized(&labels::allergies(copy)), labels::version(copy)];
+        let color = if is_current(ctx, copy) {
+            WRITE
+        } else if index > 1 && has_seen_write {
+            Color::Bad
+        } else {
+            Color::Soft
+        };
+        Some(line(index, first_fitting(&wordings, MAX_WIDTH), color))
+    });
+    shortfall.into_iter().chain(answers).collect()
+}

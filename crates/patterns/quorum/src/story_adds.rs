@@ -1,0 +1,143 @@
+//! The story parts and the question of runs in which doctors add entries to the chart. The wording
+//! is in `text/adds.rs`.
+
+use super::Quorum;
+use super::chart::{self, ChartEntry};
+use super::completeness::Add;
+use super::history::{Entry, Outcome};
+use super::message::Note;
+use super::story::{self, Now};
+use super::text::adds::{self as text, Basis};
+use crate::kit::story::{find_note, part};
+use crate::lesson::narration::{Narration, Question};
+use crate::sim::OpId;
+
+pub(super) fn extend(narration: Narration<Quorum>) -> Narration<Quorum> {
+    narration
+        .part(part("add", first_add))
+        .part(part("next-add", next_add))
+        .part(part("add-writes", add_writes))
+        .part(part("both-confirmed", both_confirmed))
+        .part(part("replaces", replaces))
+        .question("next-add", question)
+        .retold("add-writes", |now| Some(basis(now)?.1.kind()))
+}
+
+/// Returns the add that begins in this step.
+fn beginning<'m>(now: &Now<'m>) -> Option<(OpId, ChartEntry<'m>)> {
+    let op = find_note(now, |_, note| match note {
+        Note::Asking { op, .. } => Some(*op),
+        _ => None,
+    })?;
+    Some((op, chart::added(&request(now, op).value)?))
+}
+
+fn request<'m>(now: &Now<'m>, op: OpId) -> &'m Entry {
+    &now.world.history().entries[&op]
+}
+
+fn first_add(now: &Now) -> Option<String> {
+    let (op, entry) = beginning(now)?;
+    Some(text::first_add(op.at, entry, now.protocol.replies_needed()))
+}
+
+/// Returns the add that begins in this step, and the latest earlier add of another entry that is
+/// confirmed or still running.
+fn pair<'m>(now: &Now<'m>) -> Option<[(OpId, ChartEntry<'m>); 2]> {
+    let (later, entry) = beginning(now)?;
+    let is_alive = |(op, it): &(OpId, &Entry)| match &it.ended {
+        Some((.., outcome)) => *outcome == Outcome::Saved,
+        None => now.world.is_up(op.at) && now.world.node(op.at).ops.contains_key(&op.number),
+    };
+    let others = now.world.history().entries().filter(is_alive).filter_map(|(op, it)| {
+        Some((it.began, op, chart::added(&it.value).filter(|other| *other != entry)?))
+    });
+    let (_, earlier, other) = others.max_by_key(|(began, ..)| *began)?;
+    Some([(earlier, other), (later, entry)])
+}
+
+fn next_add(now: &Now) -> Option<String> {
+    let [(earlier, other), (later, entry)] = pair(now)?;
+    Some(match request(now, earlier).ended {
+        Some(_) => text::add_after(other, later.at, entry),
+        None => text::add_during(other, later.at, entry),
+    })
+}
+
+/// Asks whether the first read that begins after both adds are confirmed shows both entries.
+fn question(now: &Now) -> Option<Question<Quorum>> {
+    let ops = pair(now)?.map(|(op, _)| op);
+    let [both, not_both] = text::ANSWERS;
+    let question = Question::<Quorum>::new(text::question(now.protocol))
+        .answer(both, move |now| {
+            let ([earlier, later], _) = result(now, ops).filter(|(_, has_both)| *has_both)?;
+            if chart::contains(&later.request.value, earlier.entry) {
+                Some(text::built_on(later.clinic(), earlier.entry))
+            } else {
+                story::answer(now)
+            }
+        })
+        .answer(not_both, move |now| {
+            result(now, ops).filter(|(_, has_both)| !has_both)?;
+            story::answer(now)
+        });
+    Some(question.until(move |now| result(now, ops).is_some() || replaces(now).is_some()))
+}
+
+/// If a read ends in this step that began after both `ops` were confirmed, returns these adds and
+/// whether it shows both entries.
+fn result<'m>(now: &Now<'m>, ops: [OpId; 2]) -> Option<([Add<'m>; 2], bool)> {
+    let (read, copy) = story::completed_read(now)?;
+    let confirmed = |op| Add::of(request(now, op)).filter(|it| it.is_confirmed_before(read.began));
+    let (adds, shown) = ([confirmed(ops[0])?, confirmed(ops[1])?], chart::union(copy));
+    Some((adds, adds.iter().all(|add| shown.contains(&add.entry))))
+}
+
+/// Returns the write that is sent in this step.
+fn sent<'m>(now: &Now<'m>) -> Option<(OpId, &'m Entry)> {
+    let op = find_note(now, |_, note| match note {
+        Note::Writing { op, .. } => Some(*op),
+        _ => None,
+    })?;
+    Some((op, request(now, op)))
+}
+
+/// Returns the add that is sent in this step, and what is notable about the chart that it has read.
+fn basis<'m>(now: &Now<'m>) -> Option<(Add<'m>, Basis<'m>)> {
+    let (op, write) = sent(now)?;
+    let add = Add::of(write)?;
+    let overlapping = now.world.history().adds().filter(|it| !it.is_confirmed_before(write.began));
+    let unseen = overlapping.filter(|it| !chart::contains(&write.value, it.entry));
+    let read = now.world.node(op.at).ops.get(&op.number).and_then(|it| it.newest.as_ref());
+    let basis = match (unseen.max_by_key(|it| it.request.began), read.map(|it| it.items().len())) {
+        (Some(other), _) => Basis::Lacks(other.entry),
+        (None, Some(siblings @ 2..)) => Basis::Siblings(siblings),
+        (None, _) => Basis::Entries(chart::entries(&write.value).count() - 1),
+    };
+    Some((add, basis))
+}
+
+fn add_writes(now: &Now) -> Option<String> {
+    let (add, basis) = basis(now)?;
+    Some(text::add_writes(add.version, &add.request.value, basis))
+}
+
+/// Narrates the confirmation of the second of two adds whose charts lack each other's entry.
+fn both_confirmed(now: &Now) -> Option<String> {
+    let op = find_note(now, |_, note| match note {
+        Note::Saved { op, .. } => Some(*op),
+        _ => None,
+    })?;
+    let add = Add::of(request(now, op))?;
+    let lacks = |a: &Add, b: &Add| !chart::contains(&a.request.value, b.entry);
+    let overlaps = |it: &Add| it.is_confirmed() && !it.is_confirmed_before(add.request.began);
+    let mut others = now.world.history().adds().filter(overlaps);
+    let other = others.find(|other| lacks(&add, other) && lacks(other, &add))?;
+    Some(text::both_confirmed(now.protocol, other.entry, add.entry))
+}
+
+/// Narrates a plain write in a run with adds.
+fn replaces(now: &Now) -> Option<String> {
+    let (op, write) = sent(now).filter(|(_, write)| !chart::is_chart(&write.value))?;
+    now.world.history().has_add().then(|| text::replaces(op.at, &write.value))
+}

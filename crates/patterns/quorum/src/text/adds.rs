@@ -1,0 +1,192 @@
+//! The wording about entries that doctors add to the chart: their names, the story's parts and
+//! question, and the reason why an entry is missing.
+
+use super::names::{read_result, version_label};
+use crate::chart::{self, ChartEntry};
+use crate::completeness::Add;
+use crate::kit::words::pluralize;
+use crate::record::{Copy, Version, clinic};
+use crate::sim::NodeId;
+use crate::{Line, Quorum};
+use std::fmt;
+
+impl fmt::Display for ChartEntry<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.kind, self.text)
+    }
+}
+
+/// Returns a value as text: a plain value as it is, and a chart as a list of its latest entries.
+pub(crate) fn value_text(value: &str) -> String {
+    if !chart::is_chart(value) {
+        return value.to_string();
+    }
+    let all: Vec<String> = chart::entries(value).map(|entry| entry.to_string()).collect();
+    match &all[..] {
+        [earlier @ .., last] if all.len() > 3 => format!("{last}, and {} more", earlier.len()),
+        _ => all.join(", "),
+    }
+}
+
+/// Returns what a write brings: the entry of an add, or else its value.
+pub(crate) fn change_text(value: &str) -> String {
+    chart::added(value).map_or_else(|| value.to_string(), |entry| entry.to_string())
+}
+
+pub(crate) fn entry_count(count: usize) -> String {
+    if count == 1 { "1 entry".to_string() } else { format!("{count} entries") }
+}
+
+pub(crate) fn chart_is_full() -> String {
+    format!("A chart holds at most {} entries, so the add is rejected.", chart::ENTRIES_MAX)
+}
+
+pub(crate) fn first_add(node: NodeId, entry: ChartEntry<'_>, replies: u16) -> String {
+    format!(
+        "A doctor at {} adds “{entry}”. Clinics store only whole charts, so an add has two steps: \
+         read the chart from {}, then write it back with the new entry.",
+        clinic(node),
+        pluralize(replies, "clinic")
+    )
+}
+
+pub(crate) fn add_after(earlier: ChartEntry<'_>, node: NodeId, entry: ChartEntry<'_>) -> String {
+    format!(
+        "“{earlier}” is confirmed. Now a doctor at {} adds “{entry}”, and again the first step is \
+         to read the chart.",
+        clinic(node)
+    )
+}
+
+pub(crate) fn add_during(earlier: ChartEntry<'_>, node: NodeId, entry: ChartEntry<'_>) -> String {
+    format!(
+        "“{earlier}” is not confirmed yet when a doctor at {} adds “{entry}”. Again, the first \
+         step is to read the chart.",
+        clinic(node)
+    )
+}
+
+pub(crate) fn question(quorum: &Quorum) -> String {
+    let Quorum { n, r, w, .. } = quorum;
+    format!(
+        "R + W = {} and N = {n}. Once both entries are confirmed, will a read show both?",
+        r + w
+    )
+}
+
+pub(crate) const ANSWERS: [&str; 2] = ["Yes, it shows both", "No, an entry is missing"];
+
+pub(crate) fn built_on(node: NodeId, earlier: ChartEntry<'_>) -> String {
+    format!(
+        "{} read a chart that already had “{earlier}”, so the chart that it wrote back has both \
+         entries.",
+        clinic(node)
+    )
+}
+
+/// What is notable about the chart that an add has read.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Basis<'v> {
+    /// It lacks this entry of an add that was sent, but not confirmed when this one began.
+    Lacks(ChartEntry<'v>),
+    /// It consists of this many siblings.
+    Siblings(usize),
+    /// It has this many other entries.
+    Entries(usize),
+}
+
+impl Basis<'_> {
+    /// Returns the key by which the story tells each kind once.
+    pub(crate) fn kind(self) -> &'static str {
+        match self {
+            Basis::Lacks(_) => "lacks",
+            Basis::Siblings(_) => "siblings",
+            Basis::Entries(0) => "empty",
+            Basis::Entries(_) => "entries",
+        }
+    }
+}
+
+pub(crate) fn add_writes(version: Version, chart: &str, basis: Basis<'_>) -> String {
+    let node = clinic(NodeId(version.clinic - 1));
+    let read = match basis {
+        Basis::Lacks(entry) => format!(
+            "a chart without “{entry}”. That entry was not confirmed when this add began, so no \
+             quorum had to have it"
+        ),
+        Basis::Siblings(count) => format!("{count} siblings, and merges their entries"),
+        Basis::Entries(0) => "a chart without any other entry".to_string(),
+        Basis::Entries(count) => format!("a chart with {}", entry_count(count)),
+    };
+    let (chart, version) = (value_text(chart), version_label(version));
+    format!("{node} has read {read}. It writes back “{chart}” as the whole chart ({version}).")
+}
+
+pub(crate) fn both_confirmed(quorum: &Quorum, a: ChartEntry<'_>, b: ChartEntry<'_>) -> String {
+    let then = match (quorum.is_enabled(Line::KeepNewest), quorum.keeps_siblings()) {
+        (false, _) => "",
+        (true, false) => " A clinic that gets both charts keeps only the newer one.",
+        (true, true) => " A clinic keeps such charts side by side, as siblings.",
+    };
+    format!(
+        "“{a}” and “{b}” are both confirmed. But they are in two different charts, and each lacks \
+         the other's entry.{then}"
+    )
+}
+
+pub(crate) fn replaces(node: NodeId, value: &str) -> String {
+    format!(
+        "A doctor at {} writes “{value}” as the whole chart. Unlike an add, this keeps no entry, \
+         so the entries that it replaces do not count as lost.",
+        clinic(node)
+    )
+}
+
+/// Says how the add `by` came to leave out the entry of `lost`.
+pub(crate) fn why_lost(lost: &Add<'_>, by: &Add<'_>) -> String {
+    let node = clinic(by.clinic());
+    if lost.is_confirmed_before(by.request.began) {
+        format!("{node} read an outdated chart without it, and wrote that back as a newer version.")
+    } else {
+        format!(
+            "Two adds overlapped: {node} read the chart without that entry, and its newer chart \
+             replaced the one with it."
+        )
+    }
+}
+
+/// Narrates a read that misses no write, but lacks the entry of `lost`.
+pub(crate) fn incomplete_answer(
+    quorum: &Quorum,
+    copy: &Copy,
+    lost: &Add<'_>,
+    by: Option<Add<'_>>,
+) -> String {
+    let sees = format!("The doctor sees {}, but not “{}”.", read_result(copy), lost.entry);
+    match by {
+        Some(by) if quorum.quorums_overlap() && !lost.is_confirmed_before(by.request.began) => {
+            let why = why_lost(lost, &by);
+            format!("{sees} {why} R + W > N finds the newest chart, not every change.")
+        }
+        Some(by) => format!("{sees} {}", why_lost(lost, &by)),
+        None => sees,
+    }
+}
+
+pub(crate) fn sibling_answer(copy: &Copy) -> String {
+    format!(
+        "The doctor sees {}. No sibling replaces another, so the read returns them all, and no \
+         confirmed entry is missing. An add that reads them merges them into one chart.",
+        read_result(copy)
+    )
+}
+
+/// Names the first of `count` confirmed entries that are lost. `missed` is the entry that the
+/// ending has already named.
+pub(crate) fn lost_entries(first: ChartEntry, count: usize, missed: Option<ChartEntry>) -> String {
+    match count {
+        1 if missed == Some(first) => format!("A newer chart has overwritten “{}”.", first.text),
+        1 => format!("“{first}” was confirmed, but a newer chart has overwritten it."),
+        _ => format!("Newer charts have overwritten {count} confirmed entries, such as “{first}”."),
+    }
+}

@@ -17,6 +17,10 @@ pub(super) fn check(board: &Board<'_>) {
         }
         (other, _) => panic!("outdated is {other:?} in {link}"),
     }
+    if board.figure("out-of-order").is_some() && *event == trace.last() {
+        let metric = trace.metrics.iter().find(|it| it.name == "out_of_order").unwrap();
+        board.assert_count("out-of-order", metric.value.unwrap() as usize);
+    }
     let Some(vacant) = board.figure("vacant") else { return };
     assert_eq!(vacant == Figure::None, count("holds") == 0, "{link}");
     board.assert_count("renewals", count("is-renewed"));

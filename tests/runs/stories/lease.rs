@@ -77,6 +77,33 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
             let verdict = if note.fact == "accepts" { "Accept it" } else { "Reject it" };
             question.contains(&format!("token {token} ")).then_some(verdict)
         }),
+        "asks" => {
+            let is_start = |it: &Announcement| it.fact.starts_with("starts-");
+            later().find_map(|(at, note)| {
+                let answer = match note.fact {
+                    "has-no-lease" => "Only one of them",
+                    _ if is_start(note) => "Both of them",
+                    _ => return None,
+                };
+                let age = |other: u32| trace.record(at).time.since(trace.record(other).time).0;
+                let mut earlier = later().take_while(|(other, _)| *other < at);
+                earlier
+                    .any(|(other, it)| {
+                        is_start(it) && it.node != note.node && age(other) <= 100_000
+                    })
+                    .then_some(answer)
+            })
+        }
+        "race" => {
+            let (_, last) = later().filter(|(_, it)| it.fact == "accepts").nth(1).expect("a write");
+            let is_older = word(&last.text, '$') == word(question, '$');
+            Some(if is_older { "The older price" } else { "The newer price" })
+        }
+        "untold" => later().filter(|(_, it)| is_named(it)).find_map(|(_, it)| match it.fact {
+            "has-no-lease" => Some("Reject the request"),
+            "starts-update" | "starts-unchecked" => Some("Write the price"),
+            _ => None,
+        }),
         _ => panic!("unknown question: {question}"),
     };
     right == Some(option)

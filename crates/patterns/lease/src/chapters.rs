@@ -31,7 +31,7 @@ pub(super) static STORYBOARD: Storyboard = Storyboard {
         Word::new("pauses", Color::Warn),
         Word::new("rejects", Color::Bad),
     ],
-    suggested: &["paused", "slow-clock", "one-of-three"],
+    suggested: &["two-writers", "never-told", "slow-clock"],
 };
 
 const NODES: &[&str] = &["node-A", "node-B"];
@@ -42,7 +42,7 @@ const TRADERS: &[&str] = &["trader-1", "trader-2"];
 const PROBLEM: Chapter = Chapter {
     title: "The problem",
     query: "coordination=none&latency=constant&skip=4~5~6",
-    cues: &[],
+    cues: &[cue::NO_HISTORY],
     hidden_settings: &["lease"],
     hides_mechanism: false,
     parts: &[
@@ -90,7 +90,7 @@ const PROBLEM: Chapter = Chapter {
 const PATTERN: Chapter = Chapter {
     title: "The pattern",
     query: "",
-    cues: &[cue::GRADUAL],
+    cues: &[cue::GRADUAL, cue::NO_HISTORY],
     hidden_settings: &[],
     hides_mechanism: false,
     parts: &[
@@ -178,7 +178,12 @@ const PATTERN: Chapter = Chapter {
              holds no lease, so it [[rejects]] the request.",
         )
         .with_focus(NODE_B)
-        .with_cues(&[cue::RENEWED]),
+        .with_cues(&[cue::RENEWED])
+        .with_detail(
+            "The holder never tells the other nodes that it has the lease. Node\u{a0}B learned who \
+             holds it from the coordinator's rejection, but it does not need to know. A node \
+             writes only under a grant of its own.",
+        ),
         Part::new(
             "holder-crashes",
             27,
@@ -238,7 +243,7 @@ macro_rules! paused {
 const LIMIT: Chapter = Chapter {
     title: "Where it breaks",
     query: paused!(""),
-    cues: &[],
+    cues: &[cue::NO_HISTORY],
     hidden_settings: &[],
     hides_mechanism: false,
     parts: &[
@@ -249,7 +254,8 @@ const LIMIT: Chapter = Chapter {
             "The price is $100 again, and [[Node A]] asks the [[coordinator]] for the lease. This \
              time no node crashes, and every clock is right.",
         )
-        .with_focus(NODE_A),
+        .with_focus(NODE_A)
+        .with_cues(&[cue::NO_FAULTS]),
         Part::new(
             "worst-pause",
             9,

@@ -9,8 +9,8 @@ use crate::lesson::{Plot, Preset, Setting, Spacing, Study, Sweep};
 
 const BUILDER: Experiments = Experiments(EXPERIMENTS);
 
-/// The experiments. First come those that demonstrate the pattern's numbered claims, in order. Each
-/// of the others switches off one rule of the algorithm.
+/// The experiments. Each demonstrates one of the pattern's numbered claims, or switches off one
+/// rule of the algorithm.
 ///
 /// With constant delays of 20 ms, the default lease has this timeline. Node A asks at 0, the
 /// coordinator grants at 20 ms, and Node A holds the lease from 40 ms until 3.3 s on its own clock.
@@ -107,6 +107,22 @@ pub(super) const PRESETS: &[Preset] = &[
         "growing-token",
         "mistake=same-token&latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~\
          6s.update.B.96~8s.resume.A~9s.read.T1.B",
+    ),
+    BUILDER.claim(
+        12,
+        "two-writers",
+        "coordination=none&latency=constant&skip=all&do=1s.update.A.95~1s.delay.A-S.1.100ms~\
+         1.01s.update.B.97~2s.read.T1.A~2s.read.T2.B",
+    ),
+    BUILDER.claim(
+        12,
+        "one-writer",
+        "latency=constant&skip=all&do=1s.update.A.95~1.01s.update.B.97~2s.read.T1.A~2s.read.T2.B",
+    ),
+    BUILDER.claim(
+        13,
+        "never-told",
+        "latency=constant&skip=all&do=0.cut.L-B~1s.update.A.95~1.5s.update.B.97~2s.read.T2.B",
     ),
 ];
 

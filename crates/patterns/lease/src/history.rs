@@ -5,6 +5,7 @@
 //! The history is built from faults and from the notes that nodes report. All timestamps are in the
 //! simulator's true time, not on a node's clock.
 
+use super::ledger::Ledger;
 use super::message::{Loss, Note, SHARES, Tenure};
 use super::roles::FIRST_PRICE;
 use crate::kit::history::DisplayOnly;
@@ -31,6 +32,7 @@ pub struct History {
     rates: SortedMap<NodeId, Rates>,
     /// The write that set the current price, if it was a `LateWrite`.
     late: DisplayOnly<Option<LateWrite>>,
+    ledger: DisplayOnly<Ledger>,
 }
 
 /// A write that the store accepted although it came from a node other than the latest holder, or
@@ -155,6 +157,7 @@ pub struct Holders {
 impl History {
     pub(super) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
         self.now = now;
+        self.ledger.0.record(now, note);
         match note {
             Note::Holds { token, tenure: Tenure::New, .. } => self.holders.begin(now, who, *token),
             Note::Holds { tenure: Tenure::Renewed, .. } => self.holders.resume(now, who),
@@ -234,6 +237,11 @@ impl History {
     /// Returns the write that set the current price, if it was a `LateWrite`.
     pub(super) fn late_write(&self) -> Option<LateWrite> {
         self.late.0
+    }
+
+    /// Returns the prices in the order in which the store recorded them.
+    pub(super) fn ledger(&self) -> &Ledger {
+        &self.ledger.0
     }
 
     /// Returns the true time of the last note.

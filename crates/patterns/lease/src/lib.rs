@@ -46,7 +46,7 @@
 //! |---|---|
 //! | Vocabulary | `settings`, `roles`, `message`, `commands`, `note`, `safety_margin` |
 //! | Engine | `protocol`, `client`, `price`, `coordinator`, `store`, `trader`, `algorithm` |
-//! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
+//! | Judging a run | `history`, `ledger`, `guarantees`, `model_checks`, `measures`, `verdicts` |
 //! | Teaching | `about`, `chapters`, `script`, `story`, `story_*`, `experiments` |
 //! | Display | `scene`, `cards`, `pseudocode`, `text`, `guide` |
 //! | Free play | `free_play` |
@@ -74,6 +74,7 @@ pub mod guarantees;
 pub mod guide;
 #[doc(hidden)]
 pub mod history;
+mod ledger;
 mod measures;
 #[doc(hidden)]
 pub mod message;
@@ -95,6 +96,7 @@ pub mod story;
 mod story_chapters;
 mod story_ending;
 mod story_questions;
+mod story_writers;
 #[cfg(test)]
 mod tests;
 mod text;

@@ -32,6 +32,7 @@ pub(super) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
         count(history.trades.stale),
         Some(history.trades.off as f64),
         price.map(|price| price as f64),
+        count(history.ledger().out_of_order),
     ];
     let labeled = text::METRICS.iter().zip(values);
     labeled.map(|((name, label), value)| Metric::new(name, label, value)).collect()

@@ -3,7 +3,9 @@
 
 use super::Lease;
 use super::guarantees::{FRESH, HIGHEST, ORDER};
+use super::ledger::Entry;
 use super::message::Note;
+use super::story_writers::is_untold;
 use super::text::ending::{self as text, Failure};
 use crate::lesson::narration::{Epilogue, Finished};
 use crate::sim::sorted::{SortedMap, SortedSet};
@@ -20,6 +22,10 @@ pub(super) fn ending(run: &Finished<'_, Lease>) -> Epilogue {
     }
     if let Some(write) = history.writes.disorder {
         ending.harm(&[ORDER, HIGHEST], &text::overwrote(write));
+    }
+    let ledger = history.ledger();
+    if let Some(Entry { price, newer: Some(newer), .. }) = ledger.first_out_of_order {
+        ending.state(text::out_of_order((price, newer), ledger.out_of_order));
     }
     ending.state(final_state(run));
     ending
@@ -68,5 +74,12 @@ fn final_state(run: &Finished<'_, Lease>) -> String {
             && client(*id).is_some_and(|it| run.protocol.valid_lease(it, now).is_some())
     };
     let holders: Vec<NodeId> = run.protocol.clients().filter(holds).collect();
-    text::final_state(run.world.history().price(), &holders)
+    let state = text::final_state(run.world.history().price(), &holders);
+    let is_stranded = |id: &NodeId| {
+        run.world.is_up(*id) && is_untold(run.protocol, (run.world, run.flights), *id)
+    };
+    match run.protocol.clients().filter(|_| holders.is_empty()).find(is_stranded) {
+        Some(id) => format!("{} {state}", text::stranded(id)),
+        None => state,
+    }
 }

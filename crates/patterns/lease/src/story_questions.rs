@@ -38,6 +38,27 @@ pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
         "fencing=off&latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~6s.update.B.96~\
          8s.resume.A&at=24",
     ),
+    when(
+        "asks",
+        1,
+        "off=check-first&latency=constant&skip=all&do=1s.update.A.95~1.01s.update.B.97&at=0",
+    ),
+    when(
+        "race",
+        0,
+        "coordination=none&latency=constant&skip=all&do=1s.update.A.95~1.01s.update.B.97&at=2",
+    ),
+    when(
+        "race",
+        1,
+        "coordination=none&latency=constant&skip=all&do=1s.update.A.95~1s.delay.A-S.1.100ms~\
+         1.01s.update.B.97&at=3",
+    ),
+    when(
+        "untold",
+        0,
+        "off=check-first&latency=constant&skip=all&do=0.cut.L-B~1.5s.update.B.97&at=6",
+    ),
 ];
 
 /// Asks what happens to the next request of another node while the new holder has the lease.

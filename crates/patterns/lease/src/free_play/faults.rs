@@ -135,7 +135,11 @@ impl Faults {
                 is_deferred
             }
             None => {
-                let text = "A holder keeps its lease only while its renewals are granted in time.";
+                let text = if moment.protocol.is_leased() {
+                    "A holder keeps its lease only while its renewals are granted in time."
+                } else {
+                    "The store records prices in the order in which they arrive."
+                };
                 return journal.tell(entry, text);
             }
             _ => return,

@@ -21,6 +21,7 @@ const HOLDER: Target = Target::role("holder");
 const OUTDATED: ScoreName = ScoreName { id: "outdated", label: "Outdated trades" };
 const REJECTED: ScoreName = ScoreName { id: "rejected", label: "Writes rejected" };
 const OVERWRITTEN: ScoreName = ScoreName { id: "overwritten", label: "Late overwrites" };
+const OUT_OF_ORDER: ScoreName = ScoreName { id: "out-of-order", label: "Prices out of order" };
 const OVERLAPS: ScoreName = ScoreName { id: "overlaps", label: "Lease overlaps" };
 const RENEWALS: ScoreName = ScoreName { id: "renewals", label: "Renewals" };
 const WITHOUT_HOLDER: ScoreName = ScoreName { id: "vacant", label: "Without a holder" };
@@ -75,7 +76,7 @@ impl Play<Lease> for FreePlay {
 
     fn setup(lease: &Lease) -> Setup {
         if !lease.is_leased() {
-            return Setup { tasks: &[], scores: &[OUTDATED], ..Self::SETUP };
+            return Setup { tasks: &[], scores: &[OUTDATED, OUT_OF_ORDER], ..Self::SETUP };
         }
         let unfenced = &[OUTDATED, OVERWRITTEN, OVERLAPS, WITHOUT_HOLDER, RENEWALS];
         Setup { scores: if lease.fencing { Self::SETUP.scores } else { unfenced }, ..Self::SETUP }
@@ -97,13 +98,17 @@ impl Play<Lease> for FreePlay {
         let [update, pause, fault] = match holder(lease, world) {
             Some(id) => {
                 let next = next_price(lease, world);
-                let target = format!("{} at {}", price(next), node(id));
+                let (act, writer) = match next_writer(lease, shot) {
+                    Some(writer) => (Act::command(writer, "update", [Arg::Number(next)]), writer),
+                    None => (set_price(next), id),
+                };
+                let target = format!("{} at {}", price(next), node(writer));
                 let pause = if world.is_up(id) {
                     pause.does(Act::pause(HOLDER), node(id))
                 } else {
                     pause.unavailable("already paused")
                 };
-                let update = update.does(set_price(next), target);
+                let update = update.does(act, target);
                 let fault = match cut {
                     None => fault.does(Act::crash(HOLDER), node(id)),
                     Some(_) if lease.coordinator_ids().all(|it| !world.reaches(id, it)) => {
@@ -229,6 +234,7 @@ impl Play<Lease> for FreePlay {
             journal.score(OUTDATED, Figure::Text(format!("{stale} of {made}")), tone);
         }
         journal.count(OVERWRITTEN, self.overwrites, Tone::Bad);
+        journal.count(OUT_OF_ORDER, history.ledger().out_of_order.into(), Tone::Bad);
         journal.count(OVERLAPS, self.faults.overlaps, Tone::Bad);
         journal.count(RENEWALS, self.renewals, Tone::Plain);
         journal.count(REJECTED, history.writes.rejected.into(), Tone::Warn);
@@ -278,6 +284,14 @@ fn holder(lease: &Lease, world: &World<Lease>) -> Option<NodeId> {
         is_candidate.then_some((world.is_up(id), token, id))
     });
     candidates.max().map(|(.., id)| id)
+}
+
+/// Without leases, the running nodes take turns to set a price. Returns the next one, or `None` for
+/// the first.
+fn next_writer(lease: &Lease, shot: &Shot<'_, Lease>) -> Option<NodeId> {
+    let mut notes = (!lease.is_leased()).then(|| shot.notes().iter())?;
+    let (_, last, _) = notes.rfind(|(.., note)| matches!(note, Note::Changed { .. }))?;
+    lease.clients().find(|id| id > last && shot.world.is_up(*id))
 }
 
 fn set_price(price: i64) -> Act {

@@ -9,6 +9,8 @@ use crate::sim::{Event, Fault, NodeId, OpId, Status, Time};
 use crate::text::{node, price, role};
 
 const WRITE_FAILED: &str = "A new price was not set.";
+const OVERWRITTEN: &str = "An old price overwrote a new one.";
+const OUT_OF_ORDER: &str = "Its price history is out of order.";
 const NO_TRADE: &str = "A trade failed.";
 
 /// An operation whose outcome is still open.
@@ -128,6 +130,7 @@ impl Requests {
     }
 
     fn on_write_note(&mut self, moment: &Moment<'_, Lease>, note: &Note, journal: &mut Journal) {
+        let ledger = moment.world.history().ledger();
         let (op, text, incident) = match *note {
             Note::Checked { op, .. } | Note::Unchecked { op, .. } => {
                 journal.pend(journal.action(), "Preparing the write");
@@ -151,6 +154,12 @@ impl Requests {
                 let text = "The node changed its own copy, but the other nodes are never told.";
                 return journal.tell(journal.action(), text);
             }
+            Note::Stored { op, .. } => {
+                let Some((older, newer)) = ledger.last_inversion() else { return };
+                let (older, newer) = (price(older), price(newer));
+                let text = format!("The store recorded {older} after the newer {newer}.");
+                (op, format!("{text} {OUT_OF_ORDER}"), Some(OVERWRITTEN))
+            }
             Note::NotHolder { op, price: to } => {
                 self.begin(op, Progress::Preparing, moment, journal);
                 let (at, to) = (node(op.at), price(to));
@@ -167,16 +176,21 @@ impl Requests {
             }
             Note::Accepted { op, price: to, token } => {
                 let accepted = format!("The store accepted {}", describe_write(to, token));
-                match moment.world.history().late_write().filter(|late| late.is_out_of_order) {
-                    Some(late) => {
+                let late = moment.world.history().late_write().filter(|it| it.is_out_of_order);
+                match (ledger.last_inversion(), late) {
+                    (Some((_, newer)), _) => {
+                        let text = format!("{accepted} after the newer {}.", price(newer));
+                        (op, format!("{text} {OUT_OF_ORDER}"), Some(OVERWRITTEN))
+                    }
+                    (None, Some(late)) => {
                         let newer = price(late.replaced);
                         let text = format!("{accepted}, which overwrote the newer price {newer}.");
-                        (op, text, Some("An old price overwrote a new one."))
+                        (op, text, Some(OVERWRITTEN))
                     }
-                    None if moment.world.history().holders.newer_than(token).is_some() => {
+                    _ if moment.world.history().holders.newer_than(token).is_some() => {
                         (op, format!("{accepted}, although a newer lease exists."), None)
                     }
-                    None => (op, format!("{accepted}."), None),
+                    _ => (op, format!("{accepted}."), None),
                 }
             }
             // An accepted write is no longer open, so the store has acknowledged this one without

@@ -42,7 +42,15 @@ fn cued_callout(ctx: &SceneContext<'_>) -> Option<Callout> {
     } else if ctx.shot.has_cue(cue::TOKEN) {
         Callout {
             title: "The key stands for the lease",
-            rows: vec![yes("Its number is the token"), yes("A new lease gets a higher token")],
+            rows: vec![
+                yes("Its number is the token"),
+                yes("A new lease gets a higher token"),
+                timed(format!(
+                    "Used for {} of {}, to be safe",
+                    seconds(ctx.lease.term()),
+                    length()
+                )),
+            ],
             conclusion: None,
             line: "Each new lease gets a higher token".to_string(),
         }
@@ -69,6 +77,13 @@ fn cued_callout(ctx: &SceneContext<'_>) -> Option<Callout> {
             rows: vec![no("A plain lock would stay locked"), yes("A lease has a time limit")],
             conclusion: None,
             line: "A plain lock would stay locked forever".to_string(),
+        }
+    } else if ctx.shot.has_cue(cue::NO_FAULTS) {
+        Callout {
+            title: "In this run",
+            rows: vec![yes("No node crashes"), yes("Every clock is right")],
+            conclusion: Some("Is the lease enough now?"),
+            line: "No node crashes, and every clock is right".to_string(),
         }
     } else if ctx.shot.has_cue(cue::STALE_CHECK) {
         let (from, to) = ctx.lease.clients().find_map(|id| ctx.pause(id))?;

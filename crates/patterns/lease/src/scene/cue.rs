@@ -4,6 +4,10 @@
 /// Reveals the scene gradually. The timeline appears once the store has seen a token. The gate that
 /// depicts the fencing check appears once the store has accepted a write.
 pub(crate) const GRADUAL: &str = "gradual";
+/// Hides the store's price history, unless a price is out of order.
+pub(crate) const NO_HISTORY: &str = "no-history";
+/// Says that no node crashes in this run, and that every clock is right.
+pub(crate) const NO_FAULTS: &str = "no-faults";
 /// Explains that the drawn key stands for the lease, and that its number is the fencing token.
 pub(crate) const TOKEN: &str = "token";
 /// Explains the store's gate, which stands for the fencing token check.
@@ -27,6 +31,6 @@ pub(crate) const STALE_CHECK: &str = "stale-check";
 pub(crate) const ONLY_WRITE: &str = "only-write";
 /// Says that the token check stopped the late write.
 pub(crate) const TOKEN_CHECK: &str = "token-check";
-/// Gives the timeline the scene's full width, except in the narrow layout. Hides the callout, the
-/// gate and the traders' prices.
+/// Gives the timeline the scene's full width, except in the narrow layout. Hides the callout and
+/// the traders' prices.
 pub(crate) const TIMELINE: &str = "timeline";

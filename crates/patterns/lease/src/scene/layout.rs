@@ -1,6 +1,6 @@
 //! The positions of the lease scene's elements, and the tracks along which its messages travel.
-//! Both depend only on the settings, the size of the scene, and whether the story enlarges the
-//! timeline.
+//! Both depend only on the settings, the size of the scene, and whether the story shows the gate or
+//! enlarges the timeline.
 
 use crate::Lease;
 use crate::draw::{Point, Rect, Room, Track};
@@ -17,6 +17,10 @@ pub(super) struct Layout {
     /// The gate in front of the store, which depicts the check of fencing tokens. Includes both
     /// gateposts.
     pub(super) gate: Rect,
+    /// Whether the gate is drawn. The tracks to the store then end at its sign.
+    pub(super) has_gate: bool,
+    /// The strip with the store's latest prices. `None` if there is no room for it.
+    pub(super) history: Option<Rect>,
     /// The center of the label that says whether the store accepted or rejected a write. `None` if
     /// there is no room for it.
     pub(super) decision: Option<Point>,
@@ -55,7 +59,17 @@ impl Layout {
             (Room::Narrow, true) => (211.0, 108.0, 50.0, 120.0),
             (Room::Narrow, false) => (266.0, 108.0, 50.0, 120.0),
         };
-        let rise = if room == Room::Wide { 24.0 } else { 17.0 };
+        let store = Rect::new(middle - width / 2.0, top, width, height);
+        let gate = gate_above(store, gate);
+        let beside = if lease.is_leased() && lease.fencing { gate } else { store }.right() + 8.0;
+        let history = match (room, is_pair) {
+            (Room::Wide, true) => Some((beside + 6.0, 386.0, 200.0)),
+            (Room::Wide, false) => Some((beside, 364.0, 174.0)),
+            (Room::Presenting, true) => Some((beside, 311.0, 200.0)),
+            (Room::Presenting, false) => Some((beside, 280.0, 164.0)),
+            (Room::Narrow, true) if !lease.is_leased() => Some((store.x, 272.0, 200.0)),
+            (Room::Narrow, _) => None,
+        };
         let timeline = match room {
             Room::Wide => Some(Rect::new(672.0, 8.0, 360.0, 152.0)),
             Room::Presenting => Some(Rect::new(556.0, 2.0, 304.0, 136.0)),
@@ -79,8 +93,10 @@ impl Layout {
             is_pair,
             nodes: if is_pair { pair(room) } else { row(room, lease.nodes) },
             coordinators: coordinators(room, lease.coordinators()),
-            store: Rect::new(middle - width / 2.0, top, width, height),
-            gate: Rect::around(Point::new(middle, top - rise), gate, 28.0),
+            store,
+            gate,
+            has_gate: false,
+            history: history.map(|(x, y, width)| Rect::new(x, y, width, 40.0)),
             decision: match room {
                 Room::Wide => Some(Point::new(268.0, 372.0)),
                 Room::Presenting => Some(Point::new(248.0, 304.0)),
@@ -98,8 +114,8 @@ impl Layout {
     pub(super) fn with_large_timeline(mut self) -> Layout {
         let (rise, store_y, top) = match self.room {
             _ if !self.is_pair || self.coordinators.len() != 1 => return self,
-            Room::Wide => (76.0, 194.0, 256.0),
-            Room::Presenting => (58.0, 168.0, 222.0),
+            Room::Wide => (56.0, 232.0, 288.0),
+            Room::Presenting => (54.0, 172.0, 225.0),
             Room::Narrow => return self,
         };
         self.nodes.iter_mut().for_each(|node| node.y -= rise);
@@ -109,8 +125,12 @@ impl Layout {
         let width = coordinator.width.min(gap - 8.0);
         self.coordinators[0] = Rect::around(coordinator.center(), width, coordinator.height);
         let area = self.room.area().grown(-7.0);
+        let store = Rect { y: store_y, height: 49.0, ..self.store };
         Layout {
-            store: Rect { y: store_y, height: 49.0, ..self.store },
+            store,
+            gate: gate_above(store, width - 4.0),
+            history: None,
+            decision: None,
             timeline: Some(Rect::new(area.x, top, area.width, area.bottom() + 3.0 - top)),
             panel: None,
             has_large_timeline: true,
@@ -140,10 +160,17 @@ impl Layout {
     fn to_coordinator(&self, node: Rect, coordinator: Rect) -> Track {
         let port = coordinator.at(coordinator.width / 2.0, coordinator.height);
         let top = node.at(node.width / 2.0, 0.0);
-        if self.is_pair && self.coordinators.len() == 1 {
+        if self.has_large_timeline {
+            // The space between the nodes is left to the writes.
+            let (side, center) = (self.side(top), coordinator.center());
+            let top = top.offset(side * node.width / 3.0, 0.0);
+            let end = center.offset(side * coordinator.width / 2.0, -12.0);
+            let corner = Point::new(top.x, end.y);
+            Track::from(top).curve_to(top.toward(corner, 0.75), end.toward(corner, 0.75), end)
+        } else if self.is_pair && self.coordinators.len() == 1 {
             // In the narrow room, start lower to leave space for an arrowhead below the callout.
             let share = if self.room == Room::Narrow { 0.4 } else { 0.3 };
-            let port = port.offset(self.side(node.center()) * self.spread() * 1.4, 0.0);
+            let port = port.offset(self.side(node.center()) * self.spread(), 0.0);
             self.elbow(node, share, port)
         } else if self.timeline.is_some_and(|inset| inset.y < top.y && node.x > inset.x - 40.0) {
             // This node is below the timeline inset. Route the track through the gap between the
@@ -161,10 +188,15 @@ impl Layout {
     }
 
     fn to_store(&self, node: Rect) -> Track {
-        let port = self.store.at(self.store.width / 2.0, 0.0);
+        let front = if self.has_gate { self.gate } else { self.store };
+        let port = front.at(front.width / 2.0, 0.0);
         if self.is_pair {
             // Beside a large timeline, the store is almost level with the nodes.
-            let share = if self.has_large_timeline { 0.5 } else { 0.66 };
+            let share = match (self.has_large_timeline, self.has_gate) {
+                (true, _) => 0.1,
+                (_, true) => 0.56,
+                _ => 0.66,
+            };
             self.elbow(node, share, port.offset(self.side(node.center()) * self.spread(), 0.0))
         } else {
             self.bend(node.at(node.width / 2.0, node.height), port)
@@ -198,8 +230,10 @@ impl Layout {
     /// layout with two facing nodes.
     fn spread(&self) -> f64 {
         match self.room {
-            Room::Wide => 30.0,
-            Room::Presenting => 12.0,
+            Room::Wide => 42.0,
+            Room::Presenting => 20.0,
+            // Without leases, two writes may travel side by side.
+            Room::Narrow if self.coordinators.is_empty() => 27.0,
             Room::Narrow => 2.0,
         }
     }
@@ -227,6 +261,10 @@ impl Layout {
         let half = height / 2.0;
         Track::from(start).curve_to(start.offset(0.0, half), end.offset(0.0, -half), end)
     }
+}
+
+fn gate_above(store: Rect, width: f64) -> Rect {
+    Rect::around(store.at(store.width / 2.0, -17.0), width, 28.0)
 }
 
 fn mirrored(rect: Rect, area: Rect) -> Rect {

@@ -3,6 +3,7 @@
 //! reached a trader, and the path of a former holder's late write. The messages' full names are in
 //! `text/names.rs`.
 
+use super::layout::Layout;
 use super::{SceneContext, cue};
 use crate::draw::{CapsuleContent, Color, Progress, Room, Scene};
 use crate::message::{Message, Note};
@@ -27,7 +28,7 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let mut labels = Vec::new();
     for (mut delivery, sent) in deliveries {
         let track = ctx.layout.track(sent.from, sent.to);
-        let mut content = capsule_content(sent.message, ctx.layout.room);
+        let mut content = capsule_content(sent.message, &ctx.layout);
         let is_write = matches!(sent.message, Message::Write { .. });
         if is_write && is_rejected && delivery.progress == Progress::Arrived {
             delivery.progress = Progress::Lost;
@@ -130,7 +131,7 @@ fn add_source(ctx: &SceneContext<'_>, scene: &mut Scene, trader: NodeId, trade: 
     }
 }
 
-fn capsule_content(message: &Message, room: Room) -> CapsuleContent {
+fn capsule_content(message: &Message, layout: &Layout) -> CapsuleContent {
     let name = message_name(message);
     let mut content = match message {
         Message::Reject { .. } => {
@@ -146,9 +147,13 @@ fn capsule_content(message: &Message, room: Room) -> CapsuleContent {
         _ => CapsuleContent::new(&name, &name),
     };
     if let Some(token) = message_token(message) {
-        let text = if room == Room::Wide { format!("token {token}") } else { token.to_string() };
+        let text =
+            if layout.room == Room::Wide { format!("token {token}") } else { token.to_string() };
         content.cells.push((text, Color::Warn));
-        if room == Room::Narrow {
+        // Writes and loads travel between the two nodes, where only the wide room has space.
+        let is_to_store = matches!(message, Message::Write { .. } | Message::Load { .. });
+        let is_tight = layout.has_large_timeline || layout.room == Room::Presenting;
+        if layout.room == Room::Narrow || (is_to_store && is_tight && layout.is_pair) {
             content.label = content.short.clone();
         }
     }

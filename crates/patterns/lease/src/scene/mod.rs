@@ -15,6 +15,7 @@ mod layout;
 mod messages;
 mod node;
 mod poster;
+mod prices;
 mod remarks;
 mod status_line;
 mod store;
@@ -65,7 +66,9 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
         let client = slot.node.client().filter(|_| slot.status != Status::Down);
         client.is_some_and(|it| lease.valid_lease(it, slot.clock.monotonic(shot.now())).is_some())
     };
-    let layout = Layout::new(lease, room);
+    let has_accepted = shot.world.history().writes.accepted > 0;
+    let shows_fencing = lease.is_leased() && (has_accepted || !shot.has_cue(cue::GRADUAL));
+    let layout = Layout { has_gate: shows_fencing && lease.fencing, ..Layout::new(lease, room) };
     let ctx = SceneContext {
         lease,
         shot,
@@ -81,7 +84,11 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
         scene.items.extend(remarks::item(&ctx, id));
     }
     scene.items.extend(lease.coordinator_ids().flat_map(|id| coordinator::items(&ctx, id)));
-    scene.items.extend(store::items(&ctx));
+    scene.add(store::cylinder(&ctx).node(lease.store()));
+    if shows_fencing {
+        scene.items.extend(store::fencing(&ctx));
+    }
+    scene.items.extend(prices::strip(&ctx));
     scene.items.extend((1..=2).flat_map(|number| trader::items(&ctx, number)));
     scene.items.extend(timeline::item(&ctx));
     scene.items.extend(bill::bill(&ctx).or_else(|| callout::item(&ctx)));

@@ -106,7 +106,7 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, server: Item, content: &NodeContent
     let scale = body.height / 84.0;
     let bow = body.at(40.0, body.height / 2.0);
     let (long, short, ink) = &content.state;
-    let at = body.at(40.0 + 30.0 * scale, body.height - 8.0);
+    let at = body.at(40.0 + 38.0 * scale, body.height - 8.0);
     let wordings = [long, short];
     let state = first_fitting(&wordings, MIN_SIZE, frame.right() - at.x - 4.0);
     server

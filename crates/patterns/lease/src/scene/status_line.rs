@@ -26,6 +26,9 @@ pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
         );
     }
     if !lease.is_leased() {
+        if ctx.shot.world.history().ledger().last_inversion().is_some() {
+            return ("A price is out of order".to_string(), Color::Bad);
+        }
         let mut copies = lease.clients().filter_map(|id| ctx.client(id).copied);
         if copies.all(|copy| copy.price == ctx.price()) {
             return (format!("Every copy says {}", price(ctx.price())), Color::Soft);

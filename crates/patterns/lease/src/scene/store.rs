@@ -3,7 +3,7 @@
 //! an accepted or rejected write.
 
 use super::labels::{Remark, amount, bold, fitting};
-use super::{SceneContext, cue};
+use super::{SceneContext, prices};
 use crate::algorithm::Line;
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::message::Note;
@@ -16,19 +16,14 @@ enum Decision {
     Rejected { token: u32, highest: u32 },
 }
 
-pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
+/// Returns the gate or the warning in its place, and the label for a write that has just arrived.
+pub(super) fn fencing(ctx: &SceneContext<'_>) -> Vec<Item> {
     let (id, mut items) = (ctx.lease.store(), Vec::new());
     let decision = ctx.current_notes().find_map(|(.., note)| match *note {
         Note::Accepted { token, .. } => Some(Decision::Accepted { token }),
         Note::Rejected { token, highest, .. } => Some(Decision::Rejected { token, highest }),
         _ => None,
     });
-    items.push(cylinder(ctx).node(id));
-    let has_accepted = || ctx.shot.notes().iter().any(|it| matches!(it.2, Note::Accepted { .. }));
-    let is_too_early = ctx.shot.has_cue(cue::GRADUAL) && !has_accepted();
-    if !ctx.lease.is_leased() || is_too_early || ctx.layout.has_large_timeline {
-        return items;
-    }
     if ctx.lease.fencing {
         items.extend(gate(ctx, decision).map(|item| item.part_of(id)));
     } else {
@@ -54,7 +49,7 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     items
 }
 
-fn cylinder(ctx: &SceneContext<'_>) -> Item {
+pub(super) fn cylinder(ctx: &SceneContext<'_>) -> Item {
     let (frame, outage) = (ctx.layout.store, things::outage(ctx.shot.status(ctx.lease.store())));
     let (half, side) = (frame.width as i32 / 2, frame.height as i32 - 14);
     let body = format!("M-{half} 7v{side}a{half} 7 0 0 0 {} 0v-{side}z", 2 * half);
@@ -65,35 +60,39 @@ fn cylinder(ctx: &SceneContext<'_>) -> Item {
         Some((_, color, _)) => [body, lid].map(|it| it.tinted(color).dash(Dash::Dashed)),
         None => [body.fill(Color::Panel), lid.fill(Color::METAL)],
     };
-    let (y, size) = match outage {
-        Some(_) => (frame.height / 2.0 + 3.5, 14.0),
+    let (upper, lower) = (frame.height / 2.0 + 3.5, top.offset(0.0, frame.height / 2.0 + 18.0));
+    let second_line = match outage {
+        Some((word, color, _)) => {
+            Some(Item::of_text(word, bold(lower, word, color, Anchor::Middle)))
+        }
+        None => prices::line(ctx, lower, frame.width - 6.0),
+    };
+    let (y, size) = match second_line {
+        Some(_) => (upper, 14.0),
         None => (frame.height / 2.0 + 14.0, frame.height * 0.4),
     };
     let max_width = frame.width / 2.0;
-    let ink = if ctx.late_write.is_some() { Color::Bad } else { Color::Ink };
+    let is_inverted = ctx.shot.world.history().ledger().last_inversion().is_some();
+    let ink = if ctx.late_write.is_some() || is_inverted { Color::Bad } else { Color::Ink };
     let price = Shape::text(top.offset(-4.0, y), amount(ctx.store().price, max_width), size);
-    let word = outage.map(|(word, color, _)| {
-        Item::of_text(word, bold(top.offset(0.0, y + 14.5), word, color, Anchor::Middle))
-    });
     Item::new("store", frame)
         .shapes(outline)
         .shape(bold(top.offset(-10.0, y - 1.0), role::STORE, Color::Ink, Anchor::End))
         .shape(price.bold().fit(max_width).fill(ink).counting())
-        .children(word)
+        .children(second_line)
 }
 
-/// Returns the gate's barrier and the sign on it, which shows the highest token seen. Both rise
-/// when a write is accepted, except in the narrow layout.
+/// Returns the gate's barrier and the sign on it, which shows the highest token seen.
 fn gate(ctx: &SceneContext<'_>, decision: Option<Decision>) -> [Item; 2] {
     let frame = ctx.layout.gate;
-    let (color, lift) = match decision {
-        Some(Decision::Rejected { .. }) => (Color::Bad, 0.0),
-        Some(Decision::Accepted { .. }) if ctx.late_write.is_some() => (Color::Warn, 8.0),
-        Some(Decision::Accepted { .. }) => (Color::Answer, 8.0),
-        None => (Color::Ink, 0.0),
+    let color = match decision {
+        Some(Decision::Rejected { .. }) => Color::Bad,
+        Some(Decision::Accepted { .. }) if ctx.late_write.is_some() => Color::Warn,
+        Some(Decision::Accepted { .. }) => Color::Answer,
+        None => Color::Ink,
     };
     let is_small = frame.width < 150.0;
-    let center = frame.center().offset(0.0, if is_small { 0.0 } else { -lift });
+    let center = frame.center();
     let bar = Rect::around(center, frame.width - 8.0, 12.0);
     let height = if is_small { 32.0 } else { ctx.layout.store.bottom() - frame.y };
     let post = |x: f64| Shape::rect(frame.part(x, -4.0, 9.0, height + 4.0), 3.0).fill(Color::WOOD);

@@ -25,6 +25,9 @@ pub(super) fn summary(ctx: &SceneContext<'_>) -> String {
         sentences.push(format!("No node uses the lease. {}: {record}.", trace.name(id)));
     }
     sentences.push(format!("The store has {}.", price(ctx.store().price)));
+    if let Some((_, newer)) = ctx.shot.world.history().ledger().last_inversion() {
+        sentences.push(format!("It was stored after the newer {}.", price(newer)));
+    }
     if let Some(late) = ctx.late_write {
         let (writer, replaced) = (node(late.by), price(late.replaced));
         sentences.push(format!("{writer} overwrote {replaced} without a valid lease."));

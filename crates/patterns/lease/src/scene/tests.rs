@@ -93,6 +93,9 @@ const IN_EVERY_ROOM: &[Claim] = &[
     ("old-holder", "callout", "7.0 s"),
     ("old-holder", "remark-1", "enewed"),
     ("both-ask", "callout", "lease did not"),
+    ("from-the-start", "callout", "No node crashes"),
+    ("next-holder", "gate", "33"),
+    ("others-move-on", "gate", "34"),
 ];
 
 const IN_LARGE_ROOMS: &[Claim] = &[
@@ -100,6 +103,7 @@ const IN_LARGE_ROOMS: &[Claim] = &[
     ("stops-first", "inset", "Node A, for 3.3 s"),
     ("stops-first", "inset", "Node A, for 5.0 s"),
     ("others-move-on", "inset", "The pause outlasted the lease"),
+    ("gets-key", "callout", "3.3 s of 5.0 s"),
     ("lock-with-limit", "coordinator", "It lasts 5.0 s"),
     ("holder-writes", "gate", "highest token seen"),
     ("no-write", "inset", "margin"),

@@ -53,9 +53,12 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let terms = &terms[terms.len().saturating_sub(TERMS_MAX)..];
 
     let is_short = frame.height < 100.0;
-    let (height, result_size) = if frame.height > 170.0 { (36.0, 20.0) } else { (20.0, 15.5) };
+    let is_roomy = ctx.layout.has_large_timeline && frame.height > 140.0;
+    let (height, result_size) = if is_roomy { (26.0, 18.0) } else { (20.0, 15.5) };
     let pitch = height + GAP;
-    let top = if is_short { 3.0 } else { frame.height / 2.0 - height - 2.0 };
+    // On a wide axis, the marks above the bars fit beside the title.
+    let rise = if ctx.layout.has_large_timeline { 6.0 } else { 2.0 };
+    let top = if is_short { 3.0 } else { frame.height / 2.0 - height - rise };
     let row = frame.part(96.0, top, frame.width - 108.0, height);
     let held = terms.iter().filter(|it| it.is_holder_side()).collect();
     let timeline = Timeline { ctx, terms, held, row, from, to };

@@ -93,6 +93,16 @@ fn fencing_rejects_the_late_write_of_the_script() {
 }
 
 #[test]
+fn the_feed_tells_a_price_that_is_stored_out_of_order() {
+    let mut game = Game::open(lesson(), "coordination=none");
+    game.act("delay.A-S.1.3s").press("update").wait(0.5).press("update").wait(8.0);
+    assert_eq!(game.score("out-of-order"), "1");
+    assert!(game.feed().concat().contains("recorded $101 after the newer $102"));
+    let mut game = Game::open(lesson(), "");
+    assert!(game.play(SCRIPT).feed().concat().contains("price history is out of order"));
+}
+
+#[test]
 fn the_time_without_a_holder_agrees_with_the_metric() {
     let mut game = Game::open(lesson(), "");
     game.act("crash.@holder").wait(20.0);

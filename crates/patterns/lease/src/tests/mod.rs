@@ -35,6 +35,7 @@ mod broken_rules;
 mod story_oracles;
 mod sweep_results;
 mod verdicts;
+mod writers;
 
 use super::Lease;
 use super::message::Note;

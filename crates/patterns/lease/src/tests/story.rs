@@ -35,6 +35,7 @@ const EXTRA_RUNS: &[&str] = &[
     "lease=500ms&deadline=30ms&latency=constant&skip=all",
     "off=check-first&fencing=off",
     "off=show-new-token",
+    "skip=all&do=0.cut.L-B~1s.crash.A",
     "work=1s&do=1s.update.A.95~1.1s.release.A",
 ];
 

@@ -64,6 +64,22 @@ pub(crate) fn overwrote(write: StaleWrite) -> String {
     format!("An outdated write of {} overwrote a newer price.", price(write.price))
 }
 
+/// Describes the price history. `older` is the first of `count` prices that are out of order.
+pub(crate) fn out_of_order((older, newer): (i64, i64), count: u32) -> String {
+    match count {
+        1 => format!(
+            "The price history is out of order: {} comes after the newer {}.",
+            price(older),
+            price(newer)
+        ),
+        _ => format!("The price history has {count} prices out of order."),
+    }
+}
+
+pub(crate) fn stranded(who: NodeId) -> String {
+    format!("{} never heard from a coordinator, so it could not get the lease.", node(who))
+}
+
 pub(crate) fn final_state(stored: i64, holders: &[NodeId]) -> String {
     let names: Vec<String> = holders.iter().copied().map(node).collect();
     let holds = match holders {

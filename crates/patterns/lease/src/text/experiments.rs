@@ -155,6 +155,24 @@ pub(crate) const EXPERIMENTS: &[Phrase] = &[
         "Node B gets token 33, which was the token of Node A. So the store cannot tell the two \
          apart when Node A resumes at 8 s.",
     ),
+    phrase(
+        "two-writers",
+        "What if two nodes write a price at the same time?",
+        "There is no lease. Node A sets $95 at 1 s, over a slow connection, and Node B sets $97 \
+         only 10 ms later. Watch the store's price history.",
+    ),
+    phrase(
+        "one-writer",
+        "Does a lease keep the price history in order?",
+        "This time the nodes use a lease. Node A is asked to set $95 at 1 s, and Node B to set $97 \
+         only 10 ms later. Watch the store's price history.",
+    ),
+    phrase(
+        "never-told",
+        "Must the holder tell the others that it has the lease?",
+        "No message from the coordinator reaches Node B, so it never learns who holds the lease. \
+         Watch Node B at 1.5 s, when it is asked to set $97.",
+    ),
 ];
 
 /// Headings that group the experiments. A heading's id is that of the first experiment in its
@@ -177,6 +195,11 @@ pub(crate) const TOPICS: &[Phrase] = &[
         "count-from-request",
         "Broken rules",
         "Each run leaves out one line of the algorithm and shows why it is needed.",
+    ),
+    phrase(
+        "two-writers",
+        "Who may write",
+        "Two nodes are asked to write at once, or one never learns who holds the lease.",
     ),
 ];
 

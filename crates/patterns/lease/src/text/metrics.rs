@@ -12,6 +12,7 @@ pub(crate) const METRICS: &[(&str, &str)] = &[
     ("stale_trades", "Trades at an outdated price"),
     ("stale_dollars", "Outdated trades were off by, $"),
     ("price", "Price in the store, $"),
+    ("out_of_order", "Prices stored out of order"),
 ];
 
 pub(crate) const GAP_EXPECTED: &str = "lease − renew / 2 + 4 delays";

@@ -9,6 +9,7 @@
 //! | `settings` | Labels and help of the settings and their options |
 //! | `experiments` | Titles and hints of the experiments and sweeps |
 //! | `story`, `questions`, `ending` | The story's parts, its questions and its last part |
+//! | `writers` | The parts and questions about two writers, and about an untold node |
 //! | `commands` | The commands that a user can give |
 //! | `events` | Messages, timers, notes and flags in the diagram and the event list |
 //! | `names` | Names of nodes and messages, and prices |
@@ -31,6 +32,7 @@ pub(super) mod questions;
 mod rules;
 mod settings;
 mod story;
+pub(super) mod writers;
 
 pub(super) use commands::*;
 pub(super) use events::*;

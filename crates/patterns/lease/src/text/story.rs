@@ -70,6 +70,10 @@ pub(crate) const PARTS: &[Phrase] = &[
     ),
     phrase("too-late", "A grant arrives too late", ""),
     phrase("crash-between", "A node with a reservation crashes", ""),
+    phrase("race", "Two writes are on their way", ""),
+    phrase("reordered", "Another write reaches the store", ""),
+    phrase("untold", "A node hears nothing", ""),
+    phrase("unheard-grant", "A grant is sent over a cut connection", ""),
 ];
 
 /// The parts whose text says that their step sends a message.

@@ -59,8 +59,13 @@ pub(super) struct Judge<'l> {
 }
 
 impl<'l> Judge<'l> {
-    pub(super) fn new(lesson: &'l dyn AnyLesson, base: &Link, wanted: &[String]) -> Self {
-        let (targets, work) = (Targets::new(lesson, base, wanted), Work::new(lesson, base));
+    pub(super) fn new(
+        lesson: &'l dyn AnyLesson,
+        base: &Link,
+        link: &Link,
+        wanted: &[String],
+    ) -> Self {
+        let (targets, work) = (Targets::new(lesson, base, link, wanted), Work::new(lesson, base));
         Judge { lesson, targets, work, is_closing: false, postponed: Cell::default() }
     }
 

@@ -23,7 +23,7 @@ pub use finding::{FOUND, Finding};
 pub use nemesis::Nemesis;
 pub use scenario::Scenario;
 pub use shortening::Shortening;
-pub use targets::{given_up, promised_by};
+pub use targets::{given_up, link_to_search, promised_by};
 
 use crate::lesson::{AnyLesson, with_thousands_separators};
 use crate::link::Link;
@@ -144,7 +144,7 @@ impl<'l> Search<'l> {
         let own = Some(own).filter(|own| !is_live(link) && *own != story);
         Search {
             lesson,
-            judge: Judge::new(lesson, &base, guarantees),
+            judge: Judge::new(lesson, &base, link, guarantees),
             link: link.clone(),
             base,
             nemesis: None,
@@ -255,7 +255,9 @@ impl<'l> Search<'l> {
         let used = self.work().max(u64::from(self.tried) * WORK_PER_RUN);
         let (lesson, base, work) = (self.lesson, &self.base, &self.judge.work);
         let nemesis = self.nemesis.get_or_insert_with(|| {
-            let nemesis = Nemesis::for_verbs_of(&self.link, lesson, base, trial);
+            let tested = self.judge.targets.guarantees();
+            let only = tested.first().copied().filter(|_| tested.len() == 1);
+            let nemesis = Nemesis::for_verbs_of((&self.link, only), lesson, base, trial);
             work.add(trial, 1);
             nemesis
         });

@@ -36,12 +36,13 @@ pub struct Nemesis {
 impl Nemesis {
     /// Creates the generator for the settings of `base`, which `trial` simulates.
     pub fn new(lesson: &dyn AnyLesson, base: &Link, trial: &mut dyn Trial) -> Nemesis {
-        Nemesis::for_verbs_of(base, lesson, base, trial)
+        Nemesis::for_verbs_of((base, None), lesson, base, trial)
     }
 
-    /// Like `new`, but the interventions of `link` decide which commands are drawn.
+    /// Like `new`, but the interventions of `link` decide which commands are drawn. So does
+    /// `guarantee`, the only one that the search tests, which is passed on like a verb.
     pub(crate) fn for_verbs_of(
-        link: &Link,
+        (link, guarantee): (&Link, Option<&str>),
         lesson: &dyn AnyLesson,
         base: &Link,
         trial: &mut dyn Trial,
@@ -50,7 +51,8 @@ impl Nemesis {
         let mut commands = lesson.commands(&values);
         let verb =
             |text: &String| Some(Act::parse_live(&commands, trial.cast(), text).ok()?.1.verb());
-        let used: Vec<&str> = link.given.iter().chain(&link.acts).filter_map(verb).collect();
+        let mut used: Vec<&str> = link.given.iter().chain(&link.acts).filter_map(verb).collect();
+        used.extend(guarantee);
         commands.retain(|spec| lesson.is_searched(spec.verb, &used));
         Nemesis {
             seed: values.number("seed").unsigned_abs(),

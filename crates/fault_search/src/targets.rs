@@ -1,7 +1,8 @@
 //! Decides which guarantees a search tests, and with which settings it compares the link's own.
 //!
 //! Some guarantees are never promised, or need a setting that is off by default. Any run may break
-//! those, so they are tested only on request.
+//! those, so they are tested only on request. Using a command that the search draws only on request
+//! counts as asking for the guarantee about that command.
 
 use crate::lesson::algorithm::Rule;
 use crate::lesson::{AnyLesson, Group};
@@ -29,6 +30,29 @@ pub fn given_up(lesson: &dyn AnyLesson, before: &Link, now: &Link) -> Vec<Verdic
     all
 }
 
+/// Whether `link` uses a command that is drawn only on request, and that a search for `guarantee`
+/// would draw.
+fn is_about(lesson: &dyn AnyLesson, link: &Link, guarantee: &str) -> bool {
+    unusual_verbs(lesson, link).any(|verb| lesson.is_searched(verb, &[guarantee]))
+}
+
+/// Returns the verbs in `link` that a search does not draw by default.
+fn unusual_verbs<'l>(lesson: &'l dyn AnyLesson, link: &'l Link) -> impl Iterator<Item = &'l str> {
+    let verb = |act: &'l String| act.split('.').find(|it| it.starts_with(char::is_alphabetic));
+    let verbs = link.given.iter().chain(&link.acts).filter_map(verb);
+    verbs.filter(|verb| !lesson.is_searched(verb, &[]))
+}
+
+/// Returns the link that the page's button searches from: the settings of `link`, or all of it if
+/// its interventions change which commands are drawn.
+#[doc(hidden)]
+pub fn link_to_search(lesson: &dyn AnyLesson, link: &Link) -> Link {
+    if unusual_verbs(lesson, link).any(|verb| lesson.is_searched(verb, &[verb])) {
+        return Link { at: None, ..link.clone() };
+    }
+    Link { params: link.params.clone(), ..Link::of(&link.pattern) }
+}
+
 /// A guarantee that the search tests.
 pub(super) struct Target {
     pub(super) name: &'static str,
@@ -53,7 +77,8 @@ pub(super) struct Targets {
 }
 
 impl Targets {
-    pub(super) fn new(lesson: &dyn AnyLesson, base: &Link, wanted: &[String]) -> Self {
+    /// Creates the targets for the settings `base` of the learner's `link`.
+    pub(super) fn new(lesson: &dyn AnyLesson, base: &Link, link: &Link, wanted: &[String]) -> Self {
         let algorithm = lesson.algorithm(&lesson.params().resolve(&base.params).0);
         let off = algorithm.lines().filter(|line| algorithm.is_off(line)).filter_map(|it| it.rule);
         let is_default = |rule: &&Rule| rule.on.is_some_and(|(name, _)| base.param(name).is_none());
@@ -73,7 +98,7 @@ impl Targets {
             let is_expected = verdict.promised.is_ok() || by_default.contains(&name);
             let is_exposed = off.iter().any(|rule| rule.breaks == name);
             let is_wanted = match wanted {
-                [] => is_expected || is_exposed,
+                [] => is_expected || is_exposed || is_about(lesson, link, name),
                 wanted => wanted.iter().any(|it| it == name),
             };
             let promising = references.iter().zip(&promises).filter(|it| it.1.contains(&name));

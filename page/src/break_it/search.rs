@@ -4,7 +4,9 @@
 use crate::app::navigate;
 use crate::browser::href;
 use crate::workers::{self, Job};
-use patternscope::fault_search::{FAULTS_TRIED, FEWER_RUNS, Finding, NOT_COUNTED, RUNS, Searched};
+use patternscope::fault_search::{
+    FAULTS_TRIED, FEWER_RUNS, Finding, NOT_COUNTED, RUNS, Searched, link_to_search,
+};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::Session;
@@ -123,8 +125,10 @@ pub fn offer(session: &Session, guarantee: Option<&str>) -> Html {
 
 /// The button that searches with the settings of `session`.
 pub fn button(session: &Session, guarantees: Vec<String>) -> Html {
-    let link = Link { params: session.link.params.clone(), ..Link::of(&session.link.pattern) };
-    let key = link.to_string();
+    let Some(lesson) = catalog().get(&session.link.pattern) else { return html! {} };
+    let link = link_to_search(lesson, &session.link);
+    let settings = Link { params: link.params.clone(), ..Link::of(&link.pattern) };
+    let key = format!("{settings} {}", link.acts.is_empty());
     html! { <><BreakIt {key} {link} {guarantees} /></> }
 }
 

@@ -1,7 +1,7 @@
 //! Tests what **Break it** finds and reports for changed settings, and its limit of work.
 
 use super::{is_broken, search};
-use patternscope::fault_search::{Finding, RUNS, Search, Searched, given_up};
+use patternscope::fault_search::{Finding, RUNS, Search, Searched, given_up, link_to_search};
 use patternscope::lesson::AnyLesson;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
@@ -126,6 +126,20 @@ fn a_run_that_needs_the_rule_is_preferred_to_one_that_the_settings_explain() {
         let found = found(text);
         let verdicts = parse(text).0.run(&found.link.clone().with_param("off", None)).verdicts;
         assert!(!is_broken(&verdicts, &found.guarantee), "{}", found.link);
+    }
+}
+
+#[test]
+fn a_lost_entry_is_found_for_a_link_with_an_add_or_on_request() {
+    let (lesson, live) = parse("quorum?workload=empty&live=on&do=1.5ms.add.@writer.lab.anemia");
+    let plain = parse("quorum?do=5ms.write.A.add").1;
+    assert_eq!(link_to_search(lesson, &plain), parse("quorum").1);
+    for (link, wanted) in
+        [(link_to_search(lesson, &live), vec![]), (plain, vec!["complete".into()])]
+    {
+        let found = Search::new(lesson, &link, &wanted, 500).finish().found.expect("a lost entry");
+        assert_eq!(found.guarantee, "complete");
+        assert_eq!(found.link.acts.iter().filter(|it| it.contains(".add.")).count(), 2);
     }
 }
 

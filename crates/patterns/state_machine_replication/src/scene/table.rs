@@ -107,7 +107,8 @@ fn commit_line(ctx: &SceneContext<'_>, window: &Window, title: &str) -> Option<I
     let mut item = Item::new("commit-line", grid.frame).backdrop();
     let (x, y) = (window.right_edge(last), grid.cells.y);
     let bar = |frame: Rect| Shape::rect(frame.grown(1.0), 1.0).solid(Color::Ink);
-    let mut top = y - 14.0;
+    // In the narrow room, the heading "State" begins above the end of the last column.
+    let mut top = if ctx.layout.is_narrow() { y } else { y - 14.0 };
     if !title.is_empty() {
         let earliest = grid.frame.x + text::width(title, MIN_SIZE) + 96.0;
         let end = (x - 7.0).max(earliest);

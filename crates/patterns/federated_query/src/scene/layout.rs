@@ -289,8 +289,10 @@ impl Layout {
         let track = self.sub_query_track(source, replica);
         if self.is_narrow() {
             // Shift a replica's label left, so that it does not cover the track to the primary.
-            let x = self.source_area(source).center().x - if replica > 0 { 11.0 } else { 0.0 };
-            return Point::new(x.max(44.0), self.engine.bottom() + 24.0);
+            let left = self.source_area(source).center().x - 11.0;
+            let x = if replica > 0 { left } else { track.at(0.0).x };
+            let x = x.clamp(44.0, self.room.area().right() - 46.0);
+            return Point::new(x, self.engine.bottom() + 24.0);
         }
         let end = if self.replicas == 0.0 { self.primaries.x } else { self.replica(source, 1).x };
         Point::new((self.engine.right() + end) / 2.0, track.at(0.8).y)

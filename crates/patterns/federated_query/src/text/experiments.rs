@@ -199,7 +199,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "csv-file",
         "Does pushdown work on a CSV file?",
         "Under Settings, “Source formats” is mixed. Watch the reply of Portfolio DB, then choose \
-         same and compare the bytes under Plan.",
+         same and compare the number of rows.",
     ),
     phrase(
         "changed-unit",

@@ -32,24 +32,24 @@ pub(crate) const ONLY_NEEDED: &str = "Only the rows for the result";
 pub(crate) const EVERY_ROW: &str = "Every row that it has";
 
 pub(crate) fn few_rows(count: u64) -> String {
-    format!("It sends only {}.", pluralize(count, "row"))
+    format!("The reply has only {}.", pluralize(count, "row"))
 }
 
 pub(crate) fn every_row(count: u64) -> String {
-    format!("It sends all {count} rows, because pushdown needs a source that can compute.")
+    format!("The reply has all {count} rows, because pushdown needs a source that can compute.")
 }
 
 pub(crate) fn whole_file(sources: &[String], FileRows { sent, kept }: FileRows) -> String {
-    let subject = match sources {
-        [one] => format!("{one} sends"),
-        _ => format!("The {} files send", sources.len()),
+    let from = match sources {
+        [one] => one.clone(),
+        _ => format!("{} files", sources.len()),
     };
     let rest = if kept < sent {
         format!(" The engine does that work itself, which leaves {}.", pluralize(kept, "row"))
     } else {
         String::new()
     };
-    format!("{subject} all {sent} rows, because a file cannot filter, group or sort.{rest}")
+    format!("All {sent} rows come from {from}, because a file cannot filter, group or sort.{rest}")
 }
 
 pub(crate) fn cost_of_files(rows: u64) -> String {
@@ -72,7 +72,7 @@ pub(crate) fn cents(feed: &str, price: &Conversion, formats: Formats) -> String 
         _ => ("quotes cents", "was written for cents"),
     };
     format!(
-        "{feed} is a JSON API that {quotes}, so it sends {} when {} costs {}. The engine reads it \
+        "{feed} is a JSON API that {quotes}, so it sends {} for {} at {}. The engine reads it \
          through an adapter, which {expects}.",
         price.sent,
         price.symbol,

@@ -78,10 +78,12 @@ impl Layout {
         let frame = self.coordinator(side);
         let spread = (frame.width - 50.0) / f64::from(self.count.max(5));
         let start = frame.at(frame.width / 2.0 + spread * self.column_offset(node), frame.height);
-        let knee = Point::new(
-            end.x,
-            start.y + (end.y - start.y) * if self.room == Room::Wide { 0.52 } else { 0.42 },
-        );
+        let drop = match self.room {
+            Room::Wide => 0.52,
+            Room::Presenting => 0.42,
+            Room::Narrow => 0.58,
+        };
+        let knee = Point::new(end.x, start.y + (end.y - start.y) * drop);
         // The farther sideways a track goes, the earlier it turns, so that it stays above the
         // tracks to nearer clinics.
         let bend = (knee.y - start.y) * (0.85 - (end.x - start.x).abs() / 1_400.0);

@@ -110,7 +110,12 @@ fn is_obsolete(ctx: &SceneContext<'_>, delivery: Flight, message: &Message) -> b
     let is_open = |op: &OpId| {
         ctx.shot.world.history().entries.get(op).is_some_and(|entry| entry.ended.is_none())
     };
+    let has_read_chart = |op: &OpId| {
+        let entry = ctx.shot.world.history().entries.get(op);
+        entry.is_some_and(|it| is_chart(&it.value) && it.version.is_some())
+    };
     let is_irrelevant = match message {
+        Message::Has { op, .. } | Message::Read { op, .. } if has_read_chart(op) => true,
         Message::Ack { op, .. } | Message::Has { op, .. } => !is_open(op),
         Message::Write { op, .. } | Message::Read { op, .. } => {
             !is_open(op) && active.is_some_and(|request| request.op != *op)

@@ -36,6 +36,9 @@ pub(super) fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
                 None => ctx.copy(id).items().iter().any(|it| Some(it.version) == write.version),
             };
             let is_kept = ctx.lesson.replicas().any(holds);
+            // A write that only fallback nodes have is neither kept nor lost yet.
+            let version = write.version?;
+            ctx.lesson.replicas().find(|id| ctx.copy(*id).covers(version, ctx.lesson.conflict))?;
             let (label, color) = if is_kept { ("kept", row.color) } else { ("lost", Color::Bad) };
             if ctx.layout.is_wide() {
                 return Some(line(index, label.into(), color));

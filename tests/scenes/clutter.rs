@@ -12,14 +12,6 @@ use testing::clutter::{self, PartMoment};
 const KEPT_MESSAGES: &[&str] =
     &["message “Charge $40” is left over", "message “Paid” is left over"];
 
-/// Known faults in the narrow room, which has no space to avoid them.
-const KNOWN_IN_NARROW: &[(&str, &str)] = &[];
-
-fn is_accepted(pattern: &str, room: Room, problem: &str) -> bool {
-    (pattern == "idempotency" && KEPT_MESSAGES.contains(&problem))
-        || (room == Room::Narrow && KNOWN_IN_NARROW.contains(&(pattern, problem)))
-}
-
 #[test]
 fn no_story_part_is_cluttered() {
     let (mut problems, mut accepted) = (Vec::new(), Vec::new());
@@ -34,8 +26,8 @@ fn no_story_part_is_cluttered() {
             for room in Room::ALL {
                 let place = format!("{pattern}, part {} ({room:?})", index + 1);
                 for problem in clutter::problems(&stop.scene(room).expect("a scene"), moment) {
-                    if is_accepted(pattern, room, &problem) {
-                        accepted.push((pattern, problem));
+                    if pattern == "idempotency" && KEPT_MESSAGES.contains(&problem.as_str()) {
+                        accepted.push(problem);
                     } else {
                         problems.push(format!("{place}: {problem}"));
                     }
@@ -43,12 +35,8 @@ fn no_story_part_is_cluttered() {
             }
         }
     }
-    let kept = KEPT_MESSAGES.iter().map(|problem| ("idempotency", *problem));
-    for (pattern, problem) in kept.chain(KNOWN_IN_NARROW.iter().copied()) {
-        if !accepted.contains(&(pattern, problem.to_string())) {
-            problems.push(format!("{pattern}: remove the stale exception: {problem}"));
-        }
-    }
+    let stale = KEPT_MESSAGES.iter().filter(|kept| !accepted.iter().any(|it| it == *kept));
+    problems.extend(stale.map(|problem| format!("remove the stale exception: {problem}")));
     assert!(problems.is_empty(), "\n{}", problems.join("\n"));
 }
 

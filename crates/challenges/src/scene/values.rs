@@ -2,6 +2,8 @@
 //! and values that are shortened to a number of characters.
 
 use crate::draw::text;
+use serde::de::IgnoredAny;
+use serde_json::Deserializer;
 
 /// One line of a table.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,41 +13,22 @@ pub(crate) struct Row<'j> {
     pub(crate) json: &'j str,
 }
 
-/// Splits `text` at each `separator` that lies outside all strings and brackets.
-fn split_outside(text: &str, separator: u8) -> Vec<&str> {
-    let (mut parts, mut start) = (Vec::new(), 0);
-    let (mut depth, mut in_string, mut is_escaped) = (0, false, false);
-    for (index, byte) in text.bytes().enumerate() {
-        match byte {
-            _ if is_escaped => is_escaped = false,
-            b'\\' => is_escaped = true,
-            b'"' => in_string = !in_string,
-            _ if in_string => {}
-            b'{' | b'[' => depth += 1,
-            b'}' | b']' => depth -= 1,
-            _ if byte == separator && depth == 0 => {
-                parts.push(&text[start..index]);
-                start = index + 1;
-            }
-            _ => {}
-        }
-    }
-    parts.extend((start < text.len()).then(|| &text[start..]));
-    parts
-}
-
 /// Returns the members of an object or the elements of an array. Other values have none.
 pub(crate) fn members(json: &str) -> Vec<Row<'_>> {
-    let Some(inner) = json.strip_prefix(['{', '[']).and_then(|it| it.strip_suffix(['}', ']']))
-    else {
-        return Vec::new();
+    let mut rest = json.strip_prefix(['{', '[']).unwrap_or_default();
+    // Takes the next key or value as it was written, and the separator after it.
+    let mut take = || {
+        let mut values = Deserializer::from_str(rest).into_iter::<IgnoredAny>();
+        values.next()?.ok()?;
+        let (text, after) = rest.split_at(values.byte_offset());
+        rest = after.get(1..)?;
+        Some(text)
     };
-    let rows = split_outside(inner, b',').into_iter().enumerate();
-    rows.map(|(index, member)| match split_outside(member, b':')[..] {
-        [key, json] => Row { path: unquoted(key).to_string(), json },
-        _ => Row { path: index.to_string(), json: member },
-    })
-    .collect()
+    let row = |index: usize| {
+        let path = if json.starts_with('{') { unquoted(take()?).into() } else { index.to_string() };
+        Some(Row { path, json: take()? })
+    };
+    (0..).map_while(row).collect()
 }
 
 /// Returns the value of the member `name`.
@@ -185,6 +168,14 @@ mod tests {
         assert_eq!(lookup(state, "copy.value"), Some(r#""a,\"b:}""#));
         assert_eq!(lookup(state, "copy.num"), None);
         assert_eq!(rows("7", 3, 20), [Row { path: String::new(), json: "7" }]);
+    }
+
+    #[test]
+    fn members_keep_their_order_and_their_spelling() {
+        let all = members(r#"{"z":1e+21,"a\"":[true,{"b":"]"}],"":"\ud800","n":null}"#);
+        let all: Vec<_> = all.iter().map(|it| format!("{}={}", it.path, it.json)).collect();
+        assert_eq!(all, ["z=1e+21", r#"a\"=[true,{"b":"]"}]"#, r#"="\ud800""#, "n=null"]);
+        assert_eq!(["[]", "{}", "7", "[1,-2]"].map(|it| members(it).len()), [0, 0, 0, 2]);
     }
 
     #[test]

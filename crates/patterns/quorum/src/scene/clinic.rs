@@ -79,6 +79,12 @@ pub(super) fn is_current(ctx: &SceneContext<'_>, copy: &Copy) -> bool {
     latest.map_or(!labels::is_blank(copy), |version| copy.covers(version, ctx.lesson.conflict))
 }
 
+/// Whether the story asks to show restarts, and clinic `id` has been down.
+pub(super) fn has_restarted(ctx: &SceneContext<'_>, id: NodeId) -> bool {
+    let mut outages = ctx.shot.trace.stretches.iter().filter(|it| it.from <= ctx.shot.event);
+    ctx.shot.has_cue(RESTARTS) && outages.any(|it| it.kind == StretchKind::Down(id))
+}
+
 /// Returns the first line of a clipboard, and the words before its version: the allergy, or else
 /// the latest entry and the number of entries.
 fn heading(copy: &Copy, max_width: f64) -> (String, Option<String>) {
@@ -126,10 +132,7 @@ fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
         let plain = [version.clone(), labels::short_version(copy)];
         let is_repaired = color == WRITE && ctx.requests.repaired.contains(&id);
         let repaired = is_repaired.then(|| format!("{version}, repaired"));
-        let mut outages = ctx.shot.trace.stretches.iter().filter(|it| it.from <= ctx.shot.event);
-        let was_down =
-            ctx.shot.has_cue(RESTARTS) && outages.any(|it| it.kind == StretchKind::Down(id));
-        let status = repaired.or(was_down.then(|| format!("{version}, restarted")));
+        let status = repaired.or(has_restarted(ctx, id).then(|| format!("{version}, restarted")));
         let (value, caption) = heading(copy, max_width);
         let caption = caption.filter(|_| frame.height > 45.0).map(|it| format!("{it}, {version}"));
         let versions: Vec<_> = with_hints.chain(status).chain(caption).chain(plain).collect();

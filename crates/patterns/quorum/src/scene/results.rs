@@ -1,6 +1,6 @@
 //! Draws the text beside the rows of the inset: the sum R + W, or the result of each request.
 
-use super::clinic::is_current;
+use super::clinic::{has_restarted, is_current};
 use super::cue::NO_OVERLAP;
 use super::entries::Listing;
 use super::inset::{Row, too_few, written_back};
@@ -89,7 +89,9 @@ pub(super) fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
             .collect();
     }
     if !ctx.layout.is_wide() {
-        return Vec::new();
+        let restarted: Vec<NodeId> = ctx.nodes().filter(|id| has_restarted(ctx, *id)).collect();
+        let label = format!("{} restarted", labels::letters(restarted.iter()));
+        return Vec::from_iter((!restarted.is_empty()).then(|| below(label, Color::Answer)));
     }
     let shortfall = failed.filter(|write| write.state != State::Full).map(|write| {
         line(0, format!("Only {} of {}", write.counted.len(), write.needs), Color::Warn)

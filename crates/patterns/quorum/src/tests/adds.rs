@@ -6,7 +6,7 @@ use crate::Quorum;
 use crate::chart::{self, ENTRIES_MAX};
 use crate::draw::{Color, Room};
 use crate::guarantees::{COMPLETE, FRESH};
-use crate::lesson::{Arg, Lesson};
+use crate::lesson::{Arg, Direction, Lesson};
 use crate::link::Link;
 use crate::message::Note;
 use crate::run::trace::PropertyStatus;
@@ -176,7 +176,7 @@ fn a_write_is_not_called_blocked_while_it_can_still_succeed() {
     let blocked = |acts: &str| {
         let trace = run(&format!("w=5&{CALM}&do=0.write.A.latex~{acts}"));
         let event = trace.acts.iter().filter_map(|it| it.event).max().expect("a fault");
-        let scene = view::stage::scene(&trace, event, Room::Wide, &Default::default());
+        let scene = view::stage::scene(&trace, event, Room::Wide, &Direction::default());
         scene?.item("result-0").map(|it| it.texts()[0].content.clone())
     };
     assert_eq!(blocked("1ms.crash.E").as_deref(), Some("4 up, needs 5"));

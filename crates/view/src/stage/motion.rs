@@ -6,8 +6,11 @@
 //!
 //! A transition has three phases: a message arrives, the state changes, and new messages leave. Its
 //! progress runs from 0 to 1. To step backward, play the same transition from 1 to 0.
+//!
+//! A text that replaces another is never shown together with it. Old items are gone before new ones
+//! appear, and a text that fades is blank while a message or a lasting text is in its place.
 
-use crate::draw::{Capsule, Geometry, Item, Scene, Shape};
+use crate::draw::{Capsule, Geometry, Item, Rect, Scene, Shape, Text};
 
 /// Distance that a new item slides down while it fades in.
 const DROP: f64 = 8.0;
@@ -30,9 +33,6 @@ pub fn frame(from: &Scene, to: &Scene, time: f64) -> Scene {
     let change_starts = if to.capsules.iter().any(arrives) { 0.35 } else { 0.0 };
     let change_ends = if leaves { change_starts + 0.4 } else { 1.0 };
 
-    let gone = from.capsules.iter().filter(|old| counterpart(to, old).is_none());
-    let fade = 1.0 - phase(time, 0.0, 0.3);
-    let gone = gone.map(|old| Capsule { opacity: old.opacity * fade, ..old.clone() });
     let present = to.capsules.iter().map(|new| {
         let progress = match counterpart(from, new) {
             _ if arrives(new) => phase(time, 0.0, change_starts),
@@ -41,13 +41,54 @@ pub fn frame(from: &Scene, to: &Scene, time: f64) -> Scene {
         };
         interpolate_capsule(counterpart(from, new), new, progress)
     });
+    let present: Vec<Capsule> = present.filter(|capsule| !capsule.is_hidden()).collect();
+    let is_replaced = |old: &Capsule| present.iter().any(|new| new.body().overlaps(old.body()));
+    let gone = from.capsules.iter().filter(|it| counterpart(to, it).is_none() && !is_replaced(it));
+    let fade = 1.0 - phase(time, 0.0, 0.3);
+    let gone = gone.map(|old| Capsule { opacity: old.opacity * fade, ..old.clone() });
+    let mut capsules: Vec<Capsule> = gone.filter(|capsule| !capsule.is_hidden()).collect();
+    capsules.extend(present);
+
+    let mut items =
+        interpolate_items(&from.items, &to.items, phase(time, change_starts, change_ends));
+    let mut taken: Vec<Rect> = capsules.iter().map(Capsule::body).collect();
+    for text in fading_texts(&mut items, &from.items, &to.items, &mut taken) {
+        let bounds = text.bounds();
+        if taken.iter().any(|it| it.overlaps(bounds)) {
+            text.content.clear();
+        }
+    }
     Scene {
         room: to.room,
         summary: to.summary.clone(),
         verdict: to.verdict.clone(),
-        items: interpolate_items(&from.items, &to.items, phase(time, change_starts, change_ends)),
-        capsules: gone.chain(present).filter(|capsule| capsule.opacity > 0.0).collect(),
+        items,
+        capsules,
     }
+}
+
+/// Returns the texts of the `items` that are only in `from` or only in `to`. Adds the bounds of all
+/// other texts to `lasting`.
+fn fading_texts<'i>(
+    items: &'i mut [Item],
+    from: &[Item],
+    to: &[Item],
+    lasting: &mut Vec<Rect>,
+) -> Vec<&'i mut Text> {
+    let mut fading = Vec::new();
+    for item in items {
+        let [old, new] = [from, to].map(|all| all.iter().find(|other| other.key == item.key));
+        for shape in &mut item.shapes {
+            match &mut shape.geometry {
+                Geometry::Text(text) if old.and(new).is_some() => lasting.push(text.bounds()),
+                Geometry::Text(text) => fading.push(text),
+                _ => {}
+            }
+        }
+        let [old, new] = [old, new].map(|it| it.map_or(&[][..], |it| &it.children));
+        fading.extend(fading_texts(&mut item.children, old, new, lasting));
+    }
+    fading
 }
 
 /// Returns the eased progress of a movement that lasts from `start` to `end`.
@@ -86,13 +127,15 @@ fn interpolate_capsule(old: Option<&Capsule>, new: &Capsule, fraction: f64) -> C
 
 fn interpolate_items(from: &[Item], to: &[Item], fraction: f64) -> Vec<Item> {
     let index_in = |all: &[Item], item: &Item| all.iter().position(|other| other.key == item.key);
-    // Old items have mostly faded out before new ones fade in, so that their texts do not overlap.
-    let (fade_out, fade_in) = ((1.0 - 1.6 * fraction).max(0.0), (1.6 * fraction - 0.6).max(0.0));
+    let (fade_out, fade_in) = ((1.0 - 2.0 * fraction).max(0.0), (2.0 * fraction - 1.0).max(0.0));
     let mut all: Vec<Item> = to
         .iter()
         .map(|new| match index_in(from, new) {
             Some(old) => interpolate_item(&from[old], new, fraction),
-            None if new.is_backdrop => Item { opacity: new.opacity * fraction, ..new.clone() },
+            None if new.is_backdrop => {
+                let share = if new.texts().is_empty() { fraction } else { fade_in };
+                Item { opacity: new.opacity * share, ..new.clone() }
+            }
             None => Item { opacity: new.opacity * fade_in, ..lifted(new, DROP * (1.0 - fraction)) },
         })
         .collect();
@@ -256,11 +299,47 @@ mod tests {
             Item::new(key, bounds).shape(Shape::rect(bounds, 0.0))
         };
         let from = [block("old", 50.0), block("kept", 0.0)];
-        let between = interpolate_items(&from, &[block("kept", 100.0), block("new", 50.0)], 0.5);
-        let keys: Vec<&str> = between.iter().map(|item| item.key.as_str()).collect();
-        assert_eq!(keys, ["old", "kept", "new"]);
-        assert_eq!(between[1], block("kept", 50.0));
-        assert!(between[0].opacity < 0.5 && between[2].opacity < 0.5);
+        let to = [block("kept", 100.0), block("new", 50.0)];
+        let [early, late] = [0.25, 0.75].map(|fraction| interpolate_items(&from, &to, fraction));
+        assert_eq!(early, [Item { opacity: 0.5, ..block("old", 50.0) }, block("kept", 25.0)]);
+        let new = Item { opacity: 0.5, ..lifted(&to[1], DROP / 4.0) };
+        assert_eq!(late, [block("kept", 75.0), new]);
+    }
+
+    #[test]
+    fn a_text_is_never_shown_together_with_the_one_that_replaces_it() {
+        let message = |id| {
+            let mut scene = scene("$0", &[(0, Progress::Arrived)]);
+            scene.capsules[0].flight.id = id;
+            scene
+        };
+        let place = message(0).capsules[0].body().center();
+        let word = |key: &str, at| Item::of_text(key, Shape::label(at, key, 14.0));
+        let of = |item: Item| Scene { items: vec![item], ..Scene::new(Room::Wide) };
+        let card = |child| Item::new("card", Room::Wide.area()).child(child);
+        let mut slides = of(word("first", place));
+        slides.add(word("second", place.offset(-60.0, 0.0)));
+        let mut reply = message(1);
+        reply.capsules[0].track = Track::from(place).line_to(Point::new(100.0, 50.0));
+        for (one, other) in [
+            (of(word("old", place)), of(word("new", place))),
+            (of(card(word("old", place))), of(card(word("new", place).backdrop()))),
+            (slides, of(word("second", place))),
+            (message(0), of(word("new", place))),
+            (message(0), reply),
+        ] {
+            for (from, to) in [(&one, &other), (&other, &one)] {
+                for step in 0..=100 {
+                    let layers = frame(from, to, f64::from(step) / 100.0).layers();
+                    let texts = layers.iter().flat_map(Item::texts);
+                    let texts: Vec<_> = texts.filter(|it| !it.content.is_empty()).collect();
+                    for (index, text) in texts.iter().enumerate() {
+                        let covers = |it: &&Text| it.bounds().overlaps(text.bounds());
+                        assert!(!texts[..index].iter().any(covers), "{texts:?} at {step}%");
+                    }
+                }
+            }
+        }
     }
 
     #[test]

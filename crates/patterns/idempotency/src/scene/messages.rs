@@ -8,7 +8,7 @@
 
 use super::exchanges::Exchange;
 use super::layout::TrackPair;
-use super::{ONLY_CHARGES, View};
+use super::{EXPIRY, ONLY_CHARGES, OUTBOX, View};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{
     CapsuleContent, Color, Flight, Item, Point, Progress, Scene, Shape, Sign, Track, things,
@@ -59,13 +59,18 @@ fn add_track(view: &View<'_>, scene: &mut Scene, key: String, track: &Track, end
 fn add_traffic(view: &View<'_>, scene: &mut Scene, pair: TrackPair, [a, b]: [NodeId; 2]) {
     let flights = view.shot.flights();
     for (track, [from, to]) in pair.into_iter().zip([[a, b], [b, a]]) {
-        if from == WAREHOUSE && view.shot.has_cue(ONLY_CHARGES) {
+        if from == WAREHOUSE && (view.shot.has_cue(ONLY_CHARGES) || view.shot.has_cue(EXPIRY)) {
             continue;
         }
         add_track(view, scene, format!("track-{}-{}", from.0, to.0), &track, [from, to]);
         let here = || flights.iter().filter(|(_, sent)| (sent.from, sent.to) == (from, to));
         let mut labeled = Vec::new();
         for (flight, sent) in here() {
+            // Beside its repeat, a lost ACK would shrink to a dot that the story does not explain.
+            let is_repeated = here().any(|(other, _)| other.id > flight.id);
+            if flight.progress == Progress::Lost && is_repeated && view.shot.has_cue(OUTBOX) {
+                continue;
+            }
             let (title, mut content) = (sent.message.title(), capsule_content(sent.message));
             if can_share_capsule(flight) {
                 if labeled.contains(&title) {

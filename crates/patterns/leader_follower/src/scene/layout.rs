@@ -61,7 +61,7 @@ impl Layout {
         match self.room {
             Room::Wide => Rect::around(Point::new(543.0, 220.0 + shift), 226.0, size),
             Room::Presenting => Rect::around(Point::new(456.0, 176.0 + shift), 200.0, size),
-            Room::Narrow => Rect::around(Point::new(180.0 + shift, 207.0), size, 94.0),
+            Room::Narrow => Rect::around(Point::new(180.0 + shift, 200.0), size, 88.0),
         }
     }
 
@@ -69,7 +69,7 @@ impl Layout {
         match self.room {
             Room::Wide => Rect::new(812.0, 12.0, 220.0, 72.0),
             Room::Presenting => Rect::new(668.0, 6.0, 192.0, 62.0),
-            Room::Narrow => Rect::new(2.0, 287.0, 172.0, 32.0),
+            Room::Narrow => Rect::new(2.0, 292.0, 172.0, 27.0),
         }
     }
 
@@ -79,7 +79,7 @@ impl Layout {
         match self.room {
             Room::Wide => Rect::new(812.0, 102.0, 220.0, 326.0),
             Room::Presenting => Rect::new(668.0, 76.0, 192.0, 270.0),
-            Room::Narrow => Rect::new(184.0, 289.0, 174.0, 28.0),
+            Room::Narrow => Rect::new(184.0, 292.0, 174.0, 26.0),
         }
     }
 
@@ -96,8 +96,8 @@ impl Layout {
         if from == low { track } else { track.reversed() }
     }
 
-    /// Returns the path of a `Replicate` message to a follower. In the narrow layout, all such
-    /// paths share one row. To keep the messages apart, each is drawn just before its receiver.
+    /// Returns the path of a `Replicate` message to a follower. In the narrow layout, these paths
+    /// are close together. To keep the messages apart, each is drawn just before its receiver.
     pub(super) fn replication_track(&self, from: NodeId, to: NodeId) -> Track {
         let track = self.track(from, to);
         if !self.is_narrow() {
@@ -177,17 +177,25 @@ impl Layout {
         track.curve_to(start.offset(0.0, 24.0), end.offset(70.0, -36.0), end)
     }
 
+    /// Returns a path shaped like a bracket. One that skips a replica runs further out, so that it
+    /// passes the label of a message between neighbors.
     fn between_replicas(&self, first: NodeId, second: NodeId) -> Track {
         let is_adjacent = second.0 - first.0 == 1;
         let reach = match (self.room, is_adjacent) {
-            (Room::Wide, true) => 76.0,
-            (Room::Wide, false) => 138.0,
-            (Room::Presenting, true) => 68.0,
-            (Room::Presenting, false) => 84.0,
-            (Room::Narrow, _) => 23.0,
+            (Room::Wide, true) => 54.0,
+            (Room::Wide, false) => 108.0,
+            (Room::Presenting, true) => 48.0,
+            (Room::Presenting, false) => 100.0,
+            (Room::Narrow, true) => 15.5,
+            (Room::Narrow, false) => 32.5,
         };
         let start = self.back(self.replica(first), if is_adjacent { 16.0 } else { -10.0 });
         let end = self.back(self.replica(second), 0.0);
-        Track::from(start).curve_to(self.behind(start, reach), self.behind(end, reach), end)
+        let (near, far) = (self.behind(start, reach), self.behind(end, reach));
+        let bend = (reach / near.distance(far)).min(0.5);
+        Track::from(start)
+            .curve_to(near, near, near.toward(far, bend))
+            .line_to(far.toward(near, bend))
+            .curve_to(far, far, end)
     }
 }

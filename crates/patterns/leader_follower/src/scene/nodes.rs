@@ -19,7 +19,7 @@ use crate::sim::{NodeId, Status};
 const TITLE_SIZE: f64 = 15.0;
 /// Minimum height of a log entry's box for drawing its building icon above the label. In a lower
 /// box, they are side by side.
-const TALL_SLOT: f64 = 46.0;
+const TALL_SLOT: f64 = 44.0;
 
 pub(super) fn replica(view: &View<'_>, id: NodeId, replica: &Replica) -> Item {
     let (frame, status) = (view.layout.replica(id), view.shot.status(id));
@@ -141,8 +141,8 @@ fn placeholder(replica: &Replica, slot: Rect) -> Item {
     let is_awaited = !replica.reads.is_empty();
     let (border, ink) =
         if is_awaited { (Color::Warn, Color::Warn) } else { (Color::Edge, Color::Soft) };
-    let has_hourglass = is_awaited && slot.height >= TALL_SLOT;
     let is_wide = text::width("not yet", MIN_SIZE) + 12.0 <= slot.width;
+    let has_hourglass = is_awaited && slot.height >= TALL_SLOT + if is_wide { 0.0 } else { 10.0 };
     // Each line of text comes with its vertical offset.
     let (lines, text_offset, hourglass_scale): (&[(&str, f64)], _, _) = if is_wide {
         (&[("not yet", 0.0)], 14.0, 1.2)

@@ -236,10 +236,12 @@ fn main_area(area: Rect, screen: &Screen<'_>) -> Item {
         let caption = Shape::label(area.at(area.width / 2.0, area.height - 14.5), &text, 19.0);
         (area.center().offset(0.0, -12.0), ((area.height - 34.0) / 47.0).min(1.25), caption)
     } else {
-        let caption = Shape::label(area.at(48.0, area.height / 2.0), &text, 17.0);
+        // A sign is narrower than a building.
+        let indent = if matches!(screen, Screen::Notice(..)) { 40.0 } else { 48.0 };
+        let caption = Shape::label(area.at(indent, area.height / 2.0), &text, 17.0);
         let scale = (area.height / 52.0).min(0.85);
-        let caption = caption.anchor(Anchor::Start).fit(area.width - 50.0);
-        (area.at(25.0, area.height / 2.0), scale, caption)
+        let caption = caption.anchor(Anchor::Start).fit(area.width - indent - 4.0);
+        (area.at(indent / 2.0 + 1.0, area.height / 2.0), scale, caption)
     };
     let item = Item::new(format!("shows-{text}"), area).shape(caption.fill(color));
     match screen {

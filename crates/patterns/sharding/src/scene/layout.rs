@@ -1,7 +1,7 @@
 //! Computes the positions of the scene's items, and the tracks along which messages travel. There
 //! is a layout for each scene size: wide, presenting and narrow.
 
-use crate::draw::{Rect, Room, Track};
+use crate::draw::{Point, Rect, Room, Track};
 use crate::placement::{APP, COORDINATOR, FIRST_SHARD};
 use crate::sim::NodeId;
 
@@ -74,6 +74,25 @@ impl Layout {
             (COORDINATOR, _) => self.track_to_node(self.coordinator, to, 0.2),
             _ => self.track_between_nodes(from, to),
         }
+    }
+
+    /// Returns the path of a new map to a storage node. The maps leave together, pass below the one
+    /// for the app server, and are each drawn above their receiver.
+    pub(super) fn map_track(&self, node: NodeId) -> Track {
+        let (server, frame) = (self.coordinator, self.node(node));
+        let (start, end) =
+            (server.at(server.width * 0.7, server.height), frame.at(frame.width / 2.0, 0.0));
+        let rise = if self.room == Room::Wide { 66.0 } else { 55.0 };
+        let (near, far) = (Point::new(start.x, end.y - rise), end.offset(0.0, -rise));
+        let (radius, width) = (8.0, near.distance(far).max(1.0));
+        let bend = (radius / width).min(0.5);
+        Track::from(start)
+            .line_to(near.offset(0.0, -radius / 2.0))
+            .curve_to(near, near, near.toward(far, bend))
+            .line_to(far.toward(near, bend))
+            .curve_to(far, far, far.offset(0.0, radius))
+            .line_to(end)
+            .resting_before_end(30.0)
     }
 
     /// Returns the path from the app server or the coordinator down to a storage node. It ends

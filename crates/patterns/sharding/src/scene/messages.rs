@@ -14,7 +14,13 @@ use crate::sim::NodeId;
 
 pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
     add_tracks(view, scene);
-    for (flight, sent) in view.shot.flights() {
+    let flights = view.shot.flights();
+    let is_row_full = view.layout.is_narrow()
+        && flights.iter().any(|(flight, sent)| {
+            matches!((flight.progress, sent.message), (Progress::Moving(_), Message::NewMap(_)))
+                && sent.to != APP
+        });
+    for (flight, sent) in flights {
         if matches!(sent.message, Message::Done { .. }) && view.shot.has_cue(NO_MOVE) {
             continue;
         }
@@ -24,6 +30,10 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
         if is_map && flight.progress == Progress::Lost {
             content.label.push_str(": lost");
         }
+        // The narrow layout has room for one row of labels, which the maps for the nodes fill.
+        if is_map && sent.to == APP && is_row_full && flight.progress != Progress::Held {
+            continue;
+        }
         let is_empty_answer = content.color == Some(Color::Bad) && !content.label.is_empty();
         let is_answer = matches!(sent.message, Message::Cart { .. });
         if is_empty_answer || (is_answer && view.shot.has_cue(SHOW_ANSWER)) {
@@ -31,10 +41,8 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
             // phone shows.
             let middle = track.length() / 2.0;
             scene.send(flight, track.resting_before_end(middle), content);
-        } else if is_map && sent.to != APP && !view.layout.is_narrow() {
-            // The new shard map is sent to all nodes at the same time. To keep these messages
-            // apart, each is drawn above its receiver.
-            scene.deliver(flight, track.resting_before_end(48.0), content);
+        } else if is_map && sent.to != APP && !view.shot.is_cut(sent.from, sent.to) {
+            scene.deliver(flight, view.layout.map_track(sent.to), content);
         } else if matches!(sent.message, Message::Handoff { .. } | Message::Ack { .. }) {
             // Handoffs and their ACKs share one line below the nodes. Draw each below its sender,
             // so that their left-to-right order stays that of the nodes.
@@ -94,6 +102,7 @@ fn capsule_content(view: &View<'_>, message: &Message) -> CapsuleContent {
         Message::NewMap(map) if view.shot.has_cue(NO_MOVE) => {
             CapsuleContent::new(format!("{} nodes", map.nodes.len()), map.nodes.len().to_string())
         }
+        Message::NewMap(_) if view.layout.is_narrow() => CapsuleContent::new("Map", "Map"),
         Message::NewMap(_) => CapsuleContent::new("New map", "Map"),
         Message::GetMap => CapsuleContent::new("Get map", "Map?"),
         Message::Done { .. } => CapsuleContent::new("Done", "Done"),

@@ -19,6 +19,8 @@ use crate::sim::sorted::sort_by_key;
 /// Maximum numbers of carts and of points that are drawn one by one.
 const CARTS_MAX: usize = 12;
 const POINTS_MAX: usize = 24;
+/// Minimum distance between two points with a letter. Their circles shrink so as not to overlap.
+const LETTER_SPACING: f64 = 15.5;
 /// Maximum number of arcs. A ring with more points is drawn as this many arcs of equal length.
 const ARCS_MAX: usize = 200;
 
@@ -196,27 +198,34 @@ pub(super) fn points(view: &View<'_>, hashing: &Hashing, geometry: RingGeometry)
     // it is labeled with its node's letter even if other points crowd it.
     let named = next(example_cart(view));
     sort_by_key(&mut points, |point| *point != named);
-    let radius = if view.layout.room == Room::Wide { 11.0 } else { 9.0 };
-    let mut taken: Vec<Rect> = Vec::new();
-    let point = |(hash, node): &(u64, NodeId)| {
-        let (center, color) = (geometry.at(hashing.ring_position(*hash), 0.0), color(*node));
-        let (bounds, key) = (Rect::around(center, 12.0, 14.0), format!("point-{}-{hash}", node.0));
-        // A point that is too close to another one gets no letter.
-        if taken.iter().any(|other| other.overlaps(bounds)) {
-            return Item::new(key, bounds).shape(Shape::circle(center, 3.0).solid(color));
+    let place = |hash: u64| geometry.at(hashing.ring_position(hash), 0.0);
+    let mut lettered: Vec<(u64, NodeId)> = Vec::new();
+    for point in &points {
+        if lettered.iter().all(|it| place(it.0).distance(place(point.0)) >= LETTER_SPACING) {
+            lettered.push(*point);
         }
-        taken.push(bounds);
-        let is_new = view.map.joined() == Some(*node);
+    }
+    let largest = if view.layout.room == Room::Wide { 11.0 } else { 9.0 };
+    let item = |point: &(u64, NodeId)| {
+        let (hash, node) = *point;
+        let (center, color) = (place(hash), color(node));
+        let others = lettered.iter().filter(|it| *it != point);
+        let nearest = others.map(|it| place(it.0).distance(center)).fold(f64::INFINITY, f64::min);
+        let bounds = Rect::around(center, 2.0 * largest, 2.0 * largest);
+        let item = Item::new(format!("point-{}-{hash}", node.0), bounds);
+        // A point that is too close to a letter is a dot, unless the letter's circle would hide it.
+        if !lettered.contains(point) {
+            let dot = Shape::circle(center, 3.0).solid(color);
+            return (nearest >= largest + 3.0).then(|| item.shape(dot));
+        }
+        let is_new = view.map.joined() == Some(node);
         let (fill, ink) = if is_new { (color, Color::On) } else { (color.tint(), color) };
-        Item::new(key, bounds.grown(radius)).shapes([
-            Shape::circle(center, radius).tinted(color).fill(fill),
-            Shape::label(center, letter(*node), MIN_SIZE).fill(ink),
-        ])
+        Some(item.shapes([
+            Shape::circle(center, (nearest / 2.0 - 0.75).min(largest)).tinted(color).fill(fill),
+            Shape::label(center, letter(node), MIN_SIZE).fill(ink),
+        ]))
     };
-    let mut items: Vec<Item> = points.iter().map(point).collect();
-    // Points with a letter come last, so that they are drawn on top.
-    sort_by_key(&mut items, |item| item.shapes.len());
-    items
+    points.iter().filter_map(item).collect()
 }
 
 /// Returns the carts, each tied to its place on the ring by a thin line.

@@ -76,7 +76,7 @@ impl Layout {
             };
         }
         let (margin, gap, widest, top, height) = match self.room {
-            Room::Wide => (10.0, 12.0, 250.0, 264.0, 164.0),
+            Room::Wide => (10.0, 12.0, if self.count > 3 { 228.0 } else { 250.0 }, 264.0, 164.0),
             Room::Presenting => (6.0, 8.0, 220.0, 220.0, 126.0),
             Room::Narrow => (1.0, if self.count > 5 { 2.0 } else { 4.0 }, 160.0, 192.0, 126.0),
         };

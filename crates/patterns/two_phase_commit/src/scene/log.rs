@@ -46,6 +46,10 @@ pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item
             break;
         }
         newest.push((number, name, color, storage));
+        // The story of a takeover does not explain the records that lead to the decision.
+        if ctx.successor().is_some() {
+            break;
+        }
     }
     let mut items = Vec::new();
     if has_disk_icon && !newest.is_empty() {

@@ -15,7 +15,7 @@ pub(super) mod step_card;
 mod total;
 
 use super::balances::{bank_state, initial_total};
-use super::message::Note;
+use super::message::{Message, Note};
 use super::nodes::COORDINATOR;
 use super::record::{Task, Tx, account, money, node};
 use super::{TwoPhaseCommit, Variant, transit};
@@ -69,10 +69,13 @@ pub(super) fn draw(
     scene.items.extend(lesson.backups().map(|id| coordinator::backup(&ctx, id)));
     scene.items.extend(coordinator::missing_credit(&ctx));
     scene.items.extend(shot.has_cue(DEPENDS).then(|| coordinator::dependence(&ctx)));
-    // After a takeover, the messages that the crashed coordinator misses no longer matter.
-    let hides_losses = shot.has_cue(step_card::TAKEOVER) && ctx.has_takeover();
+    let successor = ctx.successor();
     for (flight, sent) in flights {
-        if hides_losses && flight.progress == Progress::Lost {
+        // After a takeover, the messages that the crashed coordinator misses no longer matter, and
+        // the other backups only repeat the decision.
+        let is_decision = matches!(sent.message, Message::Commit { .. } | Message::Abort { .. });
+        let is_repeat = |successor| is_decision && sent.from != successor;
+        if successor.is_some_and(|it| flight.progress == Progress::Lost || is_repeat(it)) {
             continue;
         }
         scene.send(
@@ -99,9 +102,11 @@ impl SceneContext<'_> {
         notes.any(|(.., note)| matches!(note, Note::InDoubt { tx, .. } if *tx == about))
     }
 
-    /// Returns whether a node has taken over from the coordinator.
-    fn has_takeover(&self) -> bool {
-        self.shot.notes().iter().any(|(.., note)| matches!(note, Note::TakesOver { .. }))
+    /// If the story is about a takeover, returns the node that has taken over from the coordinator.
+    fn successor(&self) -> Option<NodeId> {
+        let notes = self.shot.has_cue(step_card::TAKEOVER).then(|| self.shot.notes())?;
+        let takeover = notes.iter().rfind(|(.., note)| matches!(note, Note::TakesOver { .. }));
+        takeover.map(|(_, node, _)| *node)
     }
 
     fn add_tracks(&self, scene: &mut Scene) {
@@ -116,7 +121,7 @@ impl SceneContext<'_> {
                     scene.add_cut(&key, &self.layout.track(from, to));
                 } else if self.shot.has_cue(DEPENDS) {
                     scene.add(self.layout.track(from, to).used(key, Color::Warn));
-                } else if from == COORDINATOR {
+                } else if from == COORDINATOR && self.successor().is_none() {
                     scene.add(self.layout.track(from, to).idle(key));
                 }
             }

@@ -76,7 +76,7 @@ fn content(ctx: &SceneContext<'_>) -> Option<(String, Vec<String>, Color)> {
     } else if shot.has_cue(BLOCKED) {
         let wordings = ["Alone, they might disagree", "They might disagree"];
         say("Neither decides", &wordings, Color::Warn)
-    } else if shot.has_cue(TAKEOVER) && ctx.has_takeover() {
+    } else if ctx.successor().is_some() {
         let wordings = ["No wait for the coordinator", "No need to wait"];
         say("A backup decides", &wordings, Color::Answer)
     } else {

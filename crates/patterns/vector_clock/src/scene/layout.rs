@@ -161,6 +161,21 @@ impl Layout {
         }
     }
 
+    /// Returns the path of an ACK. Between two servers, it runs beside the path of the copy that it
+    /// answers.
+    pub(super) fn reply_track(&self, from: NodeId, to: NodeId) -> Track {
+        let track = self.track(from, to);
+        let (start, end) = (track.at(0.0), track.at(1.0));
+        let (start, end) = match self.arrangement {
+            Arrangement::Pair => (start.offset(0.0, 32.0), end.offset(0.0, 32.0)),
+            Arrangement::PresentedPair => (start.offset(0.0, 20.0), end.offset(0.0, 20.0)),
+            // The path starts beside the copy's label, and slants inward to make room for its own.
+            Arrangement::NarrowPair => (start.offset(56.0, 0.0), end.offset(26.0, 0.0)),
+            _ => return track,
+        };
+        Track::from(start).line_to(end)
+    }
+
     /// Returns the path of a message.
     pub(super) fn track(&self, from: NodeId, to: NodeId) -> Track {
         let ((column, row), (to_column, to_row)) =

@@ -115,7 +115,8 @@ pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: R
         };
         if !(is_new_ack && (is_before_merge || is_crowded)) {
             let content = messages::capsule_content(&ctx, flight, &sent.message.body);
-            scene.send(flight, ctx.layout.track(sent.from, sent.to), content);
+            let track = if flight.is_reply { Layout::reply_track } else { Layout::track };
+            scene.send(flight, track(&ctx.layout, sent.from, sent.to), content);
         }
     }
     scene.summary = ctx.summary();

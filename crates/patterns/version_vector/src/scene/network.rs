@@ -41,7 +41,12 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
         if !shot.world.reaches(sent.from, sent.to) && flight.progress != Progress::Arrived {
             track = up_to_cut(&track, ctx.layout.room);
         }
-        scene.send(*flight, track, capsule_content(ctx, sent.from, sent.message));
+        let mut content = capsule_content(ctx, sent.from, sent.message);
+        // With its vector, a message that a partition has stopped would lie across the crack.
+        if flight.progress == Progress::Lost && scene.item("crack").is_some() {
+            content.cells.clear();
+        }
+        scene.send(*flight, track, content);
         if flight.progress == Progress::Arrived
             && shot.has_cue(cue::ABSORBED)
             && let Some(capsule) = scene.capsules.last_mut()

@@ -2,7 +2,7 @@
 //! source.
 
 use crate::challenge::Challenge;
-use crate::lesson::{Param, Params};
+use crate::lesson::{Choice, Param, Params, choice};
 use crate::link::Link;
 use crate::live::MODE;
 use script::UnpackError;
@@ -11,11 +11,29 @@ use script::UnpackError;
 pub const PATTERN: &str = "write";
 
 pub(crate) const CHALLENGE: &str = "challenge";
+pub(crate) const IDS: &str = "ids";
 const CODE: &str = "code";
+
+choice! {
+    /// The way in which clients choose the `id` of a request.
+    pub(crate) enum Ids {
+        Counted = "counted", "Each client counts its requests";
+        Random = "random", "Ids are unique, but have no order";
+    }
+}
 
 pub(crate) fn params() -> Params {
     let challenge = Param::choice::<Challenge>(CHALLENGE, "Challenge");
-    Params::new(vec![challenge.about("Which task the code solves")]).with_text(CODE)
+    let ids = Param::choice::<Ids>(IDS, "Request ids").about("How clients choose a request’s id");
+    Params::new(vec![challenge.about("Which task the code solves"), ids]).with_text(CODE)
+}
+
+pub(crate) fn with_random_ids(link: Link) -> Link {
+    link.with_param(IDS, Some(Ids::Random.word()))
+}
+
+pub(crate) fn with_plain_ids(link: Link) -> Link {
+    link.with_param(IDS, None)
 }
 
 /// Returns the link of a new live run of `source`.

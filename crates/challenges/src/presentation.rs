@@ -37,7 +37,10 @@ impl Lesson for Scripted {
 
     fn new(values: &Values) -> Self {
         let random_rate = values.count("loss") + values.count("dup");
-        Scripted::from_packed(values.choice(links::CHALLENGE), values.text(), random_rate)
+        let challenge = values.choice(links::CHALLENGE);
+        let mut protocol = Scripted::from_packed(challenge, values.text(), random_rate);
+        protocol.has_random_ids = values.choice::<links::Ids>(links::IDS) == links::Ids::Random;
+        protocol
     }
 
     fn network(&self) -> Network {
@@ -114,7 +117,8 @@ impl Lesson for Scripted {
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
         let name = |node: NodeId| self.challenge.name_of(node);
         if let Some(Event::Fault(Fault::Cut(pairs))) = &moment.step.event {
-            return describe_split(self.challenge, pairs);
+            let names = describe_split(self.challenge, pairs)?;
+            return Some(format!("The network cuts off {names} from the other servers."));
         }
         let (node, note) = moment.notes().next()?;
         match (note, moment.step.event.as_ref()?) {
@@ -189,12 +193,12 @@ fn rows_of(name: &str, state: &str, row: fn(&str, String) -> Row) -> Vec<Row> {
     fields.iter().map(|(key, value)| row(&format!("{name}.{key}"), value.to_string())).collect()
 }
 
-/// Describes a split of the servers into two groups. Clients and the store are in neither.
-fn describe_split(challenge: Challenge, pairs: &[(NodeId, NodeId)]) -> Option<String> {
+/// Names the smaller group of a split into two. Clients and the store are in neither.
+pub(crate) fn describe_split(challenge: Challenge, pairs: &[(NodeId, NodeId)]) -> Option<String> {
     let (far, near): (Vec<NodeId>, Vec<NodeId>) =
         challenge.servers().partition(|node| pairs.contains(&(NodeId(0), *node)));
     let is_split = !far.is_empty() && pairs.len() == 2 * far.len() * near.len();
     let smaller = if far.len() <= near.len() { far } else { near };
     let names: Vec<&str> = smaller.into_iter().map(|node| challenge.name_of(node)).collect();
-    is_split.then(|| format!("The network cuts off {} from the other servers.", listed(&names)))
+    is_split.then(|| listed(&names))
 }

@@ -5,9 +5,12 @@
 //! results in the order of the seeds, so the verdict does not depend on how the work was divided.
 
 pub(crate) mod costs;
+mod hunt;
 mod nemesis;
+mod recipes;
 mod runner;
 mod shorten;
+mod strategies;
 mod task;
 mod verdict;
 pub(crate) mod workloads;
@@ -34,15 +37,12 @@ const BATCH: u32 = 20;
 const FAILURES_MAX: usize = 5;
 /// Number of runs after the first failure in which the test looks for a simpler one.
 const RUNS_AFTER_FAILURE: u32 = 200;
+/// Code that draws random numbers can miss any deadline by bad luck. Version 2 forgives this many
+/// narrow misses in [`RUNS`] runs.
+const UNLUCKY_MAX: u32 = 5;
 /// The engine steps that a test may use from its start. The rest of its limit grows with each run,
 /// so that slow code is stopped early.
 const STEPS_ADVANCED: u64 = 200_000_000;
-
-/// Returns the number of engine steps that the first `runs` runs of a test may use.
-fn steps_allowed(runs: u32) -> u64 {
-    let per_run = (script::limits::TEST_STEPS - STEPS_ADVANCED) / u64::from(RUNS);
-    STEPS_ADVANCED + per_run * u64::from(runs)
-}
 
 /// The runs that a test plays. A worksheet keeps the version with which it was made.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
@@ -71,6 +71,8 @@ pub struct Test {
     runs: u32,
     steps: u64,
     tried: Tried,
+    /// Number of runs that narrowly missed a deadline.
+    unlucky: u32,
     /// The seeds that failed, in order.
     failing: Vec<u32>,
     /// Number of those seeds that have been handed out for shortening.
@@ -93,6 +95,7 @@ impl Test {
             runs: 0,
             steps: 0,
             tried: Tried::default(),
+            unlucky: 0,
             failing: Vec::new(),
             shortening: 0,
             shortened: SortedMap::new(),
@@ -127,7 +130,7 @@ impl Test {
         let last = self.last_seed().min(first.saturating_add(BATCH - 1));
         (first <= last).then(|| {
             self.next_seed = last.saturating_add(1);
-            let steps = steps_allowed(last - self.seeds.start() + 1) - self.steps;
+            let steps = self.steps_allowed(last - self.seeds.start() + 1) - self.steps;
             Task::Try {
                 link: self.link.clone(),
                 version: self.version,
@@ -222,15 +225,25 @@ impl Test {
         }
     }
 
+    /// Returns the number of engine steps that the first `runs` runs may use. The runs of version 2
+    /// are longer, which must not make right code too slow.
+    fn steps_allowed(&self, runs: u32) -> u64 {
+        let per_run = (script::limits::TEST_STEPS - STEPS_ADVANCED) / u64::from(RUNS);
+        let steps = STEPS_ADVANCED + per_run * u64::from(runs);
+        if self.version == Version::One { steps } else { 2 * steps }
+    }
+
     fn is_too_slow(&self) -> bool {
-        self.steps > steps_allowed(self.runs)
+        self.steps > self.steps_allowed(self.runs)
     }
 
     fn read(&mut self, seed: u32, run: &RunSummary) {
         self.runs += 1;
         self.steps += run.steps;
         self.tried.add(&run.tried);
-        if run.has_failed {
+        self.unlucky += u32::from(run.is_unlucky);
+        let is_too_often = self.unlucky > UNLUCKY_MAX * self.runs.div_ceil(RUNS);
+        if run.has_failed || run.is_unlucky && is_too_often {
             self.failing.push(seed);
         }
         if self.is_too_slow() && self.failing.is_empty() {

@@ -1,11 +1,12 @@
-//! Generates the faults of a run from its seed. Faults of nodes are planned ahead, and faults of
-//! messages are drawn as the messages are sent. All are ordinary interventions.
+//! Generates the faults of a run of version 1 from its seed. Faults of nodes are planned ahead, and
+//! faults of messages are drawn as the messages are sent. All are ordinary interventions.
+//! Worksheets rely on these runs, so no draw may change.
 //!
 //! Each run uses only some kinds of fault, and each type of message has its own rates (swarm
 //! testing). Times are in milliseconds.
 
 use super::runner::Runner;
-use super::workloads::{self, Plan, chance, one_of};
+use super::workloads::{self, Plan, Planned, chance, one_of};
 use crate::challenge::{Challenge, Feature, Kind};
 use crate::link::Link;
 use crate::live::{Act, Dice};
@@ -68,29 +69,25 @@ pub(super) fn play(runner: &mut Runner<'_>, base: &Link, seed: u32) -> (Scenario
     nemesis.plan();
     let mut posted = 0;
     loop {
-        for (time, act) in &nemesis.interventions[posted..] {
-            let is_valid = runner.post(*time, act);
-            debug_assert!(is_valid, "{act:?}");
-        }
-        posted = nemesis.interventions.len();
+        posted = nemesis.post(runner, posted);
         let Some(step) = runner.next_step() else { break };
         if posted < INTERVENTIONS_MAX {
             nemesis.react(runner, &step);
         }
     }
-    // The sort is stable, so simultaneous interventions keep the order in which they were posted.
-    sort_by_key(&mut nemesis.interventions, |(time, _)| *time);
-    (runner.scenario(link, nemesis.interventions), nemesis.tried)
+    nemesis.into_run(runner, link)
 }
 
-struct Nemesis {
+pub(super) struct Nemesis {
     challenge: Challenge,
+    /// The time at which the faults end.
+    pub(super) end: u64,
     plan: &'static Plan,
-    dice: Dice,
-    interventions: Vec<(Time, Act)>,
+    pub(super) dice: Dice,
+    pub(super) interventions: Vec<(Time, Act)>,
     tried: Tried,
     /// The server that fails for good, and the time.
-    death: Option<(NodeId, Time)>,
+    pub(super) death: Option<(NodeId, Time)>,
     /// The kinds of fault that this run aims at messages.
     aimed: Vec<Kind>,
     /// The rates of all messages, in a run in which they do not depend on the type.
@@ -104,11 +101,12 @@ struct Nemesis {
 }
 
 impl Nemesis {
-    fn new(challenge: Challenge, seed: u32) -> Nemesis {
+    pub(super) fn new(challenge: Challenge, seed: u32) -> Nemesis {
         let mut dice = Dice::new(seed.into(), challenge as u64, 0);
         let kinds = [Kind::Loss, Kind::Delay, Kind::Copy, Kind::Crash].into_iter();
         Nemesis {
             challenge,
+            end: challenge.plan().end,
             plan: challenge.plan(),
             interventions: Vec::new(),
             tried: Tried::default(),
@@ -124,31 +122,59 @@ impl Nemesis {
     }
 
     /// Adds a request or a fault.
-    fn add(&mut self, kind: Kind, time: Time, act: Act) {
+    pub(super) fn add(&mut self, kind: Kind, time: Time, act: Act) {
         self.tried.0[kind as usize] += 1;
         self.follow_up(time, act);
     }
 
     /// Adds a further part of a fault, such as its repair.
-    fn follow_up(&mut self, time: Time, act: Act) {
+    pub(super) fn follow_up(&mut self, time: Time, act: Act) {
         self.interventions.push((time, act));
     }
 
+    /// Gives `runner` the interventions after the first `posted`, and returns the number of all.
+    pub(super) fn post(&self, runner: &mut Runner<'_>, posted: usize) -> usize {
+        for (time, act) in &self.interventions[posted..] {
+            let is_valid = runner.post(*time, act);
+            debug_assert!(is_valid, "{act:?}");
+        }
+        self.interventions.len()
+    }
+
+    pub(super) fn into_run(mut self, runner: &Runner<'_>, link: Link) -> (Scenario, Tried) {
+        // The sort is stable, so simultaneous interventions keep the order of their posting.
+        sort_by_key(&mut self.interventions, |(time, _)| *time);
+        (runner.scenario(link, self.interventions), self.tried)
+    }
+
     fn plan(&mut self) {
-        let (challenge, end) = (self.challenge, self.plan.end);
-        if challenge.suffers(Kind::Clock) {
-            challenge.servers().for_each(|server| self.maybe_set_clock(server));
+        let (challenge, end) = (self.challenge, self.end);
+        self.plan_clocks();
+        match self.draw_late_death() {
+            Some((ms, server)) => self.add(Kind::Death, at(end + ms), Act::crash(server)),
+            None => self.plan_death(),
         }
-        self.plan_death();
-        for kind in [Kind::Crash, Kind::Pause, Kind::Split] {
-            if challenge.suffers(kind) && chance(&mut self.dice, 60) {
-                (0..self.dice.between(1, 4)).for_each(|_| self.plan_outage(kind));
-            }
-        }
+        self.plan_outages();
         let victim = self.death.map(|(server, _)| server);
         let survivors: Vec<NodeId> = challenge.servers().filter(|it| Some(*it) != victim).collect();
-        for (time, request) in workloads::random(challenge, &mut self.dice, end, &survivors) {
+        let (mut all, last) = workloads::random(challenge, &mut self.dice, end, &survivors);
+        all.extend(last.into_iter().map(|it| Planned { ms: end + it.ms, ..it }));
+        for (time, request) in workloads::interventions(challenge, all) {
             self.add(Kind::Request, time, request);
+        }
+    }
+
+    pub(super) fn plan_clocks(&mut self) {
+        if self.challenge.suffers(Kind::Clock) {
+            self.challenge.servers().for_each(|server| self.maybe_set_clock(server));
+        }
+    }
+
+    pub(super) fn plan_outages(&mut self) {
+        for kind in [Kind::Crash, Kind::Pause, Kind::Split] {
+            if self.challenge.suffers(kind) && chance(&mut self.dice, 60) {
+                (0..self.dice.between(1, 4)).for_each(|_| self.plan_outage(kind));
+            }
         }
     }
 
@@ -163,25 +189,36 @@ impl Nemesis {
         }
     }
 
-    fn plan_death(&mut self) {
-        let (mortal, end) = (self.challenge.spec().mortal.clone(), self.plan.end);
-        if let Some((ms, server)) = self.plan.late_death
-            && chance(&mut self.dice, 30)
-        {
-            self.add(Kind::Death, at(end + ms), Act::crash(server));
-        } else if !mortal.is_empty() && chance(&mut self.dice, 40) {
+    pub(super) fn draw_late_death(&mut self) -> Option<(u64, NodeId)> {
+        self.plan.late_death.filter(|_| chance(&mut self.dice, 30))
+    }
+
+    pub(super) fn plan_death(&mut self) {
+        let (mortal, end) = (&self.challenge.spec().mortal, self.end);
+        if !mortal.is_empty() && chance(&mut self.dice, 40) {
             let server = NodeId(self.dice.between(0, u64::from(mortal.end) - 1) as u16);
             let time = at(if self.dice.one_in(2) { end } else { self.dice.between(1, end) });
-            self.death = Some((server, time));
-            self.add(Kind::Death, time, Act::crash(server));
+            self.kill(server, time);
         }
+    }
+
+    pub(super) fn kill(&mut self, server: NodeId, time: Time) {
+        self.death = Some((server, time));
+        self.add(Kind::Death, time, Act::crash(server));
+    }
+
+    /// Returns a split that cuts off `server`, in a large cluster with some others.
+    pub(super) fn split_around(&mut self, server: NodeId) -> Act {
+        let is_large = self.challenge.spec().servers.len() > 3;
+        let joins = |it: &NodeId| *it == server || is_large && chance(&mut self.dice, 30);
+        Act::split(self.challenge.servers().filter(joins))
     }
 
     /// Plans a crash, a pause or a split, with its repair.
     fn plan_outage(&mut self, kind: Kind) {
-        let (challenge, start) = (self.challenge, self.dice.between(1, self.plan.end - 1));
+        let (challenge, start) = (self.challenge, self.dice.between(1, self.end - 1));
         let servers: Vec<NodeId> = challenge.servers().collect();
-        let (server, longest) = (one_of(&mut self.dice, &servers), self.plan.end - start);
+        let (server, longest) = (one_of(&mut self.dice, &servers), self.end - start);
         let length = match kind {
             Kind::Split => self.dice.between(100, 900),
             _ if challenge.has(Feature::Timely) && self.dice.one_in(2) => {
@@ -192,10 +229,7 @@ impl Nemesis {
         let (from, to) = (at(start), at(start + length.min(longest)));
         match kind {
             Kind::Split => {
-                let joins = |it: &&NodeId| {
-                    **it == server || servers.len() > 3 && chance(&mut self.dice, 30)
-                };
-                let split = Act::split(servers.iter().filter(joins).copied());
+                let split = self.split_around(server);
                 self.add(kind, from, split);
                 self.follow_up(to, Act::Heal);
             }
@@ -208,35 +242,34 @@ impl Nemesis {
         }
     }
 
-    fn may_restart(&self, server: NodeId, time: Time) -> bool {
+    pub(super) fn may_restart(&self, server: NodeId, time: Time) -> bool {
         self.death.is_none_or(|(victim, death)| victim != server || time < death)
     }
 
-    fn crash(&mut self, server: NodeId, from: Time, to: Time) {
+    pub(super) fn crash(&mut self, server: NodeId, from: Time, to: Time) {
         self.add(Kind::Crash, from, Act::crash(server));
         self.follow_up(to, Act::restart(server));
     }
 
     /// Draws a number whose order of magnitude is uniform.
-    fn mostly_short(&mut self, least: u64, most: u64) -> u64 {
+    pub(super) fn mostly_short(&mut self, least: u64, most: u64) -> u64 {
         let low = least << self.dice.between(0, (most / least).ilog2().into());
         self.dice.between(low, most.min(2 * low))
     }
 
-    fn react(&mut self, runner: &Runner<'_>, step: &Step<Scripted>) {
+    pub(super) fn react(&mut self, runner: &Runner<'_>, step: &Step<Scripted>) {
         if let (Some(Event::Deliver { to, .. }), Outcome::Done) =
             (&step.event, step.applied.outcome)
         {
             self.release(*to, step.time);
         }
-        if step.time >= at(self.plan.end) {
+        if step.time >= at(self.end) {
             return;
         }
         let sent = step.sent.iter().map(|id| &runner.messages()[*id as usize]);
         for envelope in sent.filter(|envelope| envelope.copy_of.is_none()) {
             let (name, rates) = (envelope.name, self.rates_of(&envelope.message.kind));
-            let has_client = self.challenge.is_client(name.from.max(name.to));
-            if name.from != name.to && (!has_client || self.challenge.has_lossy_clients()) {
+            if self.may_disturb(name) {
                 self.disturb(name, rates, step.time);
             }
             if self.challenge.is_server(name.to) && chance(&mut self.dice, rates.crash) {
@@ -262,20 +295,40 @@ impl Nemesis {
         })
     }
 
+    pub(super) fn may_disturb(&self, name: MessageName) -> bool {
+        let has_client = self.challenge.is_client(name.from.max(name.to));
+        name.from != name.to && (!has_client || self.challenge.has_lossy_clients())
+    }
+
     fn disturb(&mut self, name: MessageName, rates: Rates, sent: Time) {
-        let fault = |fault| Act::Message(name, fault);
         if chance(&mut self.dice, rates.loss) && self.may_lose(name) {
-            self.lost.push(name);
-            self.add(Kind::Loss, sent, fault(MessageFault::Drop));
+            self.lose(name, sent);
         } else if chance(&mut self.dice, rates.delay) {
-            let delay = Span(HOP.0 + self.draw_lateness(name, sent).0);
-            self.add(Kind::Delay, sent, fault(MessageFault::Delay(delay)));
+            let lateness = self.draw_lateness(name, sent);
+            self.delay(name, sent, lateness);
         } else if chance(&mut self.dice, rates.copy) {
-            self.add(Kind::Copy, sent.after(Span::ms(1)), fault(MessageFault::Duplicate));
-            // The original has arrived by then, so the delay applies only to the copy.
-            let delay = self.draw_lateness(name, sent);
-            self.follow_up(sent.after(HOP), fault(MessageFault::Delay(delay)));
+            let lateness = self.draw_lateness(name, sent);
+            self.copy(name, sent, lateness);
         }
+    }
+
+    /// Loses a message, if the challenge allows it.
+    pub(super) fn lose(&mut self, name: MessageName, sent: Time) {
+        if self.may_lose(name) {
+            self.lost.push(name);
+            self.add(Kind::Loss, sent, Act::Message(name, MessageFault::Drop));
+        }
+    }
+
+    pub(super) fn delay(&mut self, name: MessageName, sent: Time, lateness: Span) {
+        let delay = MessageFault::Delay(Span(HOP.0 + lateness.0));
+        self.add(Kind::Delay, sent, Act::Message(name, delay));
+    }
+
+    pub(super) fn copy(&mut self, name: MessageName, sent: Time, lateness: Span) {
+        self.add(Kind::Copy, sent.after(Span::ms(1)), Act::Message(name, MessageFault::Duplicate));
+        // The original has arrived by then, so the delay applies only to the copy.
+        self.follow_up(sent.after(HOP), Act::Message(name, MessageFault::Delay(lateness)));
     }
 
     /// Whether the challenge allows `name` to be lost. The failure detector limits losses in a row.
@@ -332,6 +385,6 @@ impl Nemesis {
     }
 }
 
-fn at(ms: u64) -> Time {
+pub(super) fn at(ms: u64) -> Time {
     Time(ms * 1_000)
 }

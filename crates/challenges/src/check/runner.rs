@@ -35,6 +35,8 @@ pub(super) struct Runner<'p> {
     pub(super) steps: u64,
     /// Number of events in all runs.
     pub(super) events: u64,
+    /// Whether the code has drawn a random number or wait in any run.
+    pub(super) has_drawn: bool,
 }
 
 impl<'p> Runner<'p> {
@@ -50,6 +52,7 @@ impl<'p> Runner<'p> {
             disk_writes: 0,
             steps: 0,
             events: 0,
+            has_drawn: false,
         }
     }
 
@@ -95,30 +98,34 @@ impl<'p> Runner<'p> {
     }
 
     pub(super) fn next_step(&mut self) -> Option<Step<Scripted>> {
-        while self.failure.is_none() {
-            match self.simulation.step_until(self.horizon) {
-                Ok(Some(step)) => {
-                    self.record(&step);
-                    return Some(step);
-                }
-                Ok(None) if self.horizon < self.recovery_time() => {
-                    self.horizon = self.recovery_time();
-                }
-                Ok(None) => break,
-                Err(_) => {
-                    let text = "Send fewer messages, or run timers less often.";
-                    let violation = Violation::new(LIMIT, "A run has too many events", text);
-                    self.fail(Violation { time: self.simulation.now(), ..violation });
-                }
+        loop {
+            let step = self.step_until(self.horizon);
+            if step.is_some() || self.has_failed() || self.horizon >= self.recovery_time() {
+                return step;
             }
+            self.horizon = self.recovery_time();
         }
-        None
+    }
+
+    /// Plays the next step, if it is due by `until` and the run has not failed.
+    pub(super) fn step_until(&mut self, until: Time) -> Option<Step<Scripted>> {
+        if self.has_failed() {
+            return None;
+        }
+        let Ok(step) = self.simulation.step_until(until) else {
+            let text = "Send fewer messages, or run timers less often.";
+            let violation = Violation::new(LIMIT, "A run has too many events", text);
+            self.fail(Violation { time: self.simulation.now(), ..violation });
+            return None;
+        };
+        step.inspect(|step| self.record(step))
     }
 
     fn record(&mut self, step: &Step<Scripted>) {
         self.events += 1;
         for (_, effect) in &step.applied.effects {
             if let Effect::Note(Note::Handled(call)) = effect {
+                self.has_drawn |= !step.applied.rolls.is_empty();
                 self.disk_writes += u32::from(call.changes_disk);
                 self.steps += if call.is_idle() { call.steps / IDLE_DISCOUNT } else { call.steps };
             }
@@ -141,7 +148,7 @@ impl<'p> Runner<'p> {
             Judge::Answers(_) => Span(0),
         };
         let last_fault = self.history().faults.last_end().unwrap_or_default();
-        last_fault.after(self.challenge().spec().grace).after(watched_for)
+        last_fault.after(self.history().grace()).after(watched_for)
     }
 }
 

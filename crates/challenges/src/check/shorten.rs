@@ -1,15 +1,18 @@
 //! Shortens a failing run with the general shrinker, within a limit on its work.
 
+use super::Version;
 use super::runner::Runner;
 use super::verdict::Failed;
 use crate::entry::lesson;
 use crate::guarantees::LIMIT;
 use crate::link::Link;
+use crate::links::with_plain_ids;
 use crate::live::{Act, Target};
+use crate::protocol::{HOP, Scripted};
 use crate::run::trial::Breach;
-use crate::sim::Time;
 use crate::sim::fault::MessageFault;
 use crate::sim::sorted::sort_by_key;
+use crate::sim::{Span, Time};
 use fault_search::{Scenario, Shortening};
 
 /// Maximum number of events and of engine steps for shortening one run.
@@ -28,6 +31,8 @@ const KINDS: [&[&str]; 7] = [
 ];
 
 pub(super) struct Shortener {
+    protocol: Scripted,
+    version: Version,
     shortening: Shortening<'static>,
     is_done: bool,
     events: u64,
@@ -36,34 +41,43 @@ pub(super) struct Shortener {
 
 impl Shortener {
     /// Starts with `run`, which `runner` has just played to its failure.
-    pub(super) fn new(runner: &mut Runner<'_>, run: Scenario) -> Shortener {
+    pub(super) fn new(runner: &mut Runner<'_>, run: Scenario, version: Version) -> Shortener {
         let (_, breach) = runner.failure().expect("the run has failed").clone();
+        let mut protocol = runner.protocol().clone();
+        if std::mem::take(&mut protocol.has_random_ids) {
+            let plain = Scenario { base: with_plain_ids(run.base.clone()), ..run.clone() };
+            let mut runner = Runner::new(&protocol);
+            if runner.play(&plain).is_some() {
+                return Shortener::new(&mut runner, plain, version);
+            }
+        }
         // Runs that reach the limit on events are too long to play many times.
         let is_done = breach.guarantee == LIMIT;
         let (run, breach) = if is_done { (run, breach) } else { prune(runner, run, breach) };
-        Shortener {
-            shortening: Shortening::new(lesson(), run, breach),
-            is_done,
-            events: 0,
-            steps: 0,
-        }
+        let (protocol, shortening) =
+            (runner.protocol().clone(), Shortening::new(lesson(), run, breach));
+        Shortener { protocol, version, shortening, is_done, events: 0, steps: 0 }
     }
 
     /// Tries one simpler run. Returns the result once there is nothing left to try.
-    pub(super) fn step(&mut self, runner: &mut Runner<'_>) -> Option<Failed> {
+    pub(super) fn step(&mut self) -> Option<Failed> {
+        let runner = &mut Runner::new(&self.protocol);
         if self.is_done {
             return Some(self.result(runner));
         }
-        let (events, steps) = (runner.events, script::steps_used());
+        let steps = script::steps_used();
         let goes_on = self.shortening.step(runner);
-        self.events += runner.events - events;
+        self.events += runner.events;
         self.steps += script::steps_used() - steps;
         self.is_done = !goes_on || self.events > EVENTS_MAX || self.steps > STEPS_MAX;
         None
     }
 
     fn result(&self, runner: &mut Runner<'_>) -> Failed {
-        let run = with_timely_faults(runner, self.shortening.simplest());
+        let mut run = with_timely_faults(runner, self.shortening.simplest());
+        if self.version == Version::Two {
+            run = in_true_order(runner, run);
+        }
         let (violation, _) = runner.play(&run).expect("a link replays its run").clone();
         let requests = run.acts.iter().filter(|(_, act)| matches!(act, Act::Command(..))).count();
         let (requests, faults) = (requests as u32, run.faults(lesson()).len() as u32);
@@ -118,6 +132,45 @@ fn with_timely_faults(runner: &mut Runner<'_>, run: Scenario) -> Scenario {
     }
     sort_by_key(&mut moved.acts, |(time, _)| *time);
     if runner.play(&moved).map(|(_, breach)| breach) == before.as_ref() { moved } else { run }
+}
+
+/// Moves the faults that still wait for their messages, one message at a time, as long as the same
+/// guarantee breaks. A waiting delay misses a copy, so it then follows the original's arrival.
+fn in_true_order(runner: &mut Runner<'_>, mut run: Scenario) -> Scenario {
+    let name_of = |(_, act): &(Time, Act)| match act {
+        Act::Message(name, _) => Some(*name),
+        _ => None,
+    };
+    for name in run.acts.iter().filter_map(name_of).collect::<Vec<_>>() {
+        let guarantee = runner.play(&run).map(|(_, breach)| breach.guarantee);
+        let Some(sent) = runner.messages().iter().find(|it| it.name == name).map(|it| it.sent)
+        else {
+            continue;
+        };
+        let (mut moved, mut is_copied) = (run.clone(), false);
+        let is_early = |it: &&mut (Time, Act)| name_of(it) == Some(name) && it.0 < sent;
+        for (time, act) in moved.acts.iter_mut().filter(is_early) {
+            *time = match act {
+                Act::Message(_, MessageFault::Duplicate) => {
+                    is_copied = true;
+                    sent.after(Span::ms(1))
+                }
+                Act::Message(_, MessageFault::Delay(delay)) if is_copied => {
+                    *delay = Span(delay.0.saturating_sub(HOP.0).max(1_000));
+                    sent.after(HOP)
+                }
+                _ => sent,
+            };
+        }
+        sort_by_key(&mut moved.acts, |(time, _)| *time);
+        if moved.acts != run.acts
+            && let Some((_, breach)) = runner.play(&moved)
+            && Some(breach.guarantee) == guarantee
+        {
+            run = Shortening::new(lesson(), moved, breach.clone()).simplest();
+        }
+    }
+    run
 }
 
 /// Replaces each delay that a `deliver` ends early with a shorter delay.

@@ -5,11 +5,12 @@ use super::nemesis::{self, Tried};
 use super::runner::Runner;
 use super::shorten::Shortener;
 use super::verdict::Failed;
-use super::{FAILURES_MAX, Version, workloads};
+use super::{FAILURES_MAX, Version, hunt, workloads};
 use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::protocol::Scripted;
 use ::lesson::split_point;
+use fault_search::Scenario;
 use serde::{Deserialize, Serialize};
 
 /// A part of a test. Its link holds the challenge and the code.
@@ -37,6 +38,8 @@ pub enum TaskResult {
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 pub struct RunSummary {
     pub(super) has_failed: bool,
+    /// Whether code that draws random numbers missed a deadline, but passed with a longer one.
+    pub(super) is_unlucky: bool,
     pub(super) steps: u64,
     pub(super) tried: Tried,
 }
@@ -65,26 +68,20 @@ split_point!("write_checks", pub fn begin(task: &Task) -> Box<dyn Work> = new_wo
 
 fn new_work(task: &Task) -> Box<dyn Work> {
     let protocol = Scripted::new(&Scripted::params().resolve(&task.link().params).0);
-    let progress = Progress { task: task.clone(), runs: Vec::new(), shortener: None };
-    Box::new(Job { protocol, progress })
+    Box::new(Job { task: task.clone(), protocol, runs: Vec::new(), shortener: None })
 }
 
 struct Job {
-    protocol: Scripted,
-    progress: Progress,
-}
-
-struct Progress {
     task: Task,
+    protocol: Scripted,
     runs: Vec<(u32, RunSummary)>,
     shortener: Option<Shortener>,
 }
 
 impl Work for Job {
     fn advance(&mut self, has_time: &dyn Fn() -> bool) -> Option<TaskResult> {
-        let mut runner = Runner::new(&self.protocol);
         loop {
-            let result = self.progress.step(&mut runner);
+            let result = self.step();
             if result.is_some() || !has_time() {
                 return result;
             }
@@ -92,36 +89,37 @@ impl Work for Job {
     }
 }
 
-impl Progress {
-    fn step(&mut self, runner: &mut Runner<'_>) -> Option<TaskResult> {
+impl Job {
+    fn step(&mut self) -> Option<TaskResult> {
         match (&self.task, &mut self.shortener) {
             (Task::Measure(link), None) => {
+                let runner = &mut Runner::new(&self.protocol);
                 let run = runner.scenario(link.clone(), workloads::steady(runner.challenge()));
                 if runner.play(&run).is_none() {
                     let (costs, failed) = costs::measure(runner, run.link());
                     return Some(TaskResult::Measured(costs, failed));
                 }
-                self.shortener = Some(Shortener::new(runner, run));
+                self.shortener = Some(Shortener::new(runner, run, Version::One));
                 None
             }
             (Task::Measure(_), Some(shortener)) => {
-                Some(TaskResult::Measured(Vec::new(), Some(shortener.step(runner)?)))
+                Some(TaskResult::Measured(Vec::new(), Some(shortener.step()?)))
             }
-            (Task::Shorten(link, _, seed), None) => {
-                let (run, _) = nemesis::play(runner, link, *seed);
-                self.shortener = Some(Shortener::new(runner, run));
+            (Task::Shorten(link, version, seed), None) => {
+                let protocol = version.protocol(&self.protocol, *seed);
+                let runner = &mut Runner::new(&protocol);
+                let (run, _) = version.play(runner, link, *seed);
+                self.shortener = Some(Shortener::new(runner, run, *version));
                 None
             }
             (Task::Shorten(.., seed), Some(shortener)) => {
-                let failed = Failed { seed: Some(*seed), ..shortener.step(runner)? };
+                let failed = Failed { seed: Some(*seed), ..shortener.step()? };
                 Some(TaskResult::Shortened(*seed, failed))
             }
-            (Task::Try { link, seeds: (first, last), steps, .. }, _) => {
+            (Task::Try { link, version, seeds: (first, last), steps }, _) => {
                 let seed = first + self.runs.len() as u32;
-                let (_, tried) = nemesis::play(runner, link, seed);
-                let run =
-                    RunSummary { has_failed: runner.has_failed(), steps: runner.steps, tried };
-                self.runs.push((seed, run));
+                let protocol = version.protocol(&self.protocol, seed);
+                self.runs.push((seed, version.try_run(protocol, link, seed)));
                 let runs = || self.runs.iter().map(|(_, run)| run);
                 let is_done = seed >= *last
                     || runs().filter(|run| run.has_failed).count() == FAILURES_MAX
@@ -129,5 +127,34 @@ impl Progress {
                 is_done.then(|| TaskResult::Tried(std::mem::take(&mut self.runs)))
             }
         }
+    }
+}
+
+impl Version {
+    /// Returns the protocol for the run of `seed`.
+    fn protocol(self, usual: &Scripted, seed: u32) -> Scripted {
+        let mut protocol = usual.clone();
+        protocol.has_random_ids = self == Version::Two && hunt::is_scrambled(seed);
+        protocol
+    }
+
+    fn play(self, runner: &mut Runner<'_>, link: &Link, seed: u32) -> (Scenario, Tried) {
+        match self {
+            Version::One => nemesis::play(runner, link, seed),
+            Version::Two => hunt::play(runner, link, seed),
+        }
+    }
+
+    fn try_run(self, mut protocol: Scripted, link: &Link, seed: u32) -> RunSummary {
+        let mut runner = Runner::new(&protocol);
+        let (_, tried) = self.play(&mut runner, link, seed);
+        let (has_failed, steps) = (runner.has_failed(), runner.steps);
+        let is_unlucky = self == Version::Two && has_failed && runner.has_drawn && {
+            protocol.is_lenient = true;
+            let mut runner = Runner::new(&protocol);
+            self.play(&mut runner, link, seed);
+            !runner.has_failed()
+        };
+        RunSummary { has_failed: has_failed && !is_unlucky, is_unlucky, steps, tried }
     }
 }

@@ -18,8 +18,11 @@ pub(crate) const READ: usize = 1;
 pub(crate) struct Plan {
     /// The time at which the faults usually end.
     pub(crate) end: u64,
-    /// The longest delay of a message.
+    /// The longest usual delay of a message.
     pub(crate) slowest: u64,
+    /// Maximum number of changes that the strategies put into a run. Right code must work them off
+    /// within the grace period, and a check for linearizability is exponential in them.
+    pub(crate) changes_max: u64,
     /// A server that may fail for good after the faults, and how long after them.
     pub(crate) late_death: Option<(u64, NodeId)>,
     /// Returns the requests of the run without faults.
@@ -30,6 +33,7 @@ pub(crate) struct Plan {
 }
 
 /// A request, before it gets its values.
+#[derive(Copy, Clone)]
 pub(crate) struct Planned {
     pub(crate) ms: u64,
     pub(crate) kind: usize,
@@ -46,14 +50,27 @@ pub(crate) fn request(ms: u64, kind: usize, server: NodeId) -> Planned {
     Planned { ms, kind, server, client: None, serial: None, amount: None }
 }
 
-/// Returns the requests as interventions, in time order.
-fn interventions(challenge: Challenge, mut all: Vec<Planned>) -> Vec<(Time, Act)> {
-    sort_by_key(&mut all, |planned| planned.ms);
-    let (spec, mut counts) = (challenge.spec(), [0; 2]);
-    let intervention = |(turn, planned): (usize, Planned)| {
-        let client = challenge.client(planned.client.unwrap_or(turn % spec.clients.len()));
-        let serial = planned.serial.unwrap_or(counts[planned.kind]);
-        counts[planned.kind] += 1;
+/// Gives requests their clients and their values.
+pub(super) struct Numbering {
+    challenge: Challenge,
+    /// Number of requests of each type so far.
+    counts: [usize; 2],
+    /// The first serial number and an odd stride, if the values have no order.
+    order: Option<(u64, u64)>,
+}
+
+impl Numbering {
+    pub(super) fn new(challenge: Challenge, order: Option<(u64, u64)>) -> Numbering {
+        Numbering { challenge, counts: [0; 2], order }
+    }
+
+    pub(super) fn intervention(&mut self, planned: Planned) -> (Time, Act) {
+        let (spec, count) = (self.challenge.spec(), self.counts[planned.kind]);
+        let turn = (self.counts[CHANGE] + self.counts[READ]) % spec.clients.len();
+        self.counts[planned.kind] += 1;
+        let client = self.challenge.client(planned.client.unwrap_or(turn));
+        let scrambled = self.order.map(|(first, stride)| (first + count as u64 * stride) % 256);
+        let serial = planned.serial.unwrap_or(scrambled.map_or(count, |it| it as usize));
         let mut act = spec.requests[planned.kind].act((client, planned.server), serial);
         if let (Some(amount), Act::Command(_, _, args)) = (planned.amount, &mut act)
             && let Some(last) = args.last_mut()
@@ -61,8 +78,14 @@ fn interventions(challenge: Challenge, mut all: Vec<Planned>) -> Vec<(Time, Act)
             *last = Arg::Number(amount.cast_signed());
         }
         (Time(planned.ms * 1_000), act)
-    };
-    all.into_iter().enumerate().map(intervention).collect()
+    }
+}
+
+/// Returns the requests as interventions, in time order.
+pub(super) fn interventions(challenge: Challenge, mut all: Vec<Planned>) -> Vec<(Time, Act)> {
+    sort_by_key(&mut all, |planned| planned.ms);
+    let mut numbering = Numbering::new(challenge, None);
+    all.into_iter().map(|planned| numbering.intervention(planned)).collect()
 }
 
 /// Returns the interventions of the run without faults.
@@ -81,13 +104,14 @@ pub(crate) fn reads(servers: &[NodeId], first: u64, gap: u64) -> Vec<Planned> {
     (0..).zip(servers).map(|(turn, server)| request(first + gap * turn, READ, *server)).collect()
 }
 
-/// Returns the requests of a run whose faults end at `end`, and in which `survivors` stay alive.
+/// Returns the requests of a run whose faults end at `end`, and in which `survivors` stay alive,
+/// and its final requests, whose times count from `end`.
 pub(super) fn random(
     challenge: Challenge,
     dice: &mut Dice,
     end: u64,
     survivors: &[NodeId],
-) -> Vec<(Time, Act)> {
+) -> (Vec<Planned>, Vec<Planned>) {
     let mut workload = Workload {
         challenge,
         end,
@@ -98,9 +122,10 @@ pub(super) fn random(
         favor_percent: one_of(dice, &[0, 0, 50, 90]),
         dice,
         all: Vec::new(),
+        last: Vec::new(),
     };
     (challenge.plan().random)(&mut workload);
-    interventions(challenge, workload.all)
+    (workload.all, workload.last)
 }
 
 pub(crate) fn one_of<T: Copy>(dice: &mut Dice, all: &[T]) -> T {
@@ -125,12 +150,13 @@ pub(crate) struct Workload<'d> {
     favorite: usize,
     favor_percent: u64,
     pub(crate) all: Vec<Planned>,
+    last: Vec<Planned>,
 }
 
 impl Workload<'_> {
     /// Adds requests that test progress. Their times count from the end of the faults.
     pub(crate) fn finally(&mut self, all: impl IntoIterator<Item = Planned>) {
-        self.all.extend(all.into_iter().map(|it| Planned { ms: self.end + it.ms, ..it }));
+        self.last.extend(all);
     }
 
     pub(crate) fn repeat(

@@ -52,6 +52,7 @@ pub(super) const DEFINITION: Definition = Definition {
     plan: Plan {
         end: 1_500,
         slowest: 800,
+        changes_max: 48,
         late_death: None,
         steady: || changes(20, 10, 30, |_| 0),
         random,
@@ -73,14 +74,15 @@ const TASK: Task = Task {
     guarantees: &[
         "Each key has one receipt of its own.",
         "The total includes every confirmed payment, and none twice.",
-        "Requests get answers once the faults have stopped for 0.1\u{a0}s.",
+        "Once the faults have stopped for 0.1\u{a0}s, a request succeeds within 1\u{a0}s.",
     ],
     faults: &[
         (
             Style::Split,
             "Messages get lost, arrive late or arrive twice. A phone retries every 200\u{a0}ms.",
         ),
-        (Style::Crash, "The server crashes and restarts."),
+        (Style::Crash, "The server crashes, and restarts up to 20\u{a0}s later."),
+        IDS,
     ],
     passed: "Every payment was charged once and kept its receipt.",
     explanation: "The server recognizes a repeated key even after a crash, so it can answer again \

@@ -29,6 +29,7 @@ pub(super) const DEFINITION: Definition = Definition {
     plan: Plan {
         end: 3_000,
         slowest: 800,
+        changes_max: 0,
         late_death: None,
         steady: Vec::new,
         random: |_| {},
@@ -52,10 +53,9 @@ const TASK: Task = Task {
     guarantees: &[
         "All controllers name the same leader for a term, or `null`.",
         "A controller’s term never falls.",
-        "Once the faults have stopped for 2\u{a0}s, all have named one running leader for \
-         0.5\u{a0}s.",
+        "Once the faults have stopped for 2\u{a0}s, all name one running leader and keep it.",
     ],
-    faults: &[NETWORK, CONTROLLER_CRASHES, CONTROLLER_PAUSES],
+    faults: &[NETWORK, CRASHES, DEATH, PAUSES],
     passed: "No term had two leaders, and a failed leader was replaced.",
     explanation: "Each term belongs to at most one controller, even across crashes, and a failed \
                   leader leads to a new term. Messages fall with slower heartbeats, at the price \
@@ -94,9 +94,6 @@ fn finding(server: &Server, code: &str) -> Option<(String, Color)> {
     })
 }
 
-/// How long all controllers must have named the leader by the end of the grace period.
-const STABLE: Span = Span::ms(500);
-
 /// The terms and leaders that the controllers have named so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Terms {
@@ -130,9 +127,10 @@ impl Terms {
 }
 
 fn agreement(history: &History) -> Ruling {
-    let grace = Election.spec().grace;
-    let deadline = history.faults.calm_since().map(|since| since.after(grace));
-    let Some(deadline) = deadline.filter(|deadline| *deadline < history.now) else { return Ok(()) };
+    let grace = history.grace();
+    if history.faults.calm_since().is_none_or(|since| since.after(grace) >= history.now) {
+        return Ok(());
+    }
     let views = history.watch.named.iter();
     let views = views.map(|(node, (named, since))| (*node, named.first().copied(), *since));
     let Some((_, leader, _)) = views.clone().next() else { return Ok(()) };
@@ -142,14 +140,12 @@ fn agreement(history: &History) -> Ruling {
         "No leader was elected"
     } else if leader.is_some_and(|leader| history.faults.status(leader) != Status::Up) {
         "The leader is down, and was not replaced"
-    } else if views.clone().any(|(.., since)| since.after(STABLE) > deadline) {
-        "The leader was chosen too late"
     } else {
         return Ok(());
     };
     let text = format!(
-        "After {grace} without a new fault, all running controllers must have named one running \
-         leader for {STABLE}, and must keep it."
+        "After {grace} without a new fault, all running controllers must name one running leader, \
+         and must keep it."
     );
     let exhibits = views.map(|(node, leader, since)| naming(since, node, leader));
     Err(Violation::new(ELECTS, title, &text).showing(exhibits))

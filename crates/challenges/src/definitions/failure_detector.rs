@@ -29,6 +29,7 @@ pub(super) const DEFINITION: Definition = Definition {
     plan: Plan {
         end: 4_000,
         slowest: 300,
+        changes_max: 0,
         late_death: None,
         steady: Vec::new,
         random: |_| {},
@@ -57,7 +58,8 @@ const TASK: Task = Task {
             Style::Split,
             "Messages arrive up to 300\u{a0}ms late or arrive twice, and two in a row can be lost.",
         ),
-        CRASHES_AND_DEATH,
+        CRASHES,
+        DEATH,
         CLOCKS,
     ],
     passed: "Every crash was noticed in time, and no healthy server was suspected.",

@@ -44,6 +44,7 @@ pub(super) const DEFINITION: Definition = Definition {
     plan: Plan {
         end: 3_000,
         slowest: 3_000,
+        changes_max: 14,
         late_death: None,
         steady: || changes(10, 10, 300, |turn| turn % 2),
         random,
@@ -61,28 +62,31 @@ const TASK: Task = Task {
     text: "Workers A and B add prices to a history in a store, by reading it and writing it back. \
            No price may be lost or added twice, even when a worker freezes or fails for good. C \
            can coordinate them, but cannot reach `\"store\"`. The store answers `refused` if a \
-           `token` is below the highest that it has seen. The token is optional, and answers \
-           repeat the `id`.",
+           `token` is below the highest that it has seen. The token is optional. Give each request \
+           to the store an `id` of your own: its answer repeats that `id`, and has none otherwise.",
     runs_on: "A, B and C",
     requests: &[
         ("record {price} at A or B", "{}"),
-        ("get {token} to the store", "{prices}"),
-        ("put {token, prices} to the store", "{}"),
+        ("get {id, token} to the store", "{id, prices}"),
+        ("put {id, token, prices} to the store", "{id}"),
     ],
     guarantees: &[
         "The history only grows, and has no price twice.",
         "The history holds every confirmed price.",
-        "Once the faults have stopped for 1\u{a0}s, a request succeeds if at most one other is \
-         within 1\u{a0}s of it.",
+        "Once the faults have stopped for 1\u{a0}s, a request succeeds within 1\u{a0}s if at most \
+         one other is within 1\u{a0}s of it.",
     ],
     faults: &[
+        NETWORK,
         (
             Style::Split,
-            "Messages between servers get lost, arrive up to 3\u{a0}s late or arrive twice, and \
-             the network splits.",
+            "Messages to and from the store also get lost, arrive late or arrive twice.",
         ),
-        (Style::Crash, "Servers crash and restart, and one worker may fail for good."),
-        (Style::Pause, "Servers pause, and their clocks drift."),
+        CRASHES,
+        (Style::Crash, "One worker may fail for good."),
+        PAUSES,
+        (Style::Pause, "The servers’ clocks differ, and run at 80% to 125% of the true speed."),
+        IDS,
     ],
     passed: "The history kept every confirmed price, and the workers kept going.",
     explanation: "A worker that has lost its turn cannot overwrite newer prices, however late its \

@@ -48,6 +48,7 @@ pub(super) const DEFINITION: Definition = Definition {
     plan: Plan {
         end: 1_200,
         slowest: 400,
+        changes_max: 24,
         late_death: None,
         steady,
         random,
@@ -73,14 +74,7 @@ const TASK: Task = Task {
         ALWAYS_ANSWERS,
         "Without faults, 30 posts in a run of 4.5\u{a0}s take at most 8 messages each.",
     ],
-    faults: &[
-        (
-            Style::Split,
-            "Messages between servers get lost, arrive up to 0.4\u{a0}s late or arrive twice, and \
-             the network splits.",
-        ),
-        CRASHES_AND_DEATH,
-    ],
+    faults: &[NETWORK, CRASHES, DEATH, IDS],
     passed: "Every post reached every surviving server, within the budget.",
     explanation: "Servers also pass on the posts of others and keep trying, so a post does not \
                   depend on one message or one server. Messages fall when each carries more posts, \
@@ -128,7 +122,7 @@ fn safety(history: &History, read: &Request) -> Ruling {
 }
 
 fn convergence(history: &History, read: &Request) -> Ruling {
-    let (texts, grace) = (items(read, "texts"), history.challenge.spec().grace);
+    let (texts, grace) = (items(read, "texts"), history.grace());
     let is_due = |it: &&Request| {
         it.precedes_by(grace, read) && history.faults.status(it.server) == Status::Up
     };

@@ -49,6 +49,7 @@ pub(super) const DEFINITION: Definition = Definition {
     plan: Plan {
         end: 1_500,
         slowest: 800,
+        changes_max: 32,
         late_death: None,
         steady: || changes(20, 10, 50, |turn| turn % 3),
         random,
@@ -74,7 +75,7 @@ const TASK: Task = Task {
         "Every server has every confirmed like once the faults have stopped for 1\u{a0}s.",
         ALWAYS_ANSWERS,
     ],
-    faults: &[NETWORK, CRASHES],
+    faults: &[NETWORK, CRASHES, IDS],
     passed: "No like was lost or counted twice, and the servers caught up.",
     explanation: "A confirmed like survives a crash, and hearing of it late or twice does no harm. \
                   Messages fall when the servers exchange likes less often, or only while another \
@@ -123,7 +124,7 @@ fn safety(history: &History, request: &Request) -> Ruling {
 }
 
 fn convergence(history: &History, request: &Request) -> Ruling {
-    let grace = history.challenge.spec().grace;
+    let grace = history.grace();
     let old = likes(history, |like| like.precedes_by(grace, request));
     if whole_number(history, request, "count")? >= old.into() {
         return Ok(());

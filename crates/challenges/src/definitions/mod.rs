@@ -126,14 +126,14 @@ const C: NodeId = NodeId(2);
 
 const NETWORK: (Style, &str) = (
     Style::Split,
-    "Messages between servers get lost, arrive late or arrive twice, and the network splits.",
+    "Messages between servers get lost, arrive late or arrive twice, and the network splits, for \
+     up to 20\u{a0}s.",
 );
-const CRASHES: (Style, &str) = (Style::Crash, "Servers crash and restart.");
-const CRASHES_AND_DEATH: (Style, &str) =
-    (Style::Crash, "Servers crash and restart, and one may fail for good.");
+const CRASHES: (Style, &str) =
+    (Style::Crash, "Servers crash, even between two sends, and restart up to 20\u{a0}s later.");
+const DEATH: (Style, &str) = (Style::Crash, "One server may fail for good.");
 const CLOCKS: (Style, &str) = (Style::Pause, "The servers’ clocks show different times.");
-const CONTROLLER_PAUSES: (Style, &str) = (Style::Pause, "Controllers pause and resume.");
-const CONTROLLER_CRASHES: (Style, &str) =
-    (Style::Crash, "Controllers crash and restart, and one may fail for good.");
+const PAUSES: (Style, &str) = (Style::Pause, "Servers pause and resume.");
+const IDS: (Style, &str) = (Style::Request, "A request’s id is unique, but can be any number.");
 const ALWAYS_ANSWERS: &str =
-    "A running server answers within 100\u{a0}ms, even when it is cut off.";
+    "A running server’s answer arrives within 100\u{a0}ms of the request, even in a split.";

@@ -37,6 +37,7 @@ pub(super) const DEFINITION: Definition = Definition {
     plan: Plan {
         end: 1_500,
         slowest: 800,
+        changes_max: 60,
         late_death: None,
         steady: || changes(60, 10, 30, |turn| turn % 3),
         random: |it| it.repeat((2, 40), |it| it.in_burst(CHANGE)),
@@ -60,7 +61,7 @@ const TASK: Task = Task {
         "No two orders get the same number. Gaps are allowed.",
         ALWAYS_ANSWERS,
     ],
-    faults: &[NETWORK, CRASHES],
+    faults: &[NETWORK, CRASHES, IDS],
     passed: "Every order got its own number, and every checkout kept answering.",
     explanation: "No two checkouts pick the same number, and a crash makes none forget which \
                   numbers it may have used. Disk writes fall when one write reserves a block of \

@@ -49,6 +49,7 @@ pub(super) const DEFINITION: Definition = Definition {
     plan: Plan {
         end: 1_500,
         slowest: 800,
+        changes_max: 16,
         late_death: None,
         steady,
         random,
@@ -70,10 +71,11 @@ const TASK: Task = Task {
     requests: &[("save {address, token} at A", "{token}"), ("load {token}", "{address, token}")],
     guarantees: &[
         "No customer goes back to an older address, or sees an invented one.",
-        "Requests get up-to-date answers once the faults have stopped for 1\u{a0}s.",
+        "Once the faults have stopped for 1\u{a0}s, a request succeeds within 1\u{a0}s, and no \
+         load misses a save that is 1\u{a0}s old.",
         "Without faults, a typical load takes 20\u{a0}ms, so followers answer by themselves.",
     ],
-    faults: &[NETWORK, CRASHES, CLOCKS],
+    faults: &[NETWORK, CRASHES, CLOCKS, IDS],
     passed: "No customer went back to an older address, and the followers caught up.",
     explanation: "A load is answered only with an address that is at least as new as the \
                   customer’s latest. The wait cannot fall below one round trip of 20\u{a0}ms, \
@@ -83,7 +85,8 @@ const TASK: Task = Task {
          it is behind this customer?",
         "Give each address a version, and return it as the `token` of every reply, also of a load. \
          A follower that is behind the token must not answer from its own copy.",
-        "Forward such a request to A, which can `reply` to it directly. Let A repeat its copy with \
+        "Forward such a request with `send(\"A\", \"forward\", {request: msg})`, so that it keeps \
+         its `from` and `id`, and A can `reply(msg.request, …)`. Let A repeat its copy with \
          `every`, and let followers accept only higher versions.",
     ],
     starter: include_str!("../texts/starters/own-writes.js"),
@@ -132,7 +135,7 @@ fn safety(history: &History, load: &Request) -> Ruling {
 }
 
 fn convergence(history: &History, load: &Request) -> Ruling {
-    let grace = history.challenge.spec().grace;
+    let grace = history.grace();
     let latest = history.of_kind("save").rfind(|save| save.precedes_by(grace, load));
     let Some(save) = latest.filter(|save| version(history, save) > version(history, load)) else {
         return Ok(());

@@ -48,6 +48,7 @@ pub(super) const DEFINITION: Definition = Definition {
     plan: Plan {
         end: 1_200,
         slowest: 800,
+        changes_max: 9,
         late_death: None,
         steady,
         random,
@@ -70,13 +71,9 @@ const TASK: Task = Task {
     guarantees: &[
         "Each request takes effect at one moment between its start and its answer \
          (linearizability).",
-        "Requests get answers once the faults have stopped for 0.5\u{a0}s.",
+        "Once the faults have stopped for 0.5\u{a0}s, a request succeeds within 1\u{a0}s.",
     ],
-    faults: &[
-        NETWORK,
-        (Style::Crash, "Clinics crash and restart, and one may fail for good."),
-        (Style::Pause, "The clinics’ clocks show different times."),
-    ],
+    faults: &[NETWORK, CRASHES, DEATH, CLOCKS, IDS],
     passed: "The clinics acted like one copy and kept answering.",
     explanation: "Any two majorities share a clinic, so a request finds whatever an earlier one \
                   has stored or returned. Messages and waits fall when a read skips storing a \

@@ -39,6 +39,7 @@ pub(super) const DEFINITION: Definition = Definition {
     plan: Plan {
         end: 2_000,
         slowest: 800,
+        changes_max: 14,
         late_death: None,
         steady: || changes(20, 1_500, 100, |turn| turn % 3),
         random,
@@ -62,17 +63,18 @@ const TASK: Task = Task {
     guarantees: &[
         "Of any two answers, one begins with the other.",
         "An answer ends with its entry, and has no repeated, refused or invented one.",
-        "From 1.5\u{a0}s after the start or the last fault, a request succeeds if no other is \
-         within 250\u{a0}ms.",
+        "From 1.5\u{a0}s after the start or the last fault, a request succeeds within 1\u{a0}s if \
+         no other is within 250\u{a0}ms of it.",
     ],
-    faults: &[NETWORK, CONTROLLER_CRASHES, CONTROLLER_PAUSES],
+    faults: &[NETWORK, CRASHES, DEATH, PAUSES, IDS],
     passed: "All answers agreed on one order, and the log kept growing.",
     explanation: "An entry is confirmed only once it would survive the loss of any controller, and \
                   every later decision builds on it. Messages fall when each carries several \
                   entries or heartbeats are slower, at the price of longer waits.",
     hints: [
-        "Start from your leader election, and forward each request to the leader. When is an entry \
-         safe, even if the leader fails right afterward?",
+        "Start from your leader election. Forward each request to the leader inside a message, as \
+         `{request: msg}`, so that the leader can `reply(msg.request, …)`. When is an entry safe, \
+         even if the leader fails right afterward?",
         "Store each entry with its term. The leader may send its whole log, and answers once a \
          majority has an entry of its own term. A forwarded request can arrive twice.",
         "Vote only for a candidate whose log is at least as new as yours: compare the last terms, \
@@ -91,7 +93,7 @@ fn random(it: &mut Workload<'_>) {
 
 /// The start counts as a fault, because there is no leader yet.
 fn is_easy(history: &History, append: &Request) -> bool {
-    is_alone(history, append) && append.began.0 >= history.challenge.spec().grace.0
+    is_alone(history, append) && append.began.0 >= history.grace().0
 }
 
 fn safety(history: &History, append: &Request) -> Ruling {

@@ -48,6 +48,7 @@ pub(super) const DEFINITION: Definition = Definition {
     plan: Plan {
         end: 1_500,
         slowest: 800,
+        changes_max: 16,
         late_death: None,
         steady: || changes(20, 10, 30, |_| 0),
         random,
@@ -73,7 +74,7 @@ const TASK: Task = Task {
         "A confirmed order is shipped once the faults have stopped for 1\u{a0}s.",
         ALWAYS_ANSWERS,
     ],
-    faults: &[NETWORK, CRASHES],
+    faults: &[NETWORK, CRASHES, IDS],
     passed: "Every confirmed order was shipped once, and in order.",
     explanation: "The shop’s disk keeps an order for as long as the warehouse may lack it, and a \
                   repeat can be told from a new order. Messages fall when each carries several \
@@ -112,23 +113,29 @@ fn safety(history: &History, shipped: &Request) -> Ruling {
     if orders_covered(&orders, parcels).is_some() {
         return Ok(());
     }
-    let value = show(&orders.iter().map(|order| order.fields["item"].clone()).collect());
-    let ordered = Exhibit { label: "The orders were".to_string(), value, request: None };
     let text = "The warehouse must ship each order once and in order, and may skip only an order \
                 that was not confirmed.";
     let violation = Violation::new(IN_ORDER, "The parcels do not match the orders", text);
-    Err(violation.showing([ordered, shown(shipped)]))
+    Err(violation.showing([ordered(&orders), shown(shipped)]))
 }
 
 fn convergence(history: &History, shipped: &Request) -> Ruling {
-    let (orders, grace) = (orders_for(history, shipped), history.challenge.spec().grace);
+    let (orders, grace) = (orders_for(history, shipped), history.grace());
     let covered = orders_covered(&orders, items(shipped, "items")).unwrap_or_default();
     let Some(order) = orders[covered..].iter().find(|it| it.precedes_by(grace, shipped)) else {
         return Ok(());
     };
     let text = format!("Everything had worked for {grace}, so the order had to be shipped.");
     let violation = Violation::new(SHIPS, "A confirmed order was not shipped", &text);
+    // A parcel with the same item belongs to another order.
+    let has_twin = items(shipped, "items").contains(&order.fields["item"]);
+    let violation = violation.showing(has_twin.then(|| ordered(&orders)));
     Err(violation.showing([confirmed(history, order), got(history, shipped, "items")]))
+}
+
+fn ordered(orders: &[&Request]) -> Exhibit {
+    let value = show(&orders.iter().map(|order| order.fields["item"].clone()).collect());
+    Exhibit { label: "The orders were".to_string(), value, request: None }
 }
 
 fn orders_for<'h>(history: &'h History, shipped: &Request) -> Vec<&'h Request> {

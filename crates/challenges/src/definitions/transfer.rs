@@ -53,6 +53,7 @@ pub(super) const DEFINITION: Definition = Definition {
     plan: Plan {
         end: 1_200,
         slowest: 800,
+        changes_max: 9,
         late_death: Some((3_550, C)),
         steady: || changes(10, 10, 300, |_| 2).into_iter().map(of_one_dollar).collect(),
         random,
@@ -76,14 +77,12 @@ const TASK: Task = Task {
     guarantees: &[
         "A transfer takes effect at both banks at one moment, or not at all.",
         "No balance goes below zero.",
-        "Once the faults have stopped for 1\u{a0}s, a balance or a transfer of $1 succeeds if no \
-         other request is within 250\u{a0}ms.",
-        "After the last transfer and 1\u{a0}s without faults, the banks answer even without C.",
+        "Once the faults have stopped for 1\u{a0}s, a balance, or a transfer of $1 that the payer \
+         has, succeeds within 1\u{a0}s if no other request is within 250\u{a0}ms of it.",
+        "After the last transfer and 1\u{a0}s without faults, a bank’s answer arrives within \
+         100\u{a0}ms, even without C.",
     ],
-    faults: &[
-        NETWORK,
-        (Style::Crash, "Servers crash and restart, and at the end C may fail for good."),
-    ],
+    faults: &[NETWORK, CRASHES, (Style::Crash, "At the end, C may fail for good."), IDS],
     passed: "Every transfer happened at both banks or at neither.",
     explanation: "Each transfer has one outcome that survives crashes, and no answer shows a \
                   balance that contradicts it. Messages fall when a bank asks for an outcome only \
@@ -178,7 +177,7 @@ fn safety(history: &History, request: &Request) -> Ruling {
 /// Whether `request` asks for a balance, and a calm period has followed the last transfer.
 fn is_settled(history: &History, request: &Request) -> bool {
     let last = history.of_kind("transfer").next_back().map_or(Time(0), |it| it.began);
-    let grace = history.challenge.spec().grace;
+    let grace = history.grace();
     request.kind == "balance" && history.faults.had_calm(grace, (last, request.began))
 }
 

@@ -16,7 +16,7 @@ use crate::json;
 use crate::judges::{self, Seen, Watch};
 use crate::protocol::{Command, Handled, Message, Note};
 use crate::sim::fault::Disturbance;
-use crate::sim::{Fault, NodeId, Time};
+use crate::sim::{Fault, NodeId, Span, Time};
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -24,6 +24,7 @@ use std::rc::Rc;
 pub struct History {
     /// The challenge, which the first note of a run names.
     pub(crate) challenge: Challenge,
+    is_lenient: bool,
     /// Every request, in the order in which they were sent.
     pub requests: Vec<Request>,
     /// The first violation. It may be followed by the first error in the code.
@@ -45,6 +46,7 @@ impl Default for History {
     fn default() -> History {
         History {
             challenge: Challenge::ALL[0],
+            is_lenient: false,
             requests: Vec::new(),
             violations: Vec::new(),
             unjudged: None,
@@ -58,6 +60,12 @@ impl Default for History {
 }
 
 impl History {
+    /// Returns the length of the calm period after which progress is required.
+    pub(crate) fn grace(&self) -> Span {
+        let grace = self.challenge.spec().grace;
+        if self.is_lenient { Span(grace.0 * 3 / 2) } else { grace }
+    }
+
     /// Returns the request with this id.
     pub fn request(&self, id: u32) -> Option<&Request> {
         self.requests.iter().rfind(|request| request.id == id)
@@ -74,8 +82,8 @@ impl History {
     pub(crate) fn remember(&mut self, now: Time, who: NodeId, note: &Note) {
         self.advance(now);
         match note {
-            Note::Booted { challenge, has_random_faults } => {
-                self.challenge = *challenge;
+            Note::Booted { challenge, has_random_faults, is_lenient } => {
+                (self.challenge, self.is_lenient) = (*challenge, *is_lenient);
                 if *has_random_faults {
                     self.unjudged = Some("the link loses or repeats messages at random");
                 }

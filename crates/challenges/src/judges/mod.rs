@@ -50,6 +50,11 @@ impl Judge {
         rules
     }
 
+    /// Whether each server answers from its own state.
+    pub(crate) fn answers_alone(&self) -> bool {
+        matches!(self, Judge::Answers(Rules { progress: Progress::Always, .. }))
+    }
+
     /// Whether some requests have the deadline for a prompt answer.
     pub(crate) fn has_prompt_answers(&self) -> bool {
         !matches!(self.rules().progress, Progress::WhenCalm(_))
@@ -76,7 +81,7 @@ pub(crate) fn ended(history: &History, request: &Request) -> Ruling {
     match request.outcome {
         Outcome::Answered(_) => {
             safety(history, request)?;
-            let is_calm = history.faults.is_calm(history.challenge.spec().grace, request.began);
+            let is_calm = history.faults.is_calm(history.grace(), request.began);
             if is_calm && !is_change { (rules.convergence)(history, request) } else { Ok(()) }
         }
         Outcome::Refused if is_change => {

@@ -27,7 +27,7 @@ pub(crate) enum Progress {
 /// Judges a request that ended without success.
 pub(super) fn unanswered(history: &History, request: &Request) -> Ruling {
     prompt(history, request)?;
-    let grace = history.challenge.spec().grace;
+    let grace = history.grace();
     let (Progress::WhenCalm(is_easy) | Progress::Both(is_easy, ..)) =
         history.challenge.judge().rules().progress
     else {

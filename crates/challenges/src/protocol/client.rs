@@ -12,6 +12,8 @@ pub(crate) const PATIENCE: Span = Span::ms(1_000);
 pub(crate) const PROMPT: Span = Span::ms(100);
 /// The period at which a client with unreliable messages repeats a request.
 const RETRY_PERIOD: Span = Span::ms(200);
+/// The random part of an id is a multiple of this prime, which no counted id of a run reaches.
+const RANDOM_STEP: u32 = 100_003;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
@@ -30,13 +32,13 @@ impl Client {
 
     pub(super) fn step(
         &mut self,
-        challenge: Challenge,
+        protocol: &Scripted,
         input: Input<Scripted>,
         io: &mut Context<'_, Scripted>,
     ) {
         match input {
-            Input::Command(command) => self.ask(challenge, command, io),
-            Input::Message { from, message } => self.receive(challenge, from, message, io),
+            Input::Command(command) => self.ask(protocol, command, io),
+            Input::Message { from, message } => self.receive(protocol, from, message, io),
             Input::Timer(Timer::Retry(id)) => {
                 if let Some((_, server, message)) = self.open.iter().find(|(it, ..)| *it == id) {
                     io.note(Note::Retried(id));
@@ -53,12 +55,14 @@ impl Client {
         }
     }
 
-    fn ask(&mut self, challenge: Challenge, command: Command, io: &mut Context<'_, Scripted>) {
+    fn ask(&mut self, protocol: &Scripted, command: Command, io: &mut Context<'_, Scripted>) {
+        let challenge = protocol.challenge;
         let has_tokens = challenge.has(Feature::Tokens);
         if has_tokens && !self.open.is_empty() {
             return io.note(Note::Busy);
         }
-        let id = id_of(challenge, io.me(), self.asked);
+        let random = if protocol.has_random_ids { io.roll(u32::MAX / RANDOM_STEP) } else { 0 };
+        let id = random * RANDOM_STEP + id_of(challenge, io.me(), self.asked);
         self.asked += 1;
         let mut fields = command.fields.trim_end_matches('}').to_string();
         if fields != "{" {
@@ -85,14 +89,18 @@ impl Client {
 
     fn receive(
         &mut self,
-        challenge: Challenge,
+        protocol: &Scripted,
         from: NodeId,
         message: Message,
         io: &mut Context<'_, Scripted>,
     ) {
-        let (fields, me) = (json::parse(&message.fields), io.me());
-        let mut ids = (0..self.asked).rev().map(|serial| id_of(challenge, me, serial));
-        let id = ids.find(|id| fields["id"] == *id).filter(|_| message.is_answer());
+        let (challenge, fields, me) = (protocol.challenge, json::parse(&message.fields), io.me());
+        let is_own = |id: &u32| {
+            let counted = if protocol.has_random_ids { id % RANDOM_STEP } else { *id };
+            (0..self.asked).rev().any(|serial| id_of(challenge, me, serial) == counted)
+        };
+        let id = fields["id"].as_u64().and_then(|id| id.try_into().ok());
+        let id = id.filter(|id| message.is_answer() && is_own(id));
         let open = self.open.iter().find(|(it, ..)| Some(*it) == id);
         let fits = |asked: &Message| {
             message.is_refusal() || message.kind.strip_suffix("_ok") == Some(&asked.kind)

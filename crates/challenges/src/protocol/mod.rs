@@ -38,6 +38,10 @@ pub struct Scripted {
     program: Result<Program, Error>,
     /// Whether the link asks for random losses or duplicates, which the judges cannot see.
     has_random_faults: bool,
+    /// Whether the ids of requests have a random part.
+    pub(crate) has_random_ids: bool,
+    /// Whether the judges allow more time for progress than the task does. Links never do.
+    pub(crate) is_lenient: bool,
 }
 
 /// The state of a node.
@@ -56,7 +60,8 @@ impl Scripted {
         let (servers, others) = codes.split_at(challenge.spec().servers.len());
         let program = source.map(|source| Program::new(&source, servers, others));
         let program = program.map_err(|why| exception(why.to_string()));
-        Scripted { challenge, program, has_random_faults: random_rate > 0 }
+        let has_random_faults = random_rate > 0;
+        Scripted { challenge, program, has_random_faults, has_random_ids: false, is_lenient: false }
     }
 
     /// Returns the learner's code.
@@ -111,7 +116,7 @@ impl Protocol for Scripted {
         match node {
             Node::Server(server) => server.step(self, input, io),
             Node::Store(store) => store.step(self.challenge, input, io),
-            Node::Client(client) => client.step(self.challenge, input, io),
+            Node::Client(client) => client.step(self, input, io),
         }
     }
 

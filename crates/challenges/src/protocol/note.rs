@@ -11,7 +11,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub enum Note {
     /// A server has started or restarted.
-    Booted { challenge: Challenge, has_random_faults: bool },
+    Booted { challenge: Challenge, has_random_faults: bool, is_lenient: bool },
     /// A server ran the learner's code.
     Handled(Rc<Handled>),
     /// The judge's timer fired.

@@ -6,6 +6,7 @@ mod limits;
 mod rules;
 mod scheduling;
 mod solutions;
+mod versions;
 
 use challenges::check::{Failed, Test};
 use challenges::{Challenge, texts};

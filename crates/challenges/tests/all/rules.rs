@@ -109,6 +109,21 @@ fn the_detector_is_judged_even_if_no_handler_runs_at_the_deadline() {
 }
 
 #[test]
+fn an_election_has_its_full_two_seconds_and_must_then_keep_its_leader() {
+    let names = |leader_ms: u32, end_ms: u32| {
+        format!(
+            "disk = {{ term: 1 }}; memory = {{ leader: null }};
+             on('start', () => {{ after({leader_ms}, 'lead'); after({end_ms}, 'end'); }});
+             on('lead', () => {{ memory.leader = 'A'; }});
+             on('end', () => {{ memory.leader = null; }});"
+        )
+    };
+    assert_eq!(broken(Election, &names(1_999, 9_000), ""), None);
+    assert_eq!(broken(Election, &names(2_001, 9_000), ""), Some(ELECTS));
+    assert_eq!(broken(Election, &names(100, 3_000), ""), Some(ELECTS));
+}
+
+#[test]
 fn a_run_beyond_the_assumptions_is_not_judged() {
     let code = "memory = { suspects: [] }; on('beat', () => {});
         on('go', () => { memory.suspects = ['A']; });

@@ -2,9 +2,11 @@
 
 use crate::{failure_of, install_engine, solution};
 use challenges::Challenge::{self, *};
-use challenges::check::{Failed, RUNS, Test, Verdict};
+use challenges::check::{Cost, Failed, RUNS, Test, Verdict, Version};
 use challenges::guarantees::*;
+use fault_search::Scenario;
 use lesson::link::Link;
+use lesson::live::Act;
 
 /// The guarantees of which a solution breaks one, and the verbs of which its failure needs one.
 type Reason = (&'static [&'static str], &'static [&'static str]);
@@ -67,22 +69,52 @@ fn reasons(challenge: Challenge) -> [Reason; 4] {
     }
 }
 
-fn reference_passes(challenge: Challenge) {
+/// Further wrong solutions, which pass version 1 of the test.
+const SUBTLE: [(Challenge, &str, Reason); 11] = [
+    (OrderNumbers, "request-id", (&[IN_RANGE], NONE)),
+    (ShipOnce, "gives-up", (&[SHIPS], ANY)),
+    (Gossip, "no-relay", (&[SPREADS], CRASH)),
+    (Gossip, "speaks-once", (&[SPREADS], NONE)),
+    (OwnWrites, "slow", (&[CATCHES_UP], NONE)),
+    (Register, "id-as-version", (&[LINEARIZABLE], NONE)),
+    (Transfer, "one-dollar", (&[ATOMIC], NONE)),
+    (ReplicatedLog, "longest-log", (&[ONE_ORDER], ANY)),
+    (ReplicatedLog, "old-term-commit", (&[ONE_ORDER], ANY)),
+    (ReplicatedLog, "vote-in-memory", (&[ONE_ORDER], CRASH)),
+    (ReplicatedLog, "recites", (&[LOGGED_ONCE], NONE)),
+];
+
+/// Tests a solution that must pass, and returns its costs.
+fn costs_of(challenge: Challenge, name: &str, version: Version) -> Vec<Cost> {
     install_engine();
     let runs = effort::by_level(3, RUNS, RUNS);
-    let test = Test::new(challenge, &solution(challenge, "reference")).with_seeds(1..=runs);
-    let verdict = test.finish();
+    let test = Test::new(challenge, &solution(challenge, name)).with_version(version);
+    let verdict = test.with_seeds(1..=runs).finish();
     let Verdict::Passed { runs: passed, costs } = &verdict else {
         panic!("{verdict}\n{verdict:?}")
     };
     assert_eq!(*passed, runs);
+    costs.clone()
+}
+
+#[test]
+fn an_election_with_long_timeouts_passes_both_versions() {
+    for version in [Version::One, Version::Two] {
+        costs_of(Election, "400-800", version);
+    }
+}
+
+fn reference_passes(challenge: Challenge) {
+    let costs = costs_of(challenge, "reference", Version::Two);
     assert!(costs.len() >= 2 && costs.iter().all(|cost| cost.yours == cost.reference), "{costs:?}");
 }
 
 fn wrong_solutions_fail(challenge: Challenge) {
     let names = ["starter", "wrong-1", "wrong-2", "wrong-3"].into_iter().zip(reasons(challenge));
+    let subtle =
+        SUBTLE.into_iter().filter(|it| it.0 == challenge).map(|(_, name, why)| (name, why));
     let mut problems = Vec::new();
-    for (name, (guarantees, verbs)) in names.take(effort::by_level(1, 4, 4)) {
+    for (name, (guarantees, verbs)) in names.chain(subtle).take(effort::by_level(1, 8, 8)) {
         let failed = failure_of(challenge, &solution(challenge, name));
         let has = |verb| failed.link.acts.iter().any(|text| text.contains(&format!(".{verb}.")));
         let is_expected = guarantees.contains(&failed.guarantee.as_str())
@@ -103,6 +135,11 @@ fn wrong_solutions_fail(challenge: Challenge) {
 fn assert_replays(failed: &Failed) {
     let trace = challenges::lesson().run(&Link::parse(&failed.link.address()));
     assert_eq!(trace.complaints, []);
+    for (time, act) in Scenario::parse(challenges::lesson(), &failed.link, &trace.cast).acts {
+        let Act::Message(name, _) = act else { continue };
+        let letter = trace.letters.iter().find(|it| it.name == name).expect("the message exists");
+        assert!(trace.record(letter.sent_by).time <= time, "{:?}", failed.link.acts);
+    }
     let failure = challenges::failure(&trace).expect("the link fails");
     let violation = &failure.violation;
     if violation.exhibits.iter().any(|it| it.request.is_some()) {

@@ -36,7 +36,7 @@ pub(super) fn parts(quorum: &Quorum) -> Vec<Beat<Quorum>> {
         part("record", record),
         part("crash", crash),
         part("write", writes),
-        part("confirmed", confirmed),
+        part("confirmed", story_adds::confirmed),
         part("write-fails", write_fails),
         part("restart", restart),
         part("read", reads),
@@ -59,6 +59,11 @@ pub(super) fn narration(quorum: &Quorum) -> Narration<Quorum> {
         .question("write", story_questions::write)
         .question("restart", story_questions::restart)
         .question("read", story_questions::read)
+        .retold("converged", |now| {
+            let (.., Message::Write { copy, .. }) = now.arrived()? else { return None };
+            let common = has_chart(copy).then(|| common_copy(now.protocol, now.world))??;
+            story_adds::kept_chart(now, &common).map(|_| "rivals")
+        })
         .retold("answer", |now| Some(read_result(now)?.kind()));
     let narration = story_adds::extend(narration);
     if quorum.n == 5 { changed_chapters::keep_texts(narration) } else { narration }
@@ -99,8 +104,12 @@ fn writes(now: &Now) -> Option<String> {
 
 pub(super) fn write_fails(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
-        Note::Refused { ask: OpKind::Write, had, needs, sent, .. } if !note.is_full_chart() => {
-            Some(text::write_fails(*had, *needs, *sent))
+        Note::Refused { op, ask: OpKind::Write, had, needs, sent } if !note.is_full_chart() => {
+            Some(if !sent && is_chart(&now.world.history().entries[op].value) {
+                text::adds::add_fails(*had, *needs)
+            } else {
+                text::write_fails(*had, *needs, *sent)
+            })
         }
         _ => None,
     })
@@ -226,7 +235,7 @@ pub(super) fn answer(now: &Now) -> Option<String> {
     let miss = match result {
         ReadResult::Incomplete(lost) => {
             let by = history.overwriter(&lost, copy);
-            return Some(text::adds::incomplete_answer(now.protocol, copy, &lost, by));
+            return Some(text::adds::incomplete_answer(now.protocol, &lost, by));
         }
         ReadResult::Siblings => return Some(text::adds::sibling_answer(copy)),
         ReadResult::WentBack(seen) => return Some(text::older_answer(copy, seen)),
@@ -347,9 +356,12 @@ fn lost_update(now: &Now) -> Option<String> {
     let recent = history.confirmed().rev().take_while(|write| !write.precedes(winner));
     let lost = recent.filter(beaten).last()?;
     let read = read_before(now, lost, winner).or_else(|| read_before(now, winner, lost));
+    // The winner may be an add that has read the chart too early.
+    let kept = text::adds::value_text(&winner.value);
+    let read = read.map(|(at, value)| (at, if is_chart(value) { &kept } else { value }));
     Some(text::lost_update(
         versioned_value(lost)?,
-        versioned_value(winner)?,
+        (&kept, winner.version?),
         (holders, quorum.n),
         read,
     ))
@@ -380,8 +392,8 @@ fn lost_to_clock_skew(now: &Now) -> Option<String> {
 
 fn converged(now: &Now) -> Option<String> {
     now.arrived()?;
-    let copy = common_copy(now.protocol, now.world)?;
-    (copy.newest() != INITIAL_VERSION).then(|| text::converged(now.protocol.n, &copy))
+    let copy = common_copy(now.protocol, now.world).filter(|it| it.newest() != INITIAL_VERSION)?;
+    story_adds::kept_chart(now, &copy).or_else(|| Some(text::converged(now.protocol.n, &copy)))
 }
 
 /// Returns a custom caption for two kinds of step: a doctor's request, and a clinic's message to

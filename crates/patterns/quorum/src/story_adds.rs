@@ -5,9 +5,10 @@ use super::Quorum;
 use super::chart::{self, ChartEntry};
 use super::completeness::Add;
 use super::history::{Entry, Outcome};
-use super::message::Note;
+use super::message::{Note, OpKind};
+use super::record::Copy;
 use super::story::{self, Now};
-use super::text::adds::{self as text, Basis};
+use super::text::adds::{self as text, Basis, Rivals};
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::{Narration, Question};
 use crate::sim::OpId;
@@ -17,10 +18,10 @@ pub(super) fn extend(narration: Narration<Quorum>) -> Narration<Quorum> {
         .part(part("add", first_add))
         .part(part("next-add", next_add))
         .part(part("add-writes", add_writes))
-        .part(part("both-confirmed", both_confirmed))
         .part(part("replaces", replaces))
         .question("next-add", question)
         .retold("add-writes", |now| Some(basis(now)?.1.kind()))
+        .retold("confirmed", |now| rival_confirmed(now)?.0)
 }
 
 /// Returns the add that begins in this step.
@@ -79,9 +80,12 @@ fn question(now: &Now) -> Option<Question<Quorum>> {
         })
         .answer(not_both, move |now| {
             result(now, ops).filter(|(_, has_both)| !has_both)?;
+            // The entries that a plain write has replaced are not missing.
+            let (read, copy) = story::completed_read(now)?;
+            now.world.history().missing(copy, read.began, now.protocol.conflict).first()?;
             story::answer(now)
         });
-    Some(question.until(move |now| result(now, ops).is_some() || replaces(now).is_some()))
+    Some(question.until(move |now| result(now, ops).is_some()))
 }
 
 /// If a read ends in this step that began after both `ops` were confirmed, returns these adds and
@@ -122,22 +126,62 @@ fn add_writes(now: &Now) -> Option<String> {
     Some(text::add_writes(add.version, &add.request.value, basis))
 }
 
-/// Narrates the confirmation of the second of two adds whose charts lack each other's entry.
-fn both_confirmed(now: &Now) -> Option<String> {
+/// Returns the adds whose charts lack the entry of `add`, while its chart lacks theirs. Leaves out
+/// those from which a plain write separates it, because that write dropped the entry.
+fn rivals_of<'m>(now: &Now<'m>, add: Add<'m>) -> impl Iterator<Item = (Add<'m>, Rivals<'m>)> {
+    let history = now.world.history();
+    history.adds().filter_map(move |other| {
+        let [a, b] = if other.version < add.version { [other, add] } else { [add, other] };
+        let lacks = |a: Add, b: Add| !chart::contains(&a.request.value, b.entry);
+        let is_between = |(_, it): (OpId, &Entry)| {
+            let is_plain = it.ask == OpKind::Write && !chart::is_chart(&it.value);
+            is_plain && it.version.is_some_and(|it| a.version < it && it < b.version)
+        };
+        (a.version < b.version && lacks(a, b) && lacks(b, a) && !history.entries().any(is_between))
+            .then_some((other, [a, b].map(|it| (it.entry, it.version))))
+    })
+}
+
+pub(super) fn confirmed(now: &Now) -> Option<String> {
+    rival_confirmed(now).map(|(_, text)| text).or_else(|| story::confirmed(now))
+}
+
+/// Narrates the confirmation of an add that has a rival. The key marks the cases that are told even
+/// after another confirmation.
+fn rival_confirmed(now: &Now) -> Option<(Option<&'static str>, String)> {
     let op = find_note(now, |_, note| match note {
         Note::Saved { op, .. } => Some(*op),
         _ => None,
     })?;
-    let add = Add::of(request(now, op))?;
-    let lacks = |a: &Add, b: &Add| !chart::contains(&a.request.value, b.entry);
+    let (add, quorum) = (Add::of(request(now, op))?, now.protocol);
+    rivals_of(now, add).next().filter(|_| quorum.acks_needed() > 0)?;
     let overlaps = |it: &Add| it.is_confirmed() && !it.is_confirmed_before(add.request.began);
-    let mut others = now.world.history().adds().filter(overlaps);
-    let other = others.find(|other| lacks(&add, other) && lacks(other, &add))?;
-    Some(text::both_confirmed(now.protocol, other.entry, add.entry))
+    let both = rivals_of(now, add).find(|(other, _)| overlaps(other));
+    let is_gone = |copy: &Copy| {
+        copy.covers(add.version, quorum.conflict) && !chart::union(copy).contains(&add.entry)
+    };
+    Some(match (story::common_copy(quorum, now.world), both) {
+        (None, Some((_, rivals))) => (Some("apart"), text::confirmed_apart(quorum, rivals)),
+        (Some(copy), _) if is_gone(&copy) => (Some("gone"), text::saved_but_gone(op.at, add.entry)),
+        _ => (None, text::saved(op.at, add.entry)),
+    })
 }
 
-/// Narrates a plain write in a run with adds.
+/// Explains what becomes of the newest chart in `copy`, which all clinics have, and of its rival.
+pub(super) fn kept_chart(now: &Now, copy: &Copy) -> Option<String> {
+    let newest = Add::of(now.world.history().write_of(copy.newest())?)?;
+    let is_held = |it: &Add| copy.items().iter().any(|item| item.version == it.version);
+    rivals_of(now, newest).find_map(|(other, rivals)| {
+        if newest.version < other.version {
+            return Some(text::rival_follows(now.protocol, rivals));
+        }
+        let has_met = is_held(&other) == now.protocol.keeps_siblings();
+        has_met.then(|| text::kept_chart(now.protocol, rivals))
+    })
+}
+
+/// Narrates a plain write after an add has been sent.
 fn replaces(now: &Now) -> Option<String> {
     let (op, write) = sent(now).filter(|(_, write)| !chart::is_chart(&write.value))?;
-    now.world.history().has_add().then(|| text::replaces(op.at, &write.value))
+    now.world.history().adds().next().map(|_| text::replaces(op.at, &write.value))
 }

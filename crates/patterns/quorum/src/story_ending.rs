@@ -4,7 +4,7 @@
 use super::guarantees::{COMPLETE, CONVERGED, FRESH, LINEARIZABLE};
 use super::history::{Entry, Outcome};
 use super::story::{common_copy, copy_at, newer_result_before};
-use super::text::adds::{change_text, lost_entries};
+use super::text::adds::{change_text, chart_is_full, lost_entries};
 use super::text::ending as text;
 use super::{Quorum, completeness};
 use crate::lesson::narration::{Epilogue, Finished};
@@ -15,6 +15,9 @@ type End<'r> = Finished<'r, Quorum>;
 pub(super) fn ending(run: &End) -> Epilogue {
     let mut ending = Epilogue::default();
     failures(run).into_iter().for_each(|sentence| ending.failed(sentence));
+    if run.notes.iter().any(|(.., note)| note.is_full_chart()) {
+        ending.failed(chart_is_full());
+    }
     let (history, conflict) = (run.world.history(), run.protocol.conflict);
     let reads = history.reads();
     let stale = reads.iter().find_map(|(op, read, copy, _)| {
@@ -35,8 +38,9 @@ pub(super) fn ending(run: &End) -> Epilogue {
         ending.harm(&[COMPLETE], &text::stale_read(at, &entry.to_string()));
     }
     let lost = completeness::lost(run.protocol, run.world);
-    if let Some((add, _)) = lost.first() {
-        ending.state(lost_entries(add.entry, lost.len(), incomplete.map(|it| it.1)));
+    let is_news = |entry| lost.len() > 1 || incomplete.is_none_or(|(_, told)| told != entry);
+    if let Some((add, _)) = lost.first().filter(|(add, _)| is_news(add.entry)) {
+        ending.state(lost_entries(add.entry, lost.len()));
     }
     ending.harm(&[LINEARIZABLE], went_back.as_deref().unwrap_or(text::NOT_ONE_CHART));
     if let Some(sentence) = final_copies(run) {

@@ -89,15 +89,16 @@ pub(super) fn has_restarted(ctx: &SceneContext<'_>, id: NodeId) -> bool {
 /// the latest entry and the number of entries.
 fn heading(copy: &Copy, max_width: f64) -> (String, Option<String>) {
     let entries = chart::union(copy);
+    let count = entry_count(entries.len());
+    let has_room =
+        text::width(&format!("{count}, {}", labels::version(copy)), MIN_SIZE) <= max_width;
     match entries.last().filter(|_| chart::has_chart(copy)) {
-        Some(_) if copy.items().len() > 1 => {
-            let all: Vec<&str> = entries.iter().map(|entry| entry.text).collect();
-            let wordings = [labels::capitalized(&all.join(", ")), entry_count(all.len())];
-            (first_fitting(&wordings, max_width), None)
+        Some(latest) if copy.items().len() == 1 && has_room => {
+            (labels::shortened(&labels::capitalized(latest.text), max_width), Some(count))
         }
-        Some(latest) => {
-            let text = labels::shortened(&labels::capitalized(latest.text), max_width);
-            (text, Some(entry_count(entries.len())))
+        Some(_) => {
+            let wordings = [labels::capitalized(&labels::allergies(copy)), count];
+            (first_fitting(&wordings, max_width), None)
         }
         None => {
             let value = first_fitting(&[labels::capitalized(&labels::allergies(copy))], max_width);

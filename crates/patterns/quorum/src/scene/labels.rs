@@ -5,6 +5,7 @@ use crate::draw::text::{self, MIN_SIZE};
 use crate::kit::words::listed;
 use crate::record::{Copy, INITIAL_VERSION, letter};
 use crate::sim::NodeId;
+use crate::text::adds::entry_count;
 
 pub(super) fn is_blank(copy: &Copy) -> bool {
     copy.newest() == INITIAL_VERSION
@@ -16,8 +17,8 @@ pub(super) fn capitalized(word: &str) -> String {
 }
 
 /// Returns the allergies in lower case, such as "penicillin". If the copy holds concurrent versions
-/// (siblings), lists them all: "latex and iodine". A chart of entries gives its latest one and the
-/// number of others: "iron +2".
+/// (siblings), lists them all: "latex and iodine". A chart gives up to two entries, or else their
+/// number.
 pub(super) fn allergies(copy: &Copy) -> String {
     if is_blank(copy) {
         return "no allergies".to_string();
@@ -25,8 +26,8 @@ pub(super) fn allergies(copy: &Copy) -> String {
     match chart::union(copy)[..] {
         _ if !chart::has_chart(copy) => {}
         [only] => return only.text.to_string(),
-        [ref earlier @ .., last] => return format!("{} +{}", last.text, earlier.len()),
-        [] => {}
+        [first, second] => return format!("{}, {}", first.text, second.text),
+        ref all => return entry_count(all.len()),
     }
     listed(&copy.items().iter().map(|item| item.value.as_str()).collect::<Vec<_>>())
 }
@@ -49,7 +50,10 @@ pub(super) fn short_version(copy: &Copy) -> String {
 
 /// Returns the value and version, such as "Penicillin, v2".
 pub(super) fn contents(copy: &Copy) -> String {
-    format!("{}, {}", capitalized(&allergies(copy)), version(copy))
+    let count = chart::union(copy).len();
+    let is_list = chart::has_chart(copy) && count > 1;
+    let value = if is_list { entry_count(count) } else { capitalized(&allergies(copy)) };
+    format!("{value}, {}", version(copy))
 }
 
 /// Returns the letters of some clinics, such as "C, E".

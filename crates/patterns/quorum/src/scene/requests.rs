@@ -87,10 +87,15 @@ impl Requests {
         let earlier = writes.next();
         let is_latest = |write: &Request| read.as_ref().is_none_or(|it| it.began < write.began);
         let are_adds_at_once = (earlier.zip(write.as_ref()))
-            .is_some_and(|(earlier, later)| is_latest(later) && overlap(shot, [earlier, later.op]));
-        let has_two_writers = are_adds_at_once || shot.has_cue(TWO_WRITERS) && read.is_none();
+            .is_some_and(|(earlier, later)| overlap(shot, [earlier, later.op]));
+        let has_two_writers = are_adds_at_once && write.as_ref().is_some_and(is_latest)
+            || shot.has_cue(TWO_WRITERS) && read.is_none();
+        let is_saved = |write: &Request| write.state == State::Saved;
         if has_two_writers && let Some(earlier) = rebuild(earlier, OpKind::Write) {
             read = write.replace(earlier);
+        } else if are_adds_at_once && write.as_ref().is_some_and(is_saved) {
+            // Doctor 2 has gone on to read, and Doctor 1 still shows her own add.
+            write = rebuild(earlier, OpKind::Write).filter(is_saved).or(write);
         }
         let earlier_read = rebuild(reads.next(), OpKind::Read).filter(|earlier| {
             !has_two_writers

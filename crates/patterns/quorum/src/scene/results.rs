@@ -81,7 +81,7 @@ pub(super) fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
         let lines = if ctx.layout.is_wide() {
             vec![line(0, sum, color), line(1, label.into(), color)]
         } else {
-            vec![below(format!("{sum}: {label}"), color)]
+            vec![below(format!("{sum}{} {label}", if label == lacks { ',' } else { ':' }), color)]
         };
         return lines
             .into_iter()

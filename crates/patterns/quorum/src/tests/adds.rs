@@ -46,6 +46,31 @@ fn claim_12_overlapping_quorums_lose_one_of_two_adds_at_once() {
 }
 
 #[test]
+fn the_story_says_which_of_two_charts_is_kept_and_why() {
+    for (settings, part, kept) in [
+        ("seed=1", "converged", "“iron”, because its timestamp is later"),
+        ("write_back=on", "converged", "“iron”, because its clinic's letter comes later"),
+        ("conflict=siblings", "converged", "keeps both"),
+        ("do=1ms.clock.D.-1s,100%", "converged", "“asthma”, because its timestamp is later"),
+        ("do=1ms.crash.E", "confirmed", "“iron”, because its timestamp is later"),
+    ] {
+        let query = match settings.strip_prefix("do=") {
+            Some(act) => format!("{}~{act}", experiment::<Quorum>("add-at-once")),
+            None => at_once(settings),
+        };
+        let trace = run(&query);
+        let text = &trace.beats.iter().rfind(|it| it.name == part).expect(part).text;
+        assert!(text.contains("numbered v2") && text.contains(kept), "{query}: {text}");
+    }
+}
+
+#[test]
+fn the_story_tells_an_allergy_that_an_overlapping_add_has_overwritten() {
+    let trace = run(&format!("{CALM}&do=5ms.add.A.lab.anemia~12ms.write.D.latex"));
+    assert!(part_text(&trace, "at-once").is_some_and(|it| it.starts_with("“latex”")));
+}
+
+#[test]
 fn claim_12_siblings_keep_both_entries_and_a_later_add_merges_them() {
     let query = at_once("conflict=siblings");
     assert_eq!(answers(&query), ["history: asthma | prescription: iron"]);
@@ -75,6 +100,7 @@ fn a_full_chart_rejects_a_new_entry_and_keeps_the_others() {
     let adds = adds.collect::<Vec<_>>().join("~");
     let trace = run(&format!("n=1&{CALM}&do={adds}~2s.add.A.lab.test 0~3s.read.A"));
     assert_eq!(sentences_of(&trace, "chart-full").len(), 1);
+    assert!(part_text(&trace, "ending").is_some_and(|it| it.contains("at most 32 entries")));
     assert_eq!(metric(&trace, "writes"), Some(ENTRIES_MAX as f64 + 1.0));
     assert_holds(&trace, COMPLETE);
     assert_no_violations(&trace);

@@ -99,7 +99,11 @@ impl Oracle {
                 } else {
                     (count(quorum, self.responders.get(&op)), quorum.replies_needed())
                 };
-                self.allow("write-fails", text::write_fails(received, needs, sent));
+                if self.adds.contains_key(&op) && !sent {
+                    self.allow("write-fails", adds::add_fails(received, needs));
+                } else {
+                    self.allow("write-fails", text::write_fails(received, needs, sent));
+                }
                 let noun = if sent { "acknowledgement" } else { "answer" };
                 self.allow("read-fails", text::read_fails(*node, received, needs, noun));
                 self.timed_out.insert(op);
@@ -216,6 +220,19 @@ impl Oracle {
         adds.filter_map(|(op, it)| Some((it.clone(), self.writes.get(op)?.clone()))).collect()
     }
 
+    /// Returns the pairs of sent adds that lack each other's entry, and of which one has `version`.
+    fn rivals(&self, version: Version) -> Vec<adds::Rivals<'_>> {
+        let sent = || {
+            let adds = self.adds.iter();
+            adds.filter_map(|(op, it)| Some((chart::added(it)?, self.writes.get(op)?)))
+        };
+        let pairs = sent().flat_map(|a| sent().map(move |b| [a, b]));
+        let lacks = |write: &Write, entry| !chart::union(&write.copy).contains(&entry);
+        let pairs = pairs.filter(|[a, b]| lacks(a.1, b.0) && lacks(b.1, a.0));
+        let pairs = pairs.map(|pair| pair.map(|(entry, write)| (entry, write.version)));
+        pairs.filter(|[a, b]| a.1 < b.1 && [a.1, b.1].contains(&version)).collect()
+    }
+
     fn sent_chart(&mut self, quorum: &Quorum, op: OpId, write: &Write) {
         let value = &write.copy.items()[0].value;
         if !self.adds.contains_key(&op) {
@@ -273,7 +290,7 @@ impl Oracle {
             // `adds.rs` tests that the engine finds the missing entries.
             if let Some(lost) = history.missing(copy, entry.began, now.protocol.conflict).first() {
                 let by = history.overwriter(lost, copy);
-                texts.push(adds::incomplete_answer(now.protocol, copy, lost, by));
+                texts.push(adds::incomplete_answer(now.protocol, lost, by));
             } else if missed.is_empty() && copy.items().len() > 1 {
                 texts.push(adds::sibling_answer(copy));
             }
@@ -363,14 +380,18 @@ impl Oracle {
     fn confirm(&mut self, now: &Moment<'_, Quorum>, op: OpId) {
         let Some(write) = self.writes.get_mut(&op) else { return };
         write.confirmed = Some(now.step.time);
-        let (version, copy) = (write.version, write.copy.clone());
-        let own = self.adds.get(&op).cloned().unwrap_or_default();
-        for (other, write) in self.adds_not_in(&copy) {
-            if let (Some(a), Some(b)) = (chart::added(&other), chart::added(&own))
-                && write.confirmed.is_some()
-                && !chart::union(&write.copy).contains(&b)
-            {
-                self.allow("both-confirmed", adds::both_confirmed(now.protocol, a, b));
+        let version = write.version;
+        let is_confirmed =
+            |it| self.writes.values().any(|w| w.version == it && w.confirmed.is_some());
+        let texts: Vec<String> = (self.rivals(version).into_iter())
+            .filter(|rivals| rivals.iter().all(|(_, version)| is_confirmed(*version)))
+            .map(|rivals| adds::confirmed_apart(now.protocol, rivals))
+            .collect();
+        texts.into_iter().for_each(|text| self.allow("confirmed", text));
+        if let Some(entry) = self.adds.get(&op).cloned().as_deref().and_then(chart::added) {
+            self.allow("confirmed", adds::saved(op.at, entry));
+            if !now.protocol.replicas().any(|id| chart::union(&copy_at(now, id)).contains(&entry)) {
+                self.allow("confirmed", adds::saved_but_gone(op.at, entry));
             }
         }
         let lacks = |id: &NodeId| !copy_at(now, *id).covers(version, now.protocol.conflict);
@@ -418,6 +439,11 @@ impl Oracle {
         let copy = |id| copy_at(now, id);
         if newest[0] != INITIAL_VERSION && quorum.replicas().all(|id| copy(id) == copy(NodeId(0))) {
             texts.push(("converged", text::converged(quorum.n, &copy(NodeId(0)))));
+            for rivals in self.rivals(newest[0]) {
+                let text =
+                    if rivals[0].1 == newest[0] { adds::rival_follows } else { adds::kept_chart };
+                texts.push(("converged", text(quorum, rivals)));
+            }
         }
         self.valid_texts.extend(texts);
     }

@@ -2,6 +2,7 @@
 //! question, and the reason why an entry is missing.
 
 use super::names::{read_result, version_label};
+use super::story::timeout_clause;
 use crate::chart::{self, ChartEntry};
 use crate::completeness::Add;
 use crate::kit::words::pluralize;
@@ -38,13 +39,13 @@ pub(crate) fn entry_count(count: usize) -> String {
 }
 
 pub(crate) fn chart_is_full() -> String {
-    format!("A chart holds at most {} entries, so the add is rejected.", chart::ENTRIES_MAX)
+    format!("A chart holds at most {} entries, so one more is rejected.", chart::ENTRIES_MAX)
 }
 
 pub(crate) fn first_add(node: NodeId, entry: ChartEntry<'_>, replies: u16) -> String {
     format!(
         "A doctor at {} adds “{entry}”. Clinics store only whole charts, so an add has two steps: \
-         read the chart from {}, then write it back with the new entry.",
+         read the chart from {}, then write a new chart with the entry.",
         clinic(node),
         pluralize(replies, "clinic")
     )
@@ -78,8 +79,7 @@ pub(crate) const ANSWERS: [&str; 2] = ["Yes, it shows both", "No, an entry is mi
 
 pub(crate) fn built_on(node: NodeId, earlier: ChartEntry<'_>) -> String {
     format!(
-        "{} read a chart that already had “{earlier}”, so the chart that it wrote back has both \
-         entries.",
+        "{} read a chart that already had “{earlier}”, so its new chart has both entries.",
         clinic(node)
     )
 }
@@ -110,27 +110,78 @@ impl Basis<'_> {
 pub(crate) fn add_writes(version: Version, chart: &str, basis: Basis<'_>) -> String {
     let node = clinic(NodeId(version.clinic - 1));
     let read = match basis {
-        Basis::Lacks(entry) => format!(
-            "a chart without “{entry}”. That entry was not confirmed when this add began, so no \
-             quorum had to have it"
-        ),
+        Basis::Lacks(entry) => {
+            format!("a chart without “{entry}”, which was not confirmed when this add began")
+        }
         Basis::Siblings(count) => format!("{count} siblings, and merges their entries"),
         Basis::Entries(0) => "a chart without any other entry".to_string(),
         Basis::Entries(count) => format!("a chart with {}", entry_count(count)),
     };
     let (chart, version) = (value_text(chart), version_label(version));
-    format!("{node} has read {read}. It writes back “{chart}” as the whole chart ({version}).")
+    format!("{node} has read {read}. It writes “{chart}” as the whole chart ({version}).")
 }
 
-pub(crate) fn both_confirmed(quorum: &Quorum, a: ChartEntry<'_>, b: ChartEntry<'_>) -> String {
-    let then = match (quorum.is_enabled(Line::KeepNewest), quorum.keeps_siblings()) {
-        (false, _) => "",
-        (true, false) => " A clinic that gets both charts keeps only the newer one.",
-        (true, true) => " A clinic keeps such charts side by side, as siblings.",
+pub(crate) fn add_fails(received: u16, needs: u16) -> String {
+    let clause = timeout_clause(received, "", needs, "answer");
+    format!("{clause} when the clinic read the chart. So the add fails, and changes nothing.")
+}
+
+/// The entries and versions of two adds whose charts lack each other's entry, lower version first.
+pub(crate) type Rivals<'v> = [(ChartEntry<'v>, Version); 2];
+
+/// Says which of two rival charts a clinic keeps, and why. A disabled rule may leave that open.
+fn keeps(quorum: &Quorum, [(_, lower), (entry, higher)]: Rivals<'_>) -> String {
+    let is_tie = !quorum.keeps_siblings() && lower.ties(higher);
+    if !quorum.is_enabled(Line::KeepNewest) || is_tie && !quorum.is_enabled(Line::BreakTies) {
+        return String::new();
+    }
+    let why = if quorum.keeps_siblings() {
+        return " A clinic keeps both charts, as siblings.".to_string();
+    } else if is_tie {
+        "its clinic's letter comes later"
+    } else if lower.time < higher.time {
+        "its timestamp is later"
+    } else {
+        "its number is higher"
     };
+    format!(" A clinic keeps only one chart: the one with “{}”, because {why}.", entry.text)
+}
+
+fn same_number(word: &str, [(_, a), (_, b)]: Rivals<'_>) -> String {
+    if a.counter == b.counter {
+        format!(", {word} numbered {}", version_label(a))
+    } else {
+        "".into()
+    }
+}
+
+pub(crate) fn kept_chart(quorum: &Quorum, rivals: Rivals<'_>) -> String {
+    let ([(a, _), (b, _)], number) = (rivals, same_number("both", rivals));
+    format!("“{a}” and “{b}” are in separate charts{number}.{}", keeps(quorum, rivals))
+}
+
+/// Narrates that all clinics have the lower of two rival charts.
+pub(crate) fn rival_follows(quorum: &Quorum, rivals: Rivals<'_>) -> String {
+    let ([(a, _), (b, _)], number) = (rivals, same_number("also", rivals));
+    let keeps = keeps(quorum, rivals);
+    format!("For now, every copy has “{a}”. But “{b}” is in another chart{number}.{keeps}")
+}
+
+/// Narrates the confirmation of two rival charts while the copies still differ.
+pub(crate) fn confirmed_apart(quorum: &Quorum, rivals: Rivals<'_>) -> String {
+    format!("Two adds are confirmed, but {}", kept_chart(quorum, rivals))
+}
+
+/// Narrates the confirmation of an add whose version number may be ambiguous.
+pub(crate) fn saved(node: NodeId, entry: ChartEntry<'_>) -> String {
+    format!("{} tells the doctor that “{entry}” is saved.", clinic(node))
+}
+
+pub(crate) fn saved_but_gone(node: NodeId, entry: ChartEntry<'_>) -> String {
     format!(
-        "“{a}” and “{b}” are both confirmed. But they are in two different charts, and each lacks \
-         the other's entry.{then}"
+        "{} Yet no copy has that entry: an acknowledgement says that a chart has arrived, not that \
+         it is kept.",
+        saved(node, entry)
     )
 }
 
@@ -146,46 +197,38 @@ pub(crate) fn replaces(node: NodeId, value: &str) -> String {
 pub(crate) fn why_lost(lost: &Add<'_>, by: &Add<'_>) -> String {
     let node = clinic(by.clinic());
     if lost.is_confirmed_before(by.request.began) {
-        format!("{node} read an outdated chart without it, and wrote that back as a newer version.")
+        format!("{node} read an outdated chart without that entry, then overwrote it.")
+    } else if by.request.ended.as_ref().map_or(by.request.began, |it| it.0) < lost.request.began {
+        format!("An earlier add at {node} wrote a chart without it, which has the higher version.")
     } else {
-        format!(
-            "Two adds overlapped: {node} read the chart without that entry, and its newer chart \
-             replaced the one with it."
-        )
+        format!("Two adds overlapped: {node} read the chart without that entry, then overwrote it.")
     }
 }
 
 /// Narrates a read that misses no write, but lacks the entry of `lost`.
-pub(crate) fn incomplete_answer(
-    quorum: &Quorum,
-    copy: &Copy,
-    lost: &Add<'_>,
-    by: Option<Add<'_>>,
-) -> String {
-    let sees = format!("The doctor sees {}, but not “{}”.", read_result(copy), lost.entry);
+pub(crate) fn incomplete_answer(quorum: &Quorum, lost: &Add<'_>, by: Option<Add<'_>>) -> String {
+    let sees = format!("The doctor's chart lacks “{}”.", lost.entry);
     match by {
         Some(by) if quorum.quorums_overlap() && !lost.is_confirmed_before(by.request.began) => {
             let why = why_lost(lost, &by);
-            format!("{sees} {why} R + W > N finds the newest chart, not every change.")
+            format!("{sees} {why} R + W > N finds the newest chart, not every entry.")
         }
         Some(by) => format!("{sees} {}", why_lost(lost, &by)),
-        None => sees,
+        None => format!("{sees} That entry was confirmed before the read began."),
     }
 }
 
 pub(crate) fn sibling_answer(copy: &Copy) -> String {
     format!(
-        "The doctor sees {}. No sibling replaces another, so the read returns them all, and no \
-         confirmed entry is missing. An add that reads them merges them into one chart.",
+        "The doctor sees {}. No sibling replaces another, so the read returns all their \
+         entries. An add that reads them merges them.",
         read_result(copy)
     )
 }
 
-/// Names the first of `count` confirmed entries that are lost. `missed` is the entry that the
-/// ending has already named.
-pub(crate) fn lost_entries(first: ChartEntry, count: usize, missed: Option<ChartEntry>) -> String {
+/// Names the first of `count` confirmed entries that are lost.
+pub(crate) fn lost_entries(first: ChartEntry<'_>, count: usize) -> String {
     match count {
-        1 if missed == Some(first) => format!("A newer chart has overwritten “{}”.", first.text),
         1 => format!("“{first}” was confirmed, but a newer chart has overwritten it."),
         _ => format!("Newer charts have overwritten {count} confirmed entries, such as “{first}”."),
     }

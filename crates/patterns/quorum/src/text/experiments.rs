@@ -172,7 +172,7 @@ pub(crate) const TOPICS: &[Phrase] = &[
     ),
     phrase("hint", "Hinted handoff", "One clinic keeps a write for another until it is back."),
     phrase("count-once", "Broken rules", "Each run leaves out one rule, to show why it is needed."),
-    phrase("add-in-turn", "Adding to the chart", "An add reads the chart, then writes it back."),
+    phrase("add-in-turn", "Adding to the chart", "An add reads the chart, then writes a new one."),
 ];
 
 /// Sweeps: a title, and a hint on what to watch.

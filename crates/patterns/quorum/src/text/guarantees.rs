@@ -57,7 +57,7 @@ pub(crate) const GUARANTEES: &[Phrase] = &[
         "A read shows every entry that was added and confirmed",
         "Only entries that were confirmed before the read began count, and none that a doctor has \
          replaced on purpose. R + W > N is not enough: two clinics can read the same chart, and \
-         each write it back without the other's entry. Siblings keep both charts.",
+         each write a new one without the other's entry. Siblings keep both charts.",
     ),
 ];
 
@@ -92,7 +92,7 @@ pub(crate) mod unless {
     pub const SIBLINGS: &str = "siblings are several versions, not a single copy";
     pub const SEVERAL_CHARTS: &str = "a read returned several charts as siblings";
     pub const NO_SIBLINGS: &str = "without siblings, two adds can read the same chart, and only \
-                                   one of the charts that they write back is kept";
+                                   one of the charts that they write is kept";
     pub const NO_WRITE_BACK: &str = "without write-back, clocks order the writes, and one read may \
                                      see a write that the next read misses";
     pub const NO_ANTI_ENTROPY: &str =

@@ -3,6 +3,7 @@
 
 use super::experiments::EXPERIMENTS;
 use super::names::{contents, origin, read_result, version_label};
+use crate::chart::has_chart;
 use crate::kit::words::pluralize;
 use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};
@@ -49,8 +50,7 @@ pub(crate) const PARTS: &[Phrase] = &[
     phrase("read-fails", "The time for a read runs out", ""),
     phrase("add", "A doctor adds an entry", ""),
     phrase("next-add", "Another entry is added", ""),
-    phrase("add-writes", "The chart is written back", ""),
-    phrase("both-confirmed", "Two charts are confirmed", ""),
+    phrase("add-writes", "The new chart is written", ""),
     phrase("replaces", "A doctor replaces the chart", ""),
 ];
 
@@ -199,6 +199,7 @@ pub(crate) fn restart(node: NodeId, copy: &Copy, saved: bool) -> String {
 /// Narrates the start of a read. `own` is the coordinator's own copy; a fallback node has none.
 pub(crate) fn read(quorum: &Quorum, node: NodeId, own: Option<&Copy>) -> String {
     let own = match (own.map(contents), quorum.n) {
+        _ if own.is_some_and(has_chart) => ". The clinic".to_string(),
         (Some(own), 1) => format!(", which has the only copy, {own}. The clinic"),
         (Some(own), _) => {
             format!(", whose own copy is {own}. It cannot know whether that is up to date, so it")
@@ -294,7 +295,7 @@ pub(crate) fn answer(
 ) -> String {
     let sees = format!("The doctor sees {}.", read_result(copy));
     match miss {
-        None => format!("{sees} {}", explain_fresh_read(quorum, a_clock_was_wrong)),
+        None => format!("{sees} {}", explain_fresh_read(quorum, copy, a_clock_was_wrong)),
         Some(miss) => format!(
             "{sees} A write that was confirmed before is missing. {}",
             explain_stale_read(quorum, miss, a_clock_was_wrong)
@@ -345,9 +346,9 @@ fn explain_stale_read(quorum: &Quorum, miss: MissReason, a_clock_was_wrong: bool
     }
 }
 
-fn explain_fresh_read(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
+fn explain_fresh_read(quorum: &Quorum, copy: &Copy, a_clock_was_wrong: bool) -> String {
     let Quorum { n, r, w, .. } = *quorum;
-    if !quorum.quorums_overlap() {
+    if !quorum.quorums_overlap() && !has_chart(copy) {
         return format!(
             "That is up to date, but not guaranteed. {} To see it fail, open the experiment \
              “{}”.",
@@ -356,6 +357,7 @@ fn explain_fresh_read(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
         );
     }
     let reasons = [
+        (!quorum.quorums_overlap(), "R + W is not more than N"),
         (!quorum.overlap_rules_enabled(), "a rule of the algorithm is off"),
         (quorum.handoff == Handoff::Sloppy, "a sloppy quorum counts hints, which no read sees"),
         (a_clock_was_wrong, "a clock was wrong, and versions go by clocks"),
@@ -367,6 +369,10 @@ fn explain_fresh_read(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
             "That is up to date, but nothing guarantees it here: {}.",
             reasons.join("; ")
         );
+    }
+    if has_chart(copy) {
+        return "That is up to date: R + W > N, so a read cannot miss the newest confirmed chart."
+            .to_string();
     }
     let both = r + w - n;
     format!(

@@ -129,7 +129,7 @@ fn each_setting_is_told_for_what_it_does_differently() {
         ("freshness=0", "Even fresh rows get older"),
         ("freshness=60s", "within the freshness bound"),
         ("formats=mixed", "divides by 100"),
-        ("formats=mixed&query=crowded", "All 200 rows come"),
+        ("formats=mixed&query=crowded", "has sent all its 200 rows"),
         ("formats=changed", "took the cents of Feed B for dollars"),
     ] {
         assert!(run(query).beats.iter().any(|part| part.text.contains(words)), "{query}");

@@ -26,7 +26,8 @@ pub(super) fn badge(it: &Federation, world: &Cluster, id: NodeId) -> (String, To
         }
         Node::Manager(Manager { last: Some(result), .. }) => {
             let tone = if result.is_complete() { Tone::Good } else { Tone::Warn };
-            (words::badge(result), tone)
+            let is_wrong = it.is_wrong(result, world.history());
+            (words::badge(result), if is_wrong { Tone::Bad } else { tone })
         }
         Node::Manager(_) => (String::new(), Tone::Plain),
         Node::Engine(engine) => {
@@ -169,11 +170,12 @@ fn progress_label(running: &RunningQuery) -> String {
 }
 
 fn sub_query_cell(it: &Federation, sub: &SubQueryRun) -> Cell {
+    let done = if it.misread_feed() == Some(sub.query.source) { Tone::Bad } else { Tone::Good };
     let (value, tone) = match &sub.stage {
         Stage::Waiting => (words::WAITS.to_string(), Tone::Plain),
         Stage::Sent => (words::ASKED.to_string(), Tone::Active),
-        Stage::Done(reply) if reply.is_cached => (words::CACHED.to_string(), Tone::Good),
-        Stage::Done(reply) => (words::rows(reply.rows.rows().len()), Tone::Good),
+        Stage::Done(reply) if reply.is_cached => (words::CACHED.to_string(), done),
+        Stage::Done(reply) => (words::rows(reply.rows.rows().len()), done),
         Stage::Missing => (words::MISSING.to_string(), Tone::Bad),
         Stage::Skipped => (words::NO_KEYS.to_string(), Tone::Plain),
     };

@@ -194,7 +194,7 @@ fn check_complete(it: &Federation, world: &Cluster) -> CheckResult {
     let skipped = |result: &Answer| {
         !it.is_enabled(Line::ProveFirst)
             && it.check_result(result, world.history()).is_err()
-            && it.unit_error(result, world.history()).is_none()
+            && it.unit_error(result, world.history()).is_none_or(|error| !error.is_only_cause)
     };
     let is_complete = |result: &Answer| {
         let all_fresh = result.reads.iter().all(|read| is_fresh(result, read));

@@ -6,6 +6,7 @@
 //! query engine read, and the query is evaluated again on that data.
 
 use super::Federation;
+use super::algorithm::broken_rules;
 use super::answer::Answer;
 use super::data;
 use super::evaluation_cache::{concatenated, evaluate};
@@ -17,12 +18,14 @@ use super::split::Request;
 use super::text::broken;
 use std::rc::Rc;
 
-/// The error of a result that is wrong only because the engine took cents for dollars.
+/// The error of a result that is wrong because the engine took cents for dollars.
 pub(crate) struct UnitError {
     /// The name of the feed that quotes cents.
     pub(crate) feed: String,
     /// The result's total and the right one, in cents, if there is a total.
     pub(crate) totals: Option<(i64, i64)>,
+    /// Whether the result would be right otherwise. If not, a broken rule has changed it too.
+    pub(crate) is_only_cause: bool,
 }
 
 /// The unit in which the single database holds prices.
@@ -74,21 +77,34 @@ impl Federation {
         evaluate(&self.split.plan.query, &self.central_snapshot(version, absent, prices))
     }
 
-    /// Returns the error of a result, if a misread unit is its only cause.
+    /// Returns the error of a result, if a misread unit is among its causes.
     pub(super) fn unit_error(&self, answer: &Answer, history: &History) -> Option<UnitError> {
-        let feed = self.source_name(self.misread_feed()?);
+        let is_read = |feed: &u8| answer.reads.iter().any(|it| it.source == *feed && it.rows > 0);
+        let feed = self.source_name(self.misread_feed().filter(is_read)?);
         let right = self.expected(answer, history, Prices::True).ok()?;
         let misread = self.expected(answer, history, Prices::Adapted).ok()?;
         let totals = answer.total.zip(total(&right)).filter(|(got, right)| got != right);
-        (has_rows_of(answer, &misread) && !has_rows_of(answer, &right))
-            .then_some(UnitError { feed, totals })
+        let is_only_cause = same_rows(&answer.rows, &misread);
+        (!same_rows(&misread, &right) && !same_rows(&answer.rows, &right)).then_some(UnitError {
+            feed,
+            totals,
+            is_only_cause,
+        })
+    }
+
+    /// Returns whether a result is wrong or incomplete without a warning. Only a broken rule or a
+    /// misread unit can make it so.
+    pub(super) fn is_wrong(&self, answer: &Answer, history: &History) -> bool {
+        let hides_gap = !answer.absent.is_empty() && answer.missing.is_empty();
+        let can_differ = !broken_rules(self).is_empty() || self.misread_feed().is_some();
+        hides_gap || (can_differ && self.check_result(answer, history).is_err())
     }
 
     /// Checks that a result has the rows that a single database would return.
     pub(super) fn check_result(&self, answer: &Answer, history: &History) -> Result<(), String> {
         let expected = self.expected(answer, history, Prices::True);
         let expected = expected.map_err(|error| broken::no_evaluation(&error))?;
-        if has_rows_of(answer, &expected) {
+        if same_rows(&answer.rows, &expected) {
             return Ok(());
         }
         let count = |rows: &Relation| (rows.rows().len() as u64, total(rows));
@@ -116,8 +132,8 @@ impl Federation {
     }
 }
 
-fn has_rows_of(answer: &Answer, expected: &Relation) -> bool {
-    expected.sorted().rows() == answer.rows.sorted().rows()
+fn same_rows(a: &Relation, b: &Relation) -> bool {
+    a.sorted().rows() == b.sorted().rows()
 }
 
 /// Describes the first value that differs from the expected rows, with its row and the expected

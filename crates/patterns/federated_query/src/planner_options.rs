@@ -3,9 +3,10 @@
 //! comparison.
 
 use super::algorithm::Line;
+use super::formats::Formats;
 use super::plan::{self, Federated, JoinChoice, Options};
 use super::queries::Question;
-use super::{Execution, Federation, Join, text};
+use super::{Asked, Execution, Federation, Join, text};
 use crate::lesson::{Choice, Switch};
 
 impl Federation {
@@ -58,8 +59,11 @@ impl Federation {
         all
     }
 
+    /// Returns whether the sources apply the query's LIMIT or compute its average. CSV files
+    /// cannot, and only `Movers` reads none.
     fn pushes_down(&self) -> bool {
-        self.pushdown == Switch::On && self.query.is_pushed_down(self.formats())
+        let can_compute = self.formats() == Formats::Same || self.query == Asked::Movers;
+        self.pushdown == Switch::On && can_compute
     }
 
     /// Returns whether several sources each send their top rows, so that the engine must reapply

@@ -113,19 +113,14 @@ settings! {
     }
 }
 
-/// Returns all parameters. `Federation` is released, so it has no field for `formats`, whose value
-/// is in its `split`.
+/// Returns all parameters, with `formats` as the last of the pattern's own. `Federation` is
+/// released, so it has no field for that value, which is in its `split`.
 pub(super) fn params() -> Params {
     let (declared, shared) = (Federation::settings(), Params::new(Vec::new()));
-    let mut all = Vec::new();
-    for param in declared.iter().filter(|param| shared.get(param.name).is_none()) {
-        all.push(param.clone());
-        if param.name == "sources" {
-            let phrase = const { phrase_by_id("formats", SETTINGS) };
-            all.push(Param::choice::<Formats>(phrase.id, phrase.title).about(phrase.text));
-        }
-    }
-    Params::new(all)
+    let own = declared.iter().filter(|param| shared.get(param.name).is_none()).cloned();
+    let phrase = const { phrase_by_id("formats", SETTINGS) };
+    let formats = Param::choice::<Formats>(phrase.id, phrase.title).about(phrase.text);
+    Params::new(own.chain([formats]).collect())
 }
 
 /// Reads the settings from the values of a link. `setup::federation` completes the result.
@@ -276,11 +271,6 @@ impl Asked {
         matches!(self, Asked::Movers | Asked::Largest | Asked::Crowded)
     }
 
-    /// Returns whether the sources of this query can apply its LIMIT or compute its average.
-    pub(super) fn is_pushed_down(self, formats: Formats) -> bool {
-        formats == Formats::Same || self == Asked::Movers
-    }
-
     /// Returns whether a result can contain prices from several feeds. With two sources there is
     /// only one feed.
     pub(super) fn compares_prices(self, sources: u32) -> bool {
@@ -310,7 +300,7 @@ impl Mistake {
     /// Returns whether this mistake can have an effect under these settings.
     fn has_effect(self, values: &Values) -> bool {
         let (query, sources) = (selected_query(values), values.count("sources"));
-        let pushes = values.is_on("pushdown") && query.is_pushed_down(values.choice("formats"));
+        let pushes = values.is_on("pushdown");
         match self {
             Mistake::None | Mistake::Silent => true,
             Mistake::Double => is_replicated(values),

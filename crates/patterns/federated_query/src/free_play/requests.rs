@@ -22,7 +22,7 @@ pub(super) struct Requests {
     sales: SortedMap<u32, Option<EntryId>>,
     /// Number of stale results.
     stale: u64,
-    /// Number of results that differ from a single database's, while a unit is misread.
+    /// Number of results that are wrong without a warning, while a unit is misread.
     wrong: u64,
     /// Number of rows that the engine has received.
     rows: u64,
@@ -168,10 +168,10 @@ impl Requests {
             report(journal, entry, "A result was stale.", &text);
         }
         let history = moment.world.history();
-        if lesson.misread_feed().is_some() && lesson.check_result(answer, history).is_err() {
-            self.wrong += 1;
-            let text = formats::in_feed(lesson.unit_error(answer, history).as_ref());
-            report(journal, entry, "A result was wrong.", &text);
+        self.wrong +=
+            u64::from(lesson.misread_feed().is_some() && lesson.is_wrong(answer, history));
+        if let Some(error) = lesson.unit_error(answer, history) {
+            report(journal, entry, "A result was wrong.", &formats::in_feed(&error));
         }
         let detour = detour.filter(|(why, _)| *why != Why::Rejected).map(|(_, text)| text);
         Some(Arrival { number, wait, is_partial, detour })

@@ -3,7 +3,6 @@
 
 use super::SceneContext;
 use super::format::price;
-use crate::algorithm::broken_rules;
 use crate::answer::{Answer, Read};
 use crate::draw::Color;
 use crate::kit::words::dollars;
@@ -17,8 +16,6 @@ pub(super) struct ShownResult<'s> {
     pub(super) answer: &'s Answer,
     /// Whether the result is wrong or incomplete without a warning.
     pub(super) is_wrong: bool,
-    /// Whether it is wrong only because the engine took cents for dollars.
-    pub(super) is_misread: bool,
 }
 
 /// A row on the screen.
@@ -48,12 +45,7 @@ impl<'s> ShownResult<'s> {
         let (lesson, manager) = (ctx.lesson, ctx.manager()?);
         let is_current = manager.open.is_empty() || lesson.workload == Workload::Burst;
         let answer = manager.last.as_deref().filter(|_| is_current)?;
-        let hides_gap = !answer.absent.is_empty() && answer.missing.is_empty();
-        let history = ctx.shot.world.history();
-        let is_misread = lesson.unit_error(answer, history).is_some();
-        let differs =
-            || !broken_rules(lesson).is_empty() && lesson.check_result(answer, history).is_err();
-        Some(ShownResult { answer, is_wrong: hides_gap || is_misread || differs(), is_misread })
+        Some(ShownResult { answer, is_wrong: lesson.is_wrong(answer, ctx.shot.world.history()) })
     }
 
     /// Returns up to `count` rows from the start of the result, and the number of rows omitted. The

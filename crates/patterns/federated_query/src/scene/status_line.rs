@@ -20,7 +20,9 @@ pub(super) fn verdict<'s>(
     };
     let (answer, age) = (shown.answer, short_duration(shown.answer.age()));
     match answer.names_of(&answer.missing)[..] {
-        _ if shown.is_misread => ("Wrong result: cents read as dollars".to_string(), Color::Bad),
+        _ if ctx.lesson.unit_error(answer, ctx.shot.world.history()).is_some() => {
+            ("Wrong result: cents read as dollars".to_string(), Color::Bad)
+        }
         _ if shown.is_wrong => ("Wrong result, with no warning".to_string(), Color::Bad),
         [] if !answer.stale.is_empty() => (format!("Over the bound: {age} old"), Color::Warn),
         [] if !ctx.lesson.is_enabled(Line::TimeAtSource) => {

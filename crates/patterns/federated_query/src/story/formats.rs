@@ -4,7 +4,7 @@
 
 use super::{Now, computed_result, note};
 use crate::cast::ENGINE;
-use crate::formats::{Conversion, Formats};
+use crate::formats::Conversion;
 use crate::lesson::Switch;
 use crate::lesson::narration::Question;
 use crate::message::{Message, Note, SubId};
@@ -108,7 +108,7 @@ pub(super) fn what_is_used(now: &Now) -> Option<Question<Federation>> {
 }
 
 pub(super) fn misread(now: &Now) -> Option<String> {
-    let result = computed_result(now).filter(|_| now.protocol.formats() == Formats::Changed)?;
+    let result = computed_result(now)?;
     let error = now.protocol.unit_error(result, now.world.history())?;
     Some(text::misread(&error, result.absent.len()))
 }

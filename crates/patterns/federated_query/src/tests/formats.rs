@@ -4,7 +4,7 @@ use super::{experiment_link, metric, narrated, results, run, run_experiment};
 use crate::Federation;
 use crate::draw::{Item, Room};
 use crate::guarantees::EQUAL;
-use crate::lesson::Direction;
+use crate::lesson::{Direction, Tone};
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
 use testing::free_play::{Game, check_chaos};
@@ -76,6 +76,36 @@ fn each_experiment_tells_its_own_point_and_asks_one_question() {
         assert!(question.options[question.answer.unwrap().0].starts_with(answer), "{id}");
         assert!(narration(&trace, "ending").contains(ending), "{id}");
     }
+}
+
+#[test]
+fn a_misread_unit_is_named_beside_a_broken_rule() {
+    for settings in ["mistake=limit-once&query=movers", "mistake=prune&catalog=stale&client=3"] {
+        let trace = run(&format!("formats=changed&join=bind&{settings}&{ONE_QUERY}"));
+        assert!(narration(&trace, "misread").contains("a rule that is off"), "{settings}");
+        assert!(narration(&trace, "ending").contains("partly because"), "{settings}");
+    }
+}
+
+#[test]
+fn only_a_right_result_has_a_green_badge() {
+    for (settings, tone) in [
+        ("formats=mixed", Tone::Good),
+        ("formats=mixed&mistake=averages&query=crowded&sources=5", Tone::Good),
+        ("formats=changed&query=largest", Tone::Good),
+        ("formats=changed", Tone::Bad),
+        ("mistake=limit-once&query=movers", Tone::Bad),
+    ] {
+        let trace = run(&format!("{settings}&{ONE_QUERY}"));
+        let manager = &trace.stage().cards(trace.last())[0];
+        assert_eq!(manager.badge_tone, tone, "{settings}");
+    }
+}
+
+#[test]
+fn formats_follow_the_released_settings() {
+    let names: Vec<&str> = crate::tests::lesson().params().iter().map(|it| it.name).collect();
+    assert!(names.ends_with(&["mistake", "off", "formats", "loss", "dup", "seed"]), "{names:?}");
 }
 
 #[test]

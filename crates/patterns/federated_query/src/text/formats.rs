@@ -41,21 +41,21 @@ pub(crate) fn every_row(count: u64) -> String {
 
 pub(crate) fn whole_file(sources: &[String], FileRows { sent, kept }: FileRows) -> String {
     let from = match sources {
-        [one] => one.clone(),
-        _ => format!("{} files", sources.len()),
+        [one] => format!("{one} has sent all its"),
+        _ => format!("The {} files have sent all their", sources.len()),
     };
     let rest = if kept < sent {
         format!(" The engine does that work itself, which leaves {}.", pluralize(kept, "row"))
     } else {
         String::new()
     };
-    format!("All {sent} rows come from {from}, because a file cannot filter, group or sort.{rest}")
+    format!("{from} {sent} rows, because a file cannot filter, group or sort.{rest}")
 }
 
 pub(crate) fn cost_of_files(rows: u64) -> String {
     format!(
-        "The formats did not change the last result. But it took all {rows} positions, because a \
-         CSV file can only be read whole."
+        "The formats caused no error, but all {rows} positions were fetched: a CSV file can only \
+         be read whole."
     )
 }
 
@@ -72,11 +72,11 @@ pub(crate) fn cents(feed: &str, price: &Conversion, formats: Formats) -> String 
         _ => ("quotes cents", "was written for cents"),
     };
     format!(
-        "{feed} is a JSON API that {quotes}, so it sends {} for {} at {}. The engine reads it \
+        "{feed} is a JSON API that {quotes}: it sends {}'s price of {} as {}. The engine reads it \
          through an adapter, which {expects}.",
-        price.sent,
         price.symbol,
-        money(price.sent)
+        money(price.sent),
+        price.sent
     )
 }
 
@@ -108,32 +108,35 @@ fn wrong(error: &UnitError) -> String {
     }
 }
 
+fn because(error: &UnitError) -> &'static str {
+    if error.is_only_cause { "because" } else { "partly because" }
+}
+
 /// `absent` is the number of sub-queries that got no rows.
 pub(crate) fn misread(error: &UnitError, absent: usize) -> String {
     let lead =
-        if absent == 0 { "No source is missing, yet" } else { "Even for the rows that came," };
-    format!(
-        "{lead} {}, because each price from {} counts 100 times. Nothing in the result warns of \
-         that.",
-        wrong(error),
-        error.feed
-    )
+        if absent == 0 { "No reply is missing, yet" } else { "Even for the rows that came," };
+    let rest = if error.is_only_cause {
+        "Nothing in the result warns of that."
+    } else {
+        "The other cause is a rule that is off."
+    };
+    let (wrong, because, feed) = (wrong(error), because(error), &error.feed);
+    format!("{lead} {wrong}, {because} each price from {feed} is 100 times too high. {rest}")
 }
 
 pub(crate) fn harm(error: &UnitError) -> String {
     let totals = error.totals.map(|(got, right)| (money(got), money(right)));
     let totals = totals.map_or_else(String::new, |it| format!(", {} instead of {}", it.0, it.1));
-    format!(
-        "A query returned a wrong result{totals}, because the engine took the cents of {} for \
-         dollars.",
-        error.feed
-    )
+    format!("A query returned a wrong result{totals}, {}.", cause(error))
 }
 
-/// Describes a wrong result in the feed. `error` is `None` if the unit is not the only cause.
-pub(crate) fn in_feed(error: Option<&UnitError>) -> String {
-    let Some(error) = error else { return "A single database gives other rows.".to_string() };
-    format!("The engine took the cents of {} for dollars, so {}.", error.feed, wrong(error))
+fn cause(error: &UnitError) -> String {
+    format!("{} the engine took the cents of {} for dollars", because(error), error.feed)
+}
+
+pub(crate) fn in_feed(error: &UnitError) -> String {
+    format!("In this result {}, {}.", wrong(error), cause(error))
 }
 
 pub(crate) const MISREAD_SALE: &str = "The engine had taken this feed's cents for dollars.";
@@ -157,7 +160,7 @@ pub(crate) fn adapter_in_plan(feed: &str, formats: Formats) -> String {
 
 pub(crate) fn greeting(formats: Formats, feed: &str) -> String {
     match formats {
-        Formats::Same => "To make them differ, change “Source formats” in Settings.".to_string(),
+        Formats::Same => "All take SQL, unless you change “Source formats”.".to_string(),
         Formats::Mixed => format!("Holdings are stored as CSV, and {feed} quotes cents."),
         Formats::Changed => format!("{feed} now quotes cents, but the engine expects dollars."),
     }

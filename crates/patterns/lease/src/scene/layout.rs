@@ -17,7 +17,7 @@ pub(super) struct Layout {
     /// The gate in front of the store, which depicts the check of fencing tokens. Includes both
     /// gateposts.
     pub(super) gate: Rect,
-    /// Whether the gate is drawn. The tracks to the store then end at its sign.
+    /// Whether the gate, or the warning in its place, is drawn. Tracks to the store then end there.
     pub(super) has_gate: bool,
     /// The strip with the store's latest prices. `None` if there is no room for it.
     pub(super) history: Option<Rect>,

@@ -67,8 +67,8 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
         client.is_some_and(|it| lease.valid_lease(it, slot.clock.monotonic(shot.now())).is_some())
     };
     let has_accepted = shot.world.history().writes.accepted > 0;
-    let shows_fencing = lease.is_leased() && (has_accepted || !shot.has_cue(cue::GRADUAL));
-    let layout = Layout { has_gate: shows_fencing && lease.fencing, ..Layout::new(lease, room) };
+    let has_gate = lease.is_leased() && (has_accepted || !shot.has_cue(cue::GRADUAL));
+    let layout = Layout { has_gate, ..Layout::new(lease, room) };
     let ctx = SceneContext {
         lease,
         shot,
@@ -85,7 +85,7 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
     }
     scene.items.extend(lease.coordinator_ids().flat_map(|id| coordinator::items(&ctx, id)));
     scene.add(store::cylinder(&ctx).node(lease.store()));
-    if shows_fencing {
+    if has_gate {
         scene.items.extend(store::fencing(&ctx));
     }
     scene.items.extend(prices::strip(&ctx));

@@ -1,12 +1,15 @@
 //! Implements `--challenge NAME FILE`, which tests a learner's code as **Test it** does. Also runs
-//! a test on all cores.
+//! a test on all cores, and prepares a challenge's link for printing.
 
 mod engine;
 
 use super::threads::cores;
-use crate::session::code_grading::{cost_sentence, sentences};
-use challenges::Challenge;
+use crate::encoding::text_of;
+use crate::link::Link;
+use crate::session::code_grading::{cost_sentence, sentences, without_test};
 use challenges::check::{Test, Verdict};
+use challenges::texts::task;
+use challenges::{Challenge, PATTERN, challenge_of, opening_link, source_of, with_code};
 pub(super) use engine::{install_chosen, install_engine};
 use script::limits::SOURCE_BYTES;
 use std::fs::File;
@@ -14,8 +17,8 @@ use std::io::{self, Read, Write};
 use std::sync::{Condvar, Mutex};
 use std::thread;
 
-/// Prints the verdict, with the costs, or with the link and the warnings of a failing run. A
-/// failure is an error.
+/// Prints the verdict. A pass has the costs, the explanation and the link to hand in. A failure has
+/// the link and the warnings of a failing run, and is an error.
 pub(super) fn challenge(name: &str, file: &str, out: &mut impl Write) -> Result<(), String> {
     let challenge = Challenge::named(name).ok_or_else(|| {
         let names = Challenge::ALL.iter().map(|it| it.name()).collect::<Vec<_>>().join(", ");
@@ -24,8 +27,14 @@ pub(super) fn challenge(name: &str, file: &str, out: &mut impl Write) -> Result<
     let source = read_source(file).map_err(|why| format!("{file}: {why}"))?;
     install_engine()?;
     let verdict = finish_on_all_cores(Test::new(challenge, &source));
-    let details = match &verdict {
-        Verdict::Passed { costs, .. } => costs.iter().map(cost_sentence).collect(),
+    let details: Vec<String> = match &verdict {
+        Verdict::Passed { costs, .. } => {
+            let explanation = task(challenge.name()).map(|it| it.explanation.to_string());
+            // In a class list, a leading slash would be read as the end of the student's name.
+            let link = opening_link(challenge, &source).address();
+            let hand_in = ["To hand in:", link.trim_start_matches('/')].map(str::to_string);
+            costs.iter().map(cost_sentence).chain(explanation).chain(hand_in).collect()
+        }
         Verdict::Failed(failed) => {
             let warnings = challenges::protocol::warnings_of(&failed.link).into_iter();
             let warnings = warnings.map(|it| format!("Warning for line {}: {}", it.line, it.text));
@@ -45,12 +54,28 @@ pub(super) fn challenge(name: &str, file: &str, out: &mut impl Write) -> Result<
 
 fn read_source(file: &str) -> io::Result<String> {
     let mut bytes = Vec::new();
-    File::open(file)?.take(SOURCE_BYTES as u64 + 1).read_to_end(&mut bytes)?;
-    if bytes.len() > SOURCE_BYTES {
+    // UTF-16 needs at most twice the bytes of UTF-8, and two for its byte order mark.
+    File::open(file)?.take(2 * SOURCE_BYTES as u64 + 4).read_to_end(&mut bytes)?;
+    let text = text_of(&bytes);
+    if text.len() > SOURCE_BYTES {
         return Err(io::Error::other("the code is longer than 16 KB"));
     }
-    let text = String::from_utf8(bytes).map_err(|_| io::Error::other("the file is not UTF-8"))?;
-    Ok(text.trim_start_matches('\u{feff}').to_string())
+    Ok(text)
+}
+
+/// Loads the engine if `link` is a challenge's, and returns the link as the page opens it: with
+/// the starter if it has no code.
+pub(super) fn runnable(link: Link) -> Result<Link, String> {
+    if link.pattern != PATTERN {
+        return Ok(link);
+    }
+    install_engine()
+        .map_err(|why| format!("the link's code needs the JavaScript engine: {why}"))?;
+    let link = without_test(link);
+    Ok(match task(challenge_of(&link).name()).filter(|_| source_of(&link).is_none()) {
+        Some(task) => with_code(link, task.starter),
+        None => link,
+    })
 }
 
 /// Like [`Test::finish`], with one thread per core.

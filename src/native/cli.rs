@@ -100,8 +100,8 @@ pub(super) struct Cli {
     pub(super) grade: Option<Vec<String>>,
     #[command(flatten)]
     pub(super) grading: Grading,
-    /// With --grade or --challenge, run code in this code-engine file, or in that of this site's
-    /// folder
+    /// With --grade, --challenge or a challenge's link, run code in this code-engine file, or in
+    /// that of this site's folder
     #[arg(long, value_name = "PATH", help_heading = "Teach and publish")]
     pub(super) engine: Option<PathBuf>,
     /// Serve the lab on this port or address; 0.0.0.0:8080 serves the whole network

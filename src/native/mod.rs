@@ -49,8 +49,8 @@ fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
         return Err("--threads needs --check".to_string());
     }
     if let Some(path) = &cli.engine {
-        if cli.grade.is_none() && cli.challenge.is_none() {
-            return Err("--engine needs --grade or --challenge".to_string());
+        if cli.grade.is_none() && cli.challenge.is_none() && cli.links.is_empty() {
+            return Err("--engine needs --grade or --challenge, or a link".to_string());
         }
         challenge::install_chosen(path)?;
     }
@@ -82,6 +82,9 @@ fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
         return model_check::run_all_checks(&lessons, cli.threads(), out)
             .map_err(|e| e.to_string());
     }
-    let link = catalog.normalize(only_link(&cli.links)?);
+    let mut link = catalog.normalize(only_link(&cli.links)?);
+    if format.plays_link() {
+        link = challenge::runnable(link)?;
+    }
     print(find_lesson(&catalog, &link.pattern)?, &link, format, out).map_err(|e| e.to_string())
 }

@@ -49,6 +49,13 @@ pub(super) enum OutputFormat {
     Check(String, NonZeroUsize),
 }
 
+impl OutputFormat {
+    /// Whether the output needs the link's run.
+    pub(super) fn plays_link(&self) -> bool {
+        !matches!(self, Self::Algorithm | Self::Sweep(_) | Self::Check(..))
+    }
+}
+
 pub(super) fn output_format(cli: &Cli) -> Result<OutputFormat, String> {
     if cli.room.is_some() && !cli.scene {
         return Err("--room needs --scene".to_string());

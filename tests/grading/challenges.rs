@@ -1,5 +1,6 @@
 //! Tests challenges in worksheets, in `--grade` and in `--challenge`.
 
+use crate::grading::command::folder;
 use challenges::{Challenge, opening_link, source_of};
 use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats, Status};
 use patternscope::link::Link;
@@ -12,6 +13,16 @@ use std::process::{Command, Output};
 
 const SOLUTIONS: &str = "crates/challenges/tests/solutions/order-numbers";
 
+/// A worksheet and a hand-in in the formats of 0.4.0. The code is `on("take", (m) => reply(m, {
+/// number: m.id }));`, which passes only the first test.
+const OLD_FILE: &str =
+    "worksheet 1\ntitle Lab\n\nexercise write?challenge=order-numbers\ntitle Numbers\n";
+const OLD_LINK: &str = "/worksheet?v=1&title=Lab&exercise=write%3Fchallenge%3Dorder-numbers\
+    &title=Numbers&end=1e9d3c52";
+const OLD_HAND_IN: &str = "/worksheet?hand-in=1&sheet=539be27c&id=ada&name=&solution=write%3F\
+    challenge%3Dorder-numbers%26code%3D1y8%5FTUCpJzE5V0lHQyNVUsLVTKEotyKnUyNVRqFbIK81NSi2yUsjVy0x\
+    RqNXUtOYCAA&end=01";
+
 fn link(name: &str, source: &str) -> Link {
     opening_link(Challenge::named(name).expect("a challenge"), source)
 }
@@ -21,6 +32,86 @@ fn command(args: &[&str]) -> (Output, String) {
     let output = command.args(args).current_dir(env!("CARGO_MANIFEST_DIR")).output().unwrap();
     let text = String::from_utf8(output.stdout.clone()).unwrap();
     (output, text)
+}
+
+/// Returns the points in the first row of the gradebook for `list`, and the warnings.
+fn points(name: &str, tasks: &[&str], list: &str) -> (Vec<String>, String) {
+    let list = folder(name, &[("list.txt", list)]).join("list.txt");
+    let args = [&["--gradebook", "--grade"], tasks, &[list.to_str().unwrap()]].concat();
+    let (output, table) = command(&args);
+    let mut reader = csv::Reader::from_reader(table.as_bytes());
+    let head = reader.headers().unwrap().clone();
+    let row = reader.records().next().expect("a student").unwrap();
+    let cells = head.iter().zip(&row).filter(|(heading, _)| heading.starts_with(char::is_numeric));
+    (cells.map(|(_, cell)| cell.to_string()).collect(), String::from_utf8(output.stderr).unwrap())
+}
+
+#[test]
+fn a_worksheet_keeps_its_test_in_every_stored_form() {
+    let old = Worksheet::from_file(OLD_FILE).unwrap();
+    let work = Submission::from_link(OLD_HAND_IN).unwrap();
+    assert_eq!(Worksheet::from_link(OLD_LINK).unwrap(), old);
+    assert_eq!([old.to_file(), old.to_link(), work.to_link()], [OLD_FILE, OLD_LINK, OLD_HAND_IN]);
+    assert!(old.items[0].has_first_test() && work.is_for(&old));
+
+    let new = Worksheet { items: vec![old.items[0].clone().with_latest_test()], ..old.clone() };
+    assert!(!new.items[0].has_first_test() && !work.is_for(&new));
+    assert_eq!(Worksheet::from_link(&new.to_link()).unwrap(), new);
+    assert_eq!(Worksheet::from_draft(&new.to_file()).unwrap(), new);
+
+    let with_test = |test| Worksheet::from_file(&new.to_file().replace("test=2", test));
+    assert!(work.is_for(&with_test("test=1").unwrap()));
+    assert!(with_test("test=3").unwrap_err().contains("1 or 2"));
+    let pasted = Item::from_link(&catalog(), Link::parse("write?challenge=gossip&test=1"));
+    assert!(pasted.unwrap().with_latest_test().has_first_test());
+}
+
+#[test]
+fn a_worksheet_is_graded_with_its_own_test() {
+    assert_eq!(points("old-sheet", &[OLD_LINK], &format!("ada #{OLD_HAND_IN}")).0, ["1"]);
+    let new = Worksheet::from_file(&OLD_FILE.replace("-numbers", "-numbers&test=2")).unwrap();
+    let work =
+        Submission { worksheet: new.fingerprint(), ..Submission::from_link(OLD_HAND_IN).unwrap() };
+    let (points, log) = points("new-sheet", &[&new.to_link()], &format!("ada #{}", work.to_link()));
+    assert!(points == ["0"] && log.contains("1 of 1"), "{points:?} {log}");
+}
+
+#[test]
+fn only_the_lecturers_link_chooses_the_test() {
+    let code = link("order-numbers", "on('take', (m) => reply(m, { number: m.id }));");
+    let list = format!("Ada #{}", code.with_param("test", Some("1")).address());
+    let tasks = ["write?challenge=order-numbers", "write?challenge=order-numbers&test=2"];
+    let (points, log) = points("both-tests", &tasks, &list);
+    assert_eq!(points, ["1", "0"]);
+    assert_eq!(log.matches("add &test=2").count(), 1, "{log}");
+    let unknown = Plan::parse("write?challenge=gossip&test=3").unwrap();
+    assert!(Grader::new(&catalog(), unknown, Ids::Detect).is_err());
+}
+
+#[test]
+fn the_command_plays_and_exports_a_failing_link() {
+    let (_, text) = command(&["--challenge", "order-numbers", &format!("{SOLUTIONS}/wrong-3.js")]);
+    let link = text.lines().nth(1).expect("a link");
+    for flags in [&[][..], &["--json"], &["--scene"], &["--mermaid"], &["--seeds", "1..3"]] {
+        let (output, text) = command(&[&[link], flags].concat());
+        assert!(output.status.success() && output.stderr.is_empty(), "{flags:?}: {output:?}");
+        assert!(!text.is_empty() && !text.contains("not loaded"), "{flags:?}: {text}");
+    }
+    assert!(command(&[link]).1.contains("in time: broken at event"));
+}
+
+#[test]
+fn a_code_file_may_have_any_encoding_of_a_log() {
+    let source = "throw new Error('café');";
+    let utf16 = format!("\u{feff}{source}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let windows: Vec<u8> = source.chars().map(|c| c as u8).collect();
+    let file = folder("encodings", &[]).join("node.js");
+    for bytes in [utf16, windows] {
+        fs::write(&file, bytes).unwrap();
+        let (_, text) = command(&["--challenge", "order-numbers", file.to_str().unwrap()]);
+        let link = Link::parse(text.lines().nth(1).expect("a link"));
+        assert_eq!(source_of(&link), Some(Ok(source.to_string())));
+    }
 }
 
 #[test]
@@ -82,7 +173,7 @@ fn the_grader_and_the_command_give_the_same_verdict_and_link() {
     let file = format!("{SOLUTIONS}/wrong-3.js");
     let (output, text) = command(&["--challenge", "order-numbers", &file]);
     assert_eq!(output.status.code(), Some(1));
-    let (verdict, failure) = text.trim_end().split_once('\n').expect("two lines");
+    let [verdict, failure, ..] = text.lines().collect::<Vec<_>>()[..] else { panic!("{text}") };
     assert!(verdict.starts_with("Failed in run"), "{verdict}");
 
     let source = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).unwrap();
@@ -90,7 +181,7 @@ fn the_grader_and_the_command_give_the_same_verdict_and_link() {
     let own = link("order-numbers", &source).address();
     fs::write(&list, format!("Ada #{own}\nBob #/write?challenge=order-numbers&code=1cut\n"))
         .unwrap();
-    let task = "write?challenge=order-numbers";
+    let task = "write?challenge=order-numbers&test=2";
     let (output, table) = command(&["--grade", task, list.to_str().unwrap()]);
     assert!(String::from_utf8_lossy(&output.stderr).contains("2 of 2"), "progress");
     let mut reader = csv::Reader::from_reader(table.as_bytes());
@@ -103,16 +194,31 @@ fn the_grader_and_the_command_give_the_same_verdict_and_link() {
 }
 
 #[test]
-fn a_passing_file_exits_with_status_0() {
+fn a_passing_file_exits_with_status_0_and_gets_a_link_to_hand_in() {
     let file = format!("{SOLUTIONS}/reference.js");
     let (output, text) = command(&["--challenge", "order-numbers", &file]);
     assert!(output.status.success() && text.starts_with("Passed 1,000 runs"), "{text}");
+    assert!(text.contains(challenges::texts::task("order-numbers").unwrap().explanation));
+
+    let catalog = catalog();
+    let plan = Plan::parse("write?challenge=order-numbers&test=2").unwrap();
+    let mut grader = Grader::new(&catalog, plan, Ids::Detect).unwrap();
+    grader.load_file("ada.txt", text.lines().last().unwrap()).unwrap();
+    let source = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).unwrap();
+    while grader.advance(&catalog).unwrap() {
+        for link in grader.take_untested() {
+            let has_passed = source_of(&link) == Some(Ok(source.clone()));
+            grader.record_test(&link, &Tested { has_passed, ..Tested::default() });
+        }
+    }
+    let book = grader.gradebook(Repeats::Best);
+    assert!(book.students[0].total() == 1.0 && book.csv().contains("\nada,"), "{}", book.csv());
 }
 
 #[test]
 fn the_engine_of_a_site_comes_before_that_of_the_sources() {
     let site = [("dist/index.html", "<title>patternscope"), ("dist/code-engine-1f.wasm", "bad")];
-    let folder = crate::grading::command::folder("engine", &site);
+    let folder = folder("engine", &site);
     let file = format!("{}/{SOLUTIONS}/wrong-3.js", env!("CARGO_MANIFEST_DIR"));
     let error = |options: &[&str]| {
         let mut command = Command::new(env!("CARGO_BIN_EXE_patternscope"));

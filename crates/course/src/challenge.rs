@@ -2,6 +2,9 @@
 //! an exercise whose link has the pattern `write`. Its solution is the code in a link, and nothing
 //! else of that link counts.
 //!
+//! The lecturer's link chooses the version of the test: `test=2`, or else the test of 0.4.0. A
+//! student's link never does.
+//!
 //! This crate cannot run code. The grader's caller does, and reports each result as [`Tested`].
 
 use crate::lesson::text::capitalize;
@@ -12,6 +15,10 @@ pub const PATTERN: &str = "write";
 
 const CHALLENGE: &str = "challenge";
 const CODE: &str = "code";
+const TEST: &str = "test";
+/// The values of [`TEST`]. A link without one has the first.
+const FIRST_TEST: &str = "1";
+const SECOND_TEST: &str = "2";
 /// The challenge of a link that names none.
 const FIRST: &str = "order-numbers";
 
@@ -44,6 +51,40 @@ pub(crate) fn code(link: &Link) -> Option<&str> {
 /// Returns the link of the challenge alone.
 pub(crate) fn without_code(link: &Link) -> Option<Link> {
     Some(Link::of(PATTERN).with_param(CHALLENGE, Some(name(link)?)))
+}
+
+/// Whether the lecturer's `link` is a challenge with the test of 0.4.0.
+pub fn has_first_test(link: &Link) -> bool {
+    name(link).is_some() && link.param(TEST).is_none_or(|test| test == FIRST_TEST)
+}
+
+/// Whether the lecturer's `link` is a challenge that does not name its test.
+pub(crate) fn lacks_test(link: &Link) -> bool {
+    name(link).is_some() && link.param(TEST).is_none()
+}
+
+/// Returns `link` with the test that new worksheets use.
+pub fn with_latest_test(link: Link) -> Link {
+    link.with_param(TEST, Some(SECOND_TEST))
+}
+
+/// Returns `link` with the test that the lecturer's link `task` names.
+pub(crate) fn with_test_of(link: Link, task: &Link) -> Link {
+    link.with_param(TEST, task.param(TEST))
+}
+
+/// Returns a challenge's link without its test, which is no setting of a run. Returns any other
+/// link as it is.
+pub fn without_test(link: Link) -> Link {
+    if link.pattern == PATTERN { link.with_param(TEST, None) } else { link }
+}
+
+/// Returns an error if `link` is a challenge with a test that does not exist.
+pub(crate) fn check_test(link: &Link) -> Result<(), String> {
+    match name(link).and(link.param(TEST)) {
+        None | Some(FIRST_TEST | SECOND_TEST) => Ok(()),
+        Some(_) => Err(format!("a challenge's {TEST} must be {FIRST_TEST} or {SECOND_TEST}")),
+    }
 }
 
 /// Returns the link with only the challenge and the code, if it has both.

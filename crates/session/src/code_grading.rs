@@ -1,15 +1,19 @@
 //! Connects the grader to the test of a challenge, for the command line and for the page.
 
 use crate::link::Link;
-use challenges::check::{Cost, Test, Verdict};
+use challenges::check::{Cost, Test, Verdict, Version};
 use challenges::{challenge_of, source_of};
-pub use course::challenge::{Tested, hand_in, name as challenge_name};
+use course::challenge::has_first_test;
+pub use course::challenge::{Tested, hand_in, name as challenge_name, without_test};
 
-/// Returns the test that the student ran on the code in `link`. If the code cannot be read, returns
-/// the result at once.
+/// Returns the test for a link from the grader. If the code cannot be read, returns the result at
+/// once.
 pub fn test_of(link: &Link) -> Result<Test, Box<Tested>> {
+    let version = if has_first_test(link) { Version::One } else { Version::Two };
     match source_of(link).transpose() {
-        Ok(source) => Ok(Test::new(challenge_of(link), &source.unwrap_or_default())),
+        Ok(source) => {
+            Ok(Test::new(challenge_of(link), &source.unwrap_or_default()).with_version(version))
+        }
         Err(why) => Err(Box::new(Tested { verdict: why.to_string(), ..Tested::default() })),
     }
 }

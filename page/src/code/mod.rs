@@ -38,9 +38,11 @@ mod typos;
 use crate::browser::adopt_styles;
 use crate::free_play::{self, Part};
 use crate::stage::Props as Run;
+use challenges::check::Version;
 use challenges::{Challenge, challenge_of, source_of, texts, with_code};
 use patternscope::link::Link;
 use patternscope::live::MODE;
+use patternscope::session::code_grading::without_test;
 use patternscope::split_point;
 use std::any::Any;
 use std::cell::{Cell, RefCell};
@@ -59,17 +61,25 @@ pub const ENGINE: &str = "code-engine";
 thread_local! {
     /// The result of loading the engine, once there is one.
     static LOADED: RefCell<Option<Result<(), String>>> = const { RefCell::new(None) };
-    static ON_PASS: RefCell<Option<Callback<Link>>> = const { RefCell::new(None) };
+    static ON_PASS: RefCell<Option<Callback<(Link, Version)>>> = const { RefCell::new(None) };
+    /// The version of the test that **Test it** starts.
+    static VERSION: Cell<Version> = Cell::default();
 }
 
-/// Makes `notify` receive the link of each program that passes **Test it**.
-pub fn on_pass(notify: Callback<Link>) {
+/// Chooses the version of later tests.
+pub fn set_test_version(version: Version) {
+    VERSION.set(version);
+}
+
+/// Makes `notify` receive the link of each program that passes **Test it**, with the test's
+/// version.
+pub fn on_pass(notify: Callback<(Link, Version)>) {
     ON_PASS.set(Some(notify));
 }
 
-fn report_pass(link: Link) {
+fn report_pass(pass: (Link, Version)) {
     if let Some(notify) = ON_PASS.with_borrow(Clone::clone) {
-        notify.emit(link);
+        notify.emit(pass);
     }
 }
 
@@ -146,7 +156,7 @@ fn dispatch(call: &Call<'_>) -> Html {
 }
 
 fn complete(link: Link) -> Link {
-    let link = playback::with_aftermath(link.with_param(MODE.0, Some(MODE.1)));
+    let link = playback::with_aftermath(without_test(link).with_param(MODE.0, Some(MODE.1)));
     if source_of(&link).is_some() {
         return link;
     }

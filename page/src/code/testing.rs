@@ -4,7 +4,7 @@
 use crate::app::navigate;
 use crate::workers::{self, Job, max_test_workers};
 use challenges::Challenge;
-use challenges::check::Test;
+use challenges::check::{Test, Version};
 use patternscope::session::jobs::{Report, Request};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -15,6 +15,7 @@ pub struct Testing {
     pub source: Rc<str>,
     pub test: Test,
     challenge: Challenge,
+    version: Version,
     /// Whether a worker could not load its code, which ends the test without a verdict.
     pub is_lost: bool,
     /// The unfinished jobs, each with its number.
@@ -44,9 +45,10 @@ pub fn use_tester() -> Tester {
 
 impl Tester {
     pub fn start(&self, challenge: Challenge, source: Rc<str>) {
-        let test = Test::new(challenge, &source);
+        let (version, jobs) = (super::VERSION.get(), Vec::new());
+        let test = Test::new(challenge, &source).with_version(version);
         let testing =
-            Testing { source, test, challenge, is_lost: false, jobs: Vec::new(), started: 0 };
+            Testing { source, test, challenge, version, is_lost: false, jobs, started: 0 };
         self.latest.replace(Some(testing));
         self.hand_out();
     }
@@ -94,8 +96,9 @@ impl Tester {
         let is_over = testing.is_lost || testing.test.verdict().is_some();
         testing.jobs.retain(|(other, _)| !is_over && *other != number);
         let found = testing.test.failure().map(|failed| failed.link.clone());
-        let passed = (is_over && !testing.is_lost && found.is_none())
-            .then(|| challenges::opening_link(testing.challenge, &testing.source));
+        let passed = (is_over && !testing.is_lost && found.is_none()).then(|| {
+            (challenges::opening_link(testing.challenge, &testing.source), testing.version)
+        });
         drop(latest);
         passed.into_iter().for_each(super::report_pass);
         if let Some(link) = found.filter(|link| Some(link) != shown.as_ref()) {

@@ -1,5 +1,6 @@
 //! The bar above the lab while a student works on a worksheet, with "Next item" and a button for
 //! leaving. It saves each finished item and each attempt, and says "Solution saved" or "Seen".
+//! It also gives **Test it** the item's version of a challenge's test.
 //! `crates/session/src/worksheet.rs` decides when an item counts as solved or seen.
 
 use super::storage::{self, Slot};
@@ -8,6 +9,7 @@ use crate::browser::href;
 use crate::code;
 use crate::context::AppContext;
 use crate::widgets::icon::icon;
+use challenges::check::Version;
 use patternscope::link::Link;
 use patternscope::session::Session;
 use patternscope::session::code_grading::hand_in;
@@ -41,8 +43,8 @@ pub enum Msg {
     /// The student clicked a link in the bar. Holds the index of the item to go to. An index past
     /// the last item means the hand-in section.
     Go(Option<usize>),
-    /// The code in this link has passed the test of its challenge.
-    Passed(Box<Link>),
+    /// The code in this link has passed this version of its challenge's test.
+    Passed(Box<Link>, Version),
     Close,
 }
 
@@ -60,7 +62,7 @@ impl Component for Bar {
         let work = Submission::default();
         let mut bar =
             Bar { sheet, worksheet_href, submission: work, opened, shown: None, is_own_tab };
-        code::on_pass(ctx.link().callback(|link| Msg::Passed(Box::new(link))));
+        code::on_pass(ctx.link().callback(|(link, version)| Msg::Passed(Box::new(link), version)));
         bar.locate(ctx);
         bar.record(ctx);
         bar
@@ -93,20 +95,30 @@ impl Component for Bar {
                 // follows it.
                 false
             }
-            (Msg::Passed(link), Some(sheet)) => {
+            // The test may have started on an item with a weaker one.
+            (Msg::Passed(_, Version::One), _) if self.test_version() != Version::One => false,
+            (Msg::Passed(link, _), Some(sheet)) => {
                 let (Some(at), Some(code)) = (self.shown, hand_in(&link)) else { return false };
                 let answer = Answer::Solution(Box::new(code));
                 storage::edit_submission(sheet, |work| work.record(sheet, at, answer));
                 self.submission = storage::submission(sheet);
                 true
             }
-            (Msg::Passed(_), None) => false,
+            (Msg::Passed(..), None) => false,
             _ => {
                 storage::deactivate();
                 self.sheet = None;
                 true
             }
         }
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        code::set_test_version(self.test_version());
+    }
+
+    fn destroy(&mut self, _: &Context<Self>) {
+        code::set_test_version(Version::default());
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -137,6 +149,14 @@ impl Component for Bar {
 }
 
 impl Bar {
+    /// Returns the version of the current item's test, or else that of practice.
+    fn test_version(&self) -> Version {
+        match self.sheet.as_ref().zip(self.shown) {
+            Some((sheet, at)) if sheet.items[at].has_first_test() => Version::One,
+            _ => Version::default(),
+        }
+    }
+
     /// Finds the item that the current run belongs to, and makes it this tab's current item.
     fn locate(&mut self, ctx: &Context<Self>) {
         let Some(sheet) = &self.sheet else { return };

@@ -1,5 +1,5 @@
-//! Finds the JavaScript engine for `--challenge` and `--grade`. Near a limit, a verdict can depend
-//! on the compiler that built the engine, so a site's own file comes before a new build.
+//! Finds the JavaScript engine for `--challenge`, `--grade` and links. Near a limit, a verdict can
+//! depend on the compiler that built the engine, so a site's own file comes before a new build.
 
 use crate::native::serve::build_page::{self, engine_in};
 use script::native::{FILE_NAME, install_file, install_from_checkout};

@@ -121,8 +121,9 @@ impl Item {
             item.title = format!("{}: {what}", lesson.about().title);
         }
         let why = item.link().and_then(|link| {
+            let run = challenge::without_test(link.clone());
             // Errors in a link are reported when its run starts, so simulating one event is enough.
-            let start = || lesson.run_within(&catalog.normalize(link.clone()), 1);
+            let start = || lesson.run_within(&catalog.normalize(run.clone()), 1);
             let complaint = || start().complaints.first().map(ToString::to_string);
             item.link_problem(link)
                 .map(|problem| problem.why)
@@ -198,6 +199,24 @@ impl Item {
         }
     }
 
+    /// Returns the item as a worksheet gets it when it is added: a challenge has the latest test,
+    /// unless its link names another.
+    #[doc(hidden)]
+    pub fn with_latest_test(self) -> Item {
+        match self.kind {
+            Kind::Exercise(link) if challenge::lacks_test(&link) => {
+                Item { kind: Kind::Exercise(challenge::with_latest_test(link)), ..self }
+            }
+            _ => self,
+        }
+    }
+
+    /// Whether this is a challenge with the test of 0.4.0.
+    #[doc(hidden)]
+    pub fn has_first_test(&self) -> bool {
+        matches!(&self.kind, Kind::Exercise(link) if challenge::has_first_test(link))
+    }
+
     pub(super) fn without_key(&self) -> Item {
         let kind = match self.kind.clone() {
             Kind::Choice { options, .. } => Kind::Choice { options, key: None },
@@ -215,6 +234,8 @@ impl Item {
             Kind::Chapter(link) | Kind::Run(link) => vec!["read".into(), link.pattern.clone()],
             Kind::Exercise(link) => {
                 let asked = Link { task: None, notes: Vec::new(), ..unsolved(link.clone()) };
+                let asked =
+                    if self.has_first_test() { challenge::without_test(asked) } else { asked };
                 vec!["solve".into(), asked.address()]
             }
             Kind::Choice { options, .. } => {
@@ -229,8 +250,8 @@ impl Item {
 /// Returns the exercise in `link` with any attempt at solving it removed. A lecturer usually copies
 /// the link after trying the exercise, and that solution must not reach the students.
 pub(super) fn unsolved(link: Link) -> Link {
-    if let Some(challenge) = challenge::without_code(&link) {
-        return challenge;
+    if let Some(bare) = challenge::without_code(&link) {
+        return challenge::with_test_of(bare, &link);
     }
     let Some(id) = &link.exercise else {
         let start = Exercise::from_link(&link).start;

@@ -128,6 +128,7 @@ impl Item {
                 let why = Exercise::from_link(link).wrong.into_iter().next();
                 why.map(|why| Problem::new(format!("the exercise cannot be graded: {why}")))
             }
+            Kind::Exercise(_) => challenge::check_test(link).err().map(Problem::new),
             _ => None,
         })
     }

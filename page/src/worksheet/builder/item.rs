@@ -162,6 +162,10 @@ fn variants(editor: &Editor<'_>, listed: Option<&CatalogEntry>) -> Html {
     let Some((id, text)) = id.zip(listed.map(|it| it.exercises)) else {
         return html! {
             <p class="hint">{ "All students get this same exercise, so they can share a solution." }
+                if editor.item.has_first_test() {
+                    { " It keeps the test of version 0.4.0, so that no mark changes. For the \
+                        stricter test, add the challenge again. That makes a new worksheet." }
+                }
             </p>
         };
     };

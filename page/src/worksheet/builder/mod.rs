@@ -81,7 +81,7 @@ impl Component for Builder {
             Msg::Title(text) => self.sheet.title = text,
             Msg::Intro(text) => self.sheet.intro = text,
             Msg::IdLabel(text) => self.sheet.id_label = text,
-            Msg::Add(item) => self.add(item),
+            Msg::Add(item) => self.add(item.with_latest_test()),
             Msg::Edit(at, item) => self.sheet.items[at] = item,
             Msg::Toggle(at) => self.expanded = (self.expanded != Some(at)).then_some(at),
             Msg::Move(from, to) => self.swap(from, to),

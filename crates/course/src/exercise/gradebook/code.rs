@@ -15,8 +15,9 @@ use crate::worksheet::{Answer, Submission};
 /// The columns that the table with one row per hand-in gains for a challenge.
 pub(super) const COLUMNS: [&str; 4] = ["costs", "failure", "extra_verdict", "extra_failure"];
 
-/// Returns an error if `link` names a challenge that does not exist.
+/// Returns an error if `link` names a challenge or a test that does not exist.
 pub(super) fn check_name(catalog: &Catalog, link: &Link) -> Result<(), String> {
+    challenge::check_test(link)?;
     let Some(link) = challenge::without_code(link) else { return Ok(()) };
     let lesson = catalog.get(&link.pattern).ok_or("there is no such pattern")?;
     let complaint = lesson.params().resolve(&link.params).1.into_iter().next();
@@ -36,6 +37,12 @@ impl Task {
     /// Whether `link` opens this task's challenge.
     pub(super) fn is_challenge_of(&self, link: &Link) -> bool {
         self.challenge().is_some_and(|name| challenge::name(link) == Some(name))
+    }
+
+    /// Returns the code in `link` with this task's test, if `link` is a hand-in for its challenge.
+    fn program(&self, link: &Link) -> Option<Link> {
+        let code = challenge::hand_in(link).filter(|link| self.is_challenge_of(link))?;
+        Some(challenge::with_test_of(code, self.item.link()?))
     }
 
     /// Grades the first of `links` whose code has passed, or else the first with code.
@@ -84,9 +91,9 @@ impl Task {
 }
 
 impl Grader {
-    /// Returns the links whose code must be tested, each with a challenge and code only. Call this
-    /// after every [`Grader::advance`], and pass all results to [`Grader::record_test`] before the
-    /// next. Code without a result is left to the lecturer.
+    /// Returns the links whose code must be tested, each with only a challenge, code and the
+    /// lecturer's test. Call this after every [`Grader::advance`], and pass all results to
+    /// [`Grader::record_test`] before the next. Code without a result is left to the lecturer.
     #[doc(hidden)]
     pub fn take_untested(&mut self) -> Vec<Link> {
         std::mem::take(&mut self.untested)
@@ -96,7 +103,7 @@ impl Grader {
     #[doc(hidden)]
     pub fn record_test(&mut self, link: &Link, tested: &Tested) {
         let Some(code) = challenge::code(link) else { return };
-        for task in self.tasks.iter_mut().filter(|task| task.is_challenge_of(link)) {
+        for task in self.tasks.iter_mut().filter(|task| task.program(link).as_ref() == Some(link)) {
             task.tests.insert(code.to_string(), tested.clone());
         }
     }
@@ -108,9 +115,9 @@ impl Grader {
         }
         let mut programs = SortedMap::new();
         for found in self.list.hand_ins.iter().flat_map(|hand_in| &hand_in.links) {
-            for link in solutions(&found.text).iter().filter_map(challenge::hand_in) {
-                if self.tasks.iter().any(|task| task.is_challenge_of(&link)) {
-                    programs.insert(link.to_string(), link);
+            for link in solutions(&found.text) {
+                for program in self.tasks.iter().filter_map(|task| task.program(&link)) {
+                    programs.insert(program.to_string(), program);
                 }
             }
         }

@@ -120,8 +120,13 @@ impl Grader {
     ) {
         let mut by_task = vec![Vec::new(); self.tasks.len()];
         for link in links {
-            if let Some(at) = self.tasks.iter().position(|task| task.is_challenge_of(&link)) {
-                by_task[at].push(link);
+            // A challenge may be graded once with each test.
+            let challenges = [true, false].map(|is_first| {
+                let has_test = |task: &Task| task.item.has_first_test() == is_first;
+                self.tasks.iter().position(|task| task.is_challenge_of(&link) && has_test(task))
+            });
+            if challenges.iter().any(Option::is_some) {
+                challenges.into_iter().flatten().for_each(|at| by_task[at].push(link.clone()));
                 continue;
             }
             let judges =

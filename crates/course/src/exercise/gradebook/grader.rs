@@ -107,6 +107,13 @@ impl Grader {
                         .to_string();
             }
             warnings.extend(task_warning(catalog, &task));
+            if plan.fingerprint.is_none() && item.link().is_some_and(challenge::lacks_test) {
+                warnings.push(format!(
+                    "“{}” is graded with the test of version 0.4.0. For the stricter test that \
+                     students now see, add &test=2 to its link.",
+                    task.item.title
+                ));
+            }
             tasks.push(task);
         }
         if tasks.is_empty() {
@@ -157,7 +164,11 @@ impl Grader {
         }
         let joined = wrapped::rejoin(&text[..text.floor_char_boundary(NAMELESS_MAX)]);
         let words: Vec<&str> = joined.split_whitespace().take(LINKS_MAX + 1).collect();
-        let is_link = |word: &&str| word.starts_with("http") && !Submission::is_link(word);
+        // `--challenge` prints a link without a site.
+        let starts = ["http", "write?"];
+        let is_link = |word: &&str| {
+            starts.iter().any(|start| word.starts_with(start)) && !Submission::is_link(word)
+        };
         let is_nameless = text.len() <= NAMELESS_MAX
             && (1..=LINKS_MAX).contains(&words.len())
             && words.iter().all(is_link);

@@ -11,6 +11,7 @@ use super::work::Work;
 use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::link::intervention::Act;
+use crate::link::intervention::OptionalCommand;
 use crate::run::trace::PropertyStatus;
 use crate::run::trial::{Breach, Observation, Trial};
 use crate::sim::fault::MessageFault;
@@ -62,10 +63,10 @@ impl<'l> Judge<'l> {
     pub(super) fn new(
         lesson: &'l dyn AnyLesson,
         base: &Link,
-        link: &Link,
+        used: Option<OptionalCommand>,
         wanted: &[String],
     ) -> Self {
-        let (targets, work) = (Targets::new(lesson, base, link, wanted), Work::new(lesson, base));
+        let (targets, work) = (Targets::new(lesson, base, used, wanted), Work::new(lesson, base));
         Judge { lesson, targets, work, is_closing: false, postponed: Cell::default() }
     }
 

@@ -27,11 +27,13 @@ pub use targets::{given_up, link_to_search, promised_by};
 
 use crate::lesson::{AnyLesson, with_thousands_separators};
 use crate::link::Link;
+use crate::link::intervention::OptionalCommand;
 use crate::live::{MODE, is_live};
 use crate::run::trial::{Observation, Trial};
 use judge::{Judge, Rank};
 use serde::{Deserialize, Serialize};
 use shrink::Shrinker;
+use targets::used_option;
 use work::WORK_PER_RUN;
 
 /// Number of runs that **Break it** tries, unless they take more work than it allows.
@@ -94,6 +96,9 @@ impl Searched {
     pub fn untested(&self, lesson: &dyn AnyLesson, link: &Link) -> Vec<(&'static str, String)> {
         let mut all = targets::guarantees(lesson, link);
         all.retain(|verdict| !self.checked.iter().any(|name| name == verdict.name));
+        // Without its command, a guarantee has nothing to judge.
+        let unused = lesson.optional_command().filter(|option| !option.is_used_in(link));
+        all.retain(|verdict| unused.is_none_or(|option| option.guarantee != verdict.name));
         let reason = |promised: Result<(), String>, when| match promised {
             Err(why) => format!("Not guaranteed here: {}.", why.trim_end_matches('.')),
             Ok(()) if when == "finally" && self.is_cut_short => {
@@ -109,9 +114,9 @@ impl Searched {
 /// A search that can be continued in time slices.
 pub struct Search<'l> {
     lesson: &'l dyn AnyLesson,
-    /// The learner's link, and its settings alone.
-    link: Link,
     base: Link,
+    /// The pattern's optional command, if the search draws it.
+    option: Option<OptionalCommand>,
     judge: Judge<'l>,
     nemesis: Option<Nemesis>,
     /// The story and the link's own run, which are tried if no random run fails.
@@ -142,10 +147,12 @@ impl<'l> Search<'l> {
         let acts = link.given.iter().chain(&link.acts).cloned().collect();
         let own = Link { acts, skips: link.skips.clone(), ..base.clone() };
         let own = Some(own).filter(|own| !is_live(link) && *own != story);
+        let is_wanted = |option: &OptionalCommand| guarantees == [option.guarantee];
+        let option = used_option(lesson, link).or(lesson.optional_command().filter(is_wanted));
         Search {
             lesson,
-            judge: Judge::new(lesson, &base, link, guarantees),
-            link: link.clone(),
+            judge: Judge::new(lesson, &base, option, guarantees),
+            option,
             base,
             nemesis: None,
             prepared: [story].into_iter().chain(own).collect(),
@@ -255,9 +262,7 @@ impl<'l> Search<'l> {
         let used = self.work().max(u64::from(self.tried) * WORK_PER_RUN);
         let (lesson, base, work) = (self.lesson, &self.base, &self.judge.work);
         let nemesis = self.nemesis.get_or_insert_with(|| {
-            let tested = self.judge.targets.guarantees();
-            let only = tested.first().copied().filter(|_| tested.len() == 1);
-            let nemesis = Nemesis::for_verbs_of((&self.link, only), lesson, base, trial);
+            let nemesis = Nemesis::with_option(lesson, base, self.option, trial);
             work.add(trial, 1);
             nemesis
         });

@@ -9,9 +9,10 @@ mod chase;
 use super::requests::Requests;
 use super::scales::Scales;
 use super::scenario::Scenario;
+use super::targets::used_option;
 use crate::lesson::AnyLesson;
 use crate::link::Link;
-use crate::link::intervention::{Act, CommandSpec};
+use crate::link::intervention::{Act, CommandSpec, OptionalCommand};
 use crate::live::Dice;
 use crate::run::trace::Actor;
 use crate::run::trial::{Observation, Sent, Trial};
@@ -36,24 +37,21 @@ pub struct Nemesis {
 impl Nemesis {
     /// Creates the generator for the settings of `base`, which `trial` simulates.
     pub fn new(lesson: &dyn AnyLesson, base: &Link, trial: &mut dyn Trial) -> Nemesis {
-        Nemesis::for_verbs_of((base, None), lesson, base, trial)
+        Nemesis::with_option(lesson, base, used_option(lesson, base), trial)
     }
 
-    /// Like `new`, but the interventions of `link` decide which commands are drawn. So does
-    /// `guarantee`, the only one that the search tests, which is passed on like a verb.
-    pub(crate) fn for_verbs_of(
-        (link, guarantee): (&Link, Option<&str>),
+    /// Like `new`, but draws the pattern's optional command only if `option` has it.
+    pub(crate) fn with_option(
         lesson: &dyn AnyLesson,
         base: &Link,
+        option: Option<OptionalCommand>,
         trial: &mut dyn Trial,
     ) -> Nemesis {
         let values = lesson.params().resolve(&base.params).0;
+        let left_out = option.map(|it| it.replaces).or(lesson.optional_command().map(|it| it.verb));
         let mut commands = lesson.commands(&values);
-        let verb =
-            |text: &String| Some(Act::parse_live(&commands, trial.cast(), text).ok()?.1.verb());
-        let mut used: Vec<&str> = link.given.iter().chain(&link.acts).filter_map(verb).collect();
-        used.extend(guarantee);
-        commands.retain(|spec| lesson.is_searched(spec.verb, &used));
+        commands
+            .retain(|it| Some(it.verb) != left_out && !lesson.bulk_commands().contains(&it.verb));
         Nemesis {
             seed: values.number("seed").unsigned_abs(),
             cast: trial.cast().to_vec(),

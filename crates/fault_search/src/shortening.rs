@@ -16,7 +16,7 @@ pub struct Shortening<'l> {
 impl<'l> Shortening<'l> {
     /// Starts with `run`, which ends in `breach`.
     pub fn new(lesson: &'l dyn AnyLesson, run: Scenario, breach: Breach) -> Self {
-        let judge = Judge::new(lesson, &run.base, &run.base, &[breach.guarantee.to_string()]);
+        let judge = Judge::new(lesson, &run.base, None, &[breach.guarantee.to_string()]);
         let failure = Failure { breach, rank: Rank::Plain, tolerant: None };
         Shortening { judge, shrinker: Shrinker::new(lesson, run, failure) }
     }

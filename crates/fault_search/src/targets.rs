@@ -7,6 +7,7 @@
 use crate::lesson::algorithm::Rule;
 use crate::lesson::{AnyLesson, Group};
 use crate::link::Link;
+use crate::link::intervention::OptionalCommand;
 use crate::run::trace::Verdict;
 use std::cell::Cell;
 
@@ -30,27 +31,19 @@ pub fn given_up(lesson: &dyn AnyLesson, before: &Link, now: &Link) -> Vec<Verdic
     all
 }
 
-/// Whether `link` uses a command that is drawn only on request, and that a search for `guarantee`
-/// would draw.
-fn is_about(lesson: &dyn AnyLesson, link: &Link, guarantee: &str) -> bool {
-    unusual_verbs(lesson, link).any(|verb| lesson.is_searched(verb, &[guarantee]))
-}
-
-/// Returns the verbs in `link` that a search does not draw by default.
-fn unusual_verbs<'l>(lesson: &'l dyn AnyLesson, link: &'l Link) -> impl Iterator<Item = &'l str> {
-    let verb = |act: &'l String| act.split('.').find(|it| it.starts_with(char::is_alphabetic));
-    let verbs = link.given.iter().chain(&link.acts).filter_map(verb);
-    verbs.filter(|verb| !lesson.is_searched(verb, &[]))
+/// Returns the pattern's optional command, if `link` uses it.
+pub(super) fn used_option(lesson: &dyn AnyLesson, link: &Link) -> Option<OptionalCommand> {
+    lesson.optional_command().filter(|command| command.is_used_in(link))
 }
 
 /// Returns the link that the page's button searches from: the settings of `link`, or all of it if
 /// its interventions change which commands are drawn.
 #[doc(hidden)]
 pub fn link_to_search(lesson: &dyn AnyLesson, link: &Link) -> Link {
-    if unusual_verbs(lesson, link).any(|verb| lesson.is_searched(verb, &[verb])) {
-        return Link { at: None, ..link.clone() };
+    match used_option(lesson, link) {
+        Some(_) => Link { at: None, ..link.clone() },
+        None => Link { params: link.params.clone(), ..Link::of(&link.pattern) },
     }
-    Link { params: link.params.clone(), ..Link::of(&link.pattern) }
 }
 
 /// A guarantee that the search tests.
@@ -77,8 +70,13 @@ pub(super) struct Targets {
 }
 
 impl Targets {
-    /// Creates the targets for the settings `base` of the learner's `link`.
-    pub(super) fn new(lesson: &dyn AnyLesson, base: &Link, link: &Link, wanted: &[String]) -> Self {
+    /// Creates the targets for the settings `base`. `used` is the link's optional command.
+    pub(super) fn new(
+        lesson: &dyn AnyLesson,
+        base: &Link,
+        used: Option<OptionalCommand>,
+        wanted: &[String],
+    ) -> Self {
         let algorithm = lesson.algorithm(&lesson.params().resolve(&base.params).0);
         let off = algorithm.lines().filter(|line| algorithm.is_off(line)).filter_map(|it| it.rule);
         let is_default = |rule: &&Rule| rule.on.is_some_and(|(name, _)| base.param(name).is_none());
@@ -97,8 +95,10 @@ impl Targets {
             let name = verdict.name;
             let is_expected = verdict.promised.is_ok() || by_default.contains(&name);
             let is_exposed = off.iter().any(|rule| rule.breaks == name);
+            let is_optional = lesson.optional_command().is_some_and(|it| it.guarantee == name);
             let is_wanted = match wanted {
-                [] => is_expected || is_exposed || is_about(lesson, link, name),
+                [] if is_optional => used.is_some(),
+                [] => is_expected || is_exposed,
                 wanted => wanted.iter().any(|it| it == name),
             };
             let promising = references.iter().zip(&promises).filter(|it| it.1.contains(&name));

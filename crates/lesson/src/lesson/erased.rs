@@ -16,7 +16,7 @@ use super::study::Study;
 use super::sweep::Sweep;
 use crate::check::{Check, Checking};
 use crate::link::Link;
-use crate::link::intervention::{Act, CommandSpec, split_time};
+use crate::link::intervention::{Act, CommandSpec, OptionalCommand, split_time};
 use crate::link::params::{Params, Values};
 use crate::live::{self, Button, Engine, FaultName, Plain, Setup};
 use crate::run::IncrementalRun;
@@ -71,10 +71,15 @@ pub trait AnyLesson: Sync {
     fn adapt_act(&self, _old: &Act, same: Option<Act>, _values: [&Values; 2]) -> Option<Act> {
         same
     }
-    /// Whether **Break it** [draws a command](Lesson::is_searched).
+    /// Returns the verbs of the [commands that stand for many requests](Lesson::bulk_commands).
     #[doc(hidden)]
-    fn is_searched(&self, _verb: &str, _used: &[&str]) -> bool {
-        true
+    fn bulk_commands(&self) -> &'static [&'static str] {
+        &[]
+    }
+    /// Returns the command that **Break it** draws only on request.
+    #[doc(hidden)]
+    fn optional_command(&self) -> Option<OptionalCommand> {
+        None
     }
     /// Returns the experiment with this id.
     fn experiment(&self, id: &str) -> Option<&'static Preset> {
@@ -275,8 +280,12 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         L::adapt_act(old, same, values)
     }
 
-    fn is_searched(&self, verb: &str, used: &[&str]) -> bool {
-        L::is_searched(verb, used)
+    fn bulk_commands(&self) -> &'static [&'static str] {
+        L::bulk_commands()
+    }
+
+    fn optional_command(&self) -> Option<OptionalCommand> {
+        L::optional_command()
     }
 
     fn topics(&self) -> &'static [Phrase] {

@@ -20,7 +20,7 @@ use super::tree::{Detail, Tree};
 use crate::check::{Check, Checking};
 use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
-use crate::link::intervention::{Act, Arg, CommandSpec};
+use crate::link::intervention::{Act, Arg, CommandSpec, OptionalCommand};
 use crate::link::params::{Params, Values};
 use crate::sim::network::Network;
 use crate::sim::protocol::Protocol;
@@ -290,12 +290,17 @@ pub trait Lesson: Protocol {
         TradeOffs::NONE
     }
 
-    /// Whether **Break it** draws the command `verb`, for a link whose interventions have the verbs
-    /// `used`. A pattern leaves out a command that stands for many requests, because the run that
-    /// is shown must be short, and a command of a scenario that the link is not about.
+    /// Returns the verbs of the commands that stand for many requests. **Break it** leaves them
+    /// out, because the run that it shows must be short.
     #[doc(hidden)]
-    fn is_searched(_verb: &str, _used: &[&str]) -> bool {
-        true
+    fn bulk_commands() -> &'static [&'static str] {
+        &[]
+    }
+
+    /// Returns the command that **Break it** draws only on request.
+    #[doc(hidden)]
+    fn optional_command() -> Option<OptionalCommand> {
+        None
     }
 
     /// Whether the page opens at the first part of the story instead of at the start of the run.

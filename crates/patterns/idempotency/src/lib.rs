@@ -135,8 +135,8 @@ impl Lesson for Idempotency {
         trade_offs::TRADE_OFFS
     }
 
-    fn is_searched(verb: &str, _: &[&str]) -> bool {
-        verb != "rush"
+    fn bulk_commands() -> &'static [&'static str] {
+        &["rush"]
     }
 
     fn statements() -> Statements {

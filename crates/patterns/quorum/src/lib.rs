@@ -107,6 +107,7 @@ use crate::lesson::{
     Milestone, Moment, Outline, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory,
     Tone, Values,
 };
+use crate::link::intervention::OptionalCommand;
 use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, Span, World};
 use algorithm::Line;
@@ -244,10 +245,8 @@ impl Lesson for Quorum {
         Command::parse(verb, args)
     }
 
-    /// Draws adds in place of writes if the link has an add, or the search is for `complete`.
-    fn is_searched(verb: &str, used: &[&str]) -> bool {
-        let is_about_adds = used.contains(&"add") || used.contains(&guarantees::COMPLETE);
-        verb != if is_about_adds { "write" } else { "add" }
+    fn optional_command() -> Option<OptionalCommand> {
+        Some(OptionalCommand { verb: "add", replaces: "write", guarantee: guarantees::COMPLETE })
     }
 
     fn look(message: &Message) -> MessageRole {

@@ -1,5 +1,7 @@
 //! Defines the types with which a pattern declares its client commands and their arguments.
 
+use super::split_time;
+use crate::link::Link;
 use crate::sim::time::NodeId;
 
 /// The type of a command's argument.
@@ -39,6 +41,25 @@ pub struct CommandSpec {
     pub to: &'static str,
     /// The arguments that follow the target node, in order.
     pub args: &'static [ArgSpec],
+}
+
+/// A command that **Break it** draws in place of another one, if the learner's link uses it or the
+/// search is for its guarantee alone.
+#[doc(hidden)]
+#[derive(Copy, Clone, Debug)]
+pub struct OptionalCommand {
+    pub verb: &'static str,
+    pub replaces: &'static str,
+    /// The guarantee that only this command can break.
+    pub guarantee: &'static str,
+}
+
+impl OptionalCommand {
+    /// Whether an intervention of `link` is this command.
+    pub fn is_used_in(&self, link: &Link) -> bool {
+        let mut acts = link.given.iter().chain(&link.acts).filter_map(|act| split_time(act));
+        acts.any(|(_, rest)| rest.split('.').next() == Some(self.verb))
+    }
 }
 
 /// A parsed argument.

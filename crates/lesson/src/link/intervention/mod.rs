@@ -34,6 +34,8 @@ mod strict;
 pub use crate::compat::intervention::*;
 #[doc(hidden)]
 pub use act::{Act, Target};
+#[doc(hidden)]
+pub use command::OptionalCommand;
 pub use command::{Arg, ArgKind, ArgSpec, CommandSpec};
 pub use lenient::normalize_selection;
 pub(crate) use lenient::{may_have_free_text, split_leading_time};

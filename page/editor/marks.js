@@ -1,5 +1,5 @@
-// The marks in the code editor: the running handler, the lines that had an effect, an error, and
-// the lines that were edited since the run began. page/src/code/marks.rs chooses them.
+// The marks in the code editor: the running handler, the lines with an effect, a warning or an
+// error, and those edited since the run began. page/src/code/marks.rs chooses them.
 
 import { RangeSet, StateEffect, StateField } from '@codemirror/state';
 import {
@@ -9,7 +9,7 @@ import {
 /**
  * @typedef {object} Mark
  * @property {number} line counted from 1
- * @property {'handler' | 'effect' | 'error' | 'edited'} kind
+ * @property {'handler' | 'effect' | 'warning' | 'error' | 'edited'} kind
  * @property {string[]} notes texts under the line, with code between backticks
  */
 

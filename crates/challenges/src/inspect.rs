@@ -2,16 +2,17 @@
 //! failure.
 
 use crate::challenge::Challenge;
+use crate::changes::changes;
 use crate::history::Violation;
-use crate::json;
 use crate::lesson::Shot;
 use crate::protocol::{Handled, Message, Note, Scripted, Trigger};
 use crate::run::Trace;
 use crate::run::trace::{PropertyStatus, RecordKind};
+use crate::scene::values::literal;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Span, Time};
 use crate::texts::phrases::clock;
-use script::{Action, Error, ErrorKind};
+use script::{Action, Error, ErrorKind, Warning};
 
 /// Maximum number of conflicting answers that are marked in the code.
 const ANSWERS_MAX: usize = 3;
@@ -28,8 +29,12 @@ pub struct HandlerStep {
     pub from: Option<(&'static str, String)>,
     /// The first and last line of the handler.
     pub lines: Option<(u32, u32)>,
-    /// Each effect with its line: "Sent pay_ok {receipt: 1} to Ana".
+    /// Each change of state: "disk.total 0 → 40".
+    pub changes: Vec<String>,
+    /// Each effect with its line: "Sent pay_ok {receipt: 1, id: 1} to Ana". A call that failed has
+    /// only its log lines.
     pub effects: Vec<(u32, String)>,
+    pub warnings: Vec<Warning>,
     pub error: Option<Error>,
     /// Whether the call changed no state, and neither sent nor logged anything.
     pub is_idle: bool,
@@ -54,9 +59,7 @@ pub fn handled(trace: &Trace, event: u32) -> Option<HandlerStep> {
         let own = &notes[notes.partition_point(|(at, ..)| *at < shot.event)..];
         own.iter().find_map(|(_, node, note)| match note {
             Note::Handled(call) if call.lines.is_some() || call.result.is_err() => {
-                let sent = trace.record(shot.event).sent.iter();
-                let sent = sent.filter(|id| trace.letters[**id as usize].copy_of.is_none()).count();
-                Some(describe(protocol, *node, call, sent))
+                Some(describe(protocol, trace, (shot.event, *node), call))
             }
             _ => None,
         })
@@ -97,7 +100,8 @@ pub fn failure(trace: &Trace) -> Option<Failure> {
 pub fn blamed_step(trace: &Trace, failure: &Failure) -> Option<(u32, HandlerStep)> {
     let (event, answers) = trace.with_shot::<Scripted, _>(failure.event, |protocol, shot| {
         let answers = sent_answers(protocol.challenge, shot, &failure.violation);
-        (blamed_event(shot, failure, answers.last().map(|(event, ..)| *event)), answers)
+        let last = answers.last().map(|(event, ..)| *event);
+        (blamed_event(protocol.challenge, shot, failure, last), answers)
     })?;
     let (event, mut step) = (event?, handled(trace, event?)?);
     if answers.len() > 1 {
@@ -110,7 +114,12 @@ pub fn blamed_step(trace: &Trace, failure: &Failure) -> Option<(u32, HandlerStep
 
 /// Chooses the call that sent the last of the conflicting answers. If no message broke the
 /// guarantee, it is the latest call at the blamed server, or for the unanswered request.
-fn blamed_event(shot: &Shot<'_, Scripted>, failure: &Failure, answer: Option<u32>) -> Option<u32> {
+fn blamed_event(
+    challenge: Challenge,
+    shot: &Shot<'_, Scripted>,
+    failure: &Failure,
+    answer: Option<u32>,
+) -> Option<u32> {
     let (violation, trace) = (&failure.violation, shot.trace);
     let mut calls = shot.notes().iter().rev().filter_map(|(event, node, note)| match note {
         Note::Handled(call) => Some((*event, *node, call)),
@@ -119,7 +128,13 @@ fn blamed_event(shot: &Shot<'_, Scripted>, failure: &Failure, answer: Option<u32
     if let Some(blamed) = violation.node {
         return calls.find(|(_, node, call)| *node == blamed && !call.is_idle()).map(|it| it.0);
     }
-    if trace.record(failure.event).message.is_some() {
+    let record = trace.record(failure.event);
+    if record.node.is_some_and(|node| challenge.is_server(node))
+        && violation.exhibits.iter().all(|it| it.request.is_none())
+    {
+        return None;
+    }
+    if record.message.is_some() {
         return answer.max(sending_event(trace, failure.event));
     }
     let request = violation.exhibits.last()?.request?;
@@ -153,7 +168,7 @@ fn sent_answers(
         };
         let event = sending_event(trace, *arrival).filter(|_| violation.involves(*id))?;
         let step = handled(trace, event)?;
-        let text = format!("Sent {message} to {}", challenge.name_of(*client));
+        let text = format!("Sent {} to {}", message.whole(), challenge.name_of(*client));
         let (line, _) = step.effects.iter().find(|(_, effect)| *effect == text)?;
         let time = clock(trace.record(event).time);
         Some((event, *line, format!("{text} ({}, at {time})", step.name)))
@@ -170,15 +185,22 @@ pub fn top_level_error(challenge: Challenge, source: &str) -> Option<Error> {
     protocol.outline(NodeId(0)).err().filter(|error| error.kind != ErrorKind::NoEngine)
 }
 
-/// Describes `call`, of whose messages only `sent` left the node.
-fn describe(protocol: &Scripted, node: NodeId, call: &Handled, sent: usize) -> HandlerStep {
-    let challenge = protocol.challenge;
+/// Describes `call`, which `node` made at `event`.
+pub(crate) fn describe(
+    protocol: &Scripted,
+    trace: &Trace,
+    (event, node): (u32, NodeId),
+    call: &Handled,
+) -> HandlerStep {
+    let (challenge, diagnosis) = (protocol.challenge, call.diagnosis(protocol));
+    let sent = trace.record(event).sent.iter();
+    let sent = sent.filter(|id| trace.letters[**id as usize].copy_of.is_none()).count();
     let (what, from) = match &call.trigger {
         Trigger::Start => ("start".to_string(), None),
         Trigger::Timer(name) => (name.to_string(), None),
         Trigger::Message { from, message } => {
             let sender = name_for(challenge, node, *from);
-            (message.kind.to_string(), Some((sender, json::show_fields(&message.fields))))
+            (message.kind.to_string(), Some((sender, literal(&message.fields))))
         }
     };
     let outline = protocol.outline(node).ok();
@@ -191,7 +213,7 @@ fn describe(protocol: &Scripted, node: NodeId, call: &Handled, sent: usize) -> H
         Action::Send { to, kind, fields } => {
             sends += 1;
             let verb = if sends <= sent { "Sent" } else { "Crashed before sending" };
-            let message = Message { kind: kind.clone(), fields: fields.clone() };
+            let message = Message { kind: kind.clone(), fields: fields.clone() }.whole();
             format!("{verb} {message} to {}", name_for(challenge, node, NodeId(*to as u16)))
         }
         Action::Arm { timer, least, most } => {
@@ -202,14 +224,27 @@ fn describe(protocol: &Scripted, node: NodeId, call: &Handled, sent: usize) -> H
         Action::Cancel { timer } => format!("Canceled the timer “{}”", timer_name(timer)),
         Action::Log(text) => format!("Logged {text}"),
     };
-    let effects = call.result.iter().flat_map(|step| &step.effects);
+    let effects = match &call.result {
+        Ok(step) => step.effects.iter().map(|it| (it.line, text(&it.action))).collect(),
+        Err(_) => diagnosis
+            .logs
+            .iter()
+            .map(|(line, it)| (*line, text(&Action::Log(it.clone()))))
+            .collect(),
+    };
+    let changes =
+        call.result.as_ref().ok().zip(call.state_before()).map(|(step, [disk, memory])| {
+            [changes("disk", disk, &step.disk), changes("memory", memory, &step.memory)].concat()
+        });
     HandlerStep {
         node,
         name: challenge.name_of(node),
         what,
         from,
         lines: call.lines,
-        effects: effects.map(|effect| (effect.line, text(&effect.action))).collect(),
+        changes: changes.unwrap_or_default(),
+        effects,
+        warnings: diagnosis.warnings.clone(),
         error: call.result.as_ref().err().cloned(),
         is_idle: call.is_idle(),
     }

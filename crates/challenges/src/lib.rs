@@ -8,6 +8,7 @@
 use ::lesson::{draw, kit, lesson, link, live, run, sim};
 
 mod challenge;
+mod changes;
 pub mod check;
 mod definitions;
 mod entry;
@@ -22,6 +23,7 @@ mod links;
 mod presentation;
 pub mod protocol;
 mod requests;
+pub mod run_list;
 pub mod scene;
 pub mod texts;
 

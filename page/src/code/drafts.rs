@@ -69,7 +69,7 @@ pub fn use_draft(challenge: Challenge, running: &Rc<str>) -> Draft {
                 Change::Edit(text) => attempt.draft = text,
                 Change::Replace(text) => attempt.replace(&text),
                 Change::Run => attempt.record_run(&base),
-                Change::Pass => attempt.passed = true,
+                Change::Pass => attempt.record_pass(),
             }
             storage::save(attempt, &base);
             refresh.emit(());

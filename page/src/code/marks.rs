@@ -2,7 +2,7 @@
 //! those that differ from the code of the run or have an error. `page/editor/marks.js` draws them.
 
 use challenges::HandlerStep;
-use script::Error;
+use script::{Error, Warning};
 use serde_json::{Value, json};
 
 /// Maximum number of effects that are spelled out under one line.
@@ -19,9 +19,15 @@ pub struct Marks {
 }
 
 impl Marks {
-    /// Marks the handler of `step`, its effects and its error.
-    pub fn of_step(step: Option<&HandlerStep>) -> Marks {
-        let Some(step) = step else { return Marks::new(Vec::new(), None) };
+    /// Marks the handler of `step`, its effects, its warnings and its error. `warnings` are those
+    /// of the verdict.
+    pub fn of_step(step: Option<&HandlerStep>, warnings: &[(u32, Warning)]) -> Marks {
+        let own = step.iter().flat_map(|step| &step.warnings).filter(|it| !it.is_routine);
+        let is_new = |it: &&Warning| own.clone().all(|other| other.line != it.line);
+        let all = warnings.iter().map(|(_, it)| it).filter(is_new).chain(own.clone());
+        let warn = |it: &Warning| mark(it.line, "warning", vec![it.text.replace('`', "'")]);
+        let mut marks: Vec<Value> = all.map(warn).collect();
+        let Some(step) = step else { return Marks::new(marks, None) };
         let mut noted: Vec<(u32, &str, Vec<String>)> = Vec::new();
         for (line, text) in &step.effects {
             match noted.iter_mut().find(|(other, ..)| other == line) {
@@ -35,9 +41,10 @@ impl Marks {
             noted.push((line, "error", error_notes(error)));
         }
         let focus = noted.last().map(|(line, ..)| *line).or(first_line);
+        let focus = own.clone().next().filter(|_| step.error.is_none()).map(|it| it.line).or(focus);
         let lines = step.lines.into_iter().flat_map(|(first, last)| first..=last);
         let plain = lines.filter(|line| noted.iter().all(|(other, ..)| other != line));
-        let mut marks: Vec<Value> = plain.map(|line| mark(line, "handler", Vec::new())).collect();
+        marks.extend(plain.map(|line| mark(line, "handler", Vec::new())));
         marks.extend(noted.into_iter().map(|(line, kind, notes)| mark(line, kind, notes)));
         Marks::new(marks, focus)
     }
@@ -79,13 +86,16 @@ fn error_notes(error: &Error) -> Vec<String> {
 fn effect_note(text: &str) -> String {
     let text = text.replace('`', "'");
     match text.strip_prefix("Sent ").and_then(|rest| rest.rsplit_once(" to ")) {
-        Some((message, receiver)) => format!("Sent `{}` to {receiver}", shortened(message)),
-        None => shortened(&text),
+        Some((message, receiver)) => {
+            format!("Sent `{}` to {receiver}", shortened(message, NOTE_CHARS))
+        }
+        None => shortened(&text, NOTE_CHARS),
     }
 }
 
-fn shortened(text: &str) -> String {
-    match text.char_indices().nth(NOTE_CHARS) {
+/// Cuts `text` after this number of characters.
+pub fn shortened(text: &str, chars: usize) -> String {
+    match text.char_indices().nth(chars) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_string(),
     }

@@ -6,7 +6,7 @@
 //! │ top bar                                                          │
 //! ├─────────────────┬───────────────────────┬────────────────────────┤
 //! │ task, or result │ editor                │ stage                  │
-//! │ and feed        │ API or hint           │ action bar, handler    │
+//! │ and run list    │ API or hint           │ action bar, handler    │
 //! │ new run, next   │ run again, test       │ timeline               │
 //! └─────────────────┴───────────────────────┴────────────────────────┘
 //! ```
@@ -21,6 +21,7 @@ mod drawer;
 mod editor;
 pub(crate) mod engine;
 mod eviction;
+mod feed;
 mod icons;
 mod marks;
 mod outcome;

@@ -49,9 +49,10 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
     let sources = (view.running.clone(), draft.text.clone());
     let typo = use_typo(view);
     let spoken_typo = typo.as_ref().map(ToString::to_string);
-    let marks = use_memo((sources, view.step.clone(), typo), |((running, text), step, typo)| {
+    let found = (view.step.clone(), view.warnings.clone(), typo);
+    let marks = use_memo((sources, found), |((running, text), (step, warnings, typo))| {
         if running == text {
-            Marks::of_step((**step).as_ref().map(|step| &step.call))
+            Marks::of_step((**step).as_ref().map(|step| &step.call), warnings)
         } else {
             Marks::of_edits(running, text, typo.as_ref())
         }
@@ -102,11 +103,16 @@ fn more(view: &View) -> Html {
         let label = format!("Restore earlier draft {} ({} lines)", index + 1, text.lines().count());
         html! { <button data-test="restore" onclick={replace_with(view, text)}>{ label }</button> }
     };
+    let passing = attempt.and_then(|it| it.passing.as_ref().filter(|text| **text != it.draft));
     let summary = html! { <>{ outline(DOTS) }<span class="hidden">{ "More" }</span></> };
     menu(
         "code-menu",
         summary,
         html! { <>
+            if let Some(text) = passing {
+                <button data-test="restore-passed" onclick={replace_with(view, text)}>
+                    { "Restore the code that passed" }</button>
+            }
             <button onclick={download(view)}>{ "Save as a file" }</button>
             <button onclick={|_: MouseEvent| drop(save_file())}>{ "Save all progress" }</button>
             if !view.draft.is_foreign {

@@ -42,6 +42,16 @@ pub fn failure_of(trace: &Trace) -> Option<Failure> {
     Some(Failure { decisive_event: failure.event, decisive_time: arrival, ..failure })
 }
 
+/// Returns the last event that the list and the diagram show. A failing run ends with its failure,
+/// until the learner plays on.
+pub fn end_of(session: &Session, failure: Option<&Failure>) -> u32 {
+    let present = session.live.map_or(Time(0), |clock| clock.present);
+    let is_end = |it: &&Failure| {
+        session.cursor <= it.event && (is_case(&session.link) || present <= it.violation.time)
+    };
+    failure.filter(is_end).map_or_else(|| session.trace.event_at(present), |it| it.event)
+}
+
 /// Returns the case that repeats the failing run of `session` with `source`.
 pub fn case_with(session: &Session, failure: &Failure, source: &str) -> Link {
     let notes = vec![format!("{FOUND}{}", failure.violation.guarantee)];

@@ -1,24 +1,23 @@
-//! The tab "What happened": the verdict, the tally of a test, and the run's events in order.
+//! The tab "What happened": the verdict, with the tally of a test or the list of the run.
 
-use super::icons::{BOOK, HOURGLASS, outline};
+use super::feed::Feed;
+use super::icons::{BOOK, DOWN, HOURGLASS, outline};
 use super::outcome::{Finding, Outcome, Tried};
-use super::playback::is_case;
 use super::screen::{Command, View};
 use super::{engine_error, number_of, task_of, with_code_spans};
 use crate::browser::window;
-use crate::free_play::icons::{glyph, tone};
 use crate::story::notices::notices;
 use crate::widgets::icon::icon;
-use crate::widgets::scroll::scroll_into_view;
 use challenges::check::{Cost, RUNS};
 use challenges::texts::card;
-use patternscope::lesson::{sort_by_key, with_thousands_separators};
-use patternscope::live::{self, FeedItem, Style, duration};
-use patternscope::session::{Action, Span};
+use patternscope::lesson::with_thousands_separators;
+use patternscope::live::duration;
+use patternscope::session::Span;
+use script::Warning;
 use yew::prelude::*;
 
-/// Maximum number of entries in the feed.
-const ENTRIES_MAX: usize = 120;
+/// Maximum number of faults that a verdict names.
+const FAULTS_MAX: usize = 3;
 
 pub fn count(number: u32) -> String {
     with_thousands_separators(number as usize)
@@ -56,15 +55,18 @@ pub fn announcement(outcome: &Outcome) -> String {
 pub fn result(view: &View) -> Html {
     html! {
         <>
-            { verdict(view) }
+            { verdict(view, Some(fold_button(view))) }
             { match &view.outcome {
                 Outcome::Testing(tried) => tally("Tried so far", tried),
                 Outcome::Passed { tried, costs, .. } => html! { <>
-                    { tally("What was tried", tried) }
+                    <div class="write-why" data-test="explanation">
+                        <h3>{ "Why it works" }</h3><p>{ task_of(view.challenge).explanation }</p>
+                    </div>
                     { cost_table(costs) }
+                    { tally("What was tried", tried) }
                     { lesson_link(view) }
                 </> },
-                _ => feed(view),
+                _ => html! { <Feed view={view.clone()} /> },
             } }
         </>
     }
@@ -80,8 +82,23 @@ pub fn lesson_link(view: &View) -> Html {
     }
 }
 
-/// The card with the verdict, if there is one.
-pub fn verdict(view: &View) -> Html {
+/// The verdict above the stage of a phone.
+pub fn banner(view: &View) -> Html {
+    verdict(view, None)
+}
+
+fn fold_button(view: &View) -> Html {
+    html! {
+        <button class="write-link" aria-expanded={(!view.is_folded).to_string()} data-test="fold"
+            onclick={view.on(Command::Fold)}>
+            { if view.is_folded { "Details" } else { "Fold" } }{ outline(DOWN) }</button>
+    }
+}
+
+/// The card with the verdict, if there is one. Only a failure folds.
+fn verdict(view: &View, fold: Option<Html>) -> Html {
+    let fold = fold.filter(|_| matches!(view.outcome, Outcome::Failed(_)));
+    let is_folded = fold.is_some() && view.is_folded;
     let text = |text: &str| html! { <p>{ with_code_spans(text) }</p> };
     let (state, mark, heading, title, body) = match &view.outcome {
         Outcome::None => return html! {},
@@ -123,15 +140,44 @@ pub fn verdict(view: &View) -> Html {
     };
     html! {
         <div class="write-verdict" data-state={state} data-test="verdict">
-            <small>{ mark }{ heading }</small><h2>{ title }</h2>{ body }
+            <small>{ mark }<span>{ heading }</span>{ fold }</small><h2>{ title }</h2>
+            if !is_folded { { body } }
         </div>
     }
 }
 
-/// The answers that conflict, and the explanation. They quote the program, so they stay plain.
+/// The answers that conflict, the explanation, the faults and the warnings. They quote the program,
+/// so they stay plain.
 fn evidence(view: &View, finding: &Finding) -> Html {
+    let line_link = |line: u32, label: String, test: &'static str| {
+        html! {
+            <button class="write-link" data-test={test} onclick={view.on(Command::GoToLine(line))}>
+                { label }</button>
+        }
+    };
+    let step_link = |event: u32, label: &str| {
+        let time = duration(Span(view.panel.session.trace.record(event).time.0));
+        html! {
+            <button class="write-link" data-test="go-to-step"
+                onclick={view.on(Command::GoToStep(event))}>{ format!("{label} at {time}") }</button>
+        }
+    };
+    let warning = |(event, it): &(u32, Warning)| {
+        html! {
+            <li>
+                <b>{ "Warning" }</b>
+                { line_link(it.line, format!("Line {}", it.line), "warning-line") }
+                { step_link(*event, "Step") }
+                <p>{ &*it.text }</p>
+            </li>
+        }
+    };
+    let is_paused =
+        view.failure.as_ref().is_some_and(|it| it.decisive_event == view.panel.session.cursor);
+    let blamed =
+        (*view.step).as_ref().filter(|it| is_paused && it.event != view.panel.session.cursor);
     html! {
-        <>
+        <div class="write-evidence" tabindex="0" role="group" aria-label="Details of the failure">
             if !finding.exhibits.is_empty() {
                 <ul class="write-exhibits">
                     { for finding.exhibits.iter().map(|it| html! {
@@ -140,13 +186,36 @@ fn evidence(view: &View, finding: &Finding) -> Html {
                 </ul>
             }
             <p>{ &finding.text }</p>
+            { faults(view) }
             if let Some(line) = finding.line {
-                <button class="write-link" data-test="go-to-line"
-                    onclick={view.on(Command::GoToLine(line))}>
-                    { format!("Go to line {line}") }{ icon("right") }</button>
+                { line_link(line, format!("Go to line {line}"), "go-to-line") }
             }
-        </>
+            if !view.warnings.is_empty() {
+                <ul class="write-warnings" data-test="warnings">
+                    { for view.warnings.iter().map(warning) }</ul>
+            } else if let Some(step) = blamed {
+                { step_link(step.event, "Go to the marked handler") }
+            }
+        </div>
     }
+}
+
+/// Names the latest faults before the failure.
+fn faults(view: &View) -> Html {
+    let (Some(failure), list) = (&view.failure, &view.list.0) else { return html! {} };
+    let all = list.faults(list.count_until(failure.event));
+    let (earlier, named) = all.split_at(all.len().saturating_sub(FAULTS_MAX));
+    let label = match (earlier.len(), named.len()) {
+        (_, 0) => return html! {},
+        (0, 1) => "Fault:".to_string(),
+        (0, _) => "Faults:".to_string(),
+        _ => format!("The last {FAULTS_MAX} faults:"),
+    };
+    let sentence = |index: &usize| {
+        let [before, code, after] = list.row(*index).title;
+        html! { <>{ " " }{ before }<code>{ code }</code>{ after }</> }
+    };
+    html! { <p data-test="faults"><b>{ label }</b>{ for named.iter().map(sentence) }</p> }
 }
 
 fn tally(title: &'static str, tried: &Tried) -> Html {
@@ -172,80 +241,4 @@ fn cost_table(costs: &[Cost]) -> Html {
             }) }</tbody>
         </table>
     }
-}
-
-/// The events, oldest first. A case lists them all, even while it replays.
-fn feed(view: &View) -> Html {
-    let session = &view.panel.session;
-    let (Some(run), Some(clock)) = (session.trace.live(), session.live) else { return html! {} };
-    let is_case = is_case(&session.link);
-    let end = if is_case { clock.present } else { clock.now };
-    let end = match &view.failure {
-        Some(failure) if clock.now <= failure.violation.time => {
-            let is_shown = is_case || session.cursor >= failure.decisive_event;
-            if is_shown { failure.violation.time } else { end }
-        }
-        _ => end,
-    };
-    let mut items = run.journal.feed_at(session.trace.event_at(end), end, ENTRIES_MAX);
-    items.retain(|item| !is_case || item.id > 0);
-    items.reverse();
-    if is_case {
-        // A test sets up the fault of a message just before the step that sends it.
-        let rank = |style| [Style::Split, Style::Incident].iter().position(|it| *it == style);
-        sort_by_key(&mut items, |item| (item.time, rank(item.style)));
-    }
-    let current = items.iter().rfind(|item| item.time <= clock.now).map(|item| item.id);
-    let entry = |item: &FeedItem| {
-        let title = match item.title.strip_prefix("You ").filter(|_| is_case) {
-            Some(rest) => format!("The test {rest}"),
-            None => item.title.to_string(),
-        };
-        let outcome = |outcome: &live::Outcome| match outcome {
-            live::Outcome::Told(text) => html! { <p>{ &**text }</p> },
-            live::Outcome::Pending(state, since) => html! {
-                <p class="pending">{ format!("{state} for {}", duration(end.since(*since))) }</p>
-            },
-        };
-        html! {
-            <li key={item.id} class={tone(item.style)}
-                aria-current={(Some(item.id) == current).then_some("step")}>
-                <i>{ glyph(item.style) }</i><b>{ title }</b>
-                <button title="Go to this moment"
-                    onclick={view.panel.on(Action::Go(session.trace.event_at(item.time)))}>
-                    { duration(Span(item.time.0)) }</button>
-                <div>{ for item.outcomes.iter().map(outcome) }</div>
-            </li>
-        }
-    };
-    html! {
-        <div class="write-feed">
-            if let Outcome::Failed(Finding { size: Some((requests, faults)), .. }) = view.outcome {
-                <h3>{ "The run, shortened" }<span>
-                    { format!("{}, {}", counted(requests, "request"), counted(faults, "fault")) }
-                </span></h3>
-            }
-            <ol class="live-feed" data-test="feed">{ for items.iter().map(entry) }</ol>
-            <Follow {current} count={items.len()} />
-        </div>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct FollowProps {
-    current: Option<u32>,
-    count: usize,
-}
-
-/// Keeps the feed's current entry in view, with room for the next one.
-#[component]
-fn Follow(FollowProps { current, count }: &FollowProps) -> Html {
-    use_effect_with((*current, *count), |_| {
-        scroll_into_view(".write-feed [aria-current]", (0.0, 90.0));
-    });
-    html! {}
-}
-
-fn counted(number: u32, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }

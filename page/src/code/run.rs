@@ -4,7 +4,7 @@
 use super::icons::{CODE, LEFT, RIGHT, outline};
 use super::outcome::Outcome;
 use super::playback::is_case;
-use super::result::verdict;
+use super::result::banner;
 use super::screen::{Command, Tab, View};
 use crate::diagram::Diagram;
 use crate::free_play::icons::glyph;
@@ -17,7 +17,6 @@ use challenges::scene::{frame, show_server};
 use challenges::{Failure, HandlerStep, blamed_step, challenge_of, handled};
 use patternscope::draw::{Rect, Room, Scene};
 use patternscope::live::{Style, duration};
-use patternscope::run::Trace;
 use patternscope::session::{Action, Session, Span};
 use patternscope::view::Target;
 use std::rc::Rc;
@@ -32,12 +31,18 @@ const SCALE_MIN: f64 = 0.84;
 /// Minimum width of a stage with the servers side by side, in CSS pixels.
 const WIDE_PX: f64 = 470.0;
 
-/// A trace that is compared by its address.
-pub struct ByAddress(pub Rc<Trace>);
+/// A value that is compared by its address.
+pub struct ByAddress<T>(pub Rc<T>);
 
-impl PartialEq for ByAddress {
-    fn eq(&self, other: &ByAddress) -> bool {
+impl<T> PartialEq for ByAddress<T> {
+    fn eq(&self, other: &ByAddress<T>) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl<T> Clone for ByAddress<T> {
+    fn clone(&self) -> ByAddress<T> {
+        ByAddress(self.0.clone())
     }
 }
 
@@ -52,21 +57,24 @@ pub struct Step {
 /// is about.
 #[hook]
 pub fn use_step(session: &Session, failure: &Rc<Option<Failure>>) -> Rc<Option<Step>> {
-    use_memo((ByAddress(session.trace.clone()), session.cursor), |(trace, cursor)| {
+    let moment = (ByAddress(session.trace.clone()), session.cursor, session.playing);
+    use_memo(moment, |(trace, cursor, is_playing)| {
         let shown =
             (**failure).as_ref().filter(|it| [it.decisive_event, it.event].contains(cursor));
         let blamed = shown.and_then(|failure| blamed_step(&trace.0, failure));
         let blamed = blamed.map(|(event, call)| Step { event, call });
-        blamed.or_else(|| first_step(session, (0..=*cursor).rev()))
+        let own = || Some(Step { event: *cursor, call: handled(&trace.0, *cursor)? });
+        let chosen = blamed.or_else(|| (!is_playing).then(own)?);
+        chosen.or_else(|| latest_step(session))
     })
 }
 
-/// Returns the first call among `events`. Skips timers that did nothing, which fill long runs.
-fn first_step(session: &Session, events: impl Iterator<Item = u32>) -> Option<Step> {
+/// Returns the latest call up to the cursor. Skips timers that did nothing, which fill long runs.
+fn latest_step(session: &Session) -> Option<Step> {
     let (trace, challenge) = (&session.trace, challenge_of(&session.link));
     let at_server =
         |event: &u32| trace.record(*event).node.is_none_or(|it| challenge.is_server(it));
-    events.filter(at_server).take(SEARCH_MAX).find_map(|event| {
+    (0..=session.cursor).rev().filter(at_server).take(SEARCH_MAX).find_map(|event| {
         let call = handled(trace, event)?;
         (!call.is_idle || call.from.is_some() || call.error.is_some())
             .then_some(Step { event, call })
@@ -125,10 +133,10 @@ pub fn RunColumn(Props { view, run, clock }: &Props) -> Html {
                 <button class="write-link" aria-expanded={is_shown.to_string()}
                     onclick={move |_: MouseEvent| toggle.set(!is_shown)}>{ "Diagram" }</button>
             </div>
-            <div class="write-banner">if has_verdict { { verdict(view) } }</div>
+            <div class="write-banner">if has_verdict { { banner(view) } }</div>
             <>{ draw(&Part::Stage(stage)) }</>
             { draw(&Part::ActionBar(&view.panel)) }
-            if is_shown { <Diagram ..run /> }
+            if is_shown { <Diagram fitted={view.end} ..run /> }
             { strip(view) }
             { draw(&Part::Timeline(&view.panel, state, &shows_diagram)) }
         </section>
@@ -173,9 +181,17 @@ fn pause_text(failure: &Failure) -> String {
 /// The strip with the latest call, and the buttons that go to the previous and the next one.
 fn strip(view: &View) -> Html {
     let (session, step) = (&view.panel.session, (*view.step).as_ref());
-    let earlier = step.map_or(0, |step| step.event + u32::from(step.event < session.cursor));
-    let back = go_to_step(view, (0..earlier).rev());
-    let on = go_to_step(view, session.cursor + 1..=session.trace.last());
+    let (cursor, list) = (session.cursor, &view.list.0);
+    let back = list.handlers().rfind(|event| *event < cursor);
+    let on = list.handlers().find(|event| *event > cursor);
+    let button = |(label, test): (&'static str, &'static str), icon, event: Option<u32>| {
+        html! {
+            <button class="button square" aria-label={label} data-test={test}
+                aria-disabled={event.is_none().to_string()}
+                onclick={event.map(|event| view.panel.on(Action::Go(event)))}>
+                { outline(icon) }</button>
+        }
+    };
     let time = step.map(|it| duration(Span(session.trace.record(it.event).time.0)));
     let has_error = step.is_some_and(|step| step.call.error.is_some());
     html! {
@@ -187,25 +203,10 @@ fn strip(view: &View) -> Html {
                     |step| describe(view, &step.call)) }
             </div>
             <time>{ time.map(|time| format!("ran at {time}")) }</time>
-            <button class="button square" aria-label="Previous handler" data-test="step-back"
-                aria-disabled={(earlier == 0).to_string()} onclick={back}>{ outline(LEFT) }</button>
-            <button class="button square" aria-label="Next handler" data-test="step-on"
-                onclick={on}>{ outline(RIGHT) }</button>
+            { button(("Previous handler", "step-back"), LEFT, back) }
+            { button(("Next handler", "step-on"), RIGHT, on) }
         </div>
     }
-}
-
-/// Returns a click handler that goes to the first call among `events`.
-fn go_to_step(
-    view: &View,
-    events: impl Iterator<Item = u32> + Clone + 'static,
-) -> Callback<MouseEvent> {
-    let panel = view.panel.clone();
-    Callback::from(move |_| {
-        if let Some(step) = first_step(&panel.session, events.clone()) {
-            panel.send.emit(Action::Go(step.event));
-        }
-    })
 }
 
 fn describe(view: &View, call: &HandlerStep) -> Html {

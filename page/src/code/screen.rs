@@ -3,7 +3,7 @@
 
 use super::drafts::{Change, Draft, use_draft};
 use super::outcome::{Outcome, Sources, revealed};
-use super::playback::{case_with, failure_of, is_case, use_playback};
+use super::playback::{case_with, end_of, failure_of, is_case, use_playback};
 use super::run::{ByAddress, RunColumn, Step, use_step};
 use super::testing::{Tester, use_tester};
 use super::{buttons, engine_error, is_too_long, pane, result, task, top};
@@ -14,10 +14,14 @@ use crate::lazy::{LazyView, lazy};
 use crate::panel::{Memo, Panel};
 use crate::shortcuts::Listener;
 use crate::stage::{Props as Run, lanes_style};
+use crate::widgets::experiment::use_experiment;
 use crate::widgets::node_picker::node_lists;
+use challenges::protocol::warnings_until;
+use challenges::run_list::RunList;
 use challenges::{Challenge, Failure, challenge_of, opening_link, source_of};
 use patternscope::link::Link;
-use patternscope::session::Action;
+use patternscope::session::{Action, Session};
+use script::Warning;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -40,6 +44,10 @@ pub enum Tab {
 pub enum Command {
     Show(Tab),
     GoToLine(u32),
+    /// Go to this event, and show it in the list.
+    GoToStep(u32),
+    /// Fold or unfold the verdict.
+    Fold,
     Test,
     Cancel,
     /// Start a new run of the code in the editor, with this action if there is one.
@@ -61,7 +69,14 @@ pub struct View {
     pub failure: Option<Failure>,
     /// The latest call of a handler.
     pub step: Rc<Option<Step>>,
+    pub list: ByAddress<RunList>,
+    /// The last event that the list shows.
+    pub end: u32,
     pub outcome: Outcome,
+    /// The warnings that go with a failure, each with its event.
+    pub warnings: Rc<Vec<(u32, Warning)>>,
+    /// Whether the verdict of a failure shows only its title.
+    pub is_folded: bool,
     /// While a test runs, the numbers of its finished runs and of all its runs.
     pub progress: Option<(u32, u32)>,
     pub command: Callback<Command>,
@@ -89,6 +104,7 @@ struct Controls {
     side: UseStateSetter<Tab>,
     tab: UseStateSetter<Tab>,
     target: UseStateSetter<Option<Rc<u32>>>,
+    is_folded: UseStateSetter<bool>,
     tester: Tester,
     replay: Callback<()>,
 }
@@ -113,6 +129,11 @@ impl Controls {
                 self.show(Tab::Code);
                 self.target.set(Some(Rc::new(line)));
             }
+            Command::GoToStep(event) => {
+                self.show(Tab::Result);
+                view.panel.send.emit(Action::Go(event));
+            }
+            Command::Fold => self.is_folded.set(!view.is_folded),
             Command::Cancel => self.tester.cancel(),
             Command::Replay => {
                 self.show(Tab::Run);
@@ -126,6 +147,7 @@ impl Controls {
                     start(opening_link(view.challenge, text));
                 }
                 self.show(Tab::Result);
+                self.is_folded.set(false);
                 self.tester.start(view.challenge, text.clone());
             }
             Command::NewRun(action) => {
@@ -156,7 +178,9 @@ pub fn Screen(run: &Run) -> Html {
         (use_state_eq(|| Tab::Task), use_state_eq(|| Tab::Task), use_state(|| None));
     let (draft, tester) = (use_draft(challenge, &running), use_tester());
     let (playback, step) = (use_playback(run, &failure), use_step(session, &failure));
+    let is_folded = use_state_eq(|| false);
     let controls = Controls {
+        is_folded: is_folded.setter(),
         side: side.setter(),
         tab: tab.setter(),
         target: target.setter(),
@@ -195,8 +219,24 @@ pub fn Screen(run: &Run) -> Html {
         let progress = underway.map(|it| (it.test.runs(), it.test.total_runs()));
         (Outcome::of(session, failure, testing.as_ref(), sources), progress)
     };
+    let (end, is_folded) = (end_of(session, failure), *is_folded);
+    let (list, warnings) = (use_list(session), use_warnings(session, failure, &outcome));
     let (panel, running, failure) = (run.panel(), Rc::clone(&*running), failure.cloned());
-    let view = View { challenge, panel, draft, running, failure, step, outcome, progress, command };
+    let view = View {
+        challenge,
+        panel,
+        draft,
+        running,
+        failure,
+        step,
+        list,
+        end,
+        outcome,
+        warnings,
+        is_folded,
+        progress,
+        command,
+    };
     let view = Rc::new(view);
     latest.replace(Some(view.clone()));
     use_reactions(&view, controls);
@@ -215,6 +255,31 @@ pub fn Screen(run: &Run) -> Html {
             <Memo panel={view.panel.clone()} view={node_lists as fn(&Panel) -> Html} />
         </div>
     }
+}
+
+#[hook]
+fn use_list(session: &Session) -> ByAddress<RunList> {
+    let run = (ByAddress(session.trace.clone()), is_case(&session.link));
+    ByAddress(use_memo(run, |(trace, is_case)| {
+        let list = RunList::of(&trace.0).expect("the run of a challenge");
+        if *is_case { list.without_preparations() } else { list }
+    }))
+}
+
+#[hook]
+fn use_warnings(
+    session: &Session,
+    failure: Option<&Failure>,
+    outcome: &Outcome,
+) -> Rc<Vec<(u32, Warning)>> {
+    // A run that is over the budget has no failing event.
+    let last_action = session.trace.live().map(|run| session.trace.event_at(run.last_action));
+    let last = failure.map(|failure| failure.event).or(last_action);
+    let last = last.filter(|_| matches!(outcome, Outcome::Failed(_)));
+    let experiment = use_experiment(&session.link);
+    use_memo((experiment, last), |(_, last)| {
+        last.map_or_else(Vec::new, |last| warnings_until(&session.trace, last))
+    })
 }
 
 /// Reacts to keys, edits and results.

@@ -28,8 +28,11 @@ pub fn save(attempt: Attempt, base: &str) {
     change(|progress| progress.save_attempt(attempt.clone(), base));
     UNSAVED.with_borrow_mut(|all| all.retain(|other| other.challenge != name));
     let _ = tab_storage().map(|storage| storage.remove_item(&key(&name)));
-    let is_current =
-        |saved: &Attempt| saved.draft == attempt.draft && (saved.passed || !attempt.passed);
+    let is_current = |saved: &Attempt| {
+        let has_pass =
+            saved.passed && (attempt.passing.is_none() || saved.passing == attempt.passing);
+        saved.draft == attempt.draft && (has_pass || !attempt.passed)
+    };
     if !progress().attempt(&name).is_some_and(is_current) {
         let text = serde_json::to_string(&attempt).unwrap_or_default();
         let _ = tab_storage().map(|storage| storage.set_item(&key(&name), &text));

@@ -2,12 +2,14 @@
 
 use super::icons::{DOWN, outline};
 use super::screen::View;
-use super::{address_of, number_of};
+use super::{address_of, is_too_long, number_of};
 use crate::header::{brand, search_button};
 use crate::help::Help;
 use crate::lazy::{Lazy, LazyView};
+use crate::share::Remark;
 use crate::theme::ThemeButton;
-use challenges::Challenge;
+use challenges::{Challenge, with_code};
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -37,10 +39,42 @@ pub fn top(view: &View) -> Html {
             </> }) }
             <span class="space"></span>
             { search_button() }
-            <Lazy view={LazyView::Share(view.panel.clone(), no_editor())} />
+            <ShareCode view={view.clone()} />
             <Help />
             <ThemeButton />
         </header>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ShareProps {
+    view: View,
+}
+
+/// The button **Share**. Its links have the run's requests and faults, and the editor's code.
+#[component]
+fn ShareCode(ShareProps { view }: &ShareProps) -> Html {
+    let (mut panel, text) = (view.panel.clone(), &view.draft.text);
+    let is_replaced = view.is_edited() && !is_too_long(text);
+    let params = panel.session.link.params.clone();
+    let coded = use_memo((is_replaced.then(|| text.clone()), params), |(text, _)| {
+        text.as_ref().map(|text| with_code(panel.session.link.clone(), text).params)
+    });
+    let remark = match &*coded {
+        Some(params) => {
+            Rc::make_mut(&mut panel.session).link.params.clone_from(params);
+            "The link includes the code in the editor, with your edits. Saved files show the run \
+             from before those edits."
+        }
+        None if view.is_edited() => {
+            "The code in the editor is too long for a link, so the link has the code that last ran."
+        }
+        None => "The link includes the code in the editor.",
+    };
+    html! {
+        <ContextProvider<Remark> context={Remark(remark)}>
+            <Lazy view={LazyView::Share(panel, no_editor())} />
+        </ContextProvider<Remark>>
     }
 }
 

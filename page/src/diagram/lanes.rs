@@ -41,6 +41,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
     let update = use_force_update();
     let dragged = use_state(|| None::<(u32, Time)>);
     let viewport = stored_viewport.borrow().following(session);
+    let viewport = props.fitted.map_or(viewport, |last| viewport.ending_at(session, last));
     *stored_viewport.borrow_mut() = viewport;
     viewport.mark_shown();
     let ghost = session.previous.as_ref().filter(|_| session.ghost);

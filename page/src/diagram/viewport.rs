@@ -129,6 +129,16 @@ impl Viewport {
         part.map_or(self, |(_, to)| Viewport { part, ..self.fitted_to(trace, (first, to)) })
     }
 
+    /// Returns the viewport fitted to a run that ends with event `last`, unless the user controls
+    /// it. Of a long run, it shows the page of events with the playhead.
+    pub(super) fn ending_at(self, session: &Session, last: u32) -> Viewport {
+        let page = 2 * PAGE_EVENTS;
+        let end = last - last.saturating_sub(session.cursor) / page * page;
+        let [from, to] = [end.saturating_sub(page), end.max(session.cursor)]
+            .map(|event| share_of(&session.trace, self.axis, event));
+        if self.is_pinned || to <= from { self } else { Viewport { from, to, ..self } }
+    }
+
     /// Returns the viewport marked as user-controlled, so that it no longer zooms to each story
     /// part.
     pub fn pinned(self) -> Viewport {

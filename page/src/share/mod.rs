@@ -39,6 +39,10 @@ struct DialogState {
     status: String,
 }
 
+/// A sentence about the content of the links, which a page may provide as a context.
+#[derive(Clone, PartialEq)]
+pub struct Remark(pub &'static str);
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub panel: Panel,
@@ -50,7 +54,7 @@ pub struct Props {
 #[component]
 pub fn Share(Props { panel, open_editor }: &Props) -> Html {
     let open = use_state(|| None::<DialogState>);
-    let dialog = use_node_ref();
+    let (dialog, remark) = (use_node_ref(), use_context::<Remark>());
     use_block_shortcuts(open.is_some());
     {
         let dialog = dialog.clone();
@@ -105,7 +109,7 @@ pub fn Share(Props { panel, open_editor }: &Props) -> Html {
             <dialog ref={dialog} class="sharing"
                 aria-labelledby="share-title" data-test="shared" {onclose} onclick={close}
                 {onkeydown}>
-                { menu(&open, open_editor) }
+                { menu(&open, open_editor, remark) }
             </dialog>
         </div>
     }
@@ -145,7 +149,11 @@ fn is_some(element: Option<Element>) -> bool {
     element.is_some()
 }
 
-fn menu(state: &UseStateHandle<Option<DialogState>>, open_editor: Callback<MouseEvent>) -> Html {
+fn menu(
+    state: &UseStateHandle<Option<DialogState>>,
+    open_editor: Callback<MouseEvent>,
+    remark: Option<Remark>,
+) -> Html {
     let Some(open) = state.as_ref() else {
         return Html::default();
     };
@@ -164,6 +172,9 @@ fn menu(state: &UseStateHandle<Option<DialogState>>, open_editor: Callback<Mouse
             </div>
             { field("share-link", "shared-link", open.link, open) }
             { row(state, open, "", LINKS) }
+            if let Some(Remark(text)) = remark {
+                <p class="hint" data-test="share-remark">{ text }</p>
+            }
             { field("share-embed", "embed-code", CopyKind::Embed, open) }
             { embed_selector(state, open) }
             { row(state, open, "", EMBED) }

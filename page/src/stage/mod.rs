@@ -72,6 +72,9 @@ pub struct Props {
     /// Whether the user is editing the recorded run, so that acting does not lead to free play.
     #[prop_or_default]
     pub is_editing: bool,
+    /// The event at which the diagram's axis ends, if the trace goes on beyond the run.
+    #[prop_or_default]
+    pub fitted: Option<u32>,
 }
 
 impl Props {

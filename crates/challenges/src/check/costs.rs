@@ -51,8 +51,8 @@ pub(super) fn measure(runner: &Runner<'_>, link: Link) -> (Vec<Cost>, Option<Fai
         let exhibit =
             |label: String, figure| Exhibit { label, value: measure.format(figure), request: None };
         let exhibits = [
-            exhibit(table.label(measure), table.figure(runner, measure)),
             exhibit("Budget".to_string(), budget),
+            exhibit(table.label(measure), table.figure(runner, measure)),
         ];
         let text = if measure == Measure::Wait {
             "A follower that is up to date must answer by itself."

@@ -1,9 +1,7 @@
-//! The live controls of a challenge: Traffic and Chaos here, the action bar in `buttons.rs`, and
-//! the feed in `feed.rs`. Every fault that they make lies within the challenge's assumptions.
+//! The live controls of a challenge: Traffic and Chaos here, and the action bar in `buttons.rs`.
+//! Every fault that they make lies within the challenge's assumptions.
 
 mod buttons;
-mod calls;
-mod feed;
 #[cfg(test)]
 pub(crate) mod tests;
 
@@ -12,14 +10,10 @@ use crate::lesson::{Moment, Shot};
 use crate::live::{Act, Button, Dice, Journal, Play, Setup};
 use crate::protocol::{Node, Scripted};
 use crate::requests::RequestKind;
-use crate::sim::{Intervention, NodeId, Span, Time, World};
-use feed::Feed;
+use crate::sim::{NodeId, Span, Time, World};
 
-/// The observer of a live run.
 #[derive(Clone, Default)]
-pub(crate) struct FreePlay {
-    feed: Feed,
-}
+pub(crate) struct FreePlay;
 
 impl Play<Scripted> for FreePlay {
     const SETUP: Setup = Setup {
@@ -35,14 +29,6 @@ impl Play<Scripted> for FreePlay {
 
     fn buttons(protocol: &Scripted, shot: &Shot<'_, Scripted>) -> Vec<Button> {
         buttons::all(protocol.challenge, shot)
-    }
-
-    fn title(
-        protocol: &Scripted,
-        _: &World<Scripted>,
-        intervention: &Intervention<Scripted>,
-    ) -> Option<String> {
-        feed::title(protocol.challenge, intervention)
     }
 
     fn traffic(
@@ -72,9 +58,8 @@ impl Play<Scripted> for FreePlay {
         vec![(Span(0), fault), (Span::ms(dice.between(least, most)), repair)]
     }
 
-    fn observe(&mut self, moment: &Moment<'_, Scripted>, journal: &mut Journal) {
-        self.feed.observe(moment, journal);
-    }
+    /// The page lists the run from its trace, with `RunList`.
+    fn observe(&mut self, _: &Moment<'_, Scripted>, _: &mut Journal) {}
 }
 
 fn is_waiting(world: &World<Scripted>, client: NodeId) -> bool {

@@ -27,6 +27,11 @@ pub(super) struct Inputs {
 }
 
 impl Handled {
+    /// Returns the `disk` and the `memory` with which the call began.
+    pub(crate) fn state_before(&self) -> Option<[&str; 2]> {
+        self.inputs.as_ref().map(|it| [&*it.disk, &*it.memory])
+    }
+
     /// Returns the call's log lines and warnings, also if it failed.
     pub fn diagnosis(&self, protocol: &Scripted) -> Rc<Diagnosis> {
         let (Some(inputs), Ok(program)) = (&self.inputs, &protocol.program) else {

@@ -1,6 +1,7 @@
 //! Messages, timers and the commands that make a client send a request.
 
 use crate::json;
+use crate::scene::values::literal;
 use crate::sim::NodeId;
 use std::fmt;
 use std::rc::Rc;
@@ -24,6 +25,14 @@ impl Message {
 
     pub fn is_refusal(&self) -> bool {
         *self.kind == *REFUSED
+    }
+
+    /// Returns the type and every field: `pay_ok {receipt: 1, id: 3}`.
+    pub(crate) fn whole(&self) -> String {
+        match literal(&self.fields).as_str() {
+            "{}" => self.kind.to_string(),
+            fields => format!("{} {fields}", self.kind),
+        }
     }
 }
 

@@ -78,6 +78,18 @@ pub(super) fn length(text: &str) -> usize {
     text.chars().count()
 }
 
+/// Writes a whole value as it would appear in code, with plain keys in their own order.
+pub(crate) fn literal(json: &str) -> String {
+    let all = |show: fn(&Row<'_>) -> String| members(json).iter().map(show).collect::<Vec<_>>();
+    match json.as_bytes().first() {
+        Some(b'{') => {
+            format!("{{{}}}", all(|it| format!("{}: {}", it.path, literal(it.json))).join(", "))
+        }
+        Some(b'[') => format!("[{}]", all(|it| literal(it.json)).join(", ")),
+        _ => json.to_string(),
+    }
+}
+
 /// Writes a value as it would appear in code, with plain keys. A value that no row could hold is
 /// only cut, so that a large state is cheap to draw.
 fn inline(json: &str) -> String {

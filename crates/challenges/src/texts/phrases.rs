@@ -1,4 +1,4 @@
-//! The words for requests, answers and times, which the verdict, the feed, the speech bubbles and
+//! The words for requests, answers and times, which the verdict, the speech bubbles and
 //! the diagram share. In a template, `{name}` stands for the value of that field.
 
 use crate::challenge::Challenge;
@@ -6,7 +6,7 @@ use crate::json;
 use crate::kit::words::dollars;
 use crate::live::duration;
 use crate::protocol::Message;
-use crate::scene::values::{cut, member, shortened};
+use crate::scene::values::{member, shortened};
 use crate::sim::{Span, Time};
 use serde_json::Value;
 
@@ -14,8 +14,6 @@ use serde_json::Value;
 const TITLE_MAX: usize = 26;
 /// Number of characters that a flag in the diagram shows without a cut.
 const FLAG_MAX: usize = 15;
-/// Maximum number of characters of an answer in a sentence.
-const ANSWER_MAX: usize = 60;
 
 /// Fills `template` from the first of the JSON `objects` that has each field. A value takes at most
 /// `columns` characters, and a missing one reads as in JavaScript.
@@ -52,18 +50,6 @@ pub(crate) fn money(name: &str, sum: i64, total: &str) -> Option<String> {
 fn quantities(challenge: Challenge, message: &Message) -> impl Iterator<Item = String> {
     let fields = json::fields(&message.fields).into_iter().filter(|(name, _)| name != "id");
     fields.map(move |(name, value)| quantity(challenge, &name, &value))
-}
-
-/// Describes an answer to a client, to follow "Ana got".
-pub(crate) fn answer(challenge: Challenge, message: &Message) -> String {
-    let fields: Vec<String> = quantities(challenge, message).collect();
-    if message.is_refusal() {
-        "a refusal".to_string()
-    } else if fields.is_empty() {
-        "a confirmation".to_string()
-    } else {
-        cut(&fields.join(", "), ANSWER_MAX)
-    }
 }
 
 /// Returns the diagram's flag for an answer to a client: its first field, with its name if it fits.

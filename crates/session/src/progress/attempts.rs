@@ -20,6 +20,9 @@ pub struct Attempt {
     /// Whether any version of the draft has passed the test.
     #[serde(default)]
     pub passed: bool,
+    /// The latest version that passed. Version 0.4.0 did not keep it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub passing: Option<String>,
     /// Drafts that were replaced, most recent first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub earlier: Vec<String>,
@@ -41,6 +44,11 @@ impl Attempt {
     /// Records that `source` is a version of the draft that has run.
     pub fn record_run(&mut self, source: &str) {
         push_recent(&mut self.ran, hash(source), RAN_MAX);
+    }
+
+    /// Records that the draft has passed the test.
+    pub fn record_pass(&mut self) {
+        (self.passed, self.passing) = (true, Some(self.draft.clone()));
     }
 
     /// Replaces the draft, and keeps the old one as an earlier version.
@@ -70,6 +78,7 @@ impl Progress {
         if let Some(at) = self.challenges.iter().position(|it| it.challenge == attempt.challenge) {
             let saved = self.challenges.remove(at);
             attempt.passed |= saved.passed;
+            attempt.passing = attempt.passing.or(saved.passing);
             if saved.draft != base {
                 attempt.keep(saved.draft);
             }
@@ -83,6 +92,7 @@ impl Progress {
         for attempt in old.challenges {
             match self.challenges.iter_mut().find(|it| it.challenge == attempt.challenge) {
                 Some(own) => {
+                    own.passing = own.passing.take().or(attempt.passing);
                     let versions = attempt.earlier.into_iter().rev().chain([attempt.draft]);
                     versions.for_each(|text| own.keep(text));
                 }
@@ -133,6 +143,20 @@ mod tests {
         let [gossip, register] = &imported.challenges[..] else { panic!("{imported:?}") };
         assert_eq!((&*gossip.draft, &*gossip.earlier[0]), ("in the file", "here"));
         assert_eq!(register.draft, "only here");
+    }
+
+    #[test]
+    fn the_code_that_passed_outlasts_edits_other_tabs_and_imports() {
+        let old = r#"{"challenge":"gossip","draft":"good","passed":true}"#;
+        let mut attempt: Attempt = serde_json::from_str(old).unwrap();
+        assert_eq!(attempt.passing, None);
+        attempt.record_pass();
+        let mut progress = Progress::default();
+        progress.save_attempt(attempt, "");
+        progress.save_attempt(Attempt::new("gossip", "bad"), "good");
+        let mut imported = with_draft("gossip", "in the file");
+        imported.keep_drafts_of(Progress::read(&progress.text()).unwrap());
+        assert_eq!(imported.challenges[0].passing.as_deref(), Some("good"));
     }
 
     #[test]

@@ -73,6 +73,7 @@ impl Pane {
             lanes: self.lanes.clone(),
             text_px: TEXT_PX,
             is_editing: false,
+            fitted: None,
         };
         let lanes = self.lanes.as_ref().map_or(trace.cast.len(), |lanes| lanes.len());
         let height = lanes.min(BUTTONS_MAX) * 44 + 180;

@@ -15,6 +15,7 @@ const NATIVE: &str = include_str!("../../../../crates/challenges/tests/browser_v
 
 const TEST: &str = "[data-test=test]";
 const VERDICT: &str = ".write-side [data-test=verdict]";
+const FEED: &str = "[data-test=feed]";
 const NEXT: &str = "[data-test=next-challenge]";
 /// JavaScript for the editor's shadow root.
 const EDITOR: &str = "document.querySelector('[data-test=editor]')?.shadowRoot";
@@ -111,6 +112,42 @@ fn errors_appear_at_their_line_as_text() {
     page.click(TEST);
     wait_verdict(&page, "steps");
     page.assert_no_console_errors();
+}
+
+#[test]
+fn a_slip_shows_in_the_verdict_the_list_and_the_editor() {
+    let page = open(OPEN);
+    write(&page, "// Slips.\non(\"pay\", (msg) => {\n  log(\"<i>\", msg.amout + 1);\n});");
+    page.click(TEST);
+    wait_verdict(&page, "no field amout");
+    wait_in_editor(&page, ".cm-line.cm-warning", "msg.amout");
+    page.click(".write-side [data-test=go-to-step]");
+    page.wait_text("[data-test=feed] [aria-current]", "and changed nothing");
+    page.wait_text(FEED, "<i> NaN");
+    page.click("[data-test=fold]");
+    page.wait_gone(".write-side [data-test=warnings]");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn the_code_that_passed_is_restored_and_an_edit_is_shared() {
+    let page = Page::open("#/glossary");
+    let attempt = json!({ "challenge": "charge-once", "draft": STARTER, "passing": REFERENCE });
+    let progress = json!({ "version": 1, "challenges": [attempt] }).to_string();
+    page.exec(&format!(
+        "localStorage.setItem('patternscope-progress', {}); location.hash = '{OPEN}';",
+        json!(progress)
+    ));
+    wait_code(&page, "on(");
+    page.click("[data-test=code-menu]");
+    page.click("[data-test=restore-passed]");
+    wait_code(&page, "disk.receipts");
+    page.click("[data-test=share]");
+    page.wait_text("[data-test=share-remark]", "with your edits");
+    let link = page.prop("[data-test=shared-link]", "value").unwrap_or_default();
+    drop(page);
+    let shared = open(&link[link.find('#').expect("a link")..]);
+    wait_code(&shared, "disk.receipts");
 }
 
 #[test]
@@ -247,6 +284,8 @@ fn a_challenge_is_completed_with_the_keyboard_alone() {
     page.press(Key::Enter);
     wait_verdict(&page, "Passed 1,000 runs");
     assert!(page.link().contains("&code="), "the address is the hand-in");
+    page.wait_text("[data-test=explanation]", "Why it works");
+    page.wait_until("the saved pass", "localStorage['patternscope-progress'].includes('passing')");
     assert_eq!(page.axe(), [""; 0]);
     page.wait_until("the focus on Next", &format!("document.activeElement.matches('{NEXT}')"));
     page.press(Key::Enter);

@@ -1,0 +1,278 @@
+//! Words the entries of the list. No sentence names an actor for a fault or a request, so each is
+//! true for the learner, for Chaos and for the test.
+
+use super::{RunList, Subject};
+use crate::inspect::describe;
+use crate::live::Style;
+use crate::presentation::describe_split;
+use crate::protocol::{HOP, Handled, Note, Trigger};
+use crate::run::trace::{Ending, StretchKind};
+use crate::scene::values::{cut, literal};
+use crate::sim::simulation::Loss;
+use crate::sim::{NodeId, Time};
+use crate::texts::phrases::clock;
+use script::Warning;
+use std::ops::Range;
+
+/// Maximum number of names in the summary of routine entries.
+const NAMES_MAX: usize = 4;
+
+/// An entry in words. Its texts may quote the learner's data, so show them as plain text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    pub event: u32,
+    pub time: Time,
+    pub style: Style,
+    /// A sentence whose middle part is code, and may be empty.
+    pub title: [String; 3],
+    pub details: Vec<Detail>,
+}
+
+/// A line under the title of a row.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Detail {
+    Text(String),
+    /// A change of state, such as "disk.total 0 → 40".
+    Change(String),
+    /// A message or a timer.
+    Effect(String),
+    Log(String),
+    Warning(Warning),
+    Error(String),
+}
+
+type Wording = (Style, [String; 3], Vec<Detail>);
+
+fn plain(style: Style, title: String, text: &str) -> Wording {
+    let details = (!text.is_empty()).then(|| Detail::Text(text.to_string()));
+    (style, [title, String::new(), String::new()], details.into_iter().collect())
+}
+
+impl RunList {
+    /// Returns the entry with this index.
+    pub fn row(&self, index: usize) -> Row {
+        let (event, trace) = (self.entries[index].event, &self.trace);
+        let (style, title, details) = match &self.entries[index].subject {
+            Subject::Call(node, call) => self.call(index, *node, call),
+            Subject::Other(node, note) => self.other(event, *node, note.as_ref()),
+            Subject::Began(stretch) => self.began(event, &trace.stretches[*stretch].kind),
+            Subject::Ended(stretch) => self.ended(&trace.stretches[*stretch].kind),
+            Subject::Prepared => plain(Style::Split, trace.record(event).text.clone(), ""),
+            Subject::Duplicated(id) => self.struck(*id, "was duplicated"),
+            Subject::Delayed(id) => self.delayed(*id),
+            Subject::Lost(id, loss) => self.lost(*id, *loss),
+            Subject::Violation(it) => {
+                let is_first = self.entries[..index]
+                    .iter()
+                    .all(|it| !matches!(it.subject, Subject::Violation(_)));
+                // The verdict explains the first one.
+                plain(
+                    Style::Incident,
+                    format!("{}.", it.title),
+                    if is_first { "" } else { &it.text },
+                )
+            }
+            Subject::Unjudged(why) => {
+                let text = format!("From here on the run is not judged, because {why}.");
+                plain(Style::Notice, text, "")
+            }
+        };
+        Row { event, time: trace.record(event).time, style, title, details }
+    }
+
+    /// Returns the names of the handlers in a stretch of routine entries: "every 100 ms, beat".
+    pub fn summary(&self, group: Range<usize>) -> String {
+        let mut names: Vec<&str> = Vec::new();
+        for entry in &self.entries[group] {
+            let name = match &entry.subject {
+                Subject::Call(_, call) => match &call.trigger {
+                    Trigger::Start => "start",
+                    Trigger::Timer(name) => name,
+                    Trigger::Message { message, .. } => &message.kind,
+                },
+                _ => "lost messages",
+            };
+            if !names.contains(&name) {
+                names.push(name);
+            }
+        }
+        if names.len() > NAMES_MAX {
+            names.splice(NAMES_MAX.., ["…"]);
+        }
+        names.join(", ")
+    }
+
+    fn name(&self, node: NodeId) -> &'static str {
+        self.protocol.challenge.name_of(node)
+    }
+
+    /// Returns a message with all its fields. Of a client's or the store's message that has not
+    /// arrived, only the label is known.
+    fn content(&self, id: u32) -> String {
+        let (letters, id) = (&self.trace.letters, id as usize);
+        let original = letters[id].copy_of.map_or(id, |it| it as usize);
+        let message = self.contents[id].as_ref().or(self.contents[original].as_ref());
+        message.map_or_else(|| letters[id].label.clone(), |it| it.whole())
+    }
+
+    fn call(&self, index: usize, node: NodeId, call: &Handled) -> Wording {
+        let event = self.entries[index].event;
+        let step = describe(&self.protocol, &self.trace, (event, node), call);
+        let (verb, what, from) = match (&call.trigger, &step.from) {
+            (Trigger::Message { message, .. }, Some((sender, _))) => {
+                let again = if self.is_repeat(index, node, call) { " again" } else { "" };
+                ("handled", message.whole(), format!(" from {sender}{again}"))
+            }
+            _ if call.state_before().is_none() => ("loaded the", String::new(), "code".into()),
+            _ => ("ran", step.what.clone(), String::new()),
+        };
+        let (style, ending) = match &step.error {
+            Some(_) => (Style::Incident, " and failed"),
+            None if step.changes.is_empty() => (Style::Notice, " and changed nothing"),
+            None => (Style::Notice, ""),
+        };
+        let mut details = Vec::from_iter(self.lateness(event));
+        details.extend(step.changes.into_iter().map(Detail::Change));
+        details.extend(merged(step.effects).into_iter().map(|text| {
+            text.strip_prefix("Logged ")
+                .map(|it| Detail::Log(it.into()))
+                .unwrap_or(Detail::Effect(text))
+        }));
+        details.extend(step.warnings.into_iter().map(Detail::Warning));
+        details.extend(step.error.map(|error| Detail::Error(error.to_string())));
+        (style, [format!("{} {verb} ", step.name), what, format!("{from}{ending}.")], details)
+    }
+
+    /// Whether the server has already handled a copy of this message, or this request of a client.
+    fn is_repeat(&self, index: usize, node: NodeId, call: &Handled) -> bool {
+        let name =
+            |event| self.trace.record(event).message.map(|id| self.trace.letters[id as usize].name);
+        let own = name(self.entries[index].event);
+        let is_request = own.is_some_and(|it| self.protocol.challenge.is_client(it.from));
+        self.entries[..index].iter().any(|entry| match &entry.subject {
+            Subject::Call(other, earlier) if *other == node => {
+                name(entry.event) == own || is_request && earlier.trigger == call.trigger
+            }
+            _ => false,
+        })
+    }
+
+    /// Tells when the message that arrives at `event` was sent, if it is late.
+    fn lateness(&self, event: u32) -> Option<Detail> {
+        let (record, letters) = (self.trace.record(event), &self.trace.letters);
+        let letter = &letters[record.message? as usize];
+        let sent = letter.copy_of.map_or(letter, |original| &letters[original as usize]).sent;
+        let text = || Detail::Text(format!("It was sent at {}.", clock(sent)));
+        (sent.after(HOP) < record.time).then(text)
+    }
+
+    fn other(&self, event: u32, node: NodeId, note: Option<&Note>) -> Wording {
+        let (record, name) = (self.trace.record(event), self.name(node));
+        let route = |id: u32| self.trace.letters[id as usize].name;
+        let sent = record.sent.first().map(|id| (self.content(*id), self.name(route(*id).to)));
+        let Some(id) = record.message else {
+            let again = if matches!(note, Some(Note::Retried(_))) { " again" } else { "" };
+            let text = note.map(Note::to_string).unwrap_or_default();
+            return match (sent, note) {
+                (Some((message, to)), _) => {
+                    let title = [format!("{name} sent "), message, format!(" to {to}{again}.")];
+                    (Style::Request, title, Vec::new())
+                }
+                (None, Some(Note::TimedOut(id))) => {
+                    let title = format!("{name} got no answer to the request with id {id}.");
+                    plain(Style::Request, title, &text)
+                }
+                (None, _) => plain(Style::Request, format!("{name} is waiting."), &text),
+            };
+        };
+        let mut details = Vec::from_iter(self.lateness(event));
+        details.extend(match note {
+            Some(Note::Stored { prices, .. }) => {
+                Some(Detail::Change(format!("prices = {}", literal(prices))))
+            }
+            Some(Note::Answered { .. }) | None => None,
+            Some(note) => Some(Detail::Text(note.to_string())),
+        });
+        details.extend(sent.map(|(message, to)| Detail::Effect(format!("Sent {message} to {to}"))));
+        let from = format!(" from {}.", self.name(route(id).from));
+        (Style::Read, [format!("{name} got "), self.content(id), from], details)
+    }
+
+    fn began(&self, event: u32, fault: &StretchKind) -> Wording {
+        let caption = &self.trace.record(event).text;
+        let about = |node: &NodeId, rest: &str| format!("{} {rest}.", self.name(*node));
+        match fault {
+            StretchKind::Down(node) => {
+                plain(Style::Crash, about(node, "crashed"), "Its memory and its timers are gone.")
+            }
+            StretchKind::Paused(node) => {
+                let text = "Its messages and timers wait until it resumes.";
+                plain(Style::Pause, about(node, "was paused"), text)
+            }
+            StretchKind::Skewed(node) => {
+                plain(Style::Pause, about(node, "got a wrong clock"), caption)
+            }
+            StretchKind::Slow(node) => {
+                let text = "Nothing changes, because a disk write takes no time here.";
+                plain(Style::Pause, about(node, "got another disk speed"), text)
+            }
+            StretchKind::Cut(pairs) => match describe_split(self.protocol.challenge, pairs) {
+                Some(names) => plain(Style::Split, format!("The network cut off {names}."), ""),
+                None => plain(Style::Split, "The network was split.".to_string(), caption),
+            },
+        }
+    }
+
+    fn ended(&self, fault: &StretchKind) -> Wording {
+        let (subject, rest) = match fault {
+            StretchKind::Down(node) => (self.name(*node), "restarted with what is on its disk"),
+            StretchKind::Paused(node) => (self.name(*node), "resumed"),
+            StretchKind::Skewed(node) => (self.name(*node), "has the right time again"),
+            StretchKind::Slow(node) => (self.name(*node), "has its usual disk speed again"),
+            StretchKind::Cut(_) => ("The network", "healed"),
+        };
+        plain(Style::Repair, format!("{subject} {rest}."), "")
+    }
+
+    /// Words a fault of a message. The title has only its type, because the verdict repeats it.
+    fn struck(&self, id: u32, fate: &str) -> Wording {
+        let (letter, content) = (&self.trace.letters[id as usize], self.content(id));
+        let [from, to] = [letter.name.from, letter.name.to].map(|node| self.name(node));
+        let kind = cut(content.split(" {").next().unwrap_or_default(), 40);
+        let details = Vec::from_iter((kind != content).then_some(Detail::Change(content)));
+        (Style::Split, [String::new(), kind, format!(" from {from} to {to} {fate}.")], details)
+    }
+
+    fn delayed(&self, id: u32) -> Wording {
+        let letter = &self.trace.letters[id as usize];
+        let due = match letter.ending {
+            Ending::Arrived(event) => Some(self.trace.record(event).time),
+            Ending::Open(due) => due,
+            Ending::Lost(..) => None,
+        };
+        let until = due.map(|due| format!(" until {}", clock(due))).unwrap_or_default();
+        self.struck(id, &format!("was delayed{until}"))
+    }
+
+    fn lost(&self, id: u32, loss: Loss) -> Wording {
+        let fate = match loss {
+            Loss::Cut => "was lost in the split",
+            Loss::Down => "was lost, because its receiver was down",
+            Loss::Dropped | Loss::Weather => "was lost",
+        };
+        self.struck(id, fate)
+    }
+}
+
+/// Returns the texts of `effects`, with one text for a message that went to several nodes.
+fn merged(effects: Vec<(u32, String)>) -> Vec<String> {
+    let split = |text: &str| text.rfind(" to ").filter(|_| text.starts_with("Sent "));
+    let same = |(_, a): &(u32, String), (_, b): &(u32, String)| {
+        split(a).zip(split(b)).is_some_and(|(i, j)| a[..i] == b[..j])
+    };
+    let join = |group: &[(u32, String)]| {
+        let others = group[1..].iter().filter_map(|(_, it)| it.rsplit(" to ").next());
+        [&*group[0].1].into_iter().chain(others).collect::<Vec<_>>().join(", ")
+    };
+    effects.chunk_by(same).map(join).collect()
+}

@@ -1,0 +1,85 @@
+//! Checks that the list has every handler, and each fault in its true place.
+
+use super::RunList;
+use crate::challenge::Challenge;
+use crate::free_play::tests::Game;
+use crate::handled;
+
+fn assert_in_order(lines: &[String], expected: &[&str]) {
+    let mut rest = lines.iter();
+    for text in expected {
+        assert!(rest.any(|line| line.contains(text)), "no {text:?} in its place: {lines:#?}");
+    }
+}
+
+const SHOP: &str = r#"disk = { items: [] };
+    on("order", (msg) => {
+      disk.items.push(msg.item);
+      send("B", "ship", { id: 7, n: 2 });
+      log("took", msg.item);
+    });
+    on("ship", (msg) => {});
+    on("shipped", (msg) => { log(msg.nmber + 1); throw new Error("stop"); });"#;
+
+#[test]
+fn a_handler_that_did_nothing_or_threw_is_listed_with_every_field_and_log_line() {
+    let mut game = Game::with_source(Challenge::ShipOnce, SHOP);
+    let lines = game.press("order").wait(30).press("shipped").wait(30).lines();
+    let expected = [
+        r#"Shop A handled order {item: "tea", id: "#,
+        r#"disk.items [] → ["tea"]"#,
+        "Sent ship {id: 7, n: 2} to Warehouse B",
+        "took tea",
+        "Warehouse B handled ship {id: 7, n: 2} from Shop A and changed nothing.",
+        "and failed.",
+        "NaN",
+        "no field nmber",
+        "stop",
+    ];
+    assert_in_order(&lines, &expected);
+}
+
+#[test]
+fn a_fault_follows_its_message_and_only_a_second_arrival_is_again() {
+    let mut game = Game::with_source(Challenge::ShipOnce, SHOP);
+    game.act("dup.A-B.1").act("delay.A-B.1.50ms").wait(20).press("order").wait(100);
+    let lines = game.lines();
+    let arrivals = ["from Shop A and changed", "from Shop A again"];
+    assert_in_order(&lines, &["Sent ship", "was duplicated", arrivals[0], arrivals[1]]);
+    assert_in_order(&lines, &["Sent ship", "was delayed until 82", "It was sent at 32"]);
+    let list = RunList::of(&game.trace).unwrap().without_preparations();
+    assert_eq!(list.faults(list.count_until(game.event())).len(), 2);
+    assert!(list.row(0).title[0].ends_with(" sent "), "{:?}", list.row(0));
+}
+
+#[test]
+fn heartbeats_fold_but_no_handler_is_left_out() {
+    let source = include_str!("../../tests/solutions/election/reference.js");
+    let mut game = Game::with_source(Challenge::Election, source);
+    let (end, trace) = (game.wait(2_000).event(), &game.trace);
+    let list = RunList::of(trace).unwrap();
+    let all = (0..=end).filter(|event| handled(trace, *event).is_some());
+    assert!(list.handlers().take_while(|event| *event <= end).eq(all));
+    let (count, groups) = (list.count_until(end), list.groups(list.count_until(end)));
+    assert!(groups.len() * 3 < count, "{} of {count}", groups.len());
+    assert!(groups.into_iter().flatten().eq(0..count));
+}
+
+#[test]
+fn a_timers_message_that_changes_nothing_is_unfolded_if_it_has_consequences() {
+    let source = r#"memory = { n: 0 };
+        every(20, () => send(me, "ask", { n: ++memory.n }));
+        on("ask", (msg) => reply(msg, { n: msg.n }));
+        on("ask_ok", (msg) => { if (msg.n == 4) disk.done = true; });"#;
+    let mut game = Game::with_source(Challenge::ChargeOnce, source);
+    let (end, list) = (game.wait(200).event(), RunList::of(&game.trace).unwrap());
+    let single = list.groups(list.count_until(end)).into_iter().filter(|it| it.len() == 1);
+    let shown: Vec<_> = single.map(|it| list.row(it.start).title[1].clone()).collect();
+    assert!(shown.contains(&"ask {n: 4}".into()) && !shown.contains(&"ask {n: 7}".into()));
+}
+
+#[test]
+fn a_fault_beyond_the_assumptions_ends_the_judging() {
+    let lines = Game::with_starter(Challenge::FailureDetector).act("split.C").wait(10).lines();
+    assert_in_order(&lines, &["The network cut off", "the run is not judged"]);
+}

@@ -1,5 +1,6 @@
 //! **Test it**: one run without faults that measures the costs, then 1,000 runs with random
-//! requests and faults, and the shortening of the first failures.
+//! requests and faults, and the shortening of the first failures. `nemesis.rs` generates the runs
+//! of version 1, and `hunt.rs` those of version 2.
 //!
 //! A [`Test`] hands out [`Task`]s, which may run anywhere and finish in any order. It reads their
 //! results in the order of the seeds, so the verdict does not depend on how the work was divided.

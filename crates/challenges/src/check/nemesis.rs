@@ -336,7 +336,7 @@ impl Nemesis {
         let is_lost = |back| {
             self.lost.contains(&MessageName { ordinal: name.ordinal.saturating_sub(back), ..name })
         };
-        !self.challenge.has(Feature::Timely) || !(is_lost(1) && is_lost(2))
+        !(self.challenge.has(Feature::Timely) && is_lost(1) && is_lost(2))
     }
 
     /// Draws the time by which a message is late, unless it is released earlier.

@@ -13,6 +13,7 @@ const EXTREMES: Recipe = (100, &[workload, outages, extremes]);
 const SIEGE: Recipe = (100, &[siege]);
 const BROKEN_PROMISES: Recipe = (200, &[chase, crash_after_reply, trickle]);
 
+/// The length of each list is a prime, so that scrambled runs meet every recipe.
 const WITH_CLIENTS: &[Recipe] = &[
     USUAL,
     USUAL,
@@ -31,7 +32,7 @@ const WITH_CLIENTS: &[Recipe] = &[
     (100, &[siege, ghosts]),
     EXTREMES,
     USUAL,
-    BROKEN_PROMISES,
+    (100, BROKEN_PROMISES.1),
     (100, &[crowd, outages, ghosts]),
     (100, &[duels, stutter]),
     SIEGE,
@@ -39,6 +40,10 @@ const WITH_CLIENTS: &[Recipe] = &[
     USUAL,
     (100, &[chase_answers, workload, ghosts, follow_ups]),
     (100, &[workload, stutter]),
+    (40, BROKEN_PROMISES.1),
+    (60, &[duels, crash_and_ask_again, jitter]),
+    (40, BROKEN_PROMISES.1),
+    (60, &[duels, crash_and_ask_again, echo]),
 ];
 
 /// Without requests, only outages keep the servers busy.
@@ -70,10 +75,7 @@ const TIMELY: &[Recipe] = &[
 ];
 
 pub(super) fn recipe(challenge: Challenge, seed: u32) -> Recipe {
-    let all = match challenge {
-        _ if challenge.has(Feature::Timely) => TIMELY,
-        _ if challenge.is_watched() => WATCHED,
-        _ => WITH_CLIENTS,
-    };
+    let without_clients = if challenge.has(Feature::Timely) { TIMELY } else { WATCHED };
+    let all = if challenge.is_watched() { without_clients } else { WITH_CLIENTS };
     all[seed.wrapping_sub(1) as usize % all.len()]
 }

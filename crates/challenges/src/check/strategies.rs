@@ -116,7 +116,7 @@ fn chase_at(hunt: &mut Hunt, after_role: u64) {
         (1..=count).for_each(|wait| hunt.ask(hunt.now() + wait, CHANGE, server));
     };
     let (mut broadcasts, mut isolated) = (SortedMap::new(), None);
-    if hunt.chance(50) {
+    if hunt.chance(70) {
         let server = hunt.any_server();
         isolated = isolate(hunt, server);
     }
@@ -183,9 +183,10 @@ pub(super) fn siege(hunt: &mut Hunt) {
         hunt.ask_anything(ms);
     }
     for _ in 0..hunt.between(0, 4) {
-        let ms = match hunt.one_of(&[0, 1]) {
-            0 => start + hunt.nemesis.mostly_short(1, hunt.latest_end - start),
-            _ => hunt.between(start, hunt.latest_end),
+        let ms = if hunt.nemesis.dice.one_in(2) {
+            start + hunt.nemesis.mostly_short(1, hunt.latest_end - start)
+        } else {
+            hunt.between(start, hunt.latest_end)
         };
         let target = if hunt.chance(50) { server } else { hunt.any_server() };
         let kind = hunt.one_of(&[CHANGE, CHANGE, READ]);

@@ -46,5 +46,5 @@ fn only_version_2_has_random_ids() {
 fn missing_a_deadline_regularly_is_no_bad_luck() {
     let source = solution(Election, "reference").replace("[250, 450]", "[1900, 2600]");
     let failed = failure_of(Election, &source);
-    assert!(failed.guarantee == ELECTS && failed.seed < Some(50), "{failed}");
+    assert!(failed.guarantee == ELECTS && failed.seed < Some(100), "{failed}");
 }

@@ -39,7 +39,7 @@ export const theme = EditorView.theme({
   '.cm-content .cm-warning': band('var(--warn)', 'var(--warn-bg)'),
   '.cm-content .cm-error': band('var(--bad)', 'var(--bad-bg)'),
   '.cm-gutterElement.cm-effect, .cm-note.cm-effect': { color: 'var(--accent)', fontWeight: '650' },
-  '.cm-gutterElement.cm-warning, .cm-note.cm-warning': { color: 'var(--warn)', fontWeight: '650' },
+  '.cm-gutterElement.cm-warning, .cm-note.cm-warning': { color: 'var(--warn)' },
   '.cm-gutterElement.cm-error, .cm-note.cm-error': { color: 'var(--bad)', fontWeight: '650' },
   '.cm-gutterElement.cm-edited': { color: 'var(--warn)', fontWeight: '650' },
   '.cm-gutterElement.cm-edited::after': {

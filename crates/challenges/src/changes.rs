@@ -43,9 +43,9 @@ fn resized(path: &str, old: &[Row<'_>], new: &[Row<'_>]) -> Vec<String> {
     let end = old[start..].iter().rev().zip(new[start..].iter().rev()).take_while(is_same).count();
     let describe = |(verb, list): (&str, &[Row<'_>])| {
         let all: Vec<_> = list[start..list.len() - end].iter().map(|it| literal(it.json)).collect();
-        (!all.is_empty()).then(|| format!("{path} {verb} {}", all.join(", ")))
+        (!all.is_empty()).then(|| format!("{path}: {verb} {}", all.join(", ")))
     };
-    [("lost", old), ("gained", new)].into_iter().filter_map(describe).collect()
+    [("removed", old), ("added", new)].into_iter().filter_map(describe).collect()
 }
 
 #[cfg(test)]
@@ -60,7 +60,7 @@ mod tests {
         let expected = [
             "disk.n 1 → 2",
             "disk.few [1] → [1, 1]",
-            r#"disk.log lost {item: "lamp", z: 1, a: 2}"#,
+            r#"disk.log: removed {item: "lamp", z: 1, a: 2}"#,
             "disk.new = {}",
             "disk.gone deleted",
         ];

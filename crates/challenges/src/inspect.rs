@@ -4,6 +4,7 @@
 use crate::challenge::Challenge;
 use crate::changes::changes;
 use crate::history::Violation;
+use crate::judges;
 use crate::lesson::Shot;
 use crate::protocol::{Handled, Message, Note, Scripted, Trigger};
 use crate::run::Trace;
@@ -34,6 +35,7 @@ pub struct HandlerStep {
     /// Each effect with its line: "Sent pay_ok {receipt: 1, id: 1} to Ana". A call that failed has
     /// only its log lines.
     pub effects: Vec<(u32, String)>,
+    /// The first warning of each line.
     pub warnings: Vec<Warning>,
     pub error: Option<Error>,
     /// Whether the call changed no state, and neither sent nor logged anything.
@@ -44,7 +46,7 @@ pub struct HandlerStep {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
     pub violation: Violation,
-    /// The event at which the judge found it.
+    /// The event after which the judge found it.
     pub event: u32,
     /// The event to blame, which for a wrong answer is the one that sent it.
     pub decisive_event: u32,
@@ -86,13 +88,22 @@ pub(crate) fn breaking_event(trace: &Trace) -> Option<u32> {
 /// Returns the first violation in `trace`. In a live run, it may lie ahead of the time shown.
 pub fn failure(trace: &Trace) -> Option<Failure> {
     let (event, violation) = first_violation(trace)?;
-    let challenge = trace.with_shot::<Scripted, _>(event, |protocol, _| protocol.challenge)?;
+    let (challenge, is_too_late) =
+        trace.with_shot::<Scripted, _>(event, |it, shot| (it.challenge, repairs_too_late(shot)))?;
+    let event = event - u32::from(is_too_late);
     let record = trace.record(event);
     let is_received = record.kind == RecordKind::Deliver
         && record.node.is_some_and(|node| !challenge.is_server(node));
     let decisive_event = record.cause.filter(|_| is_received).unwrap_or(event);
     let decisive_time = trace.record(decisive_event).time;
     Some(Failure { violation, event, decisive_event, decisive_time })
+}
+
+/// Whether a deadline has passed before this event, which changes the state that missed it.
+fn repairs_too_late(shot: &Shot<'_, Scripted>) -> bool {
+    let (mut before, after) = (shot.before.history().clone(), shot.world.history());
+    before.now = after.now;
+    before.watch != after.watch && shot.event > 0 && judges::watched(&before).is_err()
 }
 
 /// Returns the call that the verdict of `failure` is about, with its event. Its effects include the
@@ -113,7 +124,8 @@ pub fn blamed_step(trace: &Trace, failure: &Failure) -> Option<(u32, HandlerStep
 }
 
 /// Chooses the call that sent the last of the conflicting answers. If no message broke the
-/// guarantee, it is the latest call at the blamed server, or for the unanswered request.
+/// guarantee, it is the latest call at the blamed server, or the last message that the
+/// unanswered request led to.
 fn blamed_event(
     challenge: Challenge,
     shot: &Shot<'_, Scripted>,
@@ -146,7 +158,8 @@ fn blamed_event(
             caused.push(event);
         }
     }
-    calls.map(|(event, ..)| event).find(|event| caused.binary_search(event).is_ok())
+    let mut handled = calls.filter(|(.., call)| matches!(call.trigger, Trigger::Message { .. }));
+    handled.find(|(event, ..)| caused.binary_search(event).is_ok()).map(|it| it.0)
 }
 
 /// Returns the event that first sent the message that arrives at `event`.
@@ -236,6 +249,9 @@ pub(crate) fn describe(
         call.result.as_ref().ok().zip(call.state_before()).map(|(step, [disk, memory])| {
             [changes("disk", disk, &step.disk), changes("memory", memory, &step.memory)].concat()
         });
+    let mut warnings = diagnosis.warnings.clone();
+    sort_by_key(&mut warnings, |it| (it.line, it.is_routine));
+    warnings.dedup_by_key(|it| it.line);
     HandlerStep {
         node,
         name: challenge.name_of(node),
@@ -244,7 +260,7 @@ pub(crate) fn describe(
         lines: call.lines,
         changes: changes.unwrap_or_default(),
         effects,
-        warnings: diagnosis.warnings.clone(),
+        warnings,
         error: call.result.as_ref().err().cloned(),
         is_idle: call.is_idle(),
     }

@@ -11,6 +11,7 @@ use crate::widgets::scroll::scroll_into_view;
 use challenges::run_list::{Detail, RunList};
 use patternscope::live::duration;
 use patternscope::session::{Action, Span};
+use std::cmp::Ordering;
 use std::ops::Range;
 use yew::prelude::*;
 
@@ -48,20 +49,22 @@ pub fn Feed(Props { view }: &Props) -> Html {
     let opened = use_state(Vec::<usize>::new);
     // The entry to which the learner has browsed, with the cursor at that time.
     let browsed = use_state(|| None::<(u32, usize)>);
-    let current = list.count_until(session.cursor.min(view.end)).checked_sub(1);
+    let current = list.step_at(session.cursor.min(view.end));
     let own = browsed.filter(|(cursor, _)| *cursor == session.cursor).map(|(_, index)| index);
     let mut items = Vec::new();
     for group in list.groups(list.count_until(view.end)) {
-        let is_open = group.len() == 1 || opened.contains(&group.start);
-        let inner = current.filter(|it| !session.playing && group.contains(it));
-        items.extend((group.len() > 1).then(|| Item::Fold(group.clone())));
-        let shown = if is_open { group } else { inner.map_or(0..0, |it| it..it + 1) };
+        let is_fold = list.is_routine(group.start);
+        let is_open = !is_fold || opened.contains(&group.start);
+        let has_current = !session.playing && group.contains(&current.start);
+        items.extend(is_fold.then(|| Item::Fold(group.clone())));
+        let inner = if has_current { current.start..current.end.min(group.end) } else { 0..0 };
+        let shown = if is_open { group } else { inner };
         items.extend(shown.map(Item::Entry));
     }
-    let wanted = own.or(current).unwrap_or(0);
+    let wanted = own.unwrap_or(current.start);
     let anchor = items.partition_point(|it| it.start() <= wanted).saturating_sub(1);
     let drawn = anchor.saturating_sub(REACH)..items.len().min(anchor + REACH);
-    use_effect_with((wanted, items.len(), view.is_folded, view.list.clone()), |_| {
+    use_effect_with((wanted, items.len(), (view.is_folded, view.tab), view.list.clone()), |_| {
         scroll_into_view(".write-feed [data-anchor]", (30.0, 110.0));
     });
     let browse = |index: usize| {
@@ -73,10 +76,13 @@ pub fn Feed(Props { view }: &Props) -> Html {
             }
         })
     };
+    let place = |index| {
+        if current.contains(&index) { Ordering::Equal } else { index.cmp(&current.start) }
+    };
     let draw = |at: usize| match &items[at] {
         Item::Entry(index) => html! {
             <Entry key={*index} list={view.list.clone()} index={*index} is_anchor={at == anchor}
-                place={Some(*index).cmp(&current)} send={view.panel.send.clone()} />
+                place={place(*index)} send={view.panel.send.clone()} />
         },
         Item::Fold(group) => {
             let (start, opened, browse) = (group.start, opened.clone(), browse(group.start));
@@ -91,7 +97,7 @@ pub fn Feed(Props { view }: &Props) -> Html {
                     data-anchor={(at == anchor).then_some("")}>
                     <button aria-expanded={is_open.to_string()} data-test="routine" {onclick}>
                         { outline(if is_open { DOWN } else { RIGHT }) }
-                        <span>{ format!("{} routine steps: ", count(group.len() as u32)) }
+                        <span>{ counted(group.len() as u32, "routine step") }{ ": " }
                             { list.summary(group.clone()) }</span>
                     </button>
                 </li>
@@ -102,7 +108,7 @@ pub fn Feed(Props { view }: &Props) -> Html {
         let item = at.and_then(|at| items.get(at))?;
         Some(html! {
             <li key={label} class="write-fold">
-                <button onclick={browse(item.start())}>{ label }</button></li>
+                <button class="write-more" onclick={browse(item.start())}>{ label }</button></li>
         })
     };
     let earlier = more("Show earlier steps", drawn.start.checked_sub(1));
@@ -125,8 +131,8 @@ pub fn Feed(Props { view }: &Props) -> Html {
 struct EntryProps {
     list: ByAddress<RunList>,
     index: usize,
-    /// The entry's place relative to the current one.
-    place: std::cmp::Ordering,
+    /// The entry's place relative to the current step.
+    place: Ordering,
     is_anchor: bool,
     send: Callback<Action>,
 }
@@ -171,5 +177,5 @@ fn Entry(EntryProps { list, index, place, is_anchor, send }: &EntryProps) -> Htm
 }
 
 fn counted(number: u32, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+    format!("{} {noun}{}", count(number), if number == 1 { "" } else { "s" })
 }

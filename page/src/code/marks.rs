@@ -26,7 +26,8 @@ impl Marks {
         let is_new = |it: &&Warning| own.clone().all(|other| other.line != it.line);
         let all = warnings.iter().map(|(_, it)| it).filter(is_new).chain(own.clone());
         let warn = |it: &Warning| mark(it.line, "warning", vec![it.text.replace('`', "'")]);
-        let mut marks: Vec<Value> = all.map(warn).collect();
+        let failed = step.and_then(|step| step.error.as_ref()?.line);
+        let mut marks: Vec<Value> = all.filter(|it| Some(it.line) != failed).map(warn).collect();
         let Some(step) = step else { return Marks::new(marks, None) };
         let mut noted: Vec<(u32, &str, Vec<String>)> = Vec::new();
         for (line, text) in &step.effects {
@@ -63,6 +64,11 @@ impl Marks {
         let edited = edited.map(|index| mark(index as u32 + 1, "edited", Vec::new()));
         let error = error.map(|it| mark(it.line.unwrap_or(1), "error", error_notes(it)));
         Marks::new(edited.chain(error).collect(), None)
+    }
+
+    /// Scrolls to `line` instead, if there is one.
+    pub fn focused(self, line: Option<u32>) -> Marks {
+        Marks { focus: line.or(self.focus), ..self }
     }
 
     fn new(marks: Vec<Value>, focus: Option<u32>) -> Marks {

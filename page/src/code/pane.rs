@@ -49,10 +49,16 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
     let sources = (view.running.clone(), draft.text.clone());
     let typo = use_typo(view);
     let spoken_typo = typo.as_ref().map(ToString::to_string);
-    let found = (view.step.clone(), view.warnings.clone(), typo);
-    let marks = use_memo((sources, found), |((running, text), (step, warnings, typo))| {
+    // At a failure other than an error, the first warning is the most likely cause.
+    let cursor = view.panel.session.cursor;
+    let is_at_failure = view.failure.as_ref().map_or(cursor == view.end, |failure| {
+        failure.decisive_event == cursor && failure.violation.line.is_none()
+    });
+    let suspect = view.warnings.first().filter(|_| is_at_failure).map(|(_, it)| it.line);
+    let found = (view.step.clone(), view.warnings.clone(), suspect, typo);
+    let marks = use_memo((sources, found), |((running, text), (step, warnings, suspect, typo))| {
         if running == text {
-            Marks::of_step((**step).as_ref().map(|step| &step.call), warnings)
+            Marks::of_step((**step).as_ref().map(|step| &step.call), warnings).focused(*suspect)
         } else {
             Marks::of_edits(running, text, typo.as_ref())
         }

@@ -142,8 +142,8 @@ impl Latest {
         let is_replay = is_case(&session.link) && !self.has_acted;
         if let Some(stop) = self.stop().filter(|_| is_replay) {
             // The timeline ends with the failure, and not with the aftermath.
-            let last = (*self.failure).as_ref().map_or(stop, |failure| failure.event);
-            let at = Some(time_text(session.trace.record(last).time));
+            let found = (*self.failure).as_ref().map(|failure| failure.violation.time);
+            let at = Some(time_text(found.unwrap_or(session.trace.record(stop).time)));
             let trim = Action::Open(Box::new(Link { at, ..session.link.clone() }));
             let rest = if reduced_motion() { vec![Action::Go(stop)] } else { self.replay() };
             return [trim].into_iter().chain(rest).collect();
@@ -192,7 +192,8 @@ pub fn use_playback(run: &Run, failure: &Rc<Option<Failure>>) -> Playback {
     });
     let experiment = use_experiment(&run.session.link);
     let context = use_context::<PlayContext>().unwrap_or_default();
-    use_effect_with(experiment, {
+    // A run without faults becomes a case without another change.
+    use_effect_with((experiment, is_case(&run.session.link)), {
         let send = run.send.clone();
         move |_| {
             latest.borrow_mut().has_acted = is_acting.take();

@@ -9,6 +9,7 @@ use crate::browser::window;
 use crate::story::notices::notices;
 use crate::widgets::icon::icon;
 use challenges::check::{Cost, RUNS};
+use challenges::run_list::Row;
 use challenges::texts::card;
 use patternscope::lesson::with_thousands_separators;
 use patternscope::live::duration;
@@ -212,8 +213,13 @@ fn faults(view: &View) -> Html {
         _ => format!("The last {FAULTS_MAX} faults:"),
     };
     let sentence = |index: &usize| {
-        let [before, code, after] = list.row(*index).title;
-        html! { <>{ " " }{ before }<code>{ code }</code>{ after }</> }
+        let Row { title: [before, code, after], event, time, .. } = list.row(*index);
+        html! { <>
+            { " " }{ before }<code>{ code }</code>{ after }{ " " }
+            <button class="write-link" title="Go to this step" data-test="go-to-fault"
+                onclick={view.on(Command::GoToStep(event))}>
+                { format!("At {}", duration(Span(time.0))) }</button>
+        </> }
     };
     html! { <p data-test="faults"><b>{ label }</b>{ for named.iter().map(sentence) }</p> }
 }

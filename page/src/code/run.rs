@@ -171,10 +171,12 @@ fn status(view: &View) -> Html {
 fn pause_text(failure: &Failure) -> String {
     let [now, found] =
         [failure.decisive_time, failure.violation.time].map(|it| duration(Span(it.0)));
-    if failure.decisive_event == failure.event {
-        format!("Paused at {now}, when the guarantee broke")
-    } else {
+    if failure.decisive_event != failure.event {
         format!("Paused at {now}. The red message arrives at {found}.")
+    } else if failure.decisive_time < failure.violation.time {
+        format!("Paused at {now}, the last step before the deadline")
+    } else {
+        format!("Paused at {now}, when the guarantee broke")
     }
 }
 

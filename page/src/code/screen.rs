@@ -77,6 +77,8 @@ pub struct View {
     pub warnings: Rc<Vec<(u32, Warning)>>,
     /// Whether the verdict of a failure shows only its title.
     pub is_folded: bool,
+    /// The tab that a phone shows.
+    pub tab: Tab,
     /// While a test runs, the numbers of its finished runs and of all its runs.
     pub progress: Option<(u32, u32)>,
     pub command: Callback<Command>,
@@ -234,6 +236,7 @@ pub fn Screen(run: &Run) -> Html {
         outcome,
         warnings,
         is_folded,
+        tab: *tab,
         progress,
         command,
     };

@@ -7,7 +7,7 @@ mod tests;
 
 use crate::heartbeats::notable_events;
 use crate::history::Violation;
-use crate::inspect::breaking_event;
+use crate::inspect::failure;
 use crate::protocol::{HOP, Handled, Message, Note, Scripted, Trigger};
 use crate::run::Trace;
 use crate::run::trace::{Ending, RecordKind, StretchKind};
@@ -89,6 +89,17 @@ impl RunList {
     /// Returns the number of entries up to and including `event`.
     pub fn count_until(&self, event: u32) -> usize {
         self.entries.partition_point(|entry| entry.event <= event)
+    }
+
+    /// Returns the indexes of the entries of the latest event that has any, up to `event`.
+    pub fn step_at(&self, event: u32) -> Range<usize> {
+        let past = &self.entries[..self.count_until(event)];
+        let last = past.last().map_or(0, |entry| entry.event);
+        past.partition_point(|entry| entry.event < last)..past.len()
+    }
+
+    pub fn is_routine(&self, index: usize) -> bool {
+        self.entries[index].is_routine
     }
 
     /// Returns the events at which a handler ran, in order.
@@ -207,7 +218,7 @@ impl RunList {
     fn add_violations(&mut self, all: &[Violation]) {
         for (index, violation) in all.iter().enumerate() {
             if all[..index].iter().all(|earlier| earlier.title != violation.title) {
-                let first = breaking_event(&self.trace).filter(|_| index == 0);
+                let first = (index == 0).then(|| failure(&self.trace)).flatten().map(|it| it.event);
                 let event = first.unwrap_or_else(|| self.trace.event_at(violation.time));
                 self.add(event, Subject::Violation(violation.clone()));
             }

@@ -77,7 +77,11 @@ impl RunList {
                 plain(Style::Notice, text, "")
             }
         };
-        Row { event, time: trace.record(event).time, style, title, details }
+        let time = match &self.entries[index].subject {
+            Subject::Violation(violation) => violation.time,
+            _ => trace.record(event).time,
+        };
+        Row { event, time, style, title, details }
     }
 
     /// Returns the names of the handlers in a stretch of routine entries: "every 100 ms, beat".
@@ -124,11 +128,14 @@ impl RunList {
                 ("handled", message.whole(), format!(" from {sender}{again}"))
             }
             _ if call.state_before().is_none() => ("loaded the", String::new(), "code".into()),
+            (Trigger::Timer(_), _) => ("ran the timer", step.what.clone(), String::new()),
             _ => ("ran", step.what.clone(), String::new()),
         };
         let (style, ending) = match &step.error {
             Some(_) => (Style::Incident, " and failed"),
-            None if step.changes.is_empty() => (Style::Notice, " and changed nothing"),
+            None if step.changes.is_empty() && (step.from.is_some() || call.is_idle()) => {
+                (Style::Notice, " and changed nothing")
+            }
             None => (Style::Notice, ""),
         };
         let mut details = Vec::from_iter(self.lateness(event));
@@ -145,16 +152,22 @@ impl RunList {
 
     /// Whether the server has already handled a copy of this message, or this request of a client.
     fn is_repeat(&self, index: usize, node: NodeId, call: &Handled) -> bool {
-        let name =
-            |event| self.trace.record(event).message.map(|id| self.trace.letters[id as usize].name);
-        let own = name(self.entries[index].event);
-        let is_request = own.is_some_and(|it| self.protocol.challenge.is_client(it.from));
-        self.entries[..index].iter().any(|entry| match &entry.subject {
-            Subject::Call(other, earlier) if *other == node => {
-                name(entry.event) == own || is_request && earlier.trigger == call.trigger
-            }
-            _ => false,
-        })
+        let is_request = matches!(call.trigger, Trigger::Message { from, .. }
+            if self.protocol.challenge.is_client(from));
+        let is_same = |subject: &Subject| {
+            matches!(subject, Subject::Call(other, earlier)
+            if *other == node && earlier.trigger == call.trigger)
+        };
+        self.has_arrived_before(self.entries[index].event)
+            || is_request && self.entries[..index].iter().any(|entry| is_same(&entry.subject))
+    }
+
+    /// Whether another copy of the message that arrives at `event` has arrived earlier.
+    fn has_arrived_before(&self, event: u32) -> bool {
+        let letters = &self.trace.letters;
+        let name = self.trace.record(event).message.map(|id| letters[id as usize].name);
+        let mut copies = letters.iter().filter(|it| Some(it.name) == name);
+        copies.any(|it| matches!(it.ending, Ending::Arrived(at) if at < event))
     }
 
     /// Tells when the message that arrives at `event` was sent, if it is late.
@@ -194,7 +207,8 @@ impl RunList {
             Some(note) => Some(Detail::Text(note.to_string())),
         });
         details.extend(sent.map(|(message, to)| Detail::Effect(format!("Sent {message} to {to}"))));
-        let from = format!(" from {}.", self.name(route(id).from));
+        let again = if self.has_arrived_before(event) { " again" } else { "" };
+        let from = format!(" from {}{again}.", self.name(route(id).from));
         (Style::Read, [format!("{name} got "), self.content(id), from], details)
     }
 

@@ -73,7 +73,8 @@ fn a_timers_message_that_changes_nothing_is_unfolded_if_it_has_consequences() {
         on("ask_ok", (msg) => { if (msg.n == 4) disk.done = true; });"#;
     let mut game = Game::with_source(Challenge::ChargeOnce, source);
     let (end, list) = (game.wait(200).event(), RunList::of(&game.trace).unwrap());
-    let single = list.groups(list.count_until(end)).into_iter().filter(|it| it.len() == 1);
+    let single =
+        list.groups(list.count_until(end)).into_iter().filter(|it| !list.is_routine(it.start));
     let shown: Vec<_> = single.map(|it| list.row(it.start).title[1].clone()).collect();
     assert!(shown.contains(&"ask {n: 4}".into()) && !shown.contains(&"ask {n: 7}".into()));
 }
@@ -82,4 +83,19 @@ fn a_timers_message_that_changes_nothing_is_unfolded_if_it_has_consequences() {
 fn a_fault_beyond_the_assumptions_ends_the_judging() {
     let lines = Game::with_starter(Challenge::FailureDetector).act("split.C").wait(10).lines();
     assert_in_order(&lines, &["The network cut off", "the run is not judged"]);
+}
+
+#[test]
+fn a_failing_run_ends_before_a_step_that_comes_too_late() {
+    let source = "disk = { term: 1 }; memory = { leader: null };
+        on('start', () => after(me == 'A' ? 1000 : 2005, 'follow'));
+        on('follow', () => { memory.leader = 'A'; });";
+    let mut game = Game::with_source(Challenge::Election, source);
+    let failure = crate::failure(&game.wait(2_100).trace).unwrap();
+    let list = RunList::of(&game.trace).unwrap();
+    let rows = (0..list.count_until(failure.event)).map(|it| list.row(it).title.concat());
+    let rows: Vec<_> = rows.skip(3).collect();
+    let expected =
+        ["Controller A ran the timer follow.", "The controllers do not agree on a leader."];
+    assert_eq!(rows, expected);
 }

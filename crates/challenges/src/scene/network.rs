@@ -64,9 +64,21 @@ fn split_mark(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
 
 pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let (challenge, trace) = (ctx.challenge, ctx.shot.trace);
-    for (mut flight, sent) in ctx.shot.flights() {
+    let is_wrong = |id: u32| {
+        let letter = &trace.letters[id as usize];
+        let breaks = |standing: &PropertyStatus| match standing {
+            PropertyStatus::Broken(event, _) => letter.ending == Ending::Arrived(*event),
+            _ => false,
+        };
+        !challenge.is_server(letter.name.to) && trace.verdicts.iter().any(|it| breaks(&it.standing))
+    };
+    let flights = ctx.shot.flights();
+    let shows_wrong = ctx.violation.is_some() && flights.iter().any(|(it, _)| is_wrong(it.id));
+    for (mut flight, sent) in flights {
         let is_internal = challenge.is_server(sent.from) && challenge.is_server(sent.to);
         let mut content = match (is_internal, ctx.layout.is_ring()) {
+            // Another label could hide the message that the verdict is about.
+            (false, _) if shows_wrong && !is_wrong(flight.id) => CapsuleContent::default(),
             (true, true) if ctx.layout.servers > 3 => CapsuleContent::default(),
             (true, true) => content(sent.message, 70.0),
             (true, false) if sent.from == sent.to => CapsuleContent::default(),
@@ -75,11 +87,7 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
             (false, _) => content(sent.message, 140.0),
         };
         let letter = &trace.letters[flight.id as usize];
-        let breaks = |standing: &PropertyStatus| match standing {
-            PropertyStatus::Broken(event, _) => letter.ending == Ending::Arrived(*event),
-            _ => false,
-        };
-        if !challenge.is_server(sent.to) && trace.verdicts.iter().any(|it| breaks(&it.standing)) {
+        if is_wrong(flight.id) {
             content.color = Some(Color::Bad);
         } else if letter.sent.after(HOP) < ctx.shot.now() || sent.message.is_refusal() {
             content.color = Some(Color::Warn);

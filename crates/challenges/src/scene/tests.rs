@@ -111,3 +111,16 @@ fn the_selected_one_of_nine_servers_shows_its_tables() {
     show_server(&mut scene, &game.trace, game.event(), NodeId(4));
     assert_eq!(title(&scene), "Server E");
 }
+
+#[test]
+fn no_other_answer_hides_the_wrong_one() {
+    let source = "memory = { all: [] };
+        on('take', (msg) => {
+          if (memory.all.push(msg) == 2) for (const it of memory.all) reply(it, { number: 1 });
+        });";
+    let mut game = Game::with_source(Challenge::OrderNumbers, source);
+    game.act("take.c1.A").act("take.c2.A").wait(10);
+    let scene = scene(&game, Room::Wide);
+    let labeled = scene.capsules.iter().filter(|it| it.tip_bounds().is_some());
+    assert_eq!(labeled.map(|it| it.content.color).collect::<Vec<_>>(), [Some(Color::Bad)]);
+}

@@ -64,7 +64,7 @@ pub(crate) fn lacks_test(link: &Link) -> bool {
 }
 
 /// Returns `link` with the test that new worksheets use.
-pub fn with_latest_test(link: Link) -> Link {
+pub(crate) fn with_latest_test(link: Link) -> Link {
     link.with_param(TEST, Some(SECOND_TEST))
 }
 

@@ -17,6 +17,23 @@
     True: 'Write true.',
     False: 'Write false.',
     'None nil NULL': 'Write null.',
+    not: 'Write ! for "not".',
+    pass: 'An empty block is {}.',
+    assert: 'Use console.assert().',
+    'self window global localStorage sessionStorage': 'Keep state in disk or memory.',
+    'clearTimeout clearInterval': 'Use cancel() for a timer from after().',
+    'setImmediate queueMicrotask requestAnimationFrame sleep': 'Use after().',
+    performance: 'Use now().',
+    crypto: 'Use random(n), or me with a counter on disk for a unique name.',
+    'fetch XMLHttpRequest WebSocket broadcast': 'Use send().',
+    'require module exports process document Buffer': 'The code is one file, with only the API.',
+    'TextEncoder TextDecoder btoa atob URL Intl Proxy WeakRef BigInt ArrayBuffer Uint8Array':
+      'The engine does not have it. Use plain objects, arrays, strings and numbers.',
+    msg: 'A handler gets it as a parameter: (msg) => { … }.',
+  });
+
+  /** Names that mean a function only if they are called. */
+  const FUNCTIONS = byName({
     len: 'Write list.length, or Object.keys(object).length.',
     'print println printf alert': 'Use log().',
     range: 'Count with for (let i = 0; i < n; i++).',
@@ -28,28 +45,16 @@
     enumerate: 'Use list.entries().',
     'list set': 'Use an array: [].',
     dict: 'Use an object: {}.',
-    not: 'Write ! for "not".',
-    pass: 'An empty block is {}.',
-    assert: 'Use console.assert().',
-    'self window global localStorage sessionStorage': 'Keep state in disk or memory.',
-    'clearTimeout clearInterval': 'Use cancel() for a timer from after().',
-    'setImmediate queueMicrotask requestAnimationFrame sleep': 'Use after().',
-    'performance time': 'Use now().',
-    crypto: 'Use random(n), or me with a counter on disk for a unique name.',
-    'fetch XMLHttpRequest WebSocket broadcast': 'Use send().',
-    'require module exports process document Buffer': 'The code is one file, with only the API.',
-    'TextEncoder TextDecoder btoa atob URL Intl Proxy WeakRef BigInt ArrayBuffer Uint8Array':
-      'The engine does not have it. Use plain objects, arrays, strings and numbers.',
-    msg: 'A handler gets it as a parameter: (msg) => { … }.',
+    time: 'Use now().',
   });
 
   const METHODS = byName({
-    'append add': 'An array has push().',
+    'append add': 'An array has push(), and a Map has set().',
     'index find_index': 'An array has indexOf().',
     extend: 'An array has push(...items).',
     'remove insert discard delete': 'An array has splice(). For an object, use delete.',
     'contains has': 'An array has includes(). For an object, write key in object.',
-    'len length size': 'The size of an array is length, without parentheses.',
+    'len length size': 'Write length, or size for a Set or a Map, without parentheses.',
     get: 'For an object, write object[key] ?? fallback.',
     'set put': 'For an object, write object[key] = value.',
     setdefault: 'Write object[key] ??= value.',
@@ -149,7 +154,9 @@
       : `Declare it with const, or use disk.${name} or memory.${name} if it changes.`;
     if (source.find(assigns, line, line)) return [0, `${message}. ${declare}`];
     const owner = ['disk', 'memory'].find((it) => Object.hasOwn(Object(globalThis[it]), name));
-    const advice = owner ? `Write ${owner}.${name}.` : GLOBALS.get(name);
+    const isCalled = source.find(new RegExp(`${word(name)}(\\.time)?\\s*\\(`), line, line);
+    const habit = GLOBALS.get(name) ?? (isCalled ? FUNCTIONS.get(name) : undefined);
+    const advice = owner ? `Write ${owner}.${name}.` : habit;
     return advice && [0, `${message}. ${advice}`];
   };
 
@@ -223,10 +230,15 @@
     const constants = shared.constants ?? [];
     const [, assigned] = /'(.*)' is read-only/.exec(message) ?? [];
     if (assigned && changes(assigned, '', ASSIGNS)) {
-      if (assigned in globalThis && !constants.includes(assigned)) {
+      const declares = (/** @type {string} */ before) =>
+        new RegExp(`${before}const\\s[^=;]*${word(assigned)}`);
+      const isLocal = source.find(declares('\\('), first, line)
+        || (shared.call && source.find(declares('\\b'), shared.call.handler.lines[0], line))
+        || (shared.call && !constants.includes(assigned) && source.find(declares('\\b')));
+      if (!isLocal && assigned in globalThis && !constants.includes(assigned)) {
         return [0, `${assigned} belongs to the API and cannot change. Use another name.`];
       }
-      const remedy = constants.includes(assigned) || !shared.call
+      const remedy = !isLocal && (constants.includes(assigned) || !shared.call)
         ? `Keep it in disk.${assigned} or memory.${assigned}.` : 'Declare it with let.';
       return [0, `${assigned} is a constant and cannot change. ${remedy}`];
     }
@@ -285,7 +297,12 @@
     const names = ['msg', ...parameters].filter(Boolean).join('|');
     const whole = `\\s*,\\s*(\\{\\s*\\.\\.\\.)?(${names})\\s*[,})]`;
     const [forward] = linesWith(sends(type === 'refused' ? '\\w+' : word(asked), whole));
-    if (forward && (asked !== type || type === 'refused')) {
+    if (type === 'refused') {
+      // Any send may have caused the refusal, so the advice about forwarding is only a possibility.
+      const advice = ' To forward a request instead, send it as { request: msg }.';
+      return [source.find(/\brefuse\(/), `${message}${forward ? advice : ''}`];
+    }
+    if (forward && asked !== type) {
       const cause = `There is no handler for "${type}". Sending a whole message replaces its from,`;
       const remedy = 'To forward a request, write send(to, "forward", { request: msg }). Its '
         + 'handler answers with reply(msg.request, { … }).';

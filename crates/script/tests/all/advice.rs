@@ -5,7 +5,7 @@ use script::Input;
 use crate::{GO, handle_at, program};
 
 /// Bodies of handlers, each with a part of its error. The slip is in the body's first line.
-const HANDLERS: [(&str, &str); 22] = [
+const HANDLERS: [(&str, &str); 25] = [
     ("disk.list.append(String(Math.max(1,\n2)));", "disk.list.append is not a function. An array"),
     ("log('é→🙂', nodes.index(me));", "nodes.index is not a function. An array has indexOf"),
     ("nodes.map((it) => String(it)).contains(`${me}`);", "contains is not a function"),
@@ -22,6 +22,9 @@ const HANDLERS: [(&str, &str); 22] = [
     ("STATE[msg.id] = {\na: msg.id };", "STATE is a top-level constant"),
     ("memory.left = peers; memory.left.pop();", "also under another name"),
     ("const k = 1; k += 1;", "Declare it with let"),
+    ("const log = []; log = [1];", "Declare it with let"),
+    ("log(max(1, 2));", "a function of Math"),
+    ("new Set().size();", "size for a Set"),
     ("me = 'B';", "belongs to the API"),
     ("disk.takn += 1;\nlog(disk.takn);", "disk.takn is NaN"),
     ("disk.list.push(msg.item);\ndisk.list.push(1);", "disk.list.1 is undefined"),
@@ -57,6 +60,7 @@ fn an_error_at_the_top_level_names_the_slip() {
         ("Here's the code:\n```js\non('go', () => {});\n```\nIt's done.", "Markdown fence"),
         ("log('“');\non(“go”, () => {});", "“ (U+201C) is not JavaScript. Replace it with \""),
         ("\ndisk.n\u{200b} = 1;", "invisible character (U+200B) in column 7"),
+        ("\nfor (const i = 0; i < 2; i++) {}", "Declare it with let"),
         ("memory = { a: 1,\nbest: Infinity };", "memory.best is NaN or infinite. Use null"),
     ] {
         let error = program(source).outline(0).unwrap_err();
@@ -72,13 +76,15 @@ fn a_message_without_a_handler_is_traced_to_its_sender() {
         on('ask_ok', (msg) => reply(msg));
         on('put', (msg) => reply(msg));
         every(10, () => send(peers, 'beat'));
-        on('go\u{200b}', () => {});",
+        on('go\u{200b}', () => {});
+        on('no', (msg) => refuse(msg));",
     );
     for (kind, line, part) in [
         ("load_ok", 1, "{ request: msg }"),
         ("load_ok_ok", 1, "{ request: msg }"),
         ("ask_ok_ok", 3, "answers the answer"),
         ("put_ok", 4, "Add on(\"put_ok\""),
+        ("refused", 7, "Add on(\"refused\""),
         ("beat", 5, "Add on(\"beat\""),
     ] {
         let input = Input::Message { kind, from: "B", fields: "{}" };

@@ -160,7 +160,8 @@ fn evidence(view: &View, finding: &Finding) -> Html {
         let time = duration(Span(view.panel.session.trace.record(event).time.0));
         html! {
             <button class="write-link" data-test="go-to-step"
-                onclick={view.on(Command::GoToStep(event))}>{ format!("{label} at {time}") }</button>
+                onclick={view.on(Command::GoToStep(event))}>
+                { format!("{label} at {time}") }</button>
         }
     };
     let warning = |(event, it): &(u32, Warning)| {

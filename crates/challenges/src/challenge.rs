@@ -58,6 +58,8 @@ pub(crate) enum Feature {
     Store,
     /// Losses and delays are limited, and there are no splits or pauses.
     Timely,
+    /// Version 1 of the test requires only requests for $1 to succeed, and version 2 any amount.
+    Amounts,
 }
 
 /// A kind of intervention in a test.

@@ -56,6 +56,9 @@ guarantees! {
     LOGGED_ONCE = "logged-once", "A log ends with its entry, and has no wrong or repeated one";
 }
 
+/// The guarantees whose deadlines a test extends for unlucky code.
+pub(crate) const DEADLINES: &[&str] = &[ANSWERS, SHIPS, CONVERGES, SPREADS, CATCHES_UP, ELECTS];
+
 /// The id of a failure of the run without faults to keep within the challenge's budget.
 pub const BUDGET: &str = "budget";
 /// The id of a failure of a run or a test to keep within the lab's limits.

@@ -12,6 +12,7 @@ pub const PATTERN: &str = "write";
 
 pub(crate) const CHALLENGE: &str = "challenge";
 pub(crate) const IDS: &str = "ids";
+pub(crate) const AMOUNTS: &str = "amounts";
 const CODE: &str = "code";
 
 choice! {
@@ -22,10 +23,24 @@ choice! {
     }
 }
 
+choice! {
+    /// The transfers that must succeed if the payer has the money.
+    pub(crate) enum Amounts {
+        One = "one", "Transfers of $1";
+        Any = "any", "Transfers of any amount";
+    }
+}
+
 pub(crate) fn params() -> Params {
     let challenge = Param::choice::<Challenge>(CHALLENGE, "Challenge");
     let ids = Param::choice::<Ids>(IDS, "Request ids").about("How clients choose a request’s id");
-    Params::new(vec![challenge.about("Which task the code solves"), ids]).with_text(CODE)
+    let amounts =
+        Param::choice::<Amounts>(AMOUNTS, "Amounts").about("Which transfers must succeed");
+    Params::new(vec![challenge.about("Which task the code solves"), ids, amounts]).with_text(CODE)
+}
+
+pub(crate) fn with_any_amount(link: Link) -> Link {
+    link.with_param(AMOUNTS, Some(Amounts::Any.word()))
 }
 
 pub(crate) fn with_random_ids(link: Link) -> Link {

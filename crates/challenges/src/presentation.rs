@@ -40,6 +40,8 @@ impl Lesson for Scripted {
         let challenge = values.choice(links::CHALLENGE);
         let mut protocol = Scripted::from_packed(challenge, values.text(), random_rate);
         protocol.has_random_ids = values.choice::<links::Ids>(links::IDS) == links::Ids::Random;
+        protocol.needs_any_amount =
+            values.choice::<links::Amounts>(links::AMOUNTS) == links::Amounts::Any;
         protocol
     }
 

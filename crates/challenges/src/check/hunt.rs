@@ -4,6 +4,7 @@
 //! Everything is an ordinary intervention, so a failure replays from its link. Times are in
 //! milliseconds.
 
+use super::Version;
 use super::nemesis::{Nemesis, Tried, at};
 use super::recipes::recipe;
 use super::runner::Runner;
@@ -83,6 +84,7 @@ pub(super) fn is_scrambled(seed: u32) -> bool {
 pub(super) fn play(runner: &mut Runner<'_>, base: &Link, seed: u32) -> (Scenario, Tried) {
     let link = base.clone().with_param("seed", Some(&seed.to_string()));
     let link = if is_scrambled(seed) { links::with_random_ids(link) } else { link };
+    let link = if runner.protocol().needs_any_amount { links::with_any_amount(link) } else { link };
     runner.restart(&link);
     let mut hunt = Hunt::new(runner.challenge(), seed);
     hunt.cause_faults(runner);
@@ -97,7 +99,8 @@ impl Hunt {
         let mut nemesis = Nemesis::new(challenge, seed);
         nemesis.end = nemesis.end * percent / 100;
         let (dice, servers) = (&mut nemesis.dice, challenge.servers().collect::<Vec<_>>());
-        let (mut usual, _) = workloads::random(challenge, dice, nemesis.end, &servers);
+        let (mut usual, _) =
+            workloads::random(challenge, Version::Two, dice, nemesis.end, &servers);
         usual.retain(|it| it.ms < nemesis.end);
         let order = is_scrambled(seed).then(|| (dice.between(0, 255), dice.between(1, 255) | 1));
         let mut hunt = Hunt {
@@ -175,14 +178,15 @@ impl Hunt {
             return self.wait(runner, first + watching.lasts.0 / 1_000);
         }
         let (end, dice) = (self.end(), &mut self.nemesis.dice);
-        let (_, last) = workloads::random(self.challenge, dice, end, &survivors);
+        let (_, last) = workloads::random(self.challenge, Version::Two, dice, end, &survivors);
         let start = last.iter().map(|it| it.ms).min().unwrap_or_default();
+        let moved = |ms| first + runner.stretched(ms - start);
         if let Some((ms, server)) = self.nemesis.draw_late_death() {
-            self.nemesis.add(Kind::Death, at(first + ms - start), Act::crash(server));
+            self.nemesis.add(Kind::Death, at(moved(ms)), Act::crash(server));
         }
         let mut until = first;
         for planned in last {
-            let ms = first + planned.ms - start;
+            let ms = moved(planned.ms);
             until = until.max(ms);
             self.send(Planned { ms, ..planned });
         }
@@ -222,7 +226,7 @@ impl Hunt {
         if planned.client.is_none() {
             planned.client = self.share.map(|share| usize::from(!self.chance(share)));
         }
-        // The amount that must succeed in the end also meets the faults.
+        // The amount of the run without faults also meets the faults.
         planned.amount = planned.amount.map(|amount| if self.chance(25) { 1 } else { amount });
         let (time, act) = self.numbering.intervention(planned);
         self.nemesis.add(Kind::Request, time.max(self.now), act);

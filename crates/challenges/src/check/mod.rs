@@ -38,14 +38,18 @@ const BATCH: u32 = 20;
 const FAILURES_MAX: usize = 5;
 /// Number of runs after the first failure in which the test looks for a simpler one.
 const RUNS_AFTER_FAILURE: u32 = 200;
-/// Code that draws random numbers can miss any deadline by bad luck. Version 2 forgives this many
+/// Code that draws random numbers can miss any deadline by bad luck. A test forgives this many
 /// narrow misses in [`RUNS`] runs.
 const UNLUCKY_MAX: u32 = 5;
 /// The engine steps that a test may use from its start. The rest of its limit grows with each run,
 /// so that slow code is stopped early.
-const STEPS_ADVANCED: u64 = 200_000_000;
+const STEPS_ADVANCED: u64 = 400_000_000;
+/// The limit of a whole test. It is twice that of 0.4.0, because the runs of version 2 are longer.
+const STEPS_MAX: u64 = 2 * script::limits::TEST_STEPS;
 
-/// The runs that a test plays. A worksheet keeps the version with which it was made.
+/// The runs that a test plays. A worksheet keeps the version with which it was made. Both
+/// versions forgive the same bad luck and allow the same number of steps, because a learner may
+/// practice with one and be graded with the other.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 pub enum Version {
     /// Random requests and faults, as released in 0.4.0.
@@ -226,12 +230,9 @@ impl Test {
         }
     }
 
-    /// Returns the number of engine steps that the first `runs` runs may use. The runs of version 2
-    /// are longer, which must not make right code too slow.
+    /// Returns the number of engine steps that the first `runs` runs may use.
     fn steps_allowed(&self, runs: u32) -> u64 {
-        let per_run = (script::limits::TEST_STEPS - STEPS_ADVANCED) / u64::from(RUNS);
-        let steps = STEPS_ADVANCED + per_run * u64::from(runs);
-        if self.version == Version::One { steps } else { 2 * steps }
+        STEPS_ADVANCED + (STEPS_MAX - STEPS_ADVANCED) / u64::from(RUNS) * u64::from(runs)
     }
 
     fn is_too_slow(&self) -> bool {

@@ -5,6 +5,7 @@
 //! Each run uses only some kinds of fault, and each type of message has its own rates (swarm
 //! testing). Times are in milliseconds.
 
+use super::Version;
 use super::runner::Runner;
 use super::workloads::{self, Plan, Planned, chance, one_of};
 use crate::challenge::{Challenge, Feature, Kind};
@@ -66,7 +67,7 @@ pub(super) fn play(runner: &mut Runner<'_>, base: &Link, seed: u32) -> (Scenario
     let link = base.clone().with_param("seed", Some(&seed.to_string()));
     runner.restart(&link);
     let mut nemesis = Nemesis::new(runner.challenge(), seed);
-    nemesis.plan();
+    nemesis.plan(runner);
     let mut posted = 0;
     loop {
         posted = nemesis.post(runner, posted);
@@ -147,18 +148,20 @@ impl Nemesis {
         (runner.scenario(link, self.interventions), self.tried)
     }
 
-    fn plan(&mut self) {
+    fn plan(&mut self, runner: &Runner<'_>) {
         let (challenge, end) = (self.challenge, self.end);
+        let after_end = |ms| end + runner.stretched(ms);
         self.plan_clocks();
         match self.draw_late_death() {
-            Some((ms, server)) => self.add(Kind::Death, at(end + ms), Act::crash(server)),
+            Some((ms, server)) => self.add(Kind::Death, at(after_end(ms)), Act::crash(server)),
             None => self.plan_death(),
         }
         self.plan_outages();
         let victim = self.death.map(|(server, _)| server);
         let survivors: Vec<NodeId> = challenge.servers().filter(|it| Some(*it) != victim).collect();
-        let (mut all, last) = workloads::random(challenge, &mut self.dice, end, &survivors);
-        all.extend(last.into_iter().map(|it| Planned { ms: end + it.ms, ..it }));
+        let (mut all, last) =
+            workloads::random(challenge, Version::One, &mut self.dice, end, &survivors);
+        all.extend(last.into_iter().map(|it| Planned { ms: after_end(it.ms), ..it }));
         for (time, request) in workloads::interventions(challenge, all) {
             self.add(Kind::Request, time, request);
         }

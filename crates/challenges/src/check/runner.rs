@@ -3,7 +3,7 @@
 
 use crate::challenge::Challenge;
 use crate::guarantees::LIMIT;
-use crate::history::{History, Violation};
+use crate::history::{History, Violation, lenient};
 use crate::judges::Judge;
 use crate::lesson::{Lesson, intervention, limits};
 use crate::link::Link;
@@ -62,6 +62,12 @@ impl<'p> Runner<'p> {
 
     pub(super) fn challenge(&self) -> Challenge {
         self.protocol.challenge
+    }
+
+    /// Stretches a wait before a final request as much as the judges stretch the grace period, so
+    /// that the request must succeed in a lenient run too.
+    pub(super) fn stretched(&self, ms: u64) -> u64 {
+        if self.protocol.is_lenient { lenient(ms) } else { ms }
     }
 
     pub(super) fn history(&self) -> &History {

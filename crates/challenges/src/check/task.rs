@@ -6,6 +6,8 @@ use super::runner::Runner;
 use super::shorten::Shortener;
 use super::verdict::Failed;
 use super::{FAILURES_MAX, Version, hunt, workloads};
+use crate::challenge::Feature;
+use crate::guarantees::DEADLINES;
 use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::protocol::Scripted;
@@ -135,6 +137,7 @@ impl Version {
     fn protocol(self, usual: &Scripted, seed: u32) -> Scripted {
         let mut protocol = usual.clone();
         protocol.has_random_ids = self == Version::Two && hunt::is_scrambled(seed);
+        protocol.needs_any_amount = self == Version::Two && usual.challenge.has(Feature::Amounts);
         protocol
     }
 
@@ -149,7 +152,8 @@ impl Version {
         let mut runner = Runner::new(&protocol);
         let (_, tried) = self.play(&mut runner, link, seed);
         let (has_failed, steps) = (runner.has_failed(), runner.steps);
-        let is_unlucky = self == Version::Two && has_failed && runner.has_drawn && {
+        let is_late = runner.failure().is_some_and(|(it, _)| DEADLINES.contains(&it.guarantee));
+        let is_unlucky = is_late && runner.has_drawn && {
             protocol.is_lenient = true;
             let mut runner = Runner::new(&protocol);
             self.play(&mut runner, link, seed);

@@ -3,6 +3,7 @@
 //!
 //! Times are in milliseconds.
 
+use super::Version;
 use super::costs::Costs;
 use crate::challenge::Challenge;
 use crate::lesson::Arg;
@@ -108,12 +109,14 @@ pub(crate) fn reads(servers: &[NodeId], first: u64, gap: u64) -> Vec<Planned> {
 /// and its final requests, whose times count from `end`.
 pub(super) fn random(
     challenge: Challenge,
+    version: Version,
     dice: &mut Dice,
     end: u64,
     survivors: &[NodeId],
 ) -> (Vec<Planned>, Vec<Planned>) {
     let mut workload = Workload {
         challenge,
+        version,
         end,
         survivors,
         bursts: (0..dice.between(1, 4)).map(|_| dice.between(1, end - 200)).collect(),
@@ -138,6 +141,8 @@ pub(super) fn chance(dice: &mut Dice, percent: u64) -> bool {
 
 pub(crate) struct Workload<'d> {
     challenge: Challenge,
+    /// The requests and the draws of version 1 must not change.
+    pub(crate) version: Version,
     pub(crate) dice: &'d mut Dice,
     /// The servers that do not fail for good.
     pub(crate) survivors: &'d [NodeId],

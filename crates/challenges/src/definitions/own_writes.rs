@@ -2,6 +2,7 @@
 //! calm. Saves are ordered as the leader receives them.
 
 use super::*;
+use crate::check::Version;
 
 pub(super) const DEFINITION: Definition = Definition {
     spec: Spec {
@@ -101,7 +102,7 @@ fn steady() -> Vec<Planned> {
 }
 
 /// Two customers wait for each answer. The third has no token at the end, so a stale follower
-/// answers by itself.
+/// answers by itself. In version 2, any customer then saves an address and loads it anywhere.
 fn random(it: &mut Workload<'_>) {
     for client in [Some(0), Some(1)] {
         let mut ms = it.dice.between(1, 300);
@@ -114,6 +115,11 @@ fn random(it: &mut Workload<'_>) {
     let [one, other] = one_of(it.dice, &[[B, C], [C, B]]);
     let loads = [(2_000, 2, one), (2_100, 2, other), (2_200, 0, A), (2_300, 1, other)];
     it.finally(loads.map(|(ms, by, at)| Planned { client: Some(by), ..request(ms, READ, at) }));
+    if it.version == Version::Two {
+        let (client, server) = (Some(one_of(it.dice, &[0, 1, 2])), one_of(it.dice, &[A, B, C]));
+        let last = [request(2_400, CHANGE, A), request(2_500, READ, server)];
+        it.finally(last.map(|it| Planned { client, ..it }));
+    }
 }
 
 fn safety(history: &History, load: &Request) -> Ruling {

@@ -1,6 +1,7 @@
 //! Bank transfer: transfers and balances are linearizable, and no balance goes below zero.
 
 use super::*;
+use crate::check::Version;
 use crate::kit::words::dollars;
 use crate::sim::linearizable::{Model, Operation, Verdict, check_linearizable};
 use crate::sim::sorted::sort_by_key;
@@ -32,7 +33,7 @@ pub(super) const DEFINITION: Definition = Definition {
         mortal: 0..0,
         grace: Span::ms(1_000),
         faults: &[Kind::Split],
-        feature: Feature::None,
+        feature: Feature::Amounts,
         guarantees: &[ATOMIC, ANSWERS],
     },
     judge: Judge::Answers(Rules {
@@ -77,8 +78,9 @@ const TASK: Task = Task {
     guarantees: &[
         "A transfer takes effect at both banks at one moment, or not at all.",
         "No balance goes below zero.",
-        "Once the faults have stopped for 1\u{a0}s, a balance, or a transfer of $1 that the payer \
-         has, succeeds within 1\u{a0}s if no other request is within 250\u{a0}ms of it.",
+        "Once the faults have stopped for 1\u{a0}s, a balance, or a transfer of any amount that \
+         the payer certainly has, succeeds within 1\u{a0}s if no other request is within \
+         250\u{a0}ms of it.",
         "After the last transfer and 1\u{a0}s without faults, a bank’s answer arrives within \
          100\u{a0}ms, even without C.",
     ],
@@ -106,14 +108,40 @@ fn of_one_dollar(transfer: Planned) -> Planned {
 /// C may die just before the last balance, which a bank must then show without help.
 fn random(it: &mut Workload<'_>) {
     it.repeat((1, 8), |it| Planned {
-        amount: Some(one_of(it.dice, &[10, 40, 70])),
+        amount: Some(amount(it)),
         serial: Some(one_of(it.dice, &[0, 1])),
         ..it.scattered(CHANGE, it.end)
     });
     it.repeat((0, 12), |it| it.in_burst(READ));
     let alone = request(3_600, READ, one_of(it.dice, &[A, B]));
     it.finally(reads(&[A, B], 1_900, 300));
-    it.finally([of_one_dollar(request(2_500, CHANGE, C)), alone]);
+    let mut last = of_one_dollar(request(2_500, CHANGE, C));
+    if it.version == Version::Two {
+        (last.amount, last.serial) = (Some(amount(it)), Some(one_of(it.dice, &[0, 1])));
+        if it.dice.one_in(4) {
+            there_and_back(it);
+        }
+    }
+    it.finally([last, alone]);
+}
+
+/// One bank pays all that it started with, so that the other can pay the largest amounts.
+fn there_and_back(it: &mut Workload<'_>) {
+    let (least, most) = (OPENING_BALANCE.cast_unsigned(), ALL_MONEY.cast_unsigned());
+    let (payer, any) = (one_of(it.dice, &[0, 1]), it.dice.between(least, most));
+    let both = [(1_300, payer, least), (1_600, 1 - payer, one_of(it.dice, &[any, most]))];
+    it.finally(both.map(|(ms, payer, amount)| Planned {
+        serial: Some(payer),
+        amount: Some(amount),
+        ..request(ms, CHANGE, C)
+    }));
+}
+
+fn amount(it: &mut Workload<'_>) -> u64 {
+    if it.version == Version::One || !it.dice.one_in(3) {
+        return one_of(it.dice, &[10, 40, 70]);
+    }
+    it.dice.between(1, OPENING_BALANCE.cast_unsigned())
 }
 
 const OPENING_BALANCE: i64 = 105;
@@ -181,7 +209,7 @@ fn is_settled(history: &History, request: &Request) -> bool {
     request.kind == "balance" && history.faults.had_calm(grace, (last, request.began))
 }
 
-/// Whether `request` is alone, and asks for a balance or moves $1 from a bank that cannot be empty.
+/// Whether `request` is alone, and asks for a balance or moves money that the payer must have.
 fn is_easy(history: &History, request: &Request) -> bool {
     if !is_alone(history, request) {
         return false;
@@ -189,7 +217,7 @@ fn is_easy(history: &History, request: &Request) -> bool {
     if !is_transfer(request) {
         return true;
     }
-    if request.fields["amount"] != 1 {
+    if !history.needs_any_amount && request.fields["amount"] != 1 {
         return false;
     }
     let others = relevant(history).into_iter().filter(|it| it.id != request.id);

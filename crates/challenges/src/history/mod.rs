@@ -25,6 +25,7 @@ pub struct History {
     /// The challenge, which the first note of a run names.
     pub(crate) challenge: Challenge,
     is_lenient: bool,
+    pub(crate) needs_any_amount: bool,
     /// Every request, in the order in which they were sent.
     pub requests: Vec<Request>,
     /// The first violation. It may be followed by the first error in the code.
@@ -47,6 +48,7 @@ impl Default for History {
         History {
             challenge: Challenge::ALL[0],
             is_lenient: false,
+            needs_any_amount: false,
             requests: Vec::new(),
             violations: Vec::new(),
             unjudged: None,
@@ -63,7 +65,7 @@ impl History {
     /// Returns the length of the calm period after which progress is required.
     pub(crate) fn grace(&self) -> Span {
         let grace = self.challenge.spec().grace;
-        if self.is_lenient { Span(grace.0 * 3 / 2) } else { grace }
+        if self.is_lenient { Span(lenient(grace.0)) } else { grace }
     }
 
     /// Returns the request with this id.
@@ -82,8 +84,9 @@ impl History {
     pub(crate) fn remember(&mut self, now: Time, who: NodeId, note: &Note) {
         self.advance(now);
         match note {
-            Note::Booted { challenge, has_random_faults, is_lenient } => {
+            Note::Booted { challenge, has_random_faults, is_lenient, needs_any_amount } => {
                 (self.challenge, self.is_lenient) = (*challenge, *is_lenient);
+                self.needs_any_amount = *needs_any_amount;
                 if *has_random_faults {
                     self.unjudged = Some("the link loses or repeats messages at random");
                 }
@@ -178,6 +181,11 @@ impl History {
             self.violations.push(Violation { time: self.now, ..violation });
         }
     }
+}
+
+/// Returns the time that lenient judges allow in place of `time`.
+pub(crate) fn lenient(time: u64) -> u64 {
+    time * 3 / 2
 }
 
 pub(crate) fn outcome_of(answer: &Message) -> Outcome {

@@ -42,6 +42,8 @@ pub struct Scripted {
     pub(crate) has_random_ids: bool,
     /// Whether the judges allow more time for progress than the task does. Links never do.
     pub(crate) is_lenient: bool,
+    /// Whether the judges require transfers of any amount to succeed, and not only those of $1.
+    pub(crate) needs_any_amount: bool,
 }
 
 /// The state of a node.
@@ -61,7 +63,14 @@ impl Scripted {
         let program = source.map(|source| Program::new(&source, servers, others));
         let program = program.map_err(|why| exception(why.to_string()));
         let has_random_faults = random_rate > 0;
-        Scripted { challenge, program, has_random_faults, has_random_ids: false, is_lenient: false }
+        Scripted {
+            challenge,
+            program,
+            has_random_faults,
+            has_random_ids: false,
+            is_lenient: false,
+            needs_any_amount: false,
+        }
     }
 
     /// Returns the learner's code.

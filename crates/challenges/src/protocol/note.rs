@@ -11,7 +11,12 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub enum Note {
     /// A server has started or restarted.
-    Booted { challenge: Challenge, has_random_faults: bool, is_lenient: bool },
+    Booted {
+        challenge: Challenge,
+        has_random_faults: bool,
+        is_lenient: bool,
+        needs_any_amount: bool,
+    },
     /// A server ran the learner's code.
     Handled(Rc<Handled>),
     /// The judge's timer fired.

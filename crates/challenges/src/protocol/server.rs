@@ -52,9 +52,9 @@ impl Server {
         input: Input<Scripted>,
         io: &mut Context<'_, Scripted>,
     ) {
-        let Scripted { challenge, has_random_faults, is_lenient, .. } = *protocol;
+        let Scripted { challenge, has_random_faults, is_lenient, needs_any_amount, .. } = *protocol;
         if input == Input::Boot {
-            io.note(Note::Booted { challenge, has_random_faults, is_lenient });
+            io.note(Note::Booted { challenge, has_random_faults, is_lenient, needs_any_amount });
         }
         if self.error.is_some() {
             return;

@@ -77,7 +77,7 @@ const SUBTLE: [(Challenge, &str, Reason); 11] = [
     (Gossip, "speaks-once", (&[SPREADS], NONE)),
     (OwnWrites, "slow", (&[CATCHES_UP], NONE)),
     (Register, "id-as-version", (&[LINEARIZABLE], NONE)),
-    (Transfer, "one-dollar", (&[ATOMIC], NONE)),
+    (Transfer, "one-dollar", (&[ANSWERS, ATOMIC], NONE)),
     (ReplicatedLog, "longest-log", (&[ONE_ORDER], ANY)),
     (ReplicatedLog, "old-term-commit", (&[ONE_ORDER], ANY)),
     (ReplicatedLog, "vote-in-memory", (&[ONE_ORDER], CRASH)),
@@ -132,7 +132,7 @@ fn wrong_solutions_fail(challenge: Challenge) {
 }
 
 /// Asserts that the failing link, after being shared, shows the same verdict in the lab.
-fn assert_replays(failed: &Failed) {
+pub(crate) fn assert_replays(failed: &Failed) {
     let trace = challenges::lesson().run(&Link::parse(&failed.link.address()));
     assert_eq!(trace.complaints, []);
     for (time, act) in Scenario::parse(challenges::lesson(), &failed.link, &trace.cast).acts {

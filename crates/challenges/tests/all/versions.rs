@@ -1,15 +1,32 @@
 //! Version 1 of the test keeps the runs of 0.4.0, on which the marks of its worksheets rest.
-//! Version 2 has random ids, and forgives bad luck.
+//! Version 2 has random ids and requires more requests to succeed. Both forgive bad luck.
 
+use crate::solutions::assert_replays;
 use crate::{failure_of, install_engine, solution};
-use challenges::Challenge::{self, ChargeOnce, Election, OrderNumbers};
-use challenges::check::{Test, Verdict, Version};
-use challenges::guarantees::ELECTS;
+use challenges::Challenge::{self, ChargeOnce, Election, OrderNumbers, OwnWrites, Transfer};
+use challenges::check::{Failed, Task, Test, Verdict, Version};
+use challenges::guarantees::{ANSWERS, CHARGED_ONCE, ELECTS};
 
 fn first_version(challenge: Challenge, name: &str, runs: u32) -> Test {
     install_engine();
     let test = Test::new(challenge, &solution(challenge, name));
     test.with_version(Version::One).with_seeds(1..=runs)
+}
+
+/// Returns the first failure of the reference in `runs` runs, after its text `old` becomes `new`.
+fn failure_of_edit(
+    (challenge, version): (Challenge, Version),
+    (old, new): (&str, &str),
+    runs: u32,
+) -> Option<Failed> {
+    install_engine();
+    let source = solution(challenge, "reference").replace(old, new);
+    let mut test = Test::new(challenge, &source).with_version(version).with_seeds(1..=runs);
+    while test.verdict().is_none() && test.failure().is_none() {
+        let task = test.next_task().expect("an unfinished test has a task");
+        test.record(task.run());
+    }
+    test.failure().cloned()
 }
 
 #[test]
@@ -47,4 +64,54 @@ fn missing_a_deadline_regularly_is_no_bad_luck() {
     let source = solution(Election, "reference").replace("[250, 450]", "[1900, 2600]");
     let failed = failure_of(Election, &source);
     assert!(failed.guarantee == ELECTS && failed.seed < Some(100), "{failed}");
+}
+
+/// The last request for the total arrives at 2.61 s, and later if the judges are lenient.
+#[test]
+fn five_narrow_misses_of_a_deadline_are_forgiven_and_nothing_else() {
+    let failure = |condition: &str, answer: &str, runs| {
+        let new = format!("now() > 2600 && {condition} ? {answer} : reply(msg, {{ total");
+        let failed =
+            failure_of_edit((ChargeOnce, Version::One), ("reply(msg, { total", &new), runs);
+        failed.map(|it| (it.seed.unwrap(), it.guarantee))
+    };
+    let (briefly, refusal) = ("now() < 2700 + random(2)", "refuse(msg)");
+    assert_eq!(failure(briefly, refusal, 5), None);
+    assert_eq!(failure(briefly, refusal, 6), Some((6, ANSWERS.into())));
+    assert_eq!(failure("now() < 2700", refusal, 1), Some((1, ANSWERS.into())));
+    assert_eq!(failure("random(2) < 2", refusal, 1), Some((1, ANSWERS.into())));
+    assert_eq!(failure(briefly, "reply(msg, { total: 9999 })", 1), Some((1, CHARGED_ONCE.into())));
+}
+
+#[test]
+fn both_versions_allow_ten_billion_steps() {
+    for version in [Version::One, Version::Two] {
+        let mut test = Test::new(ChargeOnce, "").with_version(version);
+        let last = std::iter::from_fn(|| test.next_task()).last();
+        assert!(matches!(last, Some(Task::Try { steps: 10_000_000_000, .. })), "{last:?}");
+    }
+}
+
+#[test]
+fn only_version_2_requires_every_amount_that_the_payer_has() {
+    let one_dollar = ("if (memory.open)", "if (memory.open || msg.amount > 1)");
+    assert_eq!(failure_of_edit((Transfer, Version::One), one_dollar, 3), None);
+    let never_all = (">= 0", "> 0");
+    let capped = ("if (memory.open)", "if (memory.open || msg.amount > 200)");
+    for edit in [one_dollar, never_all, capped].into_iter().take(effort::by_level(1, 3, 3)) {
+        let failed = failure_of_edit((Transfer, Version::Two), edit, 200).expect(edit.1);
+        assert_eq!((&*failed.guarantee, failed.link.param("amounts")), (ANSWERS, Some("any")));
+        assert_replays(&failed);
+        let stored = failed.link.with_param("amounts", None);
+        assert!(challenges::failure(&challenges::lesson().run(&stored)).is_none());
+    }
+}
+
+#[test]
+fn version_2_requires_a_save_after_the_faults() {
+    let stops_after_a_crash = "if (disk.version > 0 && !memory.hasSaved) return refuse(msg);
+        memory.hasSaved = true; disk.address = msg.address;";
+    let edit = ("disk.address = msg.address;", stops_after_a_crash);
+    let failed = failure_of_edit((OwnWrites, Version::Two), edit, 20).expect("a save is refused");
+    assert_eq!(failed.guarantee, ANSWERS);
 }

@@ -51,8 +51,8 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
     ),
     (
         "consistency-first",
-        "alert-answered at S1; before answers-again at D",
-        &["majority: 3 nodes", "applied once ID 2 repeat: skipped"],
+        "alert-answered at S1; before answers-again at C",
+        &["majority: 3 nodes", "applied once ID 1 repeat: skipped"],
     ),
 ];
 

@@ -130,9 +130,19 @@ fn the_stage_at_every_event() {
     }
 }
 
+// This check takes longer than all others together, so two tests share it.
 #[test]
-fn the_diagram_at_every_event() {
-    for (link, trace) in runs() {
+fn the_diagram_at_every_event_of_half_the_runs() {
+    check_diagrams(0);
+}
+
+#[test]
+fn the_diagram_at_every_event_of_the_other_runs() {
+    check_diagrams(1);
+}
+
+fn check_diagrams(first: usize) {
+    for (link, trace) in runs().into_iter().skip(first).step_by(2) {
         for cursor in effort::sample(effort::by_level(10, 30, 30), 0..=trace.last()) {
             for (axis, from, to, lane_height, selected) in [
                 (Axis::Time, 0.0, 1.0, 42.0, None),

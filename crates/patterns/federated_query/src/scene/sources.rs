@@ -71,14 +71,14 @@ fn primary(ctx: &SceneContext<'_>, source: u8) -> Item {
         None => {
             let version = ctx.source(node).map_or(0, |it| it.ticks.len());
             let live = || Line::state("live", Color::Answer, Sign::Check);
-            let content = Line::plain(content(ctx, source, version), Color::Ink);
-            let lines = if ctx.lesson.formats() == Formats::Same {
-                vec![Line::bold(names, color), content, load_status(ctx, node).unwrap_or_else(live)]
+            let about = if ctx.lesson.formats() == Formats::Same {
+                Line::plain(content(ctx, source, version), Color::Ink)
             } else {
                 let format = formats::names(ctx.lesson.format(source)).map(String::from);
-                let format = Line::bold(format.to_vec(), Color::Ink);
-                vec![Line::bold(names, color), format, load_status(ctx, node).unwrap_or(content)]
+                Line::bold(format.to_vec(), Color::Ink)
             };
+            let status = load_status(ctx, node).unwrap_or_else(live);
+            let lines = vec![Line::bold(names, color), about, status];
             (CylinderStyle::new(color, Color::Ink), lines)
         }
     };

@@ -60,9 +60,7 @@ pub fn result(view: &View) -> Html {
             { match &view.outcome {
                 Outcome::Testing(tried) => tally("Tried so far", tried),
                 Outcome::Passed { tried, costs, .. } => html! { <>
-                    <div class="write-why" data-test="explanation">
-                        <h3>{ "Why it works" }</h3><p>{ task_of(view.challenge).explanation }</p>
-                    </div>
+                    { explanation(task_of(view.challenge).explanation) }
                     { cost_table(costs) }
                     { tally("What was tried", tried) }
                     { lesson_link(view) }
@@ -70,6 +68,17 @@ pub fn result(view: &View) -> Html {
                 _ => html! { <Feed view={view.clone()} /> },
             } }
         </>
+    }
+}
+
+/// The two sentences about a pass. The second describes what the code could do, not what it does.
+fn explanation(text: &'static str) -> Html {
+    let (why, costs) = text.split_at(text.find(". ").map_or(text.len(), |end| end + 1));
+    html! {
+        <div class="write-why" data-test="explanation">
+            <h3>{ "Why it works" }</h3><p>{ why }</p>
+            <h3>{ "Where its cost could fall" }</h3><p>{ costs.trim_start() }</p>
+        </div>
     }
 }
 
@@ -207,22 +216,25 @@ fn faults(view: &View) -> Html {
     let (Some(failure), list) = (&view.failure, &view.list.0) else { return html! {} };
     let all = list.faults(list.count_until(failure.event));
     let (earlier, named) = all.split_at(all.len().saturating_sub(FAULTS_MAX));
-    let label = match (earlier.len(), named.len()) {
-        (_, 0) => return html! {},
-        (0, 1) => "Fault:".to_string(),
-        (0, _) => "Faults:".to_string(),
-        _ => format!("The last {FAULTS_MAX} faults:"),
-    };
     let sentence = |index: &usize| {
         let Row { title: [before, code, after], event, time, .. } = list.row(*index);
-        html! { <>
-            { " " }{ before }<code>{ code }</code>{ after }{ " " }
-            <button class="write-link" title="Go to this step" data-test="go-to-fault"
-                onclick={view.on(Command::GoToStep(event))}>
-                { format!("At {}", duration(Span(time.0))) }</button>
-        </> }
+        html! {
+            <p>
+                <button class="write-link" title="Go to this step" data-test="go-to-fault"
+                    onclick={view.on(Command::GoToStep(event))}>
+                    { format!("Fault at {}:", duration(Span(time.0))) }</button>
+                { " " }{ before }<code>{ code }</code>{ after }
+            </p>
+        }
     };
-    html! { <p data-test="faults"><b>{ label }</b>{ for named.iter().map(sentence) }</p> }
+    html! {
+        if !named.is_empty() {
+            <div class="write-faults" data-test="faults">
+                if !earlier.is_empty() { <p>{ format!("The last {FAULTS_MAX} faults:") }</p> }
+                { for named.iter().map(sentence) }
+            </div>
+        }
+    }
 }
 
 fn tally(title: &'static str, tried: &Tried) -> Html {

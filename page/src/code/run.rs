@@ -195,13 +195,14 @@ fn strip(view: &View) -> Html {
         }
     };
     let time = step.map(|it| duration(Span(session.trace.record(it.event).time.0)));
+    let nothing = back.map_or("No handler has run yet.", |_| "No handler has acted lately.");
     let has_error = step.is_some_and(|step| step.call.error.is_some());
     html! {
         <div class={classes!("write-step", if has_error { "is-incident" } else { "is-request" })}
             data-test="step">
             <i>{ if has_error { glyph(Style::Incident) } else { outline(CODE) } }</i>
             <div>
-                { step.map_or_else(|| html! { <p class="soft">{ "No handler has run yet." }</p> },
+                { step.map_or_else(|| html! { <p class="soft">{ nothing }</p> },
                     |step| describe(view, &step.call)) }
             </div>
             <time>{ time.map(|time| format!("ran at {time}")) }</time>

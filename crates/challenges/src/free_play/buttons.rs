@@ -53,7 +53,7 @@ fn request(
     let is_personal = challenge.has_lossy_clients() || challenge.has(Feature::Tokens);
     let client = challenge.client(usize::from(is_read && !is_personal));
     if challenge.has(Feature::Tokens) && is_waiting(world, client) {
-        return button.unavailable("Ana is waiting");
+        return button.unavailable("Ana waits");
     }
     let mut servers = kind.servers(challenge);
     if is_read {

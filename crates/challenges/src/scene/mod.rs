@@ -19,7 +19,7 @@ use crate::draw::{Anchor, Color, Item, Rect, Room, Scene, Shape, things};
 use crate::history::Violation;
 use crate::inspect::{breaking_event, first_violation};
 use crate::lesson::Shot;
-use crate::protocol::{HOP, Node, Note, Scripted};
+use crate::protocol::{HOP, Node, Note, Scripted, Trigger};
 use crate::run::Trace;
 use crate::sim::{NodeId, Status};
 use layout::{Layout, Place};
@@ -121,9 +121,14 @@ impl<'s> SceneContext<'s> {
         }
     }
 
-    /// Returns the server whose handler most recently did something.
+    /// Returns the server that most recently handled a message or did something on a timer.
     fn active(&self) -> Option<NodeId> {
-        let is_busy = |note: &Note| matches!(note, Note::Handled(call) if !call.is_idle());
+        let is_busy = |note: &Note| match note {
+            Note::Handled(call) => {
+                !call.is_idle() || matches!(call.trigger, Trigger::Message { .. })
+            }
+            _ => false,
+        };
         let latest = self.shot.notes().iter().rfind(|(.., note)| is_busy(note));
         latest.map(|(_, node, _)| *node)
     }

@@ -9,6 +9,9 @@ use patternscope::view::stage::{element, group_element};
 use patternscope::view::svg::element::{Element, Value};
 use yew::{Html, NodeRef, html};
 
+/// Minimum width and height of the area in which an item can be clicked.
+const HALO_MIN: f64 = 26.0;
+
 /// The item that a handle belongs to.
 #[derive(Clone, PartialEq)]
 pub enum Handled {
@@ -155,7 +158,9 @@ impl<'s> Drawn for Part<'s> {
                 }
             }
             Part::Halo(bounds) => {
-                let Rect { x, y, width, height } = bounds.grown(4.0);
+                // Even a dot must be large enough to tap.
+                let margin = (HALO_MIN - bounds.width.min(bounds.height)) / 2.0;
+                let Rect { x, y, width, height } = bounds.grown(margin.max(4.0));
                 let lengths =
                     [("x", x), ("y", y), ("width", width), ("height", height), ("rx", 14.0)];
                 let halo = Element::new("rect").with("class", Value::Word("halo"));

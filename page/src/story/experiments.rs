@@ -79,10 +79,26 @@ fn ranked(panel: &Panel) -> Vec<&'static Preset> {
     all
 }
 
+/// Returns the experiment after the current one, if both are in one topic.
+fn sequel(panel: &Panel) -> Option<&'static Preset> {
+    let (declared, current) = (&panel.session.declared, panel.session.experiment()?);
+    let lesson = catalog().get(declared.about.name)?;
+    let begins_topic = |preset: &Preset| {
+        let mut firsts = lesson.topics().iter().filter_map(|topic| lesson.experiment(topic.id));
+        firsts.any(|first| first.title == preset.title)
+    };
+    let at = declared.presets.iter().position(|preset| preset.title == current.title)?;
+    let is_in_topic = declared.presets[..=at].iter().any(begins_topic);
+    declared.presets.get(at + 1).filter(|next| is_in_topic && !begins_topic(next))
+}
+
 /// The experiments to try next, for the end of a story.
 pub fn suggestions(panel: &Panel) -> Html {
-    let others = ranked(panel).into_iter().filter(|preset| !is_current(panel, preset));
-    list(panel, others.take(SUGGESTED))
+    let next = sequel(panel);
+    let is_other = |preset: &&Preset| {
+        !is_current(panel, preset) && next.is_none_or(|next| next.title != preset.title)
+    };
+    list(panel, next.into_iter().chain(ranked(panel).into_iter().filter(is_other)).take(SUGGESTED))
 }
 
 /// A group of experiments, folded unless it holds the current one.

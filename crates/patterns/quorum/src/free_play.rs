@@ -21,7 +21,7 @@ use std::ops::Range;
 const ALLERGIES: [&str; 7] = ["penicillin", "latex", "aspirin", "pollen", "iodine", "soy", "sulfa"];
 /// The labels of the controls that add an entry, for each of `KINDS`.
 const ADD_LABELS: [&str; 4] =
-    ["Record an allergy", "Add to the history", "Add a lab result", "Add a prescription"];
+    ["Record an allergy", "Add to the history", "Add a lab result", "Prescribe a drug"];
 const READ: Act = Act::Command(Target::role("reader"), "read", Vec::new());
 
 const TASK_TWO_DOWN: Task = Task {

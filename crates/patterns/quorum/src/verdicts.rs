@@ -13,7 +13,7 @@ const GUARANTEES: &[Statement] = &[
     statement("fresh", "a doctor saw an outdated chart", "no doctor has seen an outdated chart"),
     statement(
         "complete",
-        "a doctor saw a chart without a confirmed entry",
+        "a confirmed entry was missing from the chart",
         "no read has lacked an added entry",
     ),
     statement(

@@ -108,7 +108,9 @@ fn playing_moves_messages_and_stops_at_a_question() {
     page.wait_until("a stop", "document.querySelector('[data-test=play]').title == 'Play'");
     page.click("[data-test=option]");
     page.wait_text("[data-test=predict]", "You said");
-    let message_y = "document.querySelector('[data-test=stage] .letter > rect')?.getAttribute('y')";
+    // Message 3 is the slow write, which rests beside its doctor.
+    let message_y = "document.querySelector('[data-test=stage]')
+        .querySelector('.letter:not([data-target=l3]) > rect')?.getAttribute('y')";
     let before = page.exec(&format!("return {message_y}"));
     let moved = format!("{message_y} != {before}");
     page.wait_during("a message move", &moved, || page.click("[data-test=beat-next]"));

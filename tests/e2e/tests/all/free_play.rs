@@ -170,7 +170,8 @@ fn panels_open_beside_the_scene() {
 #[test]
 fn every_action_is_in_view_in_every_window() {
     let page = open("quorum");
-    for (width, height) in [(1366, 650), (1024, 768), (820, 1100), (750, 340), (390, 750)] {
+    let sizes = [(1440, 790), (1366, 650), (1024, 768), (820, 1100), (750, 340), (390, 750)];
+    for (width, height) in sizes {
         page.set_viewport(width, height);
         page.wait_until(
             &format!("every control at {width} × {height}"),

@@ -10,7 +10,7 @@ use patternscope::view::svg::element::{Element, Value};
 use yew::{Html, NodeRef, html};
 
 /// Minimum width and height of the area in which an item can be clicked.
-const HALO_MIN: f64 = 26.0;
+const HALO_MIN: f64 = 32.0;
 
 /// The item that a handle belongs to.
 #[derive(Clone, PartialEq)]

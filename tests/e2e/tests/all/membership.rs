@@ -6,7 +6,7 @@ use e2e::Page;
 fn membership_changes_have_a_heading_among_the_experiments() {
     let page = Page::open("#/state-machine-replication");
     page.click_text("Experiments");
-    page.wait_count("[data-test=topic]", 9);
+    page.wait_count("[data-test=topic]", 10);
     page.exec(
         "[...document.querySelectorAll('[data-test=topic]')]
             .find((topic) => topic.textContent === 'Membership changes').click()",

@@ -20,15 +20,15 @@ pub struct Attempt {
     /// Whether any version of the draft has passed the test.
     #[serde(default)]
     pub passed: bool,
-    /// The latest version that passed. Version 0.4.0 did not keep it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub passing: Option<String>,
     /// Drafts that were replaced, most recent first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub earlier: Vec<String>,
     /// Hashes of the versions that have run. They tell the learner's links from other people's.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     ran: Vec<u32>,
+    /// The latest version that passed. Version 0.4.0 did not keep it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub passing: Option<String>,
 }
 
 impl Attempt {

@@ -84,7 +84,7 @@ pub(crate) fn built_on(node: NodeId, earlier: ChartEntry<'_>) -> String {
     )
 }
 
-/// What is notable about the chart that an add has read.
+/// The kind of chart that an add has read.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Basis<'v> {
     /// It lacks this entry of an add that was sent, but not confirmed when this one began.

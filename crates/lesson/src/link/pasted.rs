@@ -112,7 +112,8 @@ fn without_soft_breaks(text: &str) -> String {
         };
         let is_letter = |c: char| c.is_ascii_alphabetic() || c == '_';
         let before_name = out.trim_end_matches(is_letter);
-        let ends_name = before_name.len() < out.len() && before_name.ends_with(['&', '?']);
+        // The semicolon is that of `&amp;`.
+        let ends_name = before_name.len() < out.len() && before_name.ends_with(['&', '?', ';']);
         let next_is_name = next.trim_start_matches(is_letter).starts_with('=');
         if ends_name && !next_is_name {
             out.push('=');

@@ -38,6 +38,14 @@ pub struct Tested {
     pub extra: Option<Box<Tested>>,
 }
 
+impl Tested {
+    /// Returns the result for code that could not be tested, which is left to the lecturer.
+    #[doc(hidden)]
+    pub fn ungraded(reason: &str) -> Tested {
+        Tested { verdict: reason.to_string(), ..Tested::default() }
+    }
+}
+
 /// Returns the name of the challenge that `link` opens, if it opens one.
 pub fn name(link: &Link) -> Option<&str> {
     (link.pattern == PATTERN).then(|| link.param(CHALLENGE).unwrap_or(FIRST))

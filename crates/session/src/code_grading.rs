@@ -18,6 +18,12 @@ pub fn test_of(link: &Link) -> Result<Test, Box<Tested>> {
     }
 }
 
+/// Returns `source` as links hold it, or `None` if it is too long.
+#[doc(hidden)]
+pub fn packed(source: &str) -> Option<String> {
+    (source.len() <= script::limits::SOURCE_BYTES).then(|| script::pack(source))
+}
+
 /// Returns the result for the code in `link`.
 pub fn tested(link: &Link, verdict: &Verdict) -> Tested {
     let source = source_of(link).and_then(Result::ok).unwrap_or_default();

@@ -35,6 +35,7 @@ mod plan;
 mod points;
 mod repeats;
 mod students;
+mod uploads;
 mod csv;
 
 use crate::worksheet::Item;
@@ -47,6 +48,8 @@ pub use plan::Plan;
 pub use points::{Grade, Status, points_text};
 pub use repeats::Repeats;
 pub use students::Student;
+#[doc(hidden)]
+pub use uploads::Upload;
 
 /// Maximum size of a list of hand-ins, in bytes.
 pub const BYTES_MAX: usize = 64 * 1_024 * 1_024;

@@ -32,7 +32,9 @@ const ORACLES: &[Oracle] = &[
         let answered = metric_value(trace, "answered") as usize;
         let asked = announced(trace, "asks").count();
         let asks: usize = ASKS.parse().expect("a number");
-        (answered >= asks.max(asked)).then_some(trace.last())
+        // The metric also counts results that are lost on the way to the manager.
+        let gave_up = announced(trace, "gives-up").next().is_some();
+        (answered >= asks.max(asked) && !gave_up).then_some(trace.last())
     }),
     ("old-prices", answered_on_old_prices),
     ("rule-off", |trace| first_violation(trace, |_| true)),

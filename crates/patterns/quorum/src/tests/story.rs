@@ -58,6 +58,8 @@ struct Oracle {
     /// The result of every completed read, with the index of the step that completed it.
     results: Vec<(Copy, u32)>,
     timed_out: BTreeSet<OpId>,
+    /// The requests whose clinic has crashed since, and so counts no acknowledgement of them.
+    abandoned: BTreeSet<OpId>,
     reads: BTreeSet<OpId>,
     /// The value in the command of each add.
     adds: BTreeMap<OpId, String>,
@@ -113,6 +115,7 @@ impl Oracle {
         self.arrived(now);
         self.sent(now);
         if let Some(clinic_id) = crashed(now) {
+            self.abandoned.extend(self.invoked_at.keys().filter(|op| op.at == clinic_id));
             let after = quorum.boot(clinic_id, Some(now.world.node(clinic_id))).copy;
             let loses =
                 match (quorum.is_replica(clinic_id), after == now.world.node(clinic_id).copy) {
@@ -265,7 +268,8 @@ impl Oracle {
             Some((from, _, Message::Ack { op, owner, version, .. })) => {
                 self.acks.entry(*op).or_default().push(*owner);
                 self.hinted.extend((from != *owner).then_some(*version));
-                if count(now.protocol, self.acks.get(op)) == now.protocol.w {
+                let has_enough = count(now.protocol, self.acks.get(op)) == now.protocol.w;
+                if has_enough && !self.abandoned.contains(op) {
                     self.confirm(now, *op);
                 }
             }

@@ -110,7 +110,8 @@ fn had_read(trace: &Trace) -> Option<bool> {
     let has_read = |read: usize, written: usize| {
         let (phrase, clinic) = &writes[written];
         let is_this_write = |at: &u32| trace.record(*at).node == *clinic && mentions(*at, phrase);
-        let sent = announced(trace, "writes").find(is_this_write).expect("a write");
+        let mut all = announced(trace, "writes").chain(announced(trace, "writes-chart"));
+        let sent = all.find(is_this_write).expect("a write");
         announced(trace, "answered").any(|at| {
             at < super::request_event(trace, sent)
                 && trace.record(at).node == *clinic

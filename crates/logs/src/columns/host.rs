@@ -7,8 +7,9 @@
 
 use super::infer::Sample;
 use super::names::{SENDERS, leaf, rank};
+use super::unnamed::FEW_ROWS;
 use super::{Columns, Meaning};
-use crate::entry::{excerpt, is_blank};
+use crate::entry::excerpt;
 use crate::notes::Notes;
 use crate::sim::sorted::sort_by;
 use crate::table::{Row, Table};
@@ -25,8 +26,8 @@ const WRITERS: &str = "kubernetes k8s docker container resource host service nod
 /// Names of JSON objects whose fields usually describe another machine. A host field inside one of
 /// them is not trusted.
 const PEERS: &str = "attr peer remote client upstream";
-/// Maximum number of rows that are sampled to tell whether a column is mostly empty.
-const SAMPLE: usize = 200;
+/// Names that suggest a host, but may also describe a single event.
+const VAGUE_NAMES: &str = "name source thread logger component";
 
 /// The file that a table comes from, with the name of its lane.
 #[derive(Copy, Clone)]
@@ -101,11 +102,19 @@ fn reason_to_distrust(table: &Table, column: usize, origin: Origin<'_>) -> Optio
     if parents().any(|it| is_in(it, PEERS)) || (is_attribute && !is_only_file) {
         return Some("a nested field may name another machine");
     }
-    let rows = table.rows.iter().step_by(table.rows.len().div_ceil(SAMPLE).max(1) | 1);
-    let is_sparse = 2 * rows.clone().filter(|row| is_blank(row.cell(column))).count() > rows.len();
+    let sample = Sample::of(table);
+    if labels_rows(&table.names[column], column, &sample) {
+        return Some("it differs in every row");
+    }
+    let is_sparse = 2 * sample.values(column).count() < sample.0.len();
     // Distrust a mostly empty column: a logger may use a host field for other purposes in a few
     // records. A single file with a header is exempt, because its author chose the columns.
     (is_sparse && !(is_only_file && table.has_header)).then_some("most events lack it")
+}
+
+/// Whether a column with a vague name has a value of its own in each of many rows.
+fn labels_rows(name: &str, column: usize, sample: &Sample<'_>) -> bool {
+    is_in(name, VAGUE_NAMES) && sample.0.len() > FEW_ROWS && sample.never_repeats(column)
 }
 
 impl Columns {
@@ -123,7 +132,8 @@ impl Columns {
             let (meaning, rank) = rank(&self.names[at])?;
             let is_full = sample.values(at).count() == sample.0.len();
             let is_peer = SENDERS[..3].contains(&leaf(&self.names[at]).as_str());
-            (meaning == Meaning::Host && is_full && !is_peer).then_some((rank, at))
+            let is_host = meaning == Meaning::Host && !labels_rows(&self.names[at], at, sample);
+            (is_host && is_full && !is_peer).then_some((rank, at))
         });
         if let Some((_, at)) = ranked.filter(|(_, at)| is_sparse || varies(*at)).min() {
             self.choose(Meaning::Host, Some(at));

@@ -20,9 +20,7 @@ impl Columns {
     /// a column's contents instead of its name.
     pub(crate) async fn infer(table: &Table, notes: &mut Notes) -> Columns {
         let mut columns = Columns { meanings: meanings(&table.names), names: table.names.clone() };
-        // An odd step samples both kinds of row if they alternate, as sends and receipts may.
-        let step = table.rows.len().div_ceil(SAMPLE).max(1) | 1;
-        let sample = Sample(table.rows.iter().step_by(step).collect());
+        let sample = Sample::of(table);
         columns.check_clock(&sample, notes);
         columns.find_time(&sample, notes).await;
         match table.host {
@@ -51,12 +49,24 @@ impl Columns {
 pub(super) struct Sample<'t>(pub(super) Vec<&'t Row>);
 
 impl Sample<'_> {
+    pub(super) fn of(table: &Table) -> Sample<'_> {
+        // An odd step samples both kinds of row if they alternate, as sends and receipts may.
+        let step = table.rows.len().div_ceil(SAMPLE).max(1) | 1;
+        Sample(table.rows.iter().step_by(step).collect())
+    }
+
     pub(super) fn values(&self, at: usize) -> impl Iterator<Item = &str> {
         self.0.iter().map(move |row| row.cell(at)).filter(|cell| !is_blank(cell))
     }
 
     pub(super) fn distinct(&self, at: usize) -> usize {
         self.values(at).collect::<SortedSet<&str>>().len()
+    }
+
+    /// Whether column `at` has several values, and each of them once.
+    pub(super) fn never_repeats(&self, at: usize) -> bool {
+        let count = self.values(at).count();
+        count > 1 && self.distinct(at) == count
     }
 
     /// Returns the time format that column `at` has in at least two thirds of the sampled rows, or

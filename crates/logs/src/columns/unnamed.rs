@@ -12,7 +12,10 @@ use crate::words::{is_in, is_level, is_state, prefix};
 const NO_HOSTS: &str = "level lvl severity levelname stream status statuscode code method path url \
     uri caller file func function line duration latency size bytes term state role type kind op";
 /// Maximum number of rows in which each row may have a host of its own.
-const FEW_ROWS: usize = 10;
+pub(super) const FEW_ROWS: usize = 10;
+/// Names of columns that number or describe their rows, and words that start the IDs of rows.
+const ROW_NAMES: &str = "id uuid guid index idx seq sequence offset row step key value item order \
+    e ev evt event m msg op r req request t tx txn job task";
 
 impl Columns {
     /// Guesses the event and host columns if no name identifies them. The event column is the one
@@ -20,7 +23,8 @@ impl Columns {
     ///
     /// The host column is the first one that looks like host names: it is always filled, and its
     /// values vary but also repeat. Failing that, it is the first one with names that is constant
-    /// or too short to tell. There may be none.
+    /// or too short to tell. There may be none. A column that differs in every row is taken only
+    /// from a short table, and only if it holds names, as opposed to numbers or IDs.
     pub(super) fn guess_missing(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
         let letters = |at: &usize| {
             let text = sample.values(*at).flat_map(|it| prefix(it).chars());
@@ -37,8 +41,15 @@ impl Columns {
             let most = if is_short { sample.0.len() } else { sample.0.len() * 3 / 4 };
             is_full && has_names(at) && (2..most).contains(&sample.distinct(*at))
         };
-        let is_harmless =
-            |at: &usize| has_names(at) && (is_short || sample.distinct(*at) <= FEW_ROWS);
+        let is_roll_call = |at: usize| {
+            let name = leaf(&self.names[at]);
+            is_short && !is_in(&name, ROW_NAMES) && !sample.values(at).all(is_row_id)
+        };
+        let is_harmless = |at: &usize| {
+            has_names(at)
+                && sample.distinct(*at) <= FEW_ROWS
+                && (!sample.never_repeats(*at) || is_roll_call(*at))
+        };
         let mut unassigned = self.indexes_of(Meaning::Other);
         let varying: Vec<usize> =
             unassigned.iter().copied().filter(|at| sample.distinct(*at) > 1).collect();
@@ -65,6 +76,14 @@ impl Columns {
             ));
         }
     }
+}
+
+/// Whether `value` looks like `7`, `req-7` or a hash.
+fn is_row_id(value: &str) -> bool {
+    let stem = value.trim_matches(|c: char| c.is_ascii_digit() || "-_#:. ".contains(c));
+    let is_address = value.matches('.').count() == 3;
+    let is_hash = value.len() >= 7 && value.chars().all(|c| c.is_ascii_hexdigit() || c == '-');
+    is_hash || (stem != value && !is_address && (stem.is_empty() || is_in(stem, ROW_NAMES)))
 }
 
 fn may_be_host(value: &str) -> bool {

@@ -43,6 +43,17 @@ pub(super) async fn read_named(text: &str, notes: &mut Notes) -> Option<Table> {
     Some(table(&names, records, notes).await)
 }
 
+/// Whether `line` is a header that names the host and the event, and has few digits.
+pub(super) fn is_named_header(line: &str) -> bool {
+    let is_name = |it: &&str| !it.contains(char::is_numeric) && it.split_whitespace().count() < 3;
+    DELIMITERS.into_iter().any(|delimiter| {
+        let names: Vec<&str> = line.split(char::from(delimiter)).take(FIELDS_MAX).collect();
+        names.len() > 1
+            && names.iter().filter(|it| is_name(it)).count() * 2 > names.len()
+            && are_known(&names)
+    })
+}
+
 /// Reads any table in which most rows have the same number of cells. It may have no header.
 pub(super) async fn read_unnamed(text: &str, notes: &mut Notes) -> Option<Table> {
     let layout = |delimiter: u8| {

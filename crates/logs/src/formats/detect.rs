@@ -1,8 +1,9 @@
 //! Detects the format of a log by trying the parsers in a fixed order. Most parsers judge by a
 //! sample from the start of the text. A line-based format must fit most of the first 100 lines.
+//! If that reading fails or leaves out most lines, `noise.rs` looks for a better one.
 
 use super::errors::{check, diagnose};
-use super::{Guess, Parsed, csv, embedded, jepsen, json_events, lines, maelstrom, shiviz};
+use super::{Guess, Parsed, csv, embedded, jepsen, json_events, lines, maelstrom, noise, shiviz};
 use crate::columns::date_parts;
 use crate::expression::{self, Expressions};
 use crate::notes::Notes;
@@ -25,22 +26,36 @@ pub(crate) async fn parse(
             None => Parsed::Search(search),
         });
     }
+    let mut own_notes = Notes::default();
+    let first = read(text, typed, guess, &mut own_notes).await;
+    let (mut parsed, mut own_notes) =
+        match noise::read_without(text, first.as_ref().ok(), typed, guess).await {
+            Some(better) => better,
+            None => (first?, own_notes),
+        };
+    if let Parsed::Table(table) = &mut parsed {
+        embedded::expand(table, &mut own_notes).await;
+        check(table, guess)?;
+        date_parts::join(table, &mut own_notes).await;
+    }
+    notes.append(own_notes, 0);
+    Ok(parsed)
+}
+
+/// Parses `text` in the first format that its start fits.
+pub(super) async fn read(
+    text: &str,
+    typed: &Expressions,
+    guess: Guess,
+    notes: &mut Notes,
+) -> Result<Parsed, String> {
     // Collect the notes separately, so that they can be discarded if the text turns out not to be
     // JSON.
-    let mut attempt_notes = Notes::default();
-    let mut parsed = match json_events::read(text, &mut attempt_notes).await? {
-        Some(parsed) => parsed,
-        None => {
-            attempt_notes = Notes::default();
-            plain_text(text, typed, guess, &mut attempt_notes).await?
-        }
+    let mut json_notes = Notes::default();
+    let Some(parsed) = json_events::read(text, &mut json_notes).await? else {
+        return plain_text(text, typed, guess, notes).await;
     };
-    if let Parsed::Table(table) = &mut parsed {
-        embedded::expand(table, &mut attempt_notes).await;
-        check(table, guess)?;
-        date_parts::join(table, &mut attempt_notes).await;
-    }
-    notes.append(attempt_notes, 0);
+    notes.append(json_notes, 0);
     Ok(parsed)
 }
 
@@ -92,6 +107,11 @@ async fn plain_text(
 /// Returns the start of a text, which is enough to detect its format.
 pub(crate) fn sample(text: &str) -> &str {
     &text[..text.floor_char_boundary(64 * 1024)]
+}
+
+/// Returns the non-empty lines at the start of a text.
+pub(super) fn first_lines(text: &str) -> impl Iterator<Item = &str> {
+    sample(text.trim_start_matches('\n')).lines().filter(|line| !line.is_empty())
 }
 
 /// Whether more than half of the first 100 non-empty lines pass `test`. Indented lines that fail it

@@ -11,10 +11,10 @@
 //! ```
 
 use super::edn::{form_length, map_start, members};
+use super::first_lines;
 use super::json_syntax::LineCounter;
 use super::lines::{Fields, fields};
 use super::maelstrom::{check_both_ends, network_message};
-use super::sample;
 use crate::columns::{Meaning, meanings};
 use crate::notes::Notes;
 use crate::table::Table;
@@ -28,8 +28,8 @@ const UNCLOSED_MAPS_MAX: usize = 8;
 
 /// Reads a history in EDN or in Jepsen's text format. Returns `None` for any other text.
 pub(super) async fn read(text: &str, notes: &mut Notes) -> Option<Table> {
-    let is_edn = sample(text).lines().take(20).any(|line| map_start(line).is_some());
-    // Search 2 MB, far more than `sample` returns, because `jepsen.log` has a long setup phase
+    let is_edn = first_lines(text).take(20).any(|line| map_start(line).is_some());
+    // Search 2 MB, far more than `first_lines` does, because `jepsen.log` has a long setup phase
     // before its first operation.
     let start = &text[..text.floor_char_boundary(2 * 1024 * 1024)];
     let is_text = start.lines().any(|it| {

@@ -23,13 +23,18 @@ const DAMAGED_MAX: usize = 8;
 /// time slices, so a larger object would block the page.
 const RECORD_MAX: usize = 1024 * 1024;
 
+fn is_object(text: &str) -> bool {
+    let inside = text.trim_start_matches([' ', '\t', '\n', '[', '\u{1e}']).strip_prefix('{');
+    inside.is_some_and(|it| it.trim_start().starts_with(['"', '}']))
+}
+
+/// Whether `line` starts an object that is not part of another.
+pub(super) fn is_record(line: &str) -> bool {
+    is_object(line) && !line.starts_with([' ', '\t'])
+}
+
 /// Reads JSON. Returns `None` if `text` is something else.
 pub(super) async fn read(text: &str, notes: &mut Notes) -> Result<Option<Parsed>, String> {
-    let is_object = |line: &str| {
-        let inside = line.trim_start_matches([' ', '\t', '\n', '[', '\u{1e}']).strip_prefix('{');
-        inside.is_some_and(|it| it.trim_start().starts_with(['"', '}']))
-    };
-    let is_record = |line: &str| is_object(line) && !line.starts_with([' ', '\t']);
     // A pretty-printed document may start after a few other lines, such as a comment or a Markdown
     // code fence.
     let mut starts = sample(text).match_indices('\n').take(3).map(|(at, _)| &text[at + 1..]);

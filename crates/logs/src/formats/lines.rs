@@ -4,7 +4,7 @@
 
 use super::json_syntax::{Object, validate};
 use super::logfmt::{self, pairs};
-use super::{most_lines_match, sample, syslog};
+use super::{first_lines, most_lines_match, syslog};
 use crate::columns::host::FILE_HOST;
 use crate::columns::{Meaning, leaf, rank};
 use crate::notes::Notes;
@@ -15,9 +15,12 @@ use crate::words::{is_in, is_level};
 
 pub(super) type Fields = Vec<(String, String)>;
 
+/// The host column of a log of containers.
+pub(super) const CONTAINER: &str = "container";
+
 /// Reads `text` in the first format that parses most of its lines, if there is one.
 pub(super) async fn read(text: &str, notes: &mut Notes) -> Option<Table> {
-    if most_lines_match(text, |line| access_log(line).is_some()) {
+    if most_lines_match(text, is_access_log) {
         let skipped = "this line is not in access log format, so it is left out.";
         let mut table = table(text, access_log, skipped, notes).await;
         table.host = table.column_or_insert(FILE_HOST);
@@ -26,7 +29,7 @@ pub(super) async fn read(text: &str, notes: &mut Notes) -> Option<Table> {
     if has_containers(text) {
         let skipped = "this line names no container, so it is left out.";
         let mut table = table(text, container_log, skipped, notes).await;
-        table.host = table.column_or_insert("container");
+        table.host = table.column_or_insert(CONTAINER);
         if !table.names.iter().any(|name| name == "time") {
             notes.add_general(
                 "The lines have no times, and Docker does not print containers in order. Use \
@@ -87,7 +90,7 @@ pub(super) fn is_name(text: &str) -> bool {
 
 /// Splits a line that starts with a container name: `web-1  | text` (Docker Compose) or
 /// `[pod/web/app] text` (kubectl).
-fn split_container(line: &str) -> Option<(&str, &str)> {
+pub(super) fn split_container(line: &str) -> Option<(&str, &str)> {
     let (container, rest) = match line.strip_prefix("[pod/") {
         Some(rest) => rest.split_once(']')?,
         None => line.split_once(" |")?,
@@ -96,15 +99,17 @@ fn split_container(line: &str) -> Option<(&str, &str)> {
     (is_name(container) && container.contains(char::is_alphabetic)).then_some((container, rest))
 }
 
+pub(super) fn is_replica(container: &str) -> bool {
+    container.trim_end_matches(char::is_numeric).ends_with(['-', '_'])
+}
+
 /// Whether most lines start with a container name. A table with `|` between its columns looks
 /// similar. But all its rows have further `|` signs, and its first cells do not end in a replica
 /// number as `web-1` does.
 fn has_containers(text: &str) -> bool {
-    let is_no_row = |(container, rest): (&str, &str)| {
-        container.trim_end_matches(char::is_numeric).ends_with(['-', '_']) || !rest.contains(" |")
-    };
+    let is_no_row = |(name, rest): (&str, &str)| is_replica(name) || !rest.contains(" |");
     most_lines_match(text, |line| split_container(line).is_some_and(|(name, _)| !is_level(name)))
-        && sample(text).lines().take(100).filter_map(split_container).any(is_no_row)
+        && first_lines(text).take(100).filter_map(split_container).any(is_no_row)
 }
 
 /// Parses a container's line. The text may start with a time, and may be JSON or logfmt.
@@ -119,11 +124,15 @@ fn container_log(line: &str) -> Option<Fields> {
     let own_time = find(&is_time).filter(|_| time.is_empty());
     let value = |at: Option<usize>| at.map(|at| inner[at].1.as_str());
     let (time, text) = (value(own_time).unwrap_or(time), value(event).unwrap_or(text));
-    let mut all = fields([("container", container), ("time", time), ("event", text)]);
+    let mut all = fields([(CONTAINER, container), ("time", time), ("event", text)]);
     let others =
         inner.into_iter().enumerate().filter(|(at, _)| ![event, own_time].contains(&Some(*at)));
     all.extend(others.map(|(_, (name, value))| (format!("log.{name}"), value)));
     Some(all)
+}
+
+pub(super) fn is_access_log(line: &str) -> bool {
+    access_log(line).is_some()
 }
 
 /// Parses a web server's common or combined format: `client - user [time] "request" status size …`.

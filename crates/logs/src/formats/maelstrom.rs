@@ -9,9 +9,9 @@
 //! ```
 
 use super::edn::{form_length, map_start, members};
+use super::first_lines;
 use super::json_syntax::{Object, text as unquote};
 use super::lines::{Fields, fields, is_name, table};
-use super::sample;
 use crate::direction::{Role, role_of_word};
 use crate::notes::Notes;
 use crate::table::Table;
@@ -83,7 +83,7 @@ pub(super) fn check_both_ends(table: &mut Table, notes: &mut Notes) {
 /// text.
 pub(super) async fn read_node_log(text: &str, notes: &mut Notes) -> Option<Table> {
     let split = |line| split_leading(line).unwrap_or(("", line));
-    let mut start = sample(text).lines().take(50).map(split);
+    let mut start = first_lines(text).take(50).map(split);
     let (first_time, first) = start.find_map(|(time, rest)| Some((time, node_message(rest)?)))?;
     let mut host = prefix(first.host()).to_string();
     let row = |line| {
@@ -102,6 +102,10 @@ pub(super) async fn read_node_log(text: &str, notes: &mut Notes) -> Option<Table
     let mut table = table(text, row, skipped, notes).await;
     table.host = table.column_or_insert("host");
     Some(table)
+}
+
+pub(super) fn is_node_message(line: &str) -> bool {
+    node_message(split_leading(line).map_or(line, |(_, rest)| rest)).is_some()
 }
 
 /// Parses a word such as "Sent" and a message, which is JSON or Go's `{src dest body}`.

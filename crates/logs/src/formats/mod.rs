@@ -1,6 +1,6 @@
-//! The parsers for log formats. `detect` chooses a parser. If no parser fits, `errors` explains
-//! why. `json_syntax` and `edn` split text for the parsers of these notations. Each remaining
-//! submodule handles one family of formats.
+//! The parsers for log formats. `detect` chooses a parser. `noise` finds a log among other
+//! output. If no parser fits, `errors` explains why. `json_syntax` and `edn` split text for the
+//! parsers of these notations. Each remaining submodule handles one family of formats.
 
 mod csv;
 mod detect;
@@ -14,6 +14,7 @@ mod lines;
 mod logfmt;
 mod loki;
 mod maelstrom;
+mod noise;
 mod json_events;
 mod shiviz;
 pub(super) mod spans;
@@ -27,7 +28,7 @@ use super::Execution;
 use super::draft::Draft;
 use super::expression::Search;
 use super::table::Table;
-use detect::most_lines_match;
+use detect::{first_lines, most_lines_match};
 
 /// The contents of one file.
 pub(super) enum Parsed {

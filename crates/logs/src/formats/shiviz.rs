@@ -290,7 +290,7 @@ async fn drafts(
 
 /// Parses a line in the one-line layout into `[time, host, clock, text]`. The host is the last word
 /// before the clock that is also a name in the clock.
-fn parse_inline(line: &str) -> Option<[&str; 4]> {
+pub(super) fn parse_inline(line: &str) -> Option<[&str; 4]> {
     let start = prefix(line).find("{\"")?;
     let (before, rest) = line.split_at(start);
     let (source, text) = rest.split_at(rest.find('}')? + 1);

@@ -3,7 +3,7 @@
 //! host. The user is told if that is a guess.
 
 use super::lines::{Fields, fields, is_name, table};
-use super::{most_lines_match, sample};
+use super::{first_lines, most_lines_match};
 use crate::HOSTS_MAX;
 use crate::entry::excerpt;
 use crate::notes::Notes;
@@ -26,8 +26,8 @@ struct Line<'t> {
 
 /// Reads `text` if it is syslog.
 pub(super) async fn read(text: &str, notes: &mut Notes) -> Option<Table> {
-    most_lines_match(text, |line| tagged(line).is_some()).then_some(())?;
-    let lines: Vec<Line<'_>> = sample(text).lines().filter_map(tagged).take(100).collect();
+    most_lines_match(text, is_tagged).then_some(())?;
+    let lines: Vec<Line<'_>> = first_lines(text).filter_map(tagged).take(100).collect();
     let first = lines.first()?;
     let most = |test: fn(&Line<'_>) -> bool| {
         2 * lines.iter().filter(|line| test(line)).count() > lines.len()
@@ -70,6 +70,10 @@ impl Line<'_> {
             ("level", self.level),
         ])
     }
+}
+
+pub(super) fn is_tagged(line: &str) -> bool {
+    tagged(line).is_some()
 }
 
 fn tagged(line: &str) -> Option<Line<'_>> {

@@ -9,6 +9,7 @@ mod helpers;
 mod formats;
 mod round_trip;
 mod misreads;
+mod noise;
 mod json_events;
 mod malformed;
 mod properties;

@@ -271,6 +271,59 @@ fn the_id_label_is_in_the_file_and_the_link_but_not_in_the_fingerprint() {
     assert_eq!(Worksheet { id_label: "x".repeat(121), ..sheet() }.problems().len(), 1);
 }
 
+#[test]
+fn being_assessed_is_in_the_file_and_under_the_checksum_but_not_in_the_fingerprint() {
+    let with = |line: &str| Worksheet::from_file(&FILE.replace("title Week 3", line));
+    let assessed = with("Assessed:\ntitle Week 3").expect("a worksheet");
+    assert!(assessed.is_assessed() && assessed.without_keys().is_assessed());
+    assert_eq!(assessed.own_intro(), sheet().intro);
+    assert_eq!(assessed.fingerprint(), sheet().fingerprint());
+    assert_eq!(Worksheet::from_file(&assessed.to_file()).as_ref(), Ok(&assessed));
+    assert_eq!(Worksheet::from_link(&assessed.to_link()), Ok(assessed.without_keys()));
+    assert_eq!(assessed.to_file().replace("assessed yes\n", ""), sheet().to_file());
+    assert!(Worksheet::from_link(&assessed.to_link().replace("&assessed=yes", "")).is_err());
+    assert_eq!(with("title Week 3\nassessed no"), Ok(sheet()));
+    assert!(with("title Week 3\nassessed maybe").is_err());
+    assert!(Worksheet::from_file(&format!("{FILE}assessed yes")).is_err());
+    for intro in [String::new(), "x".repeat(TEXT_MAX)] {
+        let plain = Worksheet { intro, ..sheet() };
+        let mut switched = plain.clone();
+        switched.toggle_assessed();
+        assert_eq!(Worksheet::from_file(&switched.to_file()).as_ref(), Ok(&switched));
+        switched.toggle_assessed();
+        assert_eq!(switched, plain);
+    }
+}
+
+#[test]
+fn a_file_reads_alike_with_any_line_ends() {
+    for end in ["\r", "\r\n"] {
+        let text = format!("# A comment.\n{FILE}").replace('\n', end);
+        assert!(Worksheet::is_file(&text));
+        assert_eq!(Worksheet::from_file(&text), Ok(sheet()));
+        let wrong = format!("{FILE}opton A");
+        assert_eq!(Worksheet::from_file(&wrong.replace('\n', end)), Worksheet::from_file(&wrong));
+        let link = sheet().to_link();
+        let wrapped = format!("> {}{end}> {}{end}", &link[..60], &link[60..]);
+        assert_eq!(Worksheet::from_link(&wrapped), Ok(sheet().without_keys()));
+    }
+}
+
+#[test]
+fn a_variant_opens_near_its_action_unless_the_student_has_to_act_earlier() {
+    let catalog = catalog_with_exercises();
+    let open = |text: &str| Session::open(&catalog, Link::parse(text)).expect("a run");
+    let link = "lease?exercise=worst-moment.id.ada%40example.edu";
+    let late = open(link);
+    let [first, last] = late.task_times()[..] else { panic!("{:?}", late.task_times()) };
+    assert_eq!((first.0, last.0), (45_000_000, 47_500_000));
+    assert!(late.trace.record(late.cursor).time < first);
+    assert_eq!(late.trace.record(late.cursor + 1).time, first);
+    assert_eq!(open(&format!("{link}&at=3")).cursor, 3);
+    assert_eq!(open("failure-detector?exercise=slow-lesson.id.ada").cursor, 0);
+    assert_eq!(open("lease?exercise=amnesia.id.ada").task_times().len(), 2);
+}
+
 const CUSTOM: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all&\
                    given=1ms.split.A.B,C~5ms.write.A.latex&goal=break.fresh&may=read.1";
 

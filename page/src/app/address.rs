@@ -11,6 +11,7 @@
 
 use super::moments::{self, Moment};
 use crate::browser::{hash, href, window};
+use crate::worksheet::owner;
 use gloo_timers::callback::Timeout;
 use patternscope::session::{Mode, Session};
 use std::cell::RefCell;
@@ -30,22 +31,26 @@ struct Entry {
     /// The id of an entry over another one starts with that entry's id and a `+`.
     id: String,
     mode: Mode,
+    /// The owner of the work that it shows (`worksheet/owner.rs`). Empty until it is opened.
+    owner: String,
 }
 
 impl Entry {
     fn new(mode: Mode) -> Entry {
-        Entry { id: ((js_sys::Math::random() * 1e15) as u64).to_string(), mode }
+        let id = ((js_sys::Math::random() * 1e15) as u64).to_string();
+        Entry { id, mode, owner: String::new() }
     }
 
     /// Returns the current entry, if this page has written it.
     fn read() -> Option<Entry> {
         let text = window().history().ok()?.state().ok()?.as_string()?;
         let (id, mode) = text.split_once('\t')?;
-        Some(Entry { id: id.to_string(), mode: Mode(mode.to_string()) })
+        let (mode, owner) = mode.split_once('\t').unwrap_or((mode, ""));
+        Some(Entry { id: id.to_string(), mode: Mode(mode.to_string()), owner: owner.to_string() })
     }
 
     fn state(&self) -> JsValue {
-        JsValue::from_str(&format!("{}\t{}", self.id, self.mode.0))
+        JsValue::from_str(&format!("{}\t{}\t{}", self.id, self.mode.0, self.owner))
     }
 }
 
@@ -68,6 +73,7 @@ pub struct Arrival {
     pub origin: Origin,
     /// The mode that the entry had when it was left.
     pub mode: Option<Mode>,
+    owner: String,
 }
 
 #[derive(Default)]
@@ -92,8 +98,15 @@ struct State {
     released_at: f64,
 }
 
-/// Returns what the current entry should show.
+/// Replaces the current entry with a new one.
+pub fn replace(fragment: &str) {
+    let state = Entry::new(Mode::default()).state();
+    let _ = window().history().and_then(|it| it.replace_state_with_url(&state, "", Some(fragment)));
+}
+
+/// Returns what the current entry should show. An entry whose work is gone is replaced first.
 pub fn current() -> Arrival {
+    Entry::read().and_then(|entry| owner::way_out(&entry.owner)).iter().for_each(|it| replace(it));
     let entry = Entry::read();
     let moment = entry.as_ref().and_then(|entry| moments::find(&entry.id));
     let origin = match &moment {
@@ -102,7 +115,9 @@ pub fn current() -> Arrival {
         None => Origin::Outside,
     };
     let text = moment.and_then(|moment| moment.address).unwrap_or_else(hash);
-    Arrival { text, origin, mode: entry.map(|it| it.mode).filter(|mode| !mode.0.is_empty()) }
+    let owner = owner::enter(entry.as_ref().map_or("", |it| &it.owner), &text);
+    let mode = entry.map(|it| it.mode).filter(|mode| !mode.0.is_empty());
+    Arrival { text, origin, mode, owner }
 }
 
 /// Leaves the previous entry for the current one, and returns what that should show.
@@ -114,6 +129,11 @@ pub fn enter() -> Arrival {
             arrival.origin = Origin::Inside;
         }
         let entry = Entry::read().unwrap_or_else(|| Entry::new(Mode::default()));
+        let entry = Entry { owner: arrival.owner.clone(), ..entry };
+        // A hand-in's page has no session, and a run may be left before it has opened.
+        if !owner::next_suffix().is_empty() {
+            let _ = window().history().and_then(|it| it.replace_state(&entry.state(), ""));
+        }
         let is_behind = arrival.text != known;
         let has_moment = matches!(arrival.origin, Origin::LeftPlaying | Origin::LeftPaused);
         *state =
@@ -187,6 +207,7 @@ pub fn push(session: &Rc<Session>, mode: &Mode) {
         state.catch_up();
         state.keep_moment();
         let (mut entry, text) = (Entry::new(mode.clone()), href(&session.address()));
+        entry.owner.clone_from(&state.entry.owner);
         if session.showing().is_some() {
             entry.id = format!("{}+{}", state.entry.id, entry.id);
         }

@@ -4,6 +4,7 @@
 use super::history::Memory;
 use super::{Msg, address};
 use crate::browser::{href, window};
+use crate::worksheet::owner;
 use patternscope::link::Link;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -21,6 +22,9 @@ thread_local! {
 pub fn listen(send: Callback<Msg>, memory: &Rc<RefCell<Memory>>) {
     SEND.set(send.clone());
     on(&["hashchange", "popstate"], Box::new(move |_| send.emit(Msg::Address)));
+    // Another tab may have deleted the work that this one shows.
+    let leave_work = |_| owner::way_out(&owner::shown()).iter().for_each(|it| reopen(it));
+    on(&["storage", "pageshow"], Box::new(leave_work));
     on(&["click"], Box::new(|event| _ = follow_link(event.unchecked_ref())));
     let [pressed, released, left] = [memory.clone(), memory.clone(), memory.clone()];
     on(&["pointerdown"], Box::new(move |_| pressed.borrow_mut().undo.press(js_sys::Date::now())));
@@ -52,6 +56,12 @@ pub fn navigate(link: &Link) {
         address::expect(&fragment);
         let _ = window().location().set_hash(&fragment);
     }
+}
+
+/// Opens `fragment` as a new entry of the history, which takes the place of the current one.
+pub fn reopen(fragment: &str) {
+    address::replace(fragment);
+    SEND.with_borrow(Clone::clone).emit(Msg::Address);
 }
 
 /// Opens `link` in the current entry of the history, if it only changes the open mode's run.

@@ -6,6 +6,7 @@ use super::{App, Msg};
 use crate::browser::{read_in_tab, write_in_tab};
 use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;
+use crate::worksheet::owner;
 use patternscope::session::{Action, Credit, Route, Session, Undo};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -19,10 +20,15 @@ thread_local! {
     static IS_FORGOTTEN: Cell<bool> = const { Cell::new(false) };
 }
 
+/// Returns the storage key for the owner of the work on the screen.
+fn key(name: &str) -> String {
+    format!("{name}{}", owner::suffix())
+}
+
 /// Deletes the runs that the tab remembers, so that Undo shows the next student none of them.
 pub fn forget_work() {
-    write_in_tab(UNDO_KEY, "");
-    write_in_tab(CREDIT_KEY, "");
+    write_in_tab(&key(UNDO_KEY), "");
+    write_in_tab(&key(CREDIT_KEY), "");
     super::moments::forget();
     IS_FORGOTTEN.set(true);
 }
@@ -36,14 +42,14 @@ pub struct Memory {
 
 impl Memory {
     pub fn load() -> Memory {
-        let (undo, credit) = (read_in_tab(UNDO_KEY), read_in_tab(CREDIT_KEY));
+        let (undo, credit) = (read_in_tab(&key(UNDO_KEY)), read_in_tab(&key(CREDIT_KEY)));
         Memory { undo: Undo::read(&undo), credit: Credit::read(&credit), is_unsaved: false }
     }
 
     pub fn save(&mut self) {
         if std::mem::take(&mut self.is_unsaved) && !IS_FORGOTTEN.get() {
-            write_in_tab(UNDO_KEY, &self.undo.text());
-            write_in_tab(CREDIT_KEY, &self.credit.text());
+            write_in_tab(&key(UNDO_KEY), &self.undo.text());
+            write_in_tab(&key(CREDIT_KEY), &self.credit.text());
         }
     }
 }
@@ -92,7 +98,8 @@ impl App {
             }
             return true;
         }
-        if self.play.is_waiting && matches!(action, Action::AddAct(_)) && !reduced_motion() {
+        let is_acting = matches!(action, Action::AddAct(_)) && !next.is_presented();
+        if self.play.is_waiting && is_acting && !reduced_motion() {
             next.playing = !next.is_full();
         }
         self.play.is_waiting &= !next.playing && next.live.is_some();
@@ -166,10 +173,17 @@ impl App {
 
     /// Shows the route of a new address.
     pub(super) fn arrive(&mut self, route: Route) {
-        if IS_FORGOTTEN.take() {
+        let is_other_owner = owner::is_changing();
+        if owner::is_gone() {
+            forget_work();
+        } else if is_other_owner {
+            self.memory.borrow_mut().save();
+        }
+        owner::arrive();
+        if IS_FORGOTTEN.take() || is_other_owner {
             *self.memory.borrow_mut() = Memory::load();
         }
-        let (before, arrival) = (self.session(), self.arrival.take());
+        let (before, arrival) = (self.session().filter(|_| !is_other_owner), self.arrival.take());
         let (Route::Lesson(opened), Some(Arrival { origin, mode, .. })) = (&route, arrival) else {
             self.route = route;
             return;
@@ -179,7 +193,8 @@ impl App {
         let has_clock = next.live.is_some() && !next.embedded() && !next.is_at_finding();
         let is_moment = origin == Origin::Outside && next.link.at.is_some();
         self.play.is_waiting = has_clock && (is_moment || origin == Origin::LeftPaused);
-        if has_clock {
+        // In a presentation, the session decides how far the clock runs.
+        if has_clock && !next.is_presented() {
             let plays = next.playing || origin == Origin::LeftPlaying || !reduced_motion();
             next.playing = plays && !self.play.is_waiting && !next.is_full();
         }

@@ -15,6 +15,7 @@ use crate::context::{AppContext, PlayContext};
 use crate::lazy::{self, Lazy, LazyView};
 use crate::widgets::player::Player;
 use crate::widgets::undo::History;
+use crate::worksheet::owner;
 use crate::{code, guide_pages, home, page, shortcuts};
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
@@ -25,7 +26,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 pub use background_run::derive;
-pub use events::navigate;
+pub use events::{navigate, reopen};
 
 pub use history::forget_work;
 
@@ -152,8 +153,9 @@ impl Component for App {
             Route::Home(link, complaint) => {
                 guide_pages::view(ctx.props(), link, complaint.as_ref())
             }
+            // The key keeps what the components remember from passing to another owner.
             Route::Lesson(session) => html! {
-                <ContextProvider<AppContext> context={ctx.props().clone()}>
+                <ContextProvider<AppContext> key={owner::shown()} context={ctx.props().clone()}>
                 <ContextProvider<History> context={self.history()}>
                 <ContextProvider<PlayContext> context={self.play}>
                     { self.progress_bar() }

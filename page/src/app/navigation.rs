@@ -6,6 +6,7 @@ use crate::app::background_run::derive;
 use crate::app::{App, Msg, address};
 use crate::browser::hash;
 use crate::chunks::{missing_chunk, when_loaded};
+use crate::worksheet::owner;
 use crate::{code, lazy};
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
@@ -66,12 +67,14 @@ impl App {
         true
     }
 
-    /// Shows `link`. Within a pattern, the session carries over.
+    /// Shows `link`. Within a pattern, the session carries over, unless its owner changes.
     pub(super) fn go_to(&mut self, ctx: &Context<Self>, link: Link) {
         (self.pending, self.loading) = (None, None);
         match &self.route {
             Route::Lesson(session)
-                if session.link.pattern == link.pattern && missing_chunk(&link).is_none() =>
+                if session.link.pattern == link.pattern
+                    && missing_chunk(&link).is_none()
+                    && !owner::is_changing() =>
             {
                 let open = Action::Open(Box::new(self.catalog.normalize(code::completed(link))));
                 if self.is_ready(ctx, &open) {

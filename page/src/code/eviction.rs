@@ -3,6 +3,7 @@
 
 use crate::browser::window;
 use crate::saved_progress::save_file;
+use crate::worksheet::owner;
 use js_sys::Reflect;
 use std::cell::Cell;
 use yew::prelude::*;
@@ -28,10 +29,15 @@ pub(super) fn EvictionWarning() -> Html {
     html! {
         if !IS_DISMISSED.get() && is_webkit() {
             <p class="notice warn" data-test="eviction">
-                <span>{ "This browser may delete your drafts after 7 days without a visit, so \
-                    save your progress before you leave." }</span>
-                <button class="button small" onclick={|_: MouseEvent| drop(save_file())}>
-                    { "Save all progress" }</button>
+                if owner::sheet().is_some() {
+                    <span>{ "This browser may delete your work after 7 days without a visit, so \
+                        save your hand-in before you leave." }</span>
+                } else {
+                    <span>{ "This browser may delete your drafts after 7 days without a visit, so \
+                        save your progress before you leave." }</span>
+                    <button class="button small" onclick={|_: MouseEvent| drop(save_file())}>
+                        { "Save all progress" }</button>
+                }
                 <button class="button small" data-test="eviction-close" onclick={dismiss}>
                     { "Close" }</button>
             </p>

@@ -5,7 +5,9 @@
 
 use super::storage::{self, Slot};
 use super::student::lab_link;
-use crate::browser::href;
+use super::{owner, students};
+use crate::app::reopen;
+use crate::browser::{hash, href};
 use crate::code;
 use crate::context::AppContext;
 use crate::widgets::icon::icon;
@@ -53,10 +55,16 @@ impl Component for Bar {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Bar {
-        let tab = storage::tab();
-        let (is_own_tab, opened) = (tab.is_some(), tab.as_ref().and_then(|(_, item)| *item));
-        let fingerprint = tab.map(|(fingerprint, _)| fingerprint).or_else(|| Slot::Latest.get());
-        let sheet = fingerprint.and_then(|it| storage::sheet(&it));
+        let fingerprint = owner::sheet().or_else(owner::active_sheet).unwrap_or_default();
+        let tab = storage::tab().filter(|(it, _)| *it == fingerprint);
+        let is_own_tab = tab.is_some() || owner::sheet().is_some();
+        let (opened, sheet) = (tab.and_then(|(_, item)| item), storage::sheet(&fingerprint));
+        // Earlier versions stored no tasks, so this entry may have been taken for practice.
+        if let Some(sheet) = sheet.as_ref().filter(|_| Slot::Tasks(&fingerprint).get().is_none()) {
+            students::publish(sheet);
+            owner::end_practice();
+            reopen(&hash());
+        }
         let worksheet_href =
             sheet.as_ref().map_or_else(String::new, |it| format!("#{}", it.to_link()));
         let work = Submission::default();
@@ -86,10 +94,12 @@ impl Component for Bar {
         is_new_run || is_recorded
     }
 
-    fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match (msg, &self.sheet) {
+            _ if owner::is_gone() => false,
             (Msg::Go(item), Some(sheet)) => {
                 storage::activate(sheet, item);
+                owner::end_practice();
                 self.opened = item;
                 // Do not render: that could change the clicked link's `href` before the browser
                 // follows it.
@@ -107,6 +117,13 @@ impl Component for Bar {
             (Msg::Passed(..), None) => false,
             _ => {
                 storage::deactivate();
+                // The student's work stays behind in the worksheet.
+                if owner::sheet().is_some() {
+                    let item = self.sheet.as_ref().zip(self.shown).map(|(it, at)| &it.items[at]);
+                    let task = item.filter(|it| it.kind.is_graded());
+                    let task = task.and_then(|it| it.link_for(&self.submission.student));
+                    reopen(&href(&task.unwrap_or_else(|| ctx.props().session.address())));
+                }
                 self.sheet = None;
                 true
             }
@@ -133,7 +150,7 @@ impl Component for Bar {
                     data-test="to-worksheet">{ icon("right") }{ "Worksheet" }</a>
                 <p role="status" data-test="item-state">{ self.status(sheet, at) }</p>
                 if let Some(next) = at.map(|at| at + 1) {
-                    <a class={classes!("button", is_done.then_some("primary"))}
+                    <a class={classes!("button", "onward", is_done.then_some("primary"))}
                         href={self.target(sheet, next)} onclick={go(Some(next))}
                         data-test="next-item">
                         { if next < sheet.items.len() { "Next item" } else { "Hand in" } }
@@ -165,8 +182,11 @@ impl Bar {
             ctx.props().session.worksheet_item(sheet, &self.submission.student, self.opened);
         // Items count in any tab, because a student may open one in a new tab. Chapters count only
         // in the worksheet's own tab. Elsewhere, they are more likely an ordinary visit to the lab.
-        let counts =
-            |at: &usize| self.is_own_tab || !matches!(sheet.items[*at].kind, Kind::Chapter(_));
+        let counts = |at: &usize| match sheet.items[*at].kind {
+            Kind::Chapter(_) => self.is_own_tab,
+            Kind::Exercise(_) => owner::sheet().is_some(),
+            _ => true,
+        };
         self.shown = found.filter(counts);
         if self.shown.is_some() {
             (self.opened, self.is_own_tab) = (self.shown, true);
@@ -178,6 +198,9 @@ impl Bar {
     /// or else the attempt. Returns whether an answer was saved.
     fn record(&mut self, ctx: &Context<Self>) -> bool {
         let (Some(sheet), Some(at)) = (&self.sheet, self.shown) else { return false };
+        if owner::is_gone() {
+            return false;
+        }
         let Props { context, session } = ctx.props();
         let answer =
             session.worksheet_answer(&context.catalog, &sheet.items[at], &self.submission.student);

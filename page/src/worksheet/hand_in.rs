@@ -62,7 +62,7 @@ pub fn HandIn(Props { sheet, submission, need_id, clear }: &Props) -> Html {
             <p class="status" role="status" data-test="saved">{ &*saved }</p>
             <details>
                 <summary>{ "On a shared computer" }</summary>
-                <p>{ "After you have handed in, remove your ID, name and answers from this \
+                <p>{ "After you have handed in, remove your ID, name, answers and code from this \
                     browser. This cannot be undone." }</p>
                 <button class="button" data-test="clear" onclick={clear.reform(|_: MouseEvent| ())}>
                     { "Delete my answers" }</button>

@@ -22,14 +22,17 @@ mod builder;
 mod controls;
 mod copy_link;
 mod hand_in;
+pub mod owner;
 mod review;
 mod route;
 mod storage;
 mod student;
+mod students;
 
 use crate::browser::adopt_styles;
 use crate::context::AppContext;
 use crate::lazy::{Lazy, LazyView};
+use crate::widgets::icon::icon;
 use patternscope::link::Link;
 use patternscope::session::Session;
 use patternscope::split_point;
@@ -37,6 +40,8 @@ use patternscope::worksheet::NAME;
 use route::Route;
 use std::rc::Rc;
 use std::sync::Once;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// A view in this chunk.
@@ -69,6 +74,18 @@ pub fn add_to_draft(address: &str) {
     let _ = crate::browser::window().location().set_hash(&format!("/{NAME}"));
 }
 
+/// Within a worksheet, returns the button that takes the place of a Next button. It follows the
+/// bar's link to the next item.
+pub fn next_button(class: &'static str, test: &'static str) -> Option<Html> {
+    let onclick = |_: MouseEvent| {
+        let document = crate::browser::window().document();
+        let link = document.and_then(|it| it.query_selector(".worksheet-bar .onward").ok()?);
+        link.into_iter().for_each(|it| it.unchecked_into::<HtmlElement>().click());
+    };
+    let label = owner::onward_label()?;
+    Some(html! { <button {class} data-test={test} {onclick}>{ label }{ icon("right") }</button> })
+}
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub session: Rc<Session>,
@@ -78,7 +95,7 @@ pub struct Props {
 /// its chunk.
 #[component]
 pub fn BarIfActive(Props { session }: &Props) -> Html {
-    let is_active = *use_state(storage::has_active);
+    let is_active = *use_state(|| owner::sheet().or_else(owner::active_sheet).is_some());
     let Some(context) = use_context::<AppContext>().filter(|_| is_active) else { return html! {} };
     html! { <Lazy view={LazyView::Worksheet(context, View::Bar(session.clone()))} /> }
 }

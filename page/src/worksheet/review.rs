@@ -22,6 +22,8 @@ pub fn Review(Props { submission }: &Props) -> Html {
     use_effect_with((), |()| set_title("Hand-in · patternscope"));
     let known = [Some(storage::draft()), storage::sheet(&submission.worksheet)];
     let sheet = known.into_iter().flatten().find(|sheet| submission.is_for(sheet));
+    let is_for_student =
+        sheet.as_ref().is_some_and(|it| it.is_assessed()) && !submission.is_for(&storage::draft());
     let card = |(at, answer): (usize, &Answer)| {
         let item = sheet.as_ref().map(|sheet| &sheet.items[at]);
         html! {
@@ -45,7 +47,7 @@ pub fn Review(Props { submission }: &Props) -> Html {
             <p class="lead"><bdi>{ &submission.name }</bdi>
                 { if submission.name.is_empty() { "Student ID " } else { ", student ID " } }
                 <bdi>{ &submission.student }</bdi></p>
-            <p class="notice"><span>
+            <p class="notice" hidden={is_for_student}><span>
                 if sheet.is_none() {
                     { "A hand-in holds only the answers. To see the questions too, open the \
                        worksheet’s link in this browser, or its file in the " }

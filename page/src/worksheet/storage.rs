@@ -7,10 +7,9 @@
 use crate::browser::window;
 use patternscope::worksheet::{Submission, Worksheet};
 use std::cell::RefCell;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use web_sys::Storage;
-use yew::Callback;
+
+pub use crate::browser::Watcher;
 
 thread_local! {
     /// The values that the browser has refused to store, by key.
@@ -31,6 +30,16 @@ pub enum Slot<'s> {
     Sheet(&'s str),
     /// The student's answers to the worksheet with this fingerprint, encoded as a hand-in link.
     Answers(&'s str),
+    /// The token of the student who gave those answers.
+    Token(&'s str),
+    /// The other students of the worksheet with this fingerprint, one on each line: a token, a
+    /// space and the answers.
+    Aside(&'s str),
+    /// The lines that `owner.rs` needs about the worksheet with this fingerprint: whether it is
+    /// assessed, the task of each item, and that of a hand-in.
+    Tasks(&'s str),
+    /// The practice drafts of version 0.4.0 that were copied to the student with this token.
+    Inherited(&'s str),
     /// The fingerprint of the worksheet that was opened last in any tab.
     Latest,
     /// The fingerprint of this tab's worksheet, and the index of the item that was opened last.
@@ -49,6 +58,10 @@ impl Slot<'_> {
             Slot::HandedOut => ("handed-out", ""),
             Slot::Sheet(fingerprint) => ("sheet-", fingerprint),
             Slot::Answers(fingerprint) => ("answers-", fingerprint),
+            Slot::Token(fingerprint) => ("token-", fingerprint),
+            Slot::Aside(fingerprint) => ("aside-", fingerprint),
+            Slot::Tasks(fingerprint) => ("tasks-", fingerprint),
+            Slot::Inherited(token) => ("inherited-", token),
             Slot::Latest => ("latest", ""),
             Slot::Tab => ("tab", ""),
             Slot::PendingLink => ("offered", ""),
@@ -125,6 +138,7 @@ pub fn edit_submission(sheet: &Worksheet, change: impl FnOnce(&mut Submission)) 
 pub fn activate(sheet: &Worksheet, item: Option<usize>) {
     let fingerprint = sheet.fingerprint();
     Slot::Sheet(&fingerprint).set(&sheet.to_link());
+    super::students::publish(sheet);
     Slot::Latest.set(&fingerprint);
     let item = item.map_or_else(String::new, |at| at.to_string());
     Slot::Tab.set(&format!("{fingerprint} {item}"));
@@ -136,34 +150,9 @@ pub fn deactivate() {
     Slot::Tab.set("");
 }
 
-/// Whether this tab or any other has an active worksheet.
-pub fn has_active() -> bool {
-    Slot::Tab.get().is_some() || Slot::Latest.get().is_some()
-}
-
 /// Returns the fingerprint of this tab's worksheet, and the index of the item that was opened last.
 pub fn tab() -> Option<(String, Option<usize>)> {
     let text = Slot::Tab.get()?;
     let (fingerprint, item) = text.split_once(' ')?;
     Some((fingerprint.to_string(), item.parse().ok()))
-}
-
-/// A listener for changes that other tabs make to the storage. The listener is removed when this
-/// value is dropped.
-pub struct Watcher(Closure<dyn FnMut()>);
-
-impl Watcher {
-    pub fn new(changed: Callback<()>) -> Watcher {
-        let closure = Closure::new(move || changed.emit(()));
-        let _ =
-            window().add_event_listener_with_callback("storage", closure.as_ref().unchecked_ref());
-        Watcher(closure)
-    }
-}
-
-impl Drop for Watcher {
-    fn drop(&mut self) {
-        let function = self.0.as_ref().unchecked_ref();
-        let _ = window().remove_event_listener_with_callback("storage", function);
-    }
 }

@@ -7,20 +7,24 @@ use super::controls::{
     focus, on_text_area, pluralize, sentence, storage_warning, text_field, user_text,
 };
 use super::hand_in::HandIn;
-use super::storage::{self, Slot, Watcher};
+use super::storage::{self, Watcher};
+use super::students;
 use crate::browser::{href, set_title, window};
 use crate::widgets::icon::icon;
+use gloo_timers::callback::Timeout;
 use patternscope::exercise::assignment::{normalize_id, normalize_labeled_id};
 use patternscope::link::Link;
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::session::code_grading::challenge_name;
 use patternscope::worksheet::limits::TEXT_MAX;
-use patternscope::worksheet::{Answer, Item, Kind, NAME, Submission, Worksheet};
+use patternscope::worksheet::{ASSESSED_NOTICE, Answer, Item, Kind, NAME, Submission, Worksheet};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The selector of the field for the student ID.
 pub const ID_FIELD: &str = "[data-test=student-id]";
+/// The pause in typing after which an ID counts as entered. Its start may be another student's ID.
+const ID_PAUSE_MS: u32 = 800;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -29,13 +33,19 @@ pub struct Props {
 
 pub enum Msg {
     Id(String),
+    /// The student has paused while typing the ID.
+    IdPaused,
+    /// The focus has left the ID's field.
+    IdEntered,
+    /// Give the work that was just put aside to the ID that is entered now.
+    KeepWork,
     Name(String),
     Answer(usize, Answer),
     /// The student clicked the link that opens the item at this index in the lab.
     Open(usize),
     /// The student tried to open a per-student exercise or to hand in, without a valid student ID.
     NeedId,
-    /// Delete the ID, the name and all answers.
+    /// Delete the ID, the name and all work.
     Clear,
     /// Another tab has changed the storage.
     Reload,
@@ -52,6 +62,11 @@ pub struct Student {
     needs_id: bool,
     /// Whether the worksheet is the draft in this browser's builder.
     is_preview: bool,
+    /// Whether the work has its ID, so that another ID is another student.
+    has_owner: bool,
+    /// The ID whose work was put aside last, while this view has been open.
+    previous_id: Option<String>,
+    id_pause: Option<Timeout>,
     _watcher: Watcher,
 }
 
@@ -87,8 +102,13 @@ impl Component for Student {
 
     fn create(ctx: &Context<Self>) -> Student {
         let (sheet, catalog) = (&ctx.props().sheet, catalog_with_exercises());
+        students::bring_back(sheet, &storage::submission(sheet).student);
+        let submission = storage::submission(sheet);
         Student {
-            submission: storage::submission(sheet),
+            has_owner: normalize_id(&submission.student).is_ok(),
+            previous_id: None,
+            id_pause: None,
+            submission,
             open_errors: sheet.items.iter().map(|item| item.unknown_target(&catalog)).collect(),
             needs_id: false,
             is_preview: storage::draft().to_link() == sheet.to_link(),
@@ -103,23 +123,38 @@ impl Component for Student {
             storage::edit_submission(sheet, change);
         };
         match msg {
-            Msg::Id(text) => edit(&|work| work.student.clone_from(&text)),
+            Msg::Id(text) => self.change_id(ctx, text),
+            Msg::IdPaused if students::has_work(sheet) => {}
+            Msg::IdPaused => self.bring_back(sheet, &self.submission.student.clone()),
+            Msg::IdEntered => {
+                self.bring_back(sheet, &self.submission.student.clone());
+                self.has_owner = normalize_id(&self.submission.student).is_ok();
+            }
+            Msg::KeepWork => {
+                let previous = self.previous_id.clone().unwrap_or_default();
+                self.bring_back(sheet, &previous);
+                focus(ID_FIELD);
+            }
             Msg::Name(text) => edit(&|work| work.name.clone_from(&text)),
-            Msg::Answer(at, answer) => edit(&|work| work.answers[at] = answer.clone()),
+            Msg::Answer(at, answer) => {
+                edit(&|work| work.answers[at] = answer.clone());
+                self.has_owner = normalize_id(&self.submission.student).is_ok();
+            }
             Msg::Open(at) => storage::activate(sheet, Some(at)),
             Msg::NeedId => {
                 self.needs_id = true;
                 focus(ID_FIELD);
             }
             Msg::Clear => {
-                Slot::Answers(&sheet.fingerprint()).set("");
-                crate::app::forget_work();
+                students::delete(sheet);
+                (self.has_owner, self.previous_id) = (false, None);
                 (self.submission, self.needs_id) = (Submission::new(sheet), false);
                 focus(ID_FIELD);
             }
             Msg::Reload => {
                 let saved = storage::submission(sheet);
                 if saved.to_link() != self.submission.to_link() {
+                    self.has_owner = normalize_id(&saved.student).is_ok();
                     self.submission = saved;
                 }
             }
@@ -155,7 +190,10 @@ impl Component for Student {
                         </a></p>
                 }
                 <h1 dir="auto">{ &sheet.title }</h1>
-                { user_text(&sheet.intro) }
+                { user_text(sheet.own_intro()) }
+                if sheet.is_assessed() {
+                    <p class="notice assessed" data-test="assessed">{ ASSESSED_NOTICE }</p>
+                }
                 { storage_warning("Hand in before you close this tab.") }
                 { self.identity(ctx) }
                 <p class="tally">
@@ -175,6 +213,46 @@ impl Component for Student {
 }
 
 impl Student {
+    /// Follows an edit of the ID. Work stays with the ID under which it was done.
+    fn change_id(&mut self, ctx: &Context<Self>, text: String) {
+        let (sheet, link) = (&ctx.props().sheet, ctx.link().clone());
+        let is_other = normalize_id(&text) != normalize_id(&self.submission.student);
+        if self.has_owner && is_other && students::has_work(sheet) {
+            students::put_aside(sheet);
+            let previous = std::mem::replace(&mut self.submission, Submission::new(sheet));
+            self.previous_id = Some(previous.student);
+        }
+        storage::edit_submission(sheet, |work| work.student.clone_from(&text));
+        students::publish(sheet);
+        self.submission.student = text;
+        self.id_pause = Some(Timeout::new(ID_PAUSE_MS, move || link.send_message(Msg::IdPaused)));
+    }
+
+    /// Shows the work that was put aside under `id`, if there is any.
+    fn bring_back(&mut self, sheet: &Worksheet, id: &str) {
+        if students::bring_back(sheet, id).is_some() {
+            let student = std::mem::take(&mut self.submission.student);
+            self.submission = Submission { student, ..storage::submission(sheet) };
+            (self.has_owner, self.previous_id) = (true, None);
+        }
+    }
+
+    /// Says where the work went when the ID changed, and offers to move it to a corrected ID.
+    fn id_notice(&self, ctx: &Context<Self>) -> Html {
+        let can_move = normalize_id(&self.submission.student).is_ok();
+        html! {
+            if self.previous_id.is_some() {
+                <p class="notice info" data-test="put-aside">
+                    <span>{ "The work under the previous ID is hidden until that ID is entered \
+                        again." }</span>
+                    <button class="button small" data-test="keep-work" disabled={!can_move}
+                        onclick={ctx.link().callback(|_: MouseEvent| Msg::KeepWork)}>
+                        { "I corrected my ID: keep my work" }</button>
+                </p>
+            }
+        }
+    }
+
     fn identity(&self, ctx: &Context<Self>) -> Html {
         let (submission, link) = (&self.submission, ctx.link());
         let shows_error = self.needs_id || !submission.student.trim().is_empty();
@@ -184,7 +262,7 @@ impl Student {
         let label = if sheet.id_label.is_empty() { "Student ID" } else { &sheet.id_label };
         html! {
             <section class="card" aria-label="About you">
-                <div class="identity">
+                <div class="identity" onfocusout={link.callback(|_: FocusEvent| Msg::IdEntered)}>
                     { text_field(label, "student-id", &submission.student,
                         &link.callback(Msg::Id)) }
                     { text_field("Name", "student-name", &submission.name,
@@ -192,6 +270,7 @@ impl Student {
                 </div>
                 <p class="status error" role="alert" data-test="id-error">
                     { error.map(|why| sentence(&why)) }</p>
+                <div class="status" role="status">{ self.id_notice(ctx) }</div>
                 <p class="hint">
                     if sheet.items.iter().any(Item::is_per_student) {
                         { "Your exercises depend on your ID, so check it before you start. " }

@@ -9,6 +9,7 @@
 //! | `choice`, `question` | Starts a multiple-choice or free-text item with this question |
 //! | `title`, `text` | Heading and instructions of the current item, or else of the worksheet |
 //! | `id-label` | The label of the field for the student ID. It precedes the items |
+//! | `assessed` | Withholds hints and explanations, unless it is `no`. It precedes the items |
 //! | `option`, `right` | An answer to choose; `right` also marks the answer as correct |
 //! | `answer` | The model answer to a free-text question |
 //! | `points` | The item's points, 1 if omitted |
@@ -19,9 +20,9 @@ use super::{Item, Kind, VERSION, Worksheet};
 use crate::link::Link;
 
 /// The names of all fields.
-pub(super) const NAMES: [&str; 12] = [
+pub(super) const NAMES: [&str; 13] = [
     "chapter", "run", "exercise", "choice", "question", "title", "text", "id-label", "option",
-    "right", "answer", "points",
+    "right", "answer", "points", "assessed",
 ];
 
 /// A field's name and value.
@@ -59,8 +60,9 @@ pub(super) fn link_text(link: &Link) -> String {
 
 /// Returns the fields of `sheet` in groups: first its own, then one group for each item.
 pub(super) fn groups(sheet: &Worksheet) -> Vec<Vec<Field>> {
-    let heading = optional("title", &sheet.title).chain(optional("text", &sheet.intro));
-    let heading = heading.chain(optional("id-label", &sheet.id_label)).collect();
+    let heading = optional("title", &sheet.title).chain(optional("text", sheet.own_intro()));
+    let assessed = sheet.is_assessed().then(|| ("assessed", "yes".to_string()));
+    let heading = heading.chain(optional("id-label", &sheet.id_label)).chain(assessed).collect();
     std::iter::once(heading).chain(sheet.items.iter().map(item_fields)).collect()
 }
 
@@ -108,10 +110,25 @@ pub(super) fn apply(sheet: &mut Worksheet, name: &str, value: &str) -> Result<()
     match (sheet.items.last_mut(), name) {
         (Some(item), _) => apply_to_item(item, name, value),
         (None, "title") => set_once(&mut sheet.title, name, value),
-        (None, "text") => set_once(&mut sheet.intro, name, value),
+        (None, "text") => {
+            let mut text = sheet.own_intro().to_string();
+            set_once(&mut text, name, value).map(|()| sheet.set_own_intro(&text))
+        }
+        (None, "assessed") => set_assessed(sheet, &value),
         (None, "id-label") => set_once(&mut sheet.id_label, name, value),
         (None, _) => Err(misplaced(name)),
     }
+}
+
+fn set_assessed(sheet: &mut Worksheet, value: &str) -> Result<(), String> {
+    match value.to_lowercase().as_str() {
+        "" | "yes" if !sheet.is_assessed() => sheet.toggle_assessed(),
+        "" | "yes" => {}
+        "no" if sheet.is_assessed() => return Err("“assessed” is given twice".to_string()),
+        "no" => {}
+        _ => return Err("“assessed” must be yes or no".to_string()),
+    }
+    Ok(())
 }
 
 /// Returns the item that this field starts, if it starts one.
@@ -167,7 +184,7 @@ fn misplaced(name: &str) -> String {
     match name {
         "option" | "right" => format!("“{name}” must follow a “choice”"),
         "answer" => "“answer” must follow a “question”".to_string(),
-        "id-label" => "“id-label” must come before the first item".to_string(),
+        "id-label" | "assessed" => format!("“{name}” must come before the first item"),
         "points" => "“points” must follow an exercise or a question".to_string(),
         _ => format!("{} is not a field of a worksheet", excerpt(name)),
     }

@@ -44,6 +44,11 @@ pub use submission::{Answer, Submission};
 /// The name of the worksheet page in links.
 pub const NAME: &str = "worksheet";
 
+/// The first line of the [introduction](Worksheet::intro) of an assessed worksheet.
+#[doc(hidden)]
+pub const ASSESSED_NOTICE: &str =
+    "This worksheet is assessed, so its exercises and challenges give no hints or explanations.";
+
 /// The version of the file and link formats.
 const VERSION: u32 = 1;
 
@@ -52,7 +57,8 @@ const VERSION: u32 = 1;
 pub struct Worksheet {
     /// The title.
     pub title: String,
-    /// The text above the first item. May be empty.
+    /// The text above the first item. May be empty. In an assessed worksheet, its first line is
+    /// the sentence that tells students so, which files and links store as the field `assessed`.
     pub intro: String,
     /// The label of the field for the student ID, such as "University email". May be empty.
     pub id_label: String,
@@ -104,6 +110,39 @@ impl Worksheet {
         Worksheet { items: self.items.iter().map(Item::without_key).collect(), ..self.clone() }
     }
 
+    /// Whether the lab withholds hints and explanations from the students.
+    #[doc(hidden)]
+    pub fn is_assessed(&self) -> bool {
+        self.intro.split('\n').next() == Some(ASSESSED_NOTICE)
+    }
+
+    /// Returns the introduction as the lecturer wrote it.
+    #[doc(hidden)]
+    pub fn own_intro(&self) -> &str {
+        match self.intro.split_once('\n') {
+            _ if !self.is_assessed() => &self.intro,
+            lines => lines.map_or("", |(_, own)| own),
+        }
+    }
+
+    /// Replaces the lecturer's part of the introduction.
+    #[doc(hidden)]
+    pub fn set_own_intro(&mut self, text: &str) {
+        self.intro = match text {
+            _ if !self.is_assessed() => text.to_string(),
+            "" => ASSESSED_NOTICE.to_string(),
+            _ => format!("{ASSESSED_NOTICE}\n{text}"),
+        };
+    }
+
+    /// Makes the worksheet assessed if it is not, and the other way around.
+    #[doc(hidden)]
+    pub fn toggle_assessed(&mut self) {
+        let own = self.own_intro().to_string();
+        self.intro = if self.is_assessed() { "" } else { ASSESSED_NOTICE }.to_string();
+        self.set_own_intro(&own);
+    }
+
     /// Returns the sum of the items' points.
     pub fn points(&self) -> u32 {
         self.items.iter().fold(0, |sum, item| sum.saturating_add(item.points))
@@ -111,7 +150,7 @@ impl Worksheet {
 
     /// Returns the hash by which a hand-in identifies its worksheet. The hash covers only the title
     /// and what each item asks. The lecturer can therefore correct answer keys, points,
-    /// instructions and the ID's label without invalidating hand-ins.
+    /// instructions, the ID's label and whether it is assessed, without invalidating hand-ins.
     pub fn fingerprint(&self) -> String {
         let asked = self.items.iter().flat_map(Item::identity);
         short_hash(std::iter::once(fields::clean(&self.title)).chain(asked))

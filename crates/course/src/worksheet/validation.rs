@@ -79,7 +79,7 @@ impl Worksheet {
         let whole = [
             missing("the title", &self.title),
             too_long("the title", &self.title, TITLE_MAX),
-            too_long("the introduction", &self.intro, TEXT_MAX),
+            too_long("the introduction", self.own_intro(), TEXT_MAX),
             too_long("the label of the ID field", &self.id_label, TITLE_MAX),
             (count == 0).then(|| Problem::new("the worksheet has no items".to_string())),
             (count > ITEMS_MAX)

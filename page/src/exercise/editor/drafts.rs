@@ -15,8 +15,7 @@ use yew::prelude::*;
 thread_local! {
     /// The drafts of each pattern. This in-memory copy keeps them after the editor is closed, even
     /// if the browser blocks session storage.
-    static DRAFTS: RefCell<SortedMap<&'static str, Drafts>> =
-        const { RefCell::new(SortedMap::new()) };
+    static DRAFTS: RefCell<SortedMap<String, Drafts>> = const { RefCell::new(SortedMap::new()) };
 }
 
 /// Returns the storage of this tab, which survives a reload. Other tabs have their own drafts.
@@ -33,12 +32,12 @@ pub(super) struct Store {
 
 impl Store {
     fn key(&self) -> String {
-        format!("patternscope-draft-{}", self.pattern)
+        format!("patternscope-draft-{}{}", self.pattern, crate::worksheet::owner::suffix())
     }
 
     pub(super) fn get(&self) -> Drafts {
         let stored = || Drafts::from_text(&storage()?.get_item(&self.key()).ok()??);
-        let known = DRAFTS.with_borrow(|all| all.get(self.pattern).cloned());
+        let known = DRAFTS.with_borrow(|all| all.get(&self.key()).cloned());
         known.or_else(stored).unwrap_or_default()
     }
 
@@ -55,7 +54,7 @@ impl Store {
         if let Some(storage) = storage().filter(|_| drafts != before) {
             let _ = storage.set_item(&self.key(), &drafts.to_text());
         }
-        DRAFTS.with_borrow_mut(|all| all.insert(self.pattern, drafts));
+        DRAFTS.with_borrow_mut(|all| all.insert(self.key(), drafts));
     }
 }
 

@@ -15,7 +15,8 @@ use super::copy_links::{Assign, HandIn};
 use super::student_id::{AskForId, identity};
 use crate::panel::Panel;
 use crate::saved_progress::change;
-use crate::text::capitalize;
+use crate::text::{capitalize, time};
+use crate::worksheet::{next_button, owner};
 use budget::{budget, settings};
 use explanation::{explanation, next_link};
 use hints::{Hints, par_hint};
@@ -25,7 +26,7 @@ use patternscope::exercise::assignment::{base_name, is_assignment, student_of};
 use patternscope::exercise::{Attempt, Exercise};
 use patternscope::link::Link;
 use patternscope::run::trace::PlannedIntervention;
-use patternscope::session::{Action, Session};
+use patternscope::session::{Action, Session, Time};
 use std::rc::Rc;
 use verdict::verdict;
 use yew::prelude::*;
@@ -41,6 +42,9 @@ pub fn Solve(panel: &Panel) -> Html {
         attempt.as_ref().as_ref().is_some_and(Attempt::is_solved) && !session.awaits_result();
     use_solved(session);
     crate::focus::use_advance(solved);
+    // A frame must not take the focus from the page around it.
+    let shown = session.exercise.as_ref().filter(|_| !session.embedded());
+    crate::focus::use_task_focus(shown.map(|it| (it.id.clone(), it.task.clone())));
     let (Some(exercise), Some(attempt)) = (&session.exercise, attempt.as_ref()) else {
         return html! {};
     };
@@ -58,6 +62,8 @@ pub fn Solve(panel: &Panel) -> Html {
     // The explanation goes below the settings. Above them, it would appear out of view while the
     // learner drags a slider.
     let has_settings = exercise.allows("set");
+    let is_assessed = owner::is_assessed();
+    let explains = solved && !is_assessed;
     html! {
         <>
             <div class="telling exercise" data-test="exercise">
@@ -74,7 +80,7 @@ pub fn Solve(panel: &Panel) -> Html {
                     }
                 </div>
                 { heading(panel, exercise) }
-                if solved && !has_settings {
+                if explains && !has_settings {
                     { explanation(panel, exercise, attempt.spent.count) }
                 }
                 { budget(panel, exercise, attempt) }
@@ -85,10 +91,10 @@ pub fn Solve(panel: &Panel) -> Html {
                     </ul>
                 }
                 { settings(panel, exercise) }
-                if solved && has_settings {
+                if explains && has_settings {
                     { explanation(panel, exercise, attempt.spent.count) }
                 }
-                if !solved {
+                if !solved && !is_assessed {
                     { par_hint(exercise) }
                     <Hints key={exercise.id.clone()} hints={exercise.hints.clone()} />
                 }
@@ -99,10 +105,11 @@ pub fn Solve(panel: &Panel) -> Html {
                 <HandIn panel={panel.clone()} {solved} />
                 // This row is sticky, so Next is in view however long the explanation is.
                 if solved {
-                    { next_link(pattern, exercise) }
+                    { next_button("button to-next", "next-exercise")
+                        .or_else(|| next_link(pattern, exercise)) }
                 }
             </div>
-            if !exercise.is_custom() && student_of(&exercise.id).is_none() {
+            if !exercise.is_custom() && student_of(&exercise.id).is_none() && !is_assessed {
                 <Assign {pattern} exercises={exercises_source(pattern)} id={exercise.id.clone()} />
             }
         </>
@@ -145,15 +152,34 @@ fn heading(panel: &Panel, exercise: &Exercise) -> Html {
                     None => "Exercise, from the person who made this link".to_string(),
                 } }
             </p>
-            <h2>{ title }</h2>
+            <h2 tabindex="-1" aria-describedby="exercise-task">{ title }</h2>
             { identity(&panel.session) }
-            <p data-test="task">{ &exercise.task }</p>
+            <p id="exercise-task" data-test="task">{ &exercise.task }</p>
+            { task_times(panel) }
             { super::goals::goals(panel) }
             if let Some(why) = exercise.wrong.first() {
                 <p class="notice warn"><span>{ "This exercise cannot be judged: " }{ why }{ "." }
                 </span></p>
             }
         </>
+    }
+}
+
+/// The buttons that go to the times that a variant's task names. The timeline counts events.
+fn task_times(panel: &Panel) -> Html {
+    let times = panel.session.task_times();
+    let button = |at: &Time| {
+        let event = panel.session.trace.event_at(*at);
+        html! {
+            <button class="chip" onclick={panel.on(Action::Go(event))}>
+                { format!("{} (event {event})", time(*at)) }</button>
+        }
+    };
+    html! {
+        if !times.is_empty() {
+            <p class="task-times" data-test="task-times">
+                { "Go to" }{ for times.iter().map(button) }</p>
+        }
     }
 }
 

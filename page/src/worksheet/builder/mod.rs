@@ -22,6 +22,7 @@ pub enum Msg {
     Title(String),
     Intro(String),
     IdLabel(String),
+    ToggleAssessed,
     Add(Item),
     Edit(usize, Item),
     /// Expand this item's form, or collapse it.
@@ -79,7 +80,8 @@ impl Component for Builder {
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Title(text) => self.sheet.title = text,
-            Msg::Intro(text) => self.sheet.intro = text,
+            Msg::Intro(text) => self.sheet.set_own_intro(&text),
+            Msg::ToggleAssessed => self.sheet.toggle_assessed(),
             Msg::IdLabel(text) => self.sheet.id_label = text,
             Msg::Add(item) => self.add(item.with_latest_test()),
             Msg::Edit(at, item) => self.sheet.items[at] = item,
@@ -124,12 +126,20 @@ impl Component for Builder {
                         <section class="card stack" aria-label="Heading">
                             { text_field("Title", "title", &sheet.title,
                                 &link.callback(Msg::Title)) }
-                            { text_area("Introduction (optional)", "intro", &sheet.intro,
+                            { text_area("Introduction (optional)", "intro", sheet.own_intro(),
                                 &link.callback(Msg::Intro)) }
                             { text_field("Ask students for (optional)", "id-label", &sheet.id_label,
                                 &link.callback(Msg::IdLabel)) }
                             <p class="hint">{ "Name the ID that your class list uses, such as \
                                 “University email”. Otherwise the field says “Student ID”." }</p>
+                            <label class="tick">
+                                <input type="checkbox" checked={sheet.is_assessed()}
+                                    data-test="assess"
+                                    onchange={link.callback(|_: Event| Msg::ToggleAssessed)} />
+                                { "Assessed: withhold hints and explanations" }
+                            </label>
+                            <p class="hint">{ "This travels in the students’ link. Students can \
+                                still find the hints outside the worksheet." }</p>
                         </section>
                         <section class="stack" aria-labelledby="items">
                             { self.list_heading(&send) }

@@ -34,7 +34,9 @@ fn solve(sheet: &str) -> String {
     ));
     page.click("[data-test=test]");
     page.wait_for("[data-test=recorded]");
-    page.click("[data-test=next-item]");
+    page.wait_for("[data-test=costs]");
+    assert_eq!(page.count("[data-test=explanation]"), 0, "the worksheet is assessed");
+    page.click("[data-test=next-challenge]");
     copy_link(&page)
 }
 
@@ -45,6 +47,7 @@ fn passing_code_is_handed_in_and_graded_with_the_students_verdict() {
     paste(&builder, "item-link", TASK);
     builder.click("[data-test=add-link]");
     builder.wait_text("#items", "1 item");
+    builder.click("[data-test=assess]");
     let sheet = copy_link(&builder);
     drop(builder);
     let hand_in = solve(&sheet);
@@ -58,5 +61,9 @@ fn passing_code_is_handed_in_and_graded_with_the_students_verdict() {
     page.click("[data-test=mark]");
     page.wait_text("[data-test=mark-news]", "1 of 2 are solved");
     page.wait_text("[data-test=grades]", failing.next().expect("a verdict"));
+    page.click("[data-test=mark-row] button");
+    page.wait_text("[data-test=mark-code]", REFERENCE.lines().next().expect("a line"));
+    page.click("[data-test=mark-next-student]");
+    page.wait_text("[data-test=mark-run]", "failing run");
     page.assert_no_console_errors();
 }

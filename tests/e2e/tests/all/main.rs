@@ -48,6 +48,7 @@ mod story;
 mod sweeps;
 mod physical_clocks;
 mod workers;
+mod worksheet_students;
 mod worksheets;
 
 /// JavaScript condition that holds while a run is playing.

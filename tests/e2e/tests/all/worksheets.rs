@@ -5,17 +5,17 @@ use crate::grading::{capture_downloads, paste, save};
 use e2e::{ColorScheme, Key, Page};
 use serde_json::json;
 
-const CUSTOM_EXERCISE: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
+pub const CUSTOM_EXERCISE: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
     &given=1ms.split.A.B,C~5ms.write.A.latex&goal=break.fresh&may=read.1&task=Read+stale+data";
 const ESSAY: &str =
     "=Any two majorities of the same clinics share a clinic, and <b>that one</b> has the write.";
 
-fn by_test_id(name: &str) -> String {
+pub fn by_test_id(name: &str) -> String {
     format!("[data-test={name}]")
 }
 
 /// Returns the selector for `css` within the item with this number.
-fn item(number: usize, css: &str) -> String {
+pub fn item(number: usize, css: &str) -> String {
     format!("[data-item='{number}'] {css}")
 }
 
@@ -29,13 +29,13 @@ fn select(page: &Page, css: &str, value: &str) {
 }
 
 /// Copies the page's link, and returns its fragment.
-fn copy_link(page: &Page) -> String {
+pub fn copy_link(page: &Page) -> String {
     page.click(&by_test_id("copy-link"));
     let url = page.prop(&by_test_id("link"), "value").expect("a link");
     url[url.find('#').expect("a fragment")..].to_string()
 }
 
-fn choose_file(page: &Page, input: &str, text: &str) {
+pub fn choose_file(page: &Page, input: &str, text: &str) {
     page.exec(&format!(
         "const input = document.querySelector('[data-test={input}]'), files = new DataTransfer();
         files.items.add(new File([{}], 'worksheet.txt'));
@@ -45,7 +45,7 @@ fn choose_file(page: &Page, input: &str, text: &str) {
     ));
 }
 
-fn open_builder() -> Page {
+pub fn open_builder() -> Page {
     let page = Page::open("#/worksheet");
     page.wait_for(&by_test_id("builder"));
     page
@@ -115,7 +115,7 @@ fn choose_quorum(page: &Page) {
     panic!("no quorum solves {}", page.link());
 }
 
-fn go(page: &Page, link: &str) {
+pub fn go(page: &Page, link: &str) {
     page.exec(&format!("location.hash = {}", json!(format!("#/{link}"))));
 }
 
@@ -390,25 +390,4 @@ fn every_view_passes_axe_and_fits_a_desktop_and_a_phone() {
         page.visit(&hand_in);
         check(&by_test_id("review"));
     }
-}
-
-#[test]
-fn deleting_the_answers_leaves_nothing_to_undo() {
-    let page = start(&build().0, "S1001", "Ada");
-    let open_exercise = || {
-        page.click(&item(3, &by_test_id("open-item")));
-        page.wait_text(&by_test_id("task"), "Read stale data");
-    };
-    open_exercise();
-    go(&page, &format!("{CUSTOM_EXERCISE}&do=40ms.read.B"));
-    page.wait_for(&by_test_id("recorded"));
-    page.click(&by_test_id("to-worksheet"));
-    page.click_text("On a shared computer");
-    page.click(&by_test_id("clear"));
-    page.type_keys(&by_test_id("student-id"), "S1002");
-    open_exercise();
-    page.reload();
-    page.wait_text(&by_test_id("task"), "Read stale data");
-    let stored = page.exec("return JSON.stringify(Object.values(sessionStorage))").to_string();
-    assert!(!stored.contains("read.B"), "{stored}");
 }

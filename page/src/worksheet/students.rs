@@ -1,0 +1,127 @@
+//! Keeps apart the students who use one worksheet in one browser. The current student has the
+//! answers and a random token, which ends the storage keys of their other work (`owner.rs`). The
+//! others' tokens and answers are put aside until their ID is entered again.
+
+use super::owner::{ASSESSED, task_of};
+use super::storage::{Slot, submission};
+use crate::browser::window;
+use crate::saved_progress::{change_of, progress_of, text_of};
+use challenges::source_of;
+use patternscope::exercise::assignment::normalize_id;
+use patternscope::session::code_grading::challenge_name;
+use patternscope::session::progress::{Attempt, Progress};
+use patternscope::worksheet::{Answer, NAME, Submission, Worksheet};
+
+fn new_token() -> String {
+    ((js_sys::Math::random() * 1e15) as u64).to_string()
+}
+
+/// Returns the current student's token.
+fn token(sheet: &Worksheet) -> String {
+    let fingerprint = sheet.fingerprint();
+    Slot::Token(&fingerprint).get().unwrap_or_else(|| {
+        let token = new_token();
+        Slot::Token(&fingerprint).set(&token);
+        inherit_drafts(sheet, &token);
+        token
+    })
+}
+
+/// Version 0.4.0 kept a worksheet's code as practice drafts. Copies those from which the answers
+/// came, and lists them for [`withdraw_drafts`].
+fn inherit_drafts(sheet: &Worksheet, token: &str) {
+    let (practice, mut copied) = (progress_of(""), Progress::default());
+    let draft_of = |answer: &Answer| {
+        let Answer::Solution(link) = answer else { return None };
+        let (attempt, code) = (practice.attempt(challenge_name(link)?)?, source_of(link)?.ok()?);
+        attempt.owns(&code).then(|| attempt.clone())
+    };
+    copied.challenges = submission(sheet).answers.iter().filter_map(draft_of).collect();
+    if !copied.challenges.is_empty() {
+        Slot::Inherited(token).set(&copied.text());
+        change_of(&format!("-{token}"), |work| work.challenges = copied.challenges);
+    }
+}
+
+/// Removes the practice drafts that were copied to this student, unless they were edited since.
+fn withdraw_drafts(token: &str) {
+    let Some(copied) = Slot::Inherited(token).get().and_then(|it| Progress::read(&it)) else {
+        return;
+    };
+    let is_copied = |it: &Attempt| copied.challenges.iter().any(|copy| copy.draft == it.draft);
+    change_of("", |practice| practice.challenges.retain(|it| !is_copied(it)));
+    Slot::Inherited(token).set("");
+}
+
+/// Stores what `owner.rs` has to know about `sheet` and its current student.
+pub fn publish(sheet: &Worksheet) {
+    token(sheet);
+    let Submission { worksheet, student, .. } = submission(sheet);
+    let mut tasks = String::from(if sheet.is_assessed() { ASSESSED } else { NAME });
+    for item in &sheet.items {
+        tasks.push('\n');
+        tasks.extend(item.link_for(&student).as_ref().map(task_of));
+    }
+    Slot::Tasks(&worksheet).set(&format!("{tasks}\n{NAME} {worksheet}"));
+}
+
+/// Whether the current student has answered or written anything.
+pub fn has_work(sheet: &Worksheet) -> bool {
+    submission(sheet).answers.iter().any(|answer| !answer.is_blank())
+        || text_of(&format!("-{}", token(sheet))).is_some()
+}
+
+fn make_current(sheet: &Worksheet, token: &str, work: &Submission) {
+    Slot::Token(&work.worksheet).set(token);
+    Slot::Answers(&work.worksheet).set(&work.to_link());
+    publish(sheet);
+}
+
+/// Puts the current student's work aside, and starts with no ID and no answers.
+pub fn put_aside(sheet: &Worksheet) {
+    let (token, work) = (token(sheet), submission(sheet));
+    let others = Slot::Aside(&work.worksheet).get().unwrap_or_default();
+    Slot::Aside(&work.worksheet).set(&format!("{token} {}\n{others}", work.to_link()));
+    withdraw_drafts(&token);
+    make_current(sheet, &new_token(), &Submission::new(sheet));
+}
+
+/// Brings back the work that was put aside under `id`, if there is any. It gets the ID that is
+/// entered now, and any current answers fill its gaps.
+pub fn bring_back(sheet: &Worksheet, id: &str) -> Option<()> {
+    let (id, fingerprint) = (normalize_id(id).ok()?, sheet.fingerprint());
+    let all = Slot::Aside(&fingerprint).get()?;
+    let (line, own, mut work) = all.lines().find_map(|line| {
+        let (token, link) = line.split_once(' ')?;
+        let work = Submission::from_draft(link).ok().filter(|work| work.is_for(sheet))?;
+        (normalize_id(&work.student).ok()? == id).then_some((line, token, work))
+    })?;
+    let Submission { student, name, answers, .. } = submission(sheet);
+    let gaps = work.answers.iter_mut().zip(answers).filter(|(old, _)| old.is_blank());
+    gaps.for_each(|(old, new)| *old = new);
+    let current = token(sheet);
+    change_of(&format!("-{own}"), |it| it.keep_drafts_of(progress_of(&format!("-{current}"))));
+    erase(&current);
+    let name = if name.is_empty() { work.name.clone() } else { name };
+    make_current(sheet, own, &Submission { student, name, ..work });
+    Slot::Aside(&fingerprint).set(&all.replace(&format!("{line}\n"), ""));
+    Some(())
+}
+
+/// Removes everything that is stored under this token.
+fn erase(token: &str) {
+    withdraw_drafts(token);
+    let both = [window().local_storage(), window().session_storage()];
+    for storage in both.into_iter().flatten().flatten() {
+        let keys = (0..storage.length().unwrap_or(0)).filter_map(|at| storage.key(at).ok()?);
+        let own: Vec<String> = keys.filter(|key| key.ends_with(&format!("-{token}"))).collect();
+        own.iter().for_each(|key| _ = storage.remove_item(key));
+    }
+}
+
+/// Deletes the current student's ID, name, answers and all other work on `sheet`.
+pub fn delete(sheet: &Worksheet) {
+    erase(&token(sheet));
+    make_current(sheet, &new_token(), &Submission::new(sheet));
+    crate::app::forget_work();
+}

@@ -155,9 +155,9 @@ fn a_worksheet_drops_the_teachers_code_and_has_each_program_tested_once() {
     let mut tests = 0;
     while grader.advance(&catalog).unwrap() {
         for link in grader.take_untested() {
-            let bare_code = script::without_layout(&source_of(&link).unwrap().unwrap());
-            let has_passed = bare_code == "good()";
-            grader.record_test(&link, &Tested { has_passed, bare_code, ..Tested::default() });
+            let has_passed = source_of(&link).unwrap().unwrap().starts_with("good()");
+            let fingerprint = (0..200).collect();
+            grader.record_test(&link, &Tested { has_passed, fingerprint, ..Tested::default() });
             tests += 1;
         }
     }

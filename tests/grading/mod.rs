@@ -2,12 +2,15 @@
 
 mod challenges;
 mod command;
+mod copied_code;
 mod copies;
 mod exercises;
 #[cfg(unix)]
 mod gradescope;
 mod links;
+mod marking;
 mod people;
+mod uploads;
 mod worksheets;
 
 use patternscope::exercise::assignment::{reference_solution, variant_id};

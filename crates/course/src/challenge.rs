@@ -7,8 +7,11 @@
 //!
 //! This crate cannot run code. The grader's caller does, and reports each result as [`Tested`].
 
+use crate::catalog::Catalog;
 use crate::lesson::text::capitalize;
 use crate::link::Link;
+use crate::link::params::Kind;
+use serde::{Deserialize, Serialize};
 
 /// The pattern's name in links.
 pub const PATTERN: &str = "write";
@@ -23,7 +26,7 @@ const SECOND_TEST: &str = "2";
 const FIRST: &str = "order-numbers";
 
 /// The result of testing one program.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tested {
     pub has_passed: bool,
     /// The verdict that the student saw, as sentences.
@@ -32,8 +35,8 @@ pub struct Tested {
     pub costs: String,
     /// The shortened failing run.
     pub failure: Option<Link>,
-    /// The code without comments and white space.
-    pub bare_code: String,
+    /// Sorted hashes of the pieces of a passing program that its starter lacks, to find copies.
+    pub fingerprint: Vec<u64>,
     /// The result for the lecturer's extra seeds, which changes no points.
     pub extra: Option<Box<Tested>>,
 }
@@ -43,6 +46,11 @@ impl Tested {
     #[doc(hidden)]
     pub fn ungraded(reason: &str) -> Tested {
         Tested { verdict: reason.to_string(), ..Tested::default() }
+    }
+
+    /// Whether the verdict says why the code was not tested. Code that fails has a failing run.
+    pub(crate) fn is_ungraded(&self) -> bool {
+        !self.has_passed && self.failure.is_none() && !self.verdict.is_empty()
     }
 }
 
@@ -98,6 +106,20 @@ pub(crate) fn check_test(link: &Link) -> Result<(), String> {
 /// Returns the link with only the challenge and the code, if it has both.
 pub fn hand_in(link: &Link) -> Option<Link> {
     Some(without_code(link)?.with_param(CODE, Some(code(link)?)))
+}
+
+/// Returns the hand-in for the challenge `name` with this packed code.
+pub(crate) fn address(name: &str, code: &str) -> String {
+    format!("{PATTERN}?{CHALLENGE}={name}&{CODE}={code}")
+}
+
+/// Returns the name and the title of every challenge. Their pattern must be loaded.
+pub(crate) fn all(catalog: &Catalog) -> &'static [(&'static str, &'static str)] {
+    let params = catalog.get(PATTERN).map(|lesson| lesson.params());
+    match params.as_ref().and_then(|it| it.get(CHALLENGE)).map(|it| &it.kind) {
+        Some(Kind::Choice(all)) => all,
+        _ => &[],
+    }
 }
 
 /// Returns the default title of an item: "Charge once" for `charge-once`.

@@ -16,6 +16,7 @@ mod cache;
 mod diagnosis;
 mod engine;
 mod error;
+mod fingerprint;
 pub mod limits;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod native;
@@ -30,9 +31,9 @@ mod wire;
 pub use diagnosis::{Diagnosis, Warning};
 pub use engine::{Engine, Exit, Operation};
 pub use error::{Error, ErrorKind};
+pub use fingerprint::{Vocabulary, fingerprint};
 pub use outline::{Handler, Outline};
 pub use packing::{UnpackError, pack, unpack};
 pub use program::Program;
 pub use runtime::{install, is_installed, steps_used};
 pub use step::{Action, Call, Effect, Input, Step};
-pub use tokens::without_layout;

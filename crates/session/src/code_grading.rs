@@ -1,7 +1,9 @@
 //! Connects the grader to the test of a challenge, for the command line and for the page.
 
 use crate::link::Link;
+use crate::sim::sorted::SortedSet;
 use challenges::check::{Cost, Test, Verdict, Version};
+use challenges::texts::task;
 use challenges::{challenge_of, source_of};
 use course::challenge::has_first_test;
 pub use course::challenge::{Tested, hand_in, name as challenge_name, without_test};
@@ -26,16 +28,35 @@ pub fn packed(source: &str) -> Option<String> {
 
 /// Returns the result for the code in `link`.
 pub fn tested(link: &Link, verdict: &Verdict) -> Tested {
-    let source = source_of(link).and_then(Result::ok).unwrap_or_default();
-    let bare_code = script::without_layout(&source);
-    let result = Tested { verdict: sentences(verdict), bare_code, ..Tested::default() };
+    let result = Tested { verdict: sentences(verdict), ..Tested::default() };
     match verdict {
         Verdict::Passed { costs, .. } => {
             let costs: Vec<String> = costs.iter().map(cost_sentence).collect();
-            Tested { has_passed: true, costs: costs.join(" "), ..result }
+            let fingerprint = fingerprint(link);
+            Tested { has_passed: true, costs: costs.join(" "), fingerprint, ..result }
         }
         Verdict::Failed(failed) => Tested { failure: Some(failed.link.clone()), ..result },
     }
+}
+
+/// Returns [`Tested::fingerprint`] for the code in `link`.
+pub fn fingerprint(link: &Link) -> Vec<u64> {
+    let challenge = challenge_of(link);
+    let (Some(task), Some(Ok(source))) = (task(challenge.name()), source_of(link)) else {
+        return Vec::new();
+    };
+    let mut vocabulary = script::Vocabulary::default();
+    vocabulary.strings.extend(challenge.nodes().map(|node| challenge.code(node)));
+    for (request, answer) in task.requests {
+        vocabulary.strings.extend(request.split(' ').next());
+        let lists = [request, answer].map(|it| it.split(['{', '}']).nth(1).unwrap_or_default());
+        vocabulary.fields.extend(lists.iter().flat_map(|list| list.split(", ")).chain(["id"]));
+    }
+    let quoted = task.text.split('`').skip(1).step_by(2);
+    vocabulary.watched.extend(quoted.filter_map(|path| path.split_once('.')));
+    let [own, starter]: [SortedSet<u64>; 2] = [&source, task.starter]
+        .map(|it| script::fingerprint(it, &vocabulary).into_iter().collect());
+    own.iter().filter(|hash| !starter.contains(hash)).copied().collect()
 }
 
 /// Returns the verdict as one line. It may quote the program's data, which must not be able to

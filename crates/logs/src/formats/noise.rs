@@ -149,7 +149,8 @@ impl Candidate {
         for (at, line) in text.lines().enumerate() {
             checkpoint(at).await;
             let fits = || Format::of(line, is_attached).is_some_and(|it| self.format.includes(it));
-            if if self.format.takes_rest() { at >= self.first } else { fits() } {
+            let is_kept = if self.format.takes_rest() { at >= self.first } else { fits() };
+            if is_kept {
                 kept.push_str(line);
             } else if !line.trim().is_empty() {
                 let why = "this line is not in the format of the log, so it is left out.";

@@ -1,6 +1,5 @@
 //! Grades the code that students hand in for a challenge, from the results of tests that the
-//! grader's caller runs. Equal code is tested once. Passing code is flagged if it differs from
-//! another student's only in comments and white space.
+//! grader's caller runs. Equal code is tested once. `copied_code.rs` compares passing code.
 
 use super::entry::{Attempt, Task};
 use super::{Grade, Grader, Status};
@@ -31,7 +30,7 @@ fn address(link: &Link) -> String {
 impl Task {
     /// Returns the name of the challenge, if the task is one.
     pub(super) fn challenge(&self) -> Option<&str> {
-        challenge::name(self.item.link()?)
+        challenge::name(self.item.link().filter(|_| self.defect.is_none())?)
     }
 
     /// Whether `link` opens this task's challenge.
@@ -45,16 +44,18 @@ impl Task {
         Some(challenge::with_test_of(code, self.item.link()?))
     }
 
-    /// Grades the first of `links` whose code has passed, or else the first with code.
+    /// Grades the first of `links` whose code has passed, could not be tested, or else has failed.
     pub(super) fn grade_code(&self, hand_in: &HandIn, links: &[Link]) -> (Grade, Judgment) {
         let own = links.iter().filter(|link| self.is_challenge_of(link));
         let own: Vec<Link> = own.filter_map(challenge::hand_in).collect();
         let result = |link: &Link| self.tests.get(challenge::code(link)?);
         let passing = own.iter().find(|link| result(link).is_some_and(|it| it.has_passed));
-        let link = passing.or(own.first());
+        let untested = || own.iter().find(|link| result(link).is_some_and(Tested::is_ungraded));
+        let link = passing.or_else(untested).or(own.first());
         let tested = link.and_then(result);
         let (status, verdict) = match (link, tested) {
             (_, Some(it)) if it.has_passed => (Status::Right, it.verdict.as_str()),
+            (_, Some(it)) if it.is_ungraded() => (Status::Manual, it.verdict.as_str()),
             (_, Some(it)) => (Status::Wrong, it.verdict.as_str()),
             (Some(_), None) => (Status::Manual, "The code has not been tested."),
             (None, None) => (Status::Wrong, "There is no link with code for this challenge."),
@@ -124,18 +125,6 @@ impl Grader {
         self.untested = programs.iter().map(|(_, link)| link.clone()).collect();
     }
 
-    /// Like `equal_texts`, for passing code. Failing code is often the starter, which all share.
-    pub(super) fn equal_code(&self, task: usize) -> Vec<(usize, usize, &'static str)> {
-        let (mut firsts, mut found) = (SortedMap::new(), Vec::new());
-        for (at, tested) in self.passing_code(task) {
-            let first = *firsts.entry(tested.bare_code.clone()).or_insert(at);
-            if self.entries[first].student != self.entries[at].student {
-                found.push((at, first, "Apart from comments and spaces, the code is"));
-            }
-        }
-        found
-    }
-
     /// Remarks on passing code that fails with the lecturer's extra seeds.
     pub(super) fn remark_on_extra_seeds(&mut self, task: usize) {
         let remark = |(at, tested): (usize, &Tested)| {
@@ -151,7 +140,7 @@ impl Grader {
     }
 
     /// Returns each passing program for `task`, with the index of its entry.
-    fn passing_code(&self, task: usize) -> Vec<(usize, &Tested)> {
+    pub(super) fn passing_code(&self, task: usize) -> Vec<(usize, &Tested)> {
         let mut found = Vec::new();
         for (at, entry) in self.entries.iter().enumerate() {
             let passes = |it: &&Attempt| it.task == task && it.grade.status == Status::Right;

@@ -1,6 +1,6 @@
 //! Flags hand-ins that the lecturer should look at: those that altered their exercise, were made
-//! for another student's ID, or look copied. `copied_solutions.rs` and `copied_texts.rs` detect the
-//! copies.
+//! for another student's ID, or look copied. `copied_code.rs`, `copied_solutions.rs` and
+//! `copied_texts.rs` detect the copies.
 //!
 //! Flagging does not change any points. The points are awarded earlier, in `points.rs`.
 
@@ -36,7 +36,11 @@ impl Grader {
             let mut flags = self.list.hand_ins[at].flags.clone();
             flags.extend(altered);
             let mut source = None;
-            for id in judgments().filter_map(|(_, it)| it.made_for.as_ref()).chain(&entry.claim) {
+            // A file whose ID is contested has its flag, and the list cannot say whose ID it is.
+            let hand_in = &self.list.hand_ins[at];
+            let claim =
+                entry.claim.iter().filter(|_| hand_in.file.is_none() || !hand_in.is_id_contested);
+            for id in judgments().filter_map(|(_, it)| it.made_for.as_ref()).chain(claim) {
                 let ownership = match owners.get(comparable_id(id)) {
                     Some(owner) if self.entries[*owner].student == entry.student => Ownership::Own,
                     Some(owner) => Ownership::Foreign(*owner),
@@ -68,7 +72,7 @@ impl Grader {
     pub(super) fn flag_copies(&mut self, task: usize) {
         let found = match self.tasks[task].item.kind {
             Kind::Text { .. } => self.equal_texts(task),
-            _ if self.tasks[task].challenge().is_some() => self.equal_code(task),
+            _ if self.tasks[task].challenge().is_some() => self.similar_code(task),
             _ => self.similar_solutions(task),
         };
         for (at, source, start) in found {
@@ -77,6 +81,7 @@ impl Grader {
                 &format!("{start} that of {}.", self.student_label(source)),
             );
             self.entries[at].flags.push(flag);
+            self.entries[at].similar.push((task, source));
             self.entries[at].copy_of.get_or_insert(self.list.hand_ins[source].line);
         }
     }

@@ -23,18 +23,23 @@
 //! ```
 
 mod code;
+mod copied_code;
 mod copied_solutions;
 mod copied_texts;
 mod entry;
+mod feedback;
 mod flags;
 mod grader;
 mod gradescope;
 mod id_owners;
+#[doc(hidden)]
+pub mod marking;
 mod other_variants;
 mod plan;
 mod points;
 mod repeats;
 mod students;
+mod ungraded;
 mod uploads;
 mod csv;
 

@@ -4,7 +4,7 @@
 
 import { acceptCompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import {
-  defaultKeymap, history, historyKeymap, indentMore, indentWithTab, isolateHistory,
+  defaultKeymap, history, historyKeymap, indentLess, indentMore, isolateHistory,
 } from '@codemirror/commands';
 import { javascriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput } from '@codemirror/language';
@@ -27,8 +27,10 @@ const KEYS = [
   ...closeBracketsKeymap,
   ...defaultKeymap,
   ...historyKeymap,
-  indentWithTab,
 ];
+
+/** The keys that a user presses on the way through the page. */
+const PASSING_KEYS = ['Tab', 'Shift', 'Control', 'Alt', 'Meta', 'CapsLock'];
 
 const ATTRIBUTES = {
   'aria-label': 'Your code. Press Escape and then Tab to leave the editor.',
@@ -49,6 +51,13 @@ function claimKey(event) {
 export class Editor {
   #view;
   #extensions;
+  /** Whether Tab indents. It moves the focus until the user works here, and again after Escape. */
+  #isEditing = false;
+  /** Keeps the cursor in view when the editor shrinks, as it does above an on-screen keyboard. */
+  #resizes = new ResizeObserver(() => {
+    const view = this.#view;
+    if (view.hasFocus) view.dispatch({ scrollIntoView: true });
+  });
 
   /**
    * @param {HTMLElement} host
@@ -59,6 +68,15 @@ export class Editor {
     const words = JSON.parse(vocabulary);
     const root = host.attachShadow({ mode: 'open' });
     host.addEventListener('keydown', claimKey);
+    host.addEventListener('keydown', ({ key }) => {
+      if (!PASSING_KEYS.includes(key)) this.#isEditing = key !== 'Escape';
+    });
+    for (const name of ['pointerdown', 'input']) {
+      host.addEventListener(name, () => { this.#isEditing = true; });
+    }
+    // A switch to another window leaves the editor as the active element.
+    host.addEventListener('focusout', () => { this.#isEditing &&= !!root.activeElement; });
+    const whileEditing = (command) => (view) => this.#isEditing && command(view);
     this.#extensions = [
       javascriptLanguage,
       syntax(words.api.map(({ name }) => name)),
@@ -70,6 +88,9 @@ export class Editor {
       bracketMatching(),
       closeBrackets(),
       keymap.of(KEYS),
+      keymap.of([{ key: 'Tab', run: whileEditing(indentMore), shift: whileEditing(indentLess) }]),
+      // The page shows the way out over the last line.
+      EditorView.scrollMargins.of(() => ({ bottom: 24 })),
       theme,
       EditorView.lineWrapping,
       EditorView.contentAttributes.of(ATTRIBUTES),
@@ -80,6 +101,7 @@ export class Editor {
       }),
     ];
     this.#view = new EditorView({ root, parent: root });
+    this.#resizes.observe(host);
   }
 
   /**
@@ -151,6 +173,7 @@ export class Editor {
   }
 
   destroy() {
+    this.#resizes.disconnect();
     this.#view.destroy();
   }
 

@@ -16,7 +16,10 @@ import {
 /** Replaces all marks. Its value is a list of {@link Mark}s. */
 export const showMarks = StateEffect.define();
 
-/** A text under a line. It may quote the program's output, so it is never parsed as HTML. */
+/**
+ * A text under a line. It may quote the program's output, so it is never parsed as HTML. The styles
+ * draw it from an attribute, because a screen reader would take a text node for a part of the code.
+ */
 class Note extends WidgetType {
   /**
    * @param {string} kind
@@ -35,9 +38,11 @@ class Note extends WidgetType {
   toDOM() {
     const note = document.createElement('div');
     note.className = `cm-note cm-${this.kind}`;
-    this.text.split('`').forEach((textContent, index) => {
+    note.setAttribute('aria-hidden', 'true');
+    this.text.split('`').forEach((text, index) => {
       const piece = document.createElement(index % 2 ? 'code' : 'span');
-      note.append(Object.assign(piece, { textContent }));
+      piece.dataset.text = text;
+      note.append(piece);
     });
     return note;
   }

@@ -20,7 +20,7 @@ export const theme = EditorView.theme({
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { font: 'inherit', scrollbarWidth: 'thin' },
   '.cm-content': {
-    marginLeft: `calc(-1 * ${GUTTER})`, padding: '10px 0', caretColor: 'var(--ink)',
+    marginLeft: `calc(-1 * ${GUTTER})`, padding: '10px 0 26px', caretColor: 'var(--ink)',
   },
   '.cm-line': {
     padding: `0 12px 0 calc(${GUTTER} + var(--hang, 0px))`,
@@ -51,6 +51,7 @@ export const theme = EditorView.theme({
     font: '13px/19px var(--sans)', whiteSpace: 'normal',
   },
   '.cm-note.cm-effect::before': { content: '"→"', marginRight: '6px' },
+  '.cm-note > ::before': { content: 'attr(data-text)' },
   '.cm-note code': { font: '12.5px var(--mono)' },
 
   '.cm-tooltip': {

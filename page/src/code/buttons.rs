@@ -45,6 +45,8 @@ pub fn code_buttons(view: &View) -> Html {
     html! {
         <div class="write-go">
             <div>{ lead }</div>
+            <button class="button write-shrink" data-test="show-run"
+                onclick={view.on(Command::Show(Tab::Run))}>{ "Show the run" }</button>
             <kbd aria-hidden="true">{ "Ctrl Enter" }</kbd>
             <button class={classes!("button", class)} data-test="test" disabled={!view.can_run()}
                 aria-keyshortcuts="Control+Enter Meta+Enter" onclick={view.on(command)}>
@@ -98,6 +100,9 @@ pub fn SideButtons(Props { view, side }: &Props) -> Html {
 }
 
 fn next(challenge: Challenge) -> Html {
+    if let Some(button) = crate::worksheet::next_button("button primary", "next-challenge") {
+        return button;
+    }
     let (href, label) = match Challenge::ALL.get(number_of(challenge)) {
         Some(next) => (address_of(*next), format!("Next: {}", next.title())),
         None => (LADDER.to_string(), "All challenges".to_string()),

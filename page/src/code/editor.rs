@@ -55,6 +55,8 @@ pub struct Props {
     /// The line to move the cursor to. Each new `Rc` moves it again.
     pub target: Option<Rc<u32>>,
     pub on_edit: Callback<String>,
+    /// Called when the learner turns to the code, which may then get more room.
+    pub on_enter: Callback<()>,
 }
 
 pub enum Msg {
@@ -98,7 +100,18 @@ impl Component for Editor {
                 self.unechoed.push(text.clone());
                 ctx.props().on_edit.emit(text);
             }
-            Msg::Insert(symbol) => self.rich.iter().for_each(|(rich, _)| rich.insert(symbol)),
+            Msg::Insert(symbol) => match (&self.rich, self.area()) {
+                (Some((rich, _)), _) => rich.insert(symbol),
+                (None, Some(area)) if !area.read_only() => {
+                    let text = symbol.replace('\t', "  ");
+                    let start = area.selection_start().ok().flatten().unwrap_or_default();
+                    let end = start + text.len() as u32;
+                    let _ = area.set_range_text(&text).and(area.set_selection_range(end, end));
+                    let _ = area.focus();
+                    ctx.link().send_message(Msg::Edited(area.value()));
+                }
+                _ => {}
+            },
         }
         false
     }
@@ -139,16 +152,31 @@ impl Component for Editor {
                     { if is_tab { "⇥" } else { symbol } }</button>
             }
         };
+        let enter = &ctx.props().on_enter;
+        // The text must not move under a pressed pointer, which would select a part of it.
+        let onfocusin = {
+            let enter = enter.clone();
+            move |event: FocusEvent| {
+                if event.target_unchecked_into::<HtmlElement>().matches(":active") != Ok(true) {
+                    enter.emit(());
+                }
+            }
+        };
+        let exit = if self.rich.is_some() { "Esc, then Tab" } else { "Tab" };
         html! {
             <div class="code-text">
-                <div class="code-editor" ref={&self.host} data-test="editor"></div>
-                if self.rich.is_some() {
-                    <div class="code-symbols">{ for SYMBOLS.map(symbol) }</div>
-                } else {
-                    <textarea ref={&self.area} aria-label="Your code" data-test="plain-editor"
-                        spellcheck="false" autocapitalize="off" autocomplete="off"
-                        readonly={ctx.props().is_read_only} {oninput} />
-                }
+                <div class="code-field" {onfocusin} onclick={enter.reform(|_| ())}
+                    oninput={enter.reform(|_| ())}>
+                    <div class="code-editor" ref={&self.host} data-test="editor"></div>
+                    if self.rich.is_none() {
+                        <textarea ref={&self.area} aria-label="Your code" data-test="plain-editor"
+                            spellcheck="false" autocapitalize="off" autocomplete="off"
+                            readonly={ctx.props().is_read_only} {oninput} />
+                    }
+                    <p class="code-exit" data-test="editor-exit">
+                        { "To leave the editor: " }<b>{ exit }</b></p>
+                </div>
+                <div class="code-symbols">{ for SYMBOLS.map(symbol) }</div>
             </div>
         }
     }

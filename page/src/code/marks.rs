@@ -14,6 +14,8 @@ const NOTE_CHARS: usize = 160;
 #[derive(PartialEq)]
 pub struct Marks {
     pub json: String,
+    /// The notes for a screen reader, each with its line.
+    pub notes: Vec<String>,
     /// The line to scroll into view.
     pub focus: Option<u32>,
 }
@@ -72,7 +74,11 @@ impl Marks {
     }
 
     fn new(marks: Vec<Value>, focus: Option<u32>) -> Marks {
-        Marks { json: Value::Array(marks).to_string(), focus }
+        let notes = marks.iter().flat_map(|mark| {
+            let texts = mark["notes"].as_array().into_iter().flatten().filter_map(Value::as_str);
+            texts.map(|text| format!("Line {}: {}", mark["line"], text.replace('`', "")))
+        });
+        Marks { notes: notes.collect(), json: Value::Array(marks).to_string(), focus }
     }
 }
 

@@ -23,6 +23,7 @@ pub(crate) mod engine;
 mod eviction;
 mod feed;
 mod icons;
+mod keyboard;
 mod marks;
 mod outcome;
 mod pane;
@@ -37,13 +38,14 @@ mod top;
 mod typos;
 
 use crate::browser::adopt_styles;
+use crate::chunks::is_loaded;
 use crate::free_play::{self, Part};
 use crate::stage::Props as Run;
 use challenges::check::Version;
 use challenges::{Challenge, challenge_of, source_of, texts, with_code};
 use patternscope::link::Link;
 use patternscope::live::MODE;
-use patternscope::session::code_grading::without_test;
+use patternscope::session::code_grading::{self, without_test};
 use patternscope::split_point;
 use std::any::Any;
 use std::cell::{Cell, RefCell};
@@ -92,6 +94,22 @@ pub fn test_class(links: &[Link], notify: &class::OnTested) -> Option<Rc<dyn Any
     handle.take()
 }
 
+/// Returns the code in a challenge's link, once [`CHUNK`] is loaded.
+pub fn source(link: &Link) -> Option<String> {
+    let source = Cell::new(None);
+    if link.pattern == PATTERN && is_loaded(CHUNK) {
+        let _ = call(&Call::Unpack(link, &source));
+    }
+    source.take()
+}
+
+/// Packs code for a link, unless it is too long. [`CHUNK`] must be loaded.
+pub fn pack(source: &str) -> Option<String> {
+    let packed = Cell::default();
+    let _ = call(&Call::Pack(source, &packed));
+    packed.take()
+}
+
 /// Whether the engine has loaded or failed to load. The page opens in either case.
 pub fn has_tried_engine() -> bool {
     LOADED.with_borrow(Option::is_some)
@@ -123,6 +141,8 @@ enum Call<'c> {
     LoadEngine(Cell<Option<Box<dyn FnOnce()>>>),
     Complete(&'c RefCell<Link>),
     Draw(&'c Run),
+    Pack(&'c str, &'c Cell<Option<String>>),
+    Unpack(&'c Link, &'c Cell<Option<String>>),
     TestClass(&'c [Link], &'c class::OnTested, &'c Cell<Option<Rc<dyn Any>>>),
 }
 
@@ -138,6 +158,8 @@ fn dispatch(call: &Call<'_>) -> Html {
             });
         }
         Call::Complete(link) => link.swap(&RefCell::new(complete(link.take()))),
+        Call::Pack(source, packed) => packed.set(code_grading::packed(source)),
+        Call::Unpack(link, source) => source.set(source_of(link).and_then(Result::ok)),
         Call::TestClass(links, notify, handle) => {
             handle.set(Some(class::start(links.to_vec(), (*notify).clone())));
         }
@@ -162,7 +184,7 @@ fn complete(link: Link) -> Link {
         return link;
     }
     let challenge = challenge_of(&link);
-    let attempt = storage::load(challenge).filter(|attempt| !is_too_long(&attempt.draft));
+    let attempt = storage::load_next(challenge).filter(|attempt| !is_too_long(&attempt.draft));
     with_code(link, attempt.as_ref().map_or(task_of(challenge).starter, |it| &it.draft))
 }
 

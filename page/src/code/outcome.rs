@@ -33,6 +33,8 @@ pub enum Outcome {
 pub struct Finding {
     pub heading: String,
     pub title: String,
+    /// The title of the broken guarantee. An error, a budget or a limit has none.
+    pub guarantee: Option<&'static str>,
     pub exhibits: Vec<Exhibit>,
     pub text: String,
     /// The line of an error in the code.
@@ -94,9 +96,9 @@ fn finding(
     let failed = tested.and_then(|testing| testing.test.failure());
     let failed = failed.filter(|failed| failed.link.acts == session.link.acts);
     let violation = failure.map(|failure| &failure.violation);
-    let (title, exhibits, text) = match (failed, violation) {
-        (Some(it), _) => (&it.title, &it.exhibits, &it.text),
-        (None, Some(it)) => (&it.title, &it.exhibits, &it.text),
+    let (id, title, exhibits, text) = match (failed, violation) {
+        (Some(it), _) => (&*it.guarantee, &it.title, &it.exhibits, &it.text),
+        (None, Some(it)) => (it.guarantee, &it.title, &it.exhibits, &it.text),
         (None, None) => return None,
     };
     let heading = match failed {
@@ -108,9 +110,11 @@ fn finding(
         None if is_case(&session.link) => "This case fails".to_string(),
         None => "A guarantee broke in this run".to_string(),
     };
+    let broken = session.trace.verdicts.iter().find(|it| it.name == id && id != NO_ERROR);
     Some(Finding {
         heading,
         title: title.clone(),
+        guarantee: broken.map(|it| it.title),
         exhibits: exhibits.clone(),
         text: text.clone(),
         line: violation.and_then(|it| it.line),

@@ -6,13 +6,14 @@ use super::editor::Editor;
 use super::eviction::EvictionWarning;
 use super::icons::{BOOK, BULB, DOTS, outline};
 use super::marks::Marks;
-use super::screen::View;
+use super::screen::{Command, Tab, View};
 use super::top::menu;
 use super::typos::use_typo;
 use super::{address_of, is_too_long, task_of};
 use crate::browser::window;
 use crate::save::save_text;
 use crate::saved_progress::save_file;
+use crate::worksheet::owner;
 use script::limits::SOURCE_BYTES;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -64,6 +65,11 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
         }
     });
     let on_edit = use_callback(draft.change.clone(), |text, it| it.emit(Change::Edit(text)));
+    let on_enter = use_callback(view.command.clone(), |(), it| it.emit(Command::Show(Tab::Code)));
+    let notes = marks.notes.iter().map(|note| html! { <li>{ note }</li> }).collect::<Html>();
+    let notes = (!marks.notes.is_empty()).then(|| {
+        html! { <ul class="hidden" aria-label="Notes on the code" data-test="notes">{ notes }</ul> }
+    });
     let toggle = |(label, icon): (&'static str, &'static str), opened: Drawer| {
         let is_hint = |it: Drawer| matches!(it, Drawer::Hint(_));
         let is_open = *state != Drawer::Closed && is_hint(*state) == is_hint(opened);
@@ -80,19 +86,20 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
                 <h2>{ if draft.is_foreign { "Shared code" } else { "Your code" } }</h2>
                 <span>{ format!("runs on {}", task_of(challenge).runs_on) }</span>
                 { toggle(("API", BOOK), Drawer::ApiBasics) }
-                { toggle(("Hint", BULB), Drawer::Hint(0)) }
+                if !owner::is_assessed() { { toggle(("Hint", BULB), Drawer::Hint(0)) } }
                 { more(view) }
             </div>
             <div role="status">{ notice(view) }<span class="hidden">{ spoken_typo }</span></div>
             <Editor {challenge} text={draft.text.clone()} is_read_only={draft.is_foreign} {marks}
-                target={target.clone()} {on_edit} />
+                target={target.clone()} {on_edit} {on_enter} />
+            { notes }
             { drawer(challenge, &state) }
         </section>
     }
 }
 
 /// Returns a click handler that makes `text` the draft.
-fn replace_with(view: &View, text: &str) -> Callback<MouseEvent> {
+pub fn replace_with(view: &View, text: &str) -> Callback<MouseEvent> {
     let text: Rc<str> = text.into();
     view.draft.change.reform(move |_| Change::Replace(text.clone()))
 }
@@ -102,6 +109,12 @@ fn download(view: &View) -> Callback<MouseEvent> {
     Callback::from(move |_| drop(save_text(&name, "text/javascript", &text)))
 }
 
+/// Returns the learner's code that passed, if the draft differs from it.
+pub fn code_that_passed(view: &View) -> Option<&str> {
+    let attempt = (*view.draft.attempt).as_ref().filter(|_| !view.draft.is_foreign)?;
+    attempt.passing.as_deref().filter(|text| *text != attempt.draft)
+}
+
 /// The menu ⋯.
 fn more(view: &View) -> Html {
     let attempt = (*view.draft.attempt).as_ref().filter(|_| !view.draft.is_foreign);
@@ -109,18 +122,19 @@ fn more(view: &View) -> Html {
         let label = format!("Restore earlier draft {} ({} lines)", index + 1, text.lines().count());
         html! { <button data-test="restore" onclick={replace_with(view, text)}>{ label }</button> }
     };
-    let passing = attempt.and_then(|it| it.passing.as_ref().filter(|text| **text != it.draft));
     let summary = html! { <>{ outline(DOTS) }<span class="hidden">{ "More" }</span></> };
     menu(
         "code-menu",
         summary,
         html! { <>
-            if let Some(text) = passing {
+            if let Some(text) = code_that_passed(view) {
                 <button data-test="restore-passed" onclick={replace_with(view, text)}>
                     { "Restore the code that passed" }</button>
             }
             <button onclick={download(view)}>{ "Save as a file" }</button>
-            <button onclick={|_: MouseEvent| drop(save_file())}>{ "Save all progress" }</button>
+            if owner::sheet().is_none() {
+                <button onclick={|_: MouseEvent| drop(save_file())}>{ "Save all progress" }</button>
+            }
             if !view.draft.is_foreign {
                 <button data-test="reset"
                     onclick={replace_with(view, task_of(view.challenge).starter)}>

@@ -3,11 +3,13 @@
 use super::feed::Feed;
 use super::icons::{BOOK, DOWN, HOURGLASS, outline};
 use super::outcome::{Finding, Outcome, Tried};
+use super::pane::{code_that_passed, replace_with};
 use super::screen::{Command, View};
 use super::{engine_error, number_of, task_of, with_code_spans};
 use crate::browser::window;
 use crate::story::notices::notices;
 use crate::widgets::icon::icon;
+use crate::worksheet::owner::is_assessed;
 use challenges::check::{Cost, RUNS};
 use challenges::run_list::Row;
 use challenges::texts::card;
@@ -19,6 +21,7 @@ use yew::prelude::*;
 
 /// Maximum number of faults that a verdict names.
 const FAULTS_MAX: usize = 3;
+const BROKEN: &str = "Broken guarantee: ";
 
 pub fn count(number: u32) -> String {
     with_thousands_separators(number as usize)
@@ -48,7 +51,10 @@ pub fn announcement(outcome: &Outcome) -> String {
         Outcome::Lost => "The test could not be loaded.".to_string(),
         Outcome::Passed { runs, .. } => format!("Passed {} runs with faults.", count(*runs)),
         // Typing changes the heading, which is not worth an announcement.
-        Outcome::Failed(it) => format!("Failed. {}. {}", it.title, it.text),
+        Outcome::Failed(it) => {
+            let broken = it.guarantee.map(|title| format!(" {BROKEN}{title}."));
+            format!("Failed. {}.{} {}", it.title, broken.unwrap_or_default(), it.text)
+        }
         Outcome::CasePasses => "This case passes now.".to_string(),
     }
 }
@@ -60,7 +66,7 @@ pub fn result(view: &View) -> Html {
             { match &view.outcome {
                 Outcome::Testing(tried) => tally("Tried so far", tried),
                 Outcome::Passed { tried, costs, .. } => html! { <>
-                    { explanation(task_of(view.challenge).explanation) }
+                    if !is_assessed() { { explanation(task_of(view.challenge).explanation) } }
                     { cost_table(costs) }
                     { tally("What was tried", tried) }
                     { lesson_link(view) }
@@ -83,9 +89,8 @@ fn explanation(text: &'static str) -> Html {
 }
 
 pub fn lesson_link(view: &View) -> Html {
-    let Some((pattern, title)) = card(view.challenge.name()).map(|card| card.lesson) else {
-        return html! {};
-    };
+    let card = card(view.challenge.name()).filter(|_| !is_assessed());
+    let Some((pattern, title)) = card.map(|card| card.lesson) else { return html! {} };
     html! {
         <a class="write-link" href={format!("#/{pattern}")}>
             { outline(BOOK) }{ format!("Lesson: {title}") }</a>
@@ -151,7 +156,14 @@ fn verdict(view: &View, fold: Option<Html>) -> Html {
     html! {
         <div class="write-verdict" data-state={state} data-test="verdict">
             <small>{ mark }<span>{ heading }</span>{ fold }</small><h2>{ title }</h2>
+            if let Outcome::Failed(Finding { guarantee: Some(title), .. }) = view.outcome {
+                <p class="write-broken" data-test="guarantee"><b>{ BROKEN }</b>{ title }</p>
+            }
             if !is_folded { { body } }
+            if let (Outcome::Failed(_), Some(text)) = (&view.outcome, code_that_passed(view)) {
+                <button class="write-link" data-test="back-to-passed"
+                    onclick={replace_with(view, text)}>{ "Restore the code that passed" }</button>
+            }
         </div>
     }
 }

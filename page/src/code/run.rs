@@ -13,8 +13,9 @@ use crate::stage::Props as Run;
 use crate::stage::scene::Fitted;
 use crate::widgets::icon::icon;
 use challenges::guarantees::NO_ERROR;
-use challenges::scene::{frame, show_server};
+use challenges::scene::{frame, node_labels, show_server};
 use challenges::{Failure, HandlerStep, blamed_step, challenge_of, handled};
+use patternscope::draw::text::MIN_SIZE;
 use patternscope::draw::{Rect, Room, Scene};
 use patternscope::live::{Style, duration};
 use patternscope::session::{Action, Session, Span};
@@ -26,10 +27,10 @@ use yew::prelude::*;
 const SEARCH_MAX: usize = 60;
 /// Maximum enlargement of the scene.
 const SCALE_MAX: f64 = 1.5;
-/// Minimum scale at which a room's text is legible.
-const SCALE_MIN: f64 = 0.84;
-/// Minimum width of a stage with the servers side by side, in CSS pixels.
-const WIDE_PX: f64 = 470.0;
+/// The scale at which a scene's smallest text has 12 CSS pixels.
+const SCALE_MIN: f64 = 12.0 / MIN_SIZE;
+/// The height of a scene's empty margins, which a low stage may cut off.
+const SPARE: f64 = 4.0;
 
 /// A value that is compared by its address.
 pub struct ByAddress<T>(pub Rc<T>);
@@ -82,12 +83,8 @@ fn latest_step(session: &Session) -> Option<Step> {
 }
 
 fn fit(session: &Session, (width, height): (f64, f64)) -> Option<Fitted> {
-    let scale = |room| (width / frame(room).width).min(height / frame(room).height);
-    let room = match width {
-        WIDE_PX.. if scale(Room::Wide) >= SCALE_MIN => Room::Wide,
-        WIDE_PX.. => Room::Presenting,
-        _ => Room::Narrow,
-    };
+    let scale = |room| (width / frame(room).width).min(height / (frame(room).height - SPARE));
+    let room = Room::ALL.into_iter().find(|room| scale(*room) >= SCALE_MIN).unwrap_or(Room::Narrow);
     let mut scene = session.scene(room)?;
     show_selected_server(session, &mut scene);
     let scale = scale(room).min(SCALE_MAX);
@@ -114,7 +111,7 @@ pub fn RunColumn(Props { view, run, clock }: &Props) -> Html {
     let is_held = use_state_eq(|| false);
     let set_held = use_callback(is_held.setter(), |is_held, state| state.set(is_held));
     let shows_diagram = use_state(|| false);
-    let framing = Some(Framing { fit, adjust: show_selected_server });
+    let framing = Some(Framing { fit, adjust: show_selected_server, labels: node_labels });
     let (run, clock) = (run.clone(), clock.clone());
     let stage = StageProps { run: run.clone(), clock, set_held, is_covered: false, framing };
     let state = if is_case(&run.session.link) {

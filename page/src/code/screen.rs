@@ -2,6 +2,7 @@
 //! the regions, and carries out their commands. Ctrl+Enter starts a test.
 
 use super::drafts::{Change, Draft, use_draft};
+use super::keyboard::use_keyboard;
 use super::outcome::{Outcome, Sources, revealed};
 use super::playback::{case_with, end_of, failure_of, is_case, use_playback};
 use super::run::{ByAddress, RunColumn, Step, use_step};
@@ -29,7 +30,8 @@ use yew::prelude::*;
 /// The time of a request that starts a new run. The servers have started by then.
 const FIRST_ACTION: &str = "2ms";
 
-/// A tab. The left column shows the first three, and a phone shows one of all five at a time.
+/// A tab. The left column shows the first three, and a phone shows one of all five at a time. On a
+/// tablet, `Code` enlarges the editor.
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub enum Tab {
     Task,
@@ -126,7 +128,12 @@ impl Controls {
             navigate(&link);
         };
         match command {
-            Command::Show(tab) => self.show(tab),
+            Command::Show(tab) => {
+                self.show(tab);
+                if tab == Tab::Run && matches!(view.outcome, Outcome::Failed(_)) {
+                    self.side.set(Tab::Result);
+                }
+            }
             Command::GoToLine(line) => {
                 self.show(Tab::Code);
                 self.target.set(Some(Rc::new(line)));
@@ -243,9 +250,11 @@ pub fn Screen(run: &Run) -> Html {
     let view = Rc::new(view);
     latest.replace(Some(view.clone()));
     use_reactions(&view, controls);
+    let keyboard = use_keyboard().filter(|_| *tab == Tab::Code);
     html! {
         <div class="lab free write" data-room="story" data-tab={tab.name()} data-test="challenge"
-            style={lanes_style(session)}>
+            data-keyboard={keyboard.is_some().then_some("")}
+            style={format!("{};{}", lanes_style(session), keyboard.clone().unwrap_or_default())}>
             { top::top(&view) }
             { tabs(&view, "write-tabs", *tab, &[Tab::Task, Tab::Code, Tab::Run, Tab::Result]) }
             <main class="write-main">
@@ -289,6 +298,11 @@ fn use_warnings(
 #[hook]
 fn use_reactions(view: &View, controls: Controls) {
     use_effect_with(view.challenge, |it| set_title(&format!("{} · patternscope", it.title())));
+    use_effect_with(view.panel.session.embedded(), |is_embedded| {
+        if !is_embedded {
+            task::focus();
+        }
+    });
     use_effect_with(view.command.clone(), |command| {
         let command = command.clone();
         let listener = Listener::new(move |event| {
@@ -348,7 +362,7 @@ impl Tab {
 fn tabs(view: &View, class: &'static str, current: Tab, all: &[Tab]) -> Html {
     let button = |tab: &Tab| {
         html! {
-            <button class={tab.name()} aria-pressed={(*tab == current).to_string()}
+            <button aria-pressed={(*tab == current).to_string()}
                 data-test={format!("{class}-{}", tab.name())}
                 onclick={view.on(Command::Show(*tab))}>{ tab.label() }</button>
         }

@@ -2,13 +2,22 @@
 
 use super::icons::{SHIELD, outline};
 use super::{task_of, with_code_spans};
+use crate::browser::window;
 use crate::free_play::icons::glyph;
 use crate::widgets::icon::icon;
 use challenges::Challenge;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 pub fn task(challenge: Challenge) -> Html {
     html! { <Task {challenge} /> }
+}
+
+/// Moves the focus to the task's title, so that a screen reader starts with the task.
+pub fn focus() {
+    let title = window().document().and_then(|it| it.query_selector(".write-task h2").ok()?);
+    let _ = title.map(|it| it.unchecked_into::<HtmlElement>().focus());
 }
 
 #[derive(Properties, PartialEq)]
@@ -24,8 +33,8 @@ fn Task(Props { challenge }: &Props) -> Html {
     };
     html! {
         <div class="write-task">
-            <h2>{ challenge.title() }</h2>
-            <p data-test="task">{ with_code_spans(task.text) }</p>
+            <h2 tabindex="-1" aria-describedby="write-statement">{ challenge.title() }</h2>
+            <p id="write-statement" data-test="task">{ with_code_spans(task.text) }</p>
             if !task.requests.is_empty() {
                 <h3>{ "Requests" }<span>{ "Answer" }</span></h3>
                 <ul class="write-requests">{ for task.requests.iter().map(request) }</ul>

@@ -4,6 +4,7 @@
 use super::clock::Clock;
 use super::motion::Motion;
 use super::slide::use_slide;
+use crate::browser::matches_media;
 use crate::stage::choices::Effect;
 use crate::stage::clicks::{Acting, use_listeners};
 use crate::stage::effects::{acting, clicks_in};
@@ -11,16 +12,22 @@ use crate::stage::key_settings::key_settings;
 use crate::stage::menu_box::Place;
 use crate::stage::partition_gesture::{CutLine, cut_menu, draw_line, on_drag};
 use crate::stage::scene::{Fitted, rooms};
+use crate::stage::scene_patch::{Handle, Handled};
 use crate::stage::selection_menu::{self, selection_menu};
 use crate::stage::{Props as Run, Stage};
 use crate::widgets::gesture::{Gestures, Phase, Pick, use_handlers};
 use crate::widgets::size::use_size;
+use patternscope::draw::text::MIN_SIZE;
 use patternscope::draw::{Room, Scene};
-use patternscope::session::{Action, Session};
+use patternscope::run::Trace;
+use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::ring::overlay::Side;
-use patternscope::view::{TopologyOptions, number};
+use patternscope::view::{Target, TopologyOptions, number};
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// The smallest label on a tablet or a phone: 12 CSS pixels, less a margin for rounding.
+const LABEL_PX_MIN: f64 = 11.99;
 
 /// The functions with which a page frames the scene in its own way. Such a stage has no settings.
 #[derive(Copy, Clone)]
@@ -29,6 +36,22 @@ pub struct Framing {
     pub fit: fn(&Session, (f64, f64)) -> Option<Fitted>,
     /// Changes the scene of each frame.
     pub adjust: fn(&Session, &mut Scene),
+    /// Returns the accessible names of the nodes at an event.
+    pub labels: fn(&Trace, u32) -> Vec<(NodeId, String)>,
+}
+
+impl Framing {
+    /// Returns `handles` with this framing's names for the nodes.
+    fn named(&self, session: &Session, handles: &[Handle]) -> Rc<[Handle]> {
+        let mut handles = handles.to_vec();
+        for (node, label) in (self.labels)(&session.trace, session.cursor) {
+            let own = Handled::Target(Target::Node(node));
+            if let Some(handle) = handles.iter_mut().find(|it| it.of == own) {
+                handle.label = label;
+            }
+        }
+        handles.into()
+    }
 }
 
 /// A stage keeps its framing.
@@ -49,6 +72,18 @@ pub struct Props {
     pub framing: Option<Framing>,
 }
 
+/// Returns the rooms to try, best first. On a tablet or a phone, the narrow room replaces one whose
+/// labels would be too small. A laptop keeps its drawing when a panel opens beside it.
+fn live_rooms(size: (f64, f64), text_px: f64) -> Vec<Room> {
+    let mut rooms = rooms(size, text_px);
+    let label_px = |room: Room| room.scale_in(size.0, size.1) * MIN_SIZE;
+    let is_small = |room: &Room| label_px(*room) < LABEL_PX_MIN.min(label_px(Room::Narrow));
+    if rooms.first().is_some_and(is_small) && matches_media("(max-width: 1199px)") {
+        rooms.insert(0, Room::Narrow);
+    }
+    rooms
+}
+
 #[component]
 pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) -> Html {
     let (container, root) = (use_node_ref(), use_node_ref());
@@ -58,7 +93,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
     let fitted = match framing {
         Some(framing) => (framing.fit)(session, size),
         None => {
-            let scene = rooms(size, run.text_px).iter().find_map(|room| session.scene(*room));
+            let scene = live_rooms(size, run.text_px).iter().find_map(|room| session.scene(*room));
             scene.map(|scene| Fitted::new(Rc::new(scene), size, run.text_px))
         }
     };
@@ -86,6 +121,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
         Some(it) => acting(&panel, effect, it, clicks),
         None => Acting { handles: Rc::default(), act: Callback::from(|_| false) },
     };
+    let handles = framing.map_or_else(|| handles.clone(), |it| it.named(session, &handles));
     let listeners = use_listeners(&handlers, &pick, &act);
     let motion = html! {
         <Motion session={session.clone()} send={run.send.clone()} clock={clock.clone()}

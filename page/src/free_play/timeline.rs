@@ -4,6 +4,7 @@
 use super::icons::{glyph, tone};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
+use crate::widgets::size::use_size;
 use patternscope::live::{LiveRun, Style, duration};
 use patternscope::session::{Action, CRAWL, LiveClock, SPEEDS, Span, Time};
 use patternscope::view::number;
@@ -12,6 +13,8 @@ use yew::prelude::*;
 
 /// Maximum number of marks. The newest are kept.
 const MARKS_MAX: usize = 24;
+/// Minimum distance between the centers of two marks, in CSS pixels.
+const MARK_PX: f64 = 21.0;
 /// Number of positions on the timeline.
 const STEPS: u64 = 1_000;
 
@@ -60,7 +63,7 @@ pub fn timeline(
             } else {
                 <span class={classes!("live-state", color)} data-test="state">{ state }</span>
             }
-            <Speed slowdown_tenths={run.setup.slowdown_tenths} percent={session.speed}
+            <Speed slowdown_tenths={run.setup.slowdown_tenths} percent={session.clock_speed()}
                 send={panel.send.clone()} />
             { scrubber(panel, run, clock) }
             <span class="live-time mono" data-test="time" data-us={clock.now.0.to_string()}>
@@ -135,8 +138,26 @@ struct MarksProps {
 
 #[component]
 fn Marks(MarksProps { marks }: &MarksProps) -> Html {
-    let mark = |(step, style): &(u64, Style)| html! { <Mark step={*step} look={*style} /> };
-    html! { <div class="live-marks" aria-hidden="true">{ for marks.iter().map(mark) }</div> }
+    let root = use_node_ref();
+    let marks = spaced(marks, use_size(&root).0).into_iter();
+    let marks = marks.map(|(step, look)| html! { <Mark {step} {look} /> });
+    html! { <div ref={root} class="live-marks" aria-hidden="true">{ for marks }</div> }
+}
+
+/// Returns marks that do not overlap on a timeline of this width. Incidents are kept first, then
+/// faults, and among equals the oldest, so that a new mark does not displace one of its kind.
+fn spaced(marks: &[(u64, Style)], width: f64) -> Vec<(u64, Style)> {
+    let rank = |style| ["is-incident", "is-fault"].iter().position(|it| *it == tone(style));
+    let is_apart = |a: u64, b: u64| a.abs_diff(b) as f64 * width >= MARK_PX * STEPS as f64;
+    let mut kept: Vec<(u64, Style)> = Vec::new();
+    for wanted in [Some(0), Some(1), None] {
+        for &(step, style) in marks.iter().rev().filter(|(_, style)| rank(*style) == wanted) {
+            if kept.iter().all(|(other, _)| is_apart(step, *other)) {
+                kept.push((step, style));
+            }
+        }
+    }
+    kept
 }
 
 #[derive(Properties, PartialEq)]

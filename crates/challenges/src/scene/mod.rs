@@ -29,6 +29,8 @@ pub use layout::frame;
 
 /// The key of the server that shows its tables beside a ring.
 const DETAILS: &str = "details";
+/// Maximum number of characters of a value in an accessible name.
+const SPOKEN_MAX: usize = 80;
 
 /// The inputs for drawing one moment.
 struct SceneContext<'s> {
@@ -85,6 +87,17 @@ pub fn show_server(scene: &mut Scene, trace: &Trace, event: u32, node: NodeId) {
             *item = SceneContext::new(protocol, shot, room).details(node);
         }
     });
+}
+
+/// Returns the accessible name of each node at `event` of `trace`, which includes its state.
+#[doc(hidden)]
+pub fn node_labels(trace: &Trace, event: u32) -> Vec<(NodeId, String)> {
+    let labels = trace.with_shot::<Scripted, _>(event, |protocol, shot| {
+        let (ctx, challenge) = (SceneContext::new(protocol, shot, Room::Wide), protocol.challenge);
+        let nodes = challenge.servers().chain(challenge.store()).chain(challenge.clients());
+        nodes.map(|id| (id, ctx.label(id))).collect()
+    });
+    labels.unwrap_or_default()
 }
 
 /// Returns the run's violation at its own moment, and while the message that causes it makes its
@@ -206,17 +219,36 @@ impl<'s> SceneContext<'s> {
         item.shape(outline)
     }
 
-    fn summary(&self) -> String {
-        let server = |id| {
-            let state = match things::outage(self.shot.status(id)) {
-                Some((word, ..)) => format!("has {word}"),
-                None if self.has_error(id) => "has stopped at an error".to_string(),
-                None => findings::text(self, id).unwrap_or_else(|| "is running".to_string()),
-            };
-            format!("{} {state}.", self.challenge.name_of(id))
+    /// Returns a sentence with the name and the status of a server or the store.
+    fn status(&self, id: NodeId) -> String {
+        let state = match things::outage(self.shot.status(id)) {
+            Some((word, ..)) => format!("has {word}"),
+            None if self.has_error(id) => "has stopped at an error".to_string(),
+            None => findings::text(self, id).unwrap_or_else(|| "is running".to_string()),
         };
+        format!("{} {state}.", self.challenge.name_of(id))
+    }
+
+    fn label(&self, id: NodeId) -> String {
+        let value = |name: &str, json: &str| format!(" {name}: {}.", values::cut(json, SPOKEN_MAX));
+        match self.shot.world.node(id) {
+            Node::Server(server) => {
+                let has_memory = self.shot.status(id) != Status::Down;
+                let memory = has_memory.then(|| value("Memory", &server.memory));
+                self.status(id) + &value("Disk", &server.disk) + &memory.unwrap_or_default()
+            }
+            Node::Store(store) => {
+                let prices = value("Prices", &store.prices.to_string());
+                format!("{}{prices} Highest token: {}.", self.status(id), store.highest)
+            }
+            Node::Client(_) => client::summary(self, id)
+                .unwrap_or_else(|| format!("{} has made no request.", self.challenge.name_of(id))),
+        }
+    }
+
+    fn summary(&self) -> String {
         let is_split = !self.shot.world.cuts().is_empty();
-        let sentences = self.challenge.servers().map(server);
+        let sentences = self.challenge.servers().map(|id| self.status(id));
         let sentences = sentences.chain(is_split.then(|| "The network is split.".to_string()));
         let clients = self.challenge.clients().filter_map(|id| client::summary(self, id));
         sentences.chain(clients).collect::<Vec<_>>().join(" ")

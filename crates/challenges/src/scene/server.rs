@@ -12,7 +12,7 @@ const ROW_HEIGHT: f64 = 18.0;
 /// The height of a table without its rows.
 const HEADING_HEIGHT: f64 = 24.0;
 const GAP: f64 = 5.0;
-/// The width of a character of a row, which the page sets in a monospace font.
+/// The width of a typical character of a row.
 const COLUMN_WIDTH: f64 = 7.3;
 /// A memory chip, centered on the origin.
 const CHIP: &str = "M-4-4h8v8h-8zM-2-4v-2M2-4v-2M-2 4v2M2 4v2M-4-2h-2M-4 2h-2M4-2h2M4 2h2";
@@ -147,7 +147,7 @@ fn table(frame: Rect, capacity: usize, state: &Versions<'_>) -> Vec<Item> {
 /// Returns the line of a row whose earlier value was `old`.
 pub(super) fn line(index: usize, frame: Rect, row: &Row<'_>, old: Option<&str>) -> Item {
     let is_changed = old != Some(row.json);
-    // Wide letters need more room than a column, at least in a file without the page's styles.
+    // Wide letters need more room than a column.
     let fits = |texts: &[String; 3]| text::width(&texts.concat(), MIN_SIZE) <= frame.width - 15.0;
     let (path, new) = (cut(&row.path, 40), Wordings::of(row.json));
     let old = old.filter(|_| is_changed).map(Wordings::of);

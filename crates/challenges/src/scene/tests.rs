@@ -1,6 +1,6 @@
 //! Checks the layout of every challenge in every room, and the marks in the tables.
 
-use super::{frame, show_server};
+use super::{frame, node_labels, show_server};
 use crate::challenge::Challenge;
 use crate::draw::{Color, Item, Room, Scene};
 use crate::free_play::tests::Game;
@@ -110,6 +110,20 @@ fn the_selected_one_of_nine_servers_shows_its_tables() {
     assert_eq!(title(&scene), "Server A");
     show_server(&mut scene, &game.trace, game.event(), NodeId(4));
     assert_eq!(title(&scene), "Server E");
+}
+
+#[test]
+fn a_label_has_the_name_and_the_state_of_its_node() {
+    let mut game = Game::with_source(Challenge::OrderNumbers, "disk = { a: 1 }; memory = { b: 2 }");
+    let label = |game: &mut Game| node_labels(&game.trace, game.event()).remove(0).1;
+    assert_eq!(label(game.wait(5)), r#"Checkout A is running. Disk: {"a":1}. Memory: {"b":2}."#);
+    assert_eq!(label(game.act("crash.A").wait(1)), r#"Checkout A has crashed. Disk: {"a":1}."#);
+    for &challenge in Challenge::ALL {
+        let game = Game::with_starter(challenge);
+        let (labels, scene) = (node_labels(&game.trace, game.event()), scene(&game, Room::Wide));
+        assert!(scene.node(NodeId(labels.len() as _)).is_none(), "{challenge:?}");
+        assert!(labels.iter().all(|(id, it)| it.starts_with(challenge.name_of(*id))), "{labels:?}");
+    }
 }
 
 #[test]

@@ -16,6 +16,7 @@ const NATIVE: &str = include_str!("../../../../crates/challenges/tests/browser_v
 const TEST: &str = "[data-test=test]";
 const VERDICT: &str = ".write-side [data-test=verdict]";
 const FEED: &str = "[data-test=feed]";
+const NOTES: &str = "[data-test=notes]";
 const NEXT: &str = "[data-test=next-challenge]";
 /// JavaScript for the editor's shadow root.
 const EDITOR: &str = "document.querySelector('[data-test=editor]')?.shadowRoot";
@@ -32,8 +33,15 @@ fn wait_in_editor(page: &Page, css: &str, text: &str) {
     page.wait_until(text, &format!("{all}.some(it => it.textContent.includes({}))", json!(text)));
 }
 
-fn wait_code(page: &Page, text: &str) {
+pub fn wait_code(page: &Page, text: &str) {
     wait_in_editor(page, ".cm-content", text);
+}
+
+/// Waits until a note contains `text`, both under its line and in the list for screen readers.
+fn wait_note(page: &Page, text: &str) {
+    page.wait_until(text, &format!("{EDITOR}.querySelector('.cm-note [data-text*=\"{text}\"]')"));
+    assert!(page.prop(NOTES, "textContent").is_some_and(|notes| notes.contains(text)));
+    assert_eq!(page.exec(&format!("return {EDITOR}.querySelector('.cm-note').textContent")), "");
 }
 
 fn focus_editor(page: &Page) {
@@ -53,7 +61,7 @@ fn paste(page: &Page, source: &str) {
     ));
 }
 
-fn write(page: &Page, source: &str) {
+pub fn write(page: &Page, source: &str) {
     focus_editor(page);
     paste(page, source);
     wait_code(page, source.lines().next().unwrap_or_default());
@@ -106,7 +114,7 @@ fn errors_appear_at_their_line_as_text() {
     page.wait_text("[data-test=run-status]", "paused");
     page.click("[data-test=step-on]");
     wait_in_editor(&page, ".cm-line.cm-error", "throw");
-    wait_in_editor(&page, ".cm-note", "<b>bold</b>");
+    wait_note(&page, "<b>bold</b>");
     page.wait_text(VERDICT, "Error in the code");
     write(&page, "// Loops.\non(\"pay\", (msg) => {\n  for (;;) {}\n});");
     page.click(TEST);
@@ -139,6 +147,8 @@ fn the_code_that_passed_is_restored_and_an_edit_is_shared() {
         json!(progress)
     ));
     wait_code(&page, "on(");
+    page.click(TEST);
+    wait_verdict(&page, "Restore the code that passed");
     page.click("[data-test=code-menu]");
     page.click("[data-test=restore-passed]");
     wait_code(&page, "disk.receipts");
@@ -155,7 +165,7 @@ fn a_syntax_error_appears_while_typing_and_goes_when_it_is_fixed() {
     let page = open(OPEN);
     write(&page, "// Broken.\ndisk = { total: };");
     wait_in_editor(&page, ".cm-line.cm-error", "total");
-    wait_in_editor(&page, ".cm-note", "SyntaxError");
+    wait_note(&page, "SyntaxError");
     write(&page, "// Fixed.\ndisk = { total: 0 };");
     page.wait_until("no error", &format!("!{EDITOR}.querySelector('.cm-error')"));
     page.assert_no_console_errors();
@@ -272,7 +282,13 @@ fn assert_focus_is_kept(page: &Page) {
 #[test]
 fn a_challenge_is_completed_with_the_keyboard_alone() {
     let page = open(OPEN);
+    page.wait_until("the focus on the task", "document.activeElement.matches('.write-task h2')");
+    page.wait_text(".scene .node title", "is running. Disk:");
     tab_to(&page, "[data-test=editor]");
+    page.wait_text("[data-test=editor-exit]", "Esc, then Tab");
+    tab_to(&page, TEST);
+    assert_eq!(page.count("[data-test=run]"), 0, "passing through the editor changes no code");
+    focus_editor(&page);
     page.press_with(Key::Control, Key::Enter);
     wait_verdict(&page, "Failed in run");
     assert_focus_is_kept(&page);
@@ -334,9 +350,41 @@ fn the_task_and_the_next_button_are_in_view_at_every_size() {
                  span('top', 'bottom') / stage.height) >= 0.85;
              })()",
         );
+        page.wait_until(
+            &format!("labels of 12 px at {size:?}"),
+            "[...document.querySelectorAll('.scene text')].every(it => 12 <=
+               parseFloat(getComputedStyle(it).fontSize) * it.ownerSVGElement.getScreenCTM().a)",
+        );
         show("code");
         assert_in_view(&page, "[data-test=editor]", size);
     }
+    // The editor of a tablet grows, and fits above a keyboard.
+    page.set_viewport(820, 1100);
+    page.click("[data-test=show-run]");
+    focus_editor(&page);
+    page.exec(
+        "Object.defineProperty(visualViewport, 'height', { value: 700, configurable: true });
+         visualViewport.dispatchEvent(new Event('resize'));",
+    );
+    let edge = |css: &str| format!("document.querySelector('{css}').getBoundingClientRect()");
+    let (editor, test) = (edge("[data-test=editor]"), edge(TEST));
+    page.wait_until("a high editor", &format!("{editor}.height > 500 && {test}.bottom <= 700"));
+    page.exec("delete visualViewport.height");
+    page.click(TEST);
+    wait_verdict(&page, "Broken guarantee");
+    for size in [(750, 340), (720, 790)] {
+        page.set_viewport(size.0, size.1);
+        page.exec("document.querySelector('[data-test=write-tabs-result]').click()");
+        assert_in_view(&page, ".write-side [data-test=guarantee]", size);
+        assert_in_view(&page, FEED, size);
+    }
+    page.click("[data-test=write-tabs-run]");
+    page.wait_until(
+        "marks that do not overlap",
+        "(all => all.length > 0 &&
+           all.every((x, at) => all.slice(0, at).every(other => Math.abs(x - other) >= 20))
+         )([...document.querySelectorAll('.live-marks i')].map(it => it.offsetLeft))",
+    );
 }
 
 #[test]

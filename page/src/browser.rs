@@ -1,13 +1,16 @@
 //! Small wrappers around browser APIs. They read the URL fragment, set the tab's title, check
-//! whether the tab is visible, wait for a given time, and read a file.
+//! whether the tab is visible, watch the storage, wait for a given time, and read a file.
 //!
 //! This module imports nothing else from the page.
 
 use js_sys::{Array, Reflect};
 use js_sys::{Promise, Uint8Array};
 use patternscope::link::Link;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::CssStyleSheet;
+use yew::Callback;
 
 /// Returns the global window. Panics in a worker.
 pub fn window() -> web_sys::Window {
@@ -34,6 +37,26 @@ pub fn read_in_tab(key: &str) -> String {
 pub fn write_in_tab(key: &str, text: &str) {
     if let Ok(Some(storage)) = window().session_storage() {
         let _ = storage.set_item(key, text).or_else(|_| storage.remove_item(key));
+    }
+}
+
+/// A listener for changes that other tabs make to the storage. The listener is removed when this
+/// value is dropped.
+pub struct Watcher(Closure<dyn FnMut()>);
+
+impl Watcher {
+    pub fn new(changed: Callback<()>) -> Watcher {
+        let closure = Closure::new(move || changed.emit(()));
+        let _ =
+            window().add_event_listener_with_callback("storage", closure.as_ref().unchecked_ref());
+        Watcher(closure)
+    }
+}
+
+impl Drop for Watcher {
+    fn drop(&mut self) {
+        let function = self.0.as_ref().unchecked_ref();
+        let _ = window().remove_event_listener_with_callback("storage", function);
     }
 }
 
@@ -81,4 +104,9 @@ pub fn adopt_styles(css: &str) {
     if let (Ok(()), Ok(adopted)) = (sheet.replace_sync(css), Reflect::get(&document, &name)) {
         let _ = Reflect::set(&document, &name, &Array::from(&adopted).concat(&Array::of1(&sheet)));
     }
+}
+
+/// Whether the window matches a media query.
+pub fn matches_media(query: &str) -> bool {
+    window().match_media(query).ok().flatten().is_some_and(|query| query.matches())
 }

@@ -1,19 +1,22 @@
 //! The "Grade by hand" cards of the grading page. Each card has one question, its model answer and
-//! the students' written answers. The field for entering points is in `manual_points.rs`.
+//! the students' written answers. The fields for points and comments are in `fields.rs`.
 
 use super::Grading;
-use patternscope::exercise::gradebook::{Gradebook, Status};
+use patternscope::exercise::gradebook::marking::Marked;
+use patternscope::exercise::gradebook::{Grade, Status};
 use patternscope::worksheet::{Item, Kind};
 use yew::html::Scope;
 use yew::prelude::*;
 
 impl Grading {
-    pub(super) fn answers(&self, link: &Scope<Grading>, book: &Gradebook) -> Html {
+    pub(super) fn answers(&self, link: &Scope<Grading>, marked: &Marked) -> Html {
+        let book = &marked.book;
         let question = |(index, (number, item)): (usize, &(usize, Item))| {
             let students = self.listing.students(book);
-            let written = students.filter(|(_, it)| it.grades[index].status == Status::Manual);
+            let is_written = |it: &Grade| it.status == Status::Manual && !it.answer.is_empty();
+            let written = students.filter(|(_, it)| is_written(&it.grades[index]));
             let rows: Vec<Html> =
-                written.map(|(at, _)| self.answer(link, book, at, index)).collect();
+                written.map(|(at, _)| self.answer(link, marked, at, index)).collect();
             (!rows.is_empty()).then(|| html! {
                 <section class="card by-hand" data-test="mark-answers">
                     <p class="eyebrow">{ "Grade by hand" }</p>
@@ -25,21 +28,19 @@ impl Grading {
                     }
                     <ul>{ for rows }</ul>
                     { self.listing.pager(link, book) }
-                    <p class="hint">{ "Your points go into the saved files. Save them before you \
-                        close this tab." }</p>
                 </section>
             })
         };
         book.items.iter().enumerate().filter_map(question).collect()
     }
 
-    fn answer(&self, link: &Scope<Grading>, book: &Gradebook, at: usize, index: usize) -> Html {
-        let student = &book.students[at];
+    fn answer(&self, link: &Scope<Grading>, marked: &Marked, at: usize, index: usize) -> Html {
+        let student = &marked.book.students[at];
         html! {
             <li key={at}>
                 <b>{ student.label() }</b>
                 <blockquote>{ &student.grades[index].answer }</blockquote>
-                { self.manual_points.field(link, book, at, index) }
+                { self.fields(link, marked, at, index) }
             </li>
         }
     }

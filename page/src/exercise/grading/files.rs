@@ -1,54 +1,119 @@
-//! File input and output on the grading page: reads the chosen files unless they are too large, and
-//! saves downloads such as `grades.csv`. The size limit and the downloads' contents come from
+//! Takes in the files that were read, which may be hand-ins, a worksheet or a saved marking, and
+//! saves downloads such as `grades.csv`. Their contents come from
 //! `crates/course/src/exercise/gradebook/`.
 
-use super::{Grading, Msg, State};
-use crate::browser::read_file;
+use super::form::Choice;
+use super::uploads::too_large;
+use super::{Grading, Msg, Question, State};
+use crate::browser::window;
+use crate::clipboard::copy;
 use crate::save::save_text;
-use patternscope::encoding::text_of;
 use patternscope::exercise::gradebook::BYTES_MAX;
-use web_sys::File;
+use patternscope::exercise::gradebook::marking::{Attachment, Marking};
+use patternscope::worksheet::Worksheet;
 use yew::prelude::*;
 
-/// A file that can be saved.
+/// Something that can be saved or copied. A number is the index of a student.
 #[derive(Copy, Clone)]
 pub enum Export {
+    /// The whole marking, which can be opened again.
+    Marking,
     /// One row per student.
     Students,
     /// One row per hand-in.
     HandIns,
-    /// Gradescope's results for the student with this index.
     Gradescope(usize),
+    Feedback(usize),
+    CopyFeedback(usize),
+}
+
+/// The part of the page that shows a status message.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub enum Place {
+    Form,
+    Table,
+    Details,
 }
 
 impl Grading {
-    pub(super) fn read(&mut self, ctx: &Context<Self>, files: Vec<File>) -> Result<(), String> {
-        self.error = None;
-        let attached: usize = self.inputs.files.iter().map(|file| file.text.len()).sum();
-        if attached as f64 + files.iter().map(|file| file.size()).sum::<f64>() > BYTES_MAX as f64 {
-            return Err(format!("the files are larger than {} MB together", BYTES_MAX >> 20));
+    /// Takes in `files`. One that cannot be used is an error, but does not hold up the others.
+    pub(super) fn take(
+        &mut self,
+        ctx: &Context<Self>,
+        choice: Choice,
+        files: Vec<Attachment>,
+    ) -> Result<(), String> {
+        if files.is_empty() {
+            return Err("there are no files to read in what you chose".to_string());
         }
+        let (mut result, mut inputs, mut opened) = (Ok(()), self.desk.marking.inputs.clone(), None);
         for file in files {
-            let (link, position, name) = (ctx.link().clone(), self.files_chosen, file.name());
-            self.files_chosen += 1;
-            read_file(&file, move |bytes| {
-                let read = |bytes: Vec<u8>| Msg::Read(position, name, text_of(&bytes));
-                link.send_message(bytes.map_or_else(Msg::Unreadable, read));
-            });
+            // A folder holds students' uploads, which must not replace the lecturer's work.
+            let (name, is_loose) = (&file.path, !file.path.contains('/'));
+            match &file.text {
+                Err(why) if is_loose => result = Err(format!("“{name}” was not opened: {why}")),
+                Ok(text) if is_loose && (choice == Choice::Marking || Marking::is_file(text)) => {
+                    match Marking::from_file(text) {
+                        Ok(marking) => opened = Some((name.clone(), marking)),
+                        Err(why) => result = Err(format!("“{name}” was not opened: {why}")),
+                    }
+                }
+                Ok(text) if is_loose && Worksheet::is_file(text) => inputs.tasks = text.to_string(),
+                _ => inputs.attach(file),
+            }
         }
-        Ok(())
+        if inputs.size() > BYTES_MAX {
+            return Err(too_large());
+        }
+        self.change(|it| *it = inputs);
+        if let Some((name, marking)) = opened {
+            if self.desk.marking.is_empty() || self.desk.marking == marking {
+                self.replace(ctx, marking);
+            } else {
+                self.question = Some(Question::Open(name, Box::new(marking)));
+            }
+        }
+        result
     }
 
-    pub(super) fn save(&mut self, export: Export) {
-        let State::Done(grader, book) = &self.state else { return };
-        self.save_status = match export {
-            Export::Students => save_text("grades.csv", "text/csv", &book.csv()),
+    pub(super) fn save(&mut self, ctx: &Context<Self>, export: Export) {
+        const JSON: &str = "application/json";
+        if let Export::Marking = export {
+            let status = save_text("marking.json", JSON, &self.desk.marking.to_file());
+            self.status = Some((Place::Form, status));
+        }
+        let State::Done(grader, marked) = &self.state else { return };
+        let (book, marks) = (&marked.book, &self.desk.marking.marks);
+        let feedback = |at| {
+            let address = window().location().href().unwrap_or_default();
+            let site = address.split('#').next().unwrap_or_default();
+            book.feedback(at, &marked.comments(marks, at), grader.title(), site)
+        };
+        self.status = Some(match export {
+            Export::Marking => return,
+            Export::Students => {
+                (Place::Table, save_text("grades.csv", "text/csv", &marked.csv(marks)))
+            }
             Export::HandIns => {
-                save_text("marks.csv", "text/csv", &grader.hand_ins_csv().unwrap_or_default())
+                let table = grader.hand_ins_csv().unwrap_or_default();
+                (Place::Table, save_text("marks.csv", "text/csv", &table))
             }
             Export::Gradescope(at) => {
-                save_text("results.json", "application/json", &book.gradescope(at))
+                let results = book.gradescope_with(at, &marked.comments(marks, at));
+                (Place::Details, save_text("results.json", JSON, &results))
             }
-        };
+            Export::Feedback(at) => {
+                let name = format!("feedback-{}.txt", book.students[at].file_stem());
+                (Place::Details, save_text(&name, "text/plain", &feedback(at)))
+            }
+            Export::CopyFeedback(at) => {
+                return copy(&feedback(at), ctx.link().callback(Msg::Copied));
+            }
+        });
+    }
+
+    /// Returns the status message of the last download, if it belongs in `place`.
+    pub(super) fn status_of(&self, place: Place) -> &str {
+        self.status.as_ref().filter(|it| it.0 == place).map_or("", |it| &it.1)
     }
 }

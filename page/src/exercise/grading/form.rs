@@ -1,20 +1,33 @@
 //! The form on the grading page, where the lecturer pastes or attaches the exercises and the
-//! hand-ins. It has "Grade the class" with a progress bar, "Clear" with a confirmation, and a
-//! warning if the browser cannot store everything.
+//! hand-ins. It has "Grade the class" with a progress bar. `storage.rs` adds the buttons that save,
+//! open and clear the marking.
 
 use super::results::summary;
-use super::{Attachment, Grading, Msg, State};
+use super::uploads::chosen;
+use super::{Grading, Msg, State};
 use crate::widgets::icon::icon;
 use crate::widgets::progress_bar::ProgressBar;
-use web_sys::{File, FileList, HtmlInputElement, HtmlTextAreaElement};
+use patternscope::exercise::gradebook::marking::Attachment;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
 const TASKS_EXAMPLE: &str = "quorum?exercise=stale-read\nlease?exercise=old-price.assigned";
 const LIST_EXAMPLE: &str = "Name,Student ID,Link\nAda,s1001,https://…/#/quorum?exercise=…";
 
+/// The button with which files were chosen. A worksheet or a marking is also recognized by its
+/// content.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub enum Choice {
+    Worksheet,
+    Files,
+    Folder,
+    Marking,
+}
+
 impl Grading {
     pub(super) fn form(&self, link: &Scope<Grading>) -> Html {
+        let inputs = &self.desk.marking.inputs;
         let typed = link.callback(|event: InputEvent| {
             Msg::Tasks(event.target_unchecked_into::<HtmlTextAreaElement>().value())
         });
@@ -31,88 +44,66 @@ impl Grading {
                             { "Links to exercises, one per line, or a worksheet" }
                             <textarea rows="4" wrap="off" spellcheck="false" class="mono"
                                 data-test="mark-exercise" placeholder={TASKS_EXAMPLE}
-                                value={self.inputs.tasks.clone()} oninput={typed} /></label>
+                                value={inputs.tasks.clone()} oninput={typed} /></label>
                         <p class="row">
-                            { file_button(link, "Choose a worksheet's file", "mark-sheet") }
+                            { file_button(link, Choice::Worksheet) }
                             <a href="#/worksheet">{ "Build a worksheet" }</a>
                         </p>
                     </div>
                     <div>
                         <label class="own"><b>{ "2. What students handed in" }</b>
-                            { "A CSV export, or one name and link per line" }
+                            { "A CSV export, a name and a link per line, or code files" }
                             <textarea rows="4" wrap="off" spellcheck="false" class="mono"
                                 data-test="mark-list" placeholder={LIST_EXAMPLE}
                                 ref={self.pasted.clone()} oninput={pasted} /></label>
                         <p class="row">
-                            { file_button(link, "Choose files", "mark-file") }
+                            { file_button(link, Choice::Files) }
+                            { file_button(link, Choice::Folder) }
                             <span class="hint">{ "or drop them on this page" }</span>
                         </p>
-                        <ul class="row attached">
-                            for (at, it) in self.inputs.files.iter().enumerate() {
-                                { file(link, at, it) }
-                            }
-                        </ul>
+                        <ul class="row attached">{ attached(link, &inputs.files) }</ul>
                     </div>
                 </div>
+                if let Some(exercise) = self.offered.clone() {
+                    <p class="notice ask" data-test="mark-offer">
+                        <span>{ "The form has your earlier marking, not the exercise that you came \
+                            from." }</span>
+                        <button class="button small"
+                            onclick={link.callback(move |_| Msg::Tasks(exercise.clone()))}>
+                            { "Use that exercise" }</button>
+                    </p>
+                }
                 <div class="row run">
-                    <button class="button primary" data-test="mark"
+                    <button class="button primary" data-test="mark" disabled={self.reading > 0}
                         onclick={link.callback(toggle)}>
                         { if is_busy { "Stop" } else { "Grade the class" } }</button>
-                    <p role="status" data-test="mark-news">{ self.status() }</p>
+                    <p role="status" data-test="mark-news">{ self.news() }</p>
                     if let State::Grading(grader, _) = &self.state {
                         <ProgressBar label="Grading" fraction={fraction(grader.progress())} />
-                    } else if let State::Testing { progress, .. } = &self.state {
-                        <ProgressBar label="Testing the code" fraction={fraction(*progress)} />
+                    } else if let State::Testing { waiting, count, .. } = &self.state {
+                        <ProgressBar label="Testing the code"
+                            fraction={fraction((count - waiting.len(), *count))} />
                     }
                 </div>
-                if self.inputs.size() > 0 || !self.manual_points.0.is_empty() {
-                    { self.storage_notice(link) }
-                }
                 if let Some(error) = &self.error {
                     <p class="notice bad" role="alert" data-test="mark-error">
                         <span>{ error }</span></p>
                 }
+                { self.keeping(link) }
             </section>
         }
     }
 
-    /// The note on how long the lecturer's work is kept, and a button that clears the work. The
-    /// button asks for confirmation first.
-    fn storage_notice(&self, link: &Scope<Grading>) -> Html {
-        let (class, note) = if self.are_inputs_stored && self.are_points_stored {
-            ("hint", "This tab keeps the list and your points until you close it.")
-        } else {
-            (
-                "notice warn",
-                "The browser cannot store all of this. You can visit other pages of \
-                the lab, but save the grades before you reload or close this tab.",
-            )
-        };
-        html! {
-            <div class="row run">
-                <button class="button small" data-test="mark-clear"
-                    onclick={link.callback(|_| Msg::ToggleClear)}>
-                    { if self.is_asking_to_clear { "Cancel" } else { "Clear" } }</button>
-                if self.is_asking_to_clear {
-                    <button class="button small" data-test="mark-clear-all"
-                        onclick={link.callback(|_| Msg::Clear)}>
-                        { "Clear the form and all your points" }</button>
-                } else {
-                    <p {class} data-test="mark-kept"><span>{ note }</span></p>
-                }
-            </div>
-        }
-    }
-
-    fn status(&self) -> String {
+    fn news(&self) -> String {
         match &self.state {
+            _ if self.reading > 0 => "Reading the files…".to_string(),
             State::Idle => String::new(),
             State::Loading(..) => "Loading the patterns…".to_string(),
             State::Grading(..) => "Grading…".to_string(),
-            State::Testing { progress: (done, all), .. } => {
-                format!("Testing the code: {done} of {all} programs are done.")
+            State::Testing { waiting, count, .. } => {
+                format!("Testing the code: {} of {count} programs are done.", count - waiting.len())
             }
-            State::Done(_, book) => summary(book),
+            State::Done(_, marked) => summary(&marked.book),
         }
     }
 }
@@ -121,30 +112,53 @@ fn fraction((done, all): (usize, usize)) -> f64 {
     done as f64 / all.max(1) as f64
 }
 
-pub(super) fn files(list: Option<FileList>) -> Vec<File> {
-    list.iter().flat_map(|all| (0..all.length()).filter_map(|at| all.item(at))).collect()
-}
-
-/// A button for choosing files. A worksheet is recognized by its content, whichever button is used.
-fn file_button(link: &Scope<Grading>, label: &'static str, test: &'static str) -> Html {
-    let onchange = link.callback(|event: Event| {
+/// A button for choosing files.
+pub(super) fn file_button(link: &Scope<Grading>, choice: Choice) -> Html {
+    let (label, test) = match choice {
+        Choice::Worksheet => ("Choose a worksheet's file", "mark-sheet"),
+        Choice::Files => ("Choose files", "mark-file"),
+        Choice::Folder => ("Choose a folder", "mark-folder"),
+        Choice::Marking => ("Open a saved marking", "mark-saved"),
+    };
+    let onchange = link.callback(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        let chosen = files(field.files());
+        let sources = chosen(field.files());
         // Clear the input, so that the same file can be chosen again.
         field.set_value("");
-        Msg::Files(chosen)
+        Msg::Files(choice, sources)
     });
+    let is_marking = choice == Choice::Marking;
     html! {
-        <label class="button">{ label }
-            <input class="hidden" type="file" multiple=true data-test={test} {onchange} /></label>
+        <label class={classes!("button", is_marking.then_some("small"))}>{ label }
+            <input class="hidden" type="file" multiple={!is_marking} data-test={test} {onchange}
+                webkitdirectory={choice == Choice::Folder} /></label>
     }
 }
 
-fn file(link: &Scope<Grading>, at: usize, file: &Attachment) -> Html {
-    html! {
-        <li class="chip" data-test="mark-attached">{ &file.name }
-            <button class="button square small bare" aria-label={format!("Remove {}", file.name)}
-                onclick={link.callback(move |_| Msg::Remove(at))}>{ icon("cross") }</button>
-        </li>
-    }
+/// A chip for each attached file or folder.
+fn attached(link: &Scope<Grading>, files: &[Attachment]) -> Html {
+    let mut start = 0;
+    let chip = |group: &[Attachment]| {
+        let (range, path) = (start..start + group.len(), &group[0].path);
+        start = range.end;
+        let name = match (folder(path), group.len()) {
+            (None, _) => path.clone(),
+            (Some(folder), 1) => format!("{folder} (1 file)"),
+            (Some(folder), count) => format!("{folder} ({count} files)"),
+        };
+        html! {
+            <li class="chip" data-test="mark-attached">{ &name }
+                <button class="button square small bare" aria-label={format!("Remove {name}")}
+                    onclick={link.callback(move |_| Msg::Remove(range.clone()))}>
+                    { icon("cross") }</button>
+            </li>
+        }
+    };
+    let groups =
+        files.chunk_by(|a, b| folder(&a.path).is_some_and(|it| folder(&b.path) == Some(it)));
+    groups.map(chip).collect()
+}
+
+fn folder(path: &str) -> Option<&str> {
+    Some(path.split_once('/')?.0)
 }

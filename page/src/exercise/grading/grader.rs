@@ -3,29 +3,30 @@
 //! `crates/course/src/exercise/gradebook/`.
 
 use super::results::Listing;
+use super::storage::Browser;
 use super::{Grading, Msg, State};
 use crate::chunks::{missing_chunk, when_loaded};
 use crate::code;
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
-use patternscope::exercise::gradebook::{Grader, Ids, Plan};
+use patternscope::exercise::gradebook::marking::Attachment;
+use patternscope::exercise::gradebook::{Grader, Plan, Upload};
 use patternscope::link::Link;
 use patternscope::session::code_grading::Tested;
-use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// Main-thread time slice, in ms.
 const SLICE_MS: f64 = 12.0;
 
 impl Grading {
-    pub(super) fn start(&mut self, ctx: &Context<Self>, ids: Ids) -> Result<(), String> {
-        (self.state, self.error, self.inputs.ids) = (State::Idle, None, ids);
-        self.pass += 1;
-        self.save_status.clear();
-        if self.inputs.tasks.trim().is_empty() {
+    pub(super) fn start(&mut self, ctx: &Context<Self>) -> Result<(), String> {
+        (self.state, self.error, self.status) = (State::Idle, None, None);
+        (self.pass, self.is_outdated) = (self.pass + 1, false);
+        let tasks = &self.desk.marking.inputs.tasks;
+        if tasks.trim().is_empty() {
             return Err("first paste the link of an exercise, or choose a worksheet's file".into());
         }
-        let plan = Plan::parse(&self.inputs.tasks)?;
+        let plan = Plan::parse(tasks)?;
         let patterns = plan.patterns(&self.catalog);
         self.state = State::Loading(plan, patterns);
         self.load(ctx)
@@ -42,42 +43,48 @@ impl Grading {
             when_loaded(&chunk, move |is_loaded| link.send_message(Msg::Loaded(pass, is_loaded)));
             return Ok(());
         }
-        let mut grader = Grader::new(&self.catalog, plan.clone(), self.inputs.ids.clone())?;
-        let pasted = self.pasted.cast::<HtmlTextAreaElement>().map(|field| field.value());
-        grader.load(pasted.unwrap_or_default());
-        for file in &self.inputs.files {
-            grader.load_file(&file.name, &file.text)?;
-        }
+        let inputs = &self.desk.marking.inputs;
+        let mut grader = Grader::new(&self.catalog, plan.clone(), inputs.ids.clone())?;
+        grader.load(inputs.pasted.to_string());
+        let upload = |Attachment { path, text }: &Attachment| Upload {
+            path: path.clone(),
+            text: text.clone().map(|text| text.to_string()),
+        };
+        let uploads: Vec<Upload> = inputs.files.iter().map(upload).collect();
+        self.reports = grader.load_files(&uploads, code::pack)?;
         self.state = State::Grading(Box::new(grader), None);
         self.slice(ctx)
     }
 
-    fn start_tests(&mut self, ctx: &Context<Self>, links: &[Link]) {
+    fn start_tests(&mut self, ctx: &Context<Self>, waiting: Vec<Link>) {
         if let State::Grading(grader, _) = std::mem::replace(&mut self.state, State::Idle) {
             let pass = self.pass;
             let notify =
                 ctx.link().callback(move |it: Option<_>| Msg::Tested(pass, it.map(Box::new)));
-            let _tests = code::test_class(links, &notify);
-            self.state = State::Testing { grader, progress: (0, links.len()), _tests };
+            let _tests = code::test_class(&waiting, &notify);
+            self.state = State::Testing { grader, count: waiting.len(), waiting, _tests };
         }
     }
 
-    /// Stores the result of a test, and goes on grading after the last.
+    /// Stores the result of a test, and goes on grading after the last. If a test could not run,
+    /// the remaining code is left to the lecturer.
     pub(super) fn record_test(
         &mut self,
         ctx: &Context<Self>,
         result: Option<Box<(Link, Tested)>>,
     ) -> Result<(), String> {
-        let State::Testing { grader, progress: (done, all), .. } = &mut self.state else {
-            return Ok(());
-        };
-        let (link, tested) = *result
-            .ok_or("the JavaScript engine could not be loaded, so the code cannot be tested")?;
-        grader.record_test(&link, &tested);
-        *done += 1;
-        if done == all
+        let State::Testing { grader, waiting, .. } = &mut self.state else { return Ok(()) };
+        if let Some((link, tested)) = result.map(|it| *it) {
+            waiting.retain(|it| *it != link);
+            self.desk.record_test(grader, &link, tested);
+        } else {
+            let why = "The code was not tested: the JavaScript engine could not be loaded.";
+            waiting.drain(..).for_each(|link| grader.record_test(&link, &Tested::ungraded(why)));
+        }
+        if waiting.is_empty()
             && let State::Testing { grader, .. } = std::mem::replace(&mut self.state, State::Idle)
         {
+            self.desk.store_tests(&Browser::Device);
             self.state = State::Grading(grader, None);
         }
         self.slice(ctx)
@@ -89,8 +96,13 @@ impl Grading {
         let start = Date::now();
         while grader.advance(&self.catalog)? {
             let untested = grader.take_untested();
+            let untested = if untested.is_empty() {
+                untested
+            } else {
+                self.desk.reuse_tests(grader, untested)
+            };
             if !untested.is_empty() {
-                self.start_tests(ctx, &untested);
+                self.start_tests(ctx, untested);
                 return Ok(());
             }
             if Date::now() - start >= SLICE_MS {
@@ -99,12 +111,16 @@ impl Grading {
                 return Ok(());
             }
         }
-        let book = self.manual_points.applied_to(grader.gradebook(self.inputs.repeats));
-        if book.students.is_empty() {
-            return Err("there are no hand-ins. Paste them, or choose a file".to_string());
+        let marking = &mut self.desk.marking;
+        let marked = marking.marks.apply(grader, marking.inputs.repeats);
+        if marked.book.students.is_empty() {
+            let reports = self.reports.join(" ");
+            return Err(format!("{reports} There are no hand-ins. Paste them, or choose a file")
+                .trim()
+                .into());
         }
         if let State::Grading(grader, _) = std::mem::replace(&mut self.state, State::Idle) {
-            self.state = State::Done(grader, book);
+            self.state = State::Done(grader, Box::new(marked));
         }
         self.listing = Listing::default();
         Ok(())

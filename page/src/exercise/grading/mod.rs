@@ -1,6 +1,7 @@
 //! The grading page, "Mark hand-ins", which turns students' solutions into a gradebook. It accepts
-//! dropped files, including a worksheet. If the lecturer opens it from an exercise, it prefills the
-//! form with that exercise. The page's title and introduction are in `src/guide/page_list.rs`.
+//! dropped files and folders, including a worksheet or a saved marking. If the lecturer opens it
+//! from an exercise, it offers that exercise. The page's title and introduction are in
+//! `src/guide/page_list.rs`.
 //!
 //! Grading runs in the browser, and nothing is uploaded.
 //!
@@ -11,31 +12,36 @@
 //! 3. It shows the results and the answers to grade by hand, and offers the files for download.
 
 mod answers;
+mod details;
+mod fields;
 mod files;
 mod form;
 mod grader;
-mod manual_points;
 mod results;
 mod storage;
+mod uploads;
 
+use crate::browser::{Watcher, adopt_styles};
 use crate::context::AppContext;
 use crate::text::capitalize;
+use files::{Export, Place};
+use form::Choice;
 use gloo_timers::callback::Timeout;
-use manual_points::ManualPoints;
-use patternscope::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Repeats};
+use patternscope::exercise::gradebook::marking::{Attachment, Desk, Inputs, Marked, Marking};
+use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats};
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::session::code_grading::Tested;
-use patternscope::worksheet::Worksheet;
 use results::Listing;
 use std::any::Any;
+use std::ops::Range;
 use std::rc::Rc;
-use storage::{Attachment, Inputs};
-use web_sys::{File, HtmlTextAreaElement};
+use std::sync::Once;
+use storage::Browser;
+use uploads::Source;
+use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
-
-pub use files::Export;
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
@@ -49,20 +55,24 @@ pub enum Msg {
     Tasks(String),
     /// The pasted hand-ins were edited.
     Pasted(String),
-    /// Show the grades again, after a return to this page.
+    /// Grade again with the kept choices.
     Resume,
-    /// Show or hide the question whether to clear everything.
-    ToggleClear,
-    /// Forget the inputs and the lecturer's points.
-    Clear,
+    /// Show a question, or withdraw it.
+    Ask(Option<Question>),
+    /// Do what the question asks.
+    Confirm,
+    /// Another tab has changed the storage.
+    Refresh,
+    /// Store this tab's marking in place of the one on the device.
+    Keep,
+    /// Show the marking on the device in place of this tab's.
+    Switch,
     /// Files were chosen or dropped.
-    Files(Vec<File>),
-    /// A file was read: its position among the chosen files, its name and its text.
-    Read(usize, String, String),
-    /// A file could not be read. Holds the error message.
-    Unreadable(String),
-    /// Forget the file with this index.
-    Remove(usize),
+    Files(Choice, Vec<Source>),
+    /// The files were read. The error is a message for the user.
+    Read(Choice, Result<Vec<Attachment>, String>),
+    /// Forget the files with these indexes.
+    Remove(Range<usize>),
     /// Start grading.
     Grade,
     /// A pattern has finished loading: the number of the grading pass that asked for it, and
@@ -80,10 +90,27 @@ pub enum Msg {
     IdColumn(String),
     /// Change which rows of the results are shown.
     List(Listing),
-    /// The lecturer entered points: the student's index, the item's index and the entered text.
-    SetPoints(usize, usize, String),
+    /// Open another student, and bring the details into view.
+    Step(Listing),
+    /// The lecturer typed in a field of the student and the item with these indexes.
+    Edit(usize, usize, Edit),
     /// Save a file.
     Save(Export),
+    /// Whether the browser has copied the feedback.
+    Copied(bool),
+}
+
+/// The new text of a field.
+pub enum Edit {
+    Points(String),
+    Comment(String),
+}
+
+/// An action that deletes work, and so waits for confirmation.
+pub enum Question {
+    Clear,
+    /// Open the marking from the file with this name.
+    Open(String, Box<Marking>),
 }
 
 enum State {
@@ -95,34 +122,43 @@ enum State {
     /// The grader waits for the tests of the students' code.
     Testing {
         grader: Box<Grader>,
-        /// The number of programs that have been tested, and of all programs.
-        progress: (usize, usize),
+        waiting: Vec<Link>,
+        /// Number of programs, including those that are done.
+        count: usize,
         /// Dropping this cancels the tests.
         _tests: Option<Rc<dyn Any>>,
     },
-    Done(Box<Grader>, Gradebook),
+    Done(Box<Grader>, Box<Marked>),
 }
 
 /// The grading page.
 pub struct Grading {
     catalog: Rc<Catalog>,
-    inputs: Inputs,
+    desk: Desk,
     /// The text area for pasted hand-ins. The text can be very long, so it is not part of the view,
     /// which would compare it on every render.
     pasted: NodeRef,
-    files_chosen: usize,
-    are_inputs_stored: bool,
-    are_points_stored: bool,
-    is_asking_to_clear: bool,
+    details: NodeRef,
+    /// Whether to scroll to the open student's details after the next render.
+    is_stepping: bool,
+    /// Whether the tasks or the hand-ins have changed since grading started.
+    is_outdated: bool,
+    /// The exercise that the user came from, if the form holds other work.
+    offered: Option<String>,
+    /// Number of choices whose files are being read.
+    reading: usize,
+    /// The grader's sentences about files that it could not use.
+    reports: Vec<String>,
+    question: Option<Question>,
     state: State,
     /// The number of the current grading pass. It increases on every start and cancel, so that late
     /// callbacks from an earlier pass can be ignored.
     pass: u32,
-    manual_points: ManualPoints,
     listing: Listing,
     error: Option<String>,
     /// The status message of the last download.
-    save_status: String,
+    status: Option<(Place, String)>,
+    _watcher: Watcher,
 }
 
 impl Component for Grading {
@@ -130,65 +166,71 @@ impl Component for Grading {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Grading {
+        static STYLES: Once = Once::new();
+        STYLES.call_once(|| adopt_styles(include_str!("style.css")));
         let Props { context, exercise } = ctx.props().clone();
-        let (mut inputs, manual_points) = (Inputs::load(), ManualPoints::load());
-        // Prefill the form only if the address names a new exercise. The Back button returns to the
-        // same address as before, and must not undo the lecturer's edits since then.
-        if !exercise.is_empty() && exercise != inputs.opened_with {
-            (inputs.tasks, inputs.is_graded) = (exercise.clone(), false);
+        let mut desk = storage::open();
+        let tasks = &mut desk.marking.inputs.tasks;
+        if tasks.trim().is_empty() && !exercise.is_empty() {
+            tasks.clone_from(&exercise);
+            desk.store_inputs(&Browser::Device);
         }
-        inputs.opened_with = exercise;
+        let is_new = !desk.marking.inputs.tasks.contains(&exercise);
         Grading {
             catalog: context.catalog,
+            desk,
             pasted: NodeRef::default(),
-            files_chosen: inputs.files.last().map_or(0, |file| file.position + 1),
-            are_inputs_stored: inputs.store(),
-            are_points_stored: manual_points.store(),
-            is_asking_to_clear: false,
-            inputs,
+            details: NodeRef::default(),
+            is_stepping: false,
+            is_outdated: false,
+            offered: is_new.then_some(exercise),
+            reading: 0,
+            reports: Vec::new(),
+            question: None,
             state: State::Idle,
             pass: 0,
-            manual_points,
             listing: Listing::default(),
             error: None,
-            save_status: String::new(),
+            status: None,
+            _watcher: Watcher::new(ctx.link().callback(|()| Msg::Refresh)),
         }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
         if is_first {
-            self.show_pasted();
-            if self.inputs.is_graded {
-                ctx.link().send_message(Msg::Resume);
-            }
+            self.resume(ctx);
+        }
+        if std::mem::take(&mut self.is_stepping)
+            && let Some(details) = self.details.cast::<HtmlElement>()
+        {
+            let _ = details.focus();
+            details.scroll_into_view();
         }
     }
 
+    fn destroy(&mut self, _: &Context<Self>) {
+        storage::leave(std::mem::take(&mut self.desk));
+    }
+
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let is_frequent =
-            matches!(msg, Msg::Slice | Msg::Tested(..) | Msg::SetPoints(..) | Msg::List(_));
+        let is_about_files = matches!(msg, Msg::Read(..));
         if let Err(why) = self.handle(ctx, msg) {
             self.error = Some(format!("{}.", capitalize(&why).trim_end_matches('.')));
-            if !matches!(self.state, State::Done(..)) {
+            if !is_about_files {
                 self.state = State::Idle;
             }
-        }
-        let is_graded = !matches!(self.state, State::Idle);
-        if !is_frequent || is_graded != self.inputs.is_graded {
-            self.inputs.is_graded = is_graded;
-            self.are_inputs_stored = self.inputs.store();
         }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let ondrop = ctx.link().batch_callback(|event: DragEvent| {
-            let files = form::files(event.data_transfer()?.files());
+            let sources = uploads::dropped(&event.data_transfer()?);
             // Handle only dropped files. The browser inserts dropped text into the field under the
             // pointer.
-            (!files.is_empty()).then(|| {
+            (!sources.is_empty()).then(|| {
                 event.prevent_default();
-                Msg::Files(files)
+                Msg::Files(Choice::Files, sources)
             })
         });
         html! {
@@ -196,10 +238,11 @@ impl Component for Grading {
                 <article class="guide grading" data-test="marks">
                     <h1>{ Page::Mark.title() }</h1>
                     <p class="lead">{ Page::Mark.description() }</p>
+                    { self.storage_warning(ctx.link()) }
                     { self.form(ctx.link()) }
-                    if let State::Done(grader, book) = &self.state {
-                        { self.results(ctx.link(), grader, book) }
-                        { self.answers(ctx.link(), book) }
+                    if let State::Done(grader, marked) = &self.state {
+                        { self.results(ctx.link(), grader, marked) }
+                        { self.answers(ctx.link(), marked) }
                     }
                 </article>
             </main>
@@ -211,22 +254,47 @@ impl Grading {
     /// Applies `msg`. The error is a message for the user.
     fn handle(&mut self, ctx: &Context<Self>, msg: Msg) -> Result<(), String> {
         match msg {
-            Msg::Tasks(text) => self.inputs.tasks = text,
-            Msg::Pasted(text) => self.inputs.pasted = text.into(),
-            Msg::Resume => self.start(ctx, self.inputs.ids.clone())?,
-            Msg::ToggleClear => self.is_asking_to_clear = !self.is_asking_to_clear,
-            Msg::Clear => self.clear(),
-            Msg::Files(files) => self.read(ctx, files)?,
-            Msg::Read(_, _, text) if Worksheet::is_file(&text) => self.inputs.tasks = text,
-            Msg::Read(position, name, text) => {
-                let at = self.inputs.files.partition_point(|file| file.position < position);
-                self.inputs.files.insert(at, Attachment { position, name, text: text.into() });
+            Msg::Tasks(text) => {
+                self.offered = None;
+                self.change(|inputs| inputs.tasks = text);
             }
-            Msg::Unreadable(why) => self.error = Some(why),
-            Msg::Remove(at) if at < self.inputs.files.len() => drop(self.inputs.files.remove(at)),
-            Msg::Grade => self.start(ctx, Ids::Detect)?,
-            Msg::IdColumn(heading) if heading.is_empty() => self.start(ctx, Ids::Detect)?,
-            Msg::IdColumn(heading) => self.start(ctx, Ids::Column(heading))?,
+            Msg::Pasted(text) => self.change(|inputs| inputs.pasted = text.into()),
+            Msg::Resume => self.start(ctx)?,
+            Msg::Ask(question) => self.question = question,
+            Msg::Confirm => match self.question.take() {
+                Some(Question::Clear) => self.replace(ctx, Marking::default()),
+                Some(Question::Open(_, marking)) => self.replace(ctx, *marking),
+                None => {}
+            },
+            Msg::Refresh => self.refresh(),
+            Msg::Keep => {
+                self.desk.keep(&Browser::Device);
+                Desk::forget_old(&Browser::Tab);
+                self.apply_marks();
+            }
+            Msg::Switch => {
+                self.desk = Desk::load(&Browser::Device);
+                Desk::forget_old(&Browser::Tab);
+                self.resume(ctx);
+            }
+            Msg::Files(choice, sources) => {
+                (self.error, self.reading) = (None, self.reading + 1);
+                ctx.link()
+                    .send_future(async move { Msg::Read(choice, uploads::read(sources).await) });
+            }
+            Msg::Read(choice, files) => {
+                self.reading -= 1;
+                self.take(ctx, choice, files?)?;
+            }
+            Msg::Remove(range) if range.end <= self.desk.marking.inputs.files.len() => {
+                self.change(|inputs| drop(inputs.files.drain(range)));
+            }
+            Msg::Grade => return self.handle(ctx, Msg::IdColumn(String::new())),
+            Msg::IdColumn(heading) => {
+                let ids = if heading.is_empty() { Ids::Detect } else { Ids::Column(heading) };
+                self.change(|inputs| inputs.ids = ids);
+                self.start(ctx)?;
+            }
             Msg::Loaded(pass, true) if pass == self.pass => self.load(ctx)?,
             Msg::Loaded(pass, false) if pass == self.pass => {
                 return Err(
@@ -238,34 +306,79 @@ impl Grading {
             Msg::Slice => self.slice(ctx)?,
             Msg::Cancel => (self.state, self.pass) = (State::Idle, self.pass + 1),
             Msg::Repeats(repeats) => {
-                self.inputs.repeats = repeats;
-                if let State::Done(grader, book) = &mut self.state {
-                    *book = self.manual_points.applied_to(grader.gradebook(repeats));
-                }
+                self.change(|inputs| inputs.repeats = repeats);
+                self.apply_marks();
             }
-            Msg::List(listing) => self.listing = listing,
-            Msg::SetPoints(student, item, typed) => {
-                if let State::Done(_, book) = &mut self.state {
-                    self.manual_points.set(book, student, item, typed);
-                    self.are_points_stored = self.manual_points.store();
-                }
+            Msg::List(listing) => (self.listing, self.status) = (listing, None),
+            Msg::Step(listing) => {
+                (self.listing, self.status, self.is_stepping) = (listing, None, true)
             }
-            Msg::Save(export) => self.save(export),
+            Msg::Edit(student, item, edit) => self.edit((student, item), edit),
+            Msg::Save(export) => self.save(ctx, export),
+            Msg::Copied(is_copied) => {
+                let refusal = "The browser does not allow copying. Save the feedback instead.";
+                self.status =
+                    Some((Place::Details, if is_copied { "Copied." } else { refusal }.into()));
+            }
         }
         Ok(())
     }
 
-    fn show_pasted(&self) {
-        if let Some(field) = self.pasted.cast::<HtmlTextAreaElement>() {
-            field.set_value(&self.inputs.pasted);
+    /// Changes the inputs, and stores them.
+    fn change(&mut self, change: impl FnOnce(&mut Inputs)) {
+        let inputs = &mut self.desk.marking.inputs;
+        let before = inputs.clone();
+        change(inputs);
+        self.is_outdated |= *inputs != Inputs { repeats: inputs.repeats, ..before };
+        self.desk.store_inputs(&Browser::Device);
+    }
+
+    fn edit(&mut self, answer: (usize, usize), edit: Edit) {
+        self.refresh();
+        let State::Done(_, marked) = &mut self.state else { return };
+        marked.edit(&mut self.desk.marking.marks, answer, |mark| match edit {
+            Edit::Points(text) => mark.points = text,
+            Edit::Comment(text) => mark.comment = text,
+        });
+        self.desk.store_marks(&Browser::Device);
+        self.status = None;
+    }
+
+    /// Shows what other tabs have stored.
+    fn refresh(&mut self) {
+        if self.desk.refresh(&Browser::Device) {
+            self.show_pasted();
+            self.apply_marks();
         }
     }
 
-    fn clear(&mut self) {
-        (self.inputs, self.manual_points) = (Inputs::default(), ManualPoints::default());
-        (self.state, self.error, self.is_asking_to_clear) = (State::Idle, None, false);
+    fn apply_marks(&mut self) {
+        if let State::Done(grader, marked) = &mut self.state {
+            let Marking { inputs, marks } = &mut self.desk.marking;
+            **marked = marks.apply(grader, inputs.repeats);
+        }
+    }
+
+    /// Puts `marking` in the place of the current one, here and on the device.
+    fn replace(&mut self, ctx: &Context<Self>, marking: Marking) {
+        self.desk.replace(&Browser::Device, marking);
+        Desk::forget_old(&Browser::Tab);
+        self.resume(ctx);
+    }
+
+    /// Shows a marking that was just loaded, with its grades.
+    fn resume(&mut self, ctx: &Context<Self>) {
+        (self.state, self.error, self.status) = (State::Idle, None, None);
         self.pass += 1;
-        self.are_points_stored = self.manual_points.store();
         self.show_pasted();
+        if self.desk.marking.inputs.is_complete() {
+            ctx.link().send_message(Msg::Resume);
+        }
+    }
+
+    fn show_pasted(&self) {
+        if let Some(field) = self.pasted.cast::<HtmlTextAreaElement>() {
+            field.set_value(&self.desk.marking.inputs.pasted);
+        }
     }
 }

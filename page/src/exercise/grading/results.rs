@@ -1,10 +1,11 @@
-//! The "Grades" table, in pages of `PAGE_SIZE` students. Each student's row expands to explain the
-//! points. With the table come the class average, the save buttons, filters such as "Flagged", and
-//! the selectors "Student IDs" and "Repeated hand-ins".
+//! The "Grades" table, in pages of `PAGE_SIZE` students. Each student's row expands to the details
+//! in `details.rs`. With the table come the class average, the save buttons, filters such as
+//! "Flagged", and the selectors "Student IDs" and "Repeated hand-ins".
 
-use super::manual_points::ManualPoints;
+use super::files::Place;
 use super::{Export, Grading, Msg};
 use crate::widgets::icon::icon;
+use patternscope::exercise::gradebook::marking::Marked;
 use patternscope::exercise::gradebook::{
     Grade, Gradebook, Grader, Ids, Repeats, Status, Student, points_text,
 };
@@ -45,6 +46,16 @@ pub struct Listing {
 }
 
 impl Listing {
+    /// Returns the indexes of the students who pass the filter.
+    pub(super) fn matching(self, book: &Gradebook) -> Vec<usize> {
+        (0..book.students.len()).filter(|at| self.filter.matches(&book.students[*at])).collect()
+    }
+
+    /// Opens the student with index `at`, who has this position among the matching students.
+    pub(super) fn opened(self, position: usize, at: usize) -> Listing {
+        Listing { page: position / PAGE_SIZE, open: Some(at), ..self }
+    }
+
     /// Returns the students on the current page, each with their index in the gradebook.
     pub(super) fn students(self, book: &Gradebook) -> impl Iterator<Item = (usize, &Student)> {
         let matching =
@@ -95,9 +106,23 @@ pub(super) fn summary(book: &Gradebook) -> String {
     text
 }
 
+fn unused(count: usize) -> String {
+    let (marks, verb) = if count == 1 { ("answer", "does") } else { ("answers", "do") };
+    format!(
+        "You gave points or comments for {count} {marks} that {verb} not count here, from another \
+         hand-in or assignment. They are kept, but not applied."
+    )
+}
+
 impl Grading {
-    pub(super) fn results(&self, link: &Scope<Grading>, grader: &Grader, book: &Gradebook) -> Html {
+    pub(super) fn results(&self, link: &Scope<Grading>, grader: &Grader, marked: &Marked) -> Html {
+        let book = &marked.book;
         let save = |export| link.callback(move |_: MouseEvent| Msg::Save(export));
+        let count = book.warnings.len();
+        let (first, more) = book.warnings.split_at(if count > 5 { 3 } else { count });
+        let warning = |text: &String| {
+            html! { <p class="notice warn" data-test="mark-warning"><span>{ text }</span></p> }
+        };
         let heading = |(number, item): &(usize, Item)| {
             html! {
                 <th scope="col" class="points" title={item.title.clone()}>
@@ -110,7 +135,7 @@ impl Grading {
             <section class="card" data-test="grades">
                 <div class="row top-line">
                     <h2>{ "Grades" }</h2>
-                    <span class="hint" role="status">{ &self.save_status }</span>
+                    <span class="hint" role="status">{ self.status_of(Place::Table) }</span>
                     if grader.has_hand_ins_csv() {
                         <button class="button" data-test="save-marks"
                             onclick={save(Export::HandIns)}>
@@ -120,8 +145,21 @@ impl Grading {
                         onclick={save(Export::Students)}>
                         { "Save as CSV" }</button>
                 </div>
-                for warning in &book.warnings {
-                    <p class="notice warn" data-test="mark-warning"><span>{ warning }</span></p>
+                if self.is_outdated {
+                    <p class="notice warn" data-test="mark-changed"><span>
+                        { "The form has changed. Choose Grade the class to update these grades." }
+                    </span></p>
+                }
+                { for first.iter().map(warning) }
+                if !more.is_empty() {
+                    <details class="more-warnings">
+                        <summary>{ format!("{} more warnings", more.len()) }</summary>
+                        { for more.iter().map(warning) }
+                    </details>
+                }
+                if marked.unused > 0 {
+                    <p class="notice warn" data-test="mark-unused">
+                        <span>{ unused(marked.unused) }</span></p>
                 }
                 { self.controls(link, grader, book) }
                 <div class="figures" tabindex="0" role="group" aria-label="Grades by student">
@@ -138,14 +176,19 @@ impl Grading {
                         </tr></thead>
                         <tbody>
                             for (at, _) in self.listing.students(book) {
-                                { self.row(link, book, at) }
+                                <key={at}>
+                                    { self.row(link, book, at) }
+                                    if self.listing.open == Some(at) {
+                                        { self.details(link, grader, marked, at) }
+                                    }
+                                </>
                             }
                         </tbody>
                     </table>
                 </div>
                 { self.listing.pager(link, book) }
                 <p class="hint">
-                    { "Choose a name to see the reasons or to change any points." }
+                    { "Choose a name to read the hand-in, and to give points and comments." }
                     if book.students.iter().any(|it| !it.flags.is_empty()) {
                         { " A flag is a reason to look, not proof. A wrong ID can cost points, but \
                             a similarity never does: either hand-in may be the original." }
@@ -172,7 +215,7 @@ impl Grading {
         let on_rule = link.batch_callback(move |event| value(event).parse().ok().map(Msg::Repeats));
         let rule = |(rule, name): (Repeats, &'static str)| {
             html! {
-                <option value={name} selected={rule == self.inputs.repeats}>
+                <option value={name} selected={rule == self.desk.marking.inputs.repeats}>
                     { format!("the {name} counts") }</option>
             }
         };
@@ -184,6 +227,7 @@ impl Grading {
                     { heading }</option>
             }
         };
+        let is_detected = self.desk.marking.inputs.ids == Ids::Detect;
         let filters = [
             (Filter::All, "All"),
             (Filter::Flagged, "Flagged"),
@@ -196,7 +240,7 @@ impl Grading {
                     <label>{ "Student IDs " }
                         <select data-test="mark-ids"
                             onchange={link.callback(move |it| Msg::IdColumn(value(it)))}>
-                            if book.id_heading.is_none() || self.inputs.ids != Ids::Detect {
+                            if book.id_heading.is_none() || !is_detected {
                                 <option value=""
                                     selected={book.id_heading.is_none()}>{ "detect" }</option>
                             }
@@ -226,31 +270,28 @@ impl Grading {
         let notes = if shows_reasons { book.reasons(student) } else { student.remarks.clone() };
         let cell = |(grade, (number, _)): (&Grade, &(usize, Item))| points(grade, *number);
         html! {
-            <>
-                <tr data-test="mark-row">
-                    <th scope="row">
-                        <button class="plain" aria-expanded={is_open.to_string()} {onclick}>
-                            { student.label() }</button>
-                        if !student.name.is_empty() && student.id != student.name.to_lowercase() {
-                            <small>{ &student.id }</small>
-                        }
-                    </th>
-                    { for student.grades.iter().zip(&book.items).map(cell) }
-                    if book.items.len() > 1 {
-                        <td class="points"><b data-test="mark-total">
-                            { points_text(student.total()) }</b></td>
+            <tr data-test="mark-row">
+                <th scope="row">
+                    <button class="plain" aria-expanded={is_open.to_string()} {onclick}>
+                        { student.label() }</button>
+                    if !student.name.is_empty() && student.id != student.name.to_lowercase() {
+                        <small>{ &student.id }</small>
                     }
-                    <td class="notes">
-                        for flag in &student.flags {
-                            <p class="notice warn" data-test="mark-flag"><span>{ flag }</span></p>
-                        }
-                        for note in notes {
-                            <p class="hint">{ note }</p>
-                        }
-                    </td>
-                </tr>
-                if is_open { { details(link, &self.manual_points, book, at) } }
-            </>
+                </th>
+                { for student.grades.iter().zip(&book.items).map(cell) }
+                if book.items.len() > 1 {
+                    <td class="points"><b data-test="mark-total">
+                        { points_text(student.total()) }</b></td>
+                }
+                <td class="notes">
+                    for flag in &student.flags {
+                        <p class="notice warn" data-test="mark-flag"><span>{ flag }</span></p>
+                    }
+                    for note in notes {
+                        <p class="hint">{ note }</p>
+                    }
+                </td>
+            </tr>
         }
     }
 }
@@ -281,44 +322,5 @@ fn points(grade: &Grade, number: usize) -> Html {
                 </a>
             }
         </td>
-    }
-}
-
-/// The row below a student, with the reason for each item and a field to change its points.
-fn details(
-    link: &Scope<Grading>,
-    manual_points: &ManualPoints,
-    book: &Gradebook,
-    at: usize,
-) -> Html {
-    let item = |(index, (number, item)): (usize, &(usize, Item))| {
-        let grade = &book.students[at].grades[index];
-        html! {
-            <li>
-                <b>{ format!("{number}. {}", item.title) }</b>
-                <p>
-                    { grade.explanation() }
-                    if grade.line > 0 {
-                        <span class="soft">{ format!(" Line {}. ", grade.line) }</span>
-                    }
-                    if !grade.link.is_empty() {
-                        <a href={format!("#/{}", grade.link)} target="_blank" rel="noopener">
-                            { "Open the run" }</a>
-                    }
-                </p>
-                if !grade.answer.is_empty() { <blockquote>{ &grade.answer }</blockquote> }
-                { manual_points.field(link, book, at, index) }
-            </li>
-        }
-    };
-    html! {
-        <tr class="details" data-test="mark-details">
-            <td colspan={(book.items.len() + 3).to_string()}>
-                <ul>{ for book.items.iter().enumerate().map(item) }</ul>
-                <button class="button small" data-test="save-results"
-                    onclick={link.callback(move |_| Msg::Save(Export::Gradescope(at)))}>
-                    { "Save results.json for Gradescope" }</button>
-            </td>
-        </tr>
     }
 }

@@ -1,141 +1,157 @@
-//! Keeps the grading form's inputs, and the points that the lecturer has entered by hand, until the
-//! browser tab is closed. Inputs that are larger than `STORED_MAX` do not survive a reload.
+//! Connects the marking to the browser's storage, and says how much of it the device keeps. The
+//! rules are in `crates/course/src/exercise/gradebook/marking/desk.rs`.
 //!
-//! The inputs and points stay in memory while the user visits other pages. To survive a reload,
-//! they are also written to `sessionStorage` if they fit. They are never written to `localStorage`,
-//! because they are student data.
+//! A marking that the device does not keep stays in memory while the user visits other pages.
 
-use super::manual_points::ManualPoints;
+use super::files::Place;
+use super::form::{Choice, file_button};
+use super::{Export, Grading, Msg, Question};
 use crate::browser::window;
-use patternscope::exercise::gradebook::{Ids, Repeats};
-use serde_json::{Value, json};
+use patternscope::exercise::gradebook::marking::{Desk, Kept, Store};
 use std::cell::RefCell;
-use std::rc::Rc;
 use web_sys::Storage;
-
-const INPUTS_KEY: &str = "patternscope-grading-inputs";
-const POINTS_KEY: &str = "patternscope-grading-points";
-/// Maximum size of the inputs in `sessionStorage`, in bytes. It leaves room for the points.
-const STORED_MAX: usize = 2 << 20;
+use yew::html::Scope;
+use yew::prelude::*;
 
 thread_local! {
-    static INPUTS: RefCell<Option<Inputs>> = const { RefCell::new(None) };
-    static POINTS: RefCell<Option<ManualPoints>> = const { RefCell::new(None) };
+    static UNSAVED: RefCell<Option<Desk>> = const { RefCell::new(None) };
 }
 
-/// A file of hand-ins.
-#[derive(Clone)]
-pub(super) struct Attachment {
-    /// The file's position in the order in which the user chose the files. The list is sorted by
-    /// it, because the browser may finish reading the files in any order.
-    pub(super) position: usize,
-    pub(super) name: String,
-    pub(super) text: Rc<str>,
+pub(super) enum Browser {
+    /// Local storage.
+    Device,
+    /// Session storage.
+    Tab,
 }
 
-/// Everything that is needed to grade the class again.
-#[derive(Clone, Default)]
-pub(super) struct Inputs {
-    /// The exercise in the grading page's address when that page was last opened. May be empty.
-    pub(super) opened_with: String,
-    pub(super) tasks: String,
-    pub(super) pasted: Rc<str>,
-    pub(super) files: Vec<Attachment>,
-    pub(super) ids: Ids,
-    pub(super) repeats: Repeats,
-    /// Whether the grades were shown, so that they are shown again on return.
-    pub(super) is_graded: bool,
+impl Browser {
+    fn storage(&self) -> Option<Storage> {
+        match self {
+            Browser::Device => window().local_storage().ok()?,
+            Browser::Tab => window().session_storage().ok()?,
+        }
+    }
 }
 
-impl Inputs {
-    /// Returns the inputs that this tab has kept.
-    pub(super) fn load() -> Inputs {
-        let from_storage = || Inputs::from_json(&read(INPUTS_KEY)?);
-        INPUTS.with_borrow(Clone::clone).or_else(from_storage).unwrap_or_default()
+impl Store for Browser {
+    fn get(&self, key: &str) -> Option<String> {
+        self.storage()?.get_item(key).ok()?
     }
 
-    /// Keeps the inputs, and returns whether they will survive a reload.
-    pub(super) fn store(&self) -> bool {
-        INPUTS.set(Some(self.clone()));
-        let size = self.size();
-        write(INPUTS_KEY, (1..=STORED_MAX).contains(&size).then(|| self.to_json())) || size == 0
+    fn set(&self, key: &str, text: Option<&str>) -> bool {
+        let Some(storage) = self.storage() else { return false };
+        text.map_or_else(|| storage.remove_item(key), |text| storage.set_item(key, text)).is_ok()
+    }
+}
+
+/// Returns the marking with which the page opens.
+pub(super) fn open() -> Desk {
+    let Some(mut desk) = UNSAVED.take() else { return Desk::open(&Browser::Device, &Browser::Tab) };
+    desk.refresh(&Browser::Device);
+    desk
+}
+
+/// Holds `desk` for a return to the page, unless the device keeps it.
+pub(super) fn leave(desk: Desk) {
+    UNSAVED.set(Some(desk).filter(|desk| desk.kept() != Kept::All));
+}
+
+impl Grading {
+    /// The buttons that save, open and clear the marking, and the note on where it is kept.
+    pub(super) fn keeping(&self, link: &Scope<Grading>) -> Html {
+        let has_work = !self.desk.marking.is_empty();
+        html! {
+            <>
+                <div class="row keeping">
+                    if has_work {
+                        <button class="button small" data-test="save-marking"
+                            onclick={link.callback(|_| Msg::Save(Export::Marking))}>
+                            { "Save marking as a file" }</button>
+                    }
+                    { file_button(link, Choice::Marking) }
+                    if has_work {
+                        <button class="button small" data-test="mark-clear"
+                            onclick={link.callback(|_| Msg::Ask(Some(Question::Clear)))}>
+                            { "Clear" }</button>
+                    }
+                    if has_work && self.desk.kept() == Kept::All {
+                        <p class="hint" data-test="mark-kept">{ "The hand-ins, points and comments \
+                            are kept in this browser on this device, until you clear them." }</p>
+                    }
+                    <span class="hint" role="status">{ self.status_of(Place::Form) }</span>
+                </div>
+                if let Some(question) = &self.question { { confirmation(link, question) } }
+            </>
+        }
     }
 
-    /// Returns the size of the texts and files, in bytes.
-    pub(super) fn size(&self) -> usize {
-        let files: usize = self.files.iter().map(|it| it.name.len() + it.text.len()).sum();
-        self.tasks.len() + self.pasted.len() + files
-    }
-
-    fn to_json(&self) -> Value {
-        let files: Vec<Value> = self.files.iter().map(|it| json!([it.name, &*it.text])).collect();
-        let column = if let Ids::Column(heading) = &self.ids { Some(heading) } else { None };
-        json!({
-            "opened_with": self.opened_with,
-            "tasks": self.tasks,
-            "pasted": &*self.pasted,
-            "files": files,
-            "column": column,
-            "repeats": self.repeats.name(),
-            "is_graded": self.is_graded,
-        })
-    }
-
-    fn from_json(json: &Value) -> Option<Inputs> {
-        let file = |(position, file): (usize, &Value)| {
-            let (name, text) = (file[0].as_str()?.into(), file[1].as_str()?.into());
-            Some(Attachment { position, name, text })
+    /// The warning that the device does not keep this tab's marking. It stays in view.
+    pub(super) fn storage_warning(&self, link: &Scope<Grading>) -> Html {
+        let (text, keep, other) = match self.desk.kept() {
+            Kept::All => return Html::default(),
+            Kept::NoRoom => (
+                "The browser cannot store all of this. Save the marking as a file before you \
+                 reload or close this tab.",
+                None,
+                None,
+            ),
+            Kept::Replaced => (
+                "Another tab has changed the marking on this device, so this tab's version is no \
+                 longer kept.",
+                Some("Keep this tab's"),
+                Some("Switch to the other tab's"),
+            ),
+            Kept::Cleared => (
+                "The marking was cleared outside this tab, so this device no longer keeps it.",
+                Some("Keep it after all"),
+                Some("Clear it here too"),
+            ),
+            Kept::Unreadable => (
+                "The marking on this device is damaged, or from a newer version of the lab. Until \
+                 you replace it, save your work as a file.",
+                Some("Replace it"),
+                None,
+            ),
         };
-        Some(Inputs {
-            opened_with: json["opened_with"].as_str()?.into(),
-            tasks: json["tasks"].as_str()?.into(),
-            pasted: json["pasted"].as_str()?.into(),
-            files: json["files"].as_array()?.iter().enumerate().map(file).collect::<Option<_>>()?,
-            ids: json["column"].as_str().map_or(Ids::Detect, |it| Ids::Column(it.into())),
-            repeats: json["repeats"].as_str()?.parse().ok()?,
-            is_graded: json["is_graded"].as_bool()?,
-        })
-    }
-}
-
-impl ManualPoints {
-    /// Returns the points that this tab has kept.
-    pub(super) fn load() -> ManualPoints {
-        POINTS.with_borrow(Clone::clone).unwrap_or_else(|| {
-            let (mut points, json) =
-                (ManualPoints::default(), read(POINTS_KEY).unwrap_or_default());
-            for pair in json.as_array().into_iter().flatten() {
-                if let (Some(key), Some(typed)) = (pair[0].as_str(), pair[1].as_str()) {
-                    points.0.insert(key.to_string(), typed.to_string());
+        html! {
+            <div class="notice warn ask pinned" role="alert" data-test="mark-kept">
+                <span>{ text }</span>
+                <button class="button small"
+                    onclick={link.callback(|_| Msg::Save(Export::Marking))}>
+                    { "Save marking as a file" }</button>
+                if let Some(label) = keep {
+                    <button class="button small" data-test="mark-keep"
+                        onclick={link.callback(|_| Msg::Keep)}>{ label }</button>
                 }
-            }
-            points
-        })
-    }
-
-    /// Keeps the points, and returns whether they will survive a reload.
-    pub(super) fn store(&self) -> bool {
-        POINTS.set(Some(self.clone()));
-        let pairs = || self.0.iter().map(|(key, typed)| json!([key, typed])).collect();
-        write(POINTS_KEY, (!self.0.is_empty()).then(pairs)) || self.0.is_empty()
+                if let Some(label) = other {
+                    <button class="button small" data-test="mark-switch"
+                        onclick={link.callback(|_| Msg::Switch)}>{ label }</button>
+                }
+            </div>
+        }
     }
 }
 
-fn storage() -> Option<Storage> {
-    window().session_storage().ok()?
-}
-
-fn read(key: &str) -> Option<Value> {
-    serde_json::from_str(&storage()?.get_item(key).ok()??).ok()
-}
-
-/// Stores `json`, and returns whether it did. If nothing is stored, the old value is removed, so
-/// that a reload never brings back outdated work.
-fn write(key: &str, json: Option<Value>) -> bool {
-    let Some(storage) = storage() else { return false };
-    let is_stored = json.is_some_and(|json| storage.set_item(key, &json.to_string()).is_ok());
-    if !is_stored {
-        let _ = storage.remove_item(key);
+fn confirmation(link: &Scope<Grading>, question: &Question) -> Html {
+    let (text, label) = match question {
+        Question::Clear => (
+            "Delete the hand-ins, points and comments from this device? Files that you have saved \
+             stay."
+                .to_string(),
+            "Delete",
+        ),
+        Question::Open(name, _) => (
+            format!("Opening “{name}” replaces the hand-ins, points and comments on this page."),
+            "Replace",
+        ),
+    };
+    html! {
+        <div class="notice warn ask" role="alert">
+            <span>{ text }</span>
+            <button class="button small" data-test="mark-confirm"
+                onclick={link.callback(|_| Msg::Confirm)}>{ label }</button>
+            <button class="button small" onclick={link.callback(|_| Msg::Ask(None))}>
+                { "Cancel" }</button>
+        </div>
     }
-    is_stored
 }

@@ -95,6 +95,16 @@ fn points_given_by_hand_reach_the_saved_results() {
     page.type_keys("[data-test=mark-points]", "1.5");
     page.click("[data-test=mark]");
     page.click("[data-test=mark-row] button");
+    page.type_keys("[data-test=mark-details] [data-test=mark-comment]", "Good");
+    assert!(save(&page, "save-feedback").contains("Comment: Good"));
+    let file = save(&page, "save-marking");
+    page.click("[data-test=mark-clear]");
+    page.click("[data-test=mark-confirm]");
+    drop_files(&page, &[("cut.json", &file[..file.len() - 9])]);
+    page.wait_text("[data-test=mark-error]", "damaged");
+    drop_files(&page, &[("marking.json", &file)]);
+    page.click("[data-test=mark-row] button");
+    assert!(save(&page, "save-grades").ends_with(",Good\n"));
     let results: Value = serde_json::from_str(&save(&page, "save-results")).expect("JSON");
     assert_eq!([&results["score"], &results["tests"][0]["max_score"]], [&json!(1.5), &json!(2)]);
     page.assert_no_console_errors();
@@ -115,6 +125,9 @@ fn an_error_keeps_what_was_typed_and_a_long_list_is_paged() {
     page.wait_gone("[data-test=mark-error]");
     page.click("[data-test=mark-next]");
     page.wait_text("[data-test=mark-row]", "s50");
+    page.click("[data-test=mark-row] button");
+    page.click("[data-test=mark-next-student]");
+    page.wait_text("[data-test=mark-details] h3", "s51");
     page.assert_no_console_errors();
 }
 
@@ -150,6 +163,7 @@ fn the_list_and_the_points_outlast_another_page_and_a_reload_until_they_are_clea
     page.click("[data-test=mark]");
     page.type_keys("[data-test=mark-points]", "1.5");
     page.wait_text("[data-test=mark-news]", "1.5 of 2");
+    page.exec("sessionStorage.clear()");
     for leave in [visit_the_glossary_and_return, Page::reload] {
         leave(&page);
         page.wait_text("[data-test=mark-news]", "1.5 of 2");
@@ -157,7 +171,7 @@ fn the_list_and_the_points_outlast_another_page_and_a_reload_until_they_are_clea
         assert_eq!(page.prop("[data-test=mark-points]", "value").as_deref(), Some("1.5"));
     }
     page.click("[data-test=mark-clear]");
-    page.click("[data-test=mark-clear-all]");
+    page.click("[data-test=mark-confirm]");
     page.wait_gone("[data-test=grades]");
     assert_eq!(page.prop("[data-test=mark-list]", "value").as_deref(), Some(""));
     let stored = "return JSON.stringify([{ ...sessionStorage }, { ...localStorage }])";

@@ -20,6 +20,12 @@ const TITLE_MAX: usize = 60;
 impl Gradebook {
     /// Returns a CSV file with one row per student.
     pub fn csv(&self) -> String {
+        self.csv_with(&[])
+    }
+
+    /// Like [`Gradebook::csv`], with a last column for each item that has a comment. `comments` has
+    /// one text per student and item.
+    pub(super) fn csv_with(&self, comments: &[Vec<&str>]) -> String {
         let title = |(number, item): &(usize, Item)| {
             let words = item.title.split_whitespace().collect::<Vec<_>>().join(" ");
             format!("{number}. {}", words.chars().take(TITLE_MAX).collect::<String>())
@@ -29,7 +35,17 @@ impl Gradebook {
         head.extend(SUMMARY_COLUMNS.map(str::to_string));
         let manual = self.items.iter().filter(|(_, item)| is_graded_by_hand(item));
         head.extend(manual.map(|(number, _)| format!("answer_{number}")));
-        table(std::iter::once(head).chain(self.students.iter().map(|it| self.record(it))))
+        let mut records: Vec<_> = self.students.iter().map(|it| self.record(it)).collect();
+        for (at, (number, _)) in self.items.iter().enumerate() {
+            if comments.iter().any(|row| !row[at].is_empty()) {
+                head.push(format!("comment_{number}"));
+                records
+                    .iter_mut()
+                    .zip(comments)
+                    .for_each(|(cells, row)| cells.push(row[at].into()));
+            }
+        }
+        table(std::iter::once(head).chain(records))
     }
 
     fn record(&self, student: &Student) -> Vec<String> {
@@ -53,7 +69,9 @@ impl Gradebook {
     pub fn reasons(&self, student: &Student) -> Vec<String> {
         let grades = self.items.iter().zip(&student.grades);
         let lost = grades.filter(|(_, it)| {
-            matches!(it.status, Status::Wrong | Status::Missing) || it.overruled.is_some()
+            matches!(it.status, Status::Wrong | Status::Missing)
+                || it.overruled.is_some()
+                || it.is_stuck()
         });
         let lost: Vec<(usize, String)> =
             lost.map(|((number, _), it)| (*number, it.explanation())).collect();
@@ -96,6 +114,11 @@ impl Grader {
                 let same_as = row.same_as.or(entry.copy_of.filter(|line| *line < row.line));
                 let derived = entry.identity.id.clone().filter(|_| self.checks_ids);
                 let mut cells = Row { same_as, ..row.clone() }.cells();
+                let is_held = attempt.grade.status == Status::Missing && !entry.held.is_empty();
+                if is_held || attempt.grade.is_stuck() {
+                    // The column `solved`.
+                    cells[2].clear();
+                }
                 cells.extend([
                     hand_in.id.clone().or(derived).unwrap_or_default(),
                     entry.copy_of.map(|line| line.to_string()).unwrap_or_default(),

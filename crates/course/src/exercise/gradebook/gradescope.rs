@@ -40,13 +40,23 @@ struct Extra<'b> {
 impl Gradebook {
     /// Returns the `results.json` of the student with this index.
     pub fn gradescope(&self, index: usize) -> String {
+        self.gradescope_with(index, &[])
+    }
+
+    /// Like [`Gradebook::gradescope`], with the lecturer's comment on each item.
+    #[doc(hidden)]
+    pub fn gradescope_with(&self, index: usize, comments: &[&str]) -> String {
         let student = &self.students[index];
-        let results = Results {
+        let mut results = Results {
             score: student.total(),
             output: student.remarks.join("\n"),
             tests: self.items.iter().zip(&student.grades).map(test).collect(),
             extra_data: Extra { student_id: &student.id, flags: &student.flags },
         };
+        for (test, comment) in results.tests.iter_mut().zip(comments).filter(|it| !it.1.is_empty())
+        {
+            test.output.push_str(&format!("\n\nComment: {comment}"));
+        }
         serde_json::to_string(&results).unwrap_or_default() + "\n"
     }
 }

@@ -1,0 +1,143 @@
+//! The JSON format of a marking. A file has the inputs and the marks. A device keeps them as two
+//! such documents, so that typing a comment does not rewrite the hand-ins.
+
+use super::marks::{Key, Mark, Owner};
+use super::{Attachment, Inputs, Marking, Marks};
+use crate::exercise::gradebook::{BYTES_MAX, Ids};
+use serde_json::{Value, json};
+
+/// Maximum size of a marking's file, in bytes.
+const FILE_MAX: usize = 2 * BYTES_MAX;
+
+const FORMAT: &str = "patternscope-marking";
+const VERSION: u64 = 1;
+const DAMAGED: &str = "it is damaged or incomplete";
+
+impl Marking {
+    /// Whether `text` starts like a marking's file.
+    pub fn is_file(text: &str) -> bool {
+        let start = text[..text.floor_char_boundary(100)].trim_start_matches('\u{feff}');
+        start.trim_start().starts_with('{') && start.contains(FORMAT)
+    }
+
+    pub fn to_file(&self) -> String {
+        write(&[("inputs", self.inputs.to_json()), ("marks", self.marks.to_json())])
+    }
+
+    /// Returns an error if a file of `size` bytes is too large to open.
+    pub fn check_size(size: usize) -> Result<(), String> {
+        if size > FILE_MAX {
+            return Err(format!("it is larger than {} MB", FILE_MAX >> 20));
+        }
+        Ok(())
+    }
+
+    /// Parses a marking's file. The error says what is wrong with "it".
+    pub fn from_file(text: &str) -> Result<Marking, String> {
+        Marking::check_size(text.len())?;
+        let json = read(text)?;
+        let parts = Inputs::from_json(&json["inputs"]).zip(Marks::from_json(&json["marks"]));
+        let (inputs, marks) = parts.ok_or(DAMAGED)?;
+        Ok(Marking { inputs, marks })
+    }
+}
+
+/// Returns a document with these parts. It starts with the format's name.
+pub(super) fn write(parts: &[(&str, Value)]) -> String {
+    let mut text = format!("{{\"format\":\"{FORMAT}\",\"version\":{VERSION}");
+    text.extend(parts.iter().map(|(name, json)| format!(",\n\"{name}\":{json}")));
+    text + "}\n"
+}
+
+/// Parses a document, and checks its format and version.
+pub(super) fn read(text: &str) -> Result<Value, &'static str> {
+    let json: Value = serde_json::from_str(text.trim_start_matches('\u{feff}')).unwrap_or_default();
+    match (json["format"] == FORMAT, json["version"].as_u64()) {
+        (true, Some(VERSION)) => Ok(json),
+        (true, Some(version)) if version > VERSION => {
+            Err("it was saved by a newer version of the lab")
+        }
+        _ if Marking::is_file(text) => Err(DAMAGED),
+        _ => Err("it is not a saved marking"),
+    }
+}
+
+fn text(json: &Value) -> Option<String> {
+    json.as_str().map(str::to_string)
+}
+
+impl Inputs {
+    pub(super) fn to_json(&self) -> Value {
+        let file = |Attachment { path, text }: &Attachment| match text {
+            Ok(text) => json!([path, &**text]),
+            Err(why) => json!([path, null, why]),
+        };
+        let files: Vec<Value> = self.files.iter().map(file).collect();
+        let column = if let Ids::Column(heading) = &self.ids { Some(heading) } else { None };
+        json!({
+            "tasks": self.tasks,
+            "pasted": &*self.pasted,
+            "files": files,
+            "column": column,
+            "repeats": self.repeats.name(),
+        })
+    }
+
+    /// Also reads the inputs that versions 0.3 and 0.4 kept in the tab.
+    pub(super) fn from_json(json: &Value) -> Option<Inputs> {
+        let file = |it: &Value| {
+            let content = it[1].as_str().map(|it| Ok(it.into())).or(text(&it[2]).map(Err))?;
+            Some(Attachment { path: text(&it[0])?, text: content })
+        };
+        Some(Inputs {
+            tasks: text(&json["tasks"])?,
+            pasted: json["pasted"].as_str()?.into(),
+            files: json["files"].as_array()?.iter().map(file).collect::<Option<_>>()?,
+            ids: text(&json["column"]).map_or(Ids::Detect, Ids::Column),
+            repeats: json["repeats"].as_str()?.parse().ok()?,
+        })
+    }
+}
+
+impl Marks {
+    pub(super) fn to_json(&self) -> Value {
+        let mark = |(Key { owner, item, answer }, mark): (&Key, &Mark)| {
+            json!({
+                "student": [owner.id, owner.name, owner.work, owner.is_unique],
+                "item": item,
+                "answer": answer,
+                "points": mark.points,
+                "comment": mark.comment,
+                "revision": mark.revision,
+            })
+        };
+        self.all
+            .iter()
+            .map(mark)
+            .chain(self.old.iter().map(|pair| json!([pair.0, pair.1])))
+            .collect()
+    }
+
+    /// Also reads the points that versions 0.3 and 0.4 kept in the tab, as pairs of texts.
+    pub(super) fn from_json(json: &Value) -> Option<Marks> {
+        let mut marks = Marks::default();
+        for it in json.as_array()? {
+            if it.is_array() {
+                marks.old.insert(text(&it[0])?, text(&it[1])?);
+                continue;
+            }
+            let student = &it["student"];
+            let owner = Owner {
+                id: text(&student[0])?,
+                name: text(&student[1])?,
+                work: text(&student[2])?,
+                is_unique: student[3].as_bool()?,
+            };
+            let key = Key { owner, item: text(&it["item"])?, answer: text(&it["answer"])? };
+            let (points, comment) = (text(&it["points"])?, text(&it["comment"])?);
+            let revision = it["revision"].as_u64()?.try_into().ok()?;
+            marks.all.insert(key, Mark { points, comment, revision });
+        }
+        Some(marks)
+    }
+}

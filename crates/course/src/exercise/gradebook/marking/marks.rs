@@ -1,0 +1,280 @@
+//! The points and comments that a lecturer gives by hand. Each mark names its student, item and
+//! answer, never a position. It therefore follows its answer through changes to the list or the
+//! answer keys, and applies to no other answer. Marks without an answer are kept, and counted.
+
+use crate::challenge;
+use crate::exercise::gradebook::{Grade, Gradebook, Grader, Repeats, Status, Student};
+use crate::link::Link;
+use crate::run::digest::{CHAIN_START, chain};
+use crate::sim::sorted::SortedMap;
+use crate::worksheet::Item;
+
+/// Maximum length of a comment, in characters.
+pub const COMMENT_MAX: usize = 10_000;
+
+/// The lecturer's entries for one answer.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Mark {
+    /// The points as typed, which may be invalid.
+    pub points: String,
+    pub comment: String,
+    /// Number of edits. Of two tabs' versions of a mark, the one with more edits counts.
+    pub(super) revision: u32,
+}
+
+/// A student, in terms that do not depend on the order of the list.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Owner {
+    pub(super) id: String,
+    pub(super) name: String,
+    /// A hash of the student's cells and answers, which tells namesakes apart.
+    pub(super) work: String,
+    /// Whether the ID and the name are enough to identify the student.
+    pub(super) is_unique: bool,
+}
+
+/// The subject of a mark.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Key {
+    pub(super) owner: Owner,
+    /// The worksheet's fingerprint and the item's number, or else the exercise's link.
+    pub(super) item: String,
+    /// A hash of the answer.
+    pub(super) answer: String,
+}
+
+/// All marks of a marking. An emptied mark stays, so that another tab does not bring it back.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Marks {
+    pub(super) all: SortedMap<Key, Mark>,
+    /// Points from versions 0.3 and 0.4, by [`old_key`]. Grading turns them into marks.
+    pub(super) old: SortedMap<String, String>,
+}
+
+/// A gradebook with the lecturer's marks applied.
+pub struct Marked {
+    pub book: Gradebook,
+    /// Number of marks that belong to no answer in the gradebook.
+    pub unused: usize,
+    /// The key of the mark for each student and item.
+    keys: Vec<Vec<Key>>,
+    /// Marks for other answers than those that count, by the indexes of the student and the item.
+    outdated: SortedMap<(usize, usize), Mark>,
+}
+
+impl Mark {
+    fn is_empty(&self) -> bool {
+        self.points.trim().is_empty() && self.comment.trim().is_empty()
+    }
+}
+
+impl Marks {
+    pub(super) fn is_empty(&self) -> bool {
+        self.old.is_empty() && self.all.values().all(Mark::is_empty)
+    }
+
+    /// Adds the marks of `other`, except where this has a later revision.
+    pub(super) fn merge(&mut self, other: Marks) {
+        for (key, mark) in other.all.iter() {
+            if self.all.get(key).is_none_or(|own| own.revision <= mark.revision) {
+                self.all.insert(key.clone(), mark.clone());
+            }
+        }
+        for (key, points) in other.old.iter() {
+            self.old.insert(key.clone(), points.clone());
+        }
+    }
+
+    /// Returns the grades of a finished `grader`, with these marks applied.
+    pub fn apply(&mut self, grader: &Grader, repeats: Repeats) -> Marked {
+        let book = grader.gradebook(repeats);
+        let name = |(number, item): &(usize, Item)| match &grader.plan.fingerprint {
+            Some(sheet) => format!("{sheet} {number}"),
+            None => item.link().map(Link::address).unwrap_or_default(),
+        };
+        let items: Vec<String> = book.items.iter().map(name).collect();
+        let class = Class::new(&book);
+        let keys = |(student, owner): (&Student, &Owner)| {
+            let key = |(grade, item): (&Grade, &String)| Key {
+                owner: owner.clone(),
+                item: item.clone(),
+                answer: answer_hash(grade),
+            };
+            student.grades.iter().zip(&items).map(key).collect()
+        };
+        let mut keys: Vec<Vec<Key>> = book.students.iter().zip(&class.owners).map(keys).collect();
+        let (mut unused, mut outdated) = (0, SortedMap::new());
+        for (key, mark) in self.all.iter().filter(|(_, mark)| !mark.is_empty()) {
+            let item = items.iter().position(|it| *it == key.item);
+            let Some((student, item)) = class.find(&key.owner).zip(item) else {
+                unused += 1;
+                continue;
+            };
+            let current = &mut keys[student][item];
+            if current.answer != key.answer {
+                unused += 1;
+                outdated.insert((student, item), mark.clone());
+            } else if self.all.get(current).is_none_or(Mark::is_empty) {
+                current.clone_from(key);
+            } else if current != key {
+                unused += 1;
+            }
+        }
+        let mut marked = Marked { book, unused, keys, outdated };
+        for student in 0..marked.keys.len() {
+            for item in 0..items.len() {
+                if !self.old.is_empty()
+                    && let Some(points) = self.old.remove(&old_key(&marked.book, student, item))
+                {
+                    let key = marked.keys[student][item].clone();
+                    self.all.entry(key).or_insert(Mark { points, ..Mark::default() });
+                }
+                marked.give(self, student, item);
+            }
+        }
+        marked.unused += self.old.values().filter(|points| !points.trim().is_empty()).count();
+        marked
+    }
+}
+
+impl Marked {
+    /// Returns the mark for the student and the item with these indexes.
+    pub fn mark<'m>(&self, marks: &'m Marks, student: usize, item: usize) -> Option<&'m Mark> {
+        marks.all.get(&self.keys[student][item])
+    }
+
+    /// Returns a mark that this student got for a different answer to the item.
+    pub fn outdated(&self, student: usize, item: usize) -> Option<&Mark> {
+        self.outdated.get(&(student, item))
+    }
+
+    /// Changes a mark, and the points with it. Invalid points count as no entry.
+    pub fn edit(
+        &mut self,
+        marks: &mut Marks,
+        (student, item): (usize, usize),
+        change: impl FnOnce(&mut Mark),
+    ) {
+        let mark = marks.all.entry(self.keys[student][item].clone()).or_default();
+        change(mark);
+        mark.revision = mark.revision.saturating_add(1);
+        self.give(marks, student, item);
+    }
+
+    /// Returns the comment on each item for the student with this index.
+    pub fn comments<'m>(&self, marks: &'m Marks, student: usize) -> Vec<&'m str> {
+        let comment = |key| marks.all.get(key).map_or("", |mark| mark.comment.trim());
+        self.keys[student].iter().map(comment).collect()
+    }
+
+    /// Returns the CSV file with one row per student, including the comments.
+    pub fn csv(&self, marks: &Marks) -> String {
+        let comments: Vec<_> = (0..self.keys.len()).map(|at| self.comments(marks, at)).collect();
+        self.book.csv_with(&comments)
+    }
+
+    fn give(&mut self, marks: &Marks, student: usize, item: usize) {
+        let typed = self.mark(marks, student, item).map_or("", |mark| &mark.points);
+        let points = parse_points(typed, &self.book.items[item].1);
+        self.book.students[student].grades[item].give(points);
+    }
+}
+
+/// The students of a gradebook, indexed by ID and by name.
+struct Class<'b> {
+    students: &'b [Student],
+    owners: Vec<Owner>,
+    by_id: SortedMap<&'b str, Vec<usize>>,
+    by_name: SortedMap<&'b str, Vec<usize>>,
+}
+
+impl<'b> Class<'b> {
+    fn new(Gradebook { students, .. }: &'b Gradebook) -> Class<'b> {
+        let (by_id, by_name) = Default::default();
+        let mut class = Class { students, owners: Vec::new(), by_id, by_name };
+        let mut counts: SortedMap<(&str, &str), usize> = SortedMap::new();
+        for (at, student) in students.iter().enumerate() {
+            class.by_id.entry(&student.id).or_default().push(at);
+            class.by_name.entry(&student.name).or_default().push(at);
+            *counts.entry((&student.id, &student.name)).or_default() += 1;
+        }
+        // Rows that are equal in every respect are numbered.
+        let mut equals: SortedMap<String, usize> = SortedMap::new();
+        for Student { id, name, cells, grades, .. } in students {
+            let cells = [id, name].into_iter().chain(cells).filter(|it| !it.is_empty()).cloned();
+            let work = hash(cells.chain(grades.iter().map(answer_hash)));
+            let count = equals.entry(work.clone()).or_default();
+            *count += 1;
+            let is_named = !id.is_empty() || !name.is_empty();
+            class.owners.push(Owner {
+                id: id.clone(),
+                name: name.clone(),
+                work: format!("{work}.{count}"),
+                is_unique: is_named && counts.get(&(id.as_str(), name.as_str())) == Some(&1),
+            });
+        }
+        class
+    }
+
+    /// Returns the index of `owner`, unless no student or several could be meant.
+    fn find(&self, owner: &Owner) -> Option<usize> {
+        let with_id = self.by_id.get(owner.id.as_str()).map_or(&[][..], Vec::as_slice);
+        let with_name = self.by_name.get(owner.name.as_str()).map_or(&[][..], Vec::as_slice);
+        let is_same = |at: &usize| {
+            let other = &self.owners[*at];
+            let is_certain = owner.is_unique && other.is_unique || owner.work == other.work;
+            other.id == owner.id && other.name == owner.name && is_certain
+        };
+        let fewer = if with_id.len() < with_name.len() { with_id } else { with_name };
+        let same = fewer.iter().copied().find(is_same);
+        if same.is_some() || !owner.is_unique {
+            return same;
+        }
+        // The name may be spelled differently now, or the ID may come from another column.
+        let has_id = |at: usize| {
+            let Student { id, cells, .. } = &self.students[at];
+            owner.id.is_empty()
+                || id.is_empty()
+                || cells.iter().any(|cell| cell.trim().eq_ignore_ascii_case(&owner.id))
+        };
+        match (with_id, with_name) {
+            ([at], _) if !owner.id.is_empty() => Some(*at),
+            (_, [at]) if !owner.name.is_empty() && has_id(*at) => Some(*at),
+            _ => None,
+        }
+    }
+}
+
+fn hash(texts: impl Iterator<Item = String>) -> String {
+    format!("{:016x}", texts.fold(CHAIN_START, |hash, text| chain(hash, &text)))
+}
+
+/// Hashes what was handed in. The rest of a challenge's link depends on the test.
+fn answer_hash(Grade { answer, link, status, .. }: &Grade) -> String {
+    if *status == Status::Missing {
+        return String::new();
+    }
+    let parsed = Link::parse(link);
+    let code = challenge::name(&parsed).and(challenge::code(&parsed));
+    hash([code.unwrap_or(link).to_string(), answer.clone()].into_iter())
+}
+
+/// Returns the key under which versions 0.3 and 0.4 kept points.
+fn old_key(book: &Gradebook, student: usize, item: usize) -> String {
+    let (student, (number, question)) = (&book.students[student], &book.items[item]);
+    let Grade { answer, link, .. } = &student.grades[item];
+    format!("{}\n{}\n{number}. {}\n{link}\n{answer}", student.id, student.label(), question.title)
+}
+
+/// Parses points such as `2`, `1.5` or `0,25`. Returns `None` if the text is invalid or exceeds the
+/// item's maximum. An item that is worth no points always gets 0.
+pub fn parse_points(typed: &str, item: &Item) -> Option<f64> {
+    if item.points == 0 {
+        return Some(0.0);
+    }
+    let typed = typed.trim();
+    let (whole, places) = typed.split_once(['.', ',']).unwrap_or((typed, ""));
+    let is_number = typed.contains(|c: char| c.is_ascii_digit()) && places.len() <= 2;
+    let hundredths: u32 = format!("{whole}{places:0<2}").parse().ok().filter(|_| is_number)?;
+    Some(f64::from(hundredths) / 100.0).filter(|points| *points <= f64::from(item.points))
+}

@@ -1,0 +1,71 @@
+//! A lecturer's marking in the lab: what was assigned, the hand-ins, and the points and comments
+//! given by hand. Everything else is derived by grading again.
+//!
+//! `marks.rs` ties points and comments to answers, `file.rs` has the format, and `desk.rs` keeps
+//! the marking on a device.
+
+mod copies;
+mod desk;
+mod file;
+mod marks;
+
+use super::{Ids, Repeats};
+use std::rc::Rc;
+
+pub use copies::Pair;
+pub use desk::{Desk, Kept, Store};
+pub use marks::{COMMENT_MAX, Mark, Marked, Marks, parse_points};
+
+/// The content of a marking's file.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Marking {
+    pub inputs: Inputs,
+    pub marks: Marks,
+}
+
+/// Everything that is needed to grade the class again.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Inputs {
+    /// The worksheet, or the links of the exercises.
+    pub tasks: String,
+    pub pasted: Rc<str>,
+    pub files: Vec<Attachment>,
+    pub ids: Ids,
+    pub repeats: Repeats,
+}
+
+/// A file of hand-ins.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Attachment {
+    /// The file's name, after its folders if a folder was chosen.
+    pub path: String,
+    /// The text, or a clause that says why there is none.
+    pub text: Result<Rc<str>, String>,
+}
+
+impl Marking {
+    pub fn is_empty(&self) -> bool {
+        self.inputs.size() == 0 && self.marks.is_empty()
+    }
+}
+
+impl Inputs {
+    /// Returns the size of the texts and files, in bytes.
+    pub fn size(&self) -> usize {
+        let size = |it: &Attachment| it.path.len() + it.text.as_deref().map_or(0, str::len);
+        let files: usize = self.files.iter().map(size).sum();
+        self.tasks.len() + self.pasted.len() + files
+    }
+
+    /// Whether there are both tasks and hand-ins.
+    pub fn is_complete(&self) -> bool {
+        !self.tasks.trim().is_empty() && self.size() > self.tasks.len()
+    }
+
+    /// Adds `file`, unless it is attached already.
+    pub fn attach(&mut self, file: Attachment) {
+        if !self.files.contains(&file) {
+            self.files.push(file);
+        }
+    }
+}

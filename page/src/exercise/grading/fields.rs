@@ -1,0 +1,66 @@
+//! The fields in which the lecturer enters points and a comment for one answer. The points grade a
+//! written answer or override the grader.
+
+use super::{Edit, Grading, Msg};
+use patternscope::exercise::gradebook::marking::{COMMENT_MAX, Marked, parse_points};
+use patternscope::exercise::gradebook::{Status, points_text};
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use yew::html::Scope;
+use yew::prelude::*;
+
+impl Grading {
+    /// The fields for the student with index `at` and the item with index `index`.
+    pub(super) fn fields(
+        &self,
+        link: &Scope<Grading>,
+        marked: &Marked,
+        at: usize,
+        index: usize,
+    ) -> Html {
+        let (student, (number, item)) = (&marked.book.students[at], &marked.book.items[index]);
+        let grade = &student.grades[index];
+        let mark = marked.mark(&self.desk.marking.marks, at, index).cloned().unwrap_or_default();
+        let is_invalid =
+            parse_points(&mark.points, item).is_none() && !mark.points.trim().is_empty();
+        let automatic = grade.overruled.or(grade.points).filter(|_| grade.status != Status::Manual);
+        let on_points = link.callback(move |event: InputEvent| {
+            let field: HtmlInputElement = event.target_unchecked_into();
+            Msg::Edit(at, index, Edit::Points(field.value()))
+        });
+        let on_comment = link.callback(move |event: InputEvent| {
+            let field: HtmlTextAreaElement = event.target_unchecked_into();
+            Msg::Edit(at, index, Edit::Comment(field.value()))
+        });
+        html! {
+            <div class="mark-fields">
+                if item.points > 0 {
+                    <label>{ "Points " }
+                        <input class="text" inputmode="decimal" size="3" data-test="mark-points"
+                            aria-label={format!("Points of {} for item {number}", student.label())}
+                            aria-invalid={is_invalid.to_string()}
+                            placeholder={automatic.map(points_text)}
+                            value={mark.points} oninput={on_points} />
+                        { format!(" of {}", item.points) }
+                        if is_invalid {
+                            <small class="tone-bad" role="alert">
+                                { format!("Enter 0 to {}", item.points) }</small>
+                        }
+                    </label>
+                }
+                <textarea class="text" rows="2" data-test="mark-comment"
+                    maxlength={COMMENT_MAX.to_string()} placeholder="Comment for the student"
+                    aria-label={format!("Comment for {} on item {number}", student.label())}
+                    value={mark.comment} oninput={on_comment} />
+                if let Some(old) = marked.outdated(at, index) {
+                    <p class="notice warn" data-test="mark-outdated"><span>
+                        <b>{ "You marked a different answer of this student. " }</b>
+                        if !old.points.trim().is_empty() { { format!("Points: {}. ", old.points) } }
+                        if !old.comment.trim().is_empty() {
+                            { format!("Comment: {}", old.comment) }
+                        }
+                    </span></p>
+                }
+            </div>
+        }
+    }
+}

@@ -1,0 +1,260 @@
+//! Tests points and comments given by hand: what they stay with, their exports, the marking's file,
+//! and the storage that tabs share.
+
+use crate::grading::worksheets::sheet;
+use crate::grading::{RIGHT, STALE, WRONG, graded, records, totals};
+use patternscope::exercise::gradebook::marking::{Attachment, Desk, Kept, Marked, Marking, Store};
+use patternscope::exercise::gradebook::{Grader, Ids, Plan};
+use patternscope::link::Link;
+use patternscope::session::code_grading::Tested;
+use patternscope::worksheet::{Answer, Kind, Submission, Worksheet};
+use serde_json::{Value, json};
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+
+/// The index of the written question among the graded items of [`sheet`].
+const WHY: usize = 3;
+
+#[derive(Default)]
+struct Memory {
+    entries: RefCell<BTreeMap<String, String>>,
+    is_full: Cell<bool>,
+}
+
+impl Store for Memory {
+    fn get(&self, key: &str) -> Option<String> {
+        self.entries.borrow().get(key).cloned()
+    }
+
+    fn set(&self, key: &str, text: Option<&str>) -> bool {
+        match text {
+            Some(_) if self.is_full.get() => return false,
+            Some(text) => self.entries.borrow_mut().insert(key.into(), text.into()),
+            None => self.entries.borrow_mut().remove(key),
+        };
+        true
+    }
+}
+
+fn row(sheet: &Worksheet, name: &str, id: &str, text: &str) -> String {
+    let mut submission = Submission { student: id.to_string(), ..Submission::new(sheet) };
+    (submission.answers[2], submission.answers[4]) = (Answer::Choice(0), Answer::Text(text.into()));
+    format!("{name},{id},#{}\n", submission.to_link())
+}
+
+/// Returns a marking of `sheet` for students given as name, ID and written answer.
+fn class(sheet: &Worksheet, students: &[(&str, &str, &str)]) -> Marking {
+    let rows: String = students.iter().map(|(name, id, text)| row(sheet, name, id, text)).collect();
+    let mut marking = Marking::default();
+    marking.inputs.tasks = sheet.to_file();
+    marking.inputs.pasted = format!("Name,Student ID,Link\n{rows}").into();
+    marking
+}
+
+fn two() -> Marking {
+    class(&sheet(), &[("Ada", "s1", "Overlap"), ("Ben", "s2", "Luck")])
+}
+
+fn grader(Marking { inputs, .. }: &Marking) -> Grader {
+    graded(&inputs.tasks, &inputs.pasted, inputs.ids.clone()).expect("a valid list")
+}
+
+fn marked(marking: &mut Marking) -> Marked {
+    let grader = grader(marking);
+    marking.marks.apply(&grader, marking.inputs.repeats)
+}
+
+fn give(marking: &mut Marking, answer: (usize, usize), points: &str, comment: &str) {
+    marked(marking).edit(&mut marking.marks, answer, |mark| {
+        (mark.points, mark.comment) = (points.to_string(), comment.to_string());
+    });
+}
+
+/// Returns each student's comments as one text.
+fn comments(marking: &mut Marking) -> Vec<String> {
+    let marked = marked(marking);
+    (0..marked.book.students.len()).map(|at| marked.comments(&marking.marks, at).concat()).collect()
+}
+
+#[test]
+fn marks_follow_their_answers_through_late_hand_ins_a_new_order_and_corrected_keys() {
+    let mut first = two();
+    give(&mut first, (0, WHY), "1,5", "Good");
+    give(&mut first, (1, WHY), "0.5", "Why?");
+    let mut corrected = sheet();
+    corrected.items[2].kind = Kind::Choice { options: vec!["2".into(), "3".into()], key: Some(0) };
+    let students =
+        [("Cy", "s3", "Overlap"), ("Ben Okafor", "s2", "Luck"), ("Ada", "s1", "Overlap")];
+    let mut later = Marking { marks: first.marks, ..class(&corrected, &students) };
+    assert_eq!(comments(&mut later), ["", "Why?", "Good"]);
+    let result = marked(&mut later);
+    assert_eq!((totals(&result.book), result.unused), (vec![1.0, 1.5, 2.5], 0));
+    give(&mut later, (1, WHY), "", "");
+    later.inputs.ids = Ids::Column("Name".to_string());
+    assert_eq!(comments(&mut later), ["", "", "Good"]);
+}
+
+#[test]
+fn a_mark_is_reported_and_not_applied_to_another_answer_or_worksheet() {
+    let mut first = two();
+    give(&mut first, (0, WHY), "2", "Good");
+    let mut changed =
+        Marking { marks: first.marks, ..class(&sheet(), &[("Ada", "s1", "No idea")]) };
+    let result = marked(&mut changed);
+    assert_eq!((result.book.students[0].grades[WHY].points, result.unused), (None, 1));
+    assert_eq!(result.outdated(0, WHY).map(|mark| mark.comment.as_str()), Some("Good"));
+    let other = Worksheet { title: "Week 2".to_string(), ..sheet() };
+    changed.inputs = class(&other, &[("Ada", "s1", "Overlap")]).inputs;
+    assert_eq!((comments(&mut changed), marked(&mut changed).unused), (vec![String::new()], 1));
+    changed.inputs = first.inputs;
+    assert_eq!(comments(&mut changed), ["Good", ""]);
+}
+
+#[test]
+fn anonymous_rows_keep_their_own_marks() {
+    let mut marking = Marking::default();
+    (marking.inputs.tasks, marking.inputs.pasted) =
+        (STALE.to_string(), format!("{WRONG}\n{WRONG}\n{RIGHT}\n").into());
+    give(&mut marking, (0, 0), "", "first");
+    give(&mut marking, (2, 0), "", "right");
+    marking.inputs.pasted = format!("{RIGHT}\n{WRONG}\n{WRONG}\n").into();
+    assert_eq!(comments(&mut marking), ["right", "first", ""]);
+}
+
+#[test]
+fn comments_reach_the_csv_the_results_and_the_feedback() {
+    let mut marking = two();
+    let before = marked(&mut marking);
+    assert_eq!(before.csv(&marking.marks), before.book.csv());
+    give(&mut marking, (1, WHY), "0.5", "=1+1\nSee me");
+    let result = marked(&mut marking);
+    let (table, plain) = (records(&result.csv(&marking.marks)), records(&result.book.csv()));
+    for ((row, start), last) in table.iter().zip(plain).zip(["comment_5", "", "'=1+1\nSee me"]) {
+        assert_eq!(*row, [start, vec![last.to_string()]].concat());
+    }
+    let comments = result.comments(&marking.marks, 1);
+    let json: Value =
+        serde_json::from_str(&result.book.gradescope_with(1, &comments)).expect("JSON");
+    assert!(json["tests"][WHY]["output"].as_str().is_some_and(|it| it.ends_with("See me")));
+    let feedback = result.book.feedback(1, &comments, "Quorums", "");
+    assert!(["Ben", "0.5 of 2", "Luck", "See me"].iter().all(|it| feedback.contains(it)));
+    assert!(!feedback.contains("They overlap"), "{feedback}");
+}
+
+#[test]
+fn a_copy_can_be_compared_but_its_feedback_names_no_classmate() {
+    let text = "Any two majorities of the same five replicas have at least one member in common";
+    let mut marking = class(&sheet(), &[("Ada", "s1", text), ("Ben", "s2", text)]);
+    let forged = row(&sheet(), "Eve", "s1", "Mine").replacen("s1", "s3", 1);
+    marking.inputs.pasted = format!("{}{forged}", marking.inputs.pasted).into();
+    let (grader, book) = (grader(&marking), marked(&mut marking).book);
+    for (at, classmate) in [(0, "Ben"), (1, "Ada"), (2, "Ada")] {
+        let pairs = grader.flagged_pairs(&book.students[at], WHY);
+        assert!(pairs.len() == 1 && pairs[0].classmate.starts_with(classmate));
+        assert_eq!(pairs[0].other.answer, text);
+        let feedback = book.feedback(at, &[""; 4], "", "");
+        assert!(!feedback.contains(classmate) && !feedback.contains("s1"), "{feedback}");
+    }
+}
+
+#[test]
+fn a_file_opens_whole_or_not_at_all() {
+    let mut marking = two();
+    give(&mut marking, (0, WHY), "2", "Très \"bien\"");
+    for text in [Ok("let a;".into()), Err("it could not be read".to_string())] {
+        marking.inputs.attach(Attachment { path: "uploads/ada.js".to_string(), text });
+    }
+    let file = marking.to_file();
+    assert!(Marking::is_file(&file));
+    assert_eq!(Marking::from_file(&file), Ok(marking));
+    for (text, why) in [
+        (&file[..file.len() - 9], "damaged"),
+        (&file.replace("\"comment\"", "\"remark\""), "damaged"),
+        (&file.replace("\"version\":1", "\"version\":2"), "newer"),
+        ("Name,Link", "not a saved marking"),
+    ] {
+        assert!(Marking::from_file(text).is_err_and(|it| it.contains(why)), "{why}");
+    }
+    assert!(Marking::check_size(200 << 20).is_err());
+}
+
+fn desk_with(device: &Memory, marking: Marking) -> Desk {
+    let mut desk = Desk::load(device);
+    desk.replace(device, marking);
+    desk
+}
+
+#[test]
+fn two_tabs_merge_their_marks_and_ask_about_their_inputs() {
+    let device = Memory::default();
+    let (mut one, mut other) = (desk_with(&device, two()), Desk::load(&device));
+    for (desk, student, comment) in [(&mut one, 0, "One"), (&mut other, 1, "Other")] {
+        give(&mut desk.marking, (student, WHY), "1", comment);
+        desk.store_marks(&device);
+    }
+    assert_eq!(comments(&mut Desk::load(&device).marking), ["One", "Other"]);
+    give(&mut one.marking, (0, WHY), "", "");
+    one.store_marks(&device);
+    other.store_marks(&device);
+    assert_eq!(comments(&mut Desk::load(&device).marking), ["", "Other"]);
+
+    other.marking.inputs.tasks = STALE.to_string();
+    other.store_inputs(&device);
+    one.store_inputs(&device);
+    assert_eq!([one.kept(), other.kept()], [Kept::Replaced, Kept::All]);
+    assert_eq!(Desk::load(&device).marking.inputs.tasks, STALE);
+    one.keep(&device);
+    assert_eq!((one.kept(), Desk::load(&device).marking), (Kept::All, one.marking.clone()));
+
+    one.replace(&device, Marking::default());
+    other.store_marks(&device);
+    assert!(device.entries.borrow().is_empty());
+    assert!(other.kept() == Kept::Cleared && !other.marking.is_empty());
+}
+
+#[test]
+fn full_or_unreadable_storage_is_reported_and_left_as_it_was() {
+    let device = Memory::default();
+    let mut desk = desk_with(&device, two());
+    device.is_full.set(true);
+    give(&mut desk.marking, (0, WHY), "1", "Late");
+    desk.store_marks(&device);
+    assert_eq!((desk.kept(), Desk::load(&device).marking), (Kept::NoRoom, two()));
+    device.is_full.set(false);
+    desk.store_marks(&device);
+    assert_eq!(desk.kept(), Kept::All);
+
+    for text in device.entries.borrow_mut().values_mut() {
+        *text = text.replace("\"version\":1", "\"version\":2");
+    }
+    let (newer, mut desk) = (device.entries.borrow().clone(), Desk::load(&device));
+    desk.marking = two();
+    desk.store_inputs(&device);
+    desk.store_marks(&device);
+    assert_eq!((desk.kept(), device.entries.take()), (Kept::Unreadable, newer));
+}
+
+#[test]
+fn the_tab_of_an_earlier_version_opens_with_its_points() {
+    let (device, tab, inputs) = (Memory::default(), Memory::default(), two().inputs);
+    let inputs = json!({ "opened_with": "", "tasks": inputs.tasks, "pasted": &*inputs.pasted,
+        "files": [], "column": null, "repeats": "best", "is_graded": true });
+    tab.set("patternscope-grading-inputs", Some(&inputs.to_string()));
+    tab.set("patternscope-grading-points", Some(r#"[["s2\nBen\n5. Why?\n\nLuck","1.5"]]"#));
+    assert_eq!(Desk::open(&device, &tab).kept(), Kept::All);
+    assert!(tab.entries.borrow().is_empty());
+    assert_eq!(totals(&marked(&mut Desk::load(&device).marking).book), [0.0, 1.5]);
+}
+
+#[test]
+fn resuming_tests_only_new_code() {
+    let (device, task) = (Memory::default(), "write?challenge=order-numbers");
+    let plan = Plan::parse(task).expect("a plan");
+    let catalog = patternscope::patterns::catalog();
+    let mut grader = Grader::new(&catalog, plan, Ids::Detect).expect("a grader");
+    let links = ["a", "b"].map(|code| Link::parse(&format!("{task}&code={code}")));
+    let mut desk = Desk::load(&device);
+    desk.record_test(&mut grader, &links[0], Tested::default());
+    desk.store_tests(&device);
+    assert_eq!(Desk::load(&device).reuse_tests(&mut grader, links.to_vec()), links[1..]);
+}

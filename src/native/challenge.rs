@@ -10,10 +10,12 @@ use crate::session::code_grading::{cost_sentence, sentences, without_test};
 use challenges::check::{Test, Verdict};
 use challenges::texts::task;
 use challenges::{Challenge, PATTERN, challenge_of, opening_link, source_of, with_code};
-pub(super) use engine::{install_chosen, install_engine};
+pub(super) use engine::{Build, install_chosen, install_engine};
 use script::limits::SOURCE_BYTES;
 use std::fs::File;
 use std::io::{self, Read, Write};
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Condvar, Mutex};
 use std::thread;
 
@@ -25,7 +27,7 @@ pub(super) fn challenge(name: &str, file: &str, out: &mut impl Write) -> Result<
         format!("there is no challenge “{name}”; the challenges are {names}")
     })?;
     let source = read_source(file).map_err(|why| format!("{file}: {why}"))?;
-    install_engine()?;
+    install_engine(Build::IfMissing)?;
     let verdict = finish_on_all_cores(Test::new(challenge, &source));
     let details: Vec<String> = match &verdict {
         Verdict::Passed { costs, .. } => {
@@ -69,7 +71,7 @@ pub(super) fn runnable(link: Link) -> Result<Link, String> {
     if link.pattern != PATTERN {
         return Ok(link);
     }
-    install_engine()
+    install_engine(Build::IfMissing)
         .map_err(|why| format!("the link's code needs the JavaScript engine: {why}"))?;
     let link = without_test(link);
     Ok(match task(challenge_of(&link).name()).filter(|_| source_of(&link).is_none()) {
@@ -82,9 +84,10 @@ pub(super) fn runnable(link: Link) -> Result<Link, String> {
 pub(super) fn finish_on_all_cores(test: Test) -> Verdict {
     const POISONED: &str = "no thread panics while it holds the test";
     let (test, has_news) = (Mutex::new(test), Condvar::new());
-    let work = || {
+    let has_panicked = AtomicBool::new(false);
+    let run_tasks = || {
         let mut guard = test.lock().expect(POISONED);
-        while guard.verdict().is_none() {
+        while guard.verdict().is_none() && !has_panicked.load(Ordering::Relaxed) {
             let Some(task) = guard.next_task() else {
                 guard = has_news.wait(guard).expect(POISONED);
                 continue;
@@ -94,6 +97,15 @@ pub(super) fn finish_on_all_cores(test: Test) -> Verdict {
             guard = test.lock().expect(POISONED);
             guard.record(result);
             has_news.notify_all();
+        }
+    };
+    // The other threads may be waiting for the result of a task that has panicked.
+    let work = || {
+        if let Err(panic) = catch_unwind(AssertUnwindSafe(run_tasks)) {
+            has_panicked.store(true, Ordering::Relaxed);
+            drop(test.lock());
+            has_news.notify_all();
+            resume_unwind(panic);
         }
     };
     thread::scope(|scope| (0..cores()).for_each(|_| drop(scope.spawn(work))));

@@ -6,20 +6,22 @@
 mod code;
 mod files;
 
+use super::challenge::{Build, install_chosen, install_engine};
 use super::cli::Grading;
 use crate::exercise::gradebook::{Gradebook, Grader, Ids, Plan};
 use crate::lesson::Catalog;
-use files::{Lists, read_text};
+use files::read_text;
 use std::fs;
 use std::io::Write;
 use std::path::Path;
 
 /// Grades a class. The first of `args` defines the tasks, and the last holds hand-ins.
-/// [`sort_arguments`] decides about those in between.
+/// [`sort_arguments`] decides about those in between. `engine` is the value of `--engine`.
 pub(super) fn grade(
     catalog: &Catalog,
     args: &[String],
     options: &Grading,
+    engine: Option<&Path>,
     out: &mut impl Write,
 ) -> Result<(), String> {
     let (plan, paths) = sort_arguments(catalog, args, options)?;
@@ -29,16 +31,15 @@ pub(super) fn grade(
         (None, None) => Ids::Detect,
     };
     let mut grader = Grader::new(catalog, plan, ids)?;
-    let skipped = Lists::read(&paths)?.load_into(&mut grader)?;
+    files::load(&paths, &mut grader)?;
+    // An autograder has a time limit, and usually no network.
+    let build = if options.gradescope.is_some() { Build::Never } else { Build::IfMissing };
+    let install = || engine.map_or_else(|| install_engine(build), install_chosen);
     while grader.advance(catalog).map_err(|why| format!("{}: {why}", paths.join(", ")))? {
-        code::test_code(&mut grader, options.extra_seeds.as_ref())?;
+        code::test_code(&mut grader, install, options.extra_seeds.as_ref())?;
     }
 
-    let mut book = grader.gradebook(options.repeats.unwrap_or_default());
-    if let (Some(_), [student]) = (&options.student, book.students.as_mut_slice()) {
-        student.remarks.extend(skipped.iter().cloned());
-    }
-    book.warnings.extend(skipped);
+    let book = grader.gradebook(options.repeats.unwrap_or_default());
     for warning in &book.warnings {
         eprintln!("patternscope: {warning}");
     }
@@ -73,9 +74,9 @@ fn sort_arguments<'a>(
     for arg in between {
         // A student's upload must never add exercises.
         let may_be_task = options.student.is_none() && paths.is_empty();
-        let is_list = arg == "-"
-            || Path::new(arg).is_dir()
-            || is_file(arg) && !(may_be_task && plan.is_extended_by(catalog, &read_text(arg)?));
+        let is_task = || read_text(arg).is_ok_and(|text| plan.is_extended_by(catalog, &text));
+        let is_list =
+            arg == "-" || Path::new(arg).is_dir() || is_file(arg) && !(may_be_task && is_task());
         if is_list {
             paths.push(arg.as_str());
         } else {

@@ -52,13 +52,16 @@ fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
         if cli.grade.is_none() && cli.challenge.is_none() && cli.links.is_empty() {
             return Err("--engine needs --grade or --challenge, or a link".to_string());
         }
-        challenge::install_chosen(path)?;
+        // The grader goes on without an engine.
+        if cli.grade.is_none() {
+            challenge::install_chosen(path)?;
+        }
     }
     if let Some([folder, url @ ..]) = cli.pages.as_deref() {
         return site::write(Path::new(folder), url.first().map(String::as_str));
     }
     if let Some(args) = &cli.grade {
-        return grade::grade(&catalog(), args, &cli.grading, out);
+        return grade::grade(&catalog(), args, &cli.grading, cli.engine.as_deref(), out);
     }
     if let Some([name, file]) = cli.challenge.as_deref() {
         return challenge::challenge(name, file, out);

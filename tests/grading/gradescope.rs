@@ -1,33 +1,53 @@
 //! Runs the Gradescope script as the manual prints it, in a folder with Gradescope's layout.
 
+use crate::grading::LAB;
 use crate::grading::command::folder;
 use crate::grading::worksheets::{hand_in, sheet};
+use challenges::{Challenge, opening_link};
+use patternscope::link::Link;
+use patternscope::worksheet::{Answer, Submission, Worksheet};
 use serde_json::{Value, json};
-use std::fs;
+use std::path::PathBuf;
 use std::process::Command;
+use std::{env, fs};
 
 const EMAIL: &str = "ada@example.edu";
+/// The code that passes a test soonest. Only test 1 lets it pass.
+const CODE: &str = "on('take', (m) => reply(m, { number: m.id }));";
 
 /// Returns the `results.json` for a student who uploads `files`.
 fn results(name: &str, email: &str, files: &[(&str, &[u8])]) -> Value {
+    autograde(name, email, &[("worksheet.txt", sheet().to_file().as_bytes())], files).0
+}
+
+/// Like [`results`], with the lecturer's files in `source`. Also returns the warnings.
+fn autograde(
+    name: &str,
+    email: &str,
+    source: &[(&str, &[u8])],
+    files: &[(&str, &[u8])],
+) -> (Value, String) {
     let manual = include_str!("../../docs/grading.md");
     let script = manual.split("```bash\n").nth(1).and_then(|it| it.split("```").next());
     let metadata = json!({ "users": [{ "email": email }] }).to_string();
     let folder = folder(
         &format!("gradescope-{name}"),
-        &[
-            ("run_autograder", script.expect("a script")),
-            ("source/worksheet.txt", &sheet().to_file()),
-            ("submission_metadata.json", &metadata),
-        ],
+        &[("run_autograder", script.expect("a script")), ("submission_metadata.json", &metadata)],
     );
-    let program = folder.join("source/patternscope");
-    std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_patternscope"), program).expect("a link");
-    fs::create_dir_all(folder.join("submission/my work")).expect("a folder");
-    for (name, bytes) in files {
-        fs::write(folder.join("submission").join(name), bytes).expect("a file");
+    for (place, files) in [("source", source), ("submission", files)] {
+        fs::create_dir_all(folder.join(place).join("my work")).expect("a folder");
+        for (name, bytes) in files {
+            fs::write(folder.join(place).join(name), bytes).expect("a file");
+        }
     }
+    // Unlike a symbolic link, this does not lead the program back to the build's folder.
+    fs::hard_link(env!("CARGO_BIN_EXE_patternscope"), folder.join("source/patternscope"))
+        .expect("a copy");
+    let paths: Vec<_> = env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect();
+    let lacks_cargo = |path: &&PathBuf| !path.join("cargo").exists() || path.join("bash").exists();
+    let path = env::join_paths(paths.iter().filter(lacks_cargo)).expect("a path");
     let mut bash = Command::new("bash");
+    bash.env_clear().env("PATH", path).env("HOME", &folder);
     if Command::new("jq").arg("--version").output().is_err() {
         // The autograder installs jq, but a developer's machine may lack it.
         bash.env("BASH_FUNC_jq%%", format!("() {{ echo '{email}'; }}"));
@@ -35,7 +55,59 @@ fn results(name: &str, email: &str, files: &[(&str, &[u8])]) -> Value {
     let output = bash.arg("run_autograder").current_dir(&folder).output().expect("bash");
     assert!(output.status.success(), "{output:?}");
     let text = fs::read_to_string(folder.join("results/results.json")).expect("a result");
-    serde_json::from_str(&text).expect("JSON")
+    (serde_json::from_str(&text).expect("JSON"), String::from_utf8_lossy(&output.stderr).into())
+}
+
+/// Returns a worksheet with a challenge and a question, and a hand-in with this link to code.
+fn challenge_sheet(code: Link) -> (String, String) {
+    let file = "worksheet 1\ntitle Lab\n\nexercise write?challenge=order-numbers\ntitle Numbers\n\
+        points 3\n\nchoice How many of 5?\noption 2\nright 3\n";
+    let empty = Submission::new(&Worksheet::from_file(file).expect("a worksheet"));
+    let answers = vec![Answer::Solution(Box::new(code)), Answer::Choice(1)];
+    let work = Submission { student: EMAIL.to_string(), answers, ..empty };
+    (file.to_string(), format!("{LAB}{}", work.to_link()))
+}
+
+fn engine() -> Vec<u8> {
+    script::native::install_from_checkout().expect("an engine");
+    fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/target/code/code-engine.wasm")).expect("a file")
+}
+
+#[test]
+fn a_challenge_is_graded_from_a_hand_in_or_a_code_file() {
+    let (sheet, link) = challenge_sheet(opening_link(Challenge::OrderNumbers, CODE));
+    let source = [("worksheet.txt", sheet.as_bytes()), ("code-engine.wasm", &engine())];
+    for (name, text, score) in [("hand-in.txt", link.as_str(), 4.0), ("server.js", CODE, 3.0)] {
+        let (results, log) = autograde("code", EMAIL, &source, &[(name, text.as_bytes())]);
+        assert_eq!(results["score"], score, "{results} {log}");
+    }
+}
+
+/// The missing engine also shows that the program does not fall back on its checkout.
+#[test]
+fn a_challenge_that_cannot_be_tested_gets_no_score_and_costs_nothing_else() {
+    let (good, engine) = (opening_link(Challenge::OrderNumbers, CODE), engine());
+    // The engine still loads without the names in its JavaScript.
+    let mut damaged = engine.clone();
+    for at in (0..engine.len()).filter(|at| engine[*at..].starts_with(b"disk")) {
+        damaged[at] = b'X';
+    }
+    for (name, bytes, code, reason) in [
+        ("other.wasm", &engine[..], good.clone(), "code-engine.wasm"),
+        ("code-engine.wasm", &engine[..1_000], good.clone(), "cannot load"),
+        ("code-engine.wasm", &damaged, good.clone(), "is damaged"),
+        ("code-engine.wasm", &engine, good.with_param("code", Some("1cut")), "link is damaged"),
+    ] {
+        let (sheet, link) = challenge_sheet(code);
+        let source = [("worksheet.txt", sheet.as_bytes()), (name, bytes)];
+        let (results, log) = autograde("stuck", EMAIL, &source, &[("a.txt", link.as_bytes())]);
+        let test = &results["tests"][0];
+        assert_eq!((&results["score"], test.get("score")), (&json!(1.0), None), "{results}");
+        assert!(
+            test["output"].to_string().contains(reason) && log.contains(reason),
+            "{test} {log}"
+        );
+    }
 }
 
 #[test]

@@ -76,6 +76,44 @@ fn links_need_no_space_between_them() {
     }
 }
 
+#[test]
+fn a_markdown_link_is_a_link() {
+    let list = "Name,Email,Link\nFir,fir@example.org,[my run: LINK](LINK)";
+    let link = format!("{LAB}/{STALE}&do=50ms.read.C");
+    assert_eq!(totals(&book(STALE, &list.replace("LINK", &link))), [1.0]);
+    for (tasks, link, total) in [
+        (SLOPPY.to_string(), sloppy_solution(), 1.0),
+        (sheet().to_file(), hand_in("s1", [1, 0], "Yes (mostly)"), 6.0),
+    ] {
+        for form in [
+            "[my run: LINK](LINK)",
+            "[LINK](LINK).",
+            "[LINK is mine](LINK)",
+            "[LINK](https://short.example/3xYz)",
+            "[run](LINK 'A title')",
+            "[run](<LINK> \"A title\")",
+            "[LINK](<LINK>)",
+            "**[run](LINK)**!",
+            "[run](LINK).Thanks",
+            "[LINK][1]",
+            "<LINK>.",
+            "(LINK)?",
+            "`LINK`",
+        ] {
+            let cell = form.replace("LINK", &link);
+            let quoted = format!("Student ID,Link\ns1,\"{}\"", cell.replace('"', "\"\""));
+            for list in [quoted, format!("Student ID,Link\ns1,{cell}"), format!("s1 {cell}")] {
+                let book = book(&tasks, &list);
+                assert_eq!(
+                    (totals(&book), book.students[0].remarks.len()),
+                    (vec![total], 0),
+                    "{list}"
+                );
+            }
+        }
+    }
+}
+
 fn wrap(text: &str, width: usize, gap: &str) -> String {
     text.as_bytes().chunks(width).map(String::from_utf8_lossy).collect::<Vec<_>>().join(gap)
 }

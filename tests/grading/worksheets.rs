@@ -1,6 +1,6 @@
 //! Tests grading the hand-ins of a worksheet.
 
-use crate::grading::{LAB, book, flagged, graded, records, solution, totals};
+use crate::grading::{LAB, book, flagged, graded, records, solution, totals, warns_of};
 use patternscope::exercise::gradebook::{Gradebook, Ids, Repeats, Status};
 use patternscope::link::Link;
 use patternscope::worksheet::{Answer, Item, Kind, Submission, Worksheet};
@@ -72,6 +72,41 @@ fn a_damaged_or_foreign_hand_in_gets_a_row_and_a_remark() {
         let book = book(&sheet.to_file(), &format!("s1 {link}"));
         assert_eq!((totals(&book), book.students[0].remarks.len()), (vec![0.0], 1), "{link}");
     }
+}
+
+#[test]
+fn what_cannot_be_graded_is_left_open_and_costs_nothing_else() {
+    let link = hand_in("s1", [1, 0], "");
+    let cut = book(&sheet().to_file(), &format!("s1 {}", &link[..link.len() - 12]));
+    assert!(cut.students[0].ungraded() == 4 && warns_of(&cut, "damaged"), "{cut:?}");
+    for task in ["quorum?exercise=none", "write?challenge=paxos"] {
+        let mut broken = sheet();
+        broken.items[1].kind = Kind::Exercise(Link::parse(task));
+        let book =
+            book(&broken.to_file(), &link.replace(&sheet().fingerprint(), &broken.fingerprint()));
+        assert_eq!((totals(&book), book.students[0].grades[0].points), (vec![2.0], None));
+        assert!(warns_of(&book, "Item 2") && book.csv().contains("cannot be graded"), "{book:?}");
+    }
+}
+
+/// The worksheet and the first hand-in are as 0.3.0 and 0.4.0 wrote them.
+#[test]
+fn released_hand_ins_keep_their_marks() {
+    let file = "worksheet 1\ntitle Week 3\ntext Two lines,\n|\n| with a gap.\n\n\
+        chapter quorum?r=1&w=1\ntitle The problem\n\nrun quorum?note=3.Why+wait%3F\ntitle A run\n\n\
+        exercise quorum?exercise=stale-read.assigned\ntitle Stale read\npoints 3\n\n\
+        choice How many of 5?\noption 2\nright 3\n\n\
+        question Why?\ntext One sentence.\nanswer Majorities overlap.\npoints 2\n";
+    let first = "/worksheet?hand-in=1&sheet=cef84b0e&id=s1&name=Zo%C3%AB&seen=1&blank=1\
+        &solution=quorum%3Fexercise%3Dstale-read.id.s1%26do%3D40ms.read.B&chose=2\
+        &wrote=R+%2B+W+%3E+N%2C%0Aso+%E2%80%9Cthey%E2%80%9D+overlap.&end=05";
+    let second = "/worksheet?hand-in=1&sheet=cef84b0e&id=s2&name=&blank=1&blank=1\
+        &solution=quorum%3Fexercise%3Dstale-read.id.s2%26do%3D2420ms.read.A\
+        &chose=1&blank=1&end=05";
+    let book = book(file, &format!("s1 #{first}\ns2 #{second}"));
+    let points = book.students.iter().flat_map(|it| &it.grades).map(|it| it.points);
+    let expected = [Some(0.0), Some(1.0), None, Some(3.0), Some(0.0), Some(0.0)];
+    assert_eq!(points.collect::<Vec<_>>(), expected);
 }
 
 #[test]

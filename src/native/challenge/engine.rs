@@ -2,9 +2,28 @@
 //! depend on the compiler that built the engine, so a site's own file comes before a new build.
 
 use crate::native::serve::build_page::{self, engine_in};
-use script::native::{FILE_NAME, install_file, install_from_checkout};
+use script::native::{self, FILE_NAME, install_from_checkout};
+use script::{Call, Input, Program};
 use std::fs;
 use std::path::Path;
+
+/// Whether a missing engine may be built, which takes minutes.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub(in crate::native) enum Build {
+    IfMissing,
+    Never,
+}
+
+/// Loads the engine in `file` and tries it, because a damaged one would fail every program.
+fn install_file(file: &Path) -> Result<(), String> {
+    native::install_file(file)?;
+    let program = Program::new("on('add', (msg) => { disk = { n: msg.n + 1 }; });", &["A"], &[]);
+    let input = Input::Message { kind: "add", from: "A", fields: r#"{"n":41}"# };
+    match program.step(&Call { node: 0, disk: "{}", memory: "{}", now: 0, input }, &mut |_| 0) {
+        Ok(step) if step.disk.contains("42") => Ok(()),
+        _ => Err(format!("the engine {} is damaged, or of another version", file.display())),
+    }
+}
 
 /// Loads the engine that `--engine` names: a file, or the folder of a built site.
 pub(in crate::native) fn install_chosen(path: &Path) -> Result<(), String> {
@@ -17,7 +36,7 @@ pub(in crate::native) fn install_chosen(path: &Path) -> Result<(), String> {
 
 /// Loads the engine of the page beside this program or in `dist`, or else that of this program's
 /// sources. Does nothing if an engine is loaded.
-pub(in crate::native) fn install_engine() -> Result<(), String> {
+pub(in crate::native) fn install_engine(build: Build) -> Result<(), String> {
     if script::is_installed() {
         return Ok(());
     }
@@ -26,6 +45,12 @@ pub(in crate::native) fn install_engine() -> Result<(), String> {
     // Cargo marks its own checkouts, which must not be changed.
     let is_clone = sources.join("xtask").is_dir() && !sources.join(".cargo-ok").exists();
     match site {
+        site if build == Build::Never => {
+            let built = || engine_in(&sources.join("target/code"));
+            install_file(&site.or_else(built).or_else(build_page::cached_engine).ok_or(
+                "the JavaScript engine is missing; name the site's code-engine file with --engine",
+            )?)
+        }
         Some(file) if is_clone && is_inside(&file, &sources.join("dist")) => {
             // A clone's `dist` has a copy of the clone's engine, unless that has been edited since.
             install_from_checkout()?;

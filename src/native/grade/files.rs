@@ -1,91 +1,91 @@
-//! Reads the files and folders that `--grade` is given, up to 64 MB together. In a folder, files
-//! that are not text, such as a PDF, are skipped with a warning.
+//! Reads the files and folders that `--grade` is given. Among several, a file that cannot be read
+//! is passed on with the reason, so that the grader reports it.
 
 use crate::encoding::text_of;
-use crate::exercise::gradebook::{BYTES_MAX, Grader, check_text};
+use crate::exercise::gradebook::{BYTES_MAX, Grader, Upload, check_text};
+use crate::session::code_grading::packed;
 use crate::sim::sorted::sort_by_key;
 use std::fs;
 use std::io::{self, Read};
-use std::path::{Path, PathBuf};
+use std::path::{MAIN_SEPARATOR, Path};
 
-/// The files with hand-ins.
-#[derive(Default)]
-pub(super) struct Lists {
-    /// The path and the text of each file.
-    files: Vec<(PathBuf, String)>,
-    bytes: usize,
-    /// Whether the hand-ins were given as one file, whose name then says nothing about a student.
-    is_single: bool,
-    /// A sentence for each file that was skipped.
-    skipped: Vec<String>,
+/// Size in bytes up to which a file is always read, whatever the others have.
+const SMALL: usize = 1 << 20;
+
+/// Gives the files and folders at `paths` to `grader`.
+pub(super) fn load(paths: &[&str], grader: &mut Grader) -> Result<(), String> {
+    let is_folder = |path: &str| path != "-" && Path::new(path).is_dir();
+    if let [path] = paths
+        && !is_folder(path)
+    {
+        let upload = upload(Path::new(path), Ok(read_text(path)?));
+        // The name of a single list says nothing about a student.
+        if upload.is_list() {
+            grader.load(upload.text?);
+            return Ok(());
+        }
+        return grader.load_files(&[upload], packed).map(drop);
+    }
+    let mut files = Files::default();
+    for path in paths {
+        let locate = |why| format!("{path}: {why}");
+        if is_folder(path) {
+            files.add_folder(Path::new(path)).map_err(locate)?;
+        } else {
+            match read(Path::new(path)) {
+                Err(why) if why.kind() == io::ErrorKind::NotFound => return Err(locate(why)),
+                bytes => files.add(Path::new(path), bytes),
+            }
+        }
+    }
+    grader.load_files(&files.all, packed).map(drop)
 }
 
-impl Lists {
-    pub(super) fn read(paths: &[&str]) -> Result<Lists, String> {
-        let is_single = matches!(paths, [path] if !Path::new(path).is_dir());
-        let mut lists = Lists { is_single, ..Lists::default() };
-        for path in paths {
-            if *path != "-" && Path::new(path).is_dir() {
-                lists.add_folder(Path::new(path))?;
-            } else {
-                lists.add(PathBuf::from(path), read_text(path)?)?;
+#[derive(Default)]
+struct Files {
+    all: Vec<Upload>,
+    /// The size of the texts that are not [`SMALL`].
+    bytes: usize,
+}
+
+impl Files {
+    fn add(&mut self, path: &Path, bytes: io::Result<Vec<u8>>) {
+        let mut upload = upload(path, bytes.map(|it| text_of(&it)).map_err(|why| why.to_string()));
+        upload.shrink();
+        match upload.text.as_ref().map_or(0, String::len) {
+            0..=SMALL => {}
+            size if self.bytes + size <= BYTES_MAX => self.bytes += size,
+            _ => {
+                let limit = BYTES_MAX >> 20;
+                upload.text = Err(format!("the files are larger than {limit} MB together"));
             }
         }
-        Ok(lists)
-    }
-
-    /// Gives the files to `grader`, and returns a sentence for each skipped one.
-    pub(super) fn load_into(self, grader: &mut Grader) -> Result<Vec<String>, String> {
-        let mut stems: Vec<_> = self.files.iter().map(|(path, _)| path.file_stem()).collect();
-        sort_by_key(&mut stems, |stem| *stem);
-        // Learning platforms give each student a folder, in which the files may have equal names.
-        let needs_folders = stems.windows(2).any(|pair| pair[0] == pair[1]);
-        for (path, text) in self.files {
-            let count = if needs_folders { 2 } else { 1 };
-            let mut parts: Vec<_> =
-                path.iter().rev().take(count).map(|it| it.to_string_lossy()).collect();
-            parts.reverse();
-            if self.is_single {
-                grader.load(text);
-            } else {
-                grader.load_file(&parts.join(" "), &text)?;
-            }
-        }
-        Ok(self.skipped)
-    }
-
-    fn add(&mut self, path: PathBuf, text: String) -> Result<(), String> {
-        self.bytes += text.len();
-        if self.bytes > BYTES_MAX && !self.files.is_empty() {
-            return Err(format!("the files are larger than {} MB together", BYTES_MAX >> 20));
-        }
-        self.files.push((path, text));
-        Ok(())
+        self.all.push(upload);
     }
 
     /// Adds the files below `folder` in the order of their names. Symbolic links are not followed.
-    fn add_folder(&mut self, folder: &Path) -> Result<(), String> {
-        let entries = fs::read_dir(folder).and_then(Iterator::collect::<io::Result<Vec<_>>>);
-        let mut entries = entries.map_err(|why| format!("{}: {why}", folder.display()))?;
-        entries.retain(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
+    fn add_folder(&mut self, folder: &Path) -> io::Result<()> {
+        let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
+        entries.retain(|entry| !Upload::is_ignored(&entry.file_name().to_string_lossy()));
         sort_by_key(&mut entries, fs::DirEntry::file_name);
         for entry in entries {
-            let (path, kind) = (entry.path(), entry.file_type().ok());
-            if kind.is_some_and(|it| it.is_dir()) {
-                self.add_folder(&path)?;
-                continue;
-            }
-            let text = kind.filter(fs::FileType::is_file).and_then(|_| read_text(&path).ok());
-            match text.filter(|text| !text.contains('\0')) {
-                Some(text) => self.add(path, text)?,
-                None => self.skipped.push(format!(
-                    "The file {} could not be read as text, so it was skipped.",
-                    path.display()
-                )),
-            }
+            let path = entry.path();
+            let bytes = match entry.file_type() {
+                Ok(kind) if kind.is_dir() => match self.add_folder(&path) {
+                    Ok(()) => continue,
+                    Err(why) => Err(why),
+                },
+                Ok(kind) if kind.is_file() => read(&path),
+                _ => Err(io::Error::other("it is not a regular file")),
+            };
+            self.add(&path, bytes);
         }
         Ok(())
     }
+}
+
+fn upload(path: &Path, text: Result<String, String>) -> Upload {
+    Upload { path: path.to_string_lossy().replace(MAIN_SEPARATOR, "/"), text }
 }
 
 /// Reads and decodes a text file. The path `-` is standard input.

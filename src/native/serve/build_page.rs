@@ -50,6 +50,11 @@ pub(in crate::native) fn find_or_build_engine() -> Result<PathBuf, String> {
     Installation::of_this_program()?.engine(check_cargo, |from, to| run_xtask("engine", from, to))
 }
 
+/// Returns the engine in the cache, if there is one.
+pub(in crate::native) fn cached_engine() -> Option<PathBuf> {
+    Installation::of_this_program().ok()?.cached_engine()
+}
+
 /// Returns `page` beside this program (the layout of a release archive), and `dist` in the current
 /// directory (a clone). Another project's `dist` is skipped.
 pub(in crate::native) fn local_folders() -> impl Iterator<Item = PathBuf> {
@@ -160,6 +165,10 @@ impl Installation {
         if is_complete(&page) { Ok(page) } else { self.build_into(&page, build) }
     }
 
+    fn cached_engine(&self) -> Option<PathBuf> {
+        engine_in(&self.folder("pages")).or_else(|| engine_in(&self.folder("engines")))
+    }
+
     /// Like [`Self::page`], for the engine alone. The cached page's engine comes first. `build`
     /// must write the engine into `target/code` in the copy.
     fn engine(
@@ -168,7 +177,7 @@ impl Installation {
         build: impl FnOnce(&Path, &Path) -> Result<(), String>,
     ) -> Result<PathBuf, String> {
         let folder = self.folder("engines");
-        if let Some(file) = engine_in(&self.folder("pages")).or_else(|| engine_in(&folder)) {
+        if let Some(file) = self.cached_engine() {
             return Ok(file);
         }
         let _lock = self.begin("engine-build.lock", check_tools)?;

@@ -32,6 +32,7 @@ mod people;
 mod redirects;
 mod result_row;
 pub(crate) mod solution;
+pub(crate) mod uploaded;
 pub(crate) mod wrapped;
 
 use super::Exercise;

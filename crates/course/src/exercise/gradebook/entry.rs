@@ -12,6 +12,7 @@ use crate::catalog::Catalog;
 use crate::challenge::{self, Tested};
 use crate::exercise::assignment::normalize_id;
 use crate::exercise::hand_in::identity::Identity;
+use crate::exercise::hand_in::uploaded::Held;
 use crate::exercise::hand_in::{HandIn, Judge, Judgment, claimed_id};
 use crate::link::Link;
 use crate::sim::sorted::SortedMap;
@@ -24,6 +25,8 @@ pub(super) struct Task {
     pub(super) item: Item,
     /// The judge, if the item is an exercise.
     pub(super) judge: Option<Judge>,
+    /// A sentence that says why the worksheet's item cannot be graded for anybody.
+    pub(super) defect: Option<String>,
     /// The result for each packed code, if the item is a challenge.
     pub(super) tests: SortedMap<String, Tested>,
 }
@@ -50,10 +53,14 @@ pub(super) struct Entry {
     /// The student ID that the worksheet hand-in states, if the entry has such a hand-in.
     pub(super) claim: Option<String>,
     pub(super) attempts: Vec<Attempt>,
+    /// The tasks that a damaged link or an unread file may answer.
+    pub(super) held: Vec<Held>,
     pub(super) remarks: Vec<String>,
     pub(super) flags: Vec<String>,
     /// The line, in the list, of another hand-in that this one may be copied from.
     pub(super) copy_of: Option<u32>,
+    /// For each flagged answer, the indexes of its task and of the entry that it resembles.
+    pub(super) similar: Vec<(usize, usize)>,
 }
 
 /// Returns the normalized student ID that the link `text` states. The link may be a worksheet
@@ -77,9 +84,11 @@ impl Grader {
             name: self.list.name_of(&hand_in),
             claim: None,
             attempts: Vec::new(),
-            remarks: Vec::new(),
+            held: hand_in.file.as_ref().map(|it| it.held.clone()).unwrap_or_default(),
+            remarks: hand_in.file.as_ref().map(|it| it.remarks.clone()).unwrap_or_default(),
             flags: Vec::new(),
             copy_of: None,
+            similar: Vec::new(),
         };
         let mut links = Vec::new();
         for (at, link) in hand_in.links.iter().enumerate() {
@@ -94,9 +103,9 @@ impl Grader {
                     link.parse(catalog, |it| judges().any(|judge| judge.understands(catalog, it))),
                 );
             } else if let Err(why) = self.judge_submission(catalog, &hand_in, at, &mut entry) {
-                entry
-                    .remarks
-                    .push(format!("The hand-in in line {} is not graded: {why}.", hand_in.line));
+                let line = || format!("line {}", hand_in.line);
+                let place = hand_in.file.as_ref().map_or_else(line, |it| it.path.clone());
+                entry.remarks.push(format!("The hand-in in {place} is not graded: {why}."));
             }
         }
         if hand_in.links.is_empty() && hand_in.has_other_url {
@@ -151,10 +160,13 @@ impl Grader {
                 task.judge.iter().any(|judge| links.iter().any(|it| judge.accepts(it)))
                     || links.iter().any(|it| task.is_challenge_of(it));
             if is_handed_in || is_single {
-                let (mut grade, judgment) =
-                    task.grade_solution(catalog, hand_in, links, entry.identity.id.as_deref());
+                let (mut grade, mut judgment) =
+                    task.grade_safely(catalog, hand_in, links, entry.identity.id.as_deref());
                 if !is_handed_in {
                     grade = task.missing_grade();
+                    if let Some(judgment) = judgment.as_mut().filter(|_| !entry.held.is_empty()) {
+                        judgment.row.reason = entry.remarks.join(" ");
+                    }
                 }
                 entry.attempts.push(Attempt { task: at, submission: None, grade, judgment });
             }
@@ -169,7 +181,11 @@ impl Grader {
         index: usize,
         entry: &mut Entry,
     ) -> Result<(), String> {
-        let submission = Submission::from_link(&hand_in.links[index].text)?;
+        let submission = Submission::from_link(&hand_in.links[index].text).inspect_err(|_| {
+            let tasks = (0..self.tasks.len()).filter(|_| self.plan.fingerprint.is_some());
+            let reason = "The hand-in's link is damaged.";
+            entry.held.extend(tasks.map(|task| Held { task, reason }));
+        })?;
         let fingerprint =
             self.plan.fingerprint.as_ref().ok_or("it answers a worksheet, but none was given")?;
         if submission.worksheet != *fingerprint
@@ -204,7 +220,7 @@ impl Grader {
             let (mut grade, mut judgment) = match &submission.answers[task.number - 1] {
                 Answer::Solution(link) => {
                     let link = catalog.resolve_alias((**link).clone());
-                    task.grade_solution(catalog, hand_in, vec![link], Some(&claim))
+                    task.grade_safely(catalog, hand_in, vec![link], Some(&claim))
                 }
                 answer => (task.grade_answer(answer, hand_in.line), None),
             };

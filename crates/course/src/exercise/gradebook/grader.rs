@@ -6,6 +6,7 @@ use super::code::check_name;
 use super::entry::{Entry, Task, claimed_student_id};
 use super::id_owners::Owners;
 use super::other_variants::VariantSearch;
+use super::uploads::Challenges;
 use super::{BYTES_MAX, Plan};
 use crate::catalog::Catalog;
 use crate::challenge;
@@ -13,6 +14,7 @@ use crate::exercise::assignment::{base_name, is_assignment, normalize_id, practi
 use crate::exercise::hand_in::identity::is_same_id;
 use crate::exercise::hand_in::links::LINKS_MAX;
 use crate::exercise::hand_in::list::List;
+use crate::exercise::hand_in::uploaded::Uploaded;
 use crate::exercise::hand_in::{HandIn, Judge, LINES_MAX, wrapped};
 use crate::link::Link;
 use crate::run::trace::Actor;
@@ -72,6 +74,12 @@ pub struct Grader {
     pub(super) ids: Ids,
     /// The programs that the caller has yet to take for testing.
     pub(super) untested: Vec<Link>,
+    /// All challenges, if any is graded.
+    pub(super) challenges: Challenges,
+    /// The students' own files, which follow the lists.
+    pub(super) uploaded: Vec<Uploaded>,
+    /// A sentence for each file that is not graded.
+    pub(super) reports: Vec<String>,
     cast: Vec<Actor>,
     /// The files that are still to be read.
     files: VecDeque<String>,
@@ -90,12 +98,21 @@ impl Grader {
         }
         let (mut tasks, mut warnings) = (Vec::new(), Vec::new());
         for (number, item) in (1..).zip(&plan.sheet.items).filter(|(_, it)| it.kind.is_graded()) {
-            let locate = |why| if plan.is_single() { why } else { format!("item {number}: {why}") };
-            item.link().map_or(Ok(()), |link| check_name(catalog, link)).map_err(locate)?;
             let exercise = item.link().filter(|link| challenge::name(link).is_none());
+            let checked = item.link().map_or(Ok(()), |link| check_name(catalog, link));
             let judge =
-                exercise.map(|link| Judge::new(catalog, link)).transpose().map_err(locate)?;
-            let mut task = Task { number, item: item.clone(), judge, tests: SortedMap::new() };
+                checked.and_then(|()| exercise.map(|it| Judge::new(catalog, it)).transpose());
+            let (judge, defect) = match judge {
+                Ok(judge) => (judge, None),
+                Err(why) if plan.is_single() => return Err(why),
+                Err(why) if plan.fingerprint.is_none() => {
+                    return Err(format!("item {number}: {why}"));
+                }
+                // Correcting the link would make another worksheet, which no hand-in answers.
+                Err(why) => (None, Some(format!("Item {number} cannot be graded: {why}."))),
+            };
+            let mut task =
+                Task { number, item: item.clone(), judge, defect, tests: SortedMap::new() };
             if let Some(name) = task.challenge().filter(|_| item.title.is_empty()) {
                 task.item.title = challenge::title(name);
             }
@@ -119,6 +136,7 @@ impl Grader {
         if tasks.is_empty() {
             return Err("the worksheet has no exercise or question to grade".to_string());
         }
+        let has_challenge = tasks.iter().any(|task| task.challenge().is_some());
         Ok(Grader {
             plan,
             tasks,
@@ -131,6 +149,9 @@ impl Grader {
             owners: Owners::default(),
             ids,
             untested: Vec::new(),
+            challenges: if has_challenge { challenge::all(catalog) } else { &[] },
+            uploaded: Vec::new(),
+            reports: Vec::new(),
             cast: Vec::new(),
             files: VecDeque::new(),
             text: None,
@@ -181,9 +202,14 @@ impl Grader {
         Ok(())
     }
 
+    /// Whether any list has been loaded.
+    pub(super) fn has_text(&self) -> bool {
+        self.files.iter().any(|text| !text.trim().is_empty())
+    }
+
     /// Returns the headings of the list's columns that may hold student IDs.
     pub fn headings(&self) -> impl Iterator<Item = &str> {
-        let own = self.list.columns.iter().filter(|it| it.is_about_student());
+        let own = self.list.columns.iter().filter(|it| it.is_about_student() && !it.is_added);
         own.map(|column| column.heading.as_str()).filter(|heading| !heading.is_empty())
     }
 
@@ -238,7 +264,7 @@ impl Grader {
             wrapped::rejoin(&self.files.pop_front().unwrap_or_default())
         });
         self.text = self.list.read(&text, &self.cast, RECORDS_PER_STEP).then_some(text);
-        if self.list.hand_ins.len() > LINES_MAX {
+        if self.list.hand_ins.len() + self.uploaded.len() > LINES_MAX {
             return Err(format!("the list has more than {LINES_MAX} hand-ins"));
         }
         if self.text.is_none() && self.files.is_empty() {
@@ -257,11 +283,13 @@ impl Grader {
             Ids::Column(heading) => Some(self.list.column_named(heading)?),
             Ids::Detect | Ids::Student(_) => None,
         };
+        let files = std::mem::take(&mut self.uploaded);
         if let Ids::Student(id) = &self.ids {
-            self.list.assign_to(id);
+            self.list.assign_to(id, files);
         } else {
             self.id_column = self.list.take_ids(chosen, &claimed_student_id);
             self.list.separate_people(self.id_column, &claimed_student_id);
+            self.list.add_files(files, self.id_column, &claimed_student_id);
         }
         self.warnings.append(&mut self.list.warnings);
         let agrees = |hand_in: &HandIn| {
@@ -272,6 +300,14 @@ impl Grader {
         let sample: Vec<bool> = self.list.hand_ins.iter().take(SAMPLE).filter_map(agrees).collect();
         let has_variants = self.tasks.iter().any(|task| task.item.is_per_student());
         self.checks_ids = has_variants || sample.contains(&true) || self.ids != Ids::Detect;
+        let mut files = self.list.hand_ins.iter().filter_map(|it| it.file.as_ref());
+        if has_variants && files.any(|file| file.entered_id.is_some()) {
+            self.warnings.push(
+                "The files' names do not have the IDs that the students entered, so those were \
+                 trusted. Check the column “entered_id”."
+                    .to_string(),
+            );
+        }
         if self.checks_ids && sample.len() > 1 && !sample.contains(&true) {
             self.warnings.push(
                 "No hand-in was made for the ID in its row. The list needs a column with the IDs \

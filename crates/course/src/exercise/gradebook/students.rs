@@ -3,7 +3,7 @@
 //! hand-ins, or if a student is identified only by the ID in their link.
 
 use super::entry::Attempt;
-use super::{Grade, Gradebook, Grader, Repeats, Status};
+use super::{Grade, Gradebook, Grader, Ids, Repeats, Status};
 
 /// The grades of one student.
 #[derive(Clone, Debug, PartialEq)]
@@ -95,6 +95,11 @@ impl Grader {
                 "Some rows do not name a student, so the IDs in their links were trusted.";
             book.warnings.push(warning.to_string());
         }
+        if let (Ids::Student(_), [student]) = (&self.ids, book.students.as_mut_slice()) {
+            student.remarks = distinct(student.remarks.iter().chain(&self.reports));
+        }
+        book.warnings.extend(self.reports.iter().cloned());
+        book.warn_of_stuck_grades();
         book
     }
 
@@ -149,9 +154,11 @@ impl Grader {
             let answers: Vec<&Attempt> =
                 hand_ins().filter(counts).flatten().filter(is_answer).collect();
             most = most.max(answers.len());
-            let picked = repeats.pick(answers.into_iter(), points);
-            grades
-                .push(picked.map_or_else(|| task.missing_grade(), |attempt| attempt.grade.clone()));
+            // An answer that could not be graded may be better than a wrong one.
+            let rank = |it: &&Attempt| if it.grade.is_stuck() { 0.5 } else { points(it) };
+            let picked = repeats.pick(answers.into_iter(), rank).map(|it| it.grade.clone());
+            let entries = indexes.iter().map(|at| &self.entries[*at]);
+            grades.push(picked.unwrap_or_else(|| task.unanswered_grade(at, entries)));
         }
         (grades, most)
     }

@@ -13,6 +13,7 @@
 
 use super::id_column::is_placeholder;
 use super::list::{Column, HandIn, List};
+use super::uploaded::Uploaded;
 use crate::exercise::assignment::normalize_id;
 
 /// A function that returns the normalized student ID that a link claims, if any.
@@ -41,8 +42,8 @@ pub(crate) fn comparable_id(id: &str) -> &str {
 }
 
 impl List {
-    /// Treats the whole list as the work of one student. Text without a link is dropped.
-    pub(crate) fn assign_to(&mut self, id: &str) {
+    /// Treats the list and `files` as the work of one student. Text without a link is dropped.
+    pub(crate) fn assign_to(&mut self, id: &str, files: Vec<Uploaded>) {
         let entry = |line, links| HandIn {
             id: Some(id.to_string()),
             ..HandIn::new(line, String::new(), links)
@@ -50,6 +51,7 @@ impl List {
         let has_other_url = self.hand_ins.iter().any(|it| it.has_other_url);
         let handed_in = self.hand_ins.drain(..).filter(|it| !it.links.is_empty());
         self.hand_ins = handed_in.map(|it| entry(it.line, it.links)).collect();
+        files.into_iter().for_each(|file| self.push_file(file));
         if self.hand_ins.is_empty() {
             self.hand_ins.push(HandIn { has_other_url, ..entry(1, Vec::new()) });
         }
@@ -59,6 +61,9 @@ impl List {
     /// Returns the student's name. It is empty if `hand_in.name` is only a guess from other
     /// columns, and the entry has an ID or those columns say nothing about its student.
     pub(crate) fn name_of(&self, hand_in: &HandIn) -> String {
+        if let Some(file) = &hand_in.file {
+            return file.name.clone();
+        }
         let is_guess = hand_in.id.is_some() && !self.columns.iter().any(Column::is_name);
         if is_guess || hand_in.label.is_empty() { String::new() } else { hand_in.name.clone() }
     }
@@ -72,6 +77,9 @@ impl HandIn {
 
     /// Returns the student to whom this entry belongs.
     pub(crate) fn identity(&self, claim: ClaimFn<'_>) -> Identity {
+        if let Some(file) = &self.file {
+            return file.identity();
+        }
         let mut identity = self.stated_identity(claim);
         if self.namesake > 0 {
             identity.key.push_str(&format!("\n{}", self.namesake));

@@ -48,11 +48,19 @@ pub(crate) struct FoundLink {
 
 impl FoundLink {
     /// Creates the link `text`, which the text `after` follows.
-    pub(super) fn new(text: &str, after: &str, column: Option<usize>) -> FoundLink {
+    pub(crate) fn new(text: &str, after: &str, column: Option<usize>) -> FoundLink {
+        let text = without_markdown(text);
         match redirects::target(text) {
             Some(text) => FoundLink { text, column, tail: None },
             None => FoundLink { text: text.to_string(), column, tail: wrapped::tail(after) },
         }
+    }
+
+    /// Whether `label` is this link, shortened by an ellipsis or cut off at a delimiter.
+    pub(crate) fn completes(&self, label: &FoundLink) -> bool {
+        let start = label.text.trim_end_matches(['.', '…']);
+        let rest = self.text.strip_prefix(start);
+        rest.is_some_and(|it| start != label.text || it.is_empty() || it.starts_with([',', ';']))
     }
 
     /// Parses a link to an exercise. Its tail is included if the result `is_valid`, unless the link
@@ -70,6 +78,21 @@ impl FoundLink {
         let starts = std::iter::once(self.text.as_str()).chain(self.text.strip_suffix('='));
         starts.map(|start| parse(&format!("{start}{tail}"))).find(is_valid).unwrap_or(plain)
     }
+}
+
+/// Returns the link in a part of `[label](target)`: the target if it is one, and else the label.
+fn without_markdown(text: &str) -> &str {
+    let link = match text.split_once("](") {
+        Some((_, target)) if find(target).is_some() => target,
+        Some((label, _)) => label,
+        None => text,
+    };
+    // A free text in a link may have brackets of its own.
+    let closes = |(at, mark): &(usize, &str)| {
+        let opening = if *mark == ")" { '(' } else { '[' };
+        !link[..*at].contains(opening) && !link[*at..].contains(['&', '=', '~', '+', '%'])
+    };
+    link.match_indices([')', ']']).find(closes).map_or(link, |(at, _)| &link[..at])
 }
 
 /// Returns the byte ranges of the links in `text`, in order and up to `LINKS_MAX` of them.
@@ -158,12 +181,23 @@ pub(super) fn rejoin(fields: &[Field], columns: Option<usize>, cast: &[Actor]) -
     let (mut joined, mut rest) = (Vec::new(), fields);
     while let Some((first, after)) = rest.split_first() {
         let mut field = first.clone();
-        let last = find_all(&field.text).pop();
-        let open = last.filter(|link| !field.is_quoted && link.end == field.text.len());
-        let taken = open.map_or(0, |link| extend(&mut field.text, link.start, after, spare, cast));
-        spare = spare.saturating_sub(taken);
+        rest = after;
+        // A Markdown link can have the commas in its label, and again in its target.
+        for _ in 0..2 {
+            let last = find_all(&field.text).pop();
+            let Some(link) = last.filter(|it| !field.is_quoted && it.end == field.text.len())
+            else {
+                break;
+            };
+            let target = field.text[link.clone()].rfind("](").map_or(0, |at| at + 2);
+            let taken = extend(&mut field.text, link.start + target, rest, spare, cast);
+            let ends_label = rest[..taken].last().is_some_and(|it| it.text.contains("]("));
+            (spare, rest) = (spare.saturating_sub(taken), &rest[taken..]);
+            if !ends_label {
+                break;
+            }
+        }
         joined.push(field);
-        rest = &after[taken..];
     }
     joined
 }
@@ -198,7 +232,8 @@ fn extend(text: &mut String, start: usize, next: &[Field], spare: usize, cast: &
 fn pieces(fields: &[Field]) -> Vec<(char, &str)> {
     let mut pieces = Vec::new();
     for field in fields {
-        let piece = token(&field.text);
+        let piece = token(&field.text).split("](").next().unwrap_or_default();
+        let piece = piece.trim_end_matches('?');
         let is_other = field.is_quoted || piece.is_empty() || piece.contains(['?', '#', '/']);
         let Some(delimiter @ (',' | ';')) = field.delimiter.filter(|_| !is_other) else { break };
         pieces.push((delimiter, piece));
@@ -252,7 +287,8 @@ fn fit(link: &str, piece: &str, cast: &[Actor]) -> Fit {
     let (name, value) = part.trim_start_matches("amp;").split_once('=').unwrap_or_default();
     let last = value.rsplit('~').next().unwrap_or_default();
     // Ignore trailing punctuation, which may belong to the sentence around the link.
-    let piece = piece.trim_end_matches(['.', ')', ']', '!']);
+    let piece = piece.split([')', ']']).next().unwrap_or_default();
+    let piece = piece.trim_end_matches(['.', '!', '`', '*']);
     let is_node = |code: &str| cast.iter().any(|actor| actor.code.eq_ignore_ascii_case(code));
     let is_nodes = piece.split(['.', '-']).all(is_node);
     let is_number = piece.starts_with(|c: char| c.is_ascii_digit());

@@ -5,6 +5,7 @@
 use super::header::{DELIMITERS, Header};
 use super::headings::{IdKind, id_kind, is_name_heading};
 use super::links::{self, FoundLink, LINKS_MAX};
+use super::uploaded::Uploaded;
 use crate::run::trace::Actor;
 use export::csv::{Field, Reader, unescape_formula};
 use std::slice::from_ref;
@@ -38,6 +39,8 @@ pub struct HandIn {
     pub(crate) is_id_contested: bool,
     /// Sentences about doubts as to whose entry this is.
     pub(crate) flags: Vec<String>,
+    /// The student's own file, if the entry is one and not a row of a list.
+    pub(crate) file: Option<Box<Uploaded>>,
 }
 
 impl HandIn {
@@ -53,6 +56,7 @@ impl HandIn {
             namesake: 0,
             is_id_contested: false,
             flags: Vec::new(),
+            file: None,
         }
     }
 
@@ -69,6 +73,8 @@ pub(crate) struct Column {
     pub(super) id_kind: Option<IdKind>,
     /// Whether the heading says that the column holds names.
     has_names: bool,
+    /// Whether the grader has added the column for the students' own files.
+    pub(crate) is_added: bool,
     /// Number of cells with a link.
     pub(super) links: usize,
     /// Number of cells that have text but no link.
@@ -76,6 +82,11 @@ pub(crate) struct Column {
 }
 
 impl Column {
+    pub(super) fn headed(heading: &str) -> Column {
+        let (has_names, heading) = (is_name_heading(heading), heading.to_string());
+        Column { heading, has_names, ..Column::default() }
+    }
+
     /// Whether the column describes the students, as opposed to holding their work.
     pub(crate) fn is_about_student(&self) -> bool {
         let is_unused = self.heading.is_empty() && self.texts == 0;
@@ -180,8 +191,7 @@ impl List {
                 break;
             }
             if index == self.columns.len() {
-                let (has_names, heading) = (is_name_heading(heading), heading.to_string());
-                self.columns.push(Column { heading, has_names, ..Column::default() });
+                self.columns.push(Column::headed(heading));
             }
             self.column_indexes.push(index);
         }
@@ -235,7 +245,7 @@ fn parse_record(
     cast: &[Actor],
 ) -> (HandIn, Vec<(String, bool)>) {
     let mut fields = links::rejoin(fields, header.map(|it| it.fields.len()), cast);
-    let (mut links, mut has_link) = (Vec::new(), Vec::new());
+    let (mut links, mut has_link) = (Vec::<FoundLink>::new(), Vec::new());
     let count = fields.len();
     for (at, field) in fields.iter_mut().enumerate() {
         let spans = links::find_all(&field.text);
@@ -243,10 +253,20 @@ fn parse_record(
         for span in spans.iter().take(LINKS_MAX - links.len()) {
             let ends_record = span.end == field.text.len() && at + 1 == count && !field.is_quoted;
             let after = if ends_record { after } else { &field.text[span.end..] };
-            links.push(FoundLink::new(&field.text[span.clone()], after, Some(at)));
+            let link = FoundLink::new(&field.text[span.clone()], after, Some(at));
+            if field.text[..span.end].contains("](") {
+                links.pop_if(|label| link.completes(label));
+            }
+            links.push(link);
         }
+        let is_markdown = !spans.is_empty() && field.text.contains("](");
         for span in spans.into_iter().rev() {
             field.text.replace_range(span, "");
+        }
+        // The label of a Markdown link is taken for a name only if nothing precedes it.
+        let has_name = |start: &usize| at > 0 || !field.text[..*start].trim().is_empty();
+        if let Some(start) = field.text.find('[').filter(|it| is_markdown && has_name(it)) {
+            field.text.truncate(start);
         }
     }
     let has_other_url = fields.iter().any(|field| field.text.contains("://"));

@@ -1,0 +1,73 @@
+//! Leaves an answer that cannot be graded to the lecturer, with a reason and a warning. It gets no
+//! points, not even 0, and the other answers are graded as usual.
+
+use super::entry::{Entry, Task};
+use super::{Grade, Gradebook, Status};
+use crate::catalog::Catalog;
+use crate::exercise::Altered;
+use crate::exercise::hand_in::{HandIn, Judgment, Row};
+use crate::link::Link;
+use crate::sim::sorted::SortedMap;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+impl Grade {
+    /// Whether the grader should have graded this, but could not. A written answer has its text.
+    pub(super) fn is_stuck(&self) -> bool {
+        self.status == Status::Manual && self.answer.is_empty()
+    }
+}
+
+impl Task {
+    /// Like `grade_solution`, but survives a panic where panics unwind.
+    pub(super) fn grade_safely(
+        &mut self,
+        catalog: &Catalog,
+        hand_in: &HandIn,
+        links: Vec<Link>,
+        student: Option<&str>,
+    ) -> (Grade, Option<Judgment>) {
+        let grade = AssertUnwindSafe(|| self.grade_solution(catalog, hand_in, links, student));
+        catch_unwind(grade).unwrap_or_else(|_| {
+            let (line, reason) = (hand_in.line, "An error in patternscope stopped this run.");
+            let row = Row {
+                line,
+                name: hand_in.name.clone(),
+                solved: false,
+                interventions: None,
+                reason: reason.to_string(),
+                same_as: None,
+                link: String::new(),
+            };
+            let altered = Altered::default();
+            let judgment = Judgment { row, altered, made_for: None, solution: None };
+            (Grade::new(Status::Manual, &self.item, line, reason), Some(judgment))
+        })
+    }
+
+    /// Returns the grade for this task, at `index`, if none of a student's `entries` answers it.
+    pub(super) fn unanswered_grade<'e>(
+        &self,
+        index: usize,
+        entries: impl Iterator<Item = &'e Entry>,
+    ) -> Grade {
+        let held = entries.flat_map(|entry| &entry.held).find(|held| held.task == index);
+        match self.defect.as_deref().or(held.map(|it| it.reason)) {
+            Some(reason) => Grade::new(Status::Manual, &self.item, 0, reason),
+            None => self.missing_grade(),
+        }
+    }
+}
+
+impl Gradebook {
+    /// Adds a warning for each reason why answers could not be graded.
+    pub(super) fn warn_of_stuck_grades(&mut self) {
+        let mut counts: SortedMap<String, usize> = SortedMap::new();
+        for grade in self.students.iter().flat_map(|it| &it.grades).filter(|it| it.is_stuck()) {
+            *counts.entry(grade.reason.clone()).or_default() += 1;
+        }
+        self.warnings.extend(counts.iter().map(|(reason, count)| match count {
+            1 => format!("1 answer is left ungraded. {reason}"),
+            _ => format!("{count} answers are left ungraded. {reason}"),
+        }));
+    }
+}

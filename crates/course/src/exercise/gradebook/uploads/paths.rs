@@ -1,0 +1,202 @@
+//! Reads from a file's path whose work it is, and for which challenge. These are the layouts:
+//!
+//! ```text
+//! lovelaceada_LATE_101_9001_server-1.js               Canvas, also …_101_link.html
+//! Ada Lovelace_123_assignsubmission_file/server.js    Moodle, also without the folder
+//! Ada Lovelace/server.js                              a folder for each student
+//! s1001.js                                            a file for each student
+//! ```
+
+use crate::exercise::assignment::normalize_id;
+use crate::exercise::hand_in::identity::comparable_id;
+
+/// Words in the names of files and folders that say nothing about a student.
+const COMMON_WORDS: &str = "server servers node main index app script code program source src lib \
+    js javascript solution solutions answer answers submission submissions upload uploads download \
+    downloads file files hand in handin handins link text homework hw assignment lab exercise ex \
+    challenge task problem question q item part worksheet sheet work my mine final new old fix \
+    fixed copy of the draft attempt try version v test tests helper helpers util utils starter \
+    template example reference untitled document notes readme late section group class week \
+    students monday tuesday wednesday thursday friday";
+const SEPARATORS: [char; 6] = [' ', '_', '-', '.', '(', ')'];
+
+/// Each challenge's name in links, and its title.
+pub(in crate::exercise::gradebook) type Challenges = &'static [(&'static str, &'static str)];
+
+/// The student to whom a path belongs.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Owner {
+    /// Equal for all files of one student.
+    pub(super) key: String,
+    /// Empty if the path has only an ID.
+    pub(super) name: String,
+    pub(super) id: Option<String>,
+    /// A number that grows with the time of the upload, or 0.
+    pub(super) serial: u64,
+}
+
+impl Owner {
+    /// Returns the student with this name or ID. Equal names in other `folders` are other students.
+    pub(super) fn called(text: &str, folders: &[&str]) -> Owner {
+        let is_id = !text.contains(' ') && text.contains(|c: char| c == '@' || c.is_numeric());
+        match normalize_id(text).ok().filter(|_| is_id) {
+            Some(id) => {
+                let key = comparable_id(&id).to_string();
+                Owner { key, id: Some(text.to_string()), ..Owner::default() }
+            }
+            None => {
+                let key = [folders, &[text]].concat().join("/").to_lowercase();
+                Owner { key, name: text.to_string(), ..Owner::default() }
+            }
+        }
+    }
+
+    fn on_platform(name: &str, id: &str, serial: u64) -> Owner {
+        let key = format!("{name}\t{id}");
+        Owner { key, name: name.to_string(), id: Some(id.to_string()), serial }
+    }
+}
+
+/// Returns the name of the file at `path` without its extension, and the extension.
+pub(super) fn split_extension(path: &str) -> (&str, &str) {
+    let name = path.rsplit('/').next().unwrap_or_default();
+    name.rsplit_once('.').unwrap_or((name, ""))
+}
+
+/// Returns the folders of `path`.
+pub(super) fn folders(path: &str) -> Vec<&str> {
+    let mut parts: Vec<&str> = path.split('/').collect();
+    parts.pop();
+    parts.retain(|part| !matches!(*part, "" | "." | ".."));
+    parts
+}
+
+fn is_number(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// Returns the student of a path from Canvas or Moodle, and the end of the path that the student
+/// chose. The first `shared` folders are those of the whole class.
+pub(super) fn on_platform(path: &str, shared: usize) -> Option<(Owner, String)> {
+    let mut parts = folders(path);
+    parts.extend(path.rsplit('/').next());
+    let with_rest = |at: usize, (owner, own): (Owner, String)| {
+        (owner, format!("{own}/{}", parts[at + 1..].join("/")))
+    };
+    let all = || parts.iter().enumerate();
+    all().find_map(|(at, part)| Some(with_rest(at, moodle(part)?))).or_else(|| {
+        let mut own = all().skip(shared.min(parts.len() - 1));
+        own.find_map(|(at, part)| Some(with_rest(at, canvas(part)?)))
+    })
+}
+
+fn moodle(part: &str) -> Option<(Owner, String)> {
+    let (student, own) = part.split_once("_assignsubmission_")?;
+    let (name, id) = student.rsplit_once('_').filter(|(_, id)| is_number(id))?;
+    Some((Owner::on_platform(name, id, 0), own.to_string()))
+}
+
+fn canvas(part: &str) -> Option<(Owner, String)> {
+    let words: Vec<&str> = part.split('_').collect();
+    let at = (1..words.len()).find(|at| is_number(words[*at]))?;
+    let (name, id) = (&words[..at], words[at]);
+    let (serial, own) = match &words[at + 1..] {
+        [last]
+            if last.ends_with(".html")
+                && (last.starts_with("link") || last.starts_with("text")) =>
+        {
+            ("0", String::new())
+        }
+        [serial, own @ ..] if is_number(serial) && !own.is_empty() => (*serial, own.join("_")),
+        _ => return None,
+    };
+    let is_year = id.starts_with("20") && (id.len() == 4 && serial.len() == 2 || id.len() == 8);
+    let is_date = id.starts_with('0') || is_year && is_number(split_extension(&own).0);
+    let (name, id) = match name {
+        // A quiz has the student's number in the first word, and the question's after it.
+        [first, "question"] => {
+            let (name, id) = first.split_at(first.trim_end_matches(char::is_numeric).len());
+            (vec![name], id)
+        }
+        [name @ .., "LATE" | "late"] | name => (name.to_vec(), id),
+    };
+    let is_name = name.iter().all(|word| word.len() < 3 || !is_common(word)) && name != ["hw"];
+    let owner = Owner::on_platform(&name.join("_"), id, serial.parse().unwrap_or(0));
+    (is_name && !is_date && !id.is_empty()).then_some((owner, own))
+}
+
+/// Whether `text` has only words such as `server`, `hw3` and `1`.
+fn is_common(text: &str) -> bool {
+    text.to_lowercase().split(SEPARATORS).all(|word| {
+        let letters = word.trim_end_matches(|c: char| c.is_ascii_digit());
+        letters.is_empty() && word.len() < 2 || COMMON_WORDS.split(' ').any(|it| it == letters)
+    })
+}
+
+/// Whether `text` is an address or a long number, which is hardly anything but a student's ID.
+pub(super) fn is_plain_id(text: &str) -> bool {
+    !text.contains(' ') && (text.contains('@') || text.matches(char::is_numeric).count() >= 3)
+}
+
+/// Returns the student that a folder is named after.
+pub(super) fn in_folder_name(folder: &str, challenges: Challenges) -> Option<String> {
+    let rest = without_challenges(folder, challenges).0;
+    (is_number(&rest) || !is_common(&rest)).then_some(rest)
+}
+
+/// Returns the student that a file is named after: `s1001` for `hw3_s1001 (2).js`.
+pub(super) fn in_file_name(path: &str, challenges: Challenges) -> Option<String> {
+    let rest = without_challenges(split_extension(path).0, challenges).0;
+    let separators = if rest.contains('@') { &SEPARATORS[..2] } else { &SEPARATORS[..] };
+    let mut rest = rest.as_str();
+    while let Some((_, after)) = rest.split_once(separators).filter(|it| is_word(it.0)) {
+        rest = after;
+    }
+    while let Some((before, last)) = rest.rsplit_once(separators) {
+        // A digit may count a student's files, or else tell `student_1` from `student_2`.
+        if !is_word(last) && !(is_common(last) && is_plain_id(before.trim_end_matches([' ', '('])))
+        {
+            break;
+        }
+        rest = before;
+    }
+    (!is_common(rest)).then(|| rest.to_string())
+}
+
+fn is_word(text: &str) -> bool {
+    is_common(text) && !is_number(text)
+}
+
+/// Removes the names and titles of challenges from `text`, however their words are joined. Returns
+/// the rest, and the names of those challenges.
+pub(super) fn without_challenges(text: &str, all: Challenges) -> (String, Vec<&'static str>) {
+    let (mut text, mut found) = (text.to_string(), Vec::new());
+    for (name, title) in all {
+        for gap in ["-", "_", " ", ""] {
+            for spelling in [title, name].map(|it| it.to_lowercase().replace(['-', ' '], gap)) {
+                let lower = text.to_ascii_lowercase();
+                let is_whole = |at: &usize| {
+                    !lower[..*at].ends_with(char::is_alphabetic)
+                        && !text[at + spelling.len()..].starts_with(char::is_lowercase)
+                        && !lower[at + spelling.len()..].starts_with('@')
+                };
+                if let Some(at) = lower.match_indices(&spelling).map(|it| it.0).find(is_whole) {
+                    text.replace_range(at..at + spelling.len(), "");
+                    found.extend((!found.contains(name)).then_some(*name));
+                }
+            }
+        }
+    }
+    (text.trim_matches(&SEPARATORS[..4]).to_string(), found)
+}
+
+/// Returns a key that puts `server` before `server-2`, and that before `server-10`.
+pub(super) fn order(path: &str) -> Vec<(usize, String)> {
+    let name = format!("{}/{}", folders(path).join("/"), split_extension(path).0);
+    let chunks = name.as_bytes().chunk_by(|a, b| a.is_ascii_digit() == b.is_ascii_digit());
+    let key = |chunk: &[u8]| {
+        let digits = if chunk[0].is_ascii_digit() { chunk.len() } else { 0 };
+        (digits, String::from_utf8_lossy(chunk).into_owned())
+    };
+    chunks.map(key).collect()
+}

@@ -319,7 +319,9 @@ fn a_variant_opens_near_its_action_unless_the_student_has_to_act_earlier() {
     assert_eq!((first.0, last.0), (45_000_000, 47_500_000));
     assert!(late.trace.record(late.cursor).time < first);
     assert_eq!(late.trace.record(late.cursor + 1).time, first);
-    assert_eq!(open(&format!("{link}&at=3")).cursor, 3);
+    for (rest, cursor) in [("at=3", 3), ("do=46s.crash.A", late.cursor), ("do=2s.crash.A", 0)] {
+        assert_eq!(open(&format!("{link}&{rest}")).cursor, cursor, "{rest}");
+    }
     assert_eq!(open("failure-detector?exercise=slow-lesson.id.ada").cursor, 0);
     assert_eq!(open("lease?exercise=amnesia.id.ada").task_times().len(), 2);
 }

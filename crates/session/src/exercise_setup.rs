@@ -11,16 +11,16 @@ use course::exercise::{Allowed, Exercise};
 impl Session {
     /// Returns the event that is shown first if the link does not name one with `at=`.
     ///
-    /// An unmodified exercise opens at the end of its setup. The setup is not skipped for:
+    /// A student's variant opens before its action. Otherwise, an unmodified exercise opens at the
+    /// end of its setup. The setup is not skipped for:
     ///
     /// - A hand-in, so that stored hand-ins open where they always did.
     /// - A link with notes, because a note may be within the setup.
     pub(super) fn opening(&self) -> u32 {
-        let is_untouched = |exercise: &&Exercise| {
-            self.link.same_experiment(&exercise.start) && self.link.notes.is_empty()
-        };
-        let start = |it| self.before_action(it).unwrap_or_else(|| self.end_of_setup(it));
-        let setup = self.exercise.as_deref().filter(is_untouched).map(start);
+        let exercise = self.exercise.as_deref().filter(|_| self.link.notes.is_empty());
+        let untouched = exercise.filter(|it| self.link.same_experiment(&it.start));
+        let action = exercise.and_then(|it| self.before_action(it));
+        let setup = action.or_else(|| untouched.map(|it| self.end_of_setup(it)));
         setup.unwrap_or(0).max(if self.hides_story() { 0 } else { self.trace.opening })
     }
 
@@ -44,7 +44,7 @@ impl Session {
     }
 
     /// Returns the last event before the first time that a variant's task names, if the student
-    /// injects faults and can still solve the variant from there.
+    /// injects faults, has not acted earlier, and can still solve the variant from there.
     fn before_action(&self, exercise: &Exercise) -> Option<u32> {
         let trace = &self.trace;
         let first = self.task_times().into_iter().min().filter(|_| self.allows_faults(exercise))?;
@@ -58,7 +58,8 @@ impl Session {
             };
             time.is_some_and(|time| time < trace.record(event).time)
         };
-        (!reference_solution(exercise)?.acts.iter().any(is_past)).then_some(event)
+        let solution = reference_solution(exercise)?;
+        (!solution.acts.iter().chain(&self.link.acts).any(is_past)).then_some(event)
     }
 
     fn allows_faults(&self, exercise: &Exercise) -> bool {

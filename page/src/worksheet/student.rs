@@ -102,7 +102,9 @@ impl Component for Student {
 
     fn create(ctx: &Context<Self>) -> Student {
         let (sheet, catalog) = (&ctx.props().sheet, catalog_with_exercises());
-        students::bring_back(sheet, &storage::submission(sheet).student);
+        if !students::has_work(sheet) {
+            students::bring_back(sheet, &storage::submission(sheet).student);
+        }
         let submission = storage::submission(sheet);
         Student {
             has_owner: normalize_id(&submission.student).is_ok(),
@@ -156,6 +158,7 @@ impl Component for Student {
                 if saved.to_link() != self.submission.to_link() {
                     self.has_owner = normalize_id(&saved.student).is_ok();
                     self.submission = saved;
+                    students::publish(sheet);
                 }
             }
         }

@@ -72,8 +72,9 @@ pub fn has_work(sheet: &Worksheet) -> bool {
 }
 
 fn make_current(sheet: &Worksheet, token: &str, work: &Submission) {
-    Slot::Token(&work.worksheet).set(token);
+    // Other tabs react to the token at once, so it changes last.
     Slot::Answers(&work.worksheet).set(&work.to_link());
+    Slot::Token(&work.worksheet).set(token);
     publish(sheet);
 }
 
@@ -90,16 +91,15 @@ pub fn put_aside(sheet: &Worksheet) {
 /// entered now, and any current answers fill its gaps.
 pub fn bring_back(sheet: &Worksheet, id: &str) -> Option<()> {
     let (id, fingerprint) = (normalize_id(id).ok()?, sheet.fingerprint());
-    let all = Slot::Aside(&fingerprint).get()?;
+    let (all, current) = (Slot::Aside(&fingerprint).get()?, token(sheet));
     let (line, own, mut work) = all.lines().find_map(|line| {
-        let (token, link) = line.split_once(' ')?;
+        let (token, link) = line.split_once(' ').filter(|(token, _)| *token != current)?;
         let work = Submission::from_draft(link).ok().filter(|work| work.is_for(sheet))?;
         (normalize_id(&work.student).ok()? == id).then_some((line, token, work))
     })?;
     let Submission { student, name, answers, .. } = submission(sheet);
     let gaps = work.answers.iter_mut().zip(answers).filter(|(old, _)| old.is_blank());
     gaps.for_each(|(old, new)| *old = new);
-    let current = token(sheet);
     change_of(&format!("-{own}"), |it| it.keep_drafts_of(progress_of(&format!("-{current}"))));
     erase(&current);
     let name = if name.is_empty() { work.name.clone() } else { name };

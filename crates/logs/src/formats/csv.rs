@@ -43,14 +43,19 @@ pub(super) async fn read_named(text: &str, notes: &mut Notes) -> Option<Table> {
     Some(table(&names, records, notes).await)
 }
 
-/// Whether `line` is a header that names the host and the event, and has few digits.
-pub(super) fn is_named_header(line: &str) -> bool {
-    let is_name = |it: &&str| !it.contains(char::is_numeric) && it.split_whitespace().count() < 3;
-    DELIMITERS.into_iter().any(|delimiter| {
-        let names: Vec<&str> = line.split(char::from(delimiter)).take(FIELDS_MAX).collect();
-        names.len() > 1
-            && names.iter().filter(|it| is_name(it)).count() * 2 > names.len()
-            && are_known(&names)
+/// Whether `line` is a header that names the host and the event. Looking up names is slow, so it
+/// is done only for a row of words, and at most `budget` times.
+pub(super) fn is_named_header(line: &str, budget: &mut usize) -> bool {
+    let is_name = |it: &str| it.len() < 40 && it.split_whitespace().count() < 4;
+    let has_numbers = || line.bytes().filter(u8::is_ascii_digit).count() > 4;
+    DELIMITERS.into_iter().filter(|it| line.as_bytes().contains(it)).any(|delimiter| {
+        let names = || line.split(char::from(delimiter)).take(FIELDS_MAX);
+        let is_number = |it: &str| it.trim_start().starts_with(char::is_numeric);
+        if *budget == 0 || has_numbers() || names().any(|it| is_number(it) || !is_name(it)) {
+            return false;
+        }
+        *budget -= 1;
+        are_known(&names().collect::<Vec<&str>>())
     })
 }
 

@@ -17,7 +17,9 @@ use crate::times::split_leading;
 use crate::words::prefix;
 
 /// Number of bytes at the start of a text in which a log is looked for.
-const SEARCHED: usize = 8 * 1024 * 1024;
+const SEARCHED: usize = 2 * 1024 * 1024;
+/// Maximum number of lines whose words are looked up as the names of columns.
+const HEADERS_MAX: usize = 2_000;
 /// With this line, `docker compose up` ends its own output and starts that of the containers.
 const ATTACHING: &str = "\nAttaching to ";
 /// Minimum number of events of a log that names no hosts.
@@ -46,6 +48,8 @@ impl Format {
     fn of(line: &str, is_attached: bool) -> Option<Format> {
         let line = &line[..line.floor_char_boundary(4_096)];
         let is_container = |(name, _)| is_attached || is_replica(name) || line.starts_with('[');
+        // Looking for a time is slow, so the formats that do it first check for a cheap sign.
+        let may_be_timed = line.contains(':') || line.starts_with(char::is_numeric);
         Some(match line {
             "{" | "[" => Format::Document,
             _ if split_container(line).is_some_and(is_container) => Format::Containers,
@@ -53,11 +57,10 @@ impl Format {
             _ if edn::map_start(line).is_some() => Format::Edn,
             _ if lines::is_access_log(line) => Format::Access,
             _ if shiviz::parse_inline(line).is_some() => Format::Clocks,
-            _ if maelstrom::is_node_message(line) => Format::Maelstrom,
-            _ if syslog::is_tagged(line) => Format::Syslog,
-            _ if logfmt::parse(line).is_some() => Format::Logfmt,
-            _ if split_leading(line).is_some() => Format::Timed,
-            _ if csv::is_named_header(prefix(line)) => Format::Table,
+            _ if line.contains('{') && maelstrom::is_node_message(line) => Format::Maelstrom,
+            _ if may_be_timed && syslog::is_tagged(line) => Format::Syslog,
+            _ if line.contains('=') && logfmt::parse(line).is_some() => Format::Logfmt,
+            _ if may_be_timed && split_leading(line).is_some() => Format::Timed,
             _ => return None,
         })
     }
@@ -103,10 +106,11 @@ pub(super) async fn read_without(
         }
         Some(_) => return None,
     };
-    let mut candidates = Vec::<Candidate>::new();
+    let (mut candidates, mut headers) = (Vec::<Candidate>::new(), HEADERS_MAX);
     for (at, line) in start.lines().enumerate() {
         checkpoint(at).await;
-        let Some(format) = Format::of(line, is_attached) else { continue };
+        let header = || csv::is_named_header(prefix(line), &mut headers).then_some(Format::Table);
+        let Some(format) = Format::of(line, is_attached).or_else(header) else { continue };
         match candidates.iter_mut().find(|it| it.format == format) {
             Some(candidate) => candidate.count += 1,
             None => candidates.push(Candidate { format, first: at, count: 1 }),

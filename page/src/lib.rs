@@ -45,6 +45,7 @@ mod panels;
 mod playback_controls;
 mod practice;
 mod present;
+mod presenter;
 mod reason;
 mod save;
 mod saved_progress;

@@ -30,6 +30,7 @@ use super::panel::{Memo, Panel};
 use super::panels::{DefaultView, Panels, Tool};
 use super::playback_controls::playback_controls;
 use super::present;
+use super::presenter::Presenter;
 use super::stage::caption::caption_with;
 use super::stage::{Props, Stage, lanes_style, mechanism_class};
 use super::story::Column;
@@ -38,6 +39,7 @@ use super::story::question::use_answer_keys;
 use super::widgets::experiment::use_experiment;
 use super::widgets::icon::icon;
 use super::widgets::node_picker::node_lists;
+use crate::browser::matches_media;
 use crate::chunks::when_loaded;
 use crate::lazy::{CHUNK, Lazy, LazyView, lazy, trade_off};
 use crate::trade_offs;
@@ -53,6 +55,7 @@ pub fn Page(props: &Props) -> Html {
     let open = use_state(|| None::<Tool>);
     let browsing = use_state(|| None::<ListKind>);
     let presenting = use_state(|| false);
+    let (shows_diagram, hides_scene) = (use_state(|| false), use_state(|| false));
     let is_editing = use_state(|| false);
     let diagram = use_state(|| "auto");
     // Whether the user chose to see the whole algorithm (`true`) or only the running handler. Until
@@ -118,18 +121,20 @@ pub fn Page(props: &Props) -> Html {
         })
     };
     let close_editor = use_callback(is_editing.setter(), |(), is_editing| is_editing.set(false));
+    // On a small screen, an open panel would hide the next mode.
+    let leave_tools = use_callback((open.setter(), active_tab.setter()), |(), (open, tab)| {
+        if matches_media("(max-width: 959px)") {
+            open.set(None);
+            tab.set("story");
+        }
+    });
+    use_effect_with((session.live.is_some(), leave_tools.clone()), |(_, leave)| leave.emit(()));
     let browse = {
-        let (open, is_more) = (open.setter(), *active_tab == "more");
-        let (browsing, active_tab, close) =
-            (browsing.setter(), active_tab.setter(), close_editor.clone());
-        use_callback(is_more, move |on, is_more| {
-            // On a phone, the modes are under "More", whose panel would hide the next mode.
-            if *is_more {
-                open.set(None);
-            }
+        let (browsing, close) = (browsing.setter(), close_editor.clone());
+        use_callback((), move |on, ()| {
+            leave_tools.emit(());
             close.emit(());
             browsing.set(on);
-            active_tab.set("story");
         })
     };
     let present = use_callback(presenting.setter(), |(), presenting| {
@@ -145,6 +150,9 @@ pub fn Page(props: &Props) -> Html {
         html! { <Panels {panel} open={*open} show={show.clone()} /> }
     });
     use_answer_keys(session, &panel);
+    // A session that is opened anew has yet to learn that it is presented.
+    let news = (session.is_presented() != *presenting).then(|| (props.send.clone(), *presenting));
+    use_effect(move || news.iter().for_each(|(send, it)| send.emit(Action::Present(*it))));
     let props = Props { inspect, ..props.clone() };
     if let Some(part) = session.embed() {
         return embedded(&props, part);
@@ -153,17 +161,18 @@ pub fn Page(props: &Props) -> Html {
         return code::draw(&props);
     }
     let leave = {
-        let presenting = presenting.setter();
-        Callback::from(move |()| presenting.set(false))
+        let states = [&presenting, &shows_diagram, &hides_scene].map(UseStateHandle::setter);
+        Callback::from(move |()| states.iter().for_each(|state| state.set(false)))
     };
+    let presenter = Presenter { leave, shows_diagram, hides_scene };
     if session.live.is_some() && !(*presenting && is_showing) {
         let list = browsing.map(|list| list_of(list, &panel));
-        let (open, leave) = (open.clone(), presenting.then_some(leave));
-        let props = free_play::Props { run: props, top, list, open, leave };
+        let (open, presenter) = (open.clone(), presenting.then_some(presenter));
+        let props = free_play::Props { run: props, top, list, open, presenter };
         return html! { <Lazy view={LazyView::FreePlay(Rc::new(props))} /> };
     }
     if *presenting {
-        let view = LazyView::Present(Rc::new(present::Props { run: props, leave }));
+        let view = LazyView::Present(Rc::new(present::Props { run: props, presenter }));
         // Keyed, so that it does not inherit the loading state of free play's chunk.
         return html! { <><Lazy key="present" {view} /></> };
     }
@@ -217,7 +226,7 @@ pub fn Page(props: &Props) -> Html {
         has_listing.then_some(("code", "Code")),
         Some(("diagram", "Diagram")),
         has_chart.then_some(("chart", "Chart")),
-        Some(("more", "More")),
+        Some(("more", "Tools")),
     ];
     let opened = open.map(|open| open.label_and_id().1);
     html! {

@@ -1,30 +1,23 @@
-//! Presentation mode, for a projector, with its buttons and keys (Page Up, Page Down, D). The
+//! Presentation mode, for a projector, with its buttons. Its keys are in `presenter.rs`. The
 //! scene's text has a minimum size, and the story's text shrinks to fit. The layout is in
 //! `static/scene.css`. Small windows and patterns without a scene use `static/style.css`.
 //!
 //! The title is at the top, the scene takes the full width, and the story's text is below it.
 //!
-//! Space and PageDown act like the Next button, and PageUp goes back. Digit keys answer the story's
-//! question. `D` switches between three views: the scene, the diagram, or both together. Escape or
-//! `F` leaves the mode.
-//!
 //! A pattern without a scene has a different layout. The picture of the nodes and the diagram are
 //! on the left, and the text is on the right.
 
 use super::diagram::Diagram;
-use super::shortcuts::{intercept, use_keys};
+use super::presenter::{Clicker, Presenter};
 use super::stage::caption::caption;
 use super::stage::{Props as Run, Stage};
 use super::story::{current_part, next_button, progress};
 use super::widgets::scroll::scroll_into_view;
 use super::widgets::size::use_size;
-use crate::app::navigate;
 use crate::break_it::change_card;
 use crate::lazy::{LazyView, lazy, trade_off};
 use crate::stage::{lanes_style, mechanism_class};
 use crate::trade_offs::Part;
-use patternscope::link::Link;
-use patternscope::session::Action;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -33,38 +26,28 @@ const TEXT_SCALES: [&str; 4] = ["1", ".92", ".84", ".76"];
 
 /// Minimum font size in the scene, in CSS pixels.
 const SCENE_TEXT_PX: f64 = 20.0;
-/// The views in cycling order: each one's name, and the label of the button that switches to the
-/// next.
-const VIEWS: [(&str, &str); 3] =
-    [("scene", "Show diagram"), ("both", "Diagram only"), ("diagram", "Show scene")];
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     /// The run to present.
     pub run: Run,
-    /// Leaves presentation mode.
-    pub leave: Callback<()>,
+    pub presenter: Presenter,
 }
 
 /// The page for a projector.
 #[component]
-pub fn Present(props @ Props { run, leave }: &Props) -> Html {
-    let on_leave_key = use_callback(leave.clone(), |key: String, leave| {
-        let is_handled = matches!(key.as_str(), "Escape" | "f" | "F");
-        if is_handled {
-            leave.emit(());
-        }
-        is_handled
-    });
-    use_keys(on_leave_key);
+pub fn Present(props @ Props { run, presenter }: &Props) -> Html {
     html! {
-        if run.session.showing().is_some() {
-            <div class="show-alone projected" data-test="lecture">
-                { trade_off(Part::ShowMe, &run.panel()) }{ leave_button(leave) }
-            </div>
-        } else {
-            <Lecture ..props.clone() />
-        }
+        <>
+            if run.session.showing().is_some() {
+                <div class="show-alone projected" data-test="lecture">
+                    { trade_off(Part::ShowMe, &run.panel()) }{ leave_button(&presenter.leave) }
+                </div>
+            } else {
+                <Lecture ..props.clone() />
+            }
+            <Clicker run={run.clone()} presenter={presenter.clone()} />
+        </>
     }
 }
 
@@ -76,25 +59,13 @@ fn leave_button(leave: &Callback<()>) -> Html {
 }
 
 #[component]
-fn Lecture(Props { run, leave }: &Props) -> Html {
-    let view = use_state(|| 0);
-    let switch = use_callback(view.clone(), |(), view| view.set((**view + 1) % VIEWS.len()));
-    let on_switch_key = use_callback(switch.clone(), |key: String, switch| {
-        let is_handled = matches!(key.as_str(), "d" | "D");
-        if is_handled {
-            switch.emit(());
-        }
-        is_handled
-    });
-    use_keys(on_switch_key);
+fn Lecture(Props { run, presenter }: &Props) -> Html {
     let (session, panel) = (&run.session, run.panel());
     let page = session.page();
     let is_over = session.cursor == session.trace.last() && !session.playing;
     // Whether there is a Next button. A story always has one. Other runs have none at the last
     // event, because nothing follows it.
     let has_next = session.follows() || !is_over;
-    use_space(has_next, &run.send);
-    use_clicker(session.before_chapter(), &run.send);
     let story_area = use_node_ref();
     use_size(&story_area);
     {
@@ -110,7 +81,8 @@ fn Lecture(Props { run, leave }: &Props) -> Html {
     let hint = |key: &'static str, text: &'static str| {
         html! { <span><kbd>{ key }</kbd>{ text }</span> }
     };
-    let leave_button = leave_button(leave);
+    let leave_button = leave_button(&presenter.leave);
+    let ((view, switch_label), presenter) = (presenter.view(), presenter.clone());
     if session.is_closed() {
         return html! {
             <div class="lecture over" data-test="lecture">
@@ -128,7 +100,7 @@ fn Lecture(Props { run, leave }: &Props) -> Html {
     let valued = session.shown_values.map(|_| "valued");
     html! {
         <div class={classes!("lecture", class, valued, mechanism_class(session))}
-            data-test="lecture" data-view={VIEWS[*view].0}
+            data-test="lecture" data-view={view}
             style={lanes_style(session)}>
             <main class="run">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
@@ -154,7 +126,8 @@ fn Lecture(Props { run, leave }: &Props) -> Html {
                     }
                     if has_scene {
                         <button class="button" data-test="lecture-view" aria-keyshortcuts="D"
-                            onclick={switch.reform(|_: MouseEvent| ())}>{ VIEWS[*view].1 }</button>
+                            onclick={move |_: MouseEvent| presenter.switch_view()}>
+                            { switch_label }</button>
                     }
                     { leave_button }
                     <p class="keys" aria-hidden="true">
@@ -165,39 +138,6 @@ fn Lecture(Props { run, leave }: &Props) -> Html {
             </aside>
         </div>
     }
-}
-
-/// Makes the space bar advance the story like the Next button, instead of toggling playback.
-#[hook]
-fn use_space(has_button: bool, send: &Callback<Action>) {
-    use_effect_with((has_button, send.clone()), |(has_button, send)| {
-        let send = send.clone();
-        let handler = move |action: Action| {
-            let is_space = action == Action::TogglePlay;
-            if is_space {
-                send.emit(Action::Onward);
-            }
-            is_space
-        };
-        let listener = has_button.then(|| intercept(Callback::from(handler)));
-        move || drop(listener)
-    });
-}
-
-/// Handles PageDown and PageUp, which presentation remotes send. `before` is the link to the
-/// previous chapter's last part, and is `Some` only while a chapter's first part is shown.
-#[hook]
-fn use_clicker(before: Option<Link>, send: &Callback<Action>) {
-    let handler = use_callback((before, send.clone()), |key: String, (before, send)| {
-        match (key.as_str(), before) {
-            ("PageDown", _) => send.emit(Action::Onward),
-            ("PageUp", Some(link)) => navigate(link),
-            ("PageUp", None) => send.emit(Action::Beat(-1)),
-            _ => return false,
-        }
-        true
-    });
-    use_keys(handler);
 }
 
 /// Picks the largest scale at which the story's text fits. If none fits, sets `data-tall`, which

@@ -9,7 +9,7 @@
 //! - `diagram/shortcuts.rs`: +, −, 0 and T
 //! - `code/screen.rs`: Ctrl+Enter
 //! - `header.rs`: the key that starts presentation mode
-//! - `present.rs`: the presenter's keys
+//! - `presenter.rs`: the presenter's keys
 //! - `trade_offs/show_me/player.rs`: all keys of a run, while a demonstration hides it
 //! - `story/question.rs`: the keys that answer a question
 //! - `help.rs`: `?`
@@ -49,6 +49,7 @@ pub const SHORTCUTS: [(&str, &[Line]); 3] = [
             (&["F"], "present: large, for a projector"),
             (&["D"], "while presenting: scene, both, diagram"),
             (&["page ↑", "page ↓"], "while presenting: one part back, on"),
+            (&["B", "."], "while presenting: a blank screen"),
         ],
     ),
     (
@@ -137,8 +138,6 @@ pub fn listen(send: Callback<Action>, go_history: Callback<i32>) -> Listener {
         if let Some(by) = history_step(&event) {
             event.prevent_default();
             go_history.emit(by);
-        } else if event.key() == "Escape" && is_present(".lecture") {
-            // Escape leaves presentation mode, which has its own listener.
         } else if is_present("main.home, article.guide") {
             // No run is shown, so let the keys scroll the page.
         } else if let Some(action) =
@@ -146,6 +145,9 @@ pub fn listen(send: Callback<Action>, go_history: Callback<i32>) -> Listener {
         {
             event.prevent_default();
             let selects = matches!(action, Action::Next(_));
+            if selects {
+                crate::focus::expect_menu();
+            }
             send.emit(action);
             if selects {
                 // The key selected a node or a message. Once its menu is rendered, move the focus
@@ -222,6 +224,11 @@ pub fn unclaimed_key(event: &KeyboardEvent) -> Option<String> {
     let key = event.key();
     let is_pointer_focus = || is_inside(event, &format!("[{POINTER_FOCUS}]"));
     let is_on_button = is_inside(event, "button, a, summary, [role=button]") && !is_pointer_focus();
+    // A presenter who has clicked a control goes on with the clicker.
+    const CLICKED: &str = ":is(.lecture, .presenting) :is(select, input:not(.text)):not(dialog *)";
+    if is_pointer_focus() && is_inside(event, CLICKED) {
+        return Some(key);
+    }
     let activates_control = key == " " && (is_on_button || is_inside(event, "[type=checkbox]"));
     const TAKEN: &str = "input:not([type=checkbox]), select, textarea, dialog[open], \
                          [role=dialog], [role=menu]";

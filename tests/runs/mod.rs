@@ -24,6 +24,7 @@ mod cut_verdicts;
 mod legend;
 mod mangled_links;
 mod patterns;
+mod presenting;
 mod questions;
 mod released;
 mod run_end;

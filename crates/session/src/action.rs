@@ -134,4 +134,7 @@ pub enum Action {
     /// Open **All values** for the setting with this name, or close it.
     #[doc(hidden)]
     ShowValues(Option<&'static str>),
+    /// Enter presentation mode (true), or leave it (false).
+    #[doc(hidden)]
+    Present(bool),
 }

@@ -61,6 +61,9 @@ impl Session {
     /// Returns the session after `action`, or `None` if free play does not treat it specially.
     pub(super) fn update_live(&self, catalog: &Catalog, action: &Action) -> Option<Session> {
         let clock = self.live?;
+        if let Some(next) = self.is_presented.then(|| self.update_presented(action)).flatten() {
+            return Some(next);
+        }
         let paused = || Session { playing: false, ..self.clone() };
         Some(match action {
             Action::Advance(time) if self.playing => self.clone().at_time((*time).max(clock.now)),
@@ -111,7 +114,7 @@ impl Session {
         if clock.is_rewound() { next.with_selection(None).with_cut(None) } else { next }
     }
 
-    fn with_trace(self, trace: Trace) -> Session {
+    pub(super) fn with_trace(self, trace: Trace) -> Session {
         trace.replaces(self.trace.clone());
         Session { trace: Rc::new(trace), hovered: None, ..self }
     }

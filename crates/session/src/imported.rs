@@ -53,6 +53,8 @@ impl Session {
             inherited: None,
             is_held: false,
             awaits_result: false,
+            is_presented: false,
+            stop: None,
             experiment: None,
             pending_parts: 0,
             declared: Rc::new(declared),

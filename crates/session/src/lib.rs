@@ -28,6 +28,7 @@ pub mod change;
 mod changed_story;
 mod chapters;
 pub mod columns;
+mod consequence;
 mod crash_points;
 pub mod draft;
 mod embed;
@@ -231,6 +232,10 @@ pub struct Session {
     is_held: bool,
     /// Whether the learner has yet to see the result of their intervention in an exercise.
     awaits_result: bool,
+    /// Whether the run is shown in presentation mode.
+    is_presented: bool,
+    /// The moment at which the running clock of a presented live run stops.
+    stop: Option<consequence::Stop>,
     /// The prepared experiment that this run belongs to.
     experiment: Option<&'static Preset>,
     /// Number of story parts at the current event that have not been shown yet.
@@ -251,6 +256,7 @@ impl PartialEq for Session {
             && self.furthest_seen == other.furthest_seen
             && self.playing == other.playing
             && self.awaits_result == other.awaits_result
+            && (self.is_presented, self.stop) == (other.is_presented, other.stop)
             && self.speed == other.speed
             && self.selected == other.selected
             && self.shown_operator == other.shown_operator

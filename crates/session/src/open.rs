@@ -125,6 +125,8 @@ impl Session {
             inherited: None,
             is_held: false,
             awaits_result: false,
+            is_presented: false,
+            stop: None,
             experiment,
             pending_parts: 0,
             trace: Rc::new(trace),

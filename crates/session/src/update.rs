@@ -12,7 +12,7 @@ impl Session {
     /// Returns the session that results from `action`.
     pub fn update(&self, catalog: &Catalog, action: Action) -> Session {
         let next = self.reduce(catalog, action.clone());
-        next.with_ways_back(self).with_playback_after(self, &action)
+        next.with_ways_back(self).with_playback_after(self, &action).with_stop_after(self, &action)
     }
 
     fn reduce(&self, catalog: &Catalog, action: Action) -> Session {
@@ -124,7 +124,7 @@ impl Session {
                 Some(link) => self.rerun(catalog, link),
                 None => self.clone(),
             },
-            Action::Advance(_) | Action::Seek(_) => self.clone(),
+            Action::Advance(_) | Action::Seek(_) | Action::Present(_) => self.clone(),
             Action::Cue(cue) => Session { cue: Some(cue), ..self.clone().with_selection(None) },
             Action::ShowRows(node, operator) => {
                 let next = self.clone().with_selection(Some(Target::Node(node)));

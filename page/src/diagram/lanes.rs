@@ -15,7 +15,7 @@ use crate::widgets::svg::Drawing;
 use crate::widgets::wheel::use_wheel;
 use patternscope::session::{NodeId, Session, Time};
 use patternscope::view::diagram::part::messages_to_draw;
-use patternscope::view::diagram::{fold, with_labels};
+use patternscope::view::diagram::{fold, is_vector, with_labels};
 use patternscope::view::{Ghost, SpacetimeOptions, Target};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -42,7 +42,13 @@ pub(super) fn Lanes(props: &Props) -> Html {
     let dragged = use_state(|| None::<(u32, Time)>);
     let viewport = stored_viewport.borrow().following(session);
     let viewport = props.fitted.map_or(viewport, |last| viewport.ending_at(session, last));
-    *stored_viewport.borrow_mut() = viewport;
+    // A chart needs the earlier values and the time axis.
+    let is_fitted = width > 0.0 && (trace.charts.is_empty() || chart.1 == 0.0);
+    let drawn =
+        if is_fitted { viewport.fitted_into(session, width, props.fitted) } else { viewport };
+    let is_growing = session.live.is_some() && props.fitted.is_none();
+    stored_viewport.replace(if is_growing { viewport.with_axis_of(drawn) } else { viewport });
+    let viewport = drawn;
     viewport.mark_shown();
     let ghost = session.previous.as_ref().filter(|_| session.ghost);
     let show_all = use_state(|| false);
@@ -118,8 +124,12 @@ pub(super) fn Lanes(props: &Props) -> Html {
     let (chart_index, has_chart) = ((*shown).min(charts.max(1) - 1), charts > 0);
     let shown = shown.setter();
     let scene = || Rc::new(with_labels(trace, session.cursor, &render.options, part, only));
+    let vectors = use_memo(Rc::as_ptr(trace), |_| {
+        let mut chips = trace.records.iter().filter_map(|record| record.chip.as_ref());
+        chips.any(|(text, _)| is_vector(text)).then_some("with-vectors")
+    });
     html! {
-        <section class={classes!("diagram", has_chart.then_some("charted"))}
+        <section class={classes!("diagram", has_chart.then_some("charted"), *vectors)}
             aria-label="Space-time diagram" data-test="diagram">
             <div class="room" ref={container}>
                 if part_messages.is_some() {

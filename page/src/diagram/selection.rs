@@ -47,7 +47,8 @@ fn selected_event(panel: &Panel) -> Html {
         None => single_event(panel, event),
     };
     html! {
-        <div class="finding" role="group" aria-label="Selected" data-test="selected">
+        <div class="finding" role="group" aria-label={format!("Selected event {event}")}
+            data-test="selected">
             { body }
             <button class="button square small bare" aria-label="Select nothing" title="Esc"
                 onclick={panel.on(Action::Select(None))}>{ icon("cross") }</button>

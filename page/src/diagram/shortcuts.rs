@@ -16,7 +16,7 @@ impl Render {
             let next = match key.as_str() {
                 "+" | "=" => me.zoomed(1.0 / ZOOM_STEP),
                 "-" | "_" => me.zoomed(ZOOM_STEP),
-                "0" => me.viewport.whole(),
+                "0" => me.viewport.whole(&me.props.session),
                 "t" | "T" if me.trace().is_timed() => {
                     me.viewport.with_other_axis(&me.props.session)
                 }

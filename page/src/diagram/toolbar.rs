@@ -70,7 +70,8 @@ impl Render {
                 <button class="button small" data-test="cut" aria-pressed={cut.to_string()}
                     title="Drag a line through all lanes, and see whether the nodes could \
                         have been in those states at one moment (a consistent cut)"
-                    onclick={panel.on(Action::ToggleCut)}>{ "Check a snapshot" }</button>
+                    onclick={panel.on(Action::ToggleCut)}>
+                    <span><span class="word">{ "Check a " }</span>{ "snapshot" }</span></button>
                 if self.trace().is_timed() {
                     <button class="button small" data-test="axis" {title}
                         onclick={move |_: MouseEvent| set_viewport.emit(other_axis)}>
@@ -78,7 +79,7 @@ impl Render {
                 }
                 { set("Zoom in", "plus", self.zoomed(1.0 / ZOOM_STEP), "zoom-in") }
                 { set("Zoom out", "bar", self.zoomed(ZOOM_STEP), "zoom-out") }
-                { set("Show the whole run", "fit", self.viewport.whole(), "zoom-all") }
+                { set("Show the whole run", "fit", self.viewport.whole(session), "zoom-all") }
             </div>
         }
     }

@@ -1,19 +1,26 @@
 //! The visible range of the diagram's time axis. The range scrolls to follow the playhead, and
 //! zooms in on the current part of the story. This file also sets the default zoom, and whether
-//! events start out spaced evenly or by time.
+//! events are spaced evenly or by time.
 //!
 //! After the user pans or zooms, the range stops zooming to story parts until playback resumes. It
 //! still scrolls when the playhead moves out of view.
 
 use patternscope::exercise::assignment::{is_assignment, student_of};
 use patternscope::run::Trace;
-use patternscope::session::Session;
+use patternscope::session::{NodeId, Session};
+use patternscope::view::diagram::fit;
 use patternscope::view::{Axis, Target, least_width, panned, share_of, zoomed};
 use std::cell::Cell;
 use std::rc::Rc;
 
 /// Approximate number of events that are visible at the default zoom.
 const PAGE_EVENTS: u32 = 40;
+/// The least width for each event on such a page, in drawing units.
+const EVENT_WIDTH: f64 = 20.0;
+/// The earlier events stay in view of a story part while each has this much width for its labels.
+const LABELED_WIDTH: f64 = 48.0;
+/// A diagram below this width has no room for the default number of events.
+const NARROW_WIDTH: f64 = 520.0;
 
 /// The visible range of the axis, as fractions of its length.
 #[derive(Copy, Clone, Debug, PartialEq)]
@@ -29,6 +36,10 @@ pub struct Viewport {
     part: Option<(u32, u32)>,
     /// Whether the user has taken control of the viewport. Resuming playback clears this flag.
     is_pinned: bool,
+    /// The axis to which the viewport returns when it follows the playhead again.
+    usual_axis: Axis,
+    /// Whether the user has chosen the axis, so that it does not change by itself.
+    is_axis_chosen: bool,
 }
 
 thread_local! {
@@ -57,10 +68,18 @@ impl Viewport {
         let is_variant = is_assignment(id) || student_of(id).is_some();
         let axis = if session.trace.is_imported() || is_variant { Axis::Steps } else { Axis::Time };
         let to = default_width(&session.trace, axis);
-        let run = Rc::as_ptr(&session.trace);
-        let (cursor, part) = (session.cursor, None);
-        Viewport { axis, from: 0.0, to, cursor, trace: run, part, is_pinned: false }
-            .keep_in_view(session)
+        let viewport = Viewport {
+            axis,
+            from: 0.0,
+            to,
+            cursor: session.cursor,
+            trace: Rc::as_ptr(&session.trace),
+            part: None,
+            is_pinned: false,
+            usual_axis: axis,
+            is_axis_chosen: false,
+        };
+        viewport.keep_in_view(session)
     }
 
     /// Returns the viewport updated to keep the playhead in view, or fitted to a new story part. It
@@ -73,13 +92,10 @@ impl Viewport {
         }
         let is_pinned = self.is_pinned && !session.playing;
         let mut next = Viewport { cursor: session.cursor, trace: run, is_pinned, ..self };
-        if self.part.is_some() && part_to_follow(session).is_none() && !is_pinned {
-            next = Viewport {
-                from: 0.0,
-                to: default_width(&session.trace, next.axis),
-                part: None,
-                ..next
-            };
+        let has_left_part = self.part.is_some() && part_to_follow(session).is_none();
+        if !is_pinned && (has_left_part || self.axis != self.usual_axis) {
+            let (axis, to) = (self.usual_axis, default_width(&session.trace, self.usual_axis));
+            next = Viewport { axis, from: 0.0, to, part: None, ..next };
         }
         if self.trace != run || self.is_pinned && !is_pinned {
             next.part = None;
@@ -110,16 +126,59 @@ impl Viewport {
 
     /// Returns the viewport zoomed so that the events from `first` to `last` fill most of the
     /// width.
-    fn fitted_to(self, trace: &Trace, (first, last): (u32, u32)) -> Viewport {
-        let events = [first, (first + 1).min(last), last];
-        let [from, second, to] = events.map(|event| share_of(trace, self.axis, event));
-        // Leave out a first event that sends nothing and is followed by a long wait. The wait would
-        // squeeze the other events against the right edge.
-        let is_idle = trace.record(first).sent.is_empty() && second < to;
-        let from = if is_idle && second - from > to - second { second } else { from };
-        let width = ((to - from) * 1.4).max(least_width(trace, self.axis) / 2.0).min(1.0);
-        let from = ((from + to - width) / 2.0).clamp(0.0, 1.0 - width);
-        Viewport { from, to: from + width, part: Some((first, last)), ..self }
+    fn fitted_to(self, trace: &Trace, events: fit::Events) -> Viewport {
+        let (from, to) = fit::around(trace, self.axis, events);
+        Viewport { from, to, part: Some(events), ..self }
+    }
+
+    /// Returns the viewport as a diagram of this `width` draws it, unless the user controls it. It
+    /// holds all of a short run, ends with the present of a live run, and has no piles of events.
+    pub(super) fn fitted_into(self, session: &Session, width: f64, end: Option<u32>) -> Viewport {
+        if self.is_pinned {
+            return self;
+        }
+        let (trace, cursor) = (&session.trace, session.cursor);
+        let last = end.or(session.until()).unwrap_or(trace.last()).max(cursor);
+        let size = ((width / EVENT_WIDTH) as u32).clamp(8, PAGE_EVENTS);
+        let is_growing = session.live.is_some() && end.is_none();
+        let events = match self.part {
+            _ if is_growing => Some(fit::page(cursor, last, size)),
+            Some((_, to)) => (f64::from(to) * LABELED_WIDTH <= width).then_some((0, to)),
+            None if width < NARROW_WIDTH && last > size && !is_studied(session) => {
+                Some(fit::page(cursor, last, size))
+            }
+            None => None,
+        };
+        let on = |axis, events| {
+            let window = if is_growing { fit::growing } else { fit::around };
+            let (from, to) = window(trace, axis, events);
+            Viewport { axis, from, to, ..self }
+        };
+        // A part is judged with the events that it has yet to reveal, so that it stays in place.
+        let last = self.part.map_or(last, |(_, to)| to.max(last));
+        let is_piled =
+            |it: &Viewport| it.axis == Axis::Time && fit::is_piled(trace, it.window(), last, width);
+        let next = events.map_or(self, |events| on(self.axis, events));
+        let shown = events.or(self.part);
+        let shown = shown.or_else(|| fit::events_in(trace, next.axis, next.window(), last));
+        let Some(shown) = shown.filter(|_| is_piled(&next)) else { return next };
+        // Only the time axis can show what the nodes' own clocks read.
+        let has_clocks = (0..).map(NodeId).take(trace.cast.len()).any(|it| trace.dials.matters(it));
+        match on(Axis::Time, shown) {
+            tight if !is_piled(&tight) => tight,
+            _ if has_clocks || self.is_axis_chosen => next,
+            _ => on(Axis::Steps, shown),
+        }
+    }
+
+    /// Returns the viewport that keeps the axis of `drawn` from now on. A live run would otherwise
+    /// switch back and forth as its events come in.
+    pub(super) fn with_axis_of(self, drawn: Viewport) -> Viewport {
+        if self.axis == drawn.axis { self } else { Viewport { usual_axis: drawn.axis, ..drawn } }
+    }
+
+    fn window(&self) -> (f64, f64) {
+        (self.from, self.to)
     }
 
     /// Returns the viewport zoomed in on the rest of its story part, from event `first`. It stays
@@ -175,8 +234,12 @@ impl Viewport {
     }
 
     /// Zooms out to the whole run.
-    pub fn whole(self) -> Viewport {
-        Viewport { from: 0.0, to: 1.0, part: None, ..self }
+    pub fn whole(self, session: &Session) -> Viewport {
+        let axis = self.usual_axis;
+        // The trace of a live run reaches beyond its present.
+        let last = session.until().filter(|_| session.live.is_some());
+        let to = last.map_or(1.0, |last| fit::growing(&session.trace, axis, (0, last)).1);
+        Viewport { axis, from: 0.0, to, part: None, ..self }
     }
 
     /// Switches between the time axis and the step axis, centering the playhead.
@@ -188,7 +251,7 @@ impl Viewport {
         let at = share_of(&session.trace, axis, session.cursor);
         let width = self.to - self.from;
         let from = (at - width / 2.0).clamp(0.0, 1.0 - width);
-        Viewport { axis, from, to: from + width, ..self }
+        Viewport { axis, from, to: from + width, usual_axis: axis, is_axis_chosen: true, ..self }
     }
 }
 

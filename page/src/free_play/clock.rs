@@ -46,7 +46,7 @@ impl Clock {
     pub fn advance(&self, session: &Session, ms: f64) {
         let Some(run) = session.trace.live() else { return };
         let us_per_ms = run.setup.screen_ms(1_000).0 as f64 / 1_000.0;
-        let now_us = self.now_us.get() + ms * us_per_ms * f64::from(session.speed) / 100.0;
+        let now_us = self.now_us.get() + ms * us_per_ms * f64::from(session.clock_speed()) / 100.0;
         self.now_us.set(now_us.min((run.horizon.0 + GRAIN_US) as f64));
     }
 

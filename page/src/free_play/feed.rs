@@ -100,13 +100,14 @@ fn Waiting(WaitingProps { send }: &WaitingProps) -> Html {
     }
 }
 
-/// The feed's newest entry as a heading.
+/// The feed's newest entry as a heading, with the news at which the run is paused.
 pub fn headline(session: &Session) -> Html {
     let Some(item) = session.feed(1).pop() else { return html! {} };
+    let news = session.news().filter(|news| *news != item.title).map(Outcome::Told);
     html! {
         <div class="live-headline">
             <h1>{ &*item.title }</h1>
-            { for item.outcomes.last().map(|it| outcome(it, session.act_time())) }
+            { for news.as_ref().or(item.outcomes.last()).map(|it| outcome(it, session.act_time())) }
         </div>
     }
 }

@@ -35,7 +35,7 @@ use crate::diagram::Diagram;
 use crate::lazy::trade_off;
 use crate::panel::{Memo, Panel};
 use crate::panels::{Panels, Tool};
-use crate::shortcuts::use_keys;
+use crate::presenter::{Clicker, Presenter};
 use crate::stage::{Props as Run, lanes_style};
 use crate::trade_offs;
 use crate::widgets::icon::icon;
@@ -67,8 +67,8 @@ pub struct Props {
     pub list: Option<Html>,
     /// The open panel.
     pub open: UseStateHandle<Option<Tool>>,
-    /// Leaves presentation mode. `None` outside that mode.
-    pub leave: Option<Callback<()>>,
+    /// `None` outside presentation mode.
+    pub presenter: Option<Presenter>,
 }
 
 /// The page, or a part of it that a challenge or an exercise shows too.
@@ -102,7 +102,7 @@ fn render(part: &Part<'_>) -> Html {
 }
 
 #[component]
-fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
+fn FreePlay(Props { run, top, list, open, presenter }: &Props) -> Html {
     let clock = use_memo((), |()| Clock::default());
     let send = use_callback((run.send.clone(), clock.clone()), |action, (send, clock)| {
         clock.send_in_time(send, action);
@@ -116,11 +116,8 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
     let panels = use_callback((**open, show), |panel: Panel, (open, show)| {
         html! { <Panels {panel} open={*open} show={show.clone()} /> }
     });
-    let on_leave_key = use_callback(leave.clone(), |key: String, leave| {
-        let leave = leave.as_ref().filter(|_| matches!(key.as_str(), "Escape" | "f" | "F"));
-        leave.map(|leave| leave.emit(())).is_some()
-    });
-    use_keys(on_leave_key);
+    let leave = presenter.as_ref().map(|it| &it.leave);
+    let shows_diagram = presenter.as_ref().map_or(shows_diagram, |it| it.shows_diagram.clone());
     let text_px = if leave.is_some() { PRESENTING_TEXT_PX } else { run.text_px };
     let run = Run { send, text_px, ..run.clone() };
     let (session, panel) = (&run.session, run.panel());
@@ -134,8 +131,10 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
     class.push(has_values.then_some("valued"));
     html! {
         <div {class} data-test="free" data-room={room} style={lanes_style(session)}
+            data-view={presenter.as_ref().map(|it| it.view().0)}
             data-panel={open.map(|open| open.label_and_id().1)}>
-            { leave.as_ref().map_or_else(|| top.clone(), |leave| presenter_bar(&panel, leave)) }
+            { leave.map_or_else(|| top.clone(), |leave| presenter_bar(&panel, leave)) }
+            if let Some(presenter) = presenter.clone() { <Clicker run={run.clone()} {presenter} /> }
             if is_showing {
                 { trade_off(trade_offs::Part::ShowMe, &panel) }
             } else {
@@ -171,7 +170,7 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
     }
 }
 
-/// The tabs of the left column. "More" opens the panels on a small screen.
+/// The tabs of the left column. "Tools" opens the panels on a small screen.
 fn tabs(
     panel: &Panel,
     room: &str,
@@ -190,7 +189,7 @@ fn tabs(
         }
     };
     let has_listing = !panel.session.trace.algorithm.rows.is_empty();
-    let all = [("story", "What happened"), ("code", "Algorithm"), ("more", "More")];
+    let all = [("story", "What happened"), ("code", "Algorithm"), ("more", "Tools")];
     let all = all.into_iter().filter(|(name, _)| has_listing || *name != "code");
     html! { <nav class="live-tabs" aria-label="Rooms">{ for all.map(button) }</nav> }
 }

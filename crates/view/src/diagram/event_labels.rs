@@ -15,6 +15,8 @@ use crate::svg::path::PathData;
 const TEXT_SIZE: f64 = SMALL;
 const CHIP_HEIGHT: f64 = 17.0;
 const CHIP_TEXT_WIDTH: f64 = 90.0;
+/// A vector is useless without its last entries, so it gets more room.
+const VECTOR_TEXT_WIDTH: f64 = 170.0;
 const FLAG_TEXT_WIDTH: f64 = 112.0;
 /// Distance from a lane up to the center of the first row of chips and flags.
 const FIRST_ROW: f64 = 14.5;
@@ -50,6 +52,11 @@ pub fn tags(plot: &Plot<'_>, at: u32, placer: &mut Placer, out: &mut Vec<Shape>)
     out.extend(chip);
 }
 
+/// Whether the text of a chip is a vector, such as `[2, 0, 0]`.
+pub fn is_vector(text: &str) -> bool {
+    text.starts_with('[')
+}
+
 fn chip(
     plot: &Plot<'_>,
     at: u32,
@@ -57,17 +64,28 @@ fn chip(
     (text, tone): (&str, Tone),
     placer: &mut Placer,
 ) -> Option<Shape> {
-    let text = fit(text, CHIP_TEXT_WIDTH, TEXT_SIZE, Face::Mono);
+    let text = if is_vector(text) && text_width(text, TEXT_SIZE, Face::Mono) > CHIP_TEXT_WIDTH {
+        fit(&text.replace(", ", ","), VECTOR_TEXT_WIDTH, TEXT_SIZE, Face::Mono)
+    } else {
+        fit(text, CHIP_TEXT_WIDTH, TEXT_SIZE, Face::Mono)
+    };
     if text.is_empty() {
         return None;
     }
     let width = text_width(&text, TEXT_SIZE, Face::Mono) + 11.0;
-    // At the edges of the plot, shift the chip inward to keep it visible.
-    let x = base.x.max(plot.scale.left + width / 2.0);
-    let x = x.min(plot.scale.right - width / 2.0);
-    let middle = |row: u32| Point::new(x, base.y - FIRST_ROW - f64::from(row) * CHIP_ROW_HEIGHT);
-    let boxes = (0..plot.chip_rows).map(|row| BoundingBox::around(middle(row), width, CHIP_HEIGHT));
-    let row = u32::try_from(placer.place(boxes)?).ok()?;
+    // A vector may move aside, as long as one end stays above its event.
+    let shifts = [0.0, width / 2.0 - 4.0, 4.0 - width / 2.0];
+    let shifts = &shifts[..if is_vector(&text) { shifts.len() } else { 1 }];
+    let middle = |shift: f64, row: u32| {
+        // At the edges of the plot, shift the chip inward to keep it visible.
+        let x = (base.x + shift).max(plot.scale.left + width / 2.0);
+        let x = x.min(plot.scale.right - width / 2.0);
+        Point::new(x, base.y - FIRST_ROW - f64::from(row) * CHIP_ROW_HEIGHT)
+    };
+    let rows = |shift: &f64| (0..plot.chip_rows).map(|row| middle(*shift, row)).collect::<Vec<_>>();
+    let candidates: Vec<Point> = shifts.iter().flat_map(rows).collect();
+    let boxes = candidates.iter().map(|middle| BoundingBox::around(*middle, width, CHIP_HEIGHT));
+    let middle = candidates[placer.place(boxes)?];
     let shapes = vec![
         Shape::Rect {
             at: Point::new(-width / 2.0, -CHIP_HEIGHT / 2.0),
@@ -79,7 +97,7 @@ fn chip(
         Shape::text(Point::new(0.0, 4.2), Anchor::Middle, text, "chip-text"),
     ];
     let class = format!("chip {}", labels::tone_class(tone));
-    Some(tag(plot, at, middle(row), class, shapes))
+    Some(tag(plot, at, middle, class, shapes))
 }
 
 fn flag(

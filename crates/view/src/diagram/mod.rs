@@ -22,6 +22,8 @@ mod divergence_flag;
 mod event_labels;
 mod events;
 pub mod export;
+#[doc(hidden)]
+pub mod fit;
 mod focus;
 #[doc(hidden)]
 pub mod fold;
@@ -52,6 +54,8 @@ use playhead::playhead;
 use x_axis::Scale;
 
 pub use detail::ELEMENTS_MAX;
+#[doc(hidden)]
+pub use event_labels::is_vector;
 pub use options::{Axis, Ghost, SpacetimeOptions};
 pub use pointer::event_near;
 

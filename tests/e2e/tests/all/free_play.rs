@@ -1,6 +1,7 @@
 //! Tests free play: its clock, action bar, clicks, menus, feed and links.
 
 use e2e::{Key, Page};
+use serde_json::json;
 
 use crate::{PLAYING, panels, patterns};
 
@@ -167,18 +168,34 @@ fn panels_open_beside_the_scene() {
     }
 }
 
+/// A script that lists the controls that are covered or cut off, and the labels under 12 px.
+const OUT_OF_SIGHT: &str = "
+    const all = (css) => [...document.querySelectorAll(css)].filter((one) => one.checkVisibility());
+    const isInView = (one) => {
+        const { left, right, top, bottom } = one.getBoundingClientRect();
+        return [left + 4, right - 4].every((x) =>
+            one.contains(document.elementFromPoint(x, (top + bottom) / 2)));
+    };
+    const controls = all(`.live-action, .live-switches input, [data-test=play], .live-tabs button,
+        .top .button:not(.skip), .modes button, [data-test=live-verdict]`);
+    const isSmall = (text) =>
+        parseFloat(getComputedStyle(text).fontSize) * text.ownerSVGElement.getScreenCTM().a < 11.95;
+    return [...controls.filter((one) => !isInView(one)), ...all('.scene text').filter(isSmall)]
+        .map((one) => one.dataset.test ?? one.textContent)";
+
 #[test]
-fn every_action_is_in_view_in_every_window() {
-    let page = open("quorum");
-    let sizes = [(1440, 790), (1366, 650), (1024, 768), (820, 1100), (750, 340), (390, 750)];
-    for (width, height) in sizes {
+fn every_action_is_in_view_and_every_label_is_legible_in_every_window() {
+    let page = open("state-machine-replication");
+    let sideways = [(750, 340), (667, 320), (800, 380)];
+    let tablets = [(820, 1100), (768, 1024), (1024, 768), (1180, 820), (720, 790)];
+    let others = [(1440, 790), (1366, 650), (390, 750)];
+    for (width, height) in sideways.into_iter().chain(tablets).chain(others) {
         page.set_viewport(width, height);
-        page.wait_until(
-            &format!("every control at {width} × {height}"),
-            "[...document.querySelectorAll('.live-action, .live-switches input, [data-test=play]')]
-               .every((one) => { const { x, y, width, height } = one.getBoundingClientRect();
-                 return one.contains(document.elementFromPoint(x + width / 2, y + height / 2)) })",
-        );
+        page.wait_still("[data-test=stage] .scene");
+        assert_eq!(page.exec(OUT_OF_SIGHT), json!([]), "{width} × {height}");
+        if !others.contains(&(width, height)) {
+            assert!(page.rect("[data-test=live-verdict]").3 > 0.0, "{width} × {height}");
+        }
     }
 }
 
@@ -207,8 +224,23 @@ fn a_click_on_a_person_while_presenting_leads_to_free_play() {
     page.click("[data-test=present]");
     page.click("[data-test=lecture] [data-key=reader]");
     page.wait_text(".presenting h1", "You read the chart");
+    page.wait_text("[data-test=state]", "Paused");
+    page.press('d');
+    page.wait_for(".presenting [data-test=diagram] .event");
+    page.press('b');
+    page.wait_for("[data-test=blank]");
+    page.press(Key::PageUp);
+    page.wait_gone("[data-test=blank]");
+    // A select that was clicked does not keep the clicker's keys.
+    page.exec("document.querySelector('[data-test=speed]').focus()");
+    let stop = page.text(TIME);
+    page.press(Key::PageUp);
+    page.wait_until(
+        "an earlier stop",
+        &format!("document.querySelector('{TIME}').innerText != '{stop}'"),
+    );
     page.click("[data-test=presenter-back]");
-    page.wait_for("[data-test=lecture]");
+    page.wait_for("[data-test=lecture][data-view=both]");
     assert_eq!(page.link(), "#/quorum?at=12");
 }
 

@@ -1,0 +1,237 @@
+//! The stops of a live run that is presented. After an action, the clock runs to its consequence.
+//! From there, a clicker moves from one piece of news to the next.
+//!
+//! The consequence is the first news that the run would lack without the action. Near news of any
+//! kind comes before later news, so that the scene still shows the action.
+
+use super::free_play::time_text;
+use super::{Action, SPEEDS, Session};
+use crate::link::Link;
+use crate::live::{FeedItem, LOOKAHEAD_S, Outcome};
+use crate::run::trace::{RecordKind, Trace};
+use crate::sim::sorted::SortedSet;
+use crate::sim::time::Time;
+use std::rc::Rc;
+use view::Target;
+
+/// The clock speeds up if it would take longer than this to reach a stop, in ms on the screen.
+const WAIT_MS: u64 = 5_000;
+/// Number of the feed's newest entries in which news is looked for.
+const ENTRIES: usize = 12;
+/// Without news in the trace, the search goes on for this many screen seconds beyond its end.
+const FURTHER_S: u64 = 3 * LOOKAHEAD_S;
+/// A run with more events is not simulated again for the search, which would freeze the page.
+const SEARCHED_MAX: u32 = 5_000;
+
+/// The moment to which the clock is running.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) struct Stop {
+    pub(super) time: Time,
+    /// The least speed on the way, in percent.
+    speed: u16,
+}
+
+/// Returns the sentence of one kind that an event adds, if any.
+type Reader = fn(&Trace, u32) -> Option<Rc<str>>;
+
+/// The kinds of news, the most telling first.
+const READERS: [Reader; 3] = [feed_news, announcement, message_news];
+
+/// Returns the title or the outcome that `event` adds to the feed. The outcome of an earlier entry
+/// comes after that entry's title.
+fn feed_news(trace: &Trace, event: u32) -> Option<Rc<str>> {
+    let journal = &trace.live()?.journal;
+    let feed = |event, most| journal.feed_at(event, trace.record(event).time, most);
+    let before = feed(event.checked_sub(1)?, ENTRIES + 1);
+    let after = feed(event, ENTRIES);
+    let news = |item: &FeedItem| {
+        let old = before.iter().find(|old| old.id == item.id);
+        let told = item.outcomes.iter().rev().find_map(|outcome| match outcome {
+            Outcome::Told(text) if old.is_none_or(|it| !it.outcomes.contains(outcome)) => {
+                let is_newest = item.id == after[0].id;
+                Some(if is_newest { text.clone() } else { format!("{} {text}", item.title).into() })
+            }
+            _ => None,
+        });
+        told.or_else(|| old.is_none().then(|| item.title.clone()))
+    };
+    after.iter().filter(|item| item.id > 0).find_map(news)
+}
+
+fn announcement(trace: &Trace, event: u32) -> Option<Rc<str>> {
+    let record = trace.record(event);
+    Some(format!("{} {}", record.text, record.notes.first()?.text).into())
+}
+
+/// Returns the caption of an event in which a message arrives or is lost, unless that is routine.
+fn message_news(trace: &Trace, event: u32) -> Option<Rc<str>> {
+    let record = trace.record(event);
+    let is_routine = trace.letters[record.message? as usize].is_routine;
+    (!is_routine || record.kind == RecordKind::Lost).then(|| record.text.as_str().into())
+}
+
+/// Whether a clicker stops at `event`.
+fn is_step(trace: &Trace, event: u32) -> bool {
+    !trace.record(event).notes.is_empty() || feed_news(trace, event).is_some()
+}
+
+impl Session {
+    /// Whether the run is shown in presentation mode.
+    #[doc(hidden)]
+    pub fn is_presented(&self) -> bool {
+        self.is_presented
+    }
+
+    /// Whether the clock of a live run goes on until it is paused.
+    #[doc(hidden)]
+    pub fn runs_freely(&self) -> bool {
+        self.live.is_some() && self.playing && self.stop.is_none()
+    }
+
+    /// Returns the speed of a live run's clock, in percent.
+    #[doc(hidden)]
+    pub fn clock_speed(&self) -> u16 {
+        self.stop.map_or(self.speed, |stop| stop.speed.max(self.speed))
+    }
+
+    /// Returns the news at the moment at which a live run is paused.
+    #[doc(hidden)]
+    pub fn news(&self) -> Option<Rc<str>> {
+        let now = self.live.filter(|_| !self.playing)?.now;
+        let here = (1..=self.cursor).rev().take_while(|at| self.trace.record(*at).time == now);
+        // A mere message says less than the outcome of the latest action.
+        let has_outcome = self.feed(1).iter().any(|item| !item.outcomes.is_empty());
+        let readers = &READERS[..READERS.len() - usize::from(has_outcome)];
+        readers.iter().find_map(|read| here.clone().find_map(|at| read(&self.trace, at)))
+    }
+
+    /// Returns the time of the stop before the present one. A branch has none before its first
+    /// action, because the story's part comes before that.
+    #[doc(hidden)]
+    pub fn previous_stop(&self) -> Option<Time> {
+        let time = |event| self.trace.record(event).time;
+        let feed = if self.is_branch() { self.feed(usize::MAX) } else { Vec::new() };
+        let first = feed.iter().rfind(|item| item.title.starts_with("You "));
+        let start = first.map_or(self.live_start(), |item| item.time);
+        let past = (1..=self.cursor).rev().skip_while(|at| time(*at) >= self.act_time());
+        let step = past.take_while(|at| time(*at) > start).find(|at| is_step(&self.trace, *at));
+        (start < self.act_time()).then(|| step.map_or(start, time))
+    }
+
+    /// Returns the presented live run after `action`, or `None` if presenting makes no difference.
+    pub(super) fn update_presented(&self, action: &Action) -> Option<Session> {
+        let paused_at = |time| Session { playing: false, ..self.clone() }.at_time(time);
+        let next = match (action, self.stop) {
+            (Action::Advance(time), Some(stop)) if *time >= stop.time => {
+                return Some(paused_at(stop.time));
+            }
+            (Action::Speed(speed), Some(stop)) => {
+                let stop = Some(Stop { speed: *speed, ..stop });
+                return Some(Session { speed: *speed, stop, ..self.clone() });
+            }
+            (Action::Onward | Action::Beat(1..), Some(stop)) => paused_at(stop.time),
+            (Action::Onward, None) => self.clone().running_to_next_stop(),
+            (Action::Beat(1..), None) => {
+                let next = self.clone().running_to_next_stop();
+                let time = next.stop.map_or(next.act_time(), |stop| stop.time);
+                Session { playing: false, ..next }.at_time(time)
+            }
+            (Action::Beat(_), _) => paused_at(self.previous_stop().unwrap_or(self.act_time())),
+            _ => return None,
+        };
+        // An open menu would hold the clock.
+        let has_menu = matches!(next.selected, Some(Target::Node(_) | Target::Letter(_)));
+        Some(if has_menu { next.with_selection(None) } else { next })
+    }
+
+    /// Returns this session, which `action` made of `before`, with the stop that its clock runs to.
+    pub(super) fn with_stop_after(mut self, before: &Session, action: &Action) -> Session {
+        self.is_presented =
+            if let Action::Present(it) = action { *it } else { before.is_presented };
+        if !self.is_presented || self.live.is_none() {
+            return Session { stop: None, ..self };
+        }
+        // Free play that runs by itself goes on, as it does outside a presentation.
+        let is_stepped = self.is_branch() || !before.runs_freely();
+        let is_same_moment = self.act_time() == before.act_time();
+        match action {
+            Action::AddAct(text) if text.starts_with("traffic.") || text.starts_with("chaos.") => {
+                let is_on = !text.ends_with(".off");
+                Session { stop: None, playing: is_on || before.runs_freely(), ..self }
+            }
+            Action::AddAct(_) if is_stepped => self.running_to_consequence(),
+            Action::Open(_) if before.live.is_none() && self.is_branch() && is_same_moment => {
+                self.running_to_consequence()
+            }
+            _ if !self.playing => Session { stop: None, ..self },
+            _ if is_stepped && !self.link.same_experiment(&before.link) => {
+                self.running_to_next_stop()
+            }
+            _ => self,
+        }
+    }
+
+    /// Starts the clock towards the consequence of the link's last action. If the action causes no
+    /// later news, it is its own consequence.
+    fn running_to_consequence(self) -> Session {
+        if self.trace.last() > SEARCHED_MAX {
+            return self.running_to_next_stop();
+        }
+        let mut stem = self.link.clone();
+        stem.acts.pop();
+        let within = |trace: &Trace, further_s| {
+            let without = self.run_ahead(&stem, further_s)?;
+            READERS.iter().find_map(|read| {
+                let anyway = self.later_events(&without).filter_map(|at| read(&without, at));
+                let anyway: SortedSet<Rc<str>> = anyway.collect();
+                let is_caused = |at: &u32| read(trace, *at).is_some_and(|it| !anyway.contains(&it));
+                Some(trace.record(self.later_events(trace).find(is_caused)?).time)
+            })
+        };
+        let further = || within(&self.run_ahead(&self.link, FURTHER_S)?, FURTHER_S);
+        let time = within(&self.trace, 0).or_else(further).unwrap_or(self.act_time());
+        self.running_to(time)
+    }
+
+    /// Starts the clock towards the next news. Without any, it runs to the last message that is not
+    /// routine, or else as far as the trace reaches.
+    fn running_to_next_stop(mut self) -> Session {
+        let link = Link { at: Some(time_text(self.act_time())), ..self.link.clone() };
+        if let Some(trace) = self.trace.continued(&link) {
+            self = self.with_trace(trace);
+        }
+        let step = |trace: &Trace| {
+            Some(trace.record(self.later_events(trace).find(|at| is_step(trace, *at))?).time)
+        };
+        let trace = &self.trace;
+        let message = || self.later_events(trace).rfind(|at| message_news(trace, *at).is_some());
+        let time = step(trace)
+            .or_else(|| step(&self.run_ahead(&link, FURTHER_S)?))
+            .or_else(|| Some(trace.record(message()?).time))
+            .or_else(|| Some(trace.live()?.horizon));
+        let time = time.unwrap_or(self.act_time());
+        self.running_to(time)
+    }
+
+    /// Returns the run of `link`, reaching `further_s` screen seconds further than it would now.
+    fn run_ahead(&self, link: &Link, further_s: u64) -> Option<Trace> {
+        let run = self.trace.live().filter(|_| self.trace.last() <= SEARCHED_MAX)?;
+        let time = self.act_time().after(run.setup.screen_ms(further_s * 1_000));
+        Some(self.lesson?.run(&Link { at: Some(time_text(time)), ..link.clone() }))
+    }
+
+    fn later_events(&self, trace: &Trace) -> std::ops::RangeInclusive<u32> {
+        trace.event_at(self.act_time()) + 1..=trace.last()
+    }
+
+    fn running_to(self, time: Time) -> Session {
+        let (Some(run), wait) = (self.trace.live(), time.since(self.act_time())) else {
+            return self;
+        };
+        let is_quick = |speed: &u16| run.setup.screen_ms(WAIT_MS * u64::from(*speed) / 100) >= wait;
+        let speeds = [self.speed].into_iter().chain(SPEEDS);
+        let speed = speeds.into_iter().find(is_quick).unwrap_or(self.speed);
+        let stop = (wait.0 > 0).then_some(Stop { time, speed });
+        Session { playing: stop.is_some(), stop, ..self }
+    }
+}

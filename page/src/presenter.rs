@@ -1,0 +1,117 @@
+//! The presenter's keys, which a story and free play share. A clicker sends them to whatever has
+//! the focus, so they are taken before any element sees them.
+
+use crate::app::navigate;
+use crate::shortcuts::{capture, is_inside, unclaimed_key};
+use crate::stage::Props as Run;
+use gloo_timers::callback::Timeout;
+use patternscope::session::Action;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// The views in cycling order: each one's name, and the label of the button that switches to the
+/// next.
+const VIEWS: [(&str, &str); 3] =
+    [("scene", "Show diagram"), ("both", "Diagram only"), ("diagram", "Show scene")];
+
+/// The state of presentation mode, which stays when a story branches off into free play.
+#[derive(Clone, PartialEq)]
+pub struct Presenter {
+    /// Leaves presentation mode.
+    pub leave: Callback<()>,
+    pub shows_diagram: UseStateHandle<bool>,
+    /// Whether a diagram that is shown replaces the scene.
+    pub hides_scene: UseStateHandle<bool>,
+}
+
+impl Presenter {
+    /// Returns the current one of `VIEWS`.
+    pub fn view(&self) -> (&'static str, &'static str) {
+        VIEWS[if *self.shows_diagram { 1 + usize::from(*self.hides_scene) } else { 0 }]
+    }
+
+    /// Switches to the next view.
+    pub fn switch_view(&self) {
+        let view = self.view();
+        self.hides_scene.set(view == VIEWS[1]);
+        self.shows_diagram.set(view != VIEWS[2]);
+    }
+}
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct Props {
+    pub run: Run,
+    pub presenter: Presenter,
+}
+
+/// Handles the keys, and draws the blank screen.
+#[component]
+pub fn Clicker(props: &Props) -> Html {
+    let is_blank = use_state(|| false);
+    let latest = use_mut_ref(|| (props.clone(), is_blank.clone()));
+    latest.replace((props.clone(), is_blank.clone()));
+    use_effect_with((), move |()| {
+        let listener = capture(move |event| {
+            let (props, is_blank) = latest.borrow().clone();
+            if props.handle(&event, &is_blank) {
+                event.prevent_default();
+                event.stop_immediate_propagation();
+            }
+        });
+        move || drop(listener)
+    });
+    let is_shown = *is_blank;
+    html! {
+        if is_shown {
+            <button class="blank-screen" data-test="blank" aria-label="Show the presentation again"
+                onclick={move |_: MouseEvent| is_blank.set(false)} />
+        }
+    }
+}
+
+impl Props {
+    /// Carries out a key press, and returns whether it is one of the presenter's.
+    fn handle(&self, event: &KeyboardEvent, is_blank: &UseStateHandle<bool>) -> bool {
+        let (Run { session, send, .. }, presenter) = (&self.run, &self.presenter);
+        let key = event.key();
+        let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
+        let is_in_dialog = is_inside(event, "dialog[open]");
+        if !is_plain || is_in_dialog || event.default_prevented() {
+            return false;
+        }
+        // No field needs these keys.
+        let is_reserved = matches!(key.as_str(), "PageDown" | "PageUp" | "Escape");
+        if (is_reserved || key == "Enter") && is_inside(event, "input.text") {
+            // The typing is over, so give the other keys back.
+            let field: HtmlElement = event.target_unchecked_into();
+            Timeout::new(0, move || _ = field.blur()).forget();
+        }
+        if !is_reserved && unclaimed_key(event).is_none() {
+            return false;
+        }
+        // A story has a Next button even at its last event.
+        let is_over = session.cursor == session.trace.last() && !session.playing;
+        let has_next = session.live.is_some() || session.follows() || !is_over;
+        match key.as_str() {
+            "b" | "B" | "." => is_blank.set(!**is_blank),
+            _ if **is_blank => is_blank.set(false),
+            "f" | "F" => presenter.leave.emit(()),
+            // A demonstration has its own keys.
+            _ if session.showing().is_some() => return false,
+            "Escape" if session.selected.is_some() => send.emit(Action::Escape),
+            "Escape" => presenter.leave.emit(()),
+            "d" | "D" => presenter.switch_view(),
+            " " if session.runs_freely() || !has_next => send.emit(Action::TogglePlay),
+            " " | "PageDown" => send.emit(Action::Onward),
+            "PageUp" => match session.before_chapter() {
+                Some(link) => navigate(&link),
+                None if session.is_branch() && session.previous_stop().is_none() => {
+                    send.emit(Action::BackToStory);
+                }
+                None => send.emit(Action::Beat(-1)),
+            },
+            _ => return false,
+        }
+        true
+    }
+}

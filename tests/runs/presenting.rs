@@ -1,0 +1,108 @@
+//! Tests a lecturer's actions on the slides of every pattern: where the run stops, how a clicker
+//! moves on and back, and how the diagram's window fits such a run.
+
+use patternscope::link::Link;
+use patternscope::live::Act;
+use patternscope::patterns::catalog;
+use patternscope::session::{Action, NodeId, Session, Time};
+use patternscope::sim::fault::MessageFault;
+use patternscope::view::Axis;
+use patternscope::view::diagram::fit;
+
+fn after(session: &Session, action: Action) -> Session {
+    session.update(&catalog(), action)
+}
+
+fn presented(link: Link) -> Session {
+    after(&Session::open(&catalog(), link).expect("a pattern"), Action::Present(true))
+}
+
+fn acted(slide: &Session, intervention: &str) -> Session {
+    after(slide, Action::Open(Box::new(slide.branch(slide.act_time(), intervention))))
+}
+
+/// Lets a minute pass on the clock.
+fn waited(session: &Session) -> Session {
+    after(session, Action::Advance(Time(session.act_time().0 + 60_000_000)))
+}
+
+/// Returns the interventions that crash the first and the last node, and that drop a message.
+fn interventions(slide: &Session) -> Vec<String> {
+    let cast = &slide.trace.cast;
+    let crashes = [0, cast.len() as u16 - 1].map(|node| Act::crash(NodeId(node)));
+    let message = slide.trace.in_flight(slide.cursor).next();
+    let drop = message.map(|(_, message)| Act::Message(message.name, MessageFault::Drop));
+    crashes.into_iter().chain(drop).map(|act| act.text(cast)).collect()
+}
+
+#[test]
+fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back() {
+    for lesson in catalog().iter() {
+        let chapters = lesson.storyboard().expect("a scene").chapters;
+        let mut later = 0;
+        for chapter in chapters {
+            let slide = presented(chapter.part_link(lesson.about().name, chapter.parts.len() / 2));
+            for intervention in interventions(&slide) {
+                let branch = acted(&slide, &intervention);
+                let (stop, start) = (waited(&branch), slide.act_time());
+                let link = stop.share();
+                assert!(!stop.playing, "{link}");
+                let has_news = stop.news().is_some() || !stop.feed(1)[0].outcomes.is_empty();
+                assert!(has_news || stop.act_time() == start, "{link}");
+                later += usize::from(stop.act_time() > start);
+                let opened = Session::open(&catalog(), link.clone()).expect("a pattern");
+                assert_eq!((opened.act_time(), opened.news()), (stop.act_time(), stop.news()));
+
+                let running = after(&stop, Action::Onward);
+                let next = waited(&running);
+                assert!(running.playing && !next.playing, "{link}");
+                assert!(next.act_time() > stop.act_time(), "{link}");
+                assert_eq!(after(&running, Action::Onward).act_time(), next.act_time(), "{link}");
+
+                let mut back = next;
+                while let Some(time) = back.previous_stop() {
+                    assert!(time < back.act_time(), "{link}");
+                    back = after(&back, Action::Beat(-1));
+                    assert_eq!(back.act_time(), time, "{link}");
+                }
+                assert_eq!(back.act_time(), start, "{link}");
+                assert_eq!(after(&back, Action::BackToStory).link, slide.link, "{link}");
+            }
+        }
+        assert!(later > 0, "{}: no action has a later consequence", lesson.about().name);
+    }
+}
+
+#[test]
+fn the_clock_runs_past_a_consequence_only_after_play_or_outside_a_presentation() {
+    let slide = presented(Link::parse("lease?at=7"));
+    let stop = waited(&acted(&slide, "crash.L"));
+    assert_eq!(stop.news().as_deref(), Some("Node A stopped using the lease."));
+    let played = waited(&after(&stop, Action::TogglePlay));
+    assert!(played.playing && played.runs_freely());
+    for action in [Action::AddAct("restart.L".into()), Action::SetParam("seed", Some("2".into()))] {
+        assert!(!waited(&after(&played, action)).playing, "it stops again");
+    }
+    let left = after(&after(&stop, Action::Onward), Action::Present(false));
+    assert!(waited(&left).playing);
+}
+
+#[test]
+fn a_page_of_the_diagram_holds_the_cursor_and_all_of_a_short_run() {
+    assert_eq!(fit::page(3, 30, 20), (0, 30));
+    for cursor in 0..=200 {
+        let (first, last) = fit::page(cursor, 200, 20);
+        assert!(first <= cursor && cursor <= last && last - first <= 20, "{cursor}");
+    }
+}
+
+#[test]
+fn a_late_event_piles_up_the_others_but_not_in_their_own_window() {
+    let link = "version-vector?skip=all&do=10ms.crash.A~20ms.crash.B~30ms.crash.C~9s.restart.A";
+    let trace = catalog().run(&Link::parse(link)).expect("a pattern");
+    assert!(fit::is_piled(&trace, (0.0, 1.0), trace.last(), 900.0));
+    for window in [fit::around, fit::growing].map(|fit| fit(&trace, Axis::Time, (0, 3))) {
+        assert_eq!(fit::events_in(&trace, Axis::Time, window, trace.last()), Some((0, 3)));
+        assert!(!fit::is_piled(&trace, window, trace.last(), 900.0));
+    }
+}

@@ -4,7 +4,7 @@
 
 use crate::browser::window;
 use js_sys::JSON;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, Event};
 use yew::prelude::*;
@@ -44,6 +44,7 @@ struct Focused {
 
 thread_local! {
     static FOCUSED: RefCell<Option<Focused>> = const { RefCell::new(None) };
+    static IS_MENU_EXPECTED: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Restores a dropped focus, for the lifetime of the page.
@@ -80,6 +81,27 @@ pub fn use_advance(is_done: bool) {
     });
 }
 
+/// Moves the focus to the exercise's heading whenever there is a new `task`, so that a screen
+/// reader begins there.
+#[hook]
+pub fn use_task_focus(task: Option<(String, String)>) {
+    use_effect_with(task, |task| _ = task.is_some() && focus_first(".exercise > h2"));
+}
+
+/// Asks for the focus to move to the next menu of a selection, which may still be loading.
+pub fn expect_menu() {
+    IS_MENU_EXPECTED.set(true);
+}
+
+/// Returns whether a menu that opens now takes the focus. It does if a key or a pointer selected
+/// its subject, but not if a link or a form did.
+pub fn should_focus_menu() -> bool {
+    let is_in = |css| active().is_some_and(|it| it.closest(css).is_ok_and(|it| it.is_some()));
+    IS_MENU_EXPECTED.take()
+        || is_in(".stage, .diagram, .solving-bar")
+        || is_in("[data-by-hand]") && !is_in("input, select, textarea, .right, .code-editor")
+}
+
 fn restore() {
     let Some(last) = FOCUSED.take() else { return };
     let has_focus = active().as_ref() == Some(&last.element);
@@ -92,9 +114,11 @@ fn restore() {
         let group = last.element.parent_element().filter(|group| group.is_connected())?;
         group.query_selector(":scope > button:enabled").ok()?
     };
+    // An exercise that is still loading will take the focus with its task.
+    let awaits_task = || find(".column[data-task]:not(:has(.exercise))").is_some();
     let is_restored = neighbor().is_some_and(|button| focus(&button))
         || last.is_on_stage && focus_first(".stage")
-        || advance();
+        || !awaits_task() && advance();
     if !is_restored {
         // The next view may still be loading, so try again after the next change.
         FOCUSED.set(Some(last));
@@ -118,6 +142,10 @@ fn focus_first(selector: &str) -> bool {
 fn focus(element: &Element) -> bool {
     element.unchecked_ref::<Focusable>().focus(&json(r#"{"preventScroll":true}"#));
     active().as_ref() == Some(element)
+}
+
+fn find(selector: &str) -> Option<Element> {
+    window().document()?.query_selector(selector).ok()?
 }
 
 fn active() -> Option<Element> {

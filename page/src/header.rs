@@ -1,6 +1,6 @@
 //! The top bar of a pattern's page: "Skip to the stage", the logo, the title, the tabs "Story",
 //! "Experiments", "Exercises" and "Free play", and the buttons for the search, "Present" (the F
-//! key), sharing, help and the theme.
+//! key), sharing, help and the theme. On a phone, the tabs are a menu below the title.
 
 use crate::app::navigate;
 use crate::browser::window;
@@ -13,7 +13,7 @@ use crate::widgets::icon::icon;
 use patternscope::guide::search;
 use patternscope::session::{Action, Session};
 use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// A list that can replace the story column.
@@ -43,9 +43,13 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
                 { "Skip to the stage" }</button>
             { brand() }
             <span class="slash" aria-hidden="true">{ "/" }</span>
-            <h1 title={about.scenario}>{ about.title }</h1>
+            <div class="title-and-modes">
+                <h1 title={about.scenario}>{ about.title }</h1>
+                if !crate::worksheet::owner::is_assessed() {
+                    <ModeTabs panel={panel.clone()} modes={modes.clone()} />
+                }
+            </div>
             <p class="on-paper mono">{ format!("#{}", panel.session.address()) }</p>
-            { mode_tabs(panel, modes) }
             <span class="space"></span>
             { search_button() }
             <PresentButton present={modes.present.clone()} />
@@ -56,16 +60,38 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
     }
 }
 
-/// The mode tabs.
-fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
+#[derive(Properties, PartialEq)]
+struct TabsProps {
+    panel: Panel,
+    modes: Modes,
+}
+
+/// The mode tabs, and the button that opens them as a menu on a phone.
+#[component]
+fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
+    let (is_open, opener) = (use_state_eq(|| false), use_node_ref());
     let session = &panel.session;
-    let (browsing, free) = (modes.browsing, session.live.is_some());
-    let (is_free_play, is_solving) = (free && browsing.is_none(), session.exercise.is_some());
-    let is_following = !is_free_play && !is_solving && browsing.is_none();
-    let experiments = is_following && session.experiment().is_some();
-    let tab = |label: &'static str, test: &'static str, is_current: bool, mode: Mode| {
-        let (panel, show) = (panel.clone(), modes.browse.clone());
+    let current = match modes.browsing {
+        Some(list) => Mode::List(list),
+        None if session.live.is_some() => Mode::FreePlay,
+        None if session.exercise.is_some() => Mode::List(ListKind::Exercises),
+        None if session.experiment().is_some() => Mode::List(ListKind::Experiments),
+        None => Mode::Story,
+    };
+    let close = {
+        let (is_open, opener) = (is_open.clone(), opener.clone());
+        Callback::from(move |()| {
+            if let Some(opener) = opener.cast::<HtmlElement>().filter(|_| *is_open) {
+                let _ = opener.focus();
+            }
+            is_open.set(false);
+        })
+    };
+    let tab = |mode: Mode| {
+        let (panel, show, close) = (panel.clone(), modes.browse.clone(), close.clone());
         let onclick = move |_: MouseEvent| {
+            let free = panel.session.live.is_some();
+            close.emit(());
             show.emit(if let Mode::List(list) = mode { Some(list) } else { None });
             match mode {
                 Mode::Story if !free && panel.session.experiment().is_some() => {
@@ -76,31 +102,57 @@ fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
                 Mode::FreePlay | Mode::List(_) => {}
             }
         };
+        let (label, test) = mode.label_and_id();
         html! {
-            <button data-test={test} aria-current={is_current.then_some("page")} {onclick}>{ label }
-            </button>
+            <button data-test={test} aria-current={(mode == current).then_some("page")} {onclick}>
+                { label }</button>
         }
     };
+    let lists = [ListKind::Experiments, ListKind::Exercises].map(Mode::List);
+    let tabs = [Mode::Story, lists[0], lists[1], Mode::FreePlay].map(tab);
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            close.emit(());
+        }
+    };
+    let onfocusout = {
+        let is_open = is_open.setter();
+        move |event: FocusEvent| {
+            let next = event.related_target().and_then(|it| it.dyn_into::<Element>().ok());
+            if next.is_some_and(|it| !it.matches(".modes *").unwrap_or_default()) {
+                is_open.set(false);
+            }
+        }
+    };
+    let (toggle, was_open, label) = (is_open.setter(), *is_open, current.label_and_id().0);
     html! {
-        <nav class="modes" aria-label="Ways to learn">
-            { tab("Story", "mode-story", is_following && !experiments, Mode::Story) }
-            { tab("Experiments", "mode-experiments",
-                experiments || browsing == Some(ListKind::Experiments),
-                Mode::List(ListKind::Experiments)) }
-            { tab("Exercises", "mode-exercises", browsing == Some(ListKind::Exercises)
-                || browsing.is_none() && is_solving && !is_free_play,
-                Mode::List(ListKind::Exercises)) }
-            { tab("Free play", "free-play", is_free_play, Mode::FreePlay) }
+        <nav class="modes" aria-label="Ways to learn" {onfocusout} {onkeydown}>
+            <button ref={opener} class="mode-menu" data-test="mode-menu"
+                aria-label={format!("{label}: change mode")} aria-expanded={was_open.to_string()}
+                onclick={move |_: MouseEvent| toggle.set(!was_open)}>{ label }</button>
+            <div class="mode-list">{ for tabs }</div>
         </nav>
     }
 }
 
 /// The destination of a tab.
-#[derive(Copy, Clone)]
+#[derive(Copy, Clone, PartialEq)]
 enum Mode {
     Story,
     List(ListKind),
     FreePlay,
+}
+
+impl Mode {
+    /// Returns the tab's label and its test id.
+    fn label_and_id(self) -> (&'static str, &'static str) {
+        match self {
+            Mode::Story => ("Story", "mode-story"),
+            Mode::List(ListKind::Experiments) => ("Experiments", "mode-experiments"),
+            Mode::List(ListKind::Exercises) => ("Exercises", "mode-exercises"),
+            Mode::FreePlay => ("Free play", "free-play"),
+        }
+    }
 }
 
 /// Opens free play, where the learner left it, through the address, which loads its code.

@@ -38,7 +38,8 @@ pub fn faults(panel: &Panel) -> Html {
             </div>
             <div class="row">
                 { node_select(trace, "", Some(node), "Node", pick) }
-                { for status_choices(session, node).into_iter().map(|it| it.button(panel)) }
+                { for status_choices(session, node).into_iter()
+                    .map(|it| it.button(panel, session.trace.name(node))) }
             </div>
             <Partition ..panel.clone() />
             { for commands.map(|spec| html! {

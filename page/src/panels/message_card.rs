@@ -3,7 +3,7 @@
 //! `stage/choices.rs`.
 
 use crate::panel::{Highlight, Panel, event_button};
-use crate::stage::choices::{is_in_flight, message_choices};
+use crate::stage::choices::{is_in_flight, message_choices, message_name};
 use crate::text;
 use patternscope::run::trace::{Ending, Message};
 use patternscope::session::Loss;
@@ -18,6 +18,7 @@ pub fn message_card(panel: &Panel, at: u32) -> Html {
     };
     let (from, to) = (trace.name(message.name.from), trace.name(message.name.to));
     let choices = message_choices(&panel.session, at, message);
+    let name = message_name(&panel.session, message);
     let Highlight { enter, leave, .. } = panel.highlight(Some(Target::Letter(at)));
     html! {
         <div class="letter" data-test="letter" onpointerenter={enter} onpointerleave={leave}>
@@ -28,7 +29,7 @@ pub fn message_card(panel: &Panel, at: u32) -> Html {
                 if !choices.is_empty() && !is_in_flight(&panel.session, at) {
                     <span class="soft">{ "When it is sent:" }</span>
                 }
-                { for choices.into_iter().map(|choice| choice.button(panel)) }
+                { for choices.into_iter().map(|choice| choice.button(panel, &name)) }
             </div>
         </div>
     }

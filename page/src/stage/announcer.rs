@@ -14,6 +14,7 @@ use yew::prelude::*;
 struct Heard {
     passages: Vec<String>,
     event: String,
+    exercise: Option<String>,
     /// The content of the live region.
     text: String,
 }
@@ -24,10 +25,15 @@ pub fn Announcer(Panel { session, .. }: &Panel) -> Html {
     let heard = use_mut_ref(|| Heard {
         passages: passages(session, &session.page()),
         event: spoken_event(session),
+        exercise: session.link.exercise.clone(),
         text: String::new(),
     });
     let mut heard = heard.borrow_mut();
     let page = session.page();
+    if heard.exercise != session.link.exercise {
+        // An exercise begins with its task, which has the focus, and not with an event.
+        (heard.exercise, heard.event) = (session.link.exercise.clone(), spoken_event(session));
+    }
     if session.playing {
         // An answer may start playback, and must be confirmed all the same.
         let choice = page.question.as_ref().and_then(choice);

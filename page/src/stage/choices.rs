@@ -30,11 +30,24 @@ impl Choice {
         Choice { label: label.to_string(), style, test_id, act, time: None }
     }
 
+    /// Returns the name for a screen reader, such as "Crash Node A". It begins with the label.
+    pub fn spoken(&self, subject: &str) -> String {
+        match self.act {
+            Act::Heal => self.label.clone(),
+            Act::Message(_, MessageFault::Delay(_) | MessageFault::Deliver) => {
+                format!("{}: {subject}", self.label)
+            }
+            _ => format!("{} {subject}", self.label),
+        }
+    }
+
     /// The choice as a button of a panel.
-    pub fn button(self, panel: &Panel) -> Html {
+    pub fn button(self, panel: &Panel, subject: &str) -> Html {
         let onclick = panel.on(action(&panel.session, &self.act, self.time));
+        let spoken = self.spoken(subject);
         html! {
-            <button class="button small" data-test={self.test_id} {onclick}>{ self.label }</button>
+            <button class="button small" aria-label={spoken} data-test={self.test_id} {onclick}>
+                { self.label }</button>
         }
     }
 }
@@ -94,6 +107,13 @@ pub fn node_choices(session: &Session, node: NodeId) -> Vec<Choice> {
     let mut all = status_choices(session, node);
     all.extend(network.into_iter().flatten().filter(|choice| session.accepts(&choice.act)));
     all
+}
+
+/// Returns a message's name, such as "ACK from Node B to Node A".
+pub fn message_name(session: &Session, message: &Message) -> String {
+    let trace = &session.trace;
+    let (from, to) = (trace.name(message.name.from), trace.name(message.name.to));
+    format!("{} from {from} to {to}", trace.message_title(message))
 }
 
 /// Whether the message with index `id` is on its way.

@@ -107,6 +107,7 @@ pub fn Command(props: &Props) -> Html {
     html! {
         <form {class} {onsubmit} data-test={format!("{name}-{}", spec.verb)}>
             <button class="button small" type="submit" disabled={lacks_option}
+                aria-label={props.to.map(|to| format!("{}: {}", spec.label, trace.name(to)))}
                 data-test={is_in_menu.then(|| format!("do-{}", spec.verb))}>{ spec.label }</button>
             if props.to.is_none() {
                 { node_select(trace, spec.to, Some(to), &format!("{}: at", spec.label), pick) }

@@ -2,10 +2,11 @@
 //! or if the selection or the stage changes. Its lines are in `selection_menu.rs`, and
 //! `crates/view/src/stage/placement.rs` chooses the position in a scene.
 //!
-//! A menu that is opened from the stage takes the focus, and gives it back when it closes.
+//! A menu that the user opens takes the focus, and gives it back when it closes.
 
 use super::scene::Fitted;
 use crate::browser::window;
+use crate::focus::should_focus_menu;
 use patternscope::draw::Rect;
 use patternscope::view::ring::overlay::Side;
 use patternscope::view::stage::menu_position;
@@ -30,6 +31,8 @@ pub struct Props {
     pub place: Option<Place>,
     /// The edge of the stage to use if there is no `place`.
     pub side: Side,
+    /// The subject's name and state, for a screen reader.
+    pub label: String,
     pub children: Html,
 }
 
@@ -41,7 +44,7 @@ struct Placed {
 }
 
 #[component]
-pub fn MenuBox(Props { place, side, children }: &Props) -> Html {
+pub fn MenuBox(Props { place, side, label, children }: &Props) -> Html {
     let root = use_node_ref();
     let placed = use_mut_ref(|| None);
     {
@@ -54,7 +57,7 @@ pub fn MenuBox(Props { place, side, children }: &Props) -> Html {
     }
     use_effect_with(root.clone(), |root| {
         let focused = || window().document()?.active_element();
-        let opener = focused().filter(|it| it.closest(".stage").is_ok_and(|it| it.is_some()));
+        let opener = focused().filter(|_| should_focus_menu());
         if let Some(menu) = root.cast::<HtmlElement>().filter(|_| opener.is_some()) {
             let _ = menu.focus();
         }
@@ -70,7 +73,7 @@ pub fn MenuBox(Props { place, side, children }: &Props) -> Html {
     let side = if place.is_some() { "near" } else { side.word() };
     html! {
         <div ref={root} class="picked action-menu" data-test="selected" data-side={side}
-            role="group" aria-label="Selected" tabindex="-1">
+            role="group" aria-label={label.clone()} tabindex="-1">
             { children.clone() }
         </div>
     }

@@ -2,7 +2,8 @@
 //! faults first, then a node's first commands, and closes when something is chosen. Its last line
 //! unfolds all commands and the forms for the clock and the disk. `menu.css` has its styles.
 
-use super::choices::{Choice, Effect, is_in_flight, message_choices, node_choices, perform};
+use super::choices::{Choice, Effect, is_in_flight, message_choices, message_name};
+use super::choices::{node_choices, perform};
 use super::clock_form::Clock;
 use super::command_form::{Command, Fields};
 use super::delay_form::delay_form;
@@ -20,11 +21,11 @@ use patternscope::lesson::CommandSpec;
 use patternscope::link::Link;
 use patternscope::live::{Act, Click, Style};
 use patternscope::run::trace::Message;
-use patternscope::session::{Action, NodeId, Session, Span, Time};
+use patternscope::session::{Action, NodeId, Session, Span, Status, Time};
 use patternscope::sim::fault::MessageFault;
 use patternscope::sim::time::TRUE_RATE_PPM;
-use patternscope::view::Target;
 use patternscope::view::ring::overlay::Side;
+use patternscope::view::{Target, labels};
 use std::sync::Once;
 use yew::prelude::*;
 
@@ -91,6 +92,11 @@ fn Menu(Props { panel, target, effect, place, side, inspect }: &Props) -> Html {
         // The diagram handles selected events.
         Target::Event(_) => return html! {},
     };
+    let (name, label) = match *target {
+        Target::Letter(id) => describe_message(session, id),
+        Target::Node(node) => (title.to_string(), describe_node(session, node)),
+        Target::Event(_) => Default::default(),
+    };
     let inspect = inspect.reform(move |_: MouseEvent| is_inspected.set(true));
     let note = match effect {
         Effect::Branch => Some("Your action continues in Free play."),
@@ -98,10 +104,11 @@ fn Menu(Props { panel, target, effect, place, side, inspect }: &Props) -> Html {
             .then_some("The clock waits while this is open."),
     };
     html! {
-        <MenuBox place={place.clone()} side={*side}>
+        <MenuBox place={place.clone()} side={*side} {label}>
             <strong>{ title }</strong>
             { lines.unwrap_or_else(|| nothing_allowed(session)) }
-            <button class="choice" data-test="show-state" onclick={inspect}>
+            <button class="choice" data-test="show-state" onclick={inspect}
+                aria-label={format!("Inspect {name}")}>
                 { glyph(Style::Read) }{ "Inspect" }</button>
             { more.unwrap_or_default() }
             <button class="button square small bare close" aria-label="Close the menu" title="Esc"
@@ -111,6 +118,35 @@ fn Menu(Props { panel, target, effect, place, side, inspect }: &Props) -> Html {
             }
         </MenuBox>
     }
+}
+
+/// Returns the node's name with its current state.
+fn describe_node(session: &Session, node: NodeId) -> String {
+    let (trace, cursor) = (&session.trace, session.cursor);
+    let card = &trace.stage().glances(cursor)[node.index()];
+    let status = trace.stage().statuses(cursor)[node.index()];
+    let since = labels::stopped_at(trace, node, cursor).unwrap_or_default();
+    let label = labels::node(trace, node, card, status, since);
+    label.strip_suffix(": ").map_or_else(
+        || label.clone(),
+        |it| match status {
+            Status::Up => format!("{it}, running"),
+            Status::Paused | Status::Down => it.to_string(),
+        },
+    )
+}
+
+/// Returns the name of the message with index `id`, without and with its current state.
+fn describe_message(session: &Session, id: u32) -> (String, String) {
+    let (trace, cursor) = (&session.trace, session.cursor);
+    let (message, now) = (&trace.letters[id as usize], trace.record(cursor).time);
+    let is_paused = trace.stage().statuses(cursor)[message.name.to.index()] == Status::Paused;
+    let label = if is_in_flight(session, id) {
+        labels::message_label_so_far(trace, message, now, is_paused && message.sent < now)
+    } else {
+        labels::message_label(trace, message)
+    };
+    (message_name(session, message), label)
 }
 
 /// Loads the code that the run of `link` needs.
@@ -124,11 +160,12 @@ fn prefetch(link: Link) {
     }
 }
 
-fn line(choice: Choice, choose: &Choose) -> Html {
+fn line(choice: Choice, subject: &str, choose: &Choose) -> Html {
+    let spoken = choice.spoken(subject);
     let chosen = (choice.act, choice.time);
     html! {
         <button class={classes!("choice", tone(choice.style))} data-test={choice.test_id}
-            onclick={choose.reform(move |_: MouseEvent| chosen.clone())}>
+            aria-label={spoken} onclick={choose.reform(move |_: MouseEvent| chosen.clone())}>
             { glyph(choice.style) }{ choice.label }</button>
     }
 }
@@ -166,7 +203,8 @@ fn node_lines(panel: &Panel, node: NodeId, choose: &Choose) -> Option<Html> {
         Some(_) => (usize::MAX, Fields::Inline),
         None => (QUICK_COMMANDS, Fields::Values),
     };
-    let faults = node_choices(session, node).into_iter().map(|choice| line(choice, choose));
+    let name = session.trace.name(node);
+    let faults = node_choices(session, node).into_iter().map(|choice| line(choice, name, choose));
     let own = session.trace.live_menu(session.cursor, node);
     let faults = faults.chain(own.into_iter().map(|click| own_line(panel, click)));
     let form = |spec: &CommandSpec| {
@@ -215,7 +253,7 @@ fn forms(panel: &Panel, node: NodeId, choose: &Choose) -> Option<Html> {
 fn message_lines(panel: &Panel, id: u32, message: &Message, choose: &Choose) -> Option<Html> {
     let session = &panel.session;
     let choices = message_choices(session, id, message);
-    let is_exercise = session.exercise.is_some();
+    let (name, is_exercise) = (message_name(session, message), session.exercise.is_some());
     let delay = Act::Message(message.name, MessageFault::Delay(Span(1)));
     let can_drag = is_exercise && session.accepts(&delay);
     (!is_exercise || can_drag || !choices.is_empty()).then(|| {
@@ -224,7 +262,7 @@ fn message_lines(panel: &Panel, id: u32, message: &Message, choose: &Choose) -> 
                 if !choices.is_empty() && !is_in_flight(session, id) {
                     <p class="hint">{ "When it is sent:" }</p>
                 }
-                { for choices.into_iter().map(|choice| line(choice, choose)) }
+                { for choices.into_iter().map(|choice| line(choice, &name, choose)) }
                 if can_drag {
                     { delay_form(panel, id, message) }
                     <p class="hint">{ "Or drag its arrow in the diagram." }</p>

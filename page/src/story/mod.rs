@@ -75,7 +75,8 @@ fn Story(panel: &Panel) -> Html {
     let result = (has_verdict && !session.has_changed_setting()).then_some("verdict");
     html! {
         <>
-            <div class="column" data-test="story" data-result={result}>
+            <div class="column" data-test="story" data-result={result}
+                data-task={session.exercise.is_some().then_some("")}>
                 { back_link() }
                 { found_banner(panel) }
                 { notices::notices(panel) }

@@ -1,6 +1,6 @@
 //! A hook that tracks an element's size.
 
-use crate::browser::window;
+use crate::browser::matches_media;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
@@ -19,7 +19,7 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
                 // Ignore resizes while printing. In print, the element takes the size of the
                 // drawing inside it, and the drawing is sized to the element, so each would keep
                 // shrinking the other.
-                if !is_printing() {
+                if !matches_media("print") {
                     let (width, height) = (measured.client_width(), measured.client_height());
                     setter.set((f64::from(width), f64::from(height)));
                 }
@@ -38,10 +38,4 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
         }
     });
     *size
-}
-
-/// Whether the page is laid out for print.
-fn is_printing() -> bool {
-    let query = window().match_media("print").ok().flatten();
-    query.is_some_and(|query| query.matches())
 }

@@ -20,7 +20,7 @@ pub(super) fn page(session: &Session, part: &Part) -> Markup {
         has_algorithm.then_some(("code", "Code")),
         Some(("diagram", "Diagram")),
         has_charts.then_some(("chart", "Chart")),
-        Some(("more", "More")),
+        Some(("more", "Tools")),
     ];
     html! {
         div.lab.chaptered.charted[has_charts].staged[has_algorithm].scenic[has_algorithm]
@@ -65,12 +65,20 @@ fn header(session: &Session) -> Markup {
                 span { "patternscope" }
             }
             span.slash aria-hidden="true" { "/" }
-            h1 title=(about.scenario) { (about.title) }
-            nav.modes aria-label="Ways to learn" {
-                button aria-current="page" data-live=(live_selector("mode-story")) { "Story" }
-                button data-live=(live_selector("mode-experiments")) { "Experiments" }
-                button data-live=(live_selector("mode-exercises")) { "Exercises" }
-                button data-live=(live_selector("free-play")) { "Free play" }
+            div.title-and-modes {
+                h1 title=(about.scenario) { (about.title) }
+                nav.modes aria-label="Ways to learn" {
+                    button.mode-menu aria-label="Story: change mode" aria-expanded="false"
+                        data-live=(live_selector("mode-menu")) { "Story" }
+                    div.mode-list {
+                        button aria-current="page" data-live=(live_selector("mode-story")) {
+                            "Story"
+                        }
+                        button data-live=(live_selector("mode-experiments")) { "Experiments" }
+                        button data-live=(live_selector("mode-exercises")) { "Exercises" }
+                        button data-live=(live_selector("free-play")) { "Free play" }
+                    }
+                }
             }
             span.space {}
             (crate::guide::search::button("Search"))

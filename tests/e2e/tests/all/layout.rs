@@ -220,11 +220,20 @@ fn frames_of_usual_sizes_show_cards_and_every_lane() {
     }
 }
 
-/// The list of keyboard shortcuts is reachable on the smallest screen.
 #[test]
-fn help_is_reached_on_the_smallest_screen() {
+fn modes_and_help_are_reached_on_the_smallest_screen() {
+    const MENU: &str = "[data-test=mode-menu]";
     let page = Page::open_sized("#/quorum", 360, 640);
-    page.click("[data-test=help]");
+    page.click("[data-test=tab-more]");
+    for (mode, name) in
+        [("free-play", "Free play"), ("mode-exercises", "Exercises"), ("mode-story", "Story")]
+    {
+        page.click(MENU);
+        page.click(&format!("[data-test={mode}]"));
+        page.wait_text(&format!("{MENU}[aria-expanded=false]"), name);
+        page.wait_gone("[data-room=more]");
+    }
+    page.press('?');
     page.wait_for("[data-test=keys][open]");
     let (x, _, width, _) = page.rect("[data-test=keys]");
     assert!(x >= 0.0 && x + width <= 360.0);

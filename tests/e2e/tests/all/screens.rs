@@ -208,6 +208,10 @@ fn a_story_is_completed_with_the_keyboard_alone() {
 #[test]
 fn an_exercise_and_free_play_are_completed_with_the_keyboard_alone() {
     let page = Page::open(EXERCISE);
+    page.wait_for("h2[aria-describedby=exercise-task]:focus ~ #exercise-task");
+    page.press('n');
+    page.wait_for("[data-test=selected][aria-label^='Clinic A, ']:focus");
+    page.press(Key::Escape);
     tab_to(&page, "[data-test=skip]");
     enter(&page);
     tab_to(&page, "[data-test=stage] .node[data-target=n1]");
@@ -215,13 +219,15 @@ fn an_exercise_and_free_play_are_completed_with_the_keyboard_alone() {
     tab_to(&page, "[data-test=selected] .quick button");
     enter(&page);
     page.wait_for("[data-test=next-exercise]:focus");
+    enter(&page);
+    page.wait_for(".exercise > h2:focus");
 
     page.visit(FREE_PLAY);
     tab_to(&page, "[data-test=skip]");
     enter(&page);
     tab_to(&page, "[data-test=stage] .node[data-target=n0]");
     enter(&page);
-    tab_to(&page, "[data-test=selected] [data-test=crash]");
+    tab_to(&page, "[data-test=selected] [aria-label='Crash Node A']");
     enter(&page);
     page.wait_text("[data-test=feed]", "You crashed Node A");
     tab_to(&page, "[data-test=press-repair]");
@@ -239,6 +245,8 @@ fn tab_reaches_a_message_in_a_scene_and_on_the_ring_of_cards() {
         enter(&page);
         tab_to(&page, &format!("[data-test=stage] {drawing} .letter"));
         enter(&page);
-        page.wait_for("[data-test=selected] [data-test=letter-drop]");
+        page.wait_for(
+            "[data-test=selected][aria-label*=', sent '] [aria-label^='Drop '][aria-label*=' to ']",
+        );
     }
 }

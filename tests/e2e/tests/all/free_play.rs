@@ -177,7 +177,7 @@ const OUT_OF_SIGHT: &str = "
             one.contains(document.elementFromPoint(x, (top + bottom) / 2)));
     };
     const controls = all(`.live-action, .live-switches input, [data-test=play], .live-tabs button,
-        .top .button:not(.skip), .modes button, [data-test=live-verdict]`);
+        .top .button:not(.skip), .modes button, .menu button, [data-test=live-verdict]`);
     const isSmall = (text) =>
         parseFloat(getComputedStyle(text).fontSize) * text.ownerSVGElement.getScreenCTM().a < 11.95;
     return [...controls.filter((one) => !isInView(one)), ...all('.scene text').filter(isSmall)]

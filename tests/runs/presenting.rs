@@ -88,6 +88,14 @@ fn the_clock_runs_past_a_consequence_only_after_play_or_outside_a_presentation()
 }
 
 #[test]
+fn news_that_would_come_anyway_is_no_consequence() {
+    let slide = presented(Link::parse("version-vector?at=4"));
+    let drop = interventions(&slide).pop().expect("a message");
+    let stop = waited(&acted(&slide, &drop));
+    assert!(stop.act_time() > Time(500_000), "the other copy arrives at 47 ms: {}", stop.link);
+}
+
+#[test]
 fn a_page_of_the_diagram_holds_the_cursor_and_all_of_a_short_run() {
     assert_eq!(fit::page(3, 30, 20), (0, 30));
     for cursor in 0..=200 {

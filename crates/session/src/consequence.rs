@@ -37,25 +37,22 @@ type Reader = fn(&Trace, u32) -> Option<Rc<str>>;
 /// The kinds of news, the most telling first.
 const READERS: [Reader; 3] = [feed_news, announcement, message_news];
 
-/// Returns the title or the outcome that `event` adds to the feed. The outcome of an earlier entry
-/// comes after that entry's title.
+/// Returns the title or the outcome that `event` adds to the feed.
 fn feed_news(trace: &Trace, event: u32) -> Option<Rc<str>> {
     let journal = &trace.live()?.journal;
     let feed = |event, most| journal.feed_at(event, trace.record(event).time, most);
     let before = feed(event.checked_sub(1)?, ENTRIES + 1);
-    let after = feed(event, ENTRIES);
     let news = |item: &FeedItem| {
         let old = before.iter().find(|old| old.id == item.id);
         let told = item.outcomes.iter().rev().find_map(|outcome| match outcome {
             Outcome::Told(text) if old.is_none_or(|it| !it.outcomes.contains(outcome)) => {
-                let is_newest = item.id == after[0].id;
-                Some(if is_newest { text.clone() } else { format!("{} {text}", item.title).into() })
+                Some(text.clone())
             }
             _ => None,
         });
         told.or_else(|| old.is_none().then(|| item.title.clone()))
     };
-    after.iter().filter(|item| item.id > 0).find_map(news)
+    feed(event, ENTRIES).iter().filter(|item| item.id > 0).find_map(news)
 }
 
 fn announcement(trace: &Trace, event: u32) -> Option<Rc<str>> {
@@ -99,10 +96,17 @@ impl Session {
     pub fn news(&self) -> Option<Rc<str>> {
         let now = self.live.filter(|_| !self.playing)?.now;
         let here = (1..=self.cursor).rev().take_while(|at| self.trace.record(*at).time == now);
+        let feed = self.feed(ENTRIES);
         // A mere message says less than the outcome of the latest action.
-        let has_outcome = self.feed(1).iter().any(|item| !item.outcomes.is_empty());
+        let has_outcome = feed.first().is_some_and(|item| !item.outcomes.is_empty());
         let readers = &READERS[..READERS.len() - usize::from(has_outcome)];
-        readers.iter().find_map(|read| here.clone().find_map(|at| read(&self.trace, at)))
+        let news =
+            readers.iter().find_map(|read| here.clone().find_map(|at| read(&self.trace, at)))?;
+        // The outcome of an earlier entry needs that entry's title.
+        let entry =
+            feed.iter().position(|item| item.outcomes.contains(&Outcome::Told(news.clone())));
+        let earlier = entry.filter(|index| *index > 0);
+        Some(earlier.map_or(news.clone(), |index| format!("{} {news}", feed[index].title).into()))
     }
 
     /// Returns the time of the stop before the present one. A branch has none before its first

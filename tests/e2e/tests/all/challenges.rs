@@ -283,7 +283,8 @@ fn assert_focus_is_kept(page: &Page) {
 fn a_challenge_is_completed_with_the_keyboard_alone() {
     let page = open(OPEN);
     page.wait_until("the focus on the task", "document.activeElement.matches('.write-task h2')");
-    page.wait_text(".scene .node title", "is running. Disk:");
+    let name = "document.querySelector('.scene .node title')?.textContent";
+    page.wait_until("a server's state", &format!("{name}.startsWith('Server A is running. Disk')"));
     tab_to(&page, "[data-test=editor]");
     page.wait_text("[data-test=editor-exit]", "Esc, then Tab");
     tab_to(&page, TEST);
@@ -367,7 +368,7 @@ fn the_task_and_the_next_button_are_in_view_at_every_size() {
          visualViewport.dispatchEvent(new Event('resize'));",
     );
     let edge = |css: &str| format!("document.querySelector('{css}').getBoundingClientRect()");
-    let (editor, test) = (edge("[data-test=editor]"), edge(TEST));
+    let (editor, test) = (edge(".write-code"), edge(TEST));
     page.wait_until("a high editor", &format!("{editor}.height > 500 && {test}.bottom <= 700"));
     page.exec("delete visualViewport.height");
     page.click(TEST);

@@ -28,7 +28,7 @@ impl Grading {
                 <li>
                     <h4>{ format!("{number}. {}", item.title) }</h4>
                     <div class="handed-in">
-                        if !item.text.is_empty() { <p class="hint asked">{ &item.text }</p> }
+                        if !item.text.is_empty() { <p class="hint instructions">{ &item.text }</p> }
                         { verdict(grade) }
                         { answer(item, grade) }
                     </div>
@@ -137,7 +137,7 @@ fn answer(item: &Item, grade: &Grade) -> Html {
         if grade.answer.is_empty() {
             { work(grade) }
         } else {
-            <div class="pair">
+            <div class="answer-pair">
                 <figure><figcaption>{ "Answer" }</figcaption>{ work(grade) }</figure>
                 if let Some((label, text)) = key {
                     <figure class="key"><figcaption>{ label }</figcaption>
@@ -181,7 +181,9 @@ fn comparison(name: &str, pair: &Pair<'_>) -> Html {
     html! {
         <details data-test="mark-compare">
             <summary>{ format!("Compare with {}", pair.classmate) }</summary>
-            <div class="pair">{ side(name, pair.own) }{ side(&pair.classmate, pair.other) }</div>
+            <div class="answer-pair">
+                { side(name, pair.own) }{ side(&pair.classmate, pair.other) }
+            </div>
         </details>
     }
 }

@@ -114,7 +114,7 @@ impl Grading {
             ),
         };
         html! {
-            <div class="notice warn ask pinned" role="alert" data-test="mark-kept">
+            <div class="notice warn ask in-view" role="alert" data-test="mark-kept">
                 <span>{ text }</span>
                 <button class="button small"
                     onclick={link.callback(|_| Msg::Save(Export::Marking))}>

@@ -8,6 +8,7 @@ use crate::help::Help;
 use crate::lazy::{Lazy, LazyView};
 use crate::share::Remark;
 use crate::theme::ThemeButton;
+use crate::worksheet::owner::is_assessed;
 use challenges::{Challenge, with_code};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -30,13 +31,17 @@ pub fn top(view: &View) -> Html {
         <header class="top">
             { brand() }
             <span class="slash" aria-hidden="true">{ "/" }</span>
-            <a class="write-crumb" href={LADDER}>{ "Write it yourself" }</a>
-            <span class="slash" aria-hidden="true">{ "/" }</span>
+            if !is_assessed() {
+                <a class="write-crumb" href={LADDER}>{ "Write it yourself" }</a>
+                <span class="slash" aria-hidden="true">{ "/" }</span>
+            }
             <h1>{ challenge.title() }</h1>
-            { menu("rung", html! { <>{ position }{ outline(DOWN) }</> }, html! { <>
-                { for Challenge::ALL.iter().map(entry) }
-                <a href={LADDER}>{ "All challenges" }</a>
-            </> }) }
+            if !is_assessed() {
+                { menu("rung", html! { <>{ position }{ outline(DOWN) }</> }, html! { <>
+                    { for Challenge::ALL.iter().map(entry) }
+                    <a href={LADDER}>{ "All challenges" }</a>
+                </> }) }
+            }
             <span class="space"></span>
             { search_button() }
             <ShareCode view={view.clone()} />

@@ -67,9 +67,7 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
     let on_edit = use_callback(draft.change.clone(), |text, it| it.emit(Change::Edit(text)));
     let on_enter = use_callback(view.command.clone(), |(), it| it.emit(Command::Show(Tab::Code)));
     let notes = marks.notes.iter().map(|note| html! { <li>{ note }</li> }).collect::<Html>();
-    let notes = (!marks.notes.is_empty()).then(|| {
-        html! { <ul class="hidden" aria-label="Notes on the code" data-test="notes">{ notes }</ul> }
-    });
+    let has_notes = !marks.notes.is_empty();
     let toggle = |(label, icon): (&'static str, &'static str), opened: Drawer| {
         let is_hint = |it: Drawer| matches!(it, Drawer::Hint(_));
         let is_open = *state != Drawer::Closed && is_hint(*state) == is_hint(opened);
@@ -92,7 +90,8 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
             <div role="status">{ notice(view) }<span class="hidden">{ spoken_typo }</span></div>
             <Editor {challenge} text={draft.text.clone()} is_read_only={draft.is_foreign} {marks}
                 target={target.clone()} {on_edit} {on_enter} />
-            { notes }
+            <ul class="hidden" hidden={!has_notes} aria-label="Notes on the code" data-test="notes">
+                { notes }</ul>
             { drawer(challenge, &state) }
         </section>
     }

@@ -76,6 +76,8 @@ fn each_layout_gives_one_row_per_student() {
         ("s1/server.js", "s2/server.js", "|s1 |s2"),
         ("hw3_s1001 (2).js", "s1002-order_numbers.js", "|s1001 |s1002"),
         ("a.li@example.edu.js", "test@example.edu.txt", "|a.li@example.edu |test@example.edu"),
+        ("Max Q.js", "Max V.js", "Max Q| Max V|"),
+        ("Al/server.js", "Bo/order_numbers_1_2_final.js", "Al| Bo|"),
         ("ada.js", "student_2.js", "ada| |student_2"),
     ] {
         for parent in ["", "Autumn/cs_101_2026_x/"] {
@@ -164,6 +166,52 @@ fn several_files_of_a_student_are_repeats() {
 }
 
 #[test]
+fn tests_and_notes_beside_a_program_are_no_hand_ins() {
+    let notes = format!("The starter was:\n```\n{BAD}```");
+    let test = "process.on('exit', () => {});";
+    let files = [("Main.js", GOOD), ("README.md", &notes), ("test.js", test)];
+    let book = graded(NUMBERS, Ids::Student("al".to_string()), &files).gradebook(Repeats::Last);
+    assert_eq!(totals(&book), [1.0]);
+    assert!(warns_of(&book, "README.md") && warns_of(&book, "test.js"));
+}
+
+#[test]
+fn files_join_their_students_rows_in_a_class_list() {
+    for (list, good, bad, expected) in [
+        (
+            "Student,ID,SIS User ID\n\"Li, Wei\",7,s1\n\"Li, Wei\",8,s2\n\"Ng, Bo\",9,s3",
+            "liwei_8_1_a.js",
+            "other_9_2_a.js",
+            "s1|0 s2|1 s3|0 9|0",
+        ),
+        (
+            "Identifier,Full name,Email address\nParticipant 7,Al Li,a@x\nParticipant 8,Bo Ng,b@x",
+            "Bo Ng_8_assignsubmission_file/a.js",
+            "Al Li_7_assignsubmission_file/a.js",
+            "a@x|0 b@x|1",
+        ),
+        (
+            "Name,Student ID\nSeán O'Brien,s1\nWei Li,s2\nWei Li,s3",
+            "obrienseán_7_1_a.js",
+            "liwei_8_2_a.js",
+            "s1|1 s2|0 s3|0 8|0",
+        ),
+        ("Name,Student ID\nAl Li,s1\nBo Ng,s2", "Bo Ng/a.js", "S1/a.js", "s1|0 s2|1"),
+    ] {
+        let book = book(NUMBERS, &[("class.csv", list), (good, GOOD), (bad, BAD)]);
+        let rows = book.students.iter().map(|it| format!("{}|{}", it.id, it.total()));
+        assert_eq!(rows.collect::<Vec<_>>().join(" "), expected);
+    }
+}
+
+#[test]
+fn a_markdown_link_leaves_the_text_around_it() {
+    let list = format!("Al [s1] [my run]({RIGHT})\nBo [run]({RIGHT}) s2");
+    let book = book(STALE, &[("list.txt", &list)]);
+    assert_eq!(rows(&book), ["Al [s1]||1", "Bo s2||1"]);
+}
+
+#[test]
 fn a_worksheets_hand_in_belongs_to_whoever_uploaded_it() {
     let [al, bo] = ["s1", "s2"].map(|id| format!("Dear all,\n{}\nBye", hand_in(id, [1, 0], "")));
     for (paths, expected, flags) in [
@@ -179,7 +227,7 @@ fn a_worksheets_hand_in_belongs_to_whoever_uploaded_it() {
 #[test]
 fn a_list_with_a_date_in_its_name_is_no_students_file() {
     let list = format!("Finch {RIGHT}\nWren {RIGHT}");
-    for name in ["grades_2026_10_12.txt", "export_17_4_final.csv"] {
+    for name in ["grades_2026_10_12.txt", "export_17_4_final.csv", "quiz_12_345_all.txt"] {
         assert_eq!(rows(&book(STALE, &[(name, &list)])), ["Finch||1", "Wren||1"]);
     }
 }

@@ -21,7 +21,7 @@ const SEARCHED: usize = 2 * 1024 * 1024;
 /// Maximum number of lines whose words are looked up as the names of columns.
 const HEADERS_MAX: usize = 2_000;
 /// With this line, `docker compose up` ends its own output and starts that of the containers.
-const ATTACHING: &str = "\nAttaching to ";
+const ATTACHING: &str = "Attaching to ";
 /// Minimum number of events of a log that names no hosts.
 const HOSTLESS_MIN: usize = 3;
 /// From its start on, such a log or a table needs an event for this many unindented lines.
@@ -48,8 +48,6 @@ impl Format {
     fn of(line: &str, is_attached: bool) -> Option<Format> {
         let line = &line[..line.floor_char_boundary(4_096)];
         let is_container = |(name, _)| is_attached || is_replica(name) || line.starts_with('[');
-        // Looking for a time is slow, so the formats that do it first check for a cheap sign.
-        let may_be_timed = line.contains(':') || line.starts_with(char::is_numeric);
         Some(match line {
             "{" | "[" => Format::Document,
             _ if split_container(line).is_some_and(is_container) => Format::Containers,
@@ -58,9 +56,9 @@ impl Format {
             _ if lines::is_access_log(line) => Format::Access,
             _ if shiviz::parse_inline(line).is_some() => Format::Clocks,
             _ if line.contains('{') && maelstrom::is_node_message(line) => Format::Maelstrom,
-            _ if may_be_timed && syslog::is_tagged(line) => Format::Syslog,
+            _ if syslog::is_tagged(line) => Format::Syslog,
             _ if line.contains('=') && logfmt::parse(line).is_some() => Format::Logfmt,
-            _ if may_be_timed && split_leading(line).is_some() => Format::Timed,
+            _ if split_leading(line).is_some() => Format::Timed,
             _ => return None,
         })
     }
@@ -95,7 +93,7 @@ pub(super) async fn read_without(
     if matches!(first_lines(start).next(), Some("{" | "[")) {
         return None;
     }
-    let is_attached = start.contains(ATTACHING) || start.starts_with(&ATTACHING[1..]);
+    let is_attached = is_attached(start);
     let explained = match first {
         None => 0,
         Some(parsed @ Parsed::Table(table)) => {
@@ -144,6 +142,15 @@ pub(super) async fn read_without(
         }
     }
     None
+}
+
+/// Whether `text` announces containers, and then has a line from one of them.
+fn is_attached(text: &str) -> bool {
+    let mut starts = text.match_indices(ATTACHING).map(|it| it.0);
+    let Some(at) = starts.find(|at| *at == 0 || text[..*at].ends_with('\n')) else { return false };
+    let (names, rest) = text[at + ATTACHING.len()..].split_once('\n').unwrap_or_default();
+    let is_listed = |name| prefix(names).split(',').any(|it| it.trim().ends_with(name));
+    rest.lines().filter_map(split_container).any(|(name, _)| is_replica(name) || is_listed(name))
 }
 
 impl Candidate {

@@ -78,8 +78,9 @@ fn a_few_stray_lines_are_no_log() {
         assert!(files(&[("test.log", text)]).is_err(), "{stray}");
     }
     let timed = lines("2026-03-14 10:00:00 step N", 50);
-    let log = open(timed + &lines(r#"{"name": "Error", "message": "N"}"#, 3));
+    let log = open(timed.clone() + &lines(r#"{"name": "Error", "message": "N"}"#, 3));
     assert_eq!(events(&log).len(), 50);
+    assert_eq!(events(&open(format!("Attaching to process 7\n{timed}name | value"))).len(), 50);
 }
 
 #[test]

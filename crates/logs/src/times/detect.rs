@@ -35,9 +35,24 @@ pub(crate) fn time_format(text: &str) -> TimeFormat {
     }
 }
 
+/// Whether `text` has the digits for `9:05`, `9.05.00` or `260314 090500`. Parsing is much slower.
+fn may_have_time(text: &str) -> bool {
+    let (mut digits, mut separators, mut is_after_digit) = (0, 0, false);
+    for byte in text.bytes() {
+        match byte {
+            b'0'..=b'9' => digits += 1,
+            b':' if is_after_digit => return true,
+            b'.' | b'-' | b'_' if is_after_digit => separators += 1,
+            _ => {}
+        }
+        is_after_digit = byte.is_ascii_digit();
+    }
+    digits >= if separators < 2 { 8 } else { 5 }
+}
+
 /// Splits a line into its leading timestamp and the rest.
 pub(crate) fn split_leading(line: &str) -> Option<(&str, &str)> {
-    let head = &line[..line.floor_char_boundary(60)];
+    let head = Some(&line[..line.floor_char_boundary(60)]).filter(|it| may_have_time(it))?;
     let ends = head.match_indices([' ', '\t']).map(|(at, _)| at);
     let ends: Vec<usize> = ends.chain((head.len() == line.len()).then_some(line.len())).collect();
     let mut found = None;

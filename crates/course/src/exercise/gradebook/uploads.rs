@@ -10,11 +10,11 @@ use super::{Grader, Ids, Plan};
 use crate::challenge;
 use crate::exercise::assignment::normalize_id;
 use crate::exercise::hand_in::identity::comparable_id;
-use crate::exercise::hand_in::links::FoundLink;
+use crate::exercise::hand_in::links::{FoundLink, find_all};
 use crate::exercise::hand_in::uploaded::{Held, Uploaded};
 use crate::sim::sorted::{SortedMap, sort_by_key};
 use crate::worksheet::Submission;
-use content::{Content, FILE_MAX, is_binary};
+use content::{Content, FILE_MAX, has_handler, is_binary};
 pub(super) use paths::Challenges;
 use paths::{Owner, folders, in_file_name, in_folder_name, is_plain_id, without_challenges};
 
@@ -48,7 +48,10 @@ impl Upload {
     /// Whether the file is neither code nor a student's file from a learning platform.
     pub fn is_list(&self) -> bool {
         let content = Content::of(&self.path, &self.text);
-        !content.is_code() && (is_table(&self.path) || paths::on_platform(&self.path, !0).is_none())
+        let is_own = paths::on_platform(&self.path, !0).is_some()
+            && !is_table(&self.path)
+            && !has_rows(&self.path, self.text.as_deref().unwrap_or_default());
+        !content.is_code() && !is_own
     }
 
     /// Frees the memory of a file that is not text.
@@ -61,6 +64,14 @@ impl Upload {
 
 fn is_table(path: &str) -> bool {
     ["csv", "tsv"].iter().any(|it| paths::split_extension(path).1.eq_ignore_ascii_case(it))
+}
+
+/// Whether several lines have a link after other text, as in a list of students.
+fn has_rows(path: &str, text: &str) -> bool {
+    let is_row = |line: &&str| {
+        find_all(line).first().is_some_and(|link| line[..link.start].contains(char::is_alphabetic))
+    };
+    !path.ends_with(".html") && text.split(['\n', '\r']).filter(is_row).nth(1).is_some()
 }
 
 struct File<'u> {
@@ -155,15 +166,13 @@ impl Grader {
     /// Ties each file to a student, unless it is a list or its path is not clear.
     fn find_owners(&self, files: &mut [File]) {
         let shared = shared_folders(files);
-        let has_platform = files
-            .iter()
-            .any(|file| !is_table(file.path) && paths::on_platform(file.path, shared).is_some());
-        for file in files.iter_mut() {
+        let on_platform = self.platform_owners(files, shared);
+        let has_platform =
+            files.iter().zip(&on_platform).any(|(file, it)| it.is_some() && !is_table(file.path));
+        for (file, on_platform) in files.iter_mut().zip(on_platform) {
             let own = folders(file.path).split_off(shared.min(folders(file.path).len()));
             file.own_part = format!("{}/{}", own.join("/"), paths::split_extension(file.path).0);
-            if let Some((owner, own)) =
-                paths::on_platform(file.path, shared).filter(|_| has_platform)
-            {
+            if let Some((owner, own)) = on_platform.filter(|_| has_platform) {
                 (file.owner, file.own_part) = (Some(owner), own);
             }
         }
@@ -202,6 +211,25 @@ impl Grader {
             }
         }
         self.find_only_student(files);
+    }
+
+    /// Returns [`paths::on_platform`] for each file. A list, or a file in a student's folder, may
+    /// have a name like Canvas's by chance. That counts only if most of the work has such names.
+    fn platform_owners(&self, files: &[File], shared: usize) -> Vec<Option<(Owner, String)>> {
+        let all = files.iter().map(|file| (file, paths::on_platform(file.path, shared)));
+        let work: Vec<_> = all.clone().filter(|it| it.0.content.has_work()).collect();
+        let names = work.iter().filter_map(|it| Some(&it.1.as_ref()?.0.name));
+        let is_usual = 2 * names.clone().count() > work.len() && count_distinct(names) > 1;
+        let is_named = |folder: &&str| {
+            paths::on_platform(folder, 0).is_none()
+                && in_folder_name(folder, self.challenges).is_some()
+        };
+        let is_trusted = |file: &File| match file.content {
+            _ if file.path.contains(paths::MOODLE) => true,
+            Content::Text(_) if has_rows(file.path, file.text) => is_usual && !is_table(file.path),
+            _ => is_usual || !folders(file.path).get(shared).is_some_and(is_named),
+        };
+        all.map(|(file, owner)| owner.filter(|_| is_trusted(file))).collect()
     }
 
     /// Returns `None` if none of the `folders` is named after anybody, and `Some(None)` if it is
@@ -255,7 +283,19 @@ impl Grader {
             ..Uploaded::default()
         };
         let (mut entries, mut remarks, mut held) = (Vec::new(), Vec::new(), Vec::new());
+        // Tests and notes must not count as a later hand-in.
+        let is_program = |file: &File| {
+            matches!(&file.content, Content::Code(code) if has_handler(code))
+                && !paths::split_extension(file.path).0.to_lowercase().contains("readme")
+        };
+        let program = files.iter().rfind(|it| is_program(it));
         for file in files {
+            let is_extra = matches!(file.content, Content::Code(_)) && !is_program(file);
+            if let Some(File { path, .. }) = program.filter(|_| is_extra) {
+                let extra = file.path;
+                remarks.push(format!("The file {extra} was skipped in favor of {path}."));
+                continue;
+            }
             match self.work_in(file, pack) {
                 Ok(links) => entries.push(entry(file, links)),
                 Err((report, tasks)) => {

@@ -259,14 +259,15 @@ fn parse_record(
             }
             links.push(link);
         }
-        let is_markdown = !spans.is_empty() && field.text.contains("](");
+        let mut limit = field.text.len();
         for span in spans.into_iter().rev() {
-            field.text.replace_range(span, "");
-        }
-        // The label of a Markdown link is taken for a name only if nothing precedes it.
-        let has_name = |start: &usize| at > 0 || !field.text[..*start].trim().is_empty();
-        if let Some(start) = field.text.find('[').filter(|it| is_markdown && has_name(it)) {
-            field.text.truncate(start);
+            let text = &field.text[..span.end.min(limit)];
+            let label = text.rfind("](").filter(|end| end + "](<".len() >= span.start);
+            // The label of a Markdown link is taken for a name only if nothing precedes it.
+            let has_name = |start: &usize| at > 0 || !text[..*start].trim().is_empty();
+            let label = label.and_then(|end| text[..end].rfind('[')).filter(has_name);
+            limit = label.unwrap_or(limit).min(span.start);
+            field.text.replace_range(limit..text.len(), "");
         }
     }
     let has_other_url = fields.iter().any(|field| field.text.contains("://"));

@@ -3,6 +3,7 @@
 //! A platform's number is rarely the ID that students enter in the lab. Unless most hand-ins agree
 //! with their paths, the ID in a hand-in is trusted, and an ID that two students state is flagged.
 
+use super::headings::{IdKind, words};
 use super::identity::{ClaimFn, Identity, comparable_id, is_same_id};
 use super::links::FoundLink;
 use super::list::{Column, HandIn, List};
@@ -47,6 +48,21 @@ impl Uploaded {
     }
 }
 
+/// Finds an entry by a text, unless several students share the text.
+#[derive(Default)]
+struct Index(SortedMap<String, (String, Option<usize>)>);
+
+impl Index {
+    fn add(&mut self, text: String, student: &str, at: usize) {
+        let (first, entry) = self.0.entry(text).or_insert((student.to_string(), Some(at)));
+        entry.take_if(|_| first != student);
+    }
+
+    fn get(&self, text: &str) -> Option<usize> {
+        self.0.get(text)?.1
+    }
+}
+
 impl List {
     /// Appends `files`. `id_column` is the list's own column of IDs.
     pub(crate) fn add_files(
@@ -57,6 +73,13 @@ impl List {
     ) {
         if files.is_empty() {
             return;
+        }
+        let rows = self.rows_of(&files, claim);
+        for (file, row) in files.iter_mut().zip(&rows) {
+            if let Some(row) = row.map(|at| &self.hand_ins[at]) {
+                file.key = row.identity(claim).key;
+                file.id = row.id.clone().or(file.id.take());
+            }
         }
         let agreements = files.iter().filter_map(|file| {
             let claim = file.claim(claim)?;
@@ -74,11 +97,11 @@ impl List {
         let name_column = self.columns.iter().position(Column::is_name);
         let entered_column = (!claimants.is_empty()).then(|| self.add_column("entered_id"));
         let file_column = Some(self.add_column("file"));
-        for file in files {
+        for (file, row) in files.into_iter().zip(rows) {
             let mut cells = vec![String::new(); self.columns.len()];
             for (column, text) in [
-                (name_column, Some(&file.name)),
-                (id_column, file.id.as_ref()),
+                (name_column, Some(&file.name).filter(|_| row.is_none())),
+                (id_column, file.id.as_ref().filter(|_| row.is_none())),
                 (entered_column, file.entered_id.as_ref()),
                 (file_column, Some(&file.path)),
             ] {
@@ -97,6 +120,41 @@ impl List {
                 hand_in.flags.extend(flag);
             }
         }
+    }
+
+    /// Returns the row of each file's student, if the list has one and only one such student.
+    fn rows_of(&self, files: &[Uploaded], claim: ClaimFn<'_>) -> Vec<Option<usize>> {
+        let (mut by_key, mut by_number, mut by_name) = <(Index, Index, Index)>::default();
+        let numbered = self.columns.iter().position(|it| it.id_kind == Some(IdKind::Plain));
+        for (at, row) in self.hand_ins.iter().enumerate().skip(self.preamble) {
+            let key = row.identity(claim).key;
+            by_key.add(key.clone(), &key, at);
+            // Moodle writes “Participant 123”.
+            if let Some(number) = numbered.and_then(|column| words(row.cell(column)).last()) {
+                by_number.add(number, &key, at);
+            }
+            // Either the given name or the family name may come first.
+            let name: Vec<String> = words(&row.name).collect();
+            for split in 0..name.len().min(8) {
+                by_name.add(name[split..].concat() + &name[..split].concat(), &key, at);
+            }
+        }
+        let mut namesakes = Index::default();
+        files.iter().for_each(|it| namesakes.add(words(&it.name).collect(), &it.key, 0));
+        let row = |file: &Uploaded| {
+            let name: String = words(&file.name).collect();
+            let is_similar = |at: &usize| {
+                let mut listed = words(&self.hand_ins[*at].name).peekable();
+                listed.peek().is_none() || listed.any(|it| it.len() > 1 && name.contains(&it))
+            };
+            match &file.id {
+                Some(id) if numbered.is_some() && !name.is_empty() => {
+                    by_number.get(id).filter(is_similar)
+                }
+                _ => by_key.get(&file.key).or_else(|| namesakes.get(&name).and(by_name.get(&name))),
+            }
+        };
+        files.iter().map(row).collect()
     }
 
     pub(crate) fn push_file(&mut self, mut file: Uploaded) {

@@ -80,15 +80,20 @@ pub(super) fn is_binary(text: &str) -> bool {
     text.contains('\0') || super::super::grader::check_text("", text).is_err()
 }
 
-/// Whether `text` registers a handler, or has a JavaScript function.
-fn is_code(text: &str) -> bool {
+/// Whether `text` registers a handler.
+pub(super) fn has_handler(text: &str) -> bool {
     let registers = |(at, _): (usize, &str)| {
         let argument = text[at + 2..].trim_start().strip_prefix('(').map(str::trim_start);
-        !text[..at].ends_with(char::is_alphanumeric)
+        !text[..at].ends_with(|c: char| c.is_alphanumeric() || c == '.')
             && argument.is_some_and(|it| it.starts_with(['"', '\'', '`', '“', '‘']))
             && (text.contains("=>") || text.contains("function"))
     };
     text.match_indices("on").any(registers)
+}
+
+/// Whether `text` has a handler or another JavaScript function.
+fn is_code(text: &str) -> bool {
+    has_handler(text)
         || text.contains(") => {")
         || text.lines().any(|line| line.trim_end().ends_with(") {"))
 }

@@ -14,10 +14,12 @@ use crate::exercise::hand_in::identity::comparable_id;
 const COMMON_WORDS: &str = "server servers node main index app script code program source src lib \
     js javascript solution solutions answer answers submission submissions upload uploads download \
     downloads file files hand in handin handins link text homework hw assignment lab exercise ex \
-    challenge task problem question q item part worksheet sheet work my mine final new old fix \
-    fixed copy of the draft attempt try version v test tests helper helpers util utils starter \
+    challenge task problem question item part worksheet sheet work my mine final new old fix \
+    fixed copy of the draft attempt try version test tests helper helpers util utils starter \
     template example reference untitled document notes readme late section group class week \
     students monday tuesday wednesday thursday friday";
+/// Follows the student's name and number in a path from Moodle.
+pub(super) const MOODLE: &str = "_assignsubmission_";
 const SEPARATORS: [char; 6] = [' ', '_', '-', '.', '(', ')'];
 
 /// Each challenge's name in links, and its title.
@@ -91,7 +93,7 @@ pub(super) fn on_platform(path: &str, shared: usize) -> Option<(Owner, String)> 
 }
 
 fn moodle(part: &str) -> Option<(Owner, String)> {
-    let (student, own) = part.split_once("_assignsubmission_")?;
+    let (student, own) = part.split_once(MOODLE)?;
     let (name, id) = student.rsplit_once('_').filter(|(_, id)| is_number(id))?;
     Some((Owner::on_platform(name, id, 0), own.to_string()))
 }
@@ -129,7 +131,9 @@ fn canvas(part: &str) -> Option<(Owner, String)> {
 fn is_common(text: &str) -> bool {
     text.to_lowercase().split(SEPARATORS).all(|word| {
         let letters = word.trim_end_matches(|c: char| c.is_ascii_digit());
-        letters.is_empty() && word.len() < 2 || COMMON_WORDS.split(' ').any(|it| it == letters)
+        letters.is_empty() && word.len() < 2
+            || matches!(letters, "q" | "v") && word.len() > 1
+            || COMMON_WORDS.split(' ').any(|it| it == letters)
     })
 }
 

@@ -81,9 +81,11 @@ fn each_layout_gives_one_row_per_student() {
         ("ada.js", "student_2.js", "ada| |student_2"),
     ] {
         for parent in ["", "Autumn/cs_101_2026_x/"] {
-            let [good, bad, litter] =
-                [good, bad, "__MACOSX/ada_1_2_a.js"].map(|it| format!("{parent}{it}"));
-            let book = book(NUMBERS, &[(&bad, BAD), (&litter, BAD), (&good, GOOD)]);
+            let [good, bad, litter, feedback] =
+                [good, bad, "__MACOSX/ada_1_2_a.js", "Cy_3_assignfeedback_file/a.js"]
+                    .map(|it| format!("{parent}{it}"));
+            let files = [(&*bad, BAD), (&litter, BAD), (&feedback, BAD), (&good, GOOD)];
+            let book = book(NUMBERS, &files);
             let students = book.students.iter().map(|it| format!("{}|{}", it.name, it.id));
             let students = students.collect::<Vec<_>>().join(" ");
             assert_eq!((students.as_str(), totals(&book)), (expected, vec![1.0, 0.0]), "{good}");

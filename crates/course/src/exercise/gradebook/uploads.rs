@@ -43,6 +43,8 @@ impl Upload {
         name.starts_with('.') && !matches!(name, "." | "..")
             || name.starts_with("~$")
             || IGNORED.contains(&name)
+            // Moodle's folder for the lecturer's own feedback.
+            || name.contains("_assignfeedback_")
     }
 
     /// Whether the file is neither code nor a student's file from a learning platform.

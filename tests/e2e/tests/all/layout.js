@@ -5,7 +5,8 @@ const all = (css) => [...document.querySelectorAll(css)].filter((one) => {
   const { width, height } = one.getBoundingClientRect();
   // Skip one-pixel elements, which are for screen readers, and drawings, which have their own
   // tests.
-  return one.checkVisibility() && width > 1 && height > 1 && !one.closest("svg");
+  const isVisible = one.checkVisibility({ visibilityProperty: true });
+  return isVisible && width > 1 && height > 1 && !one.closest("svg");
 });
 const name = (one) => one.dataset.test ?? `${one.tagName} ${one.getAttribute("class") ?? ""}`;
 const overlap = (one, other) => {

@@ -86,7 +86,9 @@ impl Props {
             let field: HtmlElement = event.target_unchecked_into();
             Timeout::new(0, move || _ = field.blur()).forget();
         }
-        if !is_reserved && unclaimed_key(event).is_none() {
+        // The focus moves to the action bar by itself, where Enter still presses a button.
+        let is_next = key == " " && is_inside(event, ".live-action");
+        if !is_reserved && !is_next && unclaimed_key(event).is_none() {
             return false;
         }
         // A story has a Next button even at its last event.

@@ -142,7 +142,10 @@ impl Viewport {
         let size = ((width / EVENT_WIDTH) as u32).clamp(8, PAGE_EVENTS);
         let is_growing = session.live.is_some() && end.is_none();
         let events = match self.part {
-            _ if is_growing => Some(fit::page(cursor, last, size)),
+            _ if is_growing => {
+                let (first, last) = fit::page(cursor, last, size);
+                Some((recent_action(session).map_or(first, |action| action.min(first)), last))
+            }
             Some((_, to)) => (f64::from(to) * LABELED_WIDTH <= width).then_some((0, to)),
             None if width < NARROW_WIDTH && last > size && !is_studied(session) => {
                 Some(fit::page(cursor, last, size))
@@ -265,6 +268,13 @@ fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
     let can_zoom = has_begun && !is_studied(session) && session.trace.charts.is_empty();
     session.until().filter(|_| can_zoom)?;
     session.part_range()
+}
+
+/// Returns the event of a presenter's latest action, while it can be shown with its consequences.
+fn recent_action(session: &Session) -> Option<u32> {
+    let events = session.trace.acts.iter().filter_map(|act| act.event);
+    let latest = events.filter(|event| *event <= session.cursor).max()?;
+    (session.is_presented() && session.cursor - latest <= 2 * PAGE_EVENTS).then_some(latest)
 }
 
 /// Whether the user studies an event or a cut across the lanes.

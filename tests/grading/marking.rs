@@ -4,7 +4,7 @@
 use crate::grading::worksheets::sheet;
 use crate::grading::{RIGHT, STALE, WRONG, graded, records, totals};
 use patternscope::exercise::gradebook::marking::{Attachment, Desk, Kept, Marked, Marking, Store};
-use patternscope::exercise::gradebook::{Grader, Ids, Plan};
+use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats, Upload};
 use patternscope::link::Link;
 use patternscope::session::code_grading::Tested;
 use patternscope::worksheet::{Answer, Kind, Submission, Worksheet};
@@ -139,6 +139,45 @@ fn comments_reach_the_csv_the_results_and_the_feedback() {
     let feedback = result.book.feedback(1, &comments, "Quorums", "");
     assert!(["Ben", "0.5 of 2", "Luck", "See me"].iter().all(|it| feedback.contains(it)));
     assert!(!feedback.contains("They overlap"), "{feedback}");
+    let table = records(&result.book.feedback_csv(&|at| format!("={at}\n\"Good\", Ben\n")));
+    assert_eq!(table[0], ["Name", "Student ID", "total", "possible", "feedback"]);
+    let [total, possible] = [result.book.students[1].total(), result.book.possible().into()];
+    let (total, possible) = (total.to_string(), possible.to_string());
+    assert_eq!(table[2], ["Ben", "s2", &total, &possible, "'=1\n\"Good\", Ben"]);
+}
+
+#[test]
+fn the_page_names_the_file_or_the_list_that_a_hand_in_came_from() {
+    let (catalog, sheet) = (patternscope::patterns::catalog(), sheet());
+    let text = "Any two majorities of the same five replicas have at least one member in common";
+    let own = |name: &str| {
+        let student = format!("{name}@uni.edu");
+        let mut own = Submission { student, name: name.into(), ..Submission::new(&sheet) };
+        own.answers[4] = Answer::Text(text.into());
+        (format!("hand-in-{name}.txt"), format!("https://lab.example.edu/#{}", own.to_link()))
+    };
+    let grade = |pasted: &str, files: &[(String, String)]| {
+        let plan = Plan::parse(&sheet.to_file()).expect("a worksheet");
+        let mut grader = Grader::new(&catalog, plan, Ids::Detect).expect("a grader");
+        grader.word_for_page();
+        grader.load(pasted.to_string());
+        let upload = |(path, text)| Upload { path, text: Ok(text) };
+        let uploads: Vec<Upload> = files.iter().cloned().map(upload).collect();
+        grader.load_files(&uploads, |_| None).expect("text files");
+        while grader.advance(&catalog).expect("a valid list") {}
+        (grader.gradebook(Repeats::Best), grader)
+    };
+    let (book, _) = grade("", &[own("ada"), own("ben")]);
+    assert!(book.students[1].flags[0].ends_with("that of ada (hand-in-ada.txt)."), "{book:?}");
+    assert!(book.warnings.iter().any(|it| it.starts_with("The names and IDs are")), "{book:?}");
+    assert_eq!(book.students[0].feedback_file(), "feedback-ada@uni.edu.txt");
+
+    let list = class(&sheet, &[("Cy", "s3", ""), ("Di", "s4", "")]).inputs.pasted.to_string();
+    let (book, grader) = grade(&two().inputs.pasted, &[("late.csv".into(), list), own("ada")]);
+    let places: Vec<String> = book.students.iter().map(|it| grader.place(it.line)).collect();
+    assert_eq!(places[1..3], ["line 3 of the list", "line 2 of late.csv"]);
+    assert_eq!(places[4], "hand-in-ada.txt");
+    assert!(book.warnings.iter().any(|it| it.starts_with("Some hand-ins are known")), "{book:?}");
 }
 
 #[test]

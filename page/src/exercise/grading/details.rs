@@ -21,12 +21,19 @@ impl Grading {
         at: usize,
     ) -> Html {
         let (book, student) = (&marked.book, &marked.book.students[at]);
+        let lines = || student.grades.iter().map(|it| it.line).filter(|line| *line > 0);
+        let is_one_hand_in = lines().min() == lines().max();
+        let origin = |line: u32| {
+            html! { <small data-test="mark-origin">{ "From " }{ grader.place(line) }</small> }
+        };
         let item = |(index, (number, item)): (usize, &(usize, Item))| {
             let grade = &student.grades[index];
             let pairs = grader.flagged_pairs(student, index);
             html! {
                 <li>
-                    <h4>{ format!("{number}. {}", item.title) }</h4>
+                    <h4>{ format!("{number}. {}", item.title) }
+                        if !is_one_hand_in && grade.line > 0 { { origin(grade.line) } }
+                    </h4>
                     <div class="handed-in">
                         if !item.text.is_empty() { <p class="hint instructions">{ &item.text }</p> }
                         { verdict(grade) }
@@ -50,7 +57,9 @@ impl Grading {
                     <section ref={self.details.clone()} tabindex="-1"
                         aria-label={format!("Hand-in of {}", student.label())}>
                         <header class="row">
-                            <h3>{ student.label() }<span class="soft">{ total }</span></h3>
+                            <h3>{ student.label() }<span class="soft">{ total }</span>
+                                if is_one_hand_in { { for lines().next().map(origin) } }
+                            </h3>
                             { self.steps(link, marked, at) }
                         </header>
                         for flag in &student.flags {
@@ -111,10 +120,7 @@ fn verdict(grade: &Grade) -> Html {
         <p class="mark-verdict">
             <span class={tone}>{ icon(name) }</span>
             <span>
-                { grade.explanation() }
-                if grade.line > 0 {
-                    <span class="soft">{ format!(" Line {}. ", grade.line) }</span>
-                }
+                { grade.explanation() }{ " " }
                 if !grade.link.is_empty() {
                     <a href={format!("#/{}", grade.link)} target="_blank" rel="noopener"
                         data-test="mark-run">{ label }</a>
@@ -153,10 +159,9 @@ fn work(grade: &Grade) -> Html {
     html! {
         if let Some(source) = code::source(&Link::parse(&grade.link)) {
             <div class="program" tabindex="0" role="group" aria-label="Code" data-test="mark-code">
-                <pre aria-hidden="true">
-                    { (1..=source.lines().count()).map(|it| format!("{it}\n")).collect::<String>() }
+                <pre>
+                    for line in source.lines() { <span>{ format!("{line}\n") }</span> }
                 </pre>
-                <pre>{ source.replace("\r\n", "\n") }</pre>
             </div>
         } else if !grade.answer.is_empty() {
             <blockquote>{ &grade.answer }</blockquote>

@@ -22,6 +22,8 @@ pub enum Export {
     Students,
     /// One row per hand-in.
     HandIns,
+    /// One row per student, with the feedback in one cell.
+    AllFeedback,
     Gradescope(usize),
     Feedback(usize),
     CopyFeedback(usize),
@@ -98,12 +100,15 @@ impl Grading {
                 let table = grader.hand_ins_csv().unwrap_or_default();
                 (Place::Table, save_text("marks.csv", "text/csv", &table))
             }
+            Export::AllFeedback => {
+                (Place::Table, save_text("feedback.csv", "text/csv", &book.feedback_csv(&feedback)))
+            }
             Export::Gradescope(at) => {
                 let results = book.gradescope_with(at, &marked.comments(marks, at));
                 (Place::Details, save_text("results.json", JSON, &results))
             }
             Export::Feedback(at) => {
-                let name = format!("feedback-{}.txt", book.students[at].file_stem());
+                let name = book.students[at].feedback_file();
                 (Place::Details, save_text(&name, "text/plain", &feedback(at)))
             }
             Export::CopyFeedback(at) => {

@@ -45,6 +45,7 @@ impl Grading {
         }
         let inputs = &self.desk.marking.inputs;
         let mut grader = Grader::new(&self.catalog, plan.clone(), inputs.ids.clone())?;
+        grader.word_for_page();
         grader.load(inputs.pasted.to_string());
         let upload = |Attachment { path, text }: &Attachment| Upload {
             path: path.clone(),

@@ -141,6 +141,9 @@ impl Grading {
                             onclick={save(Export::HandIns)}>
                             { "Save every hand-in" }</button>
                     }
+                    <button class="button" data-test="save-all-feedback"
+                        onclick={save(Export::AllFeedback)}>
+                        { "Save all feedback" }</button>
                     <button class="button primary" data-test="save-grades"
                         onclick={save(Export::Students)}>
                         { "Save as CSV" }</button>

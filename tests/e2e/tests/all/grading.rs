@@ -68,14 +68,14 @@ fn the_page_grades_two_patterns_as_the_command_does() {
     page.wait_text("[data-test=mark-attached]", "export.csv");
     page.click("[data-test=mark]");
     page.wait_count("[data-test=mark-row]", 2);
-    page.wait_text("[data-test=mark-flag]", "<b>Ada</b>");
+    page.wait_text("[data-test=mark-flag]", "<b>Ada</b> (line 3 of export.csv)");
     page.exec(
         "const rule = document.querySelector('[data-test=mark-repeats]');
         rule.value = 'last';
         rule.dispatchEvent(new Event('change', { bubbles: true }));",
     );
     let native = patternscope(&["--grade", &tasks, "-", "--repeats", "last"], &list);
-    assert_eq!(save(&page, "save-grades"), native);
+    assert_eq!(save(&page, "save-grades").replace(" of export.csv)", ")"), native);
     assert!(native.contains("ada@example.edu,1,1,2,") && native.contains("bo@example.edu,0,0,0,"));
     page.assert_no_console_errors();
 }
@@ -97,6 +97,8 @@ fn points_given_by_hand_reach_the_saved_results() {
     page.click("[data-test=mark-row] button");
     page.type_keys("[data-test=mark-details] [data-test=mark-comment]", "Good");
     assert!(save(&page, "save-feedback").contains("Comment: Good"));
+    assert!(save(&page, "save-all-feedback").ends_with("Comment: Good\"\n"));
+    page.wait_text("[data-test=mark-origin]", "From line 1 of the list");
     let file = save(&page, "save-marking");
     page.click("[data-test=mark-clear]");
     page.click("[data-test=mark-confirm]");

@@ -200,7 +200,7 @@ fn a_worksheet_is_built_solved_by_three_students_and_graded_alike_in_the_page_an
     std::fs::write(&path, &file).expect("a file");
     let native = patternscope(&["--grade", &path.to_string_lossy(), "-"], &list);
     std::fs::remove_file(&path).expect("the file");
-    assert_eq!(in_page, native);
+    assert_eq!(in_page.replace(" of the list)", ")"), native);
 
     // The columns are the name, the ID, items 2 to 5, and the total.
     let rows: Vec<&str> = in_page.lines().skip(1).collect();

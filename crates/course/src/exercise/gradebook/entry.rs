@@ -103,16 +103,15 @@ impl Grader {
                     link.parse(catalog, |it| judges().any(|judge| judge.understands(catalog, it))),
                 );
             } else if let Err(why) = self.judge_submission(catalog, &hand_in, at, &mut entry) {
-                let line = || format!("line {}", hand_in.line);
-                let place = hand_in.file.as_ref().map_or_else(line, |it| it.path.clone());
+                let place = self.place(hand_in.line);
                 entry.remarks.push(format!("The hand-in in {place} is not graded: {why}."));
             }
         }
         if hand_in.links.is_empty() && hand_in.has_other_url {
             entry.remarks.push(format!(
-                "Line {} has an address that is not a link to a run. If it is a shortened link, \
+                "{} has an address that is not a link to a run. If it is a shortened link, \
                  open it and put the full one into the list.",
-                hand_in.line
+                self.place_as_subject(hand_in.line)
             ));
         }
         self.judge_links(catalog, &hand_in, links, &mut entry);
@@ -146,7 +145,8 @@ impl Grader {
             match fitting.max_by_key(|(_, judge)| judge.similarity(&link)) {
                 Some((at, _)) => by_task[at].push(link),
                 None => {
-                    entry.remarks.extend(stray_remark(catalog, &link, hand_in.line));
+                    let place = self.place_as_subject(hand_in.line);
+                    entry.remarks.extend(stray_remark(catalog, &link, &place));
                     // If only one exercise is being graded, judge the link anyway. The results then
                     // have a row for each hand-in, which must say why it was rejected.
                     by_task[0].extend(self.plan.is_single().then_some(link));
@@ -240,7 +240,7 @@ impl Grader {
 
 /// Returns a remark about a link that fits no task, or `None` if the link names neither a pattern
 /// nor a worksheet.
-fn stray_remark(catalog: &Catalog, link: &Link, line: u32) -> Option<String> {
+fn stray_remark(catalog: &Catalog, link: &Link, place: &str) -> Option<String> {
     let description = if link.pattern == worksheet::NAME {
         "a worksheet's link, not a hand-in".to_string()
     } else if let Some(name) = challenge::name(link) {
@@ -251,5 +251,5 @@ fn stray_remark(catalog: &Catalog, link: &Link, line: u32) -> Option<String> {
         let id = link.exercise.as_ref().map(|id| id.chars().take(60).collect::<String>());
         format!("a link to “{}”, which is not being graded", id.as_deref().unwrap_or(title))
     };
-    Some(format!("Line {line} has {description}."))
+    Some(format!("{place} has {description}."))
 }

@@ -1,11 +1,25 @@
-//! Writes one student's points and comments as plain text, for the lecturer to return. It has no
+//! Writes a student's points and comments as plain text, for the lecturer to return. It has no
 //! flags, no answer keys and nothing about classmates.
 
 use super::{Grade, Gradebook, Grader, Status, points_text};
 use crate::challenge;
 use crate::link::Link;
+use export::csv::table;
 
 impl Gradebook {
+    /// Returns a CSV file for a mail merge, with each student's columns, total and feedback.
+    /// `feedback` returns the text for the student with an index.
+    #[doc(hidden)]
+    pub fn feedback_csv(&self, feedback: &dyn Fn(usize) -> String) -> String {
+        let added = ["total", "possible", "feedback"].map(str::to_string);
+        let records = self.students.iter().enumerate().map(|(at, student)| {
+            let text = feedback(at).trim_end().to_string();
+            let cells = [points_text(student.total()), self.possible().to_string(), text];
+            [&student.cells[..], &cells].concat()
+        });
+        table(std::iter::once([&self.headings[..], &added].concat()).chain(records))
+    }
+
     /// Returns the feedback for the student with this index. `comments` has one text per item.
     /// `site` is the lab's address, for the links to failing runs.
     #[doc(hidden)]

@@ -6,6 +6,7 @@ use super::code::check_name;
 use super::entry::{Entry, Task, claimed_student_id};
 use super::id_owners::Owners;
 use super::other_variants::VariantSearch;
+use super::places::Source;
 use super::uploads::Challenges;
 use super::{BYTES_MAX, Plan};
 use crate::catalog::Catalog;
@@ -80,6 +81,9 @@ pub struct Grader {
     pub(super) uploaded: Vec<Uploaded>,
     /// A sentence for each file that is not graded.
     pub(super) reports: Vec<String>,
+    /// The origin of each list, in order.
+    pub(super) sources: Vec<Source>,
+    pub(super) is_for_page: bool,
     cast: Vec<Actor>,
     /// The files that are still to be read.
     files: VecDeque<String>,
@@ -152,6 +156,8 @@ impl Grader {
             challenges: if has_challenge { challenge::all(catalog) } else { &[] },
             uploaded: Vec::new(),
             reports: Vec::new(),
+            sources: Vec::new(),
+            is_for_page: false,
             cast: Vec::new(),
             files: VecDeque::new(),
             text: None,
@@ -172,6 +178,7 @@ impl Grader {
             }
             None => self.files.push_back(list),
         }
+        self.sources.resize(self.files.len(), Source::default());
     }
 
     /// Appends `text`, the content of the file called `name`, to the list of hand-ins. If the file
@@ -261,6 +268,10 @@ impl Grader {
         }
         let text = self.text.take().unwrap_or_else(|| {
             self.list.start_file();
+            let at = self.sources.len() - self.files.len();
+            if let Some(source) = self.sources.get_mut(at) {
+                source.offset = self.list.lines_read;
+            }
             wrapped::rejoin(&self.files.pop_front().unwrap_or_default())
         });
         self.text = self.list.read(&text, &self.cast, RECORDS_PER_STEP).then_some(text);

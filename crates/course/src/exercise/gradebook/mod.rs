@@ -35,6 +35,7 @@ mod id_owners;
 #[doc(hidden)]
 pub mod marking;
 mod other_variants;
+mod places;
 mod plan;
 mod points;
 mod repeats;

@@ -50,9 +50,21 @@ impl Student {
     /// Returns a name for this student's files that is safe on every system, and unique in the
     /// class.
     pub fn file_stem(&self) -> String {
+        format!("{}-{}", self.line, self.safe_name("@_"))
+    }
+
+    /// Returns the name of the file with this student's feedback.
+    #[doc(hidden)]
+    pub fn feedback_file(&self) -> String {
+        let name = Some(self.safe_name("@_.+")).filter(|it| !it.is_empty());
+        format!("feedback-{}.txt", name.unwrap_or_else(|| self.line.to_string()))
+    }
+
+    /// Returns the ID or else the name, with a hyphen for each sign that is not among `signs`.
+    fn safe_name(&self, signs: &str) -> String {
         let text = if self.id.is_empty() { &self.name } else { &self.id };
-        let safe = |c: char| if c.is_alphanumeric() || "@_".contains(c) { c } else { '-' };
-        format!("{}-{}", self.line, text.chars().take(60).map(safe).collect::<String>())
+        let safe = |c: char| if c.is_alphanumeric() || signs.contains(c) { c } else { '-' };
+        text.chars().take(60).map(safe).collect()
     }
 }
 
@@ -91,8 +103,14 @@ impl Grader {
             book.warnings.push("The list has no hand-ins.".to_string());
         }
         if self.checks_ids && self.entries.iter().any(|entry| entry.identity.is_claimed) {
-            let warning =
-                "Some rows do not name a student, so the IDs in their links were trusted.";
+            let warning = if !self.is_for_page {
+                "Some rows do not name a student, so the IDs in their links were trusted."
+            } else if self.entries.iter().all(|it| it.identity.is_claimed && !it.name.is_empty()) {
+                "The names and IDs are those that the students typed. No class list confirms them."
+            } else {
+                "Some hand-ins are known only by the ID that was typed into the lab. Nothing \
+                 confirms who sent them."
+            };
             book.warnings.push(warning.to_string());
         }
         if let (Ids::Student(_), [student]) = (&self.ids, book.students.as_mut_slice()) {

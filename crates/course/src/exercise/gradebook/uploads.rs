@@ -161,6 +161,9 @@ impl Grader {
                 file.path.rsplit('/').take(if needs_folders { 2 } else { 1 }).collect();
             parts.reverse();
             self.load_file(&parts.join(" "), file.text)?;
+            if let Some(source) = self.sources.last_mut() {
+                source.path = Some(file.path.to_string());
+            }
         }
         Ok(())
     }

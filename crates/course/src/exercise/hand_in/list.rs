@@ -120,7 +120,7 @@ pub(crate) struct List {
     /// The index in `columns` of each field of `header`.
     column_indexes: Vec<usize>,
     bytes_read: usize,
-    lines_read: u32,
+    pub(crate) lines_read: u32,
 }
 
 impl List {

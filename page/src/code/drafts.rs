@@ -2,7 +2,7 @@
 //! link never replaces a draft until the learner chooses **Edit a copy**. Tabs that show the same
 //! challenge follow each other's edits.
 
-use super::{storage, task_of};
+use super::{ON_EDIT, storage, task_of};
 use crate::browser::window;
 use challenges::Challenge;
 use patternscope::session::progress::Attempt;
@@ -73,6 +73,7 @@ pub fn use_draft(challenge: Challenge, running: &Rc<str>) -> Draft {
             }
             storage::save(attempt, &base);
             refresh.emit(());
+            ON_EDIT.with_borrow(Callback::clone).emit(());
         });
     let text = own.map_or_else(|| running.clone(), |own| own.draft.as_str().into());
     Draft { text, is_foreign, is_at_risk, attempt, change }

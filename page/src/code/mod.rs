@@ -47,6 +47,7 @@ use patternscope::link::Link;
 use patternscope::live::MODE;
 use patternscope::session::code_grading::{self, without_test};
 use patternscope::split_point;
+use patternscope::worksheet::Answer;
 use std::any::Any;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -65,6 +66,7 @@ thread_local! {
     /// The result of loading the engine, once there is one.
     static LOADED: RefCell<Option<Result<(), String>>> = const { RefCell::new(None) };
     static ON_PASS: RefCell<Option<Callback<(Link, Version)>>> = const { RefCell::new(None) };
+    static ON_EDIT: RefCell<Callback<()>> = RefCell::default();
     /// The version of the test that **Test it** starts.
     static VERSION: Cell<Version> = Cell::default();
 }
@@ -78,6 +80,31 @@ pub fn set_test_version(version: Version) {
 /// version.
 pub fn on_pass(notify: Callback<(Link, Version)>) {
     ON_PASS.set(Some(notify));
+}
+
+/// Makes `notify` hear of each change to a draft.
+pub fn on_edit(notify: Callback<()>) {
+    ON_EDIT.set(notify);
+}
+
+/// Returns the learner's draft for the challenge in `link`, or else the link's code, as an answer
+/// to a worksheet. It is blank if the draft is empty, too long or the starter. Returns `None` if
+/// the learner has not touched the starter. [`CHUNK`] must be loaded.
+pub fn attempt(link: &Link) -> Option<Answer> {
+    let answer = Cell::new(None);
+    let _ = call(&Call::Attempt(link, &answer));
+    answer.take()
+}
+
+fn attempt_of(link: &Link) -> Option<Answer> {
+    let challenge = challenge_of(link);
+    let is_work = |code: &String| !["", task_of(challenge).starter.trim()].contains(&code.trim());
+    let draft = storage::load(challenge).map(|it| it.draft);
+    let code = draft.or_else(|| source_of(link)?.ok().filter(is_work))?;
+    if !is_work(&code) || is_too_long(&code) {
+        return Some(Answer::Blank);
+    }
+    code_grading::hand_in(&with_code(link.clone(), &code)).map(Answer::attempt)
 }
 
 fn report_pass(pass: (Link, Version)) {
@@ -141,6 +168,7 @@ enum Call<'c> {
     LoadEngine(Cell<Option<Box<dyn FnOnce()>>>),
     Complete(&'c RefCell<Link>),
     Draw(&'c Run),
+    Attempt(&'c Link, &'c Cell<Option<Answer>>),
     Pack(&'c str, &'c Cell<Option<String>>),
     Unpack(&'c Link, &'c Cell<Option<String>>),
     TestClass(&'c [Link], &'c class::OnTested, &'c Cell<Option<Rc<dyn Any>>>),
@@ -158,6 +186,7 @@ fn dispatch(call: &Call<'_>) -> Html {
             });
         }
         Call::Complete(link) => link.swap(&RefCell::new(complete(link.take()))),
+        Call::Attempt(link, answer) => answer.set(attempt_of(link)),
         Call::Pack(source, packed) => packed.set(code_grading::packed(source)),
         Call::Unpack(link, source) => source.set(source_of(link).and_then(Result::ok)),
         Call::TestClass(links, notify, handle) => {

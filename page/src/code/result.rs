@@ -9,7 +9,7 @@ use super::{engine_error, number_of, task_of, with_code_spans};
 use crate::browser::window;
 use crate::story::notices::notices;
 use crate::widgets::icon::icon;
-use crate::worksheet::owner::is_assessed;
+use crate::worksheet::owner::{self, is_assessed};
 use challenges::check::{Cost, RUNS};
 use challenges::run_list::Row;
 use challenges::texts::card;
@@ -136,6 +136,8 @@ fn verdict(view: &View, fold: Option<Html>) -> Html {
             icon("check"),
             if view.draft.is_foreign {
                 "The code of this link".to_string()
+            } else if owner::sheet().is_some() {
+                "The challenge is done".to_string()
             } else {
                 format!("Challenge {} is done", number_of(view.challenge))
             },

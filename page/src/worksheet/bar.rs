@@ -14,7 +14,7 @@ use crate::widgets::icon::icon;
 use challenges::check::Version;
 use patternscope::link::Link;
 use patternscope::session::Session;
-use patternscope::session::code_grading::hand_in;
+use patternscope::session::code_grading::{challenge_name, hand_in};
 use patternscope::worksheet::{Answer, Kind, Submission, Worksheet};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -47,6 +47,8 @@ pub enum Msg {
     Go(Option<usize>),
     /// The code in this link has passed this version of its challenge's test.
     Passed(Box<Link>, Version),
+    /// The code in the editor has changed.
+    Edited,
     Close,
 }
 
@@ -71,6 +73,7 @@ impl Component for Bar {
         let mut bar =
             Bar { sheet, worksheet_href, submission: work, opened, shown: None, is_own_tab };
         code::on_pass(ctx.link().callback(|(link, version)| Msg::Passed(Box::new(link), version)));
+        code::on_edit(ctx.link().callback(|()| Msg::Edited));
         bar.locate(ctx);
         bar.record(ctx);
         bar
@@ -115,6 +118,7 @@ impl Component for Bar {
                 true
             }
             (Msg::Passed(..), None) => false,
+            (Msg::Edited, _) => self.record(ctx),
             _ => {
                 storage::deactivate();
                 // The student's work stays behind in the worksheet.
@@ -204,8 +208,16 @@ impl Bar {
         let Props { context, session } = ctx.props();
         let answer =
             session.worksheet_answer(&context.catalog, &sheet.items[at], &self.submission.student);
-        let Some(answer) = answer.or_else(|| session.worksheet_attempt()) else { return false };
-        storage::edit_submission(sheet, |work| work.record(sheet, at, answer));
+        let attempt = || match challenge_name(&session.link) {
+            Some(_) => code::attempt(&session.link),
+            None => session.worksheet_attempt(),
+        };
+        let Some(answer) = answer.or_else(attempt) else { return false };
+        storage::edit_submission(sheet, |work| {
+            if !(answer.is_blank() && work.has_answered(sheet, at)) {
+                work.record(sheet, at, answer);
+            }
+        });
         self.submission = storage::submission(sheet);
         true
     }

@@ -27,23 +27,28 @@ pub struct Props {
 #[component]
 pub fn HandIn(Props { sheet, submission, need_id, clear }: &Props) -> Html {
     let saved = use_state(String::new);
+    let is_taken = use_state(|| false);
     let problems = submission.problems_with_id_label(&sheet.id_label_in_messages());
     let link = problems.is_empty().then(|| url(&submission.to_link()));
-    let show_problem = {
+    // Both buttons lead to the first problem, or else unfold "Delete my answers".
+    let follow_up = {
+        let (is_taken, is_ready) = (is_taken.setter(), link.is_some());
         let (need_id, lacks_id) = (need_id.clone(), normalize_id(&submission.student).is_err());
         let item = problems.first().and_then(|problem| problem.item);
         Callback::from(move |()| match item {
             _ if lacks_id => need_id.emit(()),
             Some(at) => focus(&card_selector(at)),
-            None => {}
+            None => is_taken.set(is_ready),
         })
     };
     let save = {
-        let (saved, link, show_problem) = (saved.setter(), link.clone(), show_problem.clone());
+        let (saved, link, follow_up) = (saved.setter(), link.clone(), follow_up.clone());
         let name = file_name(&format!("hand-in {} {}", submission.student, sheet.title));
-        move |_: MouseEvent| match &link {
-            Some(link) => saved.set(save_text(&name, "text/plain", &format!("{link}\n"))),
-            None => show_problem.emit(()),
+        move |_: MouseEvent| {
+            if let Some(link) = &link {
+                saved.set(save_text(&name, "text/plain", &format!("{link}\n")));
+            }
+            follow_up.emit(());
         }
     };
     html! {
@@ -54,16 +59,16 @@ pub fn HandIn(Props { sheet, submission, need_id, clear }: &Props) -> Html {
                 <p class="notice warn" data-test="problem">
                     { sentence(&format!("you cannot hand in yet: {problem}")) }</p>
             }) }</>
-            <CopyLink label="Copy hand-in" url={link} onclick={show_problem}
+            <CopyLink label="Copy hand-in" url={link} onclick={follow_up}
                 copied="Copied. Send this link to your lecturer, because nothing is sent for you.">
                 <button class="button" data-test="save-hand-in" onclick={save}>
                     { "Save as a file" }</button>
             </CopyLink>
             <p class="status" role="status" data-test="saved">{ &*saved }</p>
-            <details>
+            <details open={*is_taken}>
                 <summary>{ "On a shared computer" }</summary>
-                <p>{ "After you have handed in, remove your ID, name, answers and code from this \
-                    browser. This cannot be undone." }</p>
+                <p>{ "After you have handed in, remove this ID and its name, answers and code \
+                    from this browser. This cannot be undone." }</p>
                 <button class="button" data-test="clear" onclick={clear.reform(|_: MouseEvent| ())}>
                     { "Delete my answers" }</button>
             </details>

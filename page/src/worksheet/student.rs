@@ -37,7 +37,7 @@ pub enum Msg {
     IdPaused,
     /// The focus has left the ID's field.
     IdEntered,
-    /// Give the work that was just put aside to the ID that is entered now.
+    /// Copy the work that was just put aside to the ID that is entered now.
     KeepWork,
     Name(String),
     Answer(usize, Answer),
@@ -64,8 +64,10 @@ pub struct Student {
     is_preview: bool,
     /// Whether the work has its ID, so that another ID is another student.
     has_owner: bool,
-    /// The ID whose work was put aside last, while this view has been open.
-    previous_id: Option<String>,
+    /// The work that was put aside last, while this view has been open.
+    previous: Option<Submission>,
+    /// Whether that work was copied to the current ID.
+    is_copied: bool,
     id_pause: Option<Timeout>,
     _watcher: Watcher,
 }
@@ -103,12 +105,13 @@ impl Component for Student {
     fn create(ctx: &Context<Self>) -> Student {
         let (sheet, catalog) = (&ctx.props().sheet, catalog_with_exercises());
         if !students::has_work(sheet) {
-            students::bring_back(sheet, &storage::submission(sheet).student);
+            students::bring_back(sheet);
         }
         let submission = storage::submission(sheet);
         Student {
             has_owner: normalize_id(&submission.student).is_ok(),
-            previous_id: None,
+            previous: None,
+            is_copied: false,
             id_pause: None,
             submission,
             open_errors: sheet.items.iter().map(|item| item.unknown_target(&catalog)).collect(),
@@ -127,14 +130,16 @@ impl Component for Student {
         match msg {
             Msg::Id(text) => self.change_id(ctx, text),
             Msg::IdPaused if students::has_work(sheet) => {}
-            Msg::IdPaused => self.bring_back(sheet, &self.submission.student.clone()),
+            Msg::IdPaused => self.bring_back(sheet),
             Msg::IdEntered => {
-                self.bring_back(sheet, &self.submission.student.clone());
+                self.bring_back(sheet);
                 self.has_owner = normalize_id(&self.submission.student).is_ok();
             }
             Msg::KeepWork => {
-                let previous = self.previous_id.clone().unwrap_or_default();
-                self.bring_back(sheet, &previous);
+                let previous = self.previous.as_ref();
+                self.is_copied =
+                    previous.and_then(|it| students::copy_from(sheet, &it.student)).is_some();
+                self.show_saved(sheet);
                 focus(ID_FIELD);
             }
             Msg::Name(text) => edit(&|work| work.name.clone_from(&text)),
@@ -149,7 +154,7 @@ impl Component for Student {
             }
             Msg::Clear => {
                 students::delete(sheet);
-                (self.has_owner, self.previous_id) = (false, None);
+                (self.has_owner, self.previous) = (false, None);
                 (self.submission, self.needs_id) = (Submission::new(sheet), false);
                 focus(ID_FIELD);
             }
@@ -223,7 +228,7 @@ impl Student {
         if self.has_owner && is_other && students::has_work(sheet) {
             students::put_aside(sheet);
             let previous = std::mem::replace(&mut self.submission, Submission::new(sheet));
-            self.previous_id = Some(previous.student);
+            (self.previous, self.is_copied) = (Some(previous), false);
         }
         storage::edit_submission(sheet, |work| work.student.clone_from(&text));
         students::publish(sheet);
@@ -231,28 +236,39 @@ impl Student {
         self.id_pause = Some(Timeout::new(ID_PAUSE_MS, move || link.send_message(Msg::IdPaused)));
     }
 
-    /// Shows the work that was put aside under `id`, if there is any.
-    fn bring_back(&mut self, sheet: &Worksheet, id: &str) {
-        if students::bring_back(sheet, id).is_some() {
-            let student = std::mem::take(&mut self.submission.student);
-            self.submission = Submission { student, ..storage::submission(sheet) };
-            (self.has_owner, self.previous_id) = (true, None);
+    /// Shows the work that was put aside under the entered ID, if there is any.
+    fn bring_back(&mut self, sheet: &Worksheet) {
+        if students::bring_back(sheet).is_some() {
+            self.show_saved(sheet);
+            (self.previous, self.is_copied) = (None, false);
         }
     }
 
-    /// Says where the work went when the ID changed, and offers to move it to a corrected ID.
+    /// Shows the saved work, and leaves the ID as it was typed.
+    fn show_saved(&mut self, sheet: &Worksheet) {
+        let student = std::mem::take(&mut self.submission.student);
+        self.submission = Submission { student, ..storage::submission(sheet) };
+        self.has_owner = true;
+    }
+
+    /// Says where the work went when the ID changed, and offers to copy it to a corrected ID.
     fn id_notice(&self, ctx: &Context<Self>) -> Html {
-        let can_move = normalize_id(&self.submission.student).is_ok();
+        let Some(previous) = &self.previous else { return html! {} };
         html! {
-            if self.previous_id.is_some() {
-                <p class="notice info" data-test="put-aside">
+            <p class="notice info" data-test="put-aside">
+                if self.is_copied {
+                    <span>{ "The work is copied, and also stays under the previous ID. To delete \
+                        it there, enter that ID and choose “Delete my answers”." }</span>
+                } else {
                     <span>{ "The work under the previous ID is hidden until that ID is entered \
                         again." }</span>
-                    <button class="button small" data-test="keep-work" disabled={!can_move}
-                        onclick={ctx.link().callback(|_: MouseEvent| Msg::KeepWork)}>
-                        { "I corrected my ID: keep my work" }</button>
-                </p>
-            }
+                    if students::may_be_same(previous, &self.submission) {
+                        <button class="button small" data-test="keep-work"
+                            onclick={ctx.link().callback(|_: MouseEvent| Msg::KeepWork)}>
+                            { "I corrected my ID: copy my work" }</button>
+                    }
+                }
+            </p>
         }
     }
 

@@ -3,11 +3,12 @@
 //! others' tokens and answers are put aside until their ID is entered again.
 
 use super::owner::{ASSESSED, task_of};
-use super::storage::{Slot, submission};
+use super::storage::{Slot, edit_submission, submission};
 use crate::browser::window;
 use crate::saved_progress::{change_of, progress_of, text_of};
 use challenges::source_of;
 use patternscope::exercise::assignment::normalize_id;
+use patternscope::link::spelling::nearest;
 use patternscope::session::code_grading::challenge_name;
 use patternscope::session::progress::{Attempt, Progress};
 use patternscope::worksheet::{Answer, NAME, Submission, Worksheet};
@@ -87,19 +88,60 @@ pub fn put_aside(sheet: &Worksheet) {
     make_current(sheet, &new_token(), &Submission::new(sheet));
 }
 
-/// Brings back the work that was put aside under `id`, if there is any. It gets the ID that is
-/// entered now, and any current answers fill its gaps.
-pub fn bring_back(sheet: &Worksheet, id: &str) -> Option<()> {
-    let (id, fingerprint) = (normalize_id(id).ok()?, sheet.fingerprint());
-    let (all, current) = (Slot::Aside(&fingerprint).get()?, token(sheet));
-    let (line, own, mut work) = all.lines().find_map(|line| {
+/// Returns the line of [`Slot::Aside`] for `id`, with its token and its answers.
+fn find<'a>(sheet: &Worksheet, all: &'a str, id: &str) -> Option<(&'a str, &'a str, Submission)> {
+    let (id, current) = (normalize_id(id).ok()?, token(sheet));
+    all.lines().find_map(|line| {
         let (token, link) = line.split_once(' ').filter(|(token, _)| *token != current)?;
         let work = Submission::from_draft(link).ok().filter(|work| work.is_for(sheet))?;
         (normalize_id(&work.student).ok()? == id).then_some((line, token, work))
-    })?;
+    })
+}
+
+fn fill_gaps(work: &mut Submission, answers: Vec<Answer>) {
+    let gaps = work.answers.iter_mut().zip(answers).filter(|(own, _)| own.is_blank());
+    gaps.for_each(|(own, other)| *own = other);
+}
+
+/// Whether `now` may be the student of `before` with a corrected ID. The parts of an email address
+/// are compared one by one, because a class shares its domain.
+pub fn may_be_same(before: &Submission, now: &Submission) -> bool {
+    let (Ok(old), Ok(new)) = (normalize_id(&before.student), normalize_id(&now.student)) else {
+        return false;
+    };
+    let is_near =
+        |(a, b): (&str, &str)| a.contains(b) || b.contains(a) || nearest(a, [b]).is_some();
+    let [old_name, name] = [before, now].map(|it| it.name.trim().to_lowercase());
+    old.split('@').zip(new.split('@')).all(is_near)
+        && (old_name.is_empty() || name.is_empty() || old_name == name)
+}
+
+/// Fills the gaps in the current work with a copy of the work that was put aside under `id`. The
+/// original stays, because it may be a classmate's.
+pub fn copy_from(sheet: &Worksheet, id: &str) -> Option<()> {
+    let all = Slot::Aside(&sheet.fingerprint()).get()?;
+    let (_, other, old) = find(sheet, &all, id)?;
+    let progress = progress_of(&format!("-{other}"));
+    change_of(&format!("-{}", token(sheet)), |own| {
+        if *own == Progress::default() { *own = progress } else { own.keep_drafts_of(progress) }
+    });
+    edit_submission(sheet, |work| {
+        fill_gaps(work, old.answers);
+        if work.name.is_empty() {
+            work.name = old.name;
+        }
+    });
+    Some(())
+}
+
+/// Brings back the work that was put aside under the ID that is entered now, if there is any. Any
+/// current answers fill its gaps.
+pub fn bring_back(sheet: &Worksheet) -> Option<()> {
+    let (fingerprint, current) = (sheet.fingerprint(), token(sheet));
+    let all = Slot::Aside(&fingerprint).get()?;
     let Submission { student, name, answers, .. } = submission(sheet);
-    let gaps = work.answers.iter_mut().zip(answers).filter(|(old, _)| old.is_blank());
-    gaps.for_each(|(old, new)| *old = new);
+    let (line, own, mut work) = find(sheet, &all, &student)?;
+    fill_gaps(&mut work, answers);
     change_of(&format!("-{own}"), |it| it.keep_drafts_of(progress_of(&format!("-{current}"))));
     erase(&current);
     let name = if name.is_empty() { work.name.clone() } else { name };

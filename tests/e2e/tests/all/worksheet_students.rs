@@ -67,8 +67,11 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
     enter_id(&page, "adda");
     open_challenge(&page, STARTER);
     assert_eq!(page.count("[data-test=hint], [data-test=rung]"), 0);
-    write(&page, "// By Ada");
+    assert_eq!(page.count(&by_test_id("attempted")), 0, "the starter is no attempt");
+    write(&page, "// Ada ran this");
     click(&page, "run");
+    write(&page, "// By Ada");
+    page.wait_for(&by_test_id("attempted"));
     click(&page, "next-item");
     page.wait_text(&by_test_id("task"), "Read stale data");
     go(&page, &format!("{CUSTOM_EXERCISE}&do=40ms.read.B"));
@@ -79,9 +82,22 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
     enter_id(&page, "ada");
     click(&page, "keep-work");
     page.wait_text(&by_test_id("tally"), "2 of 4");
+    // The original is still there.
+    enter_id(&page, "adda");
+    page.wait_text(&by_test_id("tally"), "2 of 4");
+    let hand_in = copy_link(&page);
+    click(&page, "clear");
+    enter_id(&page, "ada");
+    page.type_keys(&by_test_id("student-name"), "Ada");
+    enter_id(&page, "adam");
+    page.wait_for(&by_test_id("keep-work"));
+    page.type_keys(&by_test_id("student-name"), "Adam");
+    page.wait_gone(&by_test_id("keep-work"));
+    enter_id(&page, "ada");
 
     enter_id(&page, "ben");
     page.wait_text(&by_test_id("tally"), "0 of 4");
+    assert_eq!(page.count(&by_test_id("keep-work")), 0);
     page.back();
     page.wait_until("the worksheet", "location.hash.startsWith('#/worksheet')");
     page.click(&item(4, &by_test_id("open-item")));
@@ -95,6 +111,8 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
     enter_id(&page, "ADA");
     page.wait_text(&by_test_id("tally"), "2 of 4");
     open_challenge(&page, "// By Ada");
+    let code = page.exec("return location.hash.match(/code=([^&]+)/)[1]");
+    assert!(hand_in.contains(code.as_str().expect("code")), "the draft is not in {hand_in}");
     click(&page, "to-worksheet");
     delete_answers(&page);
     page.back();

@@ -238,7 +238,7 @@ impl<'s> SceneContext<'s> {
                 self.status(id) + &value("Disk", &server.disk) + &memory.unwrap_or_default()
             }
             Node::Store(store) => {
-                let prices = value("Prices", &store.prices.to_string());
+                let prices = value("Prices", &store.prices);
                 format!("{}{prices} Highest token: {}.", self.status(id), store.highest)
             }
             Node::Client(_) => client::summary(self, id)

@@ -49,9 +49,10 @@ impl Content {
         if is_html {
             add_new(&mut links, links_in(&targets(text)));
         }
+        let is_program = is_script && is_code(&plain);
         if OTHER_CODE.contains(&extension) {
             Content::BadCode("it is not JavaScript")
-        } else if !links.is_empty() && !(is_script && is_code(&plain))
+        } else if !links.is_empty() && !is_program
             || !is_script && (matches!(extension, "csv" | "tsv") || !is_code(&plain))
         {
             Content::Text(links)

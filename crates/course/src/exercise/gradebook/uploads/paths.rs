@@ -158,8 +158,8 @@ pub(super) fn in_file_name(path: &str, challenges: Challenges) -> Option<String>
     }
     while let Some((before, last)) = rest.rsplit_once(separators) {
         // A digit may count a student's files, or else tell `student_1` from `student_2`.
-        if !is_word(last) && !(is_common(last) && is_plain_id(before.trim_end_matches([' ', '('])))
-        {
+        let is_count = is_common(last) && is_plain_id(before.trim_end_matches([' ', '(']));
+        if !is_word(last) && !is_count {
             break;
         }
         rest = before;

@@ -111,6 +111,8 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
     enter_id(&page, "ADA");
     page.wait_text(&by_test_id("tally"), "2 of 4");
     open_challenge(&page, "// By Ada");
+    click(&page, "run");
+    page.wait_until("the code in the address", "location.hash.includes('code=')");
     let code = page.exec("return location.hash.match(/code=([^&]+)/)[1]");
     assert!(hand_in.contains(code.as_str().expect("code")), "the draft is not in {hand_in}");
     click(&page, "to-worksheet");

@@ -68,7 +68,11 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
     open_challenge(&page, STARTER);
     assert_eq!(page.count("[data-test=hint], [data-test=rung]"), 0);
     assert_eq!(page.count(&by_test_id("attempted")), 0, "the starter is no attempt");
-    write(&page, "// Ada ran this");
+    write(&page, "// By Ada");
+    click(&page, "run");
+    page.wait_until("the code in the address", "location.hash.includes('code=')");
+    let code = page.exec("return location.hash.match(/code=([^&]+)/)[1]");
+    write(&page, "// Ada ran this last");
     click(&page, "run");
     write(&page, "// By Ada");
     page.wait_for(&by_test_id("attempted"));
@@ -86,6 +90,7 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
     enter_id(&page, "adda");
     page.wait_text(&by_test_id("tally"), "2 of 4");
     let hand_in = copy_link(&page);
+    assert!(hand_in.contains(code.as_str().expect("code")), "the draft is not in {hand_in}");
     click(&page, "clear");
     enter_id(&page, "ada");
     page.type_keys(&by_test_id("student-name"), "Ada");
@@ -111,10 +116,6 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
     enter_id(&page, "ADA");
     page.wait_text(&by_test_id("tally"), "2 of 4");
     open_challenge(&page, "// By Ada");
-    click(&page, "run");
-    page.wait_until("the code in the address", "location.hash.includes('code=')");
-    let code = page.exec("return location.hash.match(/code=([^&]+)/)[1]");
-    assert!(hand_in.contains(code.as_str().expect("code")), "the draft is not in {hand_in}");
     click(&page, "to-worksheet");
     delete_answers(&page);
     page.back();

@@ -23,7 +23,7 @@ fn solve(sheet: &str) -> String {
     let editor = "document.querySelector('[data-test=editor]')?.shadowRoot";
     let content = format!("{editor}?.querySelector('.cm-content')");
     page.wait_until("the editor", &format!("Boolean({content})"));
-    page.wait_for("[data-test=attempted]");
+    page.wait_for("[data-test=next-item]");
     page.exec(&format!("{content}.focus()"));
     page.press_with(e2e::Key::Control, 'a');
     page.exec(&format!(
@@ -32,6 +32,7 @@ fn solve(sheet: &str) -> String {
          {content}.dispatchEvent(new ClipboardEvent('paste', {{ clipboardData, bubbles: true }}));",
         json!(REFERENCE)
     ));
+    page.wait_for("[data-test=attempted]");
     page.click("[data-test=test]");
     page.wait_for("[data-test=recorded]");
     page.wait_for("[data-test=costs]");

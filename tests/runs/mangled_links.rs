@@ -10,6 +10,7 @@ use patternscope::run::Trace;
 use patternscope::run::digest::DigestMatch;
 use patternscope::session::{Action, Route, Session};
 use patternscope::sim::random::below;
+use std::collections::BTreeSet;
 use std::process::Command;
 use std::rc::Rc;
 use testing::support::{Rules, pick, random_link, seeded_rng, with_random_interventions};
@@ -188,6 +189,9 @@ fn guesses_are_reported_and_typos_get_a_suggestion() {
         ("quorum?conflict=lww", "conflict=lww: read as last-writer-wins"),
         ("quorum?seed=1,000", "seed=1,000: read as 1000, not as 1"),
         ("quorum?do=12ms.kill.E", "12ms.kill.E: “kill” is read as crash"),
+        ("quorum?do=12ms.release.E", "“release” is read as deliver; name a message"),
+        ("lease?coordination=none&do=1s.release.A", "no lease to release with coordination=none"),
+        ("lease?coordination=none&do=1 s.Release.A", "no lease to release"),
         ("quorum?n=3&N=4", "N=4: n=3 sets the same parameter"),
         ("quorum?read_repiar=on", "no such parameter (did you mean read_repair?)"),
         ("quorum?handoff=slopy", "(did you mean sloppy?); off is used"),
@@ -209,6 +213,34 @@ fn guesses_are_reported_and_typos_get_a_suggestion() {
             _ => panic!("{text} is a guess"),
         }
     }
+}
+
+/// A command that only other settings offer is neither unknown nor a misspelled fault.
+#[test]
+fn a_command_of_other_settings_is_reported_with_the_setting() {
+    let mut reported = 0;
+    for lesson in catalog().iter() {
+        let params = lesson.params();
+        let verbs = |link: &Link| -> Vec<&str> {
+            lesson.commands(&params.resolve(&link.params).0).iter().map(|it| it.verb).collect()
+        };
+        let draw = |number| random_link(lesson, Rules::AllOn, &mut seeded_rng(0xf8, number));
+        let links: Vec<Link> = (0..20).map(draw).collect();
+        let all: BTreeSet<&str> = links.iter().flat_map(verbs).collect();
+        for verb in all {
+            let Some(link) = links.iter().find(|link| !verbs(link).contains(&verb)) else {
+                continue;
+            };
+            let link = Link { acts: vec![format!("1s.{verb}.Z9")], ..link.clone() };
+            let trace = lesson.run_within(&link, 1);
+            let names_setting = |why: &str| why.contains(" with ") && why.contains('=');
+            // `join` is also a synonym of `heal`, which takes no node.
+            let is_read_as_heal = verb == "join";
+            assert!(names_setting(&trace.complaints[0].why) || is_read_as_heal, "{link}");
+            reported += 1;
+        }
+    }
+    assert!(reported >= 14, "only {reported} commands depend on a setting");
 }
 
 /// Free text in a canonical link is never reinterpreted.

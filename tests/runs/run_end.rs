@@ -1,15 +1,17 @@
-//! Tests that no pattern's run ends while it can still make progress. A late action that changes
-//! nothing makes a run last longer, and that must not repair a guarantee.
+//! Tests that a run ends when its work is done. A late action that changes nothing makes a run last
+//! longer, and that must not repair a guarantee. A timed fault plays out, and a fault that lasts
+//! does not send a run to the event limit.
 
-use patternscope::lesson::AnyLesson;
+use patternscope::lesson::{AnyLesson, Group, Kind};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
-use patternscope::run::trace::{PropertyStatus, Verdict};
+use patternscope::run::digest::{DigestMatch, compare, for_link};
+use patternscope::run::trace::{Ending, PropertyStatus, Verdict};
 use patternscope::sim::End;
 use patternscope::sim::random::below;
 use testing::support::nemesis::settings;
-use testing::support::{Rules, pick, seeded_rng, with_random_interventions};
+use testing::support::{Rules, link, pick, seeded_rng, with_random_interventions};
 
 /// Event limit of a random run before the late action is added.
 const EVENTS: u32 = 1_500;
@@ -65,4 +67,137 @@ fn waiting_longer_repairs_no_guarantee() {
     }
     assert!(repaired.is_empty(), "{}", repaired.join("\n"));
     assert!(compared >= 10, "only {compared} runs ended with a broken guarantee");
+}
+
+fn run(link: &str) -> Trace {
+    let trace = catalog().run(&Link::parse(link)).expect("a pattern of the catalog");
+    assert_eq!(trace.complaints, [], "{link}");
+    trace
+}
+
+fn end_us(trace: &Trace) -> u64 {
+    trace.record(trace.last()).time.0
+}
+
+fn metric(trace: &Trace, name: &str) -> f64 {
+    trace.metrics.iter().find(|metric| metric.name == name).and_then(|it| it.value).expect(name)
+}
+
+fn holds(trace: &Trace, id: &str) -> bool {
+    trace.verdicts.iter().any(|it| it.id == Some(id) && it.standing == PropertyStatus::Held)
+}
+
+/// Returns the default run, and the same with each other option of each setting.
+fn default_runs(lesson: &dyn AnyLesson) -> Vec<Link> {
+    let default = link(lesson, "");
+    let params = lesson.params();
+    let mut links = Vec::new();
+    for param in params.applying(&params.resolve(&[]).0) {
+        if let Kind::Choice(options) = param.kind
+            && param.group != Group::Mistake
+            // A survey's workload has thousands of events by design.
+            && param.name != "workload"
+        {
+            links.extend(
+                options.iter().map(|it| default.clone().with_param(param.name, Some(it.0))),
+            );
+        }
+    }
+    std::iter::once(default).chain(effort::sample(8, links)).collect()
+}
+
+#[test]
+fn no_default_run_reaches_a_limit_because_one_node_stays_down() {
+    let mut endless = Vec::new();
+    for lesson in catalog().iter() {
+        for (index, base) in default_runs(lesson).into_iter().enumerate() {
+            let trace = lesson.run(&base);
+            let verbs: &[&str] = if index == 0 { &["crash", "pause", "split"] } else { &["crash"] };
+            for (node, verb) in trace.cast.iter().flat_map(|a| verbs.iter().map(move |b| (a, b))) {
+                for time in [0, end_us(&trace) / 4] {
+                    let mut link = base.clone();
+                    link.acts.push(format!("{time}us.{verb}.{}", node.code));
+                    if matches!(lesson.measure(&link).end, End::Events | End::Messages | End::Time)
+                    {
+                        endless.push(link.to_string());
+                    }
+                }
+            }
+        }
+    }
+    assert!(endless.is_empty(), "{}", endless.join("\n"));
+}
+
+#[test]
+fn a_write_to_a_store_that_never_answers_ends_the_run_and_is_told() {
+    for (fault, is_stored) in
+        [("crash.S", false), ("pause.S", false), ("cut.A-S", false), ("cut.S-A", true)]
+    {
+        let trace = run(&format!("lease?skip=all&do=500ms.{fault}~1s.update.A.95"));
+        assert_eq!(trace.end, End::Settled, "{fault}");
+        assert!(end_us(&trace) < 10_000_000, "{fault}");
+        let ending = &trace.beats.iter().filter(|it| it.at.is_some()).last().unwrap().text;
+        assert_eq!(ending.contains("$95 at Node A never took effect"), !is_stored, "{ending}");
+    }
+    assert_eq!(run("lease?do=500ms.crash.S").end, End::Settled);
+}
+
+#[test]
+fn a_blocked_write_is_stored_once_the_store_is_back() {
+    let trace = run("lease?skip=all&do=500ms.crash.S~1s.update.A.95~60s.restart.S");
+    assert_eq!(metric(&trace, "price"), 95.0);
+}
+
+#[test]
+fn a_shared_run_that_retried_without_end_is_reported_as_earlier() {
+    let shared = "f20000-f8eSZlg6hYkpmLVCRrvAqAtbw1FRjYD3kIfSWC8PhVrg2lKclb0U0YnHFhIYry8YE0sX";
+    let trace = run("lease?do=500ms.crash.S");
+    assert_eq!(compare(shared, &trace), DigestMatch::Earlier(20_000));
+    assert_eq!(compare(&for_link(&trace), &trace), DigestMatch::Yes);
+}
+
+#[test]
+fn a_crash_is_found_and_repaired_however_late_the_monitor_can_notice_it() {
+    for query in [
+        "do=10s.freeze.M.8000~11s.crash.S1",
+        "do=10s.freeze.M.60000~11s.stop.S1",
+        "model=timeout&timeout=20s&do=10s.freeze.M.16000~11s.crash.S1",
+        "do=0.clock.M.0,10%~11s.crash.S1",
+        "do=10s.crash.S1.5",
+    ] {
+        let trace = run(&format!("phi?workload=empty&services=1&{query}"));
+        assert_eq!(metric(&trace, "detected"), 1.0, "{query}");
+        assert!(holds(&trace, "complete") && holds(&trace, "served"), "{query}");
+    }
+}
+
+#[test]
+fn a_service_is_heard_again_after_a_long_pause_of_its_own() {
+    let trace = run("phi?workload=empty&services=1&action=alert&do=5s.gc.S1.30000");
+    assert!(end_us(&trace) > 36_000_000);
+}
+
+#[test]
+fn a_run_outlasts_a_delayed_message_in_every_pattern() {
+    for lesson in catalog().iter() {
+        let base = link(lesson, "");
+        let trace = lesson.run(&base);
+        let delay_us = 2 * end_us(&trace);
+        for message in effort::sample(10, trace.letters.iter().collect::<Vec<_>>()) {
+            let name = message.name;
+            let [from, to] = [name.from, name.to].map(|id| &trace.cast[id.index()].code);
+            let mut link = base.clone();
+            link.acts.push(format!("0.delay.{from}-{to}.{}.{delay_us}us", name.ordinal));
+            let delayed = lesson.run(&link);
+            let message = delayed.letters.iter().find(|it| it.name == name).expect("it was sent");
+            assert!(matches!(message.ending, Ending::Arrived(_) | Ending::Lost(..)), "{link}");
+        }
+    }
+}
+
+#[test]
+fn a_delay_that_does_not_fit_in_a_run_counts_as_holding_the_message() {
+    let delayed = run("raft?do=0.delay.A-B.9.3600s");
+    assert_eq!(delayed.end, End::Settled);
+    assert_eq!(end_us(&delayed), end_us(&run("raft?do=0.hold.A-B.9")));
 }

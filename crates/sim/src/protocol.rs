@@ -162,6 +162,21 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     fn background(&self, _routine: PendingActivity<'_, Self>) -> bool {
         false
     }
+
+    /// Like [`background`](Self::background), for a timer of `node` in the lab's runs. A retry is
+    /// background activity while a fault blocks it, and a routine timeout is not if it is about to
+    /// detect a fault.
+    #[doc(hidden)]
+    fn is_background_now(&self, _world: &World<Self>, _node: NodeId, timer: &Self::Timer) -> bool {
+        self.background(PendingActivity::Timer(timer))
+    }
+
+    /// Returns how long the lab's runs must continue after `timer` of `node` fires in `world`, if
+    /// it ends or detects a fault and background activity does the rest.
+    #[doc(hidden)]
+    fn aftermath(&self, _world: &World<Self>, _node: NodeId, _timer: &Self::Timer) -> Option<Span> {
+        None
+    }
 }
 
 /// A pending timer or message, which may be background activity.

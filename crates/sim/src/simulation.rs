@@ -1,16 +1,17 @@
-//! The main loop of the discrete-event simulator. It processes events in time order, breaks ties
-//! between simultaneous events, and decides when a run ends. The values of the limits on a run are
-//! in `crates/lesson/src/run/limits.rs`.
+//! The main loop of the discrete-event simulator. It processes events in time order, and breaks
+//! ties between simultaneous events. The values of the limits on a run are in
+//! `crates/lesson/src/run/limits.rs`.
 //!
 //! A run ends when no event is scheduled, when only background activity such as heartbeats is left,
-//! or when it reaches a limit. `lookahead.rs` postpones the end while background activity can still
-//! repair a violation. All randomness comes from the seed.
+//! or when it reaches a limit. `run_end.rs` decides the second case. All randomness comes from the
+//! seed.
 
 mod continued;
 mod delivery;
 mod event_queue;
 mod lookahead;
 mod node_events;
+mod run_end;
 
 pub use delivery::{DeliveryStatus, Envelope, Loss};
 
@@ -19,7 +20,7 @@ pub use crate::compat::renamed::sim_simulation::*;
 
 use super::fault::{Disturbance, Fault, Intervention, MessageFault, MessageName};
 use super::network::Network;
-use super::protocol::{Effect, PendingActivity, Protocol};
+use super::protocol::{Effect, Protocol};
 use super::random::{Random, Tag};
 use super::sorted::SortedMap;
 use super::time::{LocalTime, NodeId, Span, Time};
@@ -141,6 +142,9 @@ pub struct Simulation<'p, P: Protocol> {
     world: World<P>,
     now: Time,
     last_intervention: Time,
+    last_mid_step_crash: Time,
+    /// The time at which the last `Protocol::aftermath` is over.
+    aftermath_until: Time,
     steps: u32,
     queue: EventQueue<Item<P>>,
     timers: SortedMap<(NodeId, P::Timer), ArmedTimer>,
@@ -156,7 +160,7 @@ pub struct Simulation<'p, P: Protocol> {
     holds_new_messages: bool,
     /// Set by `run_until_stuck`.
     runs_until_stuck: bool,
-    /// The time up to which the lookahead has extended the run.
+    /// The time up to which the run was extended beyond its settling time.
     extended_until: Time,
     /// Number of steps before the first such extension.
     extended_after: Option<u32>,
@@ -178,6 +182,8 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             world,
             now: Time(0),
             last_intervention: Time(0),
+            last_mid_step_crash: Time(0),
+            aftermath_until: Time(0),
             steps: 0,
             queue: EventQueue::new(),
             timers: SortedMap::new(),
@@ -203,6 +209,8 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         self.world.clone_from(initial_world);
         (self.now, self.last_intervention, self.steps) = (Time(0), Time(0), 0);
         (self.extended_until, self.extended_after, self.events_ahead) = (Time(0), None, 0);
+        self.last_mid_step_crash = Time(0);
+        self.aftermath_until = Time(0);
         self.queue.clear();
         self.timers.clear();
         self.envelopes.clear();
@@ -319,7 +327,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
 
     fn next(&mut self) -> Result<(Key, Item<P>), End> {
         self.check_limits()?;
-        let Some((key, item)) = self.queue.first() else {
+        let Some((key, _)) = self.queue.first() else {
             let stuck = |envelope: &Envelope<P>| {
                 matches!(envelope.journey, DeliveryStatus::Held | DeliveryStatus::Waiting)
             };
@@ -329,20 +337,10 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         if key.0 > self.limits.time {
             return Err(End::Time);
         }
-        if is_background(self.protocol, &self.envelopes, item) && key.0 > self.settle_deadline() {
-            let background = |item| is_background(self.protocol, &self.envelopes, item);
-            if self.queue.items().all(background) && !self.extend(key.0) {
-                return Err(End::Settled);
-            }
+        if self.has_settled(key) {
+            return Err(End::Settled);
         }
         Ok(self.queue.pop().expect("checked above"))
-    }
-
-    /// Returns the time at which the run ends if only background activity remains.
-    fn settle_deadline(&self) -> Time {
-        let rest = if self.runs_until_stuck { P::rests_if_stuck } else { P::rests };
-        let wait = rest(self.protocol, &self.world).unwrap_or(self.limits.settle);
-        self.last_intervention.after(wait.min(self.limits.settle)).max(self.extended_until)
     }
 
     /// Processes one item from the queue. Returns `None` if the item was deferred because its node
@@ -364,6 +362,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             Item::Message(id) => self.arrive(id),
             Item::Timer { node, timer } => {
                 let armed = self.timers.remove(&(node, timer)).expect("the timer is armed");
+                self.expect_aftermath(node, &timer);
                 let event = Event::Timer { node, timer };
                 let applied = self.apply(&event, node);
                 self.finish(Some(event), None, Some(armed.cause), None, applied)
@@ -453,6 +452,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             }
         }
         if let Some(node) = applied.crashed {
+            self.last_mid_step_crash = self.now;
             self.cancel_pending(node);
         }
         let index = self.steps;
@@ -482,14 +482,4 @@ impl<'p, P: Protocol> Simulation<'p, P> {
 fn node_rngs(seed: u64, nodes: usize) -> Vec<Random> {
     let stream = |id| Random::Seeded(Random::stream(seed, Tag::Node, [id, 0, 0]));
     (0..nodes as u64).map(stream).collect()
-}
-
-fn is_background<P: Protocol>(protocol: &P, envelopes: &[Envelope<P>], item: &Item<P>) -> bool {
-    match item {
-        Item::Timer { timer, .. } => protocol.background(PendingActivity::Timer(timer)),
-        Item::Message(id) => {
-            protocol.background(PendingActivity::Message(&envelopes[*id as usize].message))
-        }
-        Item::Fsync(_) | Item::Intervention { .. } => false,
-    }
 }

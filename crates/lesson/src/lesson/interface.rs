@@ -269,6 +269,12 @@ pub trait Lesson: Protocol {
         None
     }
 
+    /// Explains why `verb` is not among the [commands](Self::commands), if other settings have it.
+    #[doc(hidden)]
+    fn why_unavailable(&self, _verb: &str) -> Option<&'static str> {
+        None
+    }
+
     /// Returns the counterpart of the intervention `old` after the settings change from `values[0]`
     /// to `values[1]`, or `None` to remove it. `same` is `old` for the nodes with the same codes,
     /// if there are such nodes. An invalid result is removed too.
@@ -591,7 +597,8 @@ pub trait Lesson: Protocol {
 
     /// Returns the time for which a run continues after the last intervention, once only
     /// [background](Protocol::background) events remain. The run continues beyond that time if
-    /// those events go on to repair a guarantee that is checked at the end.
+    /// those events go on to repair a guarantee that is checked at the end, or if a fault takes
+    /// effect late, as a delayed message does.
     fn settle(&self) -> Span {
         Span(0)
     }

@@ -3,7 +3,7 @@
 
 use super::interface::Lesson;
 use crate::link::actor::Actor;
-use crate::link::intervention::{Act, Parsed, Target, parse_with_fallback};
+use crate::link::intervention::{Act, Parsed, Target, parse_with_fallback, verb_of};
 use crate::sim::fault::{Fault, Intervention};
 use crate::sim::time::{NodeId, Time};
 
@@ -22,7 +22,9 @@ pub fn parse_with_warning<L: Lesson>(
     cast: &[Actor],
     text: &str,
 ) -> Result<(Time, Intervention<L>, Option<String>), String> {
-    let Parsed { time, act, warning, .. } = parse_with_fallback(&|| lesson.commands(), cast, text)?;
+    let explain = |why: String| lesson.why_unavailable(&verb_of(text)).map_or(why, String::from);
+    let Parsed { time, act, warning, .. } =
+        parse_with_fallback(&|| lesson.commands(), cast, text).map_err(explain)?;
     Ok((time, convert(lesson, cast, &act)?, warning))
 }
 

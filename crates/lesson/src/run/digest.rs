@@ -17,9 +17,9 @@
 //! hashes displayed text, so rewording does not invalidate shared links.
 //!
 //! A bug fix can change a run. A mismatch is attributed to the fix only if it begins at a corrected
-//! step. A link to a run with such a step gets the prefix `df`, which shows that it was made after
+//! step. A link to a run with such a step gets the prefix `ef`, which shows that it was made after
 //! the fix. A mismatch of that link is never attributed to it. The next release that corrects runs
-//! needs another letter in place of `d`.
+//! needs another letter in place of `e`, and `f` is taken.
 //!
 //! Digests in the older, first format have no prefix (`24-kD93xQ…`). That format hashes the
 //! captions of the events. If such a digest matches, the run is the same. A mismatch proves
@@ -41,7 +41,7 @@ const RUN_HASH_LEN: usize = 4;
 /// The prefix of a digest in the current format, which hashes `EventFacts`.
 const VERSION_PREFIX: char = 'f';
 /// Precedes `VERSION_PREFIX` in a link that was made with all of this release's corrections.
-const CORRECTED_PREFIX: char = 'd';
+const CORRECTED_PREFIX: char = 'e';
 /// Number of checkpoints after a corrected step that may still match by chance.
 const CHANCE_MATCHES: u32 = 2;
 

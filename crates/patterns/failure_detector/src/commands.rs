@@ -9,21 +9,34 @@ use crate::sim::Span;
 
 /// Returns the commands that the selected detector offers.
 pub(super) fn specs(detector: &FailureDetector) -> Vec<CommandSpec> {
+    match detector.detector {
+        Detector::Swim => swim::commands(),
+        Detector::Phi => monitor_commands(),
+    }
+}
+
+fn monitor_commands() -> Vec<CommandSpec> {
     const SPAN: &[ArgSpec] =
         &[ArgSpec { label: text::MILLISECONDS, kind: ArgKind::Number(1, 600_000, 5_000) }];
     let spec = |verb, label, args| CommandSpec { verb, label, to: "service", args };
-    match detector.detector {
-        Detector::Swim => swim::commands(),
-        Detector::Phi => vec![
-            spec("stop", text::STOP, &[]),
-            spec("restore", text::RESTORE, &[]),
-            spec("slow", text::SLOW, &[]),
-            spec("jitter", text::JITTER, &[]),
-            spec("calm", text::CALM, &[]),
-            spec("gc", text::COLLECT, SPAN),
-            CommandSpec { to: "monitor", ..spec("freeze", text::FREEZE, SPAN) },
-        ],
-    }
+    vec![
+        spec("stop", text::STOP, &[]),
+        spec("restore", text::RESTORE, &[]),
+        spec("slow", text::SLOW, &[]),
+        spec("jitter", text::JITTER, &[]),
+        spec("calm", text::CALM, &[]),
+        spec("gc", text::COLLECT, SPAN),
+        CommandSpec { to: "monitor", ..spec("freeze", text::FREEZE, SPAN) },
+    ]
+}
+
+/// Explains why `verb` is missing, if only the other detector has it.
+pub(super) fn why_unavailable(detector: &FailureDetector, verb: &str) -> Option<&'static str> {
+    let (commands, why) = match detector.detector {
+        Detector::Phi => (swim::commands(), text::NEEDS_SWIM),
+        Detector::Swim => (monitor_commands(), text::NEEDS_MONITOR),
+    };
+    commands.iter().any(|command| command.verb == verb).then_some(why)
 }
 
 /// Parses a command of either detector.

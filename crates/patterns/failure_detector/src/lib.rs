@@ -272,6 +272,10 @@ impl Lesson for FailureDetector {
         commands::parse(verb, args)
     }
 
+    fn why_unavailable(&self, verb: &str) -> Option<&'static str> {
+        commands::why_unavailable(self, verb)
+    }
+
     /// The story begins with only the services and their monitor. The gateway, the orchestrator and
     /// the standby appear when they are first involved.
     fn joins_later(&self, node: NodeId) -> bool {
@@ -410,6 +414,16 @@ impl FailureDetector {
         let bootstrap = gaps::Gaps::around(self.heartbeat);
         let detection_us = self.crossing(&bootstrap, self.threshold()).0;
         let probe = if self.workload == Workload::Probe { self.after.0 } else { 0 };
-        Span(probe + detection_us * 3 / 2 + self.start.0 + self.heartbeat.0 * 2 + self.delay.0 * 10)
+        Span(probe + detection_us * 3 / 2 + self.time_to_replace().0)
+    }
+
+    /// Returns how long it takes to start an instance and to hear from it.
+    fn time_to_replace(&self) -> Span {
+        Span(self.start.0 + self.time_to_hear().0)
+    }
+
+    /// Returns how long it takes the monitor to hear from a service and to route its clients.
+    fn time_to_hear(&self) -> Span {
+        Span(self.heartbeat.0 * 2 + self.delay.0 * 10)
     }
 }

@@ -13,7 +13,8 @@ use super::service::Service;
 use super::{Detector, guarantees, swim};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
-    Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Time, World,
+    Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Time,
+    World,
 };
 
 pub use super::FailureDetector;
@@ -155,6 +156,24 @@ impl Protocol for FailureDetector {
             PendingActivity::Message(_) => true,
         }
     }
+
+    fn is_background_now(&self, world: &World<Self>, _: NodeId, timer: &Timer) -> bool {
+        self.background(PendingActivity::Timer(timer)) && !detects_crash(world, timer)
+    }
+
+    fn aftermath(&self, world: &World<Self>, node: NodeId, timer: &Timer) -> Option<Span> {
+        match timer {
+            // The monitor counts every silence anew after its own pause.
+            Timer::Awake if node == MONITOR => Some(self.settling_time()),
+            Timer::Awake => Some(self.time_to_hear()),
+            _ => detects_crash(world, timer).then(|| self.time_to_replace()),
+        }
+    }
+}
+
+/// Returns whether `timer` makes the monitor suspect a service that has really crashed.
+fn detects_crash(world: &World<FailureDetector>, timer: &Timer) -> bool {
+    matches!(timer, Timer::Convict(service) if world.history().is_dead(*service))
 }
 
 impl FailureDetector {

@@ -267,6 +267,10 @@ impl Lesson for Lease {
         Command::parse(verb, args)
     }
 
+    fn why_unavailable(&self, verb: &str) -> Option<&'static str> {
+        (verb == "release" && !self.is_leased()).then_some(text::NO_LEASE_TO_RELEASE)
+    }
+
     fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
         let [before, now] = values.map(|it| free_play::cut_off_holder(&Lease::set(it)));
         if before.as_ref() == Some(old) { now } else { same }

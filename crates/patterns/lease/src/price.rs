@@ -73,10 +73,10 @@ impl Lease {
         io: &mut Context<'_, Self>,
     ) {
         let (Timer::Work(number) | Timer::Patience(number)) = timer else { return };
+        let has_same_lease = client.will_resend(number);
         let Some(write) = client.writing.get_mut(&number) else { return };
         let PendingWrite { price, token, stage } = *write;
         let op = OpId { at: io.me(), number };
-        let has_same_lease = client.holding.is_some_and(|held| held.token == token);
         if stage == Stage::Sent && !has_same_lease {
             write.stage = Stage::Unknown;
             io.note(Note::Unknown { op, price });

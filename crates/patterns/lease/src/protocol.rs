@@ -158,6 +158,17 @@ impl Protocol for Lease {
             }
         }
     }
+
+    /// A holder resends its write for as long as it has the lease, which can be forever.
+    fn is_background_now(&self, world: &World<Self>, node: NodeId, timer: &Timer) -> bool {
+        let Timer::Patience(number) = timer else {
+            return self.background(PendingActivity::Timer(timer));
+        };
+        let store = self.store();
+        let can_be_answered =
+            world.is_up(store) && world.reaches(node, store) && world.reaches(store, node);
+        !can_be_answered && world.node(node).client().is_some_and(|it| it.will_resend(*number))
+    }
 }
 
 impl Lease {

@@ -251,6 +251,10 @@ impl Lesson for TwoPhaseCommit {
         commands::parse(verb, args)
     }
 
+    fn why_unavailable(&self, verb: &str) -> Option<&'static str> {
+        (verb == "collect" && self.variant == Variant::None).then_some(text::NO_COLLECT)
+    }
+
     fn adapt_act(old: &Act, _: Option<Act>, values: [&Values; 2]) -> Option<Act> {
         let [before, now] = values.map(TwoPhaseCommit::set);
         free_play::payments::adapt(old, &before, &now)

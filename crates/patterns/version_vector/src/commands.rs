@@ -59,6 +59,12 @@ pub(super) fn specs(lesson: &VersionVectors) -> Vec<CommandSpec> {
     all
 }
 
+/// Explains why the clerks' commands are missing, if `verb` is one of them.
+pub(super) fn why_unavailable(lesson: &VersionVectors, verb: &str) -> Option<&'static str> {
+    let needs_clerk = matches!(verb, "look" | "in" | "out" | "forget");
+    (needs_clerk && lesson.clerks == 0).then_some(text::NO_CLERKS)
+}
+
 /// Returns the cap on a command's suggested amount: a warehouse is not offered to ship more than
 /// its stock. Other commands have no cap.
 pub(super) fn largest_number(

@@ -225,6 +225,10 @@ impl Lesson for VersionVectors {
         commands::parse(verb, args)
     }
 
+    fn why_unavailable(&self, verb: &str) -> Option<&'static str> {
+        commands::why_unavailable(self, verb)
+    }
+
     fn look(message: &Message) -> MessageRole {
         message.role()
     }

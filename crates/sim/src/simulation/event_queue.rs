@@ -48,6 +48,11 @@ impl<T> EventQueue<T> {
         key
     }
 
+    /// Returns an item, if it is still scheduled.
+    pub(super) fn get(&self, key: &Key) -> Option<&T> {
+        self.items[key.2 as usize].as_ref()
+    }
+
     /// Cancels an item, if it is still scheduled.
     pub(super) fn remove(&mut self, key: &Key) {
         self.items[key.2 as usize] = None;

@@ -21,15 +21,14 @@ const IDLE_ROUNDS: u32 = 4;
 const IDLE_ROUNDS_BY_CHANCE: u32 = 100;
 
 impl<P: Protocol> Simulation<'_, P> {
-    /// Lets the run outlast `Limits::settle` if that repairs a violation, and otherwise end as soon
-    /// as `Protocol::rests_if_stuck` allows.
+    /// Lets the run outlast `Limits::settle` if that repairs a violation or lets a fault play out,
+    /// and otherwise end as soon as `Protocol::rests_if_stuck` allows.
     #[doc(hidden)]
     pub fn run_until_stuck(&mut self) {
         self.runs_until_stuck = true;
     }
 
-    /// Returns the number of steps after which the run would have ended without the lookahead, if
-    /// the lookahead has extended it.
+    /// Returns the number of steps after which the run would have ended, if it was extended.
     #[doc(hidden)]
     pub fn extended_after(&self) -> Option<u32> {
         self.extended_after
@@ -52,9 +51,13 @@ impl<P: Protocol> Simulation<'_, P> {
         let Some(time) = (next <= horizon).then(|| self.recovery_time(horizon)).flatten() else {
             return false;
         };
+        self.extend_to(time);
+        true
+    }
+
+    pub(super) fn extend_to(&mut self, time: Time) {
         self.extended_until = time;
         self.extended_after.get_or_insert(self.steps);
-        true
     }
 
     /// Returns the first time up to `horizon` at which fewer properties are violated than now.

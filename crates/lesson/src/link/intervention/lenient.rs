@@ -79,12 +79,17 @@ fn bounded_prefix(text: &str) -> &str {
     &text[..end.unwrap_or(0)]
 }
 
+/// Returns the folded verb of the intervention at the start of `text`, or an empty string.
+pub fn verb_of(text: &str) -> String {
+    let rest = split_leading_time(text).map_or("", |(_, rest)| rest);
+    let word = bounded_prefix(rest).split(|c: char| !c.is_alphanumeric()).next();
+    word.map(fold).unwrap_or_default()
+}
+
 /// Whether the intervention at the start of `text` may end in a free-text argument, which can
 /// contain any character. Only the built-in verbs and their synonyms are known to have none.
 pub fn may_have_free_text(text: &str) -> bool {
-    let Some((_, rest)) = split_leading_time(text) else { return true };
-    let verb = bounded_prefix(rest).split(|c: char| !c.is_alphanumeric()).next().map(fold);
-    let verb = verb.unwrap_or_default();
+    let verb = verb_of(text);
     let is_synonym = |(verb, others): &(&str, &[&str])| others.contains(verb);
     !VERBS.contains(&verb.as_str())
         && !SYNONYMS.iter().any(|(_, others)| is_synonym(&(&verb, others)))

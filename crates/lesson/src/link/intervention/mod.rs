@@ -38,7 +38,7 @@ pub use act::{Act, Target};
 pub use command::OptionalCommand;
 pub use command::{Arg, ArgKind, ArgSpec, CommandSpec};
 pub use lenient::normalize_selection;
-pub(crate) use lenient::{may_have_free_text, split_leading_time};
+pub(crate) use lenient::{may_have_free_text, split_leading_time, verb_of};
 #[doc(hidden)]
 pub use strict::VERBS;
 pub use strict::split_time;
@@ -101,7 +101,12 @@ pub(crate) fn parse_with_fallback(
         Err(why) => why,
     };
     let normalized = lenient::normalize(specs, cast, text).ok_or(why)?;
-    let (time, act) = parse_strict(specs, cast, &normalized.text)?;
+    // The error is about the rewritten text, so it makes sense only with the guesses behind that.
+    let with_guesses = |why: String| match &normalized.warning {
+        Some(guesses) => format!("{guesses}; {why}"),
+        None => why,
+    };
+    let (time, act) = parse_strict(specs, cast, &normalized.text).map_err(with_guesses)?;
     Ok(Parsed { time, act, canonical: Some(normalized.text), warning: normalized.warning })
 }
 

@@ -250,6 +250,10 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         let last = (self.builder.records.len() as u32).saturating_sub(1);
         let story = self.storyteller.finish(finished, &self.monitor.verdicts, last);
         self.builder.corrections.earlier_length = simulation.extended_after();
+        if end == End::Settled && simulation.has_blocked_retries() {
+            // Earlier releases went on retrying from here.
+            self.builder.corrections.events.push(last);
+        }
         let (times, costs) = (&self.cost_counter.times, self.cost_counter.costs);
         let run = Run { world, flights: simulation.flights(), times, costs };
         let metrics = self.lesson.metrics(&run);

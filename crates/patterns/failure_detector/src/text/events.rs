@@ -24,6 +24,10 @@ pub const CALM: &str = "Normal connection";
 pub const COLLECT: &str = "Pause for a while";
 pub const FREEZE: &str = "Pause for a while";
 
+pub const NEEDS_SWIM: &str = "only a SWIM member can do this, and there is none with detector=phi";
+pub const NEEDS_MONITOR: &str =
+    "only a service or its monitor can do this, and there is none with detector=swim";
+
 pub fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }

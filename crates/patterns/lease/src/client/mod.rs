@@ -142,6 +142,11 @@ impl Client {
         self.writing.values().any(|write| write.token == token)
     }
 
+    /// Whether update `number` is resent when it times out, because its lease is still held.
+    pub(super) fn will_resend(&self, number: u32) -> bool {
+        self.writing.get(&number).is_some_and(|write| self.holds_with(write.token))
+    }
+
     /// Whether the node holds a lease with a higher token than `token`, or has asked to renew one.
     pub(super) fn has_newer_than(&self, token: u32) -> bool {
         let renewals = self.asking.values().filter_map(|pending| pending.renews);

@@ -12,6 +12,7 @@ pub const TRANSFER: &str = "Transfer";
 pub const SHARE: &str = "Share among all others";
 pub const AUDIT: &str = "Add up all balances";
 pub const COLLECT: &str = "Collect from all others";
+pub const NO_COLLECT: &str = "money cannot be collected from several accounts with protocol=none";
 
 pub fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")

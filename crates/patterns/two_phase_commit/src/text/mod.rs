@@ -22,7 +22,7 @@ use crate::lesson::Phrases;
 use guarantees::CHECKS;
 
 pub(super) use commands::{
-    AMOUNT, AUDIT, COLLECT, FROM, SHARE, TO, TRANSFER, describe_command, no_command,
+    AMOUNT, AUDIT, COLLECT, FROM, NO_COLLECT, SHARE, TO, TRANSFER, describe_command, no_command,
 };
 pub(super) use events::{flag, note, on_disk, sending_verbs, timer_fires};
 pub(super) use experiments::{EXPERIMENTS, SWEEPS, TOPICS};

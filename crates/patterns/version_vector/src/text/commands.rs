@@ -16,6 +16,7 @@ pub const LOOK: &str = "Read the record";
 pub const FORGET: &str = "Forget what was read";
 
 pub const NO_VERSION: &str = "a version is named like A.2";
+pub const NO_CLERKS: &str = "only a clerk can do this, and there is none with clerks=0";
 
 pub fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")

@@ -24,8 +24,8 @@ pub mod story;
 use crate::lesson::Phrases;
 
 pub use commands::{
-    COUNT, COUNTED, FORGET, ITEMS, LOOK, MERGE, NO_VERSION, PICK, READ, RECEIVE, SHIP, SYNC,
-    VERSION, WAREHOUSE, no_command,
+    COUNT, COUNTED, FORGET, ITEMS, LOOK, MERGE, NO_CLERKS, NO_VERSION, PICK, READ, RECEIVE, SHIP,
+    SYNC, VERSION, WAREHOUSE, no_command,
 };
 pub use events::{command_caption, flag, message_name, message_title, sending_verbs, symbols};
 pub use experiments::{EXPERIMENTS, SWEEPS, TOPICS};

@@ -50,6 +50,16 @@ const CORRECTED: &[(&str, &str)] = &[
          932043us.deliver.M1-M1.1&skip=all",
         "SWIM members measured time on a clock that can be set",
     ),
+    ("/failure-detector?workload=empty&do=5200ms.freeze.M.5000", LEARNED_PAUSE),
+    (
+        "/failure-detector?model=exponential&phi=7.8&alert=0.5&heartbeat=1.704248s&services=1&win\
+         dow=784&start=352.11583s&latency=constant&delay=126.773ms&slow=4.450519s&jitter=2.617825\
+         s&workload=empty&loss=2%&dup=22.2%&seed=3602478798288218&do=184910909us.restore.S1~19015\
+         0425us.gc.S1.581092~302630794us.restart.G~118572009us.freeze.M.195381~352073985us.split.\
+         G.O,G~268545833us.calm.S1~169572677us.delay.S1-M.228.297ms~333327257us.freeze.M.85193~65\
+         613549us.cut.G,G-B",
+        LEARNED_PAUSE,
+    ),
     ("/federated-query?execution=sequential", BIND_COST),
     (
         "/federated-query?query=sectors&execution=sequential&pushdown=off&join=bind&centralised=on\
@@ -90,6 +100,7 @@ const CORRECTED: &[(&str, &str)] = &[
 const NEGATIVE_LIKES: &str = "an unlike without a like gave a negative count";
 const CUT_SHORT: &str = "the run ended while a guarantee could still be repaired";
 const BIND_COST: &str = "the cost of a bind join counted the side that supplies its keys twice";
+const LEARNED_PAUSE: &str = "the monitor learned gaps from heartbeats that waited in its pause";
 const MOVED_DEADLINE: &str = "a SWIM member took a deadline that moved into the past for a pause";
 
 /// Prefixes of the links whose runs a correction between e1bfe16 and 158ba08 made shorter than

@@ -10,7 +10,9 @@ const IDEA: &str = "\
 A service has gone silent: has it crashed, or is it only slow? Set the threshold yourself, slow \
 down the network, crash a machine, and look for the point between false alarms and long outages.";
 const OMITTED: &str = "\
-There is one monitor, and nothing watches it. The requests of clients are a steady flow and are \
+There is one monitor, and nothing watches it. If it is paused from outside so briefly that no \
+timer is late and no heartbeats pile up, it takes the pause for a network delay. \
+The requests of clients are a steady flow and are \
 not sent one by one. What the monitor has ordered, where the gateway sends traffic and what the \
 orchestrator wants survive a crash: the forced writes for that take no time and are not counted \
 among the costs. The exponential model has Cassandra's formula, but learns gaps of any length. \
@@ -26,7 +28,7 @@ const TRADE_OFFS: &[TradeOff] = &[
     bad(4, "Fast detection costs false alarms"),
     bad(6, "Lost heartbeats make the detection slower"),
     bad(7, "Outages must be kept out of the statistics"),
-    bad(8, "A monitor that was paused can suspect live services"),
+    bad(8, "A monitor must notice its own pauses, or it suspects live services"),
 ];
 
 pub(super) const ABOUT: About = About {

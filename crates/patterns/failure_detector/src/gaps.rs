@@ -26,15 +26,26 @@ impl Gaps {
 
     /// Adds a gap, and evicts the oldest gaps if there are more than `window`.
     pub fn push(&mut self, gap: Span, window: u32) {
-        let square = |gap: u64| u128::from(gap) * u128::from(gap);
         self.samples.push_back(gap.0);
         self.sum += u128::from(gap.0);
         self.sum_of_squares += square(gap.0);
         while self.samples.len() > window.max(1) as usize {
             let old = self.samples.pop_front().expect("the window is not empty");
-            self.sum -= u128::from(old);
-            self.sum_of_squares -= square(old);
+            self.subtract(old);
         }
+    }
+
+    /// Removes the newest gap, but keeps the two that a new window starts with.
+    pub(super) fn forget_newest(&mut self) {
+        if self.samples.len() > 2 {
+            let newest = self.samples.pop_back().expect("the window is not empty");
+            self.subtract(newest);
+        }
+    }
+
+    fn subtract(&mut self, gap: u64) {
+        self.sum -= u128::from(gap);
+        self.sum_of_squares -= square(gap);
     }
 
     /// Returns the gaps, oldest first.
@@ -60,6 +71,10 @@ impl Gaps {
         let rank = (gaps.len() * percent as usize).div_ceil(100).saturating_sub(1);
         if gaps.is_empty() { Span(0) } else { Span(*gaps.select_nth_unstable(rank).1) }
     }
+}
+
+fn square(gap: u64) -> u128 {
+    u128::from(gap) * u128::from(gap)
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@
 //! silence, the time since its last heartbeat.
 
 use super::algorithm::Line;
-use super::history::{Evidence, ServiceHistory, Truth, Violation};
+use super::history::{Evidence, ServiceHistory, Violation};
 use super::message::{GATEWAY, Level, MONITOR, ORCHESTRATOR, STANDBY, Site};
 use super::monitor::{Confirmed, Incident, Monitor, TIMER_TOLERANCE};
 use super::protocol::Node;
@@ -82,6 +82,7 @@ fn why_inaccurate(detector: &FailureDetector) -> String {
         Model::Timeout if detector.timeout <= detector.heartbeat => unless::SHORT_TIMEOUT,
         Model::Adaptive if detector.margin == 0 => unless::NO_MARGIN,
         model if model.is_graded() && detector.threshold() <= 1.0 => unless::LOW_THRESHOLD,
+        _ if !detector.is_enabled(Line::OwnPause) => unless::NO_PAUSE_GUARD,
         _ => unless::SLOW_OR_CRASHED,
     }
     .to_string()
@@ -98,9 +99,22 @@ fn fails_over(detector: &FailureDetector) -> CheckResult {
 /// Returns a reason to waive `EXACTLY` if the monitor's clock was set back. The monitor notices a
 /// backward jump only if its clock then reads earlier than at its last step. A smaller jump goes
 /// unnoticed, and the monitor underestimates how long services have been silent.
-pub(super) fn excuse(world: &Cluster, guarantee: &str) -> Option<String> {
-    let is_excused = guarantee == EXACTLY && world.history().set_back;
-    is_excused.then(|| unless::CLOCK_SET_BACK.to_string())
+///
+/// `AWAKE` is waived if gaps from a pause that no timer revealed have caused a false alarm.
+pub(super) fn excuse(
+    detector: &FailureDetector,
+    world: &Cluster,
+    guarantee: &str,
+) -> Option<String> {
+    let history = world.history();
+    if guarantee == EXACTLY && history.set_back {
+        return Some(unless::CLOCK_SET_BACK.to_string());
+    }
+    let is_excused = guarantee == AWAKE
+        && detector.is_enabled(Line::OwnPause)
+        && history.distorted.has_hidden_pause
+        && history.verdicts.iter().any(|it| undistorted_limit(detector, world, it).is_some());
+    is_excused.then(|| unless::HIDDEN_PAUSE.to_string())
 }
 
 fn monitor(world: &Cluster) -> Option<&Monitor> {
@@ -169,13 +183,36 @@ fn suspects_at_threshold(detector: &FailureDetector, world: &Cluster) -> CheckRe
 }
 
 fn ignores_own_pause(detector: &FailureDetector, world: &Cluster) -> CheckResult {
-    for Evidence { service, silence, gaps } in &world.history().verdicts {
-        let needed = detector.crossing(gaps, detector.threshold());
-        if silence.0 > needed.0 + TIMER_TOLERANCE.0 {
-            return Err(broken::awake(*service, *silence, needed));
-        }
+    world.history().verdicts.iter().try_for_each(|it| not_caused_by_pause(detector, world, it))
+}
+
+/// Checks that a suspicion rests neither on the time of a pause nor on the gaps that it distorted.
+fn not_caused_by_pause(
+    detector: &FailureDetector,
+    world: &Cluster,
+    evidence: &Evidence,
+) -> CheckResult {
+    let Evidence { service, silence, gaps } = evidence;
+    let needed = detector.crossing(gaps, detector.threshold());
+    if silence.0 > needed.0 + TIMER_TOLERANCE.0 {
+        return Err(broken::awake(*service, *silence, needed));
     }
-    Ok(())
+    match undistorted_limit(detector, world, evidence) {
+        Some(limit) => Err(broken::distorted(*service, *silence, limit)),
+        None => Ok(()),
+    }
+}
+
+/// If gaps that a pause distorted have caused a false alarm, returns the silence that the monitor
+/// would allow without them.
+fn undistorted_limit(
+    detector: &FailureDetector,
+    world: &Cluster,
+    evidence: &Evidence,
+) -> Option<Span> {
+    let history = world.history();
+    let limit = history.distorted.true_limit(detector, evidence);
+    limit.filter(|_| history.is_false_alarm(evidence.service))
 }
 
 fn no_violation(world: &Cluster, is_relevant: fn(&Violation) -> bool) -> CheckResult {
@@ -278,18 +315,15 @@ fn served(detector: &FailureDetector, world: &Cluster) -> FinalFinding {
     finding
 }
 
-fn accurate(_: &FailureDetector, world: &Cluster) -> CheckResult {
+fn accurate(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     let history = world.history();
-    for Evidence { service, silence, .. } in &history.verdicts {
-        let last = history
-            .accounts
-            .get(service)
-            .and_then(|service_history| service_history.suspicions.last());
-        if last.is_some_and(|suspicion| suspicion.truth == Truth::Wrong) {
-            return Err(broken::accurate(*service, *silence));
-        }
+    let Some(wrong) = history.verdicts.iter().find(|it| history.is_false_alarm(it.service)) else {
+        return Ok(());
+    };
+    if not_caused_by_pause(detector, world, wrong).is_err() {
+        return Err(broken::suspected_after_pause(wrong.service));
     }
-    Ok(())
+    Err(broken::accurate(wrong.service, wrong.silence))
 }
 
 fn crash_detected(_: &FailureDetector, world: &Cluster) -> CheckResult {

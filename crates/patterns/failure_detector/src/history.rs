@@ -5,6 +5,7 @@
 //! tell, because it sees all nodes. It records process states, machine faults, routes and the
 //! monitor's decisions.
 
+use super::distorted_gaps::DistortedGaps;
 use super::gaps::Gaps;
 use super::message::{FIRST, GATEWAY, GapHandling, Level, MONITOR, Note, STANDBY, Site};
 use super::service::Process;
@@ -123,6 +124,8 @@ pub struct History {
     halted: SortedSet<NodeId>,
     /// The nodes that are crashed.
     crashed: SortedSet<NodeId>,
+    /// The gaps that the monitor's pauses have distorted.
+    pub(super) distorted: DistortedGaps,
     /// The history of the SWIM members.
     pub swim: swim::History,
 }
@@ -130,6 +133,7 @@ pub struct History {
 impl History {
     pub(super) fn record(&mut self, now: Time, node: NodeId, note: &Note) {
         self.advance(now);
+        self.distorted.record(now, node, note);
         match note {
             Note::Wanted { services } => {
                 for service in (FIRST..).take(usize::from(*services)) {
@@ -167,6 +171,7 @@ impl History {
 
     pub(super) fn record_fault(&mut self, now: Time, fault: &Fault) {
         self.advance(now);
+        self.distorted.record_fault(now, fault);
         match fault {
             Fault::Crash(node) => {
                 self.halted.insert(*node);
@@ -310,6 +315,12 @@ impl History {
         self.accounts
             .get(&service)
             .is_some_and(|service_history| service_history.convicted.is_some())
+    }
+
+    /// Returns whether the latest suspicion of `service` was a false alarm.
+    pub(super) fn is_false_alarm(&self, service: NodeId) -> bool {
+        let latest = self.accounts.get(&service).and_then(|it| it.suspicions.last());
+        latest.is_some_and(|suspicion| suspicion.truth == Truth::Wrong)
     }
 
     /// Returns whether `node` is crashed or paused.

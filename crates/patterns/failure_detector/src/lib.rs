@@ -39,7 +39,8 @@
 //! | Suspicion level | `gaps`, `suspicion_level`, `phi`, `adaptive_timeout` |
 //! | Response to a suspicion | `dispatcher`, `gateway`, `orchestrator` |
 //! | Engine and its rules | `protocol`, `algorithm`, `pseudocode` |
-//! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
+//! | Judging a run | `history`, `distorted_gaps`, `guarantees`, `model_checks` |
+//! | Results of a run | `measures`, `verdicts` |
 //! | Gains and prices of the settings | `trade_offs` |
 //! | Teaching | `about`, `chapters`, `script`, `story*`, `experiments`, `guide`, `text` |
 //! | Display | `scene`, `cards`, `chart` |
@@ -62,6 +63,7 @@ mod compat;
 mod counterparts;
 #[doc(hidden)]
 pub mod dispatcher;
+mod distorted_gaps;
 mod experiments;
 mod fingerprint;
 mod free_play;
@@ -299,6 +301,7 @@ impl Lesson for FailureDetector {
             // that reports such a jump may have gone differently in those versions.
             Detector::Phi => {
                 moment.notes().any(|(_, note)| matches!(note, Note::SetForward { .. }))
+                    || monitor_pause::reads_backlog(moment)
             }
             Detector::Swim => swim::is_corrected(moment),
         }

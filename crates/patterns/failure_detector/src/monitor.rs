@@ -14,7 +14,7 @@
 
 use super::algorithm::Line;
 use super::message::{Command, Level, Message, Note, Site, Timer};
-use super::watch::{HeartbeatOutcome, Watch};
+use super::watch::{Corrected, HeartbeatOutcome, Watch};
 use super::{FailureDetector, Model};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, LocalTime, NodeId, Span};
@@ -87,7 +87,7 @@ pub(super) const TIMER_TOLERANCE: Span = Span(20);
 
 impl Monitor {
     /// Records the wall clock and the monotonic clock.
-    fn read_clocks(&mut self, io: &Context<'_, FailureDetector>) {
+    pub(super) fn read_clocks(&mut self, io: &Context<'_, FailureDetector>) {
         (self.seen, self.ran) = (io.now(), io.monotonic_now());
     }
 }
@@ -177,10 +177,16 @@ impl FailureDetector {
         io: &mut Context<'_, Self>,
     ) {
         io.line(Line::OnHeartbeat);
+        self.correct_for_backlog(monitor, service, newest, io);
+        let has_waited = monitor.is_reading_backlog(io);
         let (watch, now) = (monitor.watches.entry(service).or_default(), io.now());
         let Some(outcome) = self.process_heartbeat(watch, newest, now, |line| io.line(line)) else {
             return;
         };
+        if has_waited {
+            // The time of its arrival is unknown, so the next gap cannot be measured either.
+            watch.mended = Corrected::Yes;
+        }
         self.set_timers(watch, service, io);
         io.line(Line::TrustAgain);
         let HeartbeatOutcome { gap, learning, was } = outcome;
@@ -270,6 +276,10 @@ impl FailureDetector {
         io.note(Note::Awake);
         self.correct_for_pause(monitor, io);
         self.check_thresholds(monitor, io);
+        let has_heartbeats = queued.iter().any(|(_, it)| matches!(it, Message::Heartbeat { .. }));
+        if has_heartbeats && io.line(Line::OwnPause) {
+            monitor.begin_backlog(io);
+        }
         for (from, message) in queued {
             self.receive(monitor, from, message, io);
         }

@@ -126,7 +126,7 @@ impl Protocol for FailureDetector {
     }
 
     fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
-        guarantees::excuse(world, property)
+        guarantees::excuse(self, world, property)
     }
 
     fn properties(&self) -> Vec<Property<Self>> {

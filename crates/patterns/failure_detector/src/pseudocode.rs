@@ -52,7 +52,8 @@ while s is silent:                        # while-silent
 on waking from a pause of my own:         # own-pause
   for each service s:                     # +own-pause
     s.last += length of the pause         # +own-pause
-    do not record its next gap            # +own-pause
+    record no gap across the pause,       # +own-pause
+      or after a Heartbeat that waited    # +own-pause
 suspect(s):                               # +suspect
   s.suspected = true                      # +suspect
   if s is being replaced: return

@@ -21,7 +21,7 @@ const GUARANTEES: &[Statement] = &[
     ),
     statement(
         "awake",
-        "the monitor took its own pause for a service's silence",
+        "the monitor suspected a service because of its own pause",
         "no service has been suspected because of the monitor's own pause",
     ),
     statement(

@@ -57,7 +57,8 @@ pub struct Watch {
     pub level: Level,
     /// The time at which the suspicion level will reach the next threshold if no heartbeat arrives.
     pub due: Option<LocalTime>,
-    /// Whether the current silence was corrected for a pause or clock jump of the monitor.
+    /// Whether a pause or clock jump of the monitor has distorted the current silence, so that its
+    /// gap is not recorded.
     pub mended: Corrected,
 }
 

@@ -154,8 +154,8 @@ fn a_clock_that_was_set_forward_is_not_a_pause() {
     }
 }
 
-/// A pause fault and a garbage collection look the same to the monitor: afterward, its timers are
-/// overdue and messages are waiting.
+/// After a long pause fault or garbage collection, the monitor's timers are overdue and messages
+/// are waiting.
 #[test]
 fn the_pause_guard_covers_external_and_gc_pauses() {
     for model in MODELS {

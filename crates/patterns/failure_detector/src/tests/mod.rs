@@ -10,6 +10,7 @@ mod clock_jumps;
 mod comparison;
 mod first_heartbeat;
 mod free_play;
+mod own_pause;
 mod quality;
 mod story;
 mod story_oracles;

@@ -273,8 +273,7 @@ fn describe_heartbeat(
         ),
         (GapHandling::Asleep, _) => write!(
             f,
-            "{service} is heard from{ends}. The whole gap was not measured, so it stays out of the \
-             statistics."
+            "{service} is heard from{ends}. The true gap is unknown, so none joins the statistics."
         ),
     }
 }

@@ -29,7 +29,7 @@ pub const GUARANTEES: &[Phrase] = &[
         "awake",
         "No service is suspected because the monitor itself was paused",
         "A monitor that was paused has heard from no service. It must not take its own pause for \
-         their silence.",
+         their silence, or learn from the heartbeats that had to wait.",
     ),
     phrase(
         "learnt",
@@ -105,6 +105,10 @@ pub mod unless {
     pub(crate) const NO_MARGIN: &str = "without a margin, any unusually long gap is suspected";
     pub(crate) const LOW_THRESHOLD: &str =
         "the threshold is so low that the model expects at least 1 gap in 10 to reach it";
+    pub(crate) const NO_PAUSE_GUARD: &str =
+        "the monitor cannot tell why it hears nothing, and does not allow for its own pauses";
+    pub(crate) const HIDDEN_PAUSE: &str =
+        "no timer became due during a pause of the monitor, so it looked like a network delay";
     pub(crate) const NOT_REPLACED_YET: &str =
         "the run ended before the monitor had heard from a new instance";
     pub const NOTHING_CRASHES: &str = "no service has to crash";
@@ -167,6 +171,18 @@ pub mod broken {
              have suspected it after {needed}",
             name(service)
         )
+    }
+
+    pub(crate) fn distorted(service: NodeId, silence: Span, limit: Span) -> String {
+        format!(
+            "{} is suspected after only {silence} of silence, because the monitor has learned gaps \
+             from its own pause. Without them it would have waited {limit}",
+            name(service)
+        )
+    }
+
+    pub(crate) fn suspected_after_pause(service: NodeId) -> String {
+        format!("{} is alive, and is suspected after a pause of the monitor", name(service))
     }
 
     pub fn violation(kind: &Violation) -> String {

@@ -28,8 +28,9 @@ pub const RULES: &[(&str, &str)] = &[
     ),
     (
         "own-pause",
-        "A monitor that was paused has heard from no service. So Cassandra and ScyllaDB mark no \
-         node down after a pause of their own of more than 5 s (ScyllaDB issue 957, 2016).",
+        "A paused monitor hears no service, and then reads many heartbeats at once. So Cassandra \
+         and ScyllaDB mark no node down after a pause of their own of more than 5 s (ScyllaDB \
+         issue 957, 2016).",
     ),
     (
         "two-thresholds",

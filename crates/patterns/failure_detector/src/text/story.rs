@@ -376,7 +376,7 @@ pub fn instance(service: NodeId, gap: Span, handling: GapHandling) -> String {
              statistics."
         ),
         GapHandling::Asleep => format!(
-            "{heard} again. The monitor has not measured the whole gap, so it leaves it out of its \
+            "{heard} again. The monitor could not measure the true gap, so it adds none to its \
              statistics."
         ),
     }

@@ -123,11 +123,13 @@ impl Lesson for LeaderFollower {
 
     /// Earlier releases let a late or duplicated message overwrite a newer address. Their apps
     /// never asked who leads, and their followers answered reads that were meant for the leader.
+    /// After an interrupted failover, their manager named the leader of an earlier epoch.
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        use Note::{Duplicate, IgnoredRead, KeepsNewer, Overtaken};
+        use Note::{Duplicate, IgnoredRead, KeepsNewer, NamesNoLeader, Overtaken};
         matches!(moment.step.event, Some(Event::Timer { timer: Timer::FindLeader, .. }))
             || moment.notes().any(|(_, note)| {
                 matches!(note, Duplicate(_) | Overtaken(_) | KeepsNewer { .. } | IgnoredRead)
+                    || matches!(note, NamesNoLeader { .. })
             })
     }
 

@@ -4,6 +4,7 @@
 //! Each failover starts a new epoch, a numbered period with at most one leader. The manager chooses
 //! as soon as all nodes but one have reported their positions. When a user asks who leads, the
 //! manager repeats the latest step of the failover, because any of its messages may have been lost.
+//! It does not resume a failover that a crash has interrupted, and names no leader until the next.
 
 use super::LeaderFollower;
 use super::algorithm::Line;
@@ -79,6 +80,10 @@ impl Manager {
             return;
         }
         let (epoch, leader) = self.chosen;
+        if epoch < self.epoch {
+            // The leader of an earlier epoch may have stepped down for the interrupted failover.
+            return io.note(Note::NamesNoLeader { epoch: self.epoch });
+        }
         if epoch > 1 {
             io.send(leader, Message::Promote { epoch });
         }

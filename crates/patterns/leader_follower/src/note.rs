@@ -36,6 +36,7 @@ pub enum Note {
     StartedEpoch { epoch: u32 },
     Chose { replica: NodeId, end: Position },
     Interrupted { epoch: u32 },
+    NamesNoLeader { epoch: u32 },
 }
 
 impl Note {
@@ -52,6 +53,7 @@ impl Note {
             Note::Duplicate(_) => "ignores-duplicate",
             Note::Overtaken(_) => "ignores-late-write",
             Note::Interrupted { .. } => "failover-interrupted",
+            Note::NamesNoLeader { .. } => "names-no-leader",
             Note::Appended { .. } => "appends",
             Note::IgnoredWrite => "ignores-write",
             Note::IgnoredRead => "ignores-read",

@@ -86,6 +86,8 @@ on Failover:
   send NewLeader(best) to the users   # +promote
 
 on WhoLeads:
+  if a crash interrupted the failover # +repeat
+    before it chose best: return      # +repeat
   repeat the failover’s latest step   # repeat
 ";
 

@@ -6,6 +6,7 @@ mod chapters;
 mod experiments;
 mod faults;
 mod free_play;
+mod interrupted_failover;
 mod late_messages;
 mod rules;
 mod scenes;

@@ -70,6 +70,9 @@ impl fmt::Display for Note {
             Note::Interrupted { epoch } => format!(
                 "The crash interrupted the failover to epoch {epoch}, which it does not resume."
             ),
+            Note::NamesNoLeader { epoch } => format!(
+                "A crash kept it from choosing a leader for epoch {epoch}, so it names none."
+            ),
             Note::Appended { address, position } => format!("It appends {address} at {position}."),
             Note::IgnoredWrite => "It is not the leader, so it ignores the write.".to_string(),
             Note::IgnoredRead => "It is not the leader, so it ignores the read.".to_string(),

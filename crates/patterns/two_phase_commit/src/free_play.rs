@@ -180,7 +180,7 @@ impl Play<TwoPhaseCommit> for FreePlay {
         let is_newly_blocked = self.orders.observe(moment, &banks, journal);
         self.faults.observe(moment, &banks, journal);
         if is_newly_blocked {
-            self.faults.report_blocking(lesson, journal);
+            self.faults.report_blocking(lesson, &banks, journal);
         }
         self.update_scores(moment, &banks, journal);
     }

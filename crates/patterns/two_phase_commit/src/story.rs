@@ -11,6 +11,7 @@ mod ending;
 mod failures;
 pub(super) mod no_vote;
 mod questions;
+mod three_phase;
 mod transfer;
 mod variants;
 
@@ -182,7 +183,11 @@ pub(super) fn name(now: &Now, tx: Tx) -> String {
 /// Like `name`, but returns a `TxName`. A text can then adapt to whether `tx` is a transfer or an
 /// audit, and to whether it is the run's only one.
 pub(super) fn name_form(now: &Now, tx: Tx) -> text::TxName {
-    text::Names::Words(now.protocol, now.world.history()).name(tx)
+    names(now).name(tx)
+}
+
+fn names<'m>(now: &Now<'m>) -> text::Names<'m> {
+    text::Names::Words(now.protocol, now.world.history())
 }
 
 fn tx_history<'m>(now: &Now<'m>, tx: Tx) -> Option<&'m TxHistory> {
@@ -213,7 +218,7 @@ pub(super) fn describe_step(now: &Now) -> Option<String> {
         return (now.step.applied.outcome == Outcome::Done)
             .then(|| text::describe_command(command));
     }
-    let names = text::Names::Words(now.protocol, now.world.history());
+    let names = names(now);
     if let Some(Event::Timer { node, timer }) = now.step.event {
         return Some(text::timer_fires(node, timer, names));
     }

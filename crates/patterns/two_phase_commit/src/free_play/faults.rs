@@ -8,6 +8,7 @@ use crate::lesson::text::capitalize;
 use crate::live::{EntryId, Journal, duration};
 use crate::message::Note;
 use crate::nodes::{COORDINATOR, Node};
+use crate::participant::Since;
 use crate::record::{Tx, account, node};
 use crate::sim::{Event, Fault, NodeId, Outcome, Status, Time};
 use crate::{TwoPhaseCommit, Variant};
@@ -62,10 +63,18 @@ impl Faults {
     }
 
     /// Adds to the entry of the coordinator's crash that a transfer is now blocked.
-    pub(super) fn report_blocking(&self, lesson: &TwoPhaseCommit, journal: &mut Journal) {
+    pub(super) fn report_blocking(
+        &self,
+        lesson: &TwoPhaseCommit,
+        banks: &Banks<'_>,
+        journal: &mut Journal,
+    ) {
         let crash = Outage::Node(COORDINATOR, Status::Down);
         if let Some((entry, ..)) = self.outages.iter().find(|(.., outage)| *outage == crash) {
-            let text = if lesson.variant == Variant::ThreePhase {
+            // A bank that has crashed since its vote never takes over.
+            let mut held = banks.iter().flat_map(|(_, bank)| bank.held.values());
+            let can_take_over = held.any(|it| it.since == Since::Vote);
+            let text = if lesson.variant == Variant::ThreePhase && can_take_over {
                 "The banks voted yes, so they keep their locks until a timeout lets one take over."
             } else {
                 "The banks voted yes, so they have to wait until they learn the decision."

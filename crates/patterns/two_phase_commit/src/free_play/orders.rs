@@ -14,7 +14,7 @@ use crate::nodes::COORDINATOR;
 use crate::participant::Bank;
 use crate::record::{Decision, Task, Tx, account, money, node};
 use crate::sim::{Event, Fault, NodeId, Outcome, Status};
-use crate::text::Names;
+use crate::text::{Names, took_over};
 
 /// The open orders, and the numbers of decided transfers.
 #[derive(Clone, Default)]
@@ -311,12 +311,12 @@ fn abort_reason(moment: &Now<'_>, order: &Order, history: &TxHistory) -> String 
             Why::Rejected(id) => format!("account {} had too little money to spend", account(id)),
             Why::NoAnswer(id) => format!("{} did not reply in time", node(id)),
             Why::Impatience => format!("{} stopped waiting for the decision", node(who)),
-            Why::Terminated | Why::Majority => {
-                format!("{} took over from the coordinator", node(who))
-            }
+            Why::Terminated | Why::Majority => took_over(who, moment.protocol),
             Why::Logged => "the coordinator found ABORT in its log".to_string(),
             Why::Recovered | Why::Told(COORDINATOR) => {
-                "the coordinator restarted without COMMIT in its log".to_string()
+                let is_three_phase = moment.protocol.variant == Variant::ThreePhase;
+                let record = if is_three_phase { "PRECOMMIT" } else { "COMMIT" };
+                format!("the coordinator restarted without {record} in its log")
             }
             _ => format!("{} was told to abort", node(who)),
         }),

@@ -20,7 +20,7 @@
 //! Debits come before credits, so money is credited only after it has been paid. A credit stays
 //! *pending* until the coordinator confirms it (RELEASE) or takes it back (COMPENSATE). Other
 //! transactions see a pending credit, but cannot spend it. This is called a semantic lock (Frank
-//! and Zahle 1998). Because the money cannot be spent, taking it back never fails. So if N2 is
+//! and Zahle 1998). Because the money cannot be spent, it is still there to take back. So if N2 is
 //! down, the coordinator can refund N1 without waiting for N2 to come back.
 //!
 //! The coordinator's BEGIN record lists all steps. Steps are idempotent, so a restarted coordinator

@@ -13,7 +13,7 @@ use crate::record::{Decision, Task, Tx};
 use crate::sim::NodeId;
 use crate::sim::sorted::SortedSet;
 use crate::text::ending::{self as text, Failure};
-use crate::text::tx_name;
+use crate::text::{Names, reason, took_over, tx_name};
 use crate::{TwoPhaseCommit, transit};
 
 type Run<'r> = Finished<'r, TwoPhaseCommit>;
@@ -108,16 +108,21 @@ fn transfer_failure(run: &Run, banks: &Banks, tx: Tx, tx_history: &TxHistory) ->
 }
 
 /// Returns the cause of the first abort of `tx`, unless that abort only passed on a decision.
-fn abort_reason(run: &Run, tx: Tx) -> Option<Why> {
+fn abort_reason(run: &Run, tx: Tx) -> Option<String> {
     let mut notes = run.notes.iter().filter(|(.., note)| note.tx() == Some(tx));
-    let why = notes.find_map(|(_, who, note)| match *note {
-        Note::Applied { why: Why::OwnWill, .. } => Some(Why::Refused(*who)),
-        Note::Applied { why, .. } | Note::Verdict { why, .. } => Some(why),
+    let (who, why) = notes.find_map(|(_, who, note)| match *note {
+        Note::Applied { why: Why::OwnWill, .. } => Some((*who, Why::Refused(*who))),
+        Note::Applied { why, .. } | Note::Verdict { why, .. } => Some((*who, why)),
         _ => None,
     })?;
-    use Why::{NoAnswer, Recovered, Refused, Rejected, TimedOut};
-    matches!(why, Refused(_) | TimedOut { .. } | Recovered | Rejected(_) | NoAnswer(_))
-        .then_some(why)
+    use Why::{NoAnswer, Recovered, Refused, Rejected, Terminated, TimedOut};
+    match why {
+        Refused(_) | TimedOut { .. } | Recovered | Rejected(_) | NoAnswer(_) => {
+            Some(reason(why, Decision::Abort, Names::Words(run.protocol, run.world.history())))
+        }
+        Terminated => Some(took_over(who, run.protocol)),
+        _ => None,
+    }
 }
 
 fn add_harms(epilogue: &mut Epilogue, run: &Run, banks: &Banks) {

@@ -3,8 +3,9 @@
 //!
 //! A participant is *in doubt* if it has prepared a transaction and has not learned the decision.
 
-use super::{Now, find_note, has_sent_yes, in_doubt, name, tx_history};
+use super::{Now, find_note, has_sent_yes, in_doubt, name, names, three_phase, tx_history};
 use crate::algorithm::first_skipped_line;
+use crate::guarantees::is_committed;
 use crate::kit::faults::crashed;
 use crate::message::{Note, Why};
 use crate::nodes::COORDINATOR;
@@ -26,13 +27,25 @@ pub(super) fn broken_rule(now: &Now) -> Option<String> {
 
 pub(super) fn crash(now: &Now) -> Option<String> {
     let who = crashed(now)?;
-    let doubt = if who == COORDINATOR { in_doubt(now) } else { Vec::new() };
-    let left = (who == COORDINATOR).then(|| saga::left_by_crash(now)).flatten();
-    Some(left.unwrap_or_else(|| text::crash(who, &doubt)))
+    if who != COORDINATOR {
+        return Some(text::crash(who, &[]));
+    }
+    let can_go_on = now.world.history().unsettled().find_map(|(tx, it)| {
+        let ready = three_phase::can_commit_alone(now, tx);
+        let is_open = it.decisions.is_empty() && !is_committed(now.world, tx, it);
+        (is_open && !ready.is_empty()).then(|| text::three_phase::can_go_on(&ready, &name(now, tx)))
+    });
+    if let Some(sentence) = can_go_on {
+        return Some(text::crash(who, &[]) + &sentence);
+    }
+    Some(saga::left_by_crash(now).unwrap_or_else(|| text::crash(who, &in_doubt(now))))
 }
 
 pub(super) fn doubt(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
+        Note::InDoubt { tx, .. } if three_phase::precommitted(now, *tx).contains(&who) => {
+            Some(text::three_phase::doubts_again(who, &name(now, *tx)))
+        }
         Note::InDoubt { tx, peers } => {
             // A node can be in doubt without having voted: it may have crashed after PREPARED
             // reached the disk but before it sent its vote.
@@ -112,7 +125,7 @@ pub(super) fn restart(now: &Now) -> Option<String> {
         }
         Note::Recovered { .. } => {
             let log = now.world.node(who).wal();
-            let names = text::Names::Words(now.protocol, now.world.history());
+            let names = names(now);
             let records: Vec<String> = log.durable().map(|record| names.record(record)).collect();
             Some(text::restart(who, &records))
         }

@@ -2,7 +2,7 @@
 //! Every answer is a condition on the later steps. The wording is in `text/story/questions.rs`.
 
 use super::transfer::last_yes;
-use super::{Now, find_note, in_doubt, name, no_vote, tx_history};
+use super::{Now, find_note, in_doubt, name, names, no_vote, three_phase, tx_history};
 use crate::algorithm::Line;
 use crate::balances::bank_state;
 use crate::coordinator::Phase;
@@ -12,7 +12,7 @@ use crate::message::{Message, Note, Vote, Why};
 use crate::nodes::COORDINATOR;
 use crate::record::{Decision, Record, Tx};
 use crate::sim::NodeId;
-use crate::text::questions as text;
+use crate::text::{questions as text, three_phase as three_phase_text};
 use crate::{TwoPhaseCommit, Variant};
 
 type Asked = Option<Question<TwoPhaseCommit>>;
@@ -89,13 +89,34 @@ pub(super) fn commit_moment(now: &Now) -> Asked {
     let [on_disk, last_vote, restart] = text::COMMIT_MOMENTS;
     // The premise rules out the other two moments.
     let question = Question::new(text::commit_moment(&name(now, tx)))
-        .answer(on_disk, move |now| is_on_disk(now).then(|| text::ON_DISK.to_string()))
+        .answer(on_disk, move |now| is_on_disk(now).then(|| why_on_disk(now, tx)))
         .answer(last_vote, |_| None)
         .answer(restart, |_| None)
         .until(move |now| is_decided(now) || crashed(now) == Some(COORDINATOR));
     let waits_for_disk =
         now.protocol.is_enabled(Line::CommitPoint) && !now.protocol.is_replicated();
     (waits_for_disk && !is_decided(now)).then_some(question)
+}
+
+fn why_on_disk(now: &Now, tx: Tx) -> String {
+    match now.protocol.variant {
+        Variant::ThreePhase => three_phase_text::on_disk(&three_phase::can_commit_alone(now, tx)),
+        _ => text::ON_DISK.to_string(),
+    }
+}
+
+/// Explains the decision of `who`, which was in doubt.
+fn why_decided(now: &Now, who: NodeId, tx: Tx, decision: Decision, why: Why) -> String {
+    let name = name(now, tx);
+    match (why, decision, three_phase::witness(now, who, tx)) {
+        (Why::Terminated, Decision::Commit, Some(witness)) => {
+            text::commits_after_takeover(who, &name, witness)
+        }
+        (Why::Terminated, Decision::Abort, _) if now.protocol.is_enabled(Line::OnePrecommitted) => {
+            text::aborts_after_takeover(who, &name)
+        }
+        _ => text::decides(who, &name, decision, why, names(now)),
+    }
 }
 
 /// Asks what a node in doubt does first while the coordinator is down.
@@ -109,7 +130,7 @@ pub(super) fn while_in_doubt(now: &Now) -> Asked {
             find_note(now, |node, note| match *note {
                 Note::Applied { tx: of, decision, why, .. } => {
                     let is_answer = (node, of, decision) == (who, tx, wanted);
-                    is_answer.then(|| text::decides(who, &name(now, tx), decision, why))
+                    is_answer.then(|| why_decided(now, who, tx, decision, why))
                 }
                 _ => None,
             })
@@ -142,6 +163,10 @@ pub(super) fn responder(now: &Now) -> Asked {
             })
         }
     };
+    let peers_in_doubt = match now.protocol.variant {
+        Variant::ThreePhase => three_phase_text::peers_in_doubt,
+        _ => text::peers_in_doubt,
+    };
     let [coordinator, peer, takeover, all_in_doubt] = text::RESPONSES;
     let question = Question::new(text::responder(who, &name(now, tx)))
         .answer(coordinator, sent_by(|from| from == COORDINATOR))
@@ -153,7 +178,7 @@ pub(super) fn responder(now: &Now) -> Asked {
         })
         .answer(all_in_doubt, move |now| {
             let is_blocked = now.notes().any(|it| it == (who, &Note::Blocked { tx }));
-            is_blocked.then(|| text::peers_in_doubt(who))
+            is_blocked.then(|| peers_in_doubt(who))
         })
         .about_order()
         .until(move |now| crashed(now) == Some(who));

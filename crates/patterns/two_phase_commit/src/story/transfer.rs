@@ -5,7 +5,8 @@
 //! it. Those named `…_outcome` tell apart the occurrences of a part that are each worth telling.
 
 use super::{
-    Now, find_note, has_sent_yes, is_decision_final, name, name_form, no_vote, tx_history,
+    Now, find_note, has_sent_yes, is_decision_final, name, name_form, names, no_vote, three_phase,
+    tx_history,
 };
 use crate::algorithm::Line;
 use crate::balances::{bank_state, initial_total};
@@ -128,7 +129,7 @@ pub(super) fn commit_point(now: &Now) -> Option<String> {
                     Finality::Interrupted
                 }
                 _ if coordinator.decision(*tx).is_none() => Finality::TooEarly,
-                Variant::ThreePhase => Finality::PerhapsSplit,
+                Variant::ThreePhase => three_phase::finality(now, *tx)?,
                 _ if is_decision_final(now.protocol) => Finality::Final,
                 _ => Finality::RuleOff,
             };
@@ -141,7 +142,9 @@ pub(super) fn commit_point(now: &Now) -> Option<String> {
             };
             let tx_history =
                 tx_history(now, *tx).filter(|tx_history| is_uncommitted(tx_history.verdict))?;
-            Some(text::commits_alone(who, &name(now, *tx), tx_history.missing_yes().is_none()))
+            let all_yes = tx_history.missing_yes().is_none();
+            let witness = three_phase::witness(now, who, *tx);
+            Some(text::commits_alone(who, &name(now, *tx), all_yes, witness))
         }
         _ => None,
     });
@@ -178,20 +181,28 @@ pub(crate) fn committed_at(now: &Now, tx: Tx) -> CommittedAt {
 pub(super) fn abort(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
         Note::Verdict { tx, decision: Decision::Abort, why } => {
-            Some(text::aborted(name_form(now, *tx), *why, committed_at(now, *tx)))
+            let why = text::reason(*why, Decision::Abort, names(now));
+            Some(text::aborted(name_form(now, *tx), &why, committed_at(now, *tx)))
         }
         Note::Applied { tx, decision: Decision::Abort, why: Why::Terminated, .. }
             if now.protocol.is_enabled(Line::OnePrecommitted) =>
         {
-            Some(text::aborts_after_takeover(who, name_form(now, *tx), committed_at(now, *tx)))
+            let ready = three_phase::precommitted(now, *tx);
+            let committed_at = committed_at(now, *tx);
+            Some(text::three_phase::aborts(who, name_form(now, *tx), committed_at, &ready))
         }
         // A restarted coordinator emits no `Verdict` note for a presumed abort, so narrate the
         // abort when a participant applies it.
         Note::Applied { tx, decision: Decision::Abort, why, .. } if *why != Why::OwnWill => {
             let has_no_decision =
                 now.world.node(COORDINATOR).coordinator()?.decision(*tx).is_none();
-            let presumed = *why == Why::Told(COORDINATOR) && has_no_decision;
-            Some(text::aborts(who, name_form(now, *tx), *why, presumed, committed_at(now, *tx)))
+            let name = name_form(now, *tx);
+            let committed_at = committed_at(now, *tx);
+            Some(if *why == Why::Told(COORDINATOR) && has_no_decision {
+                text::aborts_presumably(who, name, now.protocol.variant, committed_at)
+            } else {
+                text::aborts(who, name, *why, names(now), committed_at)
+            })
         }
         _ => None,
     })
@@ -277,8 +288,8 @@ fn locked_until_applied(now: &Now, tx: Tx) -> Vec<NodeId> {
 pub(super) fn end(now: &Now) -> Option<String> {
     let is_transfer =
         |tx: &Tx| tx_history(now, *tx).is_some_and(|tx_history| tx_history.task == Task::Transfer);
-    let ended = find_note(now, |_, note| match note {
-        Note::Ended { tx, .. } if is_transfer(tx) => Some(*tx),
+    let (ended, decision) = find_note(now, |_, note| match note {
+        Note::Ended { tx, decision } if is_transfer(tx) => Some((*tx, *decision)),
         _ => None,
     })?;
     let lesson = now.protocol;
@@ -286,8 +297,10 @@ pub(super) fn end(now: &Now) -> Option<String> {
         Variant::Saga => return Some(saga::end(now, ended)),
         Variant::None => Ending::Answered,
         _ if lesson.is_replicated() => Ending::Kept,
+        // The ABORT of a node that took over counts as an acknowledgment before it is on disk.
+        Variant::ThreePhase if decision == Decision::Abort => Ending::MayBeAsked,
         _ if is_decision_final(lesson) => Ending::Final,
-        _ => Ending::RuleOff,
+        _ => Ending::MayBeAsked,
     };
     let sum = transit::total(lesson, now.world, now.flights);
     Some(text::end(&name(now, ended), ending, (sum, initial_total(lesson))))

@@ -1,7 +1,7 @@
 //! The story parts that say how the chosen protocol differs from basic two-phase commit. The
 //! wording is in `text/story/variants.rs`.
 
-use super::{Now, find_note, name, tx_history};
+use super::{Now, find_note, name, three_phase, tx_history};
 use crate::algorithm::switched_off;
 use crate::kit::story::part;
 use crate::lesson::Beat;
@@ -44,7 +44,12 @@ fn precommit(now: &Now) -> Option<String> {
     let (_, _, Message::Precommit { .. }) = now.arrived()? else { return None };
     find_note(now, |who, note| match note {
         Note::Precommitted { tx } if tx_history(now, *tx)?.task == Task::Transfer => {
-            Some(text::precommit(who, &name(now, *tx)))
+            let can_commit = three_phase::can_commit_alone(now, *tx).contains(&who);
+            Some(if can_commit {
+                text::precommit(who, &name(now, *tx))
+            } else {
+                text::precommit_after_restart(who, &name(now, *tx))
+            })
         }
         _ => None,
     })

@@ -25,6 +25,7 @@ mod scenes;
 mod story;
 mod story_oracles;
 mod sweep_results;
+mod three_phase_reasons;
 mod tla;
 mod transit;
 mod verdicts;

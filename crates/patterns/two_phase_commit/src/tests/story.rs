@@ -57,7 +57,7 @@ fn a_reversible_commit_is_not_called_final() {
     };
     assert_caption("latency=constant", Finality::Final);
     assert_caption(link("commit-point"), Finality::TooEarly);
-    assert_caption(link("three-phase-split"), Finality::PerhapsSplit);
+    assert_caption(link("three-phase-split"), Finality::MayAbort(N2));
     for id in ["log-then-vote", "never-guess", "lock-again"] {
         assert_caption(link(id), Finality::RuleOff);
     }

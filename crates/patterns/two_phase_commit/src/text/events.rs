@@ -3,11 +3,13 @@
 //! The message labels on the page are in `names.rs`.
 
 use super::names::{COORDINATOR, Names, account, node, signed};
+use crate::algorithm::Line;
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::text::{capitalize, timer_fired};
 use crate::message::{Command, Message, Note, Timer, Vote, Why};
 use crate::record::{Decision, Record, Task, money};
 use crate::sim::NodeId;
+use crate::{TwoPhaseCommit, Variant};
 use std::fmt;
 
 // Flags on the diagram.
@@ -140,8 +142,38 @@ impl fmt::Display for Why {
     }
 }
 
+/// Returns the reason for a decision, as a clause that follows “because”. In three-phase commit,
+/// some reasons rest on PRECOMMIT.
+pub fn reason(why: Why, decision: Decision, names: Names<'_>) -> String {
+    let Names::Words(lesson, _) = names else { return why.to_string() };
+    match (why, decision) {
+        (Why::Recovered, _) if lesson.variant == Variant::ThreePhase => {
+            "the log held neither PRECOMMIT nor a decision after the crash".to_string()
+        }
+        (Why::Terminated, Decision::Commit) => "it has taken over and found PRECOMMIT".to_string(),
+        (Why::Terminated, Decision::Abort) if lesson.is_enabled(Line::OnePrecommitted) => {
+            "it has taken over and found no PRECOMMIT".to_string()
+        }
+        _ => why.to_string(),
+    }
+}
+
+/// Returns the reason, to follow “because”, why `who` aborted in the coordinator's place.
+pub fn took_over(who: NodeId, lesson: &TwoPhaseCommit) -> String {
+    if lesson.variant == Variant::ThreePhase && lesson.is_enabled(Line::OnePrecommitted) {
+        format!("{} took over and found no PRECOMMIT", node(who))
+    } else {
+        format!("{} took over from the coordinator", node(who))
+    }
+}
+
 /// A participant's decision with its reason: “commits the transfer, as Node 1 says”.
-pub fn decision_clause(tx: impl fmt::Display, decision: Decision, why: Why) -> String {
+pub fn decision_clause(
+    tx: impl fmt::Display,
+    decision: Decision,
+    why: Why,
+    names: Names<'_>,
+) -> String {
     let does = match decision {
         Decision::Commit => "commits",
         Decision::Abort => "aborts",
@@ -149,7 +181,7 @@ pub fn decision_clause(tx: impl fmt::Display, decision: Decision, why: Why) -> S
     match why {
         Why::Told(who) => format!("{does} {tx}, as {} says", node(who)),
         Why::OwnWill => format!("{does} {tx} by itself"),
-        why => format!("{does} {tx}, because {why}"),
+        why => format!("{does} {tx}, because {}", reason(why, decision, names)),
     }
 }
 
@@ -191,7 +223,7 @@ pub fn note(note: &Note, names: Names<'_>) -> String {
             format!("It declares {tx} committed, because {why}.")
         }
         Note::Verdict { decision: Decision::Abort, why, .. } => {
-            format!("It declares {tx} aborted, because {why}.")
+            format!("It declares {tx} aborted, because {}.", reason(*why, Decision::Abort, names))
         }
         Note::Applied { decision, why, balance, .. } => {
             let is = match decision {
@@ -200,7 +232,7 @@ pub fn note(note: &Note, names: Names<'_>) -> String {
             };
             format!(
                 "It {}. The balance {is} {}.",
-                decision_clause(&tx, *decision, *why),
+                decision_clause(&tx, *decision, *why, names),
                 money(*balance)
             )
         }

@@ -11,7 +11,8 @@ pub const GUARANTEES: &[Phrase] = &[
     phrase(
         "agreement",
         "All nodes reach the same decision (agreement)",
-        "The coordinator counts, too. This holds whatever crashes, and whenever.",
+        "The coordinator counts, too. In two-phase commit, this holds whatever crashes, and \
+         whenever.",
     ),
     phrase(
         "unanimity",

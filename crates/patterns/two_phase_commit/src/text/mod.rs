@@ -24,7 +24,7 @@ use guarantees::CHECKS;
 pub(super) use commands::{
     AMOUNT, AUDIT, COLLECT, FROM, SHARE, TO, TRANSFER, describe_command, no_command,
 };
-pub(super) use events::{flag, note, on_disk, sending_verbs, timer_fires};
+pub(super) use events::{flag, note, on_disk, reason, sending_verbs, timer_fires, took_over};
 pub(super) use experiments::{EXPERIMENTS, SWEEPS, TOPICS};
 pub(super) use guarantees::{broken, check, open, unless};
 pub(super) use metrics::{COUNT_FORMULA, METRICS, PARALLEL_FORMULA, SEQUENTIAL_FORMULA};

@@ -8,13 +8,13 @@ pub const RULES: &[(&str, &str)] = &[
     ),
     (
         "vote-timeout",
-        "Before it has decided, the coordinator may still abort. So no node has to wait for a vote \
-         that never comes (Bernstein, Hadzilacos and Goodman 1987).",
+        "While a vote is missing, the coordinator may still abort. So no node has to wait for a \
+         vote that never comes (Bernstein, Hadzilacos and Goodman 1987).",
     ),
     (
         "commit-point",
-        "What the coordinator has told one node, it must still know after a crash. So the forced \
-         record is the commit point (Gray 1978).",
+        "What the coordinator has told one node, it must still know after a crash. So it forces \
+         the record first, which in two-phase commit is the commit point (Gray 1978).",
     ),
     (
         "send-again",
@@ -24,7 +24,8 @@ pub const RULES: &[(&str, &str)] = &[
     (
         "presume-abort",
         "Without COMMIT on disk, no node was told to commit. So ABORT is a safe answer, not a \
-         guess (Mohan, Lindsay and Obermarck 1986).",
+         guess (Mohan, Lindsay and Obermarck 1986). In three-phase commit, PRECOMMIT must be \
+         missing, too.",
     ),
     (
         "read-log",
@@ -57,8 +58,8 @@ pub const RULES: &[(&str, &str)] = &[
     ),
     (
         "none-precommitted",
-        "If no node is ready to commit, none has committed. So the nodes can abort instead of \
-         waiting (Skeen 1981).",
+        "If no running node is ready to commit and silence means a crash, none has committed. So \
+         the nodes can abort instead of waiting (Skeen 1981).",
     ),
     (
         "only-once",
@@ -87,8 +88,8 @@ pub const RULES: &[(&str, &str)] = &[
     ),
     (
         "repeat-undo",
-        "A compensation may come late, but it must not fail: there is nothing left that could undo \
-         half of it (Garcia-Molina and Salem 1987).",
+        "An attempt at a compensation can fail, so it is repeated until it succeeds: nothing else \
+         can undo the step (Garcia-Molina and Salem 1987).",
     ),
     (
         "pending",

@@ -2,7 +2,6 @@
 
 use crate::kit::words::{capitalize, pluralize};
 use crate::live::duration;
-use crate::message::Why;
 use crate::record::money;
 use crate::sim::{NodeId, Span};
 use crate::text::names::{node, nodes};
@@ -21,7 +20,7 @@ pub enum Failure {
 }
 
 /// Reports a failed request. `why` is the reason for an abort, if it is known.
-pub fn failed(tx: &str, failure: Failure, why: Option<Why>) -> String {
+pub fn failed(tx: &str, failure: Failure, why: Option<String>) -> String {
     let how = match (failure, why) {
         (Failure::Aborted, Some(why)) => format!("was aborted, because {why}"),
         (Failure::Aborted, None) => "was aborted".to_string(),

@@ -6,6 +6,7 @@ mod failures;
 mod parts;
 pub(crate) mod questions;
 mod skipped_rules;
+pub(crate) mod three_phase;
 mod transfer;
 pub(crate) mod variants;
 

@@ -21,7 +21,8 @@ pub const PARTS: &[Phrase] = &[
     phrase(
         "commit-point",
         "The commit point",
-        "It takes COMMIT on the coordinator's disk, or at a majority of several coordinators.",
+        "It takes COMMIT on the coordinator's disk, at a majority of coordinators, or from a node \
+         that takes over.",
     ),
     phrase(
         "abort",
@@ -37,7 +38,8 @@ pub const PARTS: &[Phrase] = &[
     phrase(
         "doubt",
         "A node in doubt asks the coordinator",
-        "Crash the coordinator after the votes.",
+        "Crash the coordinator after the votes. In three-phase commit, crash and restart a node \
+         that has voted yes.",
     ),
     phrase(
         "all-in-doubt",

@@ -4,6 +4,7 @@
 //! The order of the options matters, because `ALTERNATE_ANSWERS` refers to them by index.
 
 use super::refusal_clause;
+use super::three_phase::found_precommit;
 use crate::kit::words::capitalize;
 use crate::live::duration;
 use crate::message::Why;
@@ -11,7 +12,7 @@ use crate::record::Decision;
 use crate::sim::{NodeId, Span};
 use crate::story::no_vote::Refusal;
 use crate::text::events::decision_clause;
-use crate::text::names::{account, node};
+use crate::text::names::{Names, account, node};
 
 pub fn first_record(who: NodeId, tx: &str) -> String {
     format!("{} is asked to take part in {tx}. What will it write to its log first?", node(who))
@@ -82,19 +83,26 @@ pub fn keeps_asking(who: NodeId) -> String {
     )
 }
 
-pub fn decides(who: NodeId, tx: &str, decision: Decision, why: Why) -> String {
-    let who = node(who);
-    match (why, decision) {
-        (Why::Terminated, Decision::Commit) => format!(
-            "{who} has taken over and found a node with PRECOMMIT. The coordinator may have \
-             committed {tx} already, so {who} commits, too."
-        ),
-        (Why::Terminated, Decision::Abort) => format!(
-            "Three-phase commit lets {who} take over from a silent coordinator. After polling the \
-             other participants, it aborts {tx} instead of waiting."
-        ),
-        _ => format!("{who} {}.", decision_clause(tx, decision, why)),
-    }
+pub fn decides(who: NodeId, tx: &str, decision: Decision, why: Why, names: Names<'_>) -> String {
+    format!("{} {}.", node(who), decision_clause(tx, decision, why, names))
+}
+
+/// `witness` is a node with PRECOMMIT.
+pub fn commits_after_takeover(who: NodeId, tx: &str, witness: NodeId) -> String {
+    format!(
+        "{} takes over and commits {tx}, because {}. For all it knows, the coordinator has \
+         committed already.",
+        node(who),
+        found_precommit(who, witness)
+    )
+}
+
+pub fn aborts_after_takeover(who: NodeId, tx: &str) -> String {
+    format!(
+        "Three-phase commit lets {} take over from a silent coordinator. It finds no node with \
+         PRECOMMIT, so it aborts {tx} instead of waiting.",
+        node(who)
+    )
 }
 
 pub fn responder(who: NodeId, tx: &str) -> String {

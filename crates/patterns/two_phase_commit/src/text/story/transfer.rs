@@ -1,13 +1,14 @@
 //! The story's sentences about audits and the stages of a transfer: the request, the votes (with
 //! the reason for a no), the commit or abort, and the end. The chapters have their own text.
 
+use crate::Variant;
 use crate::kit::words::capitalize;
 use crate::message::{Command, Why};
 use crate::record::{Decision, money};
 use crate::sim::NodeId;
 use crate::story::no_vote::Refusal;
 use crate::text::events::decision_clause;
-use crate::text::names::{TxName, account, entry, node};
+use crate::text::names::{Names, TxName, account, entry, node};
 
 pub fn accounts(nodes: u16, balance: i64) -> String {
     let [(first, a), (last, z)] = [NodeId(1), NodeId(nodes)].map(|id| (node(id), account(id)));
@@ -211,8 +212,14 @@ pub enum Finality {
     TooEarly,
     /// Like `TooEarly`, but the coordinator crashes while it sends the commit.
     Interrupted,
-    /// Three-phase: a node that is cut off may decide otherwise.
-    PerhapsSplit,
+    /// Three-phase: every participant has PRECOMMIT.
+    AllReady,
+    /// Three-phase: this node lacks PRECOMMIT, and may take over and abort.
+    MayAbort(NodeId),
+    /// Three-phase: this node lacks PRECOMMIT, but no node can abort by itself.
+    MustLearn(NodeId),
+    /// Three-phase: this node has aborted already.
+    Contradicted(NodeId),
     /// The commit is on disk, but a disabled rule may let a node decide otherwise.
     RuleOff,
 }
@@ -234,27 +241,33 @@ pub fn commit_point(tx: &str, finality: Finality) -> String {
         Finality::Final => {
             "From now on, no crash can change that. Only now may the coordinator tell the nodes."
         }
-        Finality::PerhapsSplit => {
-            "A node that is cut off from all others may still decide otherwise, because it takes \
-             their silence for a crash."
+        Finality::AllReady => {
+            "Every node has PRECOMMIT, so none will abort, even if it is cut off from the others."
         }
+        Finality::MayAbort(who) => &format!(
+            "But {} has no PRECOMMIT, so it may still abort if it is cut off from the others.",
+            node(who)
+        ),
+        Finality::MustLearn(who) => &format!(
+            "{} has no PRECOMMIT and has to learn the decision from another node.",
+            node(who)
+        ),
+        Finality::Contradicted(who) => &format!("But {} has aborted it already.", node(who)),
         Finality::RuleOff => "But a rule is broken here, so a node may still decide otherwise.",
     };
     format!("The COMMIT record is on the coordinator's disk, so {tx} is committed. {then}")
 }
 
-pub fn commits_alone(who: NodeId, tx: &str, all_yes: bool) -> String {
-    if all_yes {
-        format!(
-            "{} commits {tx} without the coordinator. It may do so, because every node has voted \
-             yes.",
-            node(who)
-        )
-    } else {
-        format!(
-            "{} commits {tx} without the coordinator, although not every node has voted yes.",
-            node(who)
-        )
+/// Narrates a commit that the coordinator has not decided. `witness` is a node with PRECOMMIT.
+pub fn commits_alone(who: NodeId, tx: &str, all_yes: bool, witness: Option<NodeId>) -> String {
+    let commits = format!("{} commits {tx} without the coordinator", node(who));
+    match witness {
+        _ if !all_yes => format!("{commits}, although not every node has voted yes."),
+        Some(witness) => format!(
+            "{commits}, because {}. That proves that every node voted yes.",
+            super::three_phase::found_precommit(who, witness)
+        ),
+        None => format!("{commits}."),
     }
 }
 
@@ -291,34 +304,39 @@ pub fn commit_conflict(tx: TxName, committed_at: CommittedAt) -> String {
     }
 }
 
-pub fn aborted(tx: TxName, why: Why, committed_at: CommittedAt) -> String {
+pub fn aborted(tx: TxName, why: &str, committed_at: CommittedAt) -> String {
     let subject = capitalize(&tx.to_string());
     format!("{subject} is aborted, because {why}. {}", commit_conflict(tx, committed_at))
 }
 
-/// Narrates a participant's abort. `is_presumed` is whether the coordinator answered ABORT only
-/// because its log has no decision.
+/// Narrates a participant's abort.
 pub fn aborts(
     who: NodeId,
     tx: TxName,
     why: Why,
-    is_presumed: bool,
+    names: Names<'_>,
     committed_at: CommittedAt,
 ) -> String {
-    let does = if is_presumed {
-        format!("aborts {tx}: the coordinator finds no decision in its log, so it says ABORT")
-    } else {
-        decision_clause(tx, Decision::Abort, why)
-    };
+    let does = decision_clause(tx, Decision::Abort, why, names);
     format!("{} {does}. {}", capitalize(&node(who)), commit_conflict(tx, committed_at))
 }
 
-/// Three-phase: narrates the abort by a participant that has taken over.
-pub fn aborts_after_takeover(who: NodeId, tx: TxName, committed_at: CommittedAt) -> String {
+/// Narrates an abort that the coordinator answered only because its log has no decision.
+pub fn aborts_presumably(
+    who: NodeId,
+    tx: TxName,
+    variant: Variant,
+    committed_at: CommittedAt,
+) -> String {
+    let finds = match variant {
+        Variant::ThreePhase => {
+            "finds neither PRECOMMIT nor a decision in its log, so it says ABORT"
+        }
+        _ => "finds no decision in its log, so it says ABORT",
+    };
     format!(
-        "{} aborts {tx} without the coordinator, because it knows of no node that is ready to \
-         commit. {}",
-        node(who),
+        "{} aborts {tx}: the coordinator {finds}. {}",
+        capitalize(&node(who)),
         commit_conflict(tx, committed_at)
     )
 }
@@ -362,8 +380,8 @@ pub enum Ending {
     Answered,
     /// All rules that make the decision final are enabled.
     Final,
-    /// A rule that makes the decision final is disabled.
-    RuleOff,
+    /// A node may still ask, for example because a rule that makes the decision final is disabled.
+    MayBeAsked,
     /// Replicated coordinator: it keeps the decision in its log, because a backup may still ask for
     /// it.
     Kept,
@@ -378,7 +396,7 @@ pub fn end(tx: &str, ending: Ending, (sum, initial): (i64, i64)) -> String {
             "Every node that was told the decision has acknowledged it and will not ask about it \
              again. So the coordinator writes END and can forget {tx}."
         ),
-        Ending::RuleOff => format!(
+        Ending::MayBeAsked => format!(
             "Every node that was told has acknowledged the decision on {tx}. So the coordinator \
              writes END and can forget {tx}."
         ),

@@ -21,8 +21,9 @@ pub fn introduction(variant: Variant) -> Option<&'static str> {
              helps only if one of them is not in doubt. Otherwise this is plain two-phase commit."
         }
         Variant::ThreePhase => {
-            "Three-phase commit adds a round, PRECOMMIT, between the votes and the commit. Each \
-             commit takes longer, but the participants can finish without the coordinator."
+            "Three-phase commit adds a round, PRECOMMIT, after the votes. That takes longer, but \
+             the participants can finish without the coordinator. They are sure to agree only if \
+             silence always means a crash."
         }
         Variant::Saga => {
             "A saga has no votes and no locks. The coordinator runs the steps of a transfer one at \
@@ -43,6 +44,14 @@ pub fn precommit(who: NodeId, tx: &str) -> String {
     format!(
         "{} receives PRECOMMIT, so it knows that every node voted yes on {tx}. It changes no \
          balance yet, but it could now commit without the coordinator.",
+        node(who)
+    )
+}
+
+pub fn precommit_after_restart(who: NodeId, tx: &str) -> String {
+    format!(
+        "{} receives PRECOMMIT, so it knows that every node voted yes on {tx}. It has crashed \
+         since it prepared, so it still has to learn the decision from another node.",
         node(who)
     )
 }

@@ -11,13 +11,13 @@ A service has gone silent: has it crashed, or is it only slow? Set the threshold
 down the network, crash a machine, and look for the point between false alarms and long outages.";
 const OMITTED: &str = "\
 There is one monitor, and nothing watches it. If it is paused from outside so briefly that no \
-timer is late and no heartbeats pile up, it takes the pause for a network delay. \
-The requests of clients are a steady flow and are \
-not sent one by one. What the monitor has ordered, where the gateway sends traffic and what the \
-orchestrator wants survive a crash: the forced writes for that take no time and are not counted \
-among the costs. The exponential model has Cassandra's formula, but learns gaps of any length. \
-Members of SWIM never forget the dead, send whole lists only to a member that joins, and do not \
-ping less often when they are slow themselves.";
+timer is late and no service has two heartbeats waiting, it takes the pause for a network delay. \
+The requests of clients are a steady flow and are not sent one by one. What the monitor has \
+ordered, where the gateway sends traffic and what the orchestrator wants survive a crash: the \
+forced writes for that take no time and are not counted among the costs. The exponential model \
+has Cassandra's formula, but learns gaps of any length. Members of SWIM never forget the dead, \
+send whole lists only to a member that joins, and do not ping less often when they are slow \
+themselves.";
 
 const TRADE_OFFS: &[TradeOff] = &[
     good(2, "The detector adapts to the network that it measures"),

@@ -1,8 +1,8 @@
-//! A chart of entries, as the command `add` builds it, and its encoding in a record's value.
+//! The [`Value`] of a record: a plain allergy, or a chart of entries that the command `add` builds.
 //!
-//! The released types hold a value as a string. A chart is such a string in which [`MARK`] precedes
-//! each entry, the latest one last. No command accepts that character, so no text can forge an
-//! entry. Any other value is a plain allergy. A `Command::Write` whose value is a chart is an add.
+//! Replicas and messages hold a value in serialized form. In a serialized chart, [`MARK`] precedes
+//! each entry. No command accepts that character, so no text can forge an entry. A `Command::Write`
+//! whose value is a chart is an add.
 
 use super::record::{Copy, INITIAL_VALUE};
 
@@ -19,11 +19,45 @@ pub(crate) struct ChartEntry<'v> {
     pub(crate) text: &'v str,
 }
 
+impl<'v> ChartEntry<'v> {
+    fn parse(encoded: &'v str) -> Option<Self> {
+        encoded.split_once(':').map(|(kind, text)| ChartEntry { kind, text })
+    }
+}
+
+/// The content of one version of the record.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Value<'v> {
+    /// One allergy, or the initial value.
+    Plain(&'v str),
+    /// The entries of a chart, the latest one last.
+    Chart(Vec<ChartEntry<'v>>),
+}
+
+impl<'v> Value<'v> {
+    pub(crate) fn parse(encoded: &'v str) -> Self {
+        match encoded.strip_prefix(MARK) {
+            Some(list) => Value::Chart(list.split(MARK).filter_map(ChartEntry::parse).collect()),
+            None => Value::Plain(encoded),
+        }
+    }
+
+    /// Returns the serialized form, which digests hash and message sizes count.
+    pub(crate) fn encode(&self) -> String {
+        let encode = |entry: &ChartEntry| format!("{MARK}{}:{}", entry.kind, entry.text);
+        match self {
+            Value::Plain(allergy) => allergy.to_string(),
+            Value::Chart(entries) => entries.iter().map(encode).collect(),
+        }
+    }
+}
+
 /// Whether a doctor may enter `text`.
 pub(crate) fn is_text(text: &str) -> bool {
     !text.contains(MARK)
 }
 
+/// Whether the serialized `value` is a [`Value::Chart`].
 pub(crate) fn is_chart(value: &str) -> bool {
     value.starts_with(MARK)
 }
@@ -33,21 +67,20 @@ pub(crate) fn has_chart(copy: &Copy) -> bool {
     copy.items().iter().any(|item| is_chart(&item.value))
 }
 
-pub(crate) fn encode(entries: &[ChartEntry<'_>]) -> String {
-    entries.iter().flat_map(|it| [format!("{MARK}{}:", it.kind), it.text.to_string()]).collect()
-}
-
 /// Returns the entries in `value`, the latest one last.
 pub(crate) fn entries(value: &str) -> impl DoubleEndedIterator<Item = ChartEntry<'_>> {
-    let plain = (!is_chart(value) && value != INITIAL_VALUE).then_some((KINDS[0], value));
-    let listed = value.strip_prefix(MARK).unwrap_or_default().split(MARK);
-    let pairs = listed.filter_map(|entry| entry.split_once(':')).chain(plain);
-    pairs.map(|(kind, text)| ChartEntry { kind, text })
+    let entries = match Value::parse(value) {
+        Value::Plain(INITIAL_VALUE) => Vec::new(),
+        Value::Plain(text) => vec![ChartEntry { kind: KINDS[0], text }],
+        Value::Chart(entries) => entries,
+    };
+    entries.into_iter()
 }
 
-/// Returns the entry that an add of `value` brings, or `None` for a plain write.
+/// Returns the entry that an add of `value` brings, or `None` for a plain write. Parses only that
+/// entry, because the judges call this for every request of a run.
 pub(crate) fn added(value: &str) -> Option<ChartEntry<'_>> {
-    entries(value).next_back().filter(|_| is_chart(value))
+    ChartEntry::parse(value.strip_prefix(MARK)?.rsplit(MARK).next()?)
 }
 
 pub(crate) fn contains(value: &str, entry: ChartEntry<'_>) -> bool {
@@ -70,5 +103,5 @@ pub(crate) fn extended(base: &Copy, entry: ChartEntry<'_>) -> Option<String> {
     let mut all = union(base);
     all.retain(|it| *it != entry);
     all.push(entry);
-    (all.len() <= ENTRIES_MAX).then(|| encode(&all))
+    (all.len() <= ENTRIES_MAX).then(|| Value::Chart(all).encode())
 }

@@ -1,7 +1,7 @@
 //! Lists and parses the commands that a user can give to a clinic. The labels are in
 //! `text/events.rs`.
 
-use super::chart::{self, ChartEntry, KINDS};
+use super::chart::{self, ChartEntry, KINDS, Value};
 use super::message::Command;
 use super::text;
 use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
@@ -33,11 +33,11 @@ impl Command {
                     (None, _) => Err(text::NO_KIND.to_string()),
                     (_, "") => Err(text::NO_ENTRY.to_string()),
                     (Some(kind), text) => {
-                        Ok(Command::Write(chart::encode(&[ChartEntry { kind, text }])))
+                        Ok(Command::Write(Value::Chart(vec![ChartEntry { kind, text }]).encode()))
                     }
                 }
             }
-            ("write", [Arg::Word(value)]) => Ok(Command::Write(value.clone())),
+            ("write", [Arg::Word(value)]) => Ok(Command::Write(Value::Plain(value).encode())),
             ("read", []) => Ok(Command::Read),
             _ => Err(text::no_command(verb)),
         }

@@ -93,6 +93,8 @@ impl Quorum {
 /// The newest version identifies a single value, but not a set of siblings: a hint can gain an
 /// older sibling. So siblings are acknowledged with a checksum too. `Message::Replayed` is released
 /// and cannot gain a field, so the checksum takes the place of the timestamp, which siblings lack.
+/// Echoing the whole copy instead would change exported labels and sizes. A flag in the hint could
+/// not tell which delivery a late acknowledgment answers.
 pub(super) fn receipt(copy: &Copy) -> Version {
     match copy.items() {
         [only] => only.version,

@@ -3,7 +3,7 @@
 
 use super::names::{read_result, version_label};
 use super::story::timeout_clause;
-use crate::chart::{self, ChartEntry};
+use crate::chart::{self, ChartEntry, Value};
 use crate::completeness::Add;
 use crate::kit::words::pluralize;
 use crate::record::{Copy, Version, clinic};
@@ -19,10 +19,10 @@ impl fmt::Display for ChartEntry<'_> {
 
 /// Returns a value as text: a plain value as it is, and a chart as a list of its latest entries.
 pub(crate) fn value_text(value: &str) -> String {
-    if !chart::is_chart(value) {
-        return value.to_string();
-    }
-    let all: Vec<String> = chart::entries(value).map(|entry| entry.to_string()).collect();
+    let all: Vec<String> = match Value::parse(value) {
+        Value::Plain(allergy) => return allergy.to_string(),
+        Value::Chart(entries) => entries.iter().map(ChartEntry::to_string).collect(),
+    };
     match &all[..] {
         [earlier @ .., last] if all.len() > 3 => format!("{last}, and {} more", earlier.len()),
         _ => all.join(", "),

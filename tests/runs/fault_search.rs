@@ -1,5 +1,6 @@
 //! Tests **Break it**, the search for a short run that breaks a guarantee.
 
+mod coverage;
 mod settings;
 
 use effort::Effort;

@@ -29,7 +29,9 @@ use crate::lesson::{AnyLesson, with_thousands_separators};
 use crate::link::Link;
 use crate::link::intervention::OptionalCommand;
 use crate::live::{MODE, is_live};
+use crate::run::trace::Verdict;
 use crate::run::trial::{Observation, Trial};
+use crate::sim::sorted::sort_by_key;
 use judge::{Judge, Rank};
 use serde::{Deserialize, Serialize};
 use shrink::Shrinker;
@@ -94,20 +96,32 @@ impl Searched {
     /// Returns the title of each guarantee of `link` that was not tested, with the reason as a
     /// sentence.
     pub fn untested(&self, lesson: &dyn AnyLesson, link: &Link) -> Vec<(&'static str, String)> {
-        let mut all = targets::guarantees(lesson, link);
+        let mut all = targets::all_guarantees(lesson, link);
         all.retain(|verdict| !self.checked.iter().any(|name| name == verdict.name));
-        // Without its command, a guarantee has nothing to judge.
+        sort_by_key(&mut all, |verdict| verdict.when == "sometimes");
         let unused = lesson.optional_command().filter(|option| !option.is_used_in(link));
-        all.retain(|verdict| unused.is_none_or(|option| option.guarantee != verdict.name));
-        let reason = |promised: Result<(), String>, when| match promised {
-            Err(why) => format!("Not guaranteed here: {}.", why.trim_end_matches('.')),
-            Ok(()) if when == "finally" && self.is_cut_short => {
-                "It is judged at the end of a run, and every run reached the event limit."
-                    .to_string()
-            }
-            Ok(()) => "This search was for another guarantee.".to_string(),
-        };
-        all.into_iter().map(|it| (it.title, reason(it.promised, it.when))).collect()
+        all.iter().map(|it| (it.title, self.why_untested(it, unused))).collect()
+    }
+
+    /// Returns why `guarantee` was not tested. `unused` is the optional command, if the link does
+    /// not use it.
+    fn why_untested(&self, guarantee: &Verdict, unused: Option<OptionalCommand>) -> String {
+        if guarantee.when == "sometimes" {
+            return "It is a goal that a run can reach or miss, but not break.".to_string();
+        }
+        if let Err(why) = &guarantee.promised {
+            return format!("Not guaranteed here: {}.", why.trim_end_matches('.'));
+        }
+        if let Some(OptionalCommand { verb, .. }) =
+            unused.filter(|option| option.guarantee == guarantee.name)
+        {
+            return format!("The search uses the command “{verb}” only if your run has one.");
+        }
+        if guarantee.when == "finally" && self.is_cut_short {
+            return "It is judged at the end of a run, and every run reached the event limit."
+                .to_string();
+        }
+        "This search was for another guarantee.".to_string()
     }
 }
 

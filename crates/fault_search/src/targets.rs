@@ -12,8 +12,13 @@ use crate::run::trace::Verdict;
 use std::cell::Cell;
 
 /// Returns the guarantees of a run with the settings of `link`, before its first event.
-pub(super) fn guarantees(lesson: &dyn AnyLesson, link: &Link) -> Vec<Verdict> {
-    let mut all = lesson.guarantees(&lesson.params().resolve(&link.params).0);
+pub(super) fn all_guarantees(lesson: &dyn AnyLesson, link: &Link) -> Vec<Verdict> {
+    lesson.guarantees(&lesson.params().resolve(&link.params).0)
+}
+
+/// Like `all_guarantees`, but only those that a run can break.
+fn guarantees(lesson: &dyn AnyLesson, link: &Link) -> Vec<Verdict> {
+    let mut all = all_guarantees(lesson, link);
     all.retain(|verdict| verdict.when != "sometimes");
     all
 }
@@ -97,7 +102,9 @@ impl Targets {
             let is_exposed = off.iter().any(|rule| rule.breaks == name);
             let is_optional = lesson.optional_command().is_some_and(|it| it.guarantee == name);
             let is_wanted = match wanted {
-                [] if is_optional => used.is_some(),
+                // Without its command, a guarantee has nothing to judge.
+                _ if is_optional && used.is_none() => false,
+                [] if is_optional => true,
                 [] => is_expected || is_exposed,
                 wanted => wanted.iter().any(|it| it == name),
             };

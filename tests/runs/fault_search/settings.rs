@@ -86,21 +86,6 @@ fn the_story_is_tried_if_no_random_run_fails() {
 }
 
 #[test]
-fn each_guarantee_is_tested_or_named_as_untested() {
-    for text in ["saga", "phi?phi=0.5", "leader-follower"] {
-        let ((lesson, link), searched) = (parse(text), searched(text, 10));
-        let mut all = lesson.guarantees(&lesson.params().resolve(&link.params).0);
-        all.retain(|it| it.when != "sometimes");
-        let untested = searched.untested(lesson, &link);
-        assert!(!untested.is_empty(), "{text}");
-        for verdict in all {
-            let is_named = untested.iter().any(|(title, _)| *title == verdict.title);
-            assert_ne!(is_named, searched.checked.iter().any(|name| name == verdict.name));
-        }
-    }
-}
-
-#[test]
 fn costly_settings_get_fewer_runs_however_the_work_is_sliced() {
     for text in ["swim?members=50", "raft?delay=200ms", "sql?rows=10000"] {
         let ((lesson, link), whole) = (parse(text), searched(text, 100));

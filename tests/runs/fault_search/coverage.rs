@@ -1,0 +1,119 @@
+//! Tests that **Break it** either tests a guarantee or names it with a true reason, in every
+//! pattern, experiment and option.
+
+use patternscope::fault_search::{EVENTS, Nemesis, RUNS, Search, Searched};
+use patternscope::lesson::{AnyLesson, Kind};
+use patternscope::link::Link;
+use patternscope::link::intervention::Act;
+use patternscope::patterns::catalog;
+use patternscope::run::trace::{PropertyStatus, Verdict};
+use std::collections::BTreeSet;
+
+/// The search must use each command and judge each guarantee within this many runs.
+const FIRST_RUNS: u64 = 200;
+
+/// Returns the story, the experiments, and the story with each option of each setting.
+fn links(lesson: &dyn AnyLesson) -> Vec<Link> {
+    let mut all = testing::support::stories(lesson);
+    for param in lesson.params().iter() {
+        if let Kind::Choice(options) = param.kind {
+            let with = |(word, _): &(&str, _)| all[0].clone().with_param(param.name, Some(word));
+            all.extend(options.iter().map(with).collect::<Vec<_>>());
+        }
+    }
+    all
+}
+
+fn guarantees(lesson: &dyn AnyLesson, link: &Link) -> Vec<Verdict> {
+    lesson.guarantees(&lesson.params().resolve(&link.params).0)
+}
+
+fn after_one_run(lesson: &dyn AnyLesson, link: &Link, wanted: &[String]) -> Searched {
+    Search::new(lesson, link, wanted, RUNS).advance(&|| false)
+}
+
+fn lacks_its_command(lesson: &dyn AnyLesson, link: &Link, guarantee: &str) -> bool {
+    lesson.optional_command().is_some_and(|it| it.guarantee == guarantee && !it.is_used_in(link))
+}
+
+fn check_reasons(lesson: &dyn AnyLesson, link: &Link) {
+    let searched = after_one_run(lesson, link, &[]);
+    let untested = searched.untested(lesson, link);
+    for verdict in guarantees(lesson, link) {
+        let name = verdict.name;
+        let is_checked = searched.checked.iter().any(|it| it == name);
+        let reason = untested.iter().find(|(title, _)| *title == verdict.title).map(|it| &it.1);
+        let is_true = match reason {
+            None => is_checked && !lacks_its_command(lesson, link, name),
+            Some(_) if is_checked => false,
+            Some(it) if it.starts_with("Not guaranteed") => verdict.promised.is_err(),
+            Some(it) if it.contains("goal") => verdict.when == "sometimes",
+            Some(it) if it.contains("command") => lacks_its_command(lesson, link, name),
+            Some(it) => it.contains("event limit") && searched.is_cut_short,
+        };
+        assert!(is_true, "{link}: {name}: {reason:?}");
+    }
+}
+
+#[test]
+fn each_guarantee_is_tested_or_named_with_a_true_reason() {
+    for lesson in catalog().iter() {
+        for link in effort::sample(200, links(lesson)) {
+            check_reasons(lesson, &link);
+        }
+    }
+}
+
+/// Returns the commands that the first runs of a search never use, and the tested guarantees that
+/// they never judge.
+fn never_exercised(lesson: &dyn AnyLesson, link: &Link) -> BTreeSet<String> {
+    let base = Link { params: link.params.clone(), ..Link::of(&link.pattern) };
+    let base = Link { skips: vec!["all".to_string()], ..base };
+    let mut unjudged = after_one_run(lesson, &base, &[]).checked;
+    let mut unused = lesson.commands(&lesson.params().resolve(&base.params).0);
+    let optional = lesson.optional_command().map(|it| it.verb);
+    unused.retain(|it| Some(it.verb) != optional && !lesson.bulk_commands().contains(&it.verb));
+    lesson.with_trial(&base, EVENTS, &mut |trial| {
+        let nemesis = Nemesis::new(lesson, &base, trial);
+        unused.retain(|spec| trial.cast().iter().any(|actor| actor.kind == spec.to));
+        for number in 0..FIRST_RUNS {
+            if unused.is_empty() && unjudged.is_empty() {
+                return;
+            }
+            let run = nemesis.run(trial, &base, number);
+            for (_, act) in &run.acts {
+                unused.retain(|it| !matches!(act, Act::Command(_, verb, _) if *verb == it.verb));
+            }
+            if !unjudged.is_empty() {
+                let mut verdicts = lesson.run_within(&run.link(), EVENTS).verdicts;
+                verdicts.retain(|it| !matches!(it.standing, PropertyStatus::Unjudged(_)));
+                unjudged.retain(|name| verdicts.iter().all(|it| it.name != name));
+            }
+        }
+    });
+    unused.iter().map(|it| it.verb.to_string()).chain(unjudged).collect()
+}
+
+#[test]
+fn the_search_uses_every_command_and_judges_every_guarantee_that_it_calls_tested() {
+    let mut gaps = Vec::new();
+    for lesson in catalog().iter() {
+        for link in effort::sample(60, links(lesson)) {
+            gaps.extend(never_exercised(lesson, &link).iter().map(|it| format!("{link}: {it}")));
+        }
+    }
+    assert!(gaps.is_empty(), "{gaps:#?}");
+}
+
+#[test]
+fn a_guarantee_is_not_called_tested_without_its_command() {
+    let lesson = catalog().get("quorum").unwrap();
+    let both = ["fresh".to_string(), "complete".to_string()];
+    for (text, wanted) in [("quorum", &[][..]), ("quorum?conflict=siblings", &both)] {
+        let link = Link::parse(text);
+        let untested = after_one_run(lesson, &link, wanted).untested(lesson, &link);
+        let complete = guarantees(lesson, &link).into_iter().find(|it| it.name == "complete");
+        let title = complete.unwrap().title;
+        assert!(untested.iter().any(|it| it.0 == title), "{text}");
+    }
+}

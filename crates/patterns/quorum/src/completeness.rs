@@ -2,7 +2,7 @@
 //! `complete`, the story, the scene and free play all rely on this.
 
 use super::chart::{self, ChartEntry};
-use super::history::{Entry, History, Outcome};
+use super::history::{Entry, History, Outcome, Read};
 use super::message::OpKind;
 use super::record::{Copy, Version};
 use super::{Conflict, Quorum};
@@ -23,6 +23,17 @@ impl<'h> Add<'h> {
         Some(Add { entry: chart::added(&request.value)?, version: request.version?, request })
     }
 
+    /// Like `of`, but takes a plain write as the add of its allergy to an empty chart.
+    fn of_any(request: &'h Entry) -> Option<Add<'h>> {
+        let entry =
+            chart::added(&request.value).or_else(|| chart::entries(&request.value).next())?;
+        Some(Add { entry, version: request.version?, request })
+    }
+
+    pub(crate) fn is_plain_write(&self) -> bool {
+        !chart::is_chart(&self.request.value)
+    }
+
     pub(crate) fn clinic(&self) -> NodeId {
         NodeId(self.version.clinic - 1)
     }
@@ -34,6 +45,11 @@ impl<'h> Add<'h> {
     /// Whether it was confirmed before the logical time `position`.
     pub(crate) fn is_confirmed_before(&self, position: u32) -> bool {
         matches!(self.request.ended, Some((at, _, Outcome::Saved)) if at < position)
+    }
+
+    /// Whether it began after `other` was confirmed.
+    pub(crate) fn began_after(&self, other: &Add<'_>) -> bool {
+        other.is_confirmed_before(self.request.began)
     }
 }
 
@@ -49,26 +65,50 @@ impl History {
 
     /// Returns one add for each entry that was confirmed before the logical time `position`, and
     /// that `copy` lacks. A plain write replaces the chart on purpose, so the entries that it has
-    /// superseded do not count.
+    /// superseded do not count. Its own allergy counts only if an add has superseded it.
     pub(crate) fn missing(&self, copy: &Copy, position: u32, conflict: Conflict) -> Vec<Add<'_>> {
-        let is_replaced = |add: &Add| {
-            let is_plain = |it: &&Entry| it.ask == OpKind::Write && !chart::is_chart(&it.value);
-            let writes = self.entries().map(|(_, it)| it).filter(is_plain);
+        if self.read_by_adds.is_empty() {
+            return Vec::new();
+        }
+        let replacement = self.last_replacement(copy, conflict);
+        let is_due = |add: &Add| {
+            let is_covered = copy.covers(add.version, conflict);
             // A version is always higher than those that it supersedes.
-            let mut later = writes.filter_map(|it| it.version).filter(|it| *it > add.version);
-            copy.covers(add.version, conflict) && later.any(|it| copy.covers(it, conflict))
+            let is_replaced = is_covered && replacement > Some(add.version);
+            !is_replaced && (!add.is_plain_write() || is_covered && chart::has_chart(copy))
         };
         let (shown, mut missing) = (chart::union(copy), Vec::<Add>::new());
-        for add in self.confirmed().filter_map(Add::of) {
+        for add in self.confirmed().filter_map(Add::of_any) {
             if add.is_confirmed_before(position)
+                && is_due(&add)
                 && !shown.contains(&add.entry)
                 && !missing.iter().any(|it| it.entry == add.entry)
-                && !is_replaced(&add)
             {
                 missing.push(add);
             }
         }
         missing
+    }
+
+    /// Returns the highest version of a plain write that `copy` holds or supersedes. An unconfirmed
+    /// write that has left no trace in `copy` has replaced nothing.
+    fn last_replacement(&self, copy: &Copy, conflict: Conflict) -> Option<Version> {
+        let shown = chart::union(copy);
+        let has_replaced = |write: &&Entry| {
+            matches!(write.ended, Some((_, _, Outcome::Saved)))
+                || chart::entries(&write.value).all(|entry| shown.contains(&entry))
+        };
+        let is_plain = |it: &&Entry| it.ask == OpKind::Write && !chart::is_chart(&it.value);
+        let writes = self.entries().map(|(_, it)| it).filter(is_plain).filter(has_replaced);
+        writes.filter_map(|it| it.version).filter(|it| copy.covers(*it, conflict)).max()
+    }
+
+    /// Whether `read` has missed a confirmed write, or lacks an entry because an add has.
+    pub(crate) fn is_outdated(&self, read: &Read<'_>, conflict: Conflict) -> bool {
+        let was_missed =
+            |lost: &Add| self.overwriter(lost, read.copy).is_some_and(|by| by.began_after(lost));
+        !self.missed_by(read, conflict).is_empty()
+            || self.missing(read.copy, read.request.began, conflict).iter().any(was_missed)
     }
 
     /// Returns the first add that wrote a newer chart without the entry of `lost`, up to `copy`.

@@ -305,11 +305,14 @@ impl Quorum {
         if op.ask == OpKind::Write {
             let mut base = copy;
             base.merge(&clinic.copy, self.conflict);
-            if chart::is_chart(&op.value) && !self.extend_chart(id, op, &base, io) {
-                return;
+            let is_add = chart::is_chart(&op.value);
+            if !is_add || self.extend_chart(id, op, &base, io) {
+                op.counted = 0;
+                self.write(clinic, id, op, &base, io);
             }
-            op.counted = 0;
-            self.write(clinic, id, op, &base, io);
+            if is_add {
+                io.note(Note::WritingBack { op: id, copy: base, needs: 0 });
+            }
         } else if io.line(Line::WriteBack) {
             op.counted = 0;
             io.note(Note::WritingBack { op: id, copy: copy.clone(), needs: self.w });

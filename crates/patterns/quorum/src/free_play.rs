@@ -2,6 +2,7 @@
 //! feed and the scoreboard. The sentences of the feed are in `text/free_play.rs`.
 
 use super::chart::{self, KINDS};
+use super::history::Read;
 use super::message::{Command, Message, Note, OpKind};
 use super::record::{Copy, Version, clinic};
 use super::text::{ENTRIES, adds, free_play as feed};
@@ -219,6 +220,7 @@ impl FreePlay {
         let requests = &moment.world.history().entries;
         let wait = |op: &OpId| moment.step.time.since(requests[op].began_at);
         match note {
+            Note::WritingBack { op, needs: 0, .. } => report_outdated_add(moment, *op, journal),
             Note::Reading { op, .. } | Note::Asking { op, .. } | Note::WritingBack { op, .. } => {
                 self.begin_phase(*op, note, journal);
             }
@@ -313,7 +315,17 @@ impl FreePlay {
         }
         journal.task(TASK_TWO_DOWN, entry.is_some() && crashed(moment) >= 2);
         journal.task(TASK_OUTDATED, entry.is_some() && missed.is_some());
-        missed.is_some()
+        history.is_outdated(&Read { op, request: read, copy }, quorum.conflict)
+    }
+}
+
+/// Reports the read inside the add `op`, if it has missed a confirmed write.
+fn report_outdated_add(moment: &Moment<'_, Quorum>, op: OpId, journal: &mut Journal) {
+    let (quorum, history) = (moment.protocol, moment.world.history());
+    let Some(read) = history.read_of(op) else { return };
+    let missed = history.missed_by(&read, quorum.conflict).pop();
+    if let Some(write) = missed.and_then(|version| history.write_of(version)) {
+        journal.incident("An add read an outdated chart.", &feed::lacking(read.copy, write));
     }
 }
 

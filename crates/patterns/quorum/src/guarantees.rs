@@ -2,6 +2,8 @@
 //! converge. Also decides when a guarantee is not promised, for example with a sloppy quorum or a
 //! skewed clock. `history.rs` decides what counts as a stale read. The model checks are in
 //! `model_checks.rs`.
+//!
+//! An add is a read followed by a write, so every guarantee about reads covers that read too.
 
 use super::chart::is_chart;
 use super::record::Version;
@@ -31,7 +33,7 @@ pub const COMPLETE: &str = "complete";
 pub(super) fn all() -> Vec<Property<Quorum>> {
     vec![
         guarantee(FRESH, Always, fresh).of_history().given(has_overlapping_quorums),
-        guarantee(NEWEST, Always, newest).of_history(),
+        guarantee(NEWEST, Always, newest),
         guarantee(DURABLE, Always, durable).given(no_hints_counted),
         guarantee(LINEARIZABLE, Always, linearizable)
             .of_history()
@@ -85,11 +87,11 @@ fn has_anti_entropy(quorum: &Quorum) -> Result<(), String> {
 pub(super) fn excuse(quorum: &Quorum, world: &World<Quorum>, guarantee: &str) -> Option<String> {
     let history = world.history();
     let first_skewed = history.skewed().filter(|_| guarantee == FRESH)?;
-    let Some((_, read, copy, _)) = history.last_read().filter(|_| fresh(quorum, world).is_err())
-    else {
+    let Some(read) = history.read_to_judge().filter(|_| fresh(quorum, world).is_err()) else {
         return Some(unless::clock_skew(first_skewed));
     };
-    let missed = history.missed(copy, read.began, quorum.conflict);
+    let copy = read.copy;
+    let missed = history.missed_by(&read, quorum.conflict);
     if !missed.iter().all(|version| copy.covers(*version, quorum.conflict)) {
         return None;
     }
@@ -109,29 +111,34 @@ pub(super) fn excuse(quorum: &Quorum, world: &World<Quorum>, guarantee: &str) ->
 
 fn fresh(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     let history = world.history();
-    let Some((op, entry, copy, _)) = history.last_read() else { return Ok(()) };
-    match history.missed(copy, entry.began, quorum.conflict).first() {
+    let Some(read) = history.read_to_judge() else { return Ok(()) };
+    match history.missed_by(&read, quorum.conflict).first() {
         None => Ok(()),
         Some(missed) => {
-            let by_clocks = copy.covers(*missed, quorum.conflict);
-            Err(broken::fresh((op.at, entry.began_at), copy, *missed, by_clocks))
+            let by_clocks = read.copy.covers(*missed, quorum.conflict);
+            Err(broken::fresh(&read, *missed, by_clocks))
         }
     }
 }
 
 fn complete(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     let history = world.history();
-    let Some((op, read, copy, _)) = history.last_read() else { return Ok(()) };
-    let missing = history.missing(copy, read.began, quorum.conflict);
-    missing.first().map_or(Ok(()), |add| Err(broken::complete((op.at, read.began_at), add)))
+    let Some(read) = history.read_to_judge() else { return Ok(()) };
+    let missing = history.missing(read.copy, read.request.began, quorum.conflict);
+    missing.first().map_or(Ok(()), |add| Err(broken::complete(&read, add)))
 }
 
 fn newest(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
-    let Some((op, entry, copy, newest)) = world.history().last_read() else { return Ok(()) };
-    if newest.items().iter().all(|item| copy.covers(item.version, quorum.conflict)) {
+    let history = world.history();
+    let Some(read) = history.read_to_judge() else { return Ok(()) };
+    // Only the coordinator knows the replies to an add.
+    let of_add = || world.node(read.op.at).ops.get(&read.op.number)?.newest.as_ref();
+    let of_read = history.last_read().map(|(.., newest)| newest);
+    let Some(newest) = of_read.or_else(of_add) else { return Ok(()) };
+    if newest.items().iter().all(|item| read.copy.covers(item.version, quorum.conflict)) {
         return Ok(());
     }
-    Err(broken::newest((op.at, entry.began_at), copy, newest))
+    Err(broken::newest(&read, newest))
 }
 
 /// Returns the confirmed versions that an up-to-date copy must hold or supersede. Under

@@ -3,6 +3,7 @@
 //! linearizability check is in `linearizability.rs`.
 
 use super::Conflict;
+use super::chart::is_chart;
 use super::message::{Note, OpKind};
 use super::record::{Copy, Version};
 use crate::kit::history::DisplayOnly;
@@ -41,6 +42,20 @@ pub struct Entry {
     pub ended: Option<(u32, Time, Outcome)>,
 }
 
+/// A read that has its result. It is a doctor's read, or the first step of an add.
+#[derive(Copy, Clone)]
+pub(crate) struct Read<'h> {
+    pub(crate) op: OpId,
+    pub(crate) request: &'h Entry,
+    pub(crate) copy: &'h Copy,
+}
+
+impl Read<'_> {
+    pub(crate) fn is_in_add(&self) -> bool {
+        is_chart(&self.request.value)
+    }
+}
+
 /// The history of all operations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
@@ -57,6 +72,10 @@ pub struct History {
     highest: Option<Version>,
     /// The operation that just ended. It is reset to `None` when the next invocation is recorded.
     pub(super) just_ended: Option<OpId>,
+    /// The copy that each add has read.
+    pub(super) read_by_adds: SortedMap<OpId, Copy>,
+    /// The add whose read just ended. The next invocation or completion resets it to `None`.
+    just_read: Option<OpId>,
     /// The replies to the most recently completed read. Cleared when the next request begins.
     last_replies: DisplayOnly<Vec<(NodeId, Copy)>>,
     clock: u32,
@@ -84,6 +103,10 @@ impl History {
                 self.last_replies = DisplayOnly(heard.clone());
             }
             Note::Refused { op, .. } => self.end(*op, now, Outcome::Refused),
+            Note::WritingBack { op, copy, needs: 0 } => {
+                self.read_by_adds.insert(*op, copy.clone());
+                self.just_read = Some(*op);
+            }
             Note::WritingBack { .. }
             | Note::Stale { .. }
             | Note::Hinted { .. }
@@ -97,6 +120,7 @@ impl History {
     fn begin(&mut self, op: OpId, now: Time, kind: OpKind, value: &str) {
         self.clock += 1;
         self.just_ended = None;
+        self.just_read = None;
         self.last_replies = DisplayOnly::default();
         let clock = self.clock;
         self.entries.entry(op).or_insert_with(|| {
@@ -114,6 +138,7 @@ impl History {
     fn end(&mut self, op: OpId, now: Time, outcome: Outcome) {
         self.clock += 1;
         self.just_ended = Some(op);
+        self.just_read = None;
         let entry = self.entries.get_mut(&op).expect("an operation starts before it ends");
         let saved = entry.version.filter(|_| outcome == Outcome::Saved);
         Rc::make_mut(entry).ended.get_or_insert((self.clock, now, outcome));
@@ -154,6 +179,34 @@ impl History {
             .collect();
         sort_by_key(&mut reads, |(_, entry, ..)| entry.began);
         reads
+    }
+
+    /// Returns the read of the operation `op`, if that is an answered read or an add that has read.
+    pub(crate) fn read_of(&self, op: OpId) -> Option<Read<'_>> {
+        let request = &*self.entries[&op];
+        let copy = match &request.ended {
+            Some((_, _, Outcome::Answered { copy, .. })) => copy,
+            _ => self.read_by_adds.get(&op)?,
+        };
+        Some(Read { op, request, copy })
+    }
+
+    /// Like `reads`, but includes the reads inside adds.
+    pub(crate) fn all_reads(&self) -> Vec<Read<'_>> {
+        let mut reads: Vec<Read> = self.entries.keys().filter_map(|op| self.read_of(*op)).collect();
+        sort_by_key(&mut reads, |read| read.request.began);
+        reads
+    }
+
+    /// Like `last_read`, but includes the read inside an add.
+    pub(crate) fn read_to_judge(&self) -> Option<Read<'_>> {
+        let answered = self.last_read().map(|(op, ..)| op);
+        self.read_of(self.just_read.or(answered)?)
+    }
+
+    /// Returns the confirmed writes that `read` has missed.
+    pub(crate) fn missed_by(&self, read: &Read<'_>, conflict: Conflict) -> Vec<Version> {
+        self.missed(read.copy, read.request.began, conflict)
     }
 
     /// Returns the version of each confirmed write and the logical time of its confirmation,

@@ -1,7 +1,7 @@
 //! The metrics of a run, such as read latency, write latency and the number of stale reads. The
 //! models that predict them are in `predictions.rs`, and are re-exported here.
 
-use super::history::Outcome;
+use super::history::{Outcome, Read};
 use super::message::OpKind;
 use super::{Quorum, text};
 use crate::lesson::{Metric, Run};
@@ -11,7 +11,8 @@ use crate::sim::sorted::sort_by_key;
 pub use super::compat::renamed::measures::*;
 pub use super::predictions::{Means, Wars, miss_probability, wars, wars_means};
 
-/// Returns the metrics of a run. Latencies are those of the first successful write and read.
+/// Returns the metrics of a run. Latencies are those of the first successful write and read. The
+/// read inside an add counts only among the stale reads, because it is no request of its own.
 pub(super) fn metrics(quorum: &Quorum, run: &Run<'_, Quorum>) -> Vec<Metric> {
     let history = run.world.history();
     let latency = |kind| {
@@ -24,11 +25,9 @@ pub(super) fn metrics(quorum: &Quorum, run: &Run<'_, Quorum>) -> Vec<Metric> {
         ended.first().map(|(_, latency)| latency.as_ms())
     };
     let reads = history.reads();
-    let missed_counts: Vec<usize> = reads
-        .iter()
-        .map(|(_, entry, copy, _)| history.missed(copy, entry.began, quorum.conflict).len())
-        .collect();
-    let stale = missed_counts.iter().filter(|missed| **missed > 0).count();
+    let first = reads.first().and_then(|(op, ..)| history.read_of(*op));
+    let is_stale = |read: &&Read| !history.missed_by(read, quorum.conflict).is_empty();
+    let stale = history.all_reads().iter().filter(is_stale).count();
     let failed = history
         .entries()
         .filter(|(_, entry)| matches!(entry.ended, Some((_, _, Outcome::Refused))));
@@ -37,8 +36,8 @@ pub(super) fn metrics(quorum: &Quorum, run: &Run<'_, Quorum>) -> Vec<Metric> {
     let values = [
         latency(OpKind::Write),
         latency(OpKind::Read),
-        missed_counts.first().map(|missed| if *missed == 0 { 1.0 } else { 0.0 }),
-        missed_counts.first().map(|missed| *missed as f64),
+        first.map(|read| if history.is_outdated(&read, quorum.conflict) { 0.0 } else { 1.0 }),
+        first.map(|read| history.missed_by(&read, quorum.conflict).len() as f64),
         count(reads.len()),
         count(stale),
         count(history.saved().len()),

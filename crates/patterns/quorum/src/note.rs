@@ -16,7 +16,8 @@ pub enum Note {
     Asking { op: OpId, value: String, needs: u16 },
     /// A write with this version is sent. `to` is the number of replicas that it goes to.
     Writing { op: OpId, version: Version, value: String, to: u16, needs: u16 },
-    /// A read has reached its quorum and writes back before it returns.
+    /// A read has reached its quorum with the result `copy`, and writes it back before it returns.
+    /// The read inside an add writes nothing back, and reports its result here with `needs: 0`.
     WritingBack { op: OpId, copy: Copy, needs: u16 },
     /// A write is confirmed; the acknowledgment from `last` completed the quorum.
     Saved { op: OpId, version: Version, last: NodeId, needs: u16 },
@@ -71,6 +72,7 @@ impl Note {
             _ if self.is_full_chart() => "chart-full",
             Note::Asking { .. } => "asks-first",
             Note::Writing { .. } => "writes",
+            Note::WritingBack { needs: 0, .. } => "has-read-chart",
             Note::WritingBack { .. } => "writes-back",
             Note::Saved { .. } => "confirmed",
             Note::Answered { .. } => "answered",

@@ -3,9 +3,9 @@
 
 use super::Quorum;
 use super::chart::{self, ChartEntry};
-use super::completeness::Add;
+use super::completeness::{self, Add};
 use super::history::{Entry, Outcome};
-use super::message::{Note, OpKind};
+use super::message::{Message, Note, OpKind};
 use super::record::Copy;
 use super::story::{self, Now};
 use super::text::adds::{self as text, Basis, Rivals};
@@ -19,6 +19,7 @@ pub(super) fn extend(narration: Narration<Quorum>) -> Narration<Quorum> {
         .part(part("next-add", next_add))
         .part(part("add-writes", add_writes))
         .part(part("replaces", replaces))
+        .part(part("overwritten", overwritten))
         .question("next-add", question)
         .retold("add-writes", |now| Some(basis(now)?.1.kind()))
         .retold("confirmed", |now| rival_confirmed(now)?.0)
@@ -110,6 +111,9 @@ fn sent<'m>(now: &Now<'m>) -> Option<(OpId, &'m Entry)> {
 fn basis<'m>(now: &Now<'m>) -> Option<(Add<'m>, Basis<'m>)> {
     let (op, write) = sent(now)?;
     let add = Add::of(write)?;
+    if let Some(entry) = unread_entry(now, op) {
+        return Some((add, Basis::Outdated(entry)));
+    }
     let overlapping = now.world.history().adds().filter(|it| !it.is_confirmed_before(write.began));
     let unseen = overlapping.filter(|it| !chart::contains(&write.value, it.entry));
     let read = now.world.node(op.at).ops.get(&op.number).and_then(|it| it.newest.as_ref());
@@ -119,6 +123,25 @@ fn basis<'m>(now: &Now<'m>) -> Option<(Add<'m>, Basis<'m>)> {
         (None, _) => Basis::Entries(chart::entries(&write.value).count() - 1),
     };
     Some((add, basis))
+}
+
+/// Returns the entry of a confirmed write that the add `op` has missed, and left out of its chart.
+fn unread_entry<'m>(now: &Now<'m>, op: OpId) -> Option<ChartEntry<'m>> {
+    let history = now.world.history();
+    let read = history.read_of(op)?;
+    let missed = history.missed_by(&read, now.protocol.conflict);
+    let entry = chart::entries(&history.write_of(*missed.last()?)?.value).next_back()?;
+    (!chart::contains(&read.request.value, entry)).then_some(entry)
+}
+
+/// Narrates the loss of an entry to an add that has read an outdated chart.
+fn overwritten(now: &Now) -> Option<String> {
+    let (.., Message::Write { copy, .. } | Message::Replay { copy }) = now.arrived()? else {
+        return None;
+    };
+    let lost = chart::has_chart(copy).then(|| completeness::lost(now.protocol, now.world))?;
+    let (add, by) = lost.iter().find(|(add, by)| by.began_after(add))?;
+    Some(text::overwritten(add, by))
 }
 
 fn add_writes(now: &Now) -> Option<String> {

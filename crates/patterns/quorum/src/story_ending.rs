@@ -19,27 +19,25 @@ pub(super) fn ending(run: &End) -> Epilogue {
         ending.failed(chart_is_full());
     }
     let (history, conflict) = (run.world.history(), run.protocol.conflict);
-    let reads = history.reads();
-    let stale = reads.iter().find_map(|(op, read, copy, _)| {
-        let missed = history.write_of(*history.missed(copy, read.began, conflict).first()?)?;
-        Some(text::stale_read(op.at, &change_text(&missed.value)))
+    let reads = history.all_reads();
+    let stale = reads.iter().find_map(|read| {
+        let missed = history.write_of(*history.missed_by(read, conflict).first()?)?;
+        Some((read, missed))
     });
-    let went_back = reads.iter().find_map(|(_, read, copy, _)| {
+    let went_back = history.reads().iter().find_map(|(_, read, copy, _)| {
         Some(text::went_back(newer_result_before(history, read, copy, conflict)?, copy))
     });
-    if let Some(sentence) = stale {
-        ending.harm(&[FRESH], &sentence);
-    }
-    let incomplete = reads.iter().find_map(|(op, read, copy, _)| {
-        let missing = history.missing(copy, read.began, conflict);
-        Some((op.at, missing.first()?.entry))
+    let incomplete = reads.iter().find_map(|read| {
+        let missing = history.missing(read.copy, read.request.began, conflict);
+        Some((read, missing.first()?.request))
     });
-    if let Some((at, entry)) = incomplete {
-        ending.harm(&[COMPLETE], &text::stale_read(at, &entry.to_string()));
+    for (guarantee, finding) in [(FRESH, stale), (COMPLETE, incomplete)] {
+        if let Some((read, write)) = finding {
+            ending.harm(&[guarantee], &text::stale_read(read, &change_text(&write.value)));
+        }
     }
     let lost = completeness::lost(run.protocol, run.world);
-    let is_news = |entry| lost.len() > 1 || incomplete.is_none_or(|(_, told)| told != entry);
-    if let Some((add, _)) = lost.first().filter(|(add, _)| is_news(add.entry)) {
+    if let Some((add, _)) = lost.first() {
         ending.state(lost_entries(add.entry, lost.len()));
     }
     ending.harm(&[LINEARIZABLE], went_back.as_deref().unwrap_or(text::NOT_ONE_CHART));

@@ -185,7 +185,7 @@ impl Request {
                 (self.value, self.version) = (value.clone(), Some(*version));
                 State::Waiting
             }
-            Note::WritingBack { op, .. } if *op == self.op => State::WritingBack,
+            Note::WritingBack { op, needs: 1.., .. } if *op == self.op => State::WritingBack,
             Note::Saved { op, .. } if *op == self.op => State::Saved,
             Note::Answered { op, copy, .. } if *op == self.op => State::Answered(copy.clone()),
             Note::Refused { op, .. } if *op == self.op && note.is_full_chart() => State::Full,

@@ -122,18 +122,22 @@ fn no_text_can_forge_an_entry() {
     assert!(rows.iter().all(|row| row.name != "allergies"));
 }
 
-/// Whether a read of a run without plain writes lacks an entry that was confirmed before it began.
+/// Whether a read or an add lacks an entry that was confirmed before it began. The run must have no
+/// plain write.
 fn has_incomplete_read(link: &Link) -> bool {
     let (mut asked, mut confirmed, mut due) = (Vec::new(), Vec::new(), Vec::new());
     let text = link.to_string();
     notes::<Quorum>(text.split_once('?').expect("a query").1).into_iter().any(|(_, _, note)| {
         match note {
-            Note::Asking { op, value, .. } => asked.push((op, value)),
+            Note::Asking { op, value, .. } => {
+                asked.push((op, value));
+                due.push((op, confirmed.clone()));
+            }
             Note::Saved { op, .. } => {
                 confirmed.extend(asked.iter().filter(|it| it.0 == op).cloned())
             }
             Note::Reading { op, .. } => due.push((op, confirmed.clone())),
-            Note::Answered { op, copy, .. } => {
+            Note::Answered { op, copy, .. } | Note::WritingBack { op, copy, needs: 0 } => {
                 let mut due = due.iter().filter(|it| it.0 == op).flat_map(|it| &it.1);
                 let shown = chart::union(&copy);
                 return due.any(|(_, value)| chart::entries(value).any(|it| !shown.contains(&it)));

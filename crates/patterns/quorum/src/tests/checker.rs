@@ -1,5 +1,6 @@
 //! Model checks of quorum reads and writes: proofs and shortest counterexamples.
 
+use crate::chart::{ChartEntry, Value};
 use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::message::Command;
@@ -40,6 +41,17 @@ fn proves(checker: &Checker<Quorum>, property: &str) -> u32 {
         panic!("{violation}: {:?}", shortest(&explored, &checker.protocol));
     }
     explored.states
+}
+
+#[test]
+fn the_read_inside_an_add_is_checked_in_every_order() {
+    let entry = Value::Chart(vec![ChartEntry { kind: "lab", text: "iron" }]).encode();
+    let commands = || vec![write(A, "latex"), write(B, &entry)];
+    for guarantee in [guarantees::FRESH, guarantees::LINEARIZABLE] {
+        let explored = checker("n=2&r=1&w=1", commands()).explore(&[guarantee]);
+        assert!(explored.violation.is_some(), "{guarantee}");
+        proves(&checker("n=2&r=1&w=2", commands()), guarantee);
+    }
 }
 
 #[test]

@@ -3,6 +3,7 @@
 //! experiment and asserts the expected result. Statistical claims are checked over many seeds.
 
 mod sentences;
+mod add_reads;
 mod adds;
 mod algorithm;
 mod captions;

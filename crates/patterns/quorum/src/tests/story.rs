@@ -5,8 +5,8 @@
 //! record, and builds the texts that are true at each step. Every text that the story shows must be
 //! one of them.
 
+use super::add_reads::outdated_add;
 use super::{part_text, run};
-use crate::chart;
 use crate::kit::faults::{crashed, restarted};
 use crate::lesson::narration::ENDING;
 use crate::lesson::{Lesson, Moment};
@@ -17,7 +17,7 @@ use crate::sim::simulation::DeliveryStatus;
 use crate::sim::{Event, NodeId, OpId, Outcome, Protocol, Status, Time};
 use crate::text::adds::{self, Basis};
 use crate::text::{self, CrashLoss, MissReason, Unconfirmed};
-use crate::{Handoff, Line, Quorum};
+use crate::{Handoff, Line, Quorum, chart, completeness};
 use std::collections::{BTreeMap, BTreeSet};
 use testing::support::nemesis::schedule;
 use testing::support::{
@@ -33,6 +33,16 @@ struct Write {
     version: Version,
     invoked: Time,
     confirmed: Option<Time>,
+}
+
+impl Write {
+    fn is_confirmed_by(&self, time: Time) -> bool {
+        self.confirmed.is_some_and(|at| at <= time)
+    }
+
+    fn entry(&self) -> Option<chart::ChartEntry<'_>> {
+        chart::union(&self.copy).pop()
+    }
 }
 
 /// An oracle that derives facts from a run's messages, and lists the texts that are true of the
@@ -248,6 +258,11 @@ impl Oracle {
         let mut lacking = self.adds_not_in(&write.copy);
         lacking.retain(|(_, it)| it.confirmed.is_none_or(|at| at >= write.invoked));
         let lacks = lacking.iter().filter_map(|(it, _)| chart::added(it)).map(Basis::Lacks);
+        let earlier = self.writes.values().filter(|it| it.is_confirmed_by(write.invoked));
+        let unread = earlier.filter_map(Write::entry).filter(|it| !chart::contains(value, *it));
+        let texts: Vec<String> =
+            unread.map(|it| adds::add_writes(write.version, value, Basis::Outdated(it))).collect();
+        texts.into_iter().for_each(|text| self.allow("add-writes", text));
         let others = chart::entries(value).count() - 1;
         for basis in lacks.chain([Basis::Siblings(read.items().len()), Basis::Entries(others)]) {
             self.allow("add-writes", adds::add_writes(write.version, value, basis));
@@ -440,6 +455,10 @@ impl Oracle {
                 }
             }
         }
+        // `add_reads.rs` tests that the engine finds the lost entries.
+        for (lost, by) in completeness::lost(quorum, now.world) {
+            texts.push(("overwritten", adds::overwritten(&lost, &by)));
+        }
         let copy = |id| copy_at(now, id);
         if newest[0] != INITIAL_VERSION && quorum.replicas().all(|id| copy(id) == copy(NodeId(0))) {
             texts.push(("converged", text::converged(quorum.n, &copy(NodeId(0)))));
@@ -456,7 +475,8 @@ impl Oracle {
 #[test]
 fn story_texts_match_the_facts_of_the_run() {
     let quorum = crate::tests::lesson();
-    let known = stories(quorum);
+    let mut known = stories(quorum);
+    known.push(link(quorum, &outdated_add("write.A.latex", "")));
     let mut seen = BTreeMap::new();
     let parts = Quorum::phrases().parts;
     let check = |number: u64| {

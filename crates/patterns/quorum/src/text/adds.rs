@@ -89,6 +89,8 @@ pub(crate) fn built_on(node: NodeId, earlier: ChartEntry<'_>) -> String {
 pub(crate) enum Basis<'v> {
     /// It lacks this entry of an add that was sent, but not confirmed when this one began.
     Lacks(ChartEntry<'v>),
+    /// It lacks this entry, which was confirmed before the add began.
+    Outdated(ChartEntry<'v>),
     /// It consists of this many siblings.
     Siblings(usize),
     /// It has this many other entries.
@@ -100,6 +102,7 @@ impl Basis<'_> {
     pub(crate) fn kind(self) -> &'static str {
         match self {
             Basis::Lacks(_) => "lacks",
+            Basis::Outdated(_) => "outdated",
             Basis::Siblings(_) => "siblings",
             Basis::Entries(0) => "empty",
             Basis::Entries(_) => "entries",
@@ -112,6 +115,9 @@ pub(crate) fn add_writes(version: Version, chart: &str, basis: Basis<'_>) -> Str
     let read = match basis {
         Basis::Lacks(entry) => {
             format!("a chart without “{entry}”, which was not confirmed when this add began")
+        }
+        Basis::Outdated(entry) => {
+            format!("a chart without “{entry}”, although that was confirmed before this add began")
         }
         Basis::Siblings(count) => format!("{count} siblings, and merges their entries"),
         Basis::Entries(0) => "a chart without any other entry".to_string(),
@@ -196,20 +202,30 @@ pub(crate) fn replaces(node: NodeId, value: &str) -> String {
 /// Says how the add `by` came to leave out the entry of `lost`.
 pub(crate) fn why_lost(lost: &Add<'_>, by: &Add<'_>) -> String {
     let node = clinic(by.clinic());
-    if lost.is_confirmed_before(by.request.began) {
+    if by.began_after(lost) {
         format!("{node} read an outdated chart without that entry, then overwrote it.")
     } else if by.request.ended.as_ref().map_or(by.request.began, |it| it.0) < lost.request.began {
         format!("An earlier add at {node} wrote a chart without it, which has the higher version.")
     } else {
-        format!("Two adds overlapped: {node} read the chart without that entry, then overwrote it.")
+        let both = if lost.is_plain_write() { "A write and an add" } else { "Two adds" };
+        format!("{both} overlapped: {node} read the chart without that entry, then overwrote it.")
     }
+}
+
+/// Narrates the moment at which the chart of `by` starts to replace the entry of `lost`.
+pub(crate) fn overwritten(lost: &Add<'_>, by: &Add<'_>) -> String {
+    format!(
+        "“{}” was confirmed, but the newest chart has lost it. {}",
+        lost.entry,
+        why_lost(lost, by)
+    )
 }
 
 /// Narrates a read that misses no write, but lacks the entry of `lost`.
 pub(crate) fn incomplete_answer(quorum: &Quorum, lost: &Add<'_>, by: Option<Add<'_>>) -> String {
     let sees = format!("The doctor's chart lacks “{}”.", lost.entry);
     match by {
-        Some(by) if quorum.quorums_overlap() && !lost.is_confirmed_before(by.request.began) => {
+        Some(by) if quorum.quorums_overlap() && !by.began_after(lost) => {
             let why = why_lost(lost, &by);
             format!("{sees} {why} R + W > N finds the newest chart, not every entry.")
         }
@@ -229,7 +245,7 @@ pub(crate) fn sibling_answer(copy: &Copy) -> String {
 /// Names the first of `count` confirmed entries that are lost.
 pub(crate) fn lost_entries(first: ChartEntry<'_>, count: usize) -> String {
     match count {
-        1 => format!("“{first}” was confirmed, but a newer chart has overwritten it."),
-        _ => format!("Newer charts have overwritten {count} confirmed entries, such as “{first}”."),
+        1 => format!("“{first}” was confirmed, but is lost: a newer chart has overwritten it."),
+        _ => format!("{count} confirmed entries are lost to newer charts, such as “{first}”."),
     }
 }

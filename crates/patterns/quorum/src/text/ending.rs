@@ -3,7 +3,7 @@
 use super::adds::change_text;
 use super::names::read_result;
 use crate::chart::is_chart;
-use crate::history::Entry;
+use crate::history::{Entry, Read};
 use crate::kit::words::{listed, pluralize};
 use crate::message::OpKind;
 use crate::record::{Copy, clinic};
@@ -33,8 +33,9 @@ pub(crate) fn failures(requests: &[(NodeId, &Entry)]) -> String {
     format!("{} failed{}.", listed(&counts), if have_ended { "" } else { " or got no answer" })
 }
 
-pub(crate) fn stale_read(at: NodeId, missed: &str) -> String {
-    format!("A doctor at {} did not see “{missed}”, although it was confirmed.", clinic(at))
+pub(crate) fn stale_read(read: &Read<'_>, missed: &str) -> String {
+    let reader = if read.is_in_add() { "An add" } else { "A doctor" };
+    format!("{reader} at {} did not see “{missed}”, although it was confirmed.", clinic(read.op.at))
 }
 
 pub(crate) const NOT_ONE_CHART: &str = "A single chart could not have given these results.";

@@ -246,6 +246,9 @@ impl fmt::Display for Note {
                     _ => pluralize(*needs, "acknowledgement"),
                 }
             ),
+            Note::WritingBack { copy, needs: 0, .. } => {
+                write!(f, "The add had read {}.", copy_label(copy))
+            }
             Note::WritingBack { copy, needs, .. } => write!(
                 f,
                 "Before it answers, it writes {} back and waits for {}.",
@@ -299,7 +302,7 @@ pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
     match note {
         Note::Reading { .. } | Note::Asking { .. } => &["asks"],
         Note::Writing { .. } => &["sends"],
-        Note::WritingBack { .. } => &["writes"],
+        Note::WritingBack { needs: 1.., .. } => &["writes"],
         Note::Stale { .. } => &["is sent"],
         _ => &[],
     }

@@ -102,6 +102,11 @@ pub(crate) fn answered(copy: &Copy, wait: Span, unseen: Option<&Entry>, missing:
     }
 }
 
+/// Describes a copy that lacks the confirmed write `missed`.
+pub(crate) fn lacking(copy: &Copy, missed: &Entry) -> String {
+    format!("The chart shows {}, although {} was saved.", read_result(copy), written(missed))
+}
+
 /// Describes a read that returned `copy` from the replies `heard`, and so missed a confirmed write.
 pub(crate) fn outdated(
     quorum: &Quorum,
@@ -109,8 +114,7 @@ pub(crate) fn outdated(
     missed: &Entry,
     heard: &[(NodeId, Copy)],
 ) -> String {
-    let shown =
-        format!("The chart shows {}, although {} was saved.", read_result(copy), written(missed));
+    let shown = lacking(copy, missed);
     let covers = |copy: &Copy| missed.version.is_some_and(|it| copy.covers(it, quorum.conflict));
     if heard.iter().any(|(_, reply)| covers(reply)) {
         return shown;

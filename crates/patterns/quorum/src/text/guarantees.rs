@@ -4,6 +4,7 @@
 use super::names::{origin, origins};
 use crate::Quorum;
 use crate::completeness::Add;
+use crate::history::Read;
 use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};
 use crate::record::{Copy, Version, clinic};
@@ -17,7 +18,8 @@ pub(crate) const GUARANTEES: &[Phrase] = &[
         "A read returns the latest confirmed write, or a newer one",
         "Only writes that were confirmed before the read began count. R + W > N guarantees this: \
          any R clinics and any W clinics have one in common. Clocks must be right, too, because \
-         they say which write is the latest, unless write-back is on.",
+         they say which write is the latest, unless write-back is on. The read inside an add is \
+         judged like any other.",
     ),
     phrase(
         "newest",
@@ -55,9 +57,10 @@ pub(crate) const GUARANTEES: &[Phrase] = &[
     phrase(
         "complete",
         "A read shows every entry that was added and confirmed",
-        "Only entries that were confirmed before the read began count, and none that a doctor has \
-         replaced on purpose. R + W > N is not enough: two clinics can read the same chart, and \
-         each write a new one without the other's entry. Siblings keep both charts.",
+        "Only entries confirmed before the read began count, and none that a doctor has replaced \
+         on purpose. A recorded allergy counts if an add overwrites it. R + W > N is not enough: \
+         two clinics can read the same chart, and each write a new one without the other's entry. \
+         Siblings keep both charts.",
     ),
 ];
 
@@ -116,30 +119,28 @@ pub(crate) mod unless {
 
 /// Descriptions of guarantee violations.
 pub(crate) mod broken {
-    use super::{Add, Copy, NodeId, Time, Version, clinic, origin, origins};
+    use super::{Add, Copy, NodeId, Read, Time, Version, clinic, origin, origins};
 
-    /// The coordinator and the start time of a read. `answered` uses it for writes too.
-    pub type Read = (NodeId, Time);
-
-    fn read((at, began): Read) -> String {
-        format!("the read that began at {began} at {}", clinic(at))
+    fn read(read: &Read<'_>) -> String {
+        let noun = if read.is_in_add() { "read inside the add" } else { "read" };
+        format!("the {noun} that began at {} at {}", read.request.began_at, clinic(read.op.at))
     }
 
-    /// Describes a stale read, which returned `copy` and not the confirmed write `missed`.
-    /// `by_clocks` means that `copy` counts as the newer one, although `missed` was written later.
-    pub fn fresh(by: Read, copy: &Copy, missed: Version, by_clocks: bool) -> String {
-        let (copy, missed) = (origins(copy), origin(missed));
+    /// Describes a stale read, which did not return the confirmed write `missed`. `by_clocks` means
+    /// that its result counts as the newer one, although `missed` was written later.
+    pub fn fresh(by: &Read<'_>, missed: Version, by_clocks: bool) -> String {
+        let (copy, missed) = (origins(by.copy), origin(missed));
         let later = if by_clocks { " and written later" } else { "" };
         format!("{} returned {copy}, although {missed} was confirmed before{later}", read(by))
     }
 
-    pub fn complete(by: Read, add: &Add<'_>) -> String {
+    pub fn complete(by: &Read<'_>, add: &Add<'_>) -> String {
         let (entry, node) = (add.entry, clinic(add.clinic()));
         format!("{} lacked “{entry}”, although {node} had confirmed that entry", read(by))
     }
 
-    pub fn newest(by: Read, copy: &Copy, newest: &Copy) -> String {
-        let (copy, newest) = (origins(copy), origins(newest));
+    pub fn newest(by: &Read<'_>, newest: &Copy) -> String {
+        let (copy, newest) = (origins(by.copy), origins(newest));
         format!("{} returned {copy}, although one answer had {newest}", read(by))
     }
 
@@ -159,14 +160,15 @@ pub(crate) mod broken {
         format!("{} has {copy_a}, but {} has {copy_b}", clinic(a), clinic(b))
     }
 
-    pub fn answered((at, began): Read) -> String {
+    pub fn answered((at, began): (NodeId, Time)) -> String {
         format!("{} has not answered what it was asked at {began}", clinic(at))
     }
 
     pub const PROGRESS: &str = "no write has been confirmed";
 
-    /// Describes one operation of a non-linearizable history. A read has a `returned` copy, and a
-    /// write has a `written` version. `ended_at` is `None` if the operation never completed.
+    /// Describes one operation of a non-linearizable history. A read has a `returned` copy, a write
+    /// has a `written` version, and the read inside an add has both. `ended_at` is `None` if the
+    /// operation never completed.
     pub fn operation(
         returned: Option<&Copy>,
         written: Option<Version>,
@@ -174,8 +176,9 @@ pub(crate) mod broken {
         ended_at: Option<Time>,
     ) -> String {
         let description = match (returned, written) {
-            (Some(copy), _) => format!("a read that saw {}", origins(copy)),
-            (_, Some(version)) => format!("the write of {}", origin(version)),
+            (Some(copy), None) => format!("a read that saw {}", origins(copy)),
+            (Some(copy), Some(_)) => format!("an add that read {}", origins(copy)),
+            (None, Some(version)) => format!("the write of {}", origin(version)),
             (None, None) => "an operation".to_string(),
         };
         match ended_at {

@@ -52,6 +52,7 @@ pub(crate) const PARTS: &[Phrase] = &[
     phrase("next-add", "Another entry is added", ""),
     phrase("add-writes", "The new chart is written", ""),
     phrase("replaces", "A doctor replaces the chart", ""),
+    phrase("overwritten", "The new chart reaches a clinic", ""),
 ];
 
 /// The parts whose text says that their step sends a message.

@@ -2,4 +2,5 @@
 
 pub mod intervention;
 mod methods;
+pub mod predictions;
 pub mod renamed;

@@ -8,6 +8,8 @@ use crate::lesson::{Beat, Cue, Moment, Prediction};
 use crate::sim::{Intervention, NodeId, Protocol, Span, Time};
 
 #[doc(hidden)]
+pub use crate::compat::predictions::add_predictions;
+#[doc(hidden)]
 pub use crate::compat::renamed::kit_story::*;
 
 /// A question and its answer options.

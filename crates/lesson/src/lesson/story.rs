@@ -149,7 +149,8 @@ pub struct Beat<P: Protocol> {
     /// The text to show if the part never occurs. If empty, the part is listed only in runs in
     /// which it occurs.
     pub absent: &'static str,
-    /// A prediction question at which playback stops.
+    /// A prediction question at which playback stops. The built-in patterns keep theirs for
+    /// compatibility, but ask other questions, which are in a run's `Trace::beats`.
     pub predict: Option<Prediction<P>>,
 }
 

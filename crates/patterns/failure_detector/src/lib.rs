@@ -240,8 +240,8 @@ impl Lesson for FailureDetector {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         match self.detector {
-            Detector::Phi => story::parts(),
-            Detector::Swim => swim::parts(),
+            Detector::Phi => compat::with_predictions(story::parts()),
+            Detector::Swim => swim::with_predictions(swim::parts()),
         }
     }
 

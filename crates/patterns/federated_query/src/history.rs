@@ -26,6 +26,8 @@ pub struct History {
     pub skewed: bool,
     /// The time of the latest note. Cards use it as the current time when they compute ages.
     pub now: DisplayOnly<Time>,
+    /// The run's first hedged sub-query. Only `compat/predictions.rs` reads it.
+    pub(super) first_hedge: DisplayOnly<Option<SubId>>,
 }
 
 /// An event that the guarantees check.
@@ -96,6 +98,9 @@ impl History {
                 stats.sent += 1;
                 stats.hedged += u32::from(*why == Why::Hedged);
                 stats.failed_over += u32::from(matches!(why, Why::TimedOut | Why::Rejected));
+                if *why == Why::Hedged {
+                    self.first_hedge.0.get_or_insert(*id);
+                }
                 self.events.push(Event::Sent(*id, *source));
             }
             Note::CacheHit { .. } => stats.cache_hits += 1,

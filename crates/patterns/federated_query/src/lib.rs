@@ -273,7 +273,7 @@ impl Lesson for Federation {
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        story::parts(self)
+        compat::with_predictions(self, story::parts(self))
     }
 
     fn narration(&self) -> Narration<Self> {

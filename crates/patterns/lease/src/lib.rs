@@ -248,7 +248,7 @@ impl Lesson for Lease {
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        story::parts()
+        compat::with_predictions(story::parts())
     }
 
     fn narration(&self) -> Narration<Self> {

@@ -222,7 +222,7 @@ impl Lesson for Quorum {
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        story::parts(self)
+        compat::with_predictions(story::parts(self))
     }
 
     fn narration(&self) -> Narration<Self> {

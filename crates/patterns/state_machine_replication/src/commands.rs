@@ -1,12 +1,24 @@
 //! The user's commands: their order in a node's menu, and their arguments, including the range and
 //! default of a sensor reading. The labels are in `text/commands.rs`.
 
-use super::directed_reading::SEPARATOR;
+use super::client::Order;
 use super::machine::{Action, QUANTITIES};
 use super::message::Command;
 use super::voters::Change;
-use super::{Raft, text};
+use super::{Raft, Replication, text};
 use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+use crate::sim::NodeId;
+
+/// Separates a reading's quantity from the node to ask first: `reading.S1.temperature@C.71`.
+pub(crate) const SEPARATOR: char = '@';
+
+impl Raft {
+    /// Returns the server with this code. Without replication, a sensor cannot choose one.
+    pub(crate) fn addressee(&self, code: &str) -> Option<NodeId> {
+        let is_named = |id: &NodeId| text::letter(*id).to_string() == code;
+        self.servers().find(is_named).filter(|_| self.replication == Replication::Raft)
+    }
+}
 
 /// Returns the commands that are offered under these settings.
 pub(super) fn specs(raft: &Raft) -> Vec<CommandSpec> {
@@ -43,11 +55,9 @@ pub(super) fn parse(raft: &Raft, verb: &str, args: &[Arg]) -> Result<Command, St
                 what.split_once(SEPARATOR).map_or((&**what, None), |it| (it.0, Some(it.1)));
             let quantity = QUANTITIES.into_iter().find(|quantity| quantity.word() == what);
             let (quantity, value) = (quantity.ok_or(text::UNKNOWN_QUANTITY)?, *value as i32);
-            let Some(code) = code else {
-                return Ok(Command::Ask(Action::Reading(quantity, value)));
-            };
-            let to = raft.addressee(code).ok_or_else(|| text::no_addressee(code))?;
-            Ok(Command::directed_reading(quantity, value, to))
+            let to = code.map(|code| raft.addressee(code).ok_or_else(|| text::no_addressee(code)));
+            let action = Action::Reading(quantity, value);
+            Ok(Order { action, to: to.transpose()? }.into_command())
         }
         ("alert", []) => Ok(Command::Ask(Action::Alert)),
         ("read", []) => Ok(Command::Ask(Action::Read)),

@@ -7,7 +7,8 @@ mod buttons;
 mod requests;
 mod watches;
 
-use crate::directed_reading::SEPARATOR;
+use crate::client::Order;
+use crate::commands::SEPARATOR;
 use crate::guarantees::{matching, once, same};
 use crate::lesson::{Arg, Moment, Shot, Tone};
 use crate::live::{
@@ -343,7 +344,7 @@ fn has_room_for_two(raft: &Raft, world: &World<Raft>) -> bool {
 }
 
 fn command_title(node: NodeId, command: Command) -> String {
-    if let Some((reading, to)) = command.directed() {
+    if let Some(Order { action: reading, to: Some(to) }) = command.order() {
         return format!("{} to {}", command_title(node, Command::Ask(reading)), text::node(to));
     }
     match command {

@@ -67,7 +67,6 @@ mod compat;
 mod corrections;
 #[doc(hidden)]
 pub mod deliveries;
-mod directed_reading;
 mod disk;
 mod election;
 mod experiments;
@@ -263,7 +262,7 @@ impl Lesson for Raft {
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        story::parts(self)
+        compat::with_predictions(story::parts(self))
     }
 
     fn narration(&self) -> Narration<Self> {

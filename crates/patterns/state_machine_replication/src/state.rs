@@ -259,7 +259,8 @@ pub struct Operators {
 /// operation: no command has this value, and it is never sent.
 ///
 /// `Operators` and all its members are released types with only public fields, so none of them can
-/// gain a field for this flag.
+/// gain a field for this flag. A timer cannot replace it, because a crash clears timers. Nor can
+/// the operators repeat their request after every restart, because stored links would change.
 const AWAITS_NOTED: Action = Action::Reading(Quantity::Temperature, i32::MIN);
 
 impl Client {

@@ -12,15 +12,15 @@
 mod alerts;
 mod captions;
 mod chapter_texts;
-mod crashes;
-mod elections;
+pub(super) mod crashes;
+pub(super) mod elections;
 mod ending;
 mod figures;
-mod logs;
+pub(super) mod logs;
 mod membership;
 mod network;
 mod questions;
-mod requests;
+pub(super) mod requests;
 
 use super::algorithm::Line;
 use super::machine::Status;

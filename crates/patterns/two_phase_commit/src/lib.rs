@@ -232,7 +232,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        story::parts(self)
+        compat::with_predictions(story::parts(self))
     }
 
     fn narration(&self) -> Narration<Self> {

@@ -11,7 +11,7 @@ mod ending;
 mod failures;
 pub(super) mod no_vote;
 mod questions;
-mod transfer;
+pub(super) mod transfer;
 mod variants;
 
 use super::algorithm::{Line, switched_off};
@@ -166,7 +166,7 @@ pub(super) fn find_note<'m, T>(
 }
 
 /// Returns the node whose forced write completed in this step, and the records that became durable.
-fn forced(now: &Now) -> Option<(NodeId, Vec<Record>)> {
+pub(super) fn forced(now: &Now) -> Option<(NodeId, Vec<Record>)> {
     let Some(Event::Forced { node, token }) = &now.step.event else { return None };
     if now.step.applied.outcome != Outcome::Done {
         return None;
@@ -185,7 +185,7 @@ pub(super) fn name_form(now: &Now, tx: Tx) -> text::TxName {
     text::Names::Words(now.protocol, now.world.history()).name(tx)
 }
 
-fn tx_history<'m>(now: &Now<'m>, tx: Tx) -> Option<&'m TxHistory> {
+pub(super) fn tx_history<'m>(now: &Now<'m>, tx: Tx) -> Option<&'m TxHistory> {
     now.world.history().transaction(tx)
 }
 
@@ -198,7 +198,7 @@ fn has_sent_yes(now: &Now, who: NodeId, tx: Tx) -> bool {
 }
 
 /// Returns the participants that have prepared a transaction and do not know the decision.
-fn in_doubt(now: &Now) -> Vec<NodeId> {
+pub(super) fn in_doubt(now: &Now) -> Vec<NodeId> {
     let is_waiting = |id: &NodeId| {
         bank_state(now.protocol, now.world, *id).held.values().any(PreparedTx::is_in_doubt)
     };

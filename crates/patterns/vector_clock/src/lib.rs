@@ -187,7 +187,7 @@ impl Lesson for VectorClocks {
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        story::parts(self)
+        compat::with_predictions(story::parts(self))
     }
 
     fn narration(&self) -> Narration<Self> {

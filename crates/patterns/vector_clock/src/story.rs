@@ -198,7 +198,7 @@ fn merge(now: &Now) -> Option<String> {
 
 /// If a newer copy reached a server in this step, returns that server and its comparison. A server
 /// whose own version was still all zeros does not count.
-fn caught_up<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
+pub(super) fn caught_up<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
     compared(now).filter(|(_, it)| it.found == VersionOrder::Newer && !it.mine.counts().is_empty())
 }
 

@@ -198,7 +198,7 @@ impl Lesson for VersionVectors {
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        story::parts()
+        compat::with_predictions(story::parts())
     }
 
     fn narration(&self) -> Narration<Self> {

@@ -69,7 +69,10 @@ impl<L: Lesson> Storyteller<L> {
         let mut story = Story { phrases: L::phrases(), ..Story::default() };
         story.details.declared = beats.len() as u32;
         beats.append(&mut narration.parts);
-        for beat in &beats {
+        for beat in &mut beats {
+            // A narration's questions replace all predictions, which the built-in patterns keep
+            // only for compatibility.
+            beat.predict.take_if(|_| !narration.questions.is_empty());
             let prediction = beat.predict.as_ref().map(|it| (it.question, it.options));
             story.declare(beat.title, beat.absent, prediction);
         }

@@ -2,6 +2,9 @@
 //! not use these aliases.
 
 mod methods;
+mod predictions;
+
+pub(crate) use predictions::with_predictions;
 
 pub use super::suspicion_level as suspicion;
 

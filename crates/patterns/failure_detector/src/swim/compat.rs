@@ -1,6 +1,10 @@
 //! Keeps old paths and names working for items that were moved or renamed after a release. The
 //! project itself uses only the new paths and names.
 
+mod predictions;
+
+pub(crate) use predictions::with_predictions;
+
 pub use super::{ProbeOutcome as Last, member_status as standing, probe_order as round};
 
 /// The former name of `guarantees`.

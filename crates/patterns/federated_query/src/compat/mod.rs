@@ -2,6 +2,9 @@
 //! itself does not use them.
 
 mod methods;
+mod predictions;
+
+pub(crate) use predictions::with_predictions;
 
 /// Re-exports of items that have moved to `federated_query`.
 #[deprecated(note = "now in `federated_query` itself")]

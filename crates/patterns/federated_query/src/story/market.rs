@@ -31,7 +31,7 @@ pub(super) fn jump(now: &Now) -> Option<String> {
 }
 
 /// If a result has prices from before a price jump, returns their feed and their age.
-pub(super) fn outdated_feed(now: &Now, result: &Answer) -> Option<(u8, Span)> {
+pub(crate) fn outdated_feed(now: &Now, result: &Answer) -> Option<(u8, Span)> {
     let history = now.world.history();
     result.reads.iter().find_map(|read| {
         let latest = history.version(read.source, u32::MAX);

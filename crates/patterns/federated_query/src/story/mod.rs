@@ -10,10 +10,10 @@ mod chapter_texts;
 mod ending;
 mod fallbacks;
 mod formats;
-mod market;
+pub(super) mod market;
 mod planning;
 mod questions;
-mod results;
+pub(super) mod results;
 
 pub(super) use questions::ALTERNATE_ANSWERS;
 
@@ -176,7 +176,7 @@ fn note<'m, T>(now: &Now<'m>, select: impl Fn(NodeId, &'m Note) -> Option<T>) ->
 }
 
 /// Returns the result that the engine computed in this event.
-fn computed_result<'m>(now: &Now<'m>) -> Option<&'m Answer> {
+pub(super) fn computed_result<'m>(now: &Now<'m>) -> Option<&'m Answer> {
     note(now, |_, note| match note {
         Note::Answered { answer } => Some(&**answer),
         _ => None,
@@ -184,7 +184,7 @@ fn computed_result<'m>(now: &Now<'m>) -> Option<&'m Answer> {
 }
 
 /// Returns the result that the manager received in this event.
-fn received_result<'m>(now: &Now<'m>) -> Option<&'m Answer> {
+pub(super) fn received_result<'m>(now: &Now<'m>) -> Option<&'m Answer> {
     note(now, |_, note| match note {
         Note::Received { answer, .. } => Some(&**answer),
         _ => None,

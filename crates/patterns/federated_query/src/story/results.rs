@@ -50,7 +50,7 @@ pub(super) fn result(now: &Now) -> Option<String> {
 }
 
 /// Returns the sum of a result's sub-query latencies, and the time that the engine actually waited.
-pub(super) fn wait_times(now: &Now, result: &Answer) -> Option<(Span, Span)> {
+pub(crate) fn wait_times(now: &Now, result: &Answer) -> Option<(Span, Span)> {
     let last: Option<&FinishedQuery> = now.world.node(ENGINE).engine()?.last.as_deref();
     let FinishedQuery { running, .. } = last.filter(|it| it.answer.number == result.number)?;
     // A sub-query whose rows never arrived counts as lasting until the result was computed.

@@ -2,6 +2,9 @@
 //! still compiles. The project itself does not use these aliases.
 
 mod methods;
+mod predictions;
+
+pub(crate) use predictions::with_predictions;
 
 use super::Lease;
 use super::client::Client;

@@ -1,7 +1,11 @@
 //! Provides the paths and names from earlier releases, so that old code still works. The project
-//! itself uses only the new paths and names.
+//! itself uses only the new paths and names, and the conversions of `directed_reading.rs`.
 
+mod directed_reading;
 mod methods;
+mod predictions;
+
+pub(crate) use predictions::with_predictions;
 
 pub use super::timings as figures;
 

@@ -1,7 +1,7 @@
 //! The action bar of Raft's free play, and the counterparts of its actions under other settings.
 
 use super::{LEADER, NEIGHBOR, has_room_for_two, neighbor, reading, running_sensor};
-use crate::directed_reading::SEPARATOR;
+use crate::commands::SEPARATOR;
 use crate::lesson::{Arg, Shot};
 use crate::live::{Act, Button, Style, Target, split_off};
 use crate::run_end::connected;

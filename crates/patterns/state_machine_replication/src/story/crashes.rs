@@ -145,7 +145,7 @@ pub(super) fn crash_outcome(now: &Now<'_>) -> Option<&'static str> {
 }
 
 /// Returns the node that has just been elected, and its term.
-pub(super) fn elected(now: &Now<'_>) -> Option<(NodeId, u32)> {
+pub(crate) fn elected(now: &Now<'_>) -> Option<(NodeId, u32)> {
     now.notes().find_map(|(who, note)| match note {
         Note::Leads { term } => Some((who, *term)),
         _ => None,
@@ -153,7 +153,7 @@ pub(super) fn elected(now: &Now<'_>) -> Option<(NodeId, u32)> {
 }
 
 /// Whether this node's log contains every committed entry.
-fn has_all_committed(now: &Now<'_>, who: NodeId) -> bool {
+pub(crate) fn has_all_committed(now: &Now<'_>, who: NodeId) -> bool {
     let Some(log) = now.world.node(who).server().map(|server| &server.log) else { return false };
     let has =
         |(index, entry): (u32, &Entry)| index <= log.base().index || log.get(index) == Some(entry);
@@ -251,7 +251,7 @@ fn restart(now: &Now<'_>) -> Option<String> {
 
 /// Returns a follower's last applied index, if it has caught up after a crash. It must have missed
 /// messages while it was down, and now have applied as many entries as the leader.
-fn caught_up_index(now: &Now<'_>, who: NodeId) -> Option<u32> {
+pub(crate) fn caught_up_index(now: &Now<'_>, who: NodeId) -> Option<u32> {
     let latest = now.world.history().leading.iter().max_by_key(|(_, term)| **term);
     let (leader, _) = latest.filter(|(leader, _)| **leader != who)?;
     let applied = |id: NodeId| now.world.node(id).server().map(|it| it.applied);

@@ -36,7 +36,7 @@ pub(super) fn failure_parts(raft: &Raft) -> Vec<Beat<Raft>> {
 }
 
 /// Returns the voters in this node's configuration.
-pub(super) fn voters_of(now: &Now<'_>, who: NodeId) -> Option<Voters> {
+pub(crate) fn voters_of(now: &Now<'_>, who: NodeId) -> Option<Voters> {
     now.world.node(who).server().map(|server| now.protocol.voters(server))
 }
 

@@ -81,7 +81,7 @@ fn appends(now: &Now<'_>) -> Option<String> {
 
 /// Returns the number of voters that the leader knows to have entry `index` on disk, including
 /// itself.
-pub(super) fn known_replicas(now: &Now<'_>, leader: NodeId, index: u32) -> Option<usize> {
+pub(crate) fn known_replicas(now: &Now<'_>, leader: NodeId, index: u32) -> Option<usize> {
     let server = now.world.node(leader).server()?;
     let peers = &server.lead()?.peers;
     let has = |id: &NodeId| {

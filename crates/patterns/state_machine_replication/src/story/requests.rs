@@ -62,7 +62,7 @@ pub(super) fn alert(now: &Now<'_>) -> Option<String> {
 
 /// If an alert has just been answered, returns the running nodes that have applied it and the total
 /// number of running nodes.
-pub(super) fn applied_by(now: &Now<'_>) -> Option<(Vec<NodeId>, usize)> {
+pub(crate) fn applied_by(now: &Now<'_>) -> Option<(Vec<NodeId>, usize)> {
     let (sensor, number) = now.notes().find_map(|(who, note)| match note {
         Note::Answered { op, ask: Action::Alert, .. } => Some((who, op.number)),
         _ => None,

@@ -1,5 +1,6 @@
 //! Text for commands: button labels, argument labels, captions and error messages.
 
+use crate::client::Order;
 use crate::machine::{Action, Quantity};
 use crate::message::Command;
 
@@ -29,7 +30,7 @@ pub fn no_addressee(code: &str) -> String {
 
 /// Describes a command to `who` as a sentence.
 pub fn command_caption(who: &str, command: &Command) -> String {
-    if let Some((reading, to)) = command.directed() {
+    if let Some(Order { action: reading, to: Some(to) }) = command.order() {
         let measures = command_caption(who, &Command::Ask(reading));
         return format!("{measures} It will ask {} first.", super::node(to));
     }

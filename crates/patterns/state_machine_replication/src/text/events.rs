@@ -4,6 +4,7 @@
 
 use super::names::{self, nodes};
 use super::{entries, letter, letters, node};
+use crate::client::Order;
 use crate::kit::words::{listed, pluralize};
 use crate::machine::{Action, Occurrence, Status};
 use crate::message::{ChangeStatus, Command, Item, Message, Note, Source, Timer, Why};
@@ -199,7 +200,7 @@ impl fmt::Display for Timer {
 
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some((reading, to)) = self.directed() {
+        if let Some(Order { action: reading, to: Some(to) }) = self.order() {
             return write!(f, "{reading}, for {}", node(to));
         }
         match self {

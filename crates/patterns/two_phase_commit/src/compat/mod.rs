@@ -2,6 +2,9 @@
 //! they must keep working. The project itself does not use the aliases.
 
 mod methods;
+mod predictions;
+
+pub(crate) use predictions::with_predictions;
 
 pub use super::abort_reasons as grounds;
 

@@ -109,7 +109,7 @@ pub(super) fn yes(now: &Now) -> Option<String> {
 }
 
 /// Returns the transaction whose last yes vote has just reached the coordinator.
-pub(super) fn last_yes(now: &Now) -> Option<Tx> {
+pub(crate) fn last_yes(now: &Now) -> Option<Tx> {
     let (_, to, message) = now.arrived()?;
     let Message::Yes { tx, .. } = message else { return None };
     now.world.node(to).coordinator()?.deals.get(tx)?.all_yes().then_some(*tx)
@@ -151,7 +151,7 @@ pub(super) fn commit_point(now: &Now) -> Option<String> {
 
 /// If the coordinator crashed in this step and its disk still finished writing COMMIT, returns the
 /// transaction that is thereby committed.
-fn committed_during_crash(now: &Now) -> Option<Tx> {
+pub(crate) fn committed_during_crash(now: &Now) -> Option<Tx> {
     crashed(now).filter(|who| *who == COORDINATOR)?;
     let mut all = now.world.history().transactions();
     let is_unannounced = |(tx, tx_history): &(Tx, &TxHistory)| {

@@ -2,6 +2,9 @@
 //! paths and names.
 
 mod methods;
+mod predictions;
+
+pub(crate) use predictions::with_predictions;
 
 /// The former name of `guarantees`, kept for compatibility with the first release.
 #[deprecated(note = "now called `guarantees`")]

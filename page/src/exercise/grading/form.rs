@@ -59,7 +59,8 @@ impl Grading {
                         <p class="row">
                             { file_button(link, Choice::Files) }
                             { file_button(link, Choice::Folder) }
-                            <span class="hint">{ "or drop them on this page" }</span>
+                            <span class="hint">{ "or drop them on this page. On iOS, choosing a \
+                                folder needs version 18.4." }</span>
                         </p>
                         <ul class="row attached">{ attached(link, &inputs.files) }</ul>
                     </div>

@@ -57,7 +57,7 @@ fn a_worksheet_keeps_its_test_in_every_stored_form() {
     let new = Worksheet { items: vec![old.items[0].clone().with_latest_test()], ..old.clone() };
     assert!(!new.items[0].has_first_test() && !work.is_for(&new));
     assert_eq!(Worksheet::from_link(&new.to_link()).unwrap(), new);
-    assert_eq!(Worksheet::from_draft(&new.to_file()).unwrap(), new);
+    assert_eq!(Worksheet::from_file(&new.to_file()).unwrap(), new);
 
     let with_test = |test| Worksheet::from_file(&new.to_file().replace("test=2", test));
     assert!(work.is_for(&with_test("test=1").unwrap()));

@@ -15,7 +15,7 @@ use challenges::check::Version;
 use patternscope::link::Link;
 use patternscope::session::Session;
 use patternscope::session::code_grading::{challenge_name, hand_in};
-use patternscope::worksheet::{Answer, Kind, Submission, Worksheet};
+use patternscope::worksheet::{Answer, Kind, Sheet, Submission};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -28,7 +28,7 @@ pub struct Props {
 /// The bar. During playback it gets new properties at every event, so it looks up the current item
 /// only when the run changes.
 pub struct Bar {
-    sheet: Option<Worksheet>,
+    sheet: Option<Sheet>,
     /// The worksheet's `href`.
     worksheet_href: String,
     submission: Submission,
@@ -89,7 +89,7 @@ impl Component for Bar {
         }
         // Decide whether the item may have just been finished. Moving the cursor cannot solve an
         // exercise. It can only finish an item that is to be watched to its end.
-        let is_unread = |(sheet, at): (&Worksheet, usize)| {
+        let is_unread = |(sheet, at): (&Sheet, usize)| {
             !sheet.items[at].kind.is_graded() && self.submission.answers[at].is_blank()
         };
         let may_finish = is_new_run || self.sheet.as_ref().zip(self.shown).is_some_and(is_unread);
@@ -224,13 +224,13 @@ impl Bar {
 
     /// Returns the `href` for the item at index `at`. It leads to the worksheet if the item has no
     /// link into the lab, or if it has instructions, which only the worksheet displays.
-    fn target(&self, sheet: &Worksheet, at: usize) -> String {
+    fn target(&self, sheet: &Sheet, at: usize) -> String {
         let link =
             lab_link(sheet, &self.submission, at).filter(|_| sheet.items[at].text.is_empty());
         link.map_or_else(|| self.worksheet_href.clone(), |link| href(&link))
     }
 
-    fn status(&self, sheet: &Worksheet, at: Option<usize>) -> Html {
+    fn status(&self, sheet: &Sheet, at: Option<usize>) -> Html {
         let Some(at) = at else { return html! { <bdi class="name">{ &sheet.title }</bdi> } };
         let item = &sheet.items[at];
         if self.shown.is_none() {

@@ -9,13 +9,13 @@ use super::copy_link::CopyLink;
 use super::student::card_selector;
 use crate::save::save_text;
 use patternscope::exercise::assignment::normalize_id;
-use patternscope::worksheet::{Submission, Worksheet};
+use patternscope::worksheet::{Sheet, Submission};
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub sheet: Rc<Worksheet>,
+    pub sheet: Rc<Sheet>,
     pub submission: Submission,
     /// Asks the student for a valid ID.
     pub need_id: Callback<()>,
@@ -76,7 +76,7 @@ pub fn HandIn(Props { sheet, submission, need_id, clear }: &Props) -> Html {
     }
 }
 
-fn unanswered_items(sheet: &Worksheet, submission: &Submission) -> Html {
+fn unanswered_items(sheet: &Sheet, submission: &Submission) -> Html {
     let unanswered: Vec<usize> =
         (0..sheet.items.len()).filter(|at| !submission.has_answered(sheet, *at)).collect();
     if unanswered.is_empty() {

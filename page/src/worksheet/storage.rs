@@ -5,7 +5,7 @@
 //! that case, [`is_failing`] returns `true`, and the views show a warning.
 
 use crate::browser::window;
-use patternscope::worksheet::{Submission, Worksheet};
+use patternscope::worksheet::{Sheet, Submission};
 use std::cell::RefCell;
 use web_sys::Storage;
 
@@ -109,17 +109,17 @@ pub fn is_failing() -> bool {
 }
 
 /// Returns the builder's worksheet.
-pub fn draft() -> Worksheet {
-    Slot::Draft.get().and_then(|file| Worksheet::from_draft(&file).ok()).unwrap_or_default()
+pub fn draft() -> Sheet {
+    Slot::Draft.get().and_then(|file| Sheet::from_draft(&file).ok()).unwrap_or_default()
 }
 
 /// Returns the worksheet with this fingerprint, if it has been opened in this browser.
-pub fn sheet(fingerprint: &str) -> Option<Worksheet> {
-    Worksheet::from_link(&Slot::Sheet(fingerprint).get()?).ok()
+pub fn sheet(fingerprint: &str) -> Option<Sheet> {
+    Sheet::from_link(&Slot::Sheet(fingerprint).get()?).ok()
 }
 
 /// Returns the student's saved submission for `sheet`.
-pub fn submission(sheet: &Worksheet) -> Submission {
+pub fn submission(sheet: &Sheet) -> Submission {
     let saved = Slot::Answers(&sheet.fingerprint()).get();
     let saved = saved.and_then(|link| Submission::from_draft(&link).ok());
     saved.filter(|work| work.is_for(sheet)).unwrap_or_else(|| Submission::new(sheet))
@@ -127,7 +127,7 @@ pub fn submission(sheet: &Worksheet) -> Submission {
 
 /// Applies `change` to the saved submission. It is reloaded from storage first, because another tab
 /// may have added answers.
-pub fn edit_submission(sheet: &Worksheet, change: impl FnOnce(&mut Submission)) {
+pub fn edit_submission(sheet: &Sheet, change: impl FnOnce(&mut Submission)) {
     let mut edited = submission(sheet);
     change(&mut edited);
     Slot::Answers(&edited.worksheet).set(&edited.to_link());
@@ -135,7 +135,7 @@ pub fn edit_submission(sheet: &Worksheet, change: impl FnOnce(&mut Submission)) 
 
 /// Makes `sheet` the active worksheet, which the bar above the lab shows. `item` is the index of
 /// the current item.
-pub fn activate(sheet: &Worksheet, item: Option<usize>) {
+pub fn activate(sheet: &Sheet, item: Option<usize>) {
     let fingerprint = sheet.fingerprint();
     Slot::Sheet(&fingerprint).set(&sheet.to_link());
     super::students::publish(sheet);

@@ -17,7 +17,7 @@ use patternscope::link::Link;
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::session::code_grading::challenge_name;
 use patternscope::worksheet::limits::TEXT_MAX;
-use patternscope::worksheet::{ASSESSED_NOTICE, Answer, Item, Kind, NAME, Submission, Worksheet};
+use patternscope::worksheet::{Answer, Item, Kind, NAME, Sheet, Submission};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -28,7 +28,7 @@ const ID_PAUSE_MS: u32 = 800;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub sheet: Rc<Worksheet>,
+    pub sheet: Rc<Sheet>,
 }
 
 pub enum Msg {
@@ -74,7 +74,7 @@ pub struct Student {
 
 /// Returns the link that opens the item at index `at`, or the student's solution or attempt.
 /// Returns `None` for a question, and for a per-student exercise until the student ID is valid.
-pub fn lab_link(sheet: &Worksheet, submission: &Submission, at: usize) -> Option<Link> {
+pub fn lab_link(sheet: &Sheet, submission: &Submission, at: usize) -> Option<Link> {
     let item = sheet.items.get(at)?;
     match &submission.answers[at] {
         Answer::Solution(link) if submission.has_answered(sheet, at) => Some((**link).clone()),
@@ -89,7 +89,7 @@ pub fn lab_link(sheet: &Worksheet, submission: &Submission, at: usize) -> Option
 }
 
 /// Returns the number of items that have an answer.
-pub fn answered_count(sheet: &Worksheet, submission: &Submission) -> usize {
+pub fn answered_count(sheet: &Sheet, submission: &Submission) -> usize {
     (0..sheet.items.len()).filter(|at| submission.has_answered(sheet, *at)).count()
 }
 
@@ -198,9 +198,10 @@ impl Component for Student {
                         </a></p>
                 }
                 <h1 dir="auto">{ &sheet.title }</h1>
-                { user_text(sheet.own_intro()) }
+                { user_text(&sheet.intro) }
                 if sheet.is_assessed() {
-                    <p class="notice assessed" data-test="assessed">{ ASSESSED_NOTICE }</p>
+                    <p class="notice assessed" data-test="assessed">{ "This worksheet is assessed, \
+                        so its exercises and challenges give no hints or explanations." }</p>
                 }
                 { storage_warning("Hand in before you close this tab.") }
                 { self.identity(ctx) }
@@ -237,7 +238,7 @@ impl Student {
     }
 
     /// Shows the work that was put aside under the entered ID, if there is any.
-    fn bring_back(&mut self, sheet: &Worksheet) {
+    fn bring_back(&mut self, sheet: &Sheet) {
         if students::bring_back(sheet).is_some() {
             self.show_saved(sheet);
             (self.previous, self.is_copied) = (None, false);
@@ -245,7 +246,7 @@ impl Student {
     }
 
     /// Shows the saved work, and leaves the ID as it was typed.
-    fn show_saved(&mut self, sheet: &Worksheet) {
+    fn show_saved(&mut self, sheet: &Sheet) {
         let student = std::mem::take(&mut self.submission.student);
         self.submission = Submission { student, ..storage::submission(sheet) };
         self.has_owner = true;

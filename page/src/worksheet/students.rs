@@ -11,14 +11,14 @@ use patternscope::exercise::assignment::normalize_id;
 use patternscope::link::spelling::nearest;
 use patternscope::session::code_grading::challenge_name;
 use patternscope::session::progress::{Attempt, Progress};
-use patternscope::worksheet::{Answer, NAME, Submission, Worksheet};
+use patternscope::worksheet::{Answer, NAME, Sheet, Submission};
 
 fn new_token() -> String {
     ((js_sys::Math::random() * 1e15) as u64).to_string()
 }
 
 /// Returns the current student's token.
-fn token(sheet: &Worksheet) -> String {
+fn token(sheet: &Sheet) -> String {
     let fingerprint = sheet.fingerprint();
     Slot::Token(&fingerprint).get().unwrap_or_else(|| {
         let token = new_token();
@@ -30,7 +30,7 @@ fn token(sheet: &Worksheet) -> String {
 
 /// Version 0.4.0 kept a worksheet's code as practice drafts. Copies those from which the answers
 /// came, and lists them for [`withdraw_drafts`].
-fn inherit_drafts(sheet: &Worksheet, token: &str) {
+fn inherit_drafts(sheet: &Sheet, token: &str) {
     let (practice, mut copied) = (progress_of(""), Progress::default());
     let draft_of = |answer: &Answer| {
         let Answer::Solution(link) = answer else { return None };
@@ -55,7 +55,7 @@ fn withdraw_drafts(token: &str) {
 }
 
 /// Stores what `owner.rs` has to know about `sheet` and its current student.
-pub fn publish(sheet: &Worksheet) {
+pub fn publish(sheet: &Sheet) {
     token(sheet);
     let Submission { worksheet, student, .. } = submission(sheet);
     let mut tasks = String::from(if sheet.is_assessed() { ASSESSED } else { NAME });
@@ -67,12 +67,12 @@ pub fn publish(sheet: &Worksheet) {
 }
 
 /// Whether the current student has answered or written anything.
-pub fn has_work(sheet: &Worksheet) -> bool {
+pub fn has_work(sheet: &Sheet) -> bool {
     submission(sheet).answers.iter().any(|answer| !answer.is_blank())
         || text_of(&format!("-{}", token(sheet))).is_some()
 }
 
-fn make_current(sheet: &Worksheet, token: &str, work: &Submission) {
+fn make_current(sheet: &Sheet, token: &str, work: &Submission) {
     // Other tabs react to the token at once, so it changes last.
     Slot::Answers(&work.worksheet).set(&work.to_link());
     Slot::Token(&work.worksheet).set(token);
@@ -80,7 +80,7 @@ fn make_current(sheet: &Worksheet, token: &str, work: &Submission) {
 }
 
 /// Puts the current student's work aside, and starts with no ID and no answers.
-pub fn put_aside(sheet: &Worksheet) {
+pub fn put_aside(sheet: &Sheet) {
     let (token, work) = (token(sheet), submission(sheet));
     let others = Slot::Aside(&work.worksheet).get().unwrap_or_default();
     Slot::Aside(&work.worksheet).set(&format!("{token} {}\n{others}", work.to_link()));
@@ -89,7 +89,7 @@ pub fn put_aside(sheet: &Worksheet) {
 }
 
 /// Returns the line of [`Slot::Aside`] for `id`, with its token and its answers.
-fn find<'a>(sheet: &Worksheet, all: &'a str, id: &str) -> Option<(&'a str, &'a str, Submission)> {
+fn find<'a>(sheet: &Sheet, all: &'a str, id: &str) -> Option<(&'a str, &'a str, Submission)> {
     let (id, current) = (normalize_id(id).ok()?, token(sheet));
     all.lines().find_map(|line| {
         let (token, link) = line.split_once(' ').filter(|(token, _)| *token != current)?;
@@ -118,7 +118,7 @@ pub fn may_be_same(before: &Submission, now: &Submission) -> bool {
 
 /// Fills the gaps in the current work with a copy of the work that was put aside under `id`. The
 /// original stays, because it may be a classmate's.
-pub fn copy_from(sheet: &Worksheet, id: &str) -> Option<()> {
+pub fn copy_from(sheet: &Sheet, id: &str) -> Option<()> {
     let all = Slot::Aside(&sheet.fingerprint()).get()?;
     let (_, other, old) = find(sheet, &all, id)?;
     let progress = progress_of(&format!("-{other}"));
@@ -136,7 +136,7 @@ pub fn copy_from(sheet: &Worksheet, id: &str) -> Option<()> {
 
 /// Brings back the work that was put aside under the ID that is entered now, if there is any. Any
 /// current answers fill its gaps.
-pub fn bring_back(sheet: &Worksheet) -> Option<()> {
+pub fn bring_back(sheet: &Sheet) -> Option<()> {
     let (fingerprint, current) = (sheet.fingerprint(), token(sheet));
     let all = Slot::Aside(&fingerprint).get()?;
     let Submission { student, name, answers, .. } = submission(sheet);
@@ -162,7 +162,7 @@ fn erase(token: &str) {
 }
 
 /// Deletes the current student's ID, name, answers and all other work on `sheet`.
-pub fn delete(sheet: &Worksheet) {
+pub fn delete(sheet: &Sheet) {
     erase(&token(sheet));
     make_current(sheet, &new_token(), &Submission::new(sheet));
     crate::app::forget_work();

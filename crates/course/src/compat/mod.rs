@@ -2,3 +2,4 @@
 
 mod methods;
 pub mod renamed;
+mod worksheet;

@@ -32,6 +32,7 @@ mod file;
 mod item;
 pub mod limits;
 mod link_format;
+mod sheet;
 mod submission;
 mod validation;
 
@@ -39,15 +40,12 @@ use crate::run::digest::{CHAIN_START, chain};
 
 pub use item::{Item, Kind};
 pub use limits::Problem;
+#[doc(hidden)]
+pub use sheet::Sheet;
 pub use submission::{Answer, Submission};
 
 /// The name of the worksheet page in links.
 pub const NAME: &str = "worksheet";
-
-/// The first line of the [introduction](Worksheet::intro) of an assessed worksheet.
-#[doc(hidden)]
-pub const ASSESSED_NOTICE: &str =
-    "This worksheet is assessed, so its exercises and challenges give no hints or explanations.";
 
 /// The version of the file and link formats.
 const VERSION: u32 = 1;
@@ -67,36 +65,9 @@ pub struct Worksheet {
 }
 
 impl Worksheet {
-    /// Parses a worksheet's link, or a text that contains it, and checks it against the [`limits`].
-    pub fn from_link(text: &str) -> Result<Worksheet, String> {
-        link_format::read_worksheet(text)?.checked()
-    }
-
-    /// Returns the students' link, `/worksheet?v=1&…`, which never contains an answer key.
-    pub fn to_link(&self) -> String {
-        link_format::write_worksheet(&self.without_keys())
-    }
-
     /// Whether `text` contains the start of a worksheet's link.
     pub fn is_link(text: &str) -> bool {
         link_format::starts_with_field(text, link_format::WORKSHEET)
-    }
-
-    /// Parses a worksheet's file, and checks it against the [`limits`].
-    pub fn from_file(text: &str) -> Result<Worksheet, String> {
-        limits::check_file_size(text.len())?;
-        Worksheet::from_draft(text)?.checked()
-    }
-
-    /// Parses a file that may be unfinished or over the limits, so that it can be edited.
-    #[doc(hidden)]
-    pub fn from_draft(text: &str) -> Result<Worksheet, String> {
-        file::read(text)
-    }
-
-    /// Returns the text of the lecturer's file, which contains the answer keys.
-    pub fn to_file(&self) -> String {
-        file::write(self)
     }
 
     /// Whether `text` starts like a worksheet's file.
@@ -110,39 +81,6 @@ impl Worksheet {
         Worksheet { items: self.items.iter().map(Item::without_key).collect(), ..self.clone() }
     }
 
-    /// Whether the lab withholds hints and explanations from the students.
-    #[doc(hidden)]
-    pub fn is_assessed(&self) -> bool {
-        self.intro.split('\n').next() == Some(ASSESSED_NOTICE)
-    }
-
-    /// Returns the introduction as the lecturer wrote it.
-    #[doc(hidden)]
-    pub fn own_intro(&self) -> &str {
-        match self.intro.split_once('\n') {
-            _ if !self.is_assessed() => &self.intro,
-            lines => lines.map_or("", |(_, own)| own),
-        }
-    }
-
-    /// Replaces the lecturer's part of the introduction.
-    #[doc(hidden)]
-    pub fn set_own_intro(&mut self, text: &str) {
-        self.intro = match text {
-            _ if !self.is_assessed() => text.to_string(),
-            "" => ASSESSED_NOTICE.to_string(),
-            _ => format!("{ASSESSED_NOTICE}\n{text}"),
-        };
-    }
-
-    /// Makes the worksheet assessed if it is not, and the other way around.
-    #[doc(hidden)]
-    pub fn toggle_assessed(&mut self) {
-        let own = self.own_intro().to_string();
-        self.intro = if self.is_assessed() { "" } else { ASSESSED_NOTICE }.to_string();
-        self.set_own_intro(&own);
-    }
-
     /// Returns the sum of the items' points.
     pub fn points(&self) -> u32 {
         self.items.iter().fold(0, |sum, item| sum.saturating_add(item.points))
@@ -154,13 +92,6 @@ impl Worksheet {
     pub fn fingerprint(&self) -> String {
         let asked = self.items.iter().flat_map(Item::identity);
         short_hash(std::iter::once(fields::clean(&self.title)).chain(asked))
-    }
-
-    fn checked(self) -> Result<Worksheet, String> {
-        match self.problems().first() {
-            Some(problem) => Err(problem.to_string()),
-            None => Ok(self),
-        }
     }
 }
 

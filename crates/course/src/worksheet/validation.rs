@@ -6,7 +6,7 @@ use super::fields::{clean, excerpt, link_text};
 use super::limits::{
     self, ITEMS_MAX, LINK_MAX, OPTION_MAX, OPTIONS_MAX, POINTS_MAX, TEXT_MAX, TITLE_MAX, too_large,
 };
-use super::{Item, Kind, Worksheet};
+use super::{Item, Kind, Sheet};
 use crate::catalog::Catalog;
 use crate::challenge;
 use crate::exercise::assignment::DEFAULT_ID_LABEL;
@@ -62,9 +62,8 @@ fn too_long(what: &str, text: &str, max: usize) -> Option<Problem> {
     limits::too_long(what, text, max).map(Problem::new)
 }
 
-impl Worksheet {
+impl Sheet {
     /// Returns the name of the ID field in messages, using the lecturer's label if there is one.
-    #[doc(hidden)]
     pub fn id_label_in_messages(&self) -> String {
         match self.id_label.as_str() {
             "" => DEFAULT_ID_LABEL.to_string(),
@@ -79,7 +78,7 @@ impl Worksheet {
         let whole = [
             missing("the title", &self.title),
             too_long("the title", &self.title, TITLE_MAX),
-            too_long("the introduction", self.own_intro(), TEXT_MAX),
+            too_long("the introduction", &self.intro, TEXT_MAX),
             too_long("the label of the ID field", &self.id_label, TITLE_MAX),
             (count == 0).then(|| Problem::new("the worksheet has no items".to_string())),
             (count > ITEMS_MAX)

@@ -15,7 +15,7 @@ use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::worksheet::limits::ITEMS_MAX;
-use patternscope::worksheet::{Item, Kind, Problem, Worksheet};
+use patternscope::worksheet::{Item, Kind, Problem, Sheet};
 use yew::prelude::*;
 
 pub enum Msg {
@@ -31,7 +31,7 @@ pub enum Msg {
     Move(usize, usize),
     Remove(usize),
     /// Replace the draft with this worksheet, and show this status message.
-    Replace(Worksheet, String),
+    Replace(Sheet, String),
     /// Swap the draft with the previous one.
     Undo,
     /// The lecturer is handing the worksheet out, or trying to.
@@ -42,7 +42,7 @@ pub enum Msg {
 
 /// The builder.
 pub struct Builder {
-    sheet: Worksheet,
+    sheet: Sheet,
     /// The catalog that lists every exercise without loading an engine.
     listing: Catalog,
     /// The item whose form is open.
@@ -80,7 +80,7 @@ impl Component for Builder {
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Title(text) => self.sheet.title = text,
-            Msg::Intro(text) => self.sheet.set_own_intro(&text),
+            Msg::Intro(text) => self.sheet.intro = text,
             Msg::ToggleAssessed => self.sheet.toggle_assessed(),
             Msg::IdLabel(text) => self.sheet.id_label = text,
             Msg::Add(item) => self.add(item.with_latest_test()),
@@ -126,7 +126,7 @@ impl Component for Builder {
                         <section class="card stack" aria-label="Heading">
                             { text_field("Title", "title", &sheet.title,
                                 &link.callback(Msg::Title)) }
-                            { text_area("Introduction (optional)", "intro", sheet.own_intro(),
+                            { text_area("Introduction (optional)", "intro", &sheet.intro,
                                 &link.callback(Msg::Intro)) }
                             { text_field("Ask students for (optional)", "id-label", &sheet.id_label,
                                 &link.callback(Msg::IdLabel)) }
@@ -226,7 +226,7 @@ impl Builder {
         self.focus = Some(next.map_or("#items".to_string(), |at| item::selector(at, "toggle")));
     }
 
-    fn replace(&mut self, sheet: Worksheet, status: String) {
+    fn replace(&mut self, sheet: Sheet, status: String) {
         self.focus = Some("#items".to_string());
         if sheet.to_link() == self.sheet.to_link() && sheet == sheet.without_keys() {
             // The lecturer opened the students' link to this same draft. Keep the draft, because
@@ -241,7 +241,7 @@ impl Builder {
     }
 
     fn undo(&mut self) {
-        let previous = Slot::PreviousDraft.get().and_then(|it| Worksheet::from_draft(&it).ok());
+        let previous = Slot::PreviousDraft.get().and_then(|it| Sheet::from_draft(&it).ok());
         let Some(previous) = previous else { return };
         Slot::PreviousDraft.set("");
         self.back_up();
@@ -252,7 +252,7 @@ impl Builder {
 
     /// Backs up the draft for undo, before a change that discards text. Also closes the open form.
     fn back_up(&mut self) {
-        if self.sheet != Worksheet::default() {
+        if self.sheet != Sheet::default() {
             Slot::PreviousDraft.set(&self.sheet.to_file());
         }
         self.expanded = None;

@@ -12,7 +12,7 @@ mod failures;
 pub(super) mod no_vote;
 mod questions;
 mod three_phase;
-mod transfer;
+pub(super) mod transfer;
 mod variants;
 
 use super::algorithm::{Line, switched_off};
@@ -167,7 +167,7 @@ pub(super) fn find_note<'m, T>(
 }
 
 /// Returns the node whose forced write completed in this step, and the records that became durable.
-fn forced(now: &Now) -> Option<(NodeId, Vec<Record>)> {
+pub(super) fn forced(now: &Now) -> Option<(NodeId, Vec<Record>)> {
     let Some(Event::Forced { node, token }) = &now.step.event else { return None };
     if now.step.applied.outcome != Outcome::Done {
         return None;
@@ -190,7 +190,7 @@ fn names<'m>(now: &Now<'m>) -> text::Names<'m> {
     text::Names::Words(now.protocol, now.world.history())
 }
 
-fn tx_history<'m>(now: &Now<'m>, tx: Tx) -> Option<&'m TxHistory> {
+pub(super) fn tx_history<'m>(now: &Now<'m>, tx: Tx) -> Option<&'m TxHistory> {
     now.world.history().transaction(tx)
 }
 
@@ -203,7 +203,7 @@ fn has_sent_yes(now: &Now, who: NodeId, tx: Tx) -> bool {
 }
 
 /// Returns the participants that have prepared a transaction and do not know the decision.
-fn in_doubt(now: &Now) -> Vec<NodeId> {
+pub(super) fn in_doubt(now: &Now) -> Vec<NodeId> {
     let is_waiting = |id: &NodeId| {
         bank_state(now.protocol, now.world, *id).held.values().any(PreparedTx::is_in_doubt)
     };

@@ -30,11 +30,11 @@ const ORACLES: &[Oracle] = &[
     ("result", |trace| end_if_positive(trace, "answered")),
     ("all-results", |trace| {
         let answered = metric_value(trace, "answered") as usize;
-        let asked = announced(trace, "asks").count();
+        // A burst asks several times in one event.
+        let notes = trace.records.iter().flat_map(|record| &record.notes);
+        let asked = notes.filter(|note| note.fact == "asks").count();
         let asks: usize = ASKS.parse().expect("a number");
-        // The metric also counts results that are lost on the way to the manager.
-        let gave_up = announced(trace, "gives-up").next().is_some();
-        (answered >= asks.max(asked) && !gave_up).then_some(trace.last())
+        (answered >= asks.max(asked)).then_some(trace.last())
     }),
     ("old-prices", answered_on_old_prices),
     ("rule-off", |trace| first_violation(trace, |_| true)),

@@ -5,6 +5,7 @@ use patternscope::fault_search::{RUNS, Search};
 use patternscope::lesson::{Kind, Param, Value, Values};
 use patternscope::link::Link;
 use patternscope::patterns::{catalog, trade_offs};
+use patternscope::run::fault_kinds::FaultKind;
 use patternscope::session::{Action, Session};
 
 fn open(link: Link) -> Session {
@@ -107,6 +108,32 @@ fn a_change_at_a_question_does_not_answer_it() {
             }
         }
     }
+}
+
+#[test]
+fn only_a_sentence_that_is_declared_spoiler_free_is_shown_at_a_question() {
+    let waiting = |link: &str, name: &'static str, text: &str| -> Vec<bool> {
+        let start = open(Link::parse(link));
+        let asked = start.trace.beats.iter().filter(|part| part.predict.is_some());
+        let event = asked.filter_map(|part| part.at).min().unwrap();
+        let next = set(&start.update(&catalog(), Action::Go(event)), name, text);
+        let claims = next.changed_pair(trade_offs(&next.link.pattern)).unwrap().claims();
+        let without_runs = claims.iter().filter(|claim| claim.shown.is_none());
+        without_runs.map(|claim| claim.answers_question_of(&next)).collect()
+    };
+    assert_eq!(waiting("lease?seed=2&fencing=on", "fencing", "off"), [false]);
+    assert_eq!(waiting("quorum?seed=2", "r", "4"), [true]);
+}
+
+#[test]
+fn a_fault_has_its_kind_whatever_its_caption_says() {
+    use FaultKind::{Crash, Cut, Duplicate, Repair, Restart, Split};
+    let acts = "1ms.crash.E~2ms.restart.E~3ms.split.E~4ms.heal~5ms.cut.D-E~\
+                6ms.write.A.latex~7ms.dup.A-B.1";
+    let trace = open(Link::parse(&format!("quorum?skip=all&latency=constant&do={acts}"))).trace;
+    assert_eq!(trace.complaints, []);
+    let kinds: Vec<_> = (0..=trace.last()).filter_map(|event| trace.fault_kind(event)).collect();
+    assert_eq!(kinds, [Crash, Restart, Split, Repair, Cut, Duplicate]);
 }
 
 #[test]

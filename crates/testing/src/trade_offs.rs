@@ -5,7 +5,7 @@ use lesson::draw::Room;
 use lesson::lesson::{AnyLesson, Kind, Param, Value, Values, setting_change};
 use lesson::link::Link;
 use session::trade_offs::{
-    Claim, Demonstration, Measurements, Pair, Role, Setting, Sheet, Source, TradeOffs,
+    Basis, Claim, Demonstration, Measurements, Pair, Role, Setting, Sheet, Source, TradeOffs,
 };
 
 /// Maximum number of words of a gain or a price. With its labels, the card has at most 45.
@@ -194,16 +194,17 @@ fn spread(param: &Param, values: &Values) -> Vec<String> {
 /// Reports a missing row, and a gain or price that the pattern neither shows nor explains.
 fn gaps(pair: &Pair, setting: &Setting) -> Vec<String> {
     let claims = pair.claims();
-    let is_general = |claim: &&Claim| claim.text == "Nothing that a run shows.";
+    let is_missing = |claim: &&Claim| claim.basis == Basis::Missing;
     let mut gaps: Vec<_> =
-        claims.iter().filter(is_general).map(|it| format!("no {:?}", it.role)).collect();
+        claims.iter().filter(is_missing).map(|it| format!("no {:?}", it.role)).collect();
     if claims.len() != if setting.is_input { 1 } else { 2 } {
         gaps.push("a row is missing".to_string());
     }
     gaps
 }
 
-/// Checks each sentence against the recorded runs that **Show me** plays.
+/// Checks each sentence against the recorded runs that **Show me** plays. It takes an effect's
+/// direction and wording as declared, which `tests/runs/trade_offs/meanings.rs` checks.
 pub fn claim_faults(pair: &Pair) -> Vec<String> {
     let mut faults = Vec::new();
     for claim in pair.claims() {
@@ -212,6 +213,13 @@ pub fn claim_faults(pair: &Pair) -> Vec<String> {
         };
         check(claim.text.split_whitespace().count() <= WORDS_MAX, "too long");
         check(is_sentence(&claim.text), "not a sentence");
+        if matches!(claim.basis, Basis::Declared { .. }) {
+            let declared = pair.effects().find_map(|(_, effects)| match claim.role {
+                Role::Gain | Role::Effect => effects.gain,
+                Role::Price => effects.price,
+            });
+            check(declared.as_ref() == Some(&claim.text), "declared for the other row");
+        }
         let Some((_, effect)) = &claim.shown else { continue };
         let Some(Demonstration { title, sides, is_same_script, stop, .. }) =
             pair.demonstration(&claim)
@@ -233,6 +241,8 @@ pub fn claim_faults(pair: &Pair) -> Vec<String> {
         let said =
             sentence.as_ref().map(|it| it.replace("{before}", &before).replace("{now}", &now));
         check([role, Role::Effect].contains(&claim.role), "the runs differ the other way");
+        let worse = [role == Role::Gain, role == Role::Price];
+        check(sides.iter().map(|it| it.is_worse).eq(worse), "the other side is marked as worse");
         check(said.as_ref() == Some(&claim.text), "the runs have other figures");
         check(is_same_script || effect.queries[0] != effect.queries[1], "the scripts differ");
         check(sides[0].outcome.text != sides[1].outcome.text, "the outcomes read the same");

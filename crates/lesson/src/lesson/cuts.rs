@@ -21,7 +21,7 @@ pub(crate) fn describe_cut(
     if cut.is_empty() {
         return "the split separates no nodes".to_string();
     }
-    if is_partition(&groups(&cut, cast), &cut) {
+    if splits_network(pairs, cast) {
         let all = all.iter().copied().collect();
         let groups = groups(&all, cast);
         let rest = if is_partition(&groups, &all) { "" } else { ", and earlier cuts remain" };
@@ -41,6 +41,12 @@ pub(crate) fn describe_cut(
     };
     let senders: Vec<String> = from.iter().map(of_sender).collect();
     format!("the connections {} are cut", senders.join("; "))
+}
+
+/// Whether cutting `pairs` partitions the network, as opposed to cutting single connections.
+pub(crate) fn splits_network(pairs: &[(NodeId, NodeId)], cast: &[Actor]) -> bool {
+    let cut = pairs.iter().copied().collect();
+    is_partition(&groups(&cut, cast), &cut)
 }
 
 /// Returns the groups of nodes between which no message can pass in either direction.

@@ -113,6 +113,7 @@ impl ImportedRun {
             countdowns: CountdownHistory::new(nodes),
             corrections: Default::default(),
             symbols: Vec::new(),
+            fault_kinds: Vec::new(),
             imported: Some(imported),
             live: None,
         }

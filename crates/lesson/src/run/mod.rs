@@ -9,6 +9,8 @@ pub mod clocks;
 mod countdowns;
 pub mod cut;
 pub mod digest;
+#[doc(hidden)]
+pub mod fault_kinds;
 pub mod imported;
 mod incremental;
 pub mod intervals;

@@ -304,6 +304,8 @@ pub struct Trace {
     pub(crate) corrections: super::digest::Corrections,
     /// The symbols that the run's badges and flags use.
     pub(crate) symbols: Vec<Symbol>,
+    /// The events that inject a fault or a repair.
+    pub(crate) fault_kinds: Vec<(u32, super::fault_kinds::FaultKind)>,
     pub(crate) stage: Rc<dyn Stage>,
     pub(crate) cache: Cache,
     pub(crate) countdowns: CountdownHistory,

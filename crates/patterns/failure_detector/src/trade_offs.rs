@@ -264,7 +264,7 @@ fn model(change: &Change<'_>) -> Effects {
     // The approximation is not a way to detect crashes sooner, so only its error counts.
     let (silence, is_exact) = (Silence::new(change, "phi"), is(change.now, "model", "normal"));
     let error = (silence.is_raised == is_exact).then(|| false_alarm(change, &silence));
-    let effects = Effects::of(error.map(|it| Effect { averaged: None, ..it }));
+    let effects = Effects::of(error.map(|it| Effect { averaged: None, ..it })).spoiler_free();
     if is_exact {
         (effects.or_gain("Only precision: φ follows the bell curve exactly."))
             .or_price("Only complexity: the exact φ takes a longer formula.")

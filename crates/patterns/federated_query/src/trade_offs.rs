@@ -1,6 +1,7 @@
 //! The trade-offs of each setting of the federated query: the sentences of the card, the runs
 //! that demonstrate them, and the pictures of **All values**.
 
+use super::text::{PARTIAL_FLAG, STALE_FLAG};
 use crate::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting,
     TradeOffs, Unit,
@@ -23,12 +24,12 @@ pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
             absent: "no sale brings less than expected",
         },
         Happening {
-            is_at: |trace, at| has_result(trace, at, "partial"),
+            is_at: |trace, at| has_result(trace, at, PARTIAL_FLAG),
             happens: "a result lacks a source",
             absent: "no result lacks a source",
         },
         Happening {
-            is_at: |trace, at| has_result(trace, at, "stale"),
+            is_at: |trace, at| has_result(trace, at, STALE_FLAG),
             happens: "a complete result is marked stale",
             absent: "no complete result is marked stale",
         },
@@ -167,10 +168,12 @@ fn execution_effects(change: &Change<'_>) -> Effects {
         let text = "Early rows narrow later sub-queries, so sources send **{now}**, not {before}.";
         Effects::of([wait, rows.better(text)])
             .or_gain("Only simplicity: the engine waits for one source at a time.")
+            .spoiler_free()
     } else {
         let text = "Sub-queries use fewer earlier rows, so sources send **{now}**, not {before}.";
         Effects::of([wait, rows.worse(text)])
             .or_price("Only complexity: the engine keeps track of several sources at once.")
+            .spoiler_free()
     }
 }
 
@@ -319,7 +322,7 @@ fn freshness_picture(values: &Values) -> Picture {
         let outage = format!("{QUIET}&do=1500ms.crash.{}1~{asks}", needed_source(values));
         let share = partial().times(1.0 / f64::from(QUERIES));
         let tell = |run: &Played<'_>| {
-            let event = (0..run.end()).find(|at| has_result(run.trace, *at, "partial"));
+            let event = (0..run.end()).find(|at| has_result(run.trace, *at, PARTIAL_FLAG));
             let text = "The replica is too stale, so the result is partial.";
             Outcome::new(event.unwrap_or(run.end()), "partial", text)
         };

@@ -92,9 +92,11 @@ fn keys(change: &Change<'_>) -> Effects {
     if change.now.is_on("keys") {
         Effects::of(all.map(|(effect, text)| effect.better(text)))
             .or_price("Only storage: the service has to save a key with each charge.")
+            .spoiler_free()
     } else {
         Effects::of(all.map(|(effect, text)| effect.worse(text)))
             .or_gain("Only simplicity: the service does not have to save any keys.")
+            .spoiler_free()
     }
 }
 

@@ -276,9 +276,13 @@ fn fencing_effects(change: &Change<'_>) -> Effects {
         .worse("A paused former holder can resume and **overwrite a newer price**.")
         .answering(&["old-token", "old-holder"])]);
     if change.now.is_on("fencing") {
-        effects.or_price("Only complexity: the store must check a token on every write.")
+        effects
+            .or_price("Only complexity: the store must check a token on every write.")
+            .spoiler_free()
     } else {
-        effects.or_gain("Only simplicity: the store accepts prices without checking tokens.")
+        effects
+            .or_gain("Only simplicity: the store accepts prices without checking tokens.")
+            .spoiler_free()
     }
 }
 

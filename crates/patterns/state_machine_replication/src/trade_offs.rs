@@ -337,6 +337,7 @@ fn unreplicated_size_effects(before: u32, now: u32) -> Effects {
         .better("The operator has to ask only **{now}**, not {before}.")
         .worse("The operator has to ask **{now}**, not {before}.")]);
     let text = "Only spare nodes: without replication, nodes never share what they hear.";
+    let effects = effects.spoiler_free();
     if now > before { effects.or_gain(text) } else { effects.or_price(text) }
 }
 

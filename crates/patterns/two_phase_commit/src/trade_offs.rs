@@ -155,16 +155,17 @@ fn protocol(change: &Change<'_>) -> Effects {
     let (effects, words) = (Effects::of(all), change.words("protocol"));
     match words {
         ["basic", "presumed-abort"] => effects
-            .or_price("Only certainty: the coordinator never learns whether its ABORT arrived."),
-        ["presumed-abort", "basic"] => {
-            effects.or_gain("Only certainty: the nodes acknowledge an ABORT, as they do a COMMIT.")
-        }
-        ["basic" | "presumed-abort", "three-phase"] if has_backups(change) => {
-            effects.or_gain("Only fewer machines: the nodes take over without backup coordinators.")
-        }
-        ["three-phase", "basic" | "presumed-abort"] if has_backups(change) => {
-            effects.or_price("Only more machines: it takes backup coordinators to take over.")
-        }
+            .or_price("Only certainty: the coordinator never learns whether its ABORT arrived.")
+            .spoiler_free(),
+        ["presumed-abort", "basic"] => effects
+            .or_gain("Only certainty: the nodes acknowledge an ABORT, as they do a COMMIT.")
+            .spoiler_free(),
+        ["basic" | "presumed-abort", "three-phase"] if has_backups(change) => effects
+            .or_gain("Only fewer machines: the nodes take over without backup coordinators.")
+            .spoiler_free(),
+        ["three-phase", "basic" | "presumed-abort"] if has_backups(change) => effects
+            .or_price("Only more machines: it takes backup coordinators to take over.")
+            .spoiler_free(),
         _ => effects,
     }
 }

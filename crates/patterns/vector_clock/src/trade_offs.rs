@@ -162,9 +162,11 @@ fn merge(change: &Change<'_>) -> Effects {
     });
     match kept {
         [Some(was), None] => Effects::of(all)
-            .or_gain(format!("Only simplicity: servers keep **one total**, not {was}.")),
+            .or_gain(format!("Only simplicity: servers keep **one total**, not {was}."))
+            .spoiler_free(),
         [None, Some(is)] => Effects::of(all)
-            .or_price(format!("Only bookkeeping: servers keep **{is}**, not one total.")),
+            .or_price(format!("Only bookkeeping: servers keep **{is}**, not one total."))
+            .spoiler_free(),
         _ => Effects::of(all),
     }
 }

@@ -3,8 +3,8 @@
 
 use super::sheet::Extent;
 use super::{
-    Assumed, Change, Column, Effect, Effects, Figure, Measurements, Pair, Probe, Sheet, Source,
-    is_valid, with_query,
+    Assumed, Change, Column, Effect, Effects, Figure, Measurements, Pair, Probe, Reading, Sheet,
+    Source, is_valid, with_query,
 };
 use crate::Session;
 use crate::change::{setting_label, value_name};
@@ -23,23 +23,41 @@ pub enum Role {
     Effect,
 }
 
+/// The origin of a row's sentence.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Basis {
+    /// Two runs demonstrate it.
+    Runs,
+    /// The pattern declares it without runs.
+    Declared { is_spoiler_free: bool },
+    /// The learner's other settings cancel the effect.
+    Canceled,
+    /// The pattern neither demonstrates nor declares anything for the role.
+    Missing,
+}
+
 /// A row of the card.
 #[derive(Clone, Debug)]
 pub struct Claim {
     pub role: Role,
     /// The sentence. `**` encloses the words that matter most.
     pub text: String,
+    pub basis: Basis,
     /// The changed setting and its effect, if two runs demonstrate the sentence.
     pub shown: Option<(&'static str, Effect)>,
 }
 
 impl Claim {
+    fn without_runs(role: Role, text: impl Into<String>, basis: Basis) -> Claim {
+        Claim { role, text: text.into(), basis, shown: None }
+    }
+
     /// Whether the sentence could answer the question that `session` shows. A sentence without runs
-    /// declares no questions, so it waits for any, unless it is only about simplicity.
+    /// declares no questions, so it waits for any, unless it is declared spoiler-free.
     pub fn answers_question_of(&self, session: &Session) -> bool {
         let answers = |name: &str| match &self.shown {
             Some((_, effect)) => effect.answers.contains(&name),
-            None => !self.text.starts_with("Only "),
+            None => self.basis != Basis::Declared { is_spoiler_free: true },
         };
         session.withholds_outcome()
             && session.page().question.is_some_and(|it| answers(it.told.name))
@@ -60,12 +78,13 @@ impl Pair {
         let found = self.demonstrated(roles);
         let claim = |role: &Role| {
             let found = found.iter().find(|claim| claim.role == *role).cloned();
-            found.or_else(|| Some(Claim { role: *role, text: self.remark(*role)?, shown: None }))
+            found.or_else(|| self.remark(*role))
         };
         roles.iter().filter_map(claim).collect()
     }
 
-    fn effects(&self) -> impl Iterator<Item = (&'static str, Effects)> {
+    /// Returns what the pattern declares about the change, for each changed setting.
+    pub fn effects(&self) -> impl Iterator<Item = (&'static str, Effects)> {
         let change = Change { before: &self.values[0], now: &self.values[1] };
         let settings = self.names.iter().filter_map(|name| self.declared.setting(name));
         settings.map(move |setting| (setting.name, (setting.effects)(&change)))
@@ -94,7 +113,7 @@ impl Pair {
             let sentence = sentence.filter(|(_, text)| can_fill(text, figures));
             found.extend(sentence.map(|(role, text)| {
                 let text = filled(&text, figures.map(|it| effect.figure.unit.text(it)));
-                Claim { role, text, shown: Some((name, effect)) }
+                Claim { role, text, basis: Basis::Runs, shown: Some((name, effect)) }
             }));
         }
         found
@@ -119,11 +138,14 @@ impl Pair {
         fits.then(|| links.each_ref().map(|link| read(link).map(|value| value * factor)))
     }
 
-    /// Returns the sentence for a role that no run demonstrates.
-    fn remark(&self, role: Role) -> Option<String> {
-        let declared = |(_, it): (_, Effects)| if role == Role::Price { it.price } else { it.gain };
-        if let Some(text) = self.effects().find_map(declared) {
-            return Some(text);
+    /// Returns the row for a role that no run demonstrates.
+    fn remark(&self, role: Role) -> Option<Claim> {
+        let declared = |(_, Effects { gain, price, is_spoiler_free, .. }): (_, Effects)| {
+            let text = if role == Role::Price { price } else { gain };
+            Some(Claim::without_runs(role, text?, Basis::Declared { is_spoiler_free }))
+        };
+        if let Some(claim) = self.effects().find_map(declared) {
+            return Some(claim);
         }
         let [before, now] = &self.links;
         let mut others: Vec<&Param> = self.params.applying(&self.values[1]).collect();
@@ -144,14 +166,16 @@ impl Pair {
             !plain.demonstrated(&[role]).is_empty()
         };
         if others.is_empty() || !returns_without(&others) {
-            return (role != Role::Effect).then(|| "Nothing that a run shows.".to_string());
+            let missing = Claim::without_runs(role, "Nothing that a run shows.", Basis::Missing);
+            return (role != Role::Effect).then_some(missing);
         }
         let cause = others.iter().take(SUSPECTS_MAX).find(|it| returns_without(&[it]));
-        Some(cause.map_or("Nothing with your other settings.".to_string(), |param| {
+        let text = cause.map_or("Nothing with your other settings.".to_string(), |param| {
             let board = self.lesson.storyboard();
             let value = value_name(board, param, self.values[1].get(param.name));
             format!("Nothing while **{}** is set to {value}.", setting_label(board, param))
-        }))
+        });
+        Some(Claim::without_runs(role, text, Basis::Canceled))
     }
 
     /// Returns the cells of the values before and now, and the column that `claim` quotes.
@@ -181,8 +205,11 @@ impl Pair {
         let [before, now] = cells.map(|cell| sheet.reading(cell, id, all).filter(|it| it.is_final));
         let (before, now, effect) = (before?, now?, &claim.shown.as_ref()?.1);
         let Column { figure, .. } = sheet.column(cells[1], id)?;
-        let role = judge(figure, [before.value, now.value])
-            .filter(|_| before.text.replace("almost ", "") != now.text.replace("almost ", ""))?;
+        let is_zero = |it: &Reading| it.value.is_some_and(|value| it.unit.rounds_to_zero(value));
+        if before.text == now.text || (is_zero(&before) && is_zero(&now)) {
+            return None;
+        }
+        let role = judge(figure, [before.value, now.value])?;
         let template =
             &effect.averaged.as_ref().filter(|it| can_fill(&it.1, [before.value, now.value]))?.1;
         [role, Role::Effect]

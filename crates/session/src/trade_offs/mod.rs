@@ -15,7 +15,7 @@ mod sheet;
 mod timeline;
 
 pub use crate::kit::trade_offs::*;
-pub use claim::{Claim, Role};
+pub use claim::{Basis, Claim, Role};
 pub use demonstration::{Demonstration, Side};
 pub use measurements::{Measurements, Probe, Reading};
 pub use own_run::OwnRun;

@@ -5,7 +5,8 @@ use super::{Playback, Side};
 use crate::lesson::CommandSpec;
 use crate::lesson::text::capitalize;
 use crate::link::intervention::split_time;
-use crate::run::trace::{RecordKind, Source};
+use crate::run::fault_kinds::FaultKind;
+use crate::run::trace::Source;
 use crate::sim::sorted::sort_by_key;
 
 /// The names of the two sides.
@@ -22,21 +23,20 @@ const SHORT_PX: f64 = 300.0;
 /// A longer description is no label.
 const LABEL_CHARACTERS: usize = 24;
 
-/// Faults by a word of their description, with the label for one and for several.
-const FAULTS: [(&str, MarkKind, &str, &str); 13] = [
-    ("restart", MarkKind::Repair, "Restart", "restarts"),
-    ("resume", MarkKind::Repair, "Resume", "resume"),
-    ("again", MarkKind::Repair, "Repair", "repairs"),
-    ("crash", MarkKind::Fault, "Crash", "crashes"),
-    ("pause", MarkKind::Fault, "Pause", "pauses"),
-    ("clock", MarkKind::Fault, "Clock", "clocks"),
-    ("disk", MarkKind::Fault, "Disk", "disks"),
-    ("drop", MarkKind::Fault, "Loss", "losses"),
-    ("duplicate", MarkKind::Fault, "Duplicate", "duplicates"),
-    ("slow", MarkKind::Fault, "Delay", "delays"),
-    ("held", MarkKind::Fault, "Delay", "delays"),
-    ("split", MarkKind::Fault, "Split", "splits"),
-    ("cut", MarkKind::Fault, "Cut", "cuts"),
+/// The faults that have a label, with that for one and that for several.
+const FAULTS: [(FaultKind, MarkKind, &str, &str); 12] = [
+    (FaultKind::Restart, MarkKind::Repair, "Restart", "restarts"),
+    (FaultKind::Resume, MarkKind::Repair, "Resume", "resume"),
+    (FaultKind::Repair, MarkKind::Repair, "Repair", "repairs"),
+    (FaultKind::Crash, MarkKind::Fault, "Crash", "crashes"),
+    (FaultKind::Pause, MarkKind::Fault, "Pause", "pauses"),
+    (FaultKind::Clock, MarkKind::Fault, "Clock", "clocks"),
+    (FaultKind::Disk, MarkKind::Fault, "Disk", "disks"),
+    (FaultKind::Loss, MarkKind::Fault, "Loss", "losses"),
+    (FaultKind::Duplicate, MarkKind::Fault, "Duplicate", "duplicates"),
+    (FaultKind::Delay, MarkKind::Fault, "Delay", "delays"),
+    (FaultKind::Split, MarkKind::Fault, "Split", "splits"),
+    (FaultKind::Cut, MarkKind::Fault, "Cut", "cuts"),
 ];
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -125,8 +125,8 @@ fn intervention(
     let fitting = |text: &str| (text.chars().count() <= LABEL_CHARACTERS).then(|| text.to_string());
     let words = || lowercase.split(' ').chain(record.notes.iter().map(|note| note.fact));
     let mentions = |stem: &str| words().any(|word| word.starts_with(stem));
-    if record.kind != RecordKind::Command {
-        let known = FAULTS.iter().find(|fault| mentions(fault.0));
+    if let Some(injected) = trace.fault_kind(event) {
+        let known = FAULTS.iter().find(|fault| fault.0 == injected);
         let (kind, short) = known.map_or((MarkKind::Fault, ""), |fault| (fault.1, fault.2));
         return Mark::new(kind, x, fitting(text).unwrap_or(short.into()), short.into());
     }

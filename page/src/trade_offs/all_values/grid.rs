@@ -122,7 +122,7 @@ impl Layout<'_> {
                     tabindex={if cell == figures.asked() { "0" } else { "-1" }} data-test="value"
                     data-cell={cell.to_string()} {onpointerenter}
                     onclick={move |_: MouseEvent| click.set(cell)}>
-                    <span>{ figures.written(cell, 0, |it| short(&it.text)) }</span>
+                    <span>{ figures.written(cell, 0, |it| it.unit.short_text(it.value)) }</span>
                     <small>{ for mark.map(|it| it.1) }</small>
                     <span class="marks-of-needs">{ figures.badges(cell) }</span>
                 </button>
@@ -198,8 +198,8 @@ impl Layout<'_> {
             let (column, line, unit) = (*column, index + 1, self.shared_unit(*column));
             let is_count = matches!(sheet.columns[column].statistic, Statistic::Passes(_));
             let write = |it: &Reading| match unit.zip(it.value) {
-                Some(((_, divisor), value)) => short(&Unit::Number.text(Some(value / divisor))),
-                None => short(&it.text),
+                Some(((_, divisor), value)) => Unit::Number.short_text(Some(value / divisor)),
+                None => it.unit.short_text(it.value),
             };
             let figure = |at: usize| {
                 let class = classes!(
@@ -246,9 +246,4 @@ impl Layout<'_> {
             </div>
         }
     }
-}
-
-/// Shortens the figures that are written in words, so that they fit into a square.
-fn short(text: &str) -> String {
-    text.replace("almost 0", "<0.1").replace("over ", ">")
 }

@@ -55,6 +55,8 @@ pub struct Effects {
     pub all: Vec<Effect>,
     pub gain: Option<String>,
     pub price: Option<String>,
+    /// Whether `gain` and `price` are shown while a question of the story is open.
+    pub is_spoiler_free: bool,
 }
 
 impl Effects {
@@ -71,6 +73,12 @@ impl Effects {
     /// Like [`or_gain`](Self::or_gain), for the price.
     pub fn or_price(self, text: impl Into<String>) -> Effects {
         Effects { price: Some(text.into()), ..self }
+    }
+
+    /// Declares that the sentences of [`or_gain`](Self::or_gain) and [`or_price`](Self::or_price)
+    /// answer no question of the story, for example because they are about simplicity.
+    pub fn spoiler_free(self) -> Effects {
+        Effects { is_spoiler_free: true, ..self }
     }
 }
 

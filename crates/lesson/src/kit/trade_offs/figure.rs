@@ -93,10 +93,33 @@ pub enum Unit {
 impl Unit {
     /// Formats `value` for prose. A run without the figure reads "never".
     pub fn text(self, value: Option<f64>) -> String {
+        self.format(value, ["almost 0", "over 99%"])
+    }
+
+    /// Like [`text`](Self::text), but with signs instead of words, for a cell of a grid.
+    pub fn short_text(self, value: Option<f64>) -> String {
+        self.format(value, ["<0.1", ">99%"])
+    }
+
+    /// Whether `value` is 0 at the precision with which it is written.
+    pub fn rounds_to_zero(self, value: f64) -> bool {
+        match self {
+            Unit::Number | Unit::Count(..) | Unit::Millis => round(value) == 0.0,
+            Unit::Dollars => value.round() == 0.0,
+            Unit::Share => round(value * 100.0) == 0.0,
+        }
+    }
+
+    /// A value that is not 0 never reads as 0, and a share below 1 never as 100%.
+    fn format(self, value: Option<f64>, [almost_zero, almost_all]: [&str; 2]) -> String {
         let Some(value) = value else { return "never".to_string() };
+        let rounded = |value: f64| match round(value) {
+            0.0 if value != 0.0 => almost_zero.to_string(),
+            value => format_grouped(value, ','),
+        };
         match self {
             Unit::Number => rounded(value),
-            Unit::Count(one, _) if rounded(value) == "1" => format!("1\u{a0}{one}"),
+            Unit::Count(one, _) if round(value) == 1.0 => format!("1\u{a0}{one}"),
             Unit::Count(_, many) => format!("{} {many}", rounded(value)),
             Unit::Millis if value < 999.5 => format!("{}\u{a0}ms", rounded(value)),
             Unit::Millis if value < 10_000.0 => {
@@ -104,19 +127,16 @@ impl Unit {
             }
             Unit::Millis => format!("{}\u{a0}s", rounded(value / 1_000.0)),
             Unit::Dollars => format!("${}", format_grouped(value.round(), ',')),
-            Unit::Share if value < 1.0 && rounded(value * 100.0) == "100" => "over 99%".to_string(),
+            Unit::Share if value < 1.0 && round(value * 100.0) == 100.0 => almost_all.to_string(),
             Unit::Share => format!("{}%", rounded(value * 100.0)),
         }
     }
 }
 
-/// Keeps one decimal below 10. A value that is not 0 never reads as 0.
-fn rounded(value: f64) -> String {
+/// Keeps one decimal below 10.
+fn round(value: f64) -> f64 {
     let scale = if value.abs() < 10.0 { 10.0 } else { 1.0 };
-    match (value * scale).round() / scale {
-        0.0 if value != 0.0 => "almost 0".to_string(),
-        value => format_grouped(value, ','),
-    }
+    (value * scale).round() / scale
 }
 
 /// One number of a run. Less is better, unless it is declared otherwise. A run that lacks the
@@ -196,6 +216,17 @@ mod tests {
             (Unit::Share, 0.998, "over 99%"),
         ] {
             assert_eq!(unit.text(Some(value)), text);
+        }
+        assert_eq!(Unit::Share.short_text(Some(0.000_2)), "<0.1%");
+        assert_eq!(Unit::Share.short_text(Some(0.998)), ">99%");
+    }
+
+    #[test]
+    fn the_unit_decides_what_rounds_to_zero() {
+        for (unit, zero, more) in
+            [(Unit::Millis, 0.04, 0.06), (Unit::Share, 0.000_4, 0.000_6), (Unit::Dollars, 0.4, 0.6)]
+        {
+            assert!(unit.rounds_to_zero(zero) && !unit.rounds_to_zero(more), "{unit:?}");
         }
     }
 }

@@ -21,6 +21,7 @@ use crate::run::cache::Cache;
 use crate::run::clocks::ClockHistory;
 use crate::run::countdowns::CountdownHistory;
 use crate::run::digest::{Corrections, extend_chain};
+use crate::run::fault_kinds::FaultKind;
 use crate::run::limits::ACTS_MAX;
 use crate::run::titles::Titles;
 use crate::run::trace::{
@@ -48,6 +49,7 @@ pub(super) struct TraceBuilder {
     pub(super) corrections: Corrections,
     /// The symbols for the legend, each once.
     pub(super) symbols: Vec<Symbol>,
+    fault_kinds: Vec<(u32, FaultKind)>,
     last_event_by_node: Vec<Option<u32>>,
     last_global: Option<u32>,
     pub(super) badges: Vec<String>,
@@ -113,6 +115,7 @@ impl TraceBuilder {
             complaints: Vec::new(),
             corrections: Corrections::default(),
             symbols: Vec::new(),
+            fault_kinds: Vec::new(),
             last_event_by_node: vec![None; cast.len()],
             last_global: None,
             badges: vec![String::new(); cast.len()],
@@ -187,6 +190,12 @@ impl TraceBuilder {
     /// Records a step.
     pub(super) fn record_step(&mut self, step: &StepSummary<'_>, details: StepDetails) {
         self.update_stretches(step);
+        let fault_kind = match step.kind {
+            StepKind::Fault(fault) => Some(FaultKind::of(fault, &self.cast)),
+            StepKind::MessageFault(_, fault) => Some(FaultKind::of_message(fault)),
+            _ => None,
+        };
+        self.fault_kinds.extend(fault_kind.map(|kind| (step.index, kind)));
         let (kind, node) = step.kind_and_node();
         let before = match node {
             // Events that belong to no node, such as a partition, form their own sequence. It
@@ -297,6 +306,7 @@ impl TraceBuilder {
             entrances,
             corrections: self.corrections,
             symbols: self.symbols,
+            fault_kinds: self.fault_kinds,
             stage,
             cache: Cache::new(details.vector_clock_nodes),
             countdowns: self.countdowns,

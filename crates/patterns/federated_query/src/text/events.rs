@@ -324,11 +324,14 @@ pub fn timer(lesson: &Federation, world: &World<Federation>, timer: &Timer) -> O
     Some(format!("The sub-query to {source}{query} {happens}."))
 }
 
+pub const PARTIAL_FLAG: &str = "partial";
+pub const STALE_FLAG: &str = "stale";
+
 /// Returns the short label for a note's flag in the diagram.
 pub fn flag(note: &Note) -> Option<String> {
     match note {
-        Note::Answered { answer } if !answer.missing.is_empty() => Some("partial".to_string()),
-        Note::Answered { answer } if !answer.stale.is_empty() => Some("stale".to_string()),
+        Note::Answered { answer } if !answer.missing.is_empty() => Some(PARTIAL_FLAG.to_string()),
+        Note::Answered { answer } if !answer.stale.is_empty() => Some(STALE_FLAG.to_string()),
         Note::Answered { answer } => {
             Some(answer.total.map_or_else(|| format!("result {}", answer.number), money))
         }

@@ -1,0 +1,61 @@
+//! The kind of fault or repair that an event injects, for views that label it in one word.
+
+use super::trace::{Actor, Trace};
+use crate::lesson::cuts::splits_network;
+use crate::sim::fault::{Fault, MessageFault};
+
+/// A fault or a repair, without its nodes and amounts.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum FaultKind {
+    Crash,
+    Restart,
+    Pause,
+    Resume,
+    /// A cut that partitions the network.
+    Split,
+    /// A cut of single connections.
+    Cut,
+    /// The end of all cuts, or of a slow disk.
+    Repair,
+    Clock,
+    Disk,
+    Loss,
+    Duplicate,
+    /// A message is delayed or held.
+    Delay,
+    /// A message is delivered at once.
+    Delivery,
+}
+
+impl FaultKind {
+    pub(super) fn of(fault: &Fault, cast: &[Actor]) -> FaultKind {
+        match fault {
+            Fault::Crash(_) | Fault::CrashAfter(..) => FaultKind::Crash,
+            Fault::Restart(_) => FaultKind::Restart,
+            Fault::Pause(_) => FaultKind::Pause,
+            Fault::Resume(_) => FaultKind::Resume,
+            Fault::Cut(pairs) if splits_network(pairs, cast) => FaultKind::Split,
+            Fault::Cut(_) => FaultKind::Cut,
+            Fault::Heal | Fault::Disk(_, None) => FaultKind::Repair,
+            Fault::Clock(..) => FaultKind::Clock,
+            Fault::Disk(_, Some(_)) => FaultKind::Disk,
+        }
+    }
+
+    pub(super) fn of_message(fault: MessageFault) -> FaultKind {
+        match fault {
+            MessageFault::Drop => FaultKind::Loss,
+            MessageFault::Duplicate => FaultKind::Duplicate,
+            MessageFault::Hold | MessageFault::Delay(_) => FaultKind::Delay,
+            MessageFault::Deliver => FaultKind::Delivery,
+        }
+    }
+}
+
+impl Trace {
+    /// Returns the kind of fault or repair that `event` injects, if any.
+    #[doc(hidden)]
+    pub fn fault_kind(&self, event: u32) -> Option<FaultKind> {
+        self.fault_kinds.iter().find(|(at, _)| *at == event).map(|(_, kind)| *kind)
+    }
+}

@@ -1,11 +1,12 @@
 //! Runs every declared gain and price. Each pattern also has a file that says which effects to
-//! expect, and checks its pictures and needs.
+//! expect, and checks its pictures and needs. `meanings.rs` checks what counts as a gain.
 
 mod failure_detector;
 mod federated_query;
 mod idempotency;
 mod leader_follower;
 mod lease;
+mod meanings;
 mod quorum;
 mod sharding;
 mod state_machine_replication;

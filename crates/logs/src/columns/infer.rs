@@ -28,7 +28,7 @@ impl Columns {
             None => columns.improve_host(&table.rows, &sample),
         }
         yield_now().await;
-        columns.guess_missing(&sample, notes);
+        columns.guess_missing(&table.rows, &sample, notes);
         if columns.is_named(Meaning::Message, &AMBIGUOUS_NAMES) && !columns.has_ids(&sample) {
             columns.choose(Meaning::Message, None);
         }

@@ -27,6 +27,18 @@ pub(crate) const AMBIGUOUS_NAMES: [&str; 2] = ["message", "msg"];
 /// Fallback names for the column with the event's text, used only if no column has a better name.
 const FALLBACK_EVENT_NAMES: &str = "renderedmessage mt messagetemplate body content line payload \
     type eventtype request operation op method command";
+/// The fields that Elasticsearch, OpenSearch and Kibana add to each exported record.
+const ENVELOPE_NAMES: [&str; 9] = [
+    "_index",
+    "_type",
+    "_id",
+    "_score",
+    "_version",
+    "_seq_no",
+    "_primary_term",
+    "_routing",
+    "_ignored",
+];
 pub(crate) const SENDERS: [&str; 5] = ["from", "sender", "src", "source", "producer"];
 pub(crate) const RECEIVERS: [&str; 6] =
     ["to", "receiver", "recipient", "dst", "dest", "destination"];
@@ -88,7 +100,7 @@ pub(crate) fn meanings<S: AsRef<str>>(names: &[S]) -> Vec<Meaning> {
     };
     let mut all: Vec<Meaning> = (0..ranks.len()).map(chosen).collect();
     let shallowest = |wanted: &str| {
-        let found = (0..names.len()).filter(|at| leaves[*at] == wanted);
+        let found = (0..names.len()).filter(|at| leaves[*at] == wanted && !is_envelope(names, *at));
         found.min_by_key(|at| names[*at].as_ref().matches('.').count())
     };
     let message = AMBIGUOUS_NAMES.into_iter().filter_map(shallowest);
@@ -102,6 +114,19 @@ pub(crate) fn meanings<S: AsRef<str>>(names: &[S]) -> Vec<Meaning> {
         all[at] = Meaning::Event;
     }
     all
+}
+
+/// Whether column `at` describes the export instead of the event. Outside an export, a name such as
+/// `_type` is the logger's own.
+pub(super) fn is_envelope<S: AsRef<str>>(names: &[S], at: usize) -> bool {
+    let marks_export =
+        |name: &S| name.as_ref() == "_index" || name.as_ref().starts_with("_source.");
+    ENVELOPE_NAMES.contains(&names[at].as_ref()) && names.iter().any(marks_export)
+}
+
+/// Whether `name` only hints at the event's text, as `type` does.
+pub(super) fn is_fallback_event(name: &str) -> bool {
+    rank(name).is_none() && is_in(&leaf(name), FALLBACK_EVENT_NAMES)
 }
 
 /// Whether these names identify both the host and the event.

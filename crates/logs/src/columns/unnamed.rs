@@ -1,11 +1,14 @@
 //! Guesses from their contents which columns of a log hold the event's text and the host, if the
 //! column names do not tell. A column of levels, sentences or source locations is never the host.
+//! A field that an export adds, such as `_type`, is never the text.
 
 use super::infer::Sample;
-use super::names::leaf;
+use super::names::{is_envelope, is_fallback_event, leaf};
 use super::{Columns, Meaning};
-use crate::entry::excerpt;
+use crate::entry::{excerpt, is_blank};
 use crate::notes::Notes;
+use crate::table::Row;
+use crate::times::TimeFormat;
 use crate::words::{is_in, is_level, is_state, prefix};
 
 /// Names of columns that hold short, repeating values other than hosts.
@@ -18,64 +21,108 @@ const ROW_NAMES: &str = "id uuid guid index idx seq sequence offset row step key
     e ev evt event m msg op r req request t tx txn job task";
 
 impl Columns {
-    /// Guesses the event and host columns if no name identifies them. The event column is the one
-    /// with the most letters.
-    ///
-    /// The host column is the first one that looks like host names: it is always filled, and its
-    /// values vary but also repeat. Failing that, it is the first one with names that is constant
-    /// or too short to tell. There may be none. A column that differs in every row is taken only
-    /// from a short table, and only if it holds names, as opposed to numbers or IDs.
-    pub(super) fn guess_missing(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
-        let letters = |at: &usize| {
-            let text = sample.values(*at).flat_map(|it| prefix(it).chars());
-            text.filter(|c| c.is_alphabetic()).count()
-        };
-        let has_names = |at: &usize| {
-            !is_in(&leaf(&self.names[*at]), NO_HOSTS)
-                && 2 * sample.values(*at).count() > sample.0.len()
-                && sample.values(*at).all(may_be_host)
-        };
-        let is_short = sample.0.len() <= FEW_ROWS;
-        let looks_like_host = |at: &usize| {
-            let is_full = sample.values(*at).count() == sample.0.len();
-            let most = if is_short { sample.0.len() } else { sample.0.len() * 3 / 4 };
-            is_full && has_names(at) && (2..most).contains(&sample.distinct(*at))
-        };
-        let is_roll_call = |at: usize| {
-            let name = leaf(&self.names[at]);
-            is_short && !is_in(&name, ROW_NAMES) && !sample.values(at).all(is_row_id)
-        };
-        let is_harmless = |at: &usize| {
-            has_names(at)
-                && sample.distinct(*at) <= FEW_ROWS
-                && (!sample.never_repeats(*at) || is_roll_call(*at))
-        };
-        let mut unassigned = self.indexes_of(Meaning::Other);
-        let varying: Vec<usize> =
-            unassigned.iter().copied().filter(|at| sample.distinct(*at) > 1).collect();
-        // Prefer a varying column, because a constant one makes a useless event text. But if only
-        // one column varies and the host is unknown, that column may be the host.
-        let has_choice = varying.len() > usize::from(self.index_of(Meaning::Host).is_none());
-        let event =
-            if has_choice { &varying } else { &unassigned }.iter().copied().max_by_key(letters);
-        let event = event.filter(|_| self.index_of(Meaning::Event).is_none());
+    /// Guesses the event and host columns if no name identifies them. Also replaces an event column
+    /// without a clear name if it is constant while another column has varying text.
+    pub(super) fn guess_missing(&mut self, rows: &[Row], sample: &Sample<'_>, notes: &mut Notes) {
+        let (envelope, mut unassigned): (Vec<usize>, Vec<usize>) =
+            self.indexes_of(Meaning::Other).iter().partition(|at| is_envelope(&self.names, **at));
+        let named = self.index_of(Meaning::Event);
+        let mut event = if named.is_none() { self.guess_event(&unassigned, sample) } else { None };
         unassigned.retain(|at| Some(*at) != event);
-        let host = unassigned
-            .iter()
-            .copied()
-            .find(looks_like_host)
-            .or_else(|| unassigned.iter().copied().find(is_harmless));
+        let host = self.guess_host(&unassigned, sample);
+        // Each service may have an index of its own.
+        let host = host.or_else(|| envelope.into_iter().find(|at| self.is_host_like(*at, sample)));
         let host = host.filter(|_| self.index_of(Meaning::Host).is_none());
+        let uncertain = event.or(named.filter(|at| is_fallback_event(&self.names[*at])));
+        if uncertain.is_some_and(|at| is_constant(rows, at)) {
+            unassigned.retain(|at| Some(*at) != host && has_varying_text(sample, *at));
+            event = self.best_text(&unassigned, sample).or(event);
+        }
         for (meaning, word, at) in [(Meaning::Host, "host", host), (Meaning::Event, "event", event)]
         {
             let Some(at) = at else { continue };
+            let reason = match self.index_of(meaning) {
+                Some(old) => format!("“{}” is the same in every event", excerpt(&self.names[old])),
+                None => format!("No column is named for the {word}"),
+            };
             self.choose(meaning, Some(at));
-            notes.add_general(format!(
-                "No column is named for the {word}, so “{}” is used. That is a guess.",
-                excerpt(&self.names[at])
-            ));
+            let name = excerpt(&self.names[at]);
+            notes.add_general(format!("{reason}, so “{name}” is used. That is a guess."));
         }
     }
+
+    fn guess_event(&self, candidates: &[usize], sample: &Sample<'_>) -> Option<usize> {
+        let varying: Vec<usize> =
+            candidates.iter().copied().filter(|at| sample.distinct(*at) > 1).collect();
+        // Prefer a varying column, because a constant one makes a useless event text. But if only
+        // one column varies and the host is unknown, that column may be the host.
+        let has_choice = varying.len() > usize::from(self.index_of(Meaning::Host).is_none());
+        self.best_text(if has_choice { &varying } else { candidates }, sample)
+    }
+
+    /// Returns the candidate whose name hints at the event, or else the one with the most letters.
+    fn best_text(&self, candidates: &[usize], sample: &Sample<'_>) -> Option<usize> {
+        // A span's tags have more letters than its operation.
+        let is_span = self.names.iter().any(|name| leaf(name) == "spanid");
+        let is_hinted =
+            |name: &str| is_fallback_event(name) || (is_span && leaf(name) == "operationname");
+        let letters = |at: usize| {
+            let text = sample.values(at).flat_map(|it| prefix(it).chars());
+            text.filter(|c| c.is_alphabetic()).count()
+        };
+        candidates.iter().copied().max_by_key(|at| (is_hinted(&self.names[*at]), letters(*at)))
+    }
+
+    /// Returns the first candidate that looks like host names. Failing that, returns the first one
+    /// with names that is constant or too short to tell. A column that differs in every row is
+    /// taken only from a short table, and only if it holds names, as opposed to numbers or IDs.
+    fn guess_host(&self, candidates: &[usize], sample: &Sample<'_>) -> Option<usize> {
+        let is_roll_call = |at: usize| {
+            sample.0.len() <= FEW_ROWS
+                && !is_in(&leaf(&self.names[at]), ROW_NAMES)
+                && !sample.values(at).all(is_row_id)
+        };
+        let is_harmless = |at: &usize| {
+            self.has_names(*at, sample)
+                && sample.distinct(*at) <= FEW_ROWS
+                && (!sample.never_repeats(*at) || is_roll_call(*at))
+        };
+        let all = || candidates.iter().copied();
+        all().find(|at| self.is_host_like(*at, sample)).or_else(|| all().find(is_harmless))
+    }
+
+    /// Whether column `at` is always filled with names, which vary but also repeat.
+    fn is_host_like(&self, at: usize, sample: &Sample<'_>) -> bool {
+        let rows = sample.0.len();
+        let most = if rows <= FEW_ROWS { rows } else { rows * 3 / 4 };
+        sample.values(at).count() == rows
+            && self.has_names(at, sample)
+            && (2..most).contains(&sample.distinct(at))
+    }
+
+    fn has_names(&self, at: usize, sample: &Sample<'_>) -> bool {
+        !is_in(&leaf(&self.names[at]), NO_HOSTS)
+            && 2 * sample.values(at).count() > sample.0.len()
+            && sample.values(at).all(may_be_host)
+    }
+}
+
+fn is_constant(rows: &[Row], at: usize) -> bool {
+    let mut values = rows.iter().map(|row| row.cell(at)).filter(|cell| !is_blank(cell));
+    let first = values.next();
+    values.all(|value| Some(value) == first)
+}
+
+/// Whether column `at` varies, and most rows have words in it, as opposed to numbers, IDs, levels,
+/// times or lists.
+fn has_varying_text(sample: &Sample<'_>, at: usize) -> bool {
+    let is_text = |value: &&str| {
+        let is_list = value.starts_with('[') && value.ends_with(']');
+        value.contains(char::is_alphabetic) && !(is_list || is_row_id(value) || is_level(value))
+    };
+    sample.distinct(at) > 1
+        && 2 * sample.values(at).filter(is_text).count() > sample.0.len()
+        && sample.time_format(at) == TimeFormat::Other
 }
 
 /// Whether `value` looks like `7`, `req-7` or a hash.

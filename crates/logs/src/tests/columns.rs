@@ -1,8 +1,8 @@
 //! Tests how columns get their meanings: from their names, from their contents, or from the user's
 //! choice.
 
-use super::helpers::{log, only_execution};
-use super::{arrows, assert_consistent, hosts, notes};
+use super::helpers::{log, only_execution, open};
+use super::{arrows, assert_consistent, events, has_note, hosts, notes};
 use crate::{Columns, Expressions, Meaning, export, guessed};
 
 const REQUESTS: &str = "Timestamp,Service,Message,Request ID,Level
@@ -99,6 +99,79 @@ fn columns_of_unknown_names_are_identified_by_what_they_hold() {
         assert_eq!(again.executions[0].told, log.executions[0].told);
     }
     assert!(guessed("Dear reader, hello.\nThis is a letter.\nYours").is_none());
+}
+
+const OPERATIONS: [&str; 3] = ["shop: place-order", "bank: charge-card", "shop: confirm-order"];
+
+/// Returns a JSON record for each of `OPERATIONS`, after the `fields`. `#` is the record's number.
+fn operations(fields: &str) -> Vec<String> {
+    let record = |(number, event): (u32, &str)| {
+        let (service, operation) = event.split_once(": ").expect("a host and a text");
+        let fields = fields.replace('#', &number.to_string());
+        let place = format!(r#""time":"10:00:0{number}","service":"{service}""#);
+        format!(r#"{{{fields}{place},"operationName":"{operation}"}}"#)
+    };
+    (1..).zip(OPERATIONS).map(record).collect()
+}
+
+fn elasticsearch_export(envelope: &str, fields: &str) -> String {
+    let hit = |(number, source): (u32, String)| {
+        format!(r#"{{{}"_source":{source}}}"#, envelope.replace('#', &number.to_string()))
+    };
+    let hits: Vec<String> = (1..).zip(operations(fields)).map(hit).collect();
+    format!(r#"{{"hits":{{"hits":[{}]}}}}"#, hits.join(",\n"))
+}
+
+#[test]
+fn the_envelope_of_an_export_is_never_the_text() {
+    let whole = r#""_index":"jaeger-span-2026-01-0#","_type":"_doc","_id":"xKqzYowBvQmTrLhsNWd#","#;
+    let span = r#""spanID":"abcdefabcdefabc#","tags":[{"key":"sampler.type","value":"const#"}],"#;
+    for (envelope, fields) in
+        [(r#""_type":"_doc","#, ""), (r#""_type":"span#","#, ""), (whole, ""), (whole, span)]
+    {
+        let execution = open(elasticsearch_export(envelope, fields));
+        assert_eq!(events(&execution), OPERATIONS, "{envelope} {fields}");
+        assert!(has_note(&execution, "operationName” is used. That is a guess"));
+    }
+    let flattened = open(operations(whole).join("\n"));
+    assert_eq!(events(&flattened), OPERATIONS);
+}
+
+#[test]
+fn varying_text_replaces_a_constant_column_without_a_clear_name() {
+    for fields in [
+        r#""type":"log","#,
+        r#""_type":"_doc","#,
+        r#""agent":{"type":"filebeat"},"uuid":"abcdefab-cdef-abcd-efab-cdefabcdefa#","#,
+        r#""method":"POST","args":["a rather long list of words",#],"#,
+    ] {
+        let execution = open(operations(fields).join("\n"));
+        assert_eq!(events(&execution), OPERATIONS, "{fields}");
+        assert!(has_note(&execution, "That is a guess"), "{fields}");
+    }
+    let unnamed = "note,remark\nthe same long sentence in every row,it is up now\n\
+                   the same long sentence in every row,it is down now";
+    assert_eq!(events(&open(unnamed)), ["test: it is up now", "test: it is down now"]);
+}
+
+#[test]
+fn a_named_or_varying_column_stays_the_text_and_so_does_one_without_a_rival() {
+    for (text, expected) in [
+        ("host,msg,user\na,ping,Ada\nb,ping,Bo", ["a: ping", "b: ping"]),
+        ("host,_type,user\na,ping,Ada\nb,pong,Bo", ["a: ping", "b: pong"]),
+        ("host,type,n,level,id\na,ping,1,info,e1\nb,ping,2,warn,e2", ["a: ping", "b: ping"]),
+    ] {
+        assert_eq!(events(&open(text)), expected, "{text}");
+    }
+}
+
+#[test]
+fn the_user_may_choose_a_field_of_the_envelope() {
+    let text = elasticsearch_export(r#""_type":"_doc","#, "");
+    let mut columns = guessed(&text).expect("a guess").columns.expect("columns");
+    columns.choose(Meaning::Event, Some(0));
+    let log = columns.read(&text).expect("a log");
+    assert_eq!(events(&log.executions[0]), ["shop: _doc", "bank: _doc", "shop: _doc"]);
 }
 
 #[test]

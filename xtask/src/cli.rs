@@ -90,6 +90,9 @@ pub struct ServeOptions {
     /// Open the page in the default browser
     #[arg(long)]
     pub open: bool,
+    /// Look for edits every second, where the system reports none, as under /mnt/c in WSL
+    #[arg(long)]
+    pub poll: bool,
     /// Leave out the challenges' engine and editor, and so the need for a C compiler and npm
     #[arg(long)]
     pub without_challenges: bool,
@@ -98,7 +101,7 @@ pub struct ServeOptions {
 /// The arguments of `cargo xtask test`.
 #[derive(Debug, PartialEq, Args)]
 pub struct TestOptions {
-    /// Run every step, and all cases of the random and exhaustive tests
+    /// Run every step, with the full number of cases in the random and exhaustive tests
     #[arg(long)]
     pub full: bool,
     /// Like --full, but search for hours
@@ -154,10 +157,11 @@ mod tests {
 
     #[test]
     fn serve_takes_its_options_in_any_order() {
-        let serve =
-            |port, open| Ok(Command::Serve(ServeOptions { port, open, without_challenges: false }));
-        assert_eq!(parse("serve"), serve(8080, false));
-        assert_eq!(parse("serve --open --port 9000"), serve(9000, true));
+        let plain =
+            || ServeOptions { port: 8080, open: false, poll: false, without_challenges: false };
+        assert_eq!(parse("serve"), Ok(Command::Serve(plain())));
+        let options = ServeOptions { port: 9000, open: true, poll: true, ..plain() };
+        assert_eq!(parse("serve --open --port 9000 --poll"), Ok(Command::Serve(options)));
     }
 
     #[test]

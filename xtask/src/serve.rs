@@ -30,9 +30,9 @@ pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
     // Each port has its own folder, so that two servers do not delete each other's files.
     let folder = target.join(format!("site-{}", options.port));
     let mut server = toolbox.shell.command(&program.to_string_lossy(), [folder]);
-    shell::replace_process(
-        server.arg(options.port.to_string()).args(options.open.then_some("--open")),
-    )
+    server.arg(options.port.to_string());
+    server.args(options.open.then_some("--open")).args(options.poll.then_some("--poll"));
+    shell::replace_process(&mut server)
 }
 
 fn compile(toolbox: &mut Toolbox) -> Result {

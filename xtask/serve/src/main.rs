@@ -1,11 +1,12 @@
 //! The server of `cargo xtask serve`. It builds the page in the current folder, serves it on
 //! loopback, and rebuilds it after each edit in the watched folders.
 //!
-//! Usage: `devserver FOLDER PORT [--open]`. It keeps its files in `FOLDER`.
+//! Usage: `devserver FOLDER PORT [--open] [--poll]`. It keeps its files in `FOLDER`.
 
 mod program;
 mod site;
 mod source_page;
+mod watch;
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::Path;
@@ -15,15 +16,12 @@ use std::time::Duration;
 use std::{env, io, thread};
 
 use file_server::{Files, Socket};
-use notify::{RecommendedWatcher, RecursiveMode, Watcher};
+use notify::RecommendedWatcher;
 
 use site::Site;
 
 /// A result whose error is meant for the user.
 type Result<T = ()> = std::result::Result<T, String>;
-
-/// The folders with the page's sources. The files directly in the root are watched too.
-const WATCHED: [&str; 5] = [".cargo", "crates", "page", "src", "static"];
 
 /// How long the sources must stay unchanged before a build starts. Editors save in several steps.
 const DEBOUNCE: Duration = Duration::from_millis(50);
@@ -43,7 +41,13 @@ fn run(args: &[String]) -> Result {
     let socket = Socket::bind(SocketAddr::from((Ipv4Addr::LOCALHOST, port)))
         .map_err(|error| format!("Cannot serve on port {port} ({error})."))?;
     // Watch before the first build, so that an edit during that build is not missed.
-    let (_watcher, edits) = watch().map_err(|error| format!("Cannot watch for edits: {error}."))?;
+    let root = env::current_dir().map_err(io_error(Path::new(".")))?;
+    let (sender, edits) = mpsc::channel();
+    let _watcher = if flags.iter().any(|flag| flag == "--poll") {
+        watch::poll(&root, sender)
+    } else {
+        watch::notifications_or_poll::<RecommendedWatcher>(&root, sender)
+    };
     let mut site = Site::new(Path::new(folder))?;
     site.rebuild()?;
     let files = Files::plain(&site.served());
@@ -63,23 +67,6 @@ fn run(args: &[String]) -> Result {
         }
         Ok(())
     })
-}
-
-/// Returns a watcher, which must be kept, and a channel with a message for each edit.
-fn watch() -> notify::Result<(RecommendedWatcher, Receiver<()>)> {
-    let (sender, edits) = mpsc::channel();
-    let mut watcher = notify::recommended_watcher(move |event: notify::Result<notify::Event>| {
-        // A build reads the sources, which must not start another build.
-        if !event.is_ok_and(|event| event.kind.is_access()) {
-            let _ = sender.send(());
-        }
-    })?;
-    let root = env::current_dir()?;
-    watcher.watch(&root, RecursiveMode::NonRecursive)?;
-    for folder in WATCHED.iter().map(|name| root.join(name)).filter(|folder| folder.is_dir()) {
-        watcher.watch(&folder, RecursiveMode::Recursive)?;
-    }
-    Ok((watcher, edits))
 }
 
 fn rebuild_after(edits: &Receiver<()>, site: &mut Site) -> Result {

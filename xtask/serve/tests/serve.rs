@@ -84,8 +84,13 @@ impl Project {
     }
 
     fn serve(&self) -> Server {
+        self.serve_with(&[])
+    }
+
+    fn serve_with(&self, flags: &[&str]) -> Server {
         let mut command = self.command(env!("CARGO_BIN_EXE_devserver"));
-        let mut child = command.args(["target/site", "0"]).stdout(Stdio::piped()).spawn().unwrap();
+        command.args(["target/site", "0"]).args(flags);
+        let mut child = command.stdout(Stdio::piped()).spawn().unwrap();
         let output = BufReader::new(child.stdout.take().unwrap()).lines();
         let mut server = Server { child, output, address: String::new() };
         let rest = server.wait_for("The page is at http://");
@@ -216,6 +221,15 @@ fn an_edit_replaces_the_served_files() {
     project.write("page/notes.txt", "");
     server.wait_for("has not changed");
     assert_eq!(server.status(), third);
+}
+
+#[test]
+fn polling_notices_an_edit() {
+    let project = Project::new();
+    let mut server = project.serve_with(&["--poll"]);
+    project.write(MAIN, program("a polled word"));
+    server.wait_for("Built the page");
+    assert!(server.get(&server.linked("_bg.wasm")).unwrap().contains("a polled word"));
 }
 
 #[test]

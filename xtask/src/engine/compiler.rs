@@ -81,16 +81,29 @@ fn zig_runs(shell: &Shell, package: &Path) -> bool {
     shell.try_output(&zig(package).to_string_lossy(), &["version"]).is_some()
 }
 
+/// Returns a command that installs wheels into `folder` and nowhere else. It overrides the user's
+/// settings for where pip may install, and keeps all others, such as the index and the proxy.
+fn pip_install(shell: &Shell, python: &str, folder: &Path) -> Command {
+    let options = "-m pip install --retries 2 --no-deps --no-compile --only-binary :all: --upgrade";
+    let mut command = shell.command(python, options.split(' '));
+    command.args(["--no-user", "--prefix=", "--target"]).arg(folder);
+    // pip has no empty root, and on Windows any root also selects a drive.
+    if cfg!(unix) {
+        command.arg("--root=/");
+    }
+    // This setting has two names, and no flag that turns it off.
+    command.env("PIP_REQUIRE_VIRTUALENV", "0").env("PIP_REQUIRE_VENV", "0");
+    command
+}
+
 /// Installs Zig if necessary, and returns its package's folder.
 fn provide_zig(toolbox: &Toolbox) -> Result<PathBuf> {
     let (shell, package) = (&toolbox.shell, zig_package(toolbox));
     if !zig(&package).is_file() {
         let python = python_with_pip(shell).ok_or("Python with pip is missing, and so is Zig.")?;
         report("Installing Zig's C compiler with pip: 100 MB to download, 400 MB on disk.");
-        let options = "-m pip install --retries 2 --no-deps --no-compile --only-binary :all:";
-        let mut command = shell.command(python, options.split(' '));
-        command.args([&format!("ziglang=={ZIG}"), "--upgrade", "--target"]);
-        install("Zig", command.arg(package.with_file_name("")))?;
+        let mut command = pip_install(shell, python, &package.with_file_name(""));
+        install("Zig", command.arg(format!("ziglang=={ZIG}")))?;
     }
     if zig_runs(shell, &package) {
         Ok(package)

@@ -2,7 +2,7 @@
 //! `seal` adds to a page.
 
 use std::fs;
-use std::process::Output;
+use std::process::{Command, Output};
 
 use super::{CI_RUST, Project, error};
 
@@ -108,4 +108,37 @@ fn clang_is_used_only_if_zig_cannot_be_installed_or_does_not_run() {
     project.add_program(ZIG, "");
     assert!(!falls_back());
     assert_eq!(project.take_calls(), [""; 0], "Zig is downloaded only once");
+}
+
+/// Runs the real pip on a wheel whose Zig does nothing. Passes at once on a machine without pip.
+#[test]
+fn pip_keeps_the_source_of_its_settings_but_not_their_destination() {
+    let find =
+        Command::new("python3").args(["-c", "import pip, sys; print(sys.executable)"]).output();
+    let Some(found) = find.ok().filter(|it| it.status.success()) else { return };
+    let python = String::from_utf8(found.stdout).unwrap();
+    let project = Project::new("pip", CI_RUST, "");
+    project.add_program("python3", &format!("exec '{}' \"$@\"", python.trim()));
+    let info = "ziglang-0.17.1.dist-info";
+    let metadata = "Metadata-Version: 2.1\nName: ziglang\nVersion: 0.17.1";
+    project.write(&format!("{info}/METADATA"), metadata);
+    project.write(&format!("{info}/WHEEL"), "Wheel-Version: 1.0\nRoot-Is-Purelib: true");
+    project.write(&format!("{info}/RECORD"), "");
+    project.write("ziglang/zig", "");
+    project.add_program("ziglang/zig", "");
+    let zip = ["-m", "zipfile", "-c", "ziglang-0.17.1-py3-none-any.whl", "ziglang", info];
+    assert!(
+        Command::new(python.trim()).args(zip).current_dir(&project.0).status().unwrap().success()
+    );
+
+    let source = "[global]\nno-index = 1\nfind-links = .\n";
+    let destination = "user = 1\nrequire-virtualenv = 1\nprefix = a\nroot = b\ntarget = c";
+    let variables = ["USER", "REQUIRE_VIRTUALENV", "REQUIRE_VENV", "PREFIX", "ROOT", "TARGET"];
+    for (settings, variables) in [(destination, &[][..]), ("", &variables[..])] {
+        project.write("pip.conf", &format!("{source}{settings}"));
+        let mut xtask = project.xtask("engine");
+        xtask.env("PIP_CONFIG_FILE", project.0.join("pip.conf"));
+        let output = xtask.envs(variables.iter().map(|it| (format!("PIP_{it}"), "1"))).output();
+        assert!(fs::remove_file(project.0.join(ZIG)).is_ok(), "{output:?}");
+    }
 }

@@ -21,7 +21,7 @@ pub struct Change {
 impl Session {
     /// Returns the changes that the current event made to the card of `node`.
     pub fn changes(&self, node: NodeId) -> Vec<Change> {
-        let Some(before) = self.cursor.checked_sub(1) else {
+        let Some(before) = self.cursor.checked_sub(1).filter(|_| self.has_node(node)) else {
             return Vec::new();
         };
         let stage = self.trace.stage();
@@ -67,6 +67,7 @@ impl Session {
         };
         let changes: Vec<String> = self.changes(node).iter().map(one).collect();
         match changes.as_slice() {
+            [] if !self.has_node(node) => String::new(),
             [] if self.cursor == 0 => "This is the start.".to_string(),
             [] => format!("This step changed nothing at {}.", self.trace.name(node)),
             [one] => format!("This step changed {one}."),

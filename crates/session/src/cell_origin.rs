@@ -9,6 +9,9 @@ impl Session {
     /// Returns the last event up to the cursor that changed a cell on a node's card. The cell is
     /// identified by its row's name and its own label.
     pub fn origin(&self, node: NodeId, row: &str, cell: &str) -> Option<u32> {
+        if !self.has_node(node) {
+            return None;
+        }
         let stage = self.trace.stage();
         let find = |at: u32| -> Option<Cell> {
             let card = stage.card(at, node);

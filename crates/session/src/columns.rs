@@ -80,7 +80,7 @@ impl Session {
     pub fn comparable(&self, node: NodeId) -> Vec<NodeId> {
         let cards = self.trace.stage().glances(self.cursor);
         let kind = |node: NodeId| self.trace.cast[node.index()].kind;
-        let own = counts(&cards[node.index()].cells);
+        let own = cards.get(node.index()).and_then(|card| counts(&card.cells));
         if own.is_none() {
             return Vec::new();
         }

@@ -21,7 +21,7 @@ impl Session {
     pub fn crash_points(&self, event: u32) -> Vec<CrashPoint> {
         let trace = &self.trace;
         let record = trace.record(event);
-        let can_crash = record.kind.is_a_step() && !trace.is_imported();
+        let can_crash = event <= trace.last() && record.kind.is_a_step() && !trace.is_imported();
         let Some(node) = record.node.filter(|_| can_crash) else {
             return Vec::new();
         };

@@ -37,7 +37,8 @@ impl Session {
     /// Like [`suggested_number`](Self::suggested_number), but limited to the largest number that
     /// `node` would accept for the command `verb` at the current event.
     pub fn suggested_number_at(&self, node: NodeId, verb: &str, (least, usual): (i64, i64)) -> i64 {
-        let largest = self.trace.stage().largest_number(self.cursor, node, verb);
+        let node = Some(node).filter(|node| self.has_node(*node));
+        let largest = node.and_then(|it| self.trace.stage().largest_number(self.cursor, it, verb));
         self.suggested_number(least, largest.map_or(usual, |it| usual.min(it).max(least)))
     }
 

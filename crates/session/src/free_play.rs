@@ -116,7 +116,7 @@ impl Session {
 
     pub(super) fn with_trace(self, trace: Trace) -> Session {
         trace.replaces(self.trace.clone());
-        Session { trace: Rc::new(trace), hovered: None, ..self }
+        Session { trace: Rc::new(trace), hovered: None, ..self }.without_stale_view()
     }
 
     /// Moves the clock to `time`, and the cursor to the last event before it.

@@ -23,11 +23,9 @@ impl Session {
 
     pub(super) fn with_edited_intervention(&self, index: u32, text: Option<String>) -> Link {
         let mut link = self.link.clone();
-        let index = index as usize;
         match text {
-            Some(text) if index < link.acts.len() => link.acts[index] = text,
-            None if index < link.acts.len() => drop(link.acts.remove(index)),
-            _ => {}
+            Some(text) => link.acts[index as usize] = text,
+            None => drop(link.acts.remove(index as usize)),
         }
         link
     }
@@ -129,9 +127,7 @@ impl Session {
     /// Returns a link in which the message with index `message` arrives at `time`, but no sooner
     /// than 1 µs after it is sent. An existing `delay` intervention for that message is replaced.
     pub(super) fn with_arrival(&self, message: u32, time: Time) -> Link {
-        let Some(message) = self.trace.letters.get(message as usize) else {
-            return self.link.clone();
-        };
+        let message = &self.trace.letters[message as usize];
         let delay = MessageFault::Delay(Span(time.since(message.sent).0.max(1)));
         let index = self.position_of(&|_, act| {
             matches!(act, Act::Message(name, MessageFault::Delay(_)) if *name == message.name)

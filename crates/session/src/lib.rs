@@ -55,6 +55,7 @@ mod selection;
 mod settings;
 #[doc(hidden)]
 pub mod showing;
+mod stale_ids;
 mod story_panel;
 mod story_parts;
 pub mod target_text;

@@ -9,6 +9,7 @@
 //! event. The verdict is therefore shown even if the story has since asked another question. It is
 //! also shown if the reader jumped over the deciding event.
 
+use super::stale_ids::is_answer_to;
 use super::{Guess, Session};
 use crate::run::trace::{self, NarratedPart};
 use crate::sim::sorted::sort_by_key;
@@ -116,6 +117,8 @@ impl Session {
         past.filter_map(move |part| {
             let puzzle = part.predict.as_ref()?;
             let guess = self.guesses.get(part.name).copied();
+            // After a change of the run, a part of the same name may have fewer options.
+            let guess = guess.filter(|guess| is_answer_to(puzzle, *guess));
             let answer = puzzle.answer.filter(|(_, event)| seen(*event));
             Some(Question { told: part, puzzle, guess, answer })
         })

@@ -18,6 +18,7 @@ impl Session {
     /// Returns the link that `action` would run, or `None` if the action needs no new run.
     pub fn leads_to(&self, action: &Action) -> Option<Link> {
         Some(match action {
+            _ if self.is_stale(action) => return None,
             Action::SetParam(name, text) => self.applied(&[(name, text.as_deref())])?.link,
             Action::SetParams(all) => self.applied(&chosen(all))?.link,
             Action::Switch(line, on) => self.switched(line, *on),

@@ -34,8 +34,7 @@ impl Session {
             let here = Target::Event(self.cursor);
             self = self.with_selection(Some(here));
         }
-        let last = self.trace.last();
-        self.compared = event.filter(|event| *event <= last);
+        self.compared = event;
         self.beside = None;
         let target = self.compared.map(Target::Event);
         self.link.with = target.map(|target| target_text::text(&self.trace, target));

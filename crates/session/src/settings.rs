@@ -1,7 +1,7 @@
 //! Changes a setting for the learner, and remembers what they asked for. A setting that had to move
 //! can then return, and their choices follow them between the story and free play.
 
-use super::Session;
+use super::{Declarations, Session};
 use crate::lesson::Param;
 use crate::lesson::setting_change::{self, Applied};
 use crate::link::Link;
@@ -45,7 +45,9 @@ impl Session {
             None => self.base_of(&self.link, self.left_chapter),
         };
         let theirs = self.declared.params.resolve(&base.params).0;
-        let differs = |name: &&str| theirs.get(name) != self.declared.values.get(name);
+        let Declarations { params, values, .. } = &*self.declared;
+        let differs =
+            |name: &&str| params.get(name).is_some() && theirs.get(name) != values.get(name);
         self.choices.touched.iter().copied().filter(differs).collect()
     }
 

@@ -5,11 +5,13 @@
 
 use crate::run::Trace;
 use crate::run::trace::Message;
+use crate::stale_ids::exists;
 use view::Target;
 
-/// Formats `target` for a link.
+/// Formats `target` for a link. The text is empty if the run has no such node or message.
 pub fn text(trace: &Trace, target: Target) -> String {
     match target {
+        Target::Node(_) | Target::Letter(_) if !exists(trace, target) => String::new(),
         Target::Node(node) => trace.cast[node.index()].code.clone(),
         Target::Event(event) => format!("event.{event}"),
         Target::Letter(at) => {

@@ -1,11 +1,14 @@
 //! Tests of sessions, written as sequences of actions on the quorum pattern.
 
 mod all_values;
+#[cfg(not(target_arch = "wasm32"))]
+mod any_action;
 mod branches;
 mod exercises;
 mod free_play;
 mod interaction;
 mod showing;
+mod stale_ids;
 mod undo;
 mod verdicts;
 

@@ -9,8 +9,12 @@ use std::rc::Rc;
 use view::Target;
 
 impl Session {
-    /// Returns the session that results from `action`.
+    /// Returns the session that results from `action`. An action has no effect if it refers to a
+    /// node, a message, an event or an answer that this run does not have.
     pub fn update(&self, catalog: &Catalog, action: Action) -> Session {
+        if self.is_stale(&action) {
+            return self.clone();
+        }
         let next = self.reduce(catalog, action.clone());
         next.with_ways_back(self).with_playback_after(self, &action).with_stop_after(self, &action)
     }

@@ -20,7 +20,7 @@ impl Session {
         self.link = canonical_view(&self.trace, self.link);
         (self.cursor, self.previous_cursor) = (self.opening(), self.opening());
         (self.selected, self.compared, self.beside, self.cut) = (None, None, None, None);
-        self.pending_parts = 0;
+        (self.pending_parts, self.shown_operator) = (0, None);
         self.complaints.clear();
         if let (Some(id), None) = (&self.link.exercise, &self.exercise) {
             let bad_id = assignment::student_of(id).map(assignment::normalize_id);

@@ -21,7 +21,7 @@ pub fn rounded(time: Time) -> Time {
     while time.0 / unit >= 1_000 {
         unit *= 10;
     }
-    Time((time.0 + unit / 2) / unit * unit)
+    Time(time.0.saturating_add(unit / 2) / unit * unit)
 }
 
 /// Returns an event's label: "event 9, 20.6ms: Clinic A receives ACK v2 from Clinic B."

@@ -1,0 +1,250 @@
+//! Random input for a session, whose ids may come from another run or be out of any range.
+
+use crate::draw::Room;
+use crate::link::Link;
+use crate::live::{Act, Click, Dice};
+use crate::notes::Note;
+use crate::run::cut::Cut;
+use crate::showing::{Showing, Subject};
+use crate::sim::fault::MessageFault;
+use crate::{Action, Guess, Kind, NodeId, Session, Span, Time};
+use view::Target;
+
+/// Returns one value of each listed variant. It does not compile if a variant is missing.
+macro_rules! each_variant {
+    ($name:ident: $($variant:ident $(($($field:expr),*))?),* $(,)?) => {{
+        let _is_complete = |value: $name| match value {
+            $($name::$variant { .. } => (),)*
+        };
+        vec![$($name::$variant $(($($field),*))?),*]
+    }};
+}
+
+pub(super) struct Input<'w> {
+    /// The session that gets the input.
+    pub session: &'w Session,
+    /// The session that the ids come from.
+    pub source: &'w Session,
+    pub dice: &'w mut Dice,
+}
+
+impl Input<'_> {
+    /// Returns one action of each kind.
+    pub fn actions(&mut self) -> Vec<Action> {
+        let (setting, value) = self.setting_and_value();
+        each_variant![Action:
+            Go(self.event()),
+            Step(self.offset()),
+            Beat(self.offset()),
+            Home, End, TogglePlay, Onward, Tick,
+            Speed(self.any(&[0, 25, 100, u16::MAX])),
+            Select(self.maybe(Self::target)),
+            Hover(self.maybe(Self::target)),
+            Compare(self.maybe(Self::event)),
+            Beside(self.node(), self.maybe(Self::node)),
+            Origin(self.node(), "log".to_string(), "1".to_string()),
+            ToggleClocks, SelectHere, CompareHere, Escape,
+            Next(self.any(&each_variant![Kind: Letter, Node])),
+            Cut(self.maybe(Self::cut)),
+            ToggleCut,
+            Ghost(!self.dice.one_in(4)),
+            Explore, BackToStory, Tell,
+            Guess(self.part(), self.guess()),
+            SetParam(setting, self.maybe(|_| value.clone())),
+            Switch(self.line(), self.dice.one_in(2)),
+            AddAct(self.act()),
+            SetClock(self.node(), self.any(&[i64::MIN, 5_000, i64::MAX]), self.rate()),
+            Insert(self.timed_act()),
+            Arrive(self.message(), self.time()),
+            EditAct(self.below(self.source.link.acts.len()), self.timed_act()),
+            RemoveAct(self.below(self.source.link.acts.len())),
+            Skip(self.below(self.source.trace.acts.len())),
+            Unskip(self.below(self.source.trace.acts.len())),
+            SkipScript,
+            Notes(vec![Note { at: self.event(), text: "Why?".to_string(), stops: true }]),
+            Reset, Settle,
+            Open(self.link().into()),
+            Advance(self.time()),
+            Seek(self.time()),
+            Cue(self.part()),
+            ShowRows(self.node(), self.any(&[0, 3, usize::MAX])),
+            SetParams(vec![self.setting_and_value(), self.setting_and_value()]),
+            Show(self.maybe(Self::showing)),
+            ShowValues(self.maybe(|_| setting)),
+            Present(!self.dice.one_in(4)),
+        ]
+    }
+
+    /// Returns the action of a click on an item of the source's scene, or on one of its buttons.
+    pub fn click(&mut self) -> Option<Action> {
+        let Session { trace, cursor, .. } = self.source;
+        let scene = self.source.scene(Room::Wide)?;
+        let items = trace.live_clicks(*cursor, &scene).into_iter().map(|(_, click)| click);
+        let buttons = trace.live_buttons(*cursor).into_iter().filter_map(|button| button.action);
+        let all: Vec<Click> =
+            items.chain(buttons.map(|it| Click::Act(String::new(), it))).collect();
+        Some(match self.dice.pick(&all)? {
+            Click::Act(_, act) => self.session.add(act),
+            Click::Set(_, name, value) => Action::SetParam(name, Some(value.to_string())),
+            Click::Menu(node) => Action::Select(Some(Target::Node(*node))),
+            Click::Rewind(_, event) => Action::Seek(trace.record(*event).time),
+            Click::Cue(_, cue) => Action::Cue(cue),
+            Click::Rows(_, node, operator) => Action::ShowRows(*node, *operator),
+            Click::Slide(_, name) => {
+                let to = crate::draw::Point::new(self.coordinate(), self.coordinate());
+                Action::SetParam(name, self.session.trace.live_slide(name, Room::Wide, to))
+            }
+        })
+    }
+
+    pub fn setting(&mut self) -> Action {
+        let (name, value) = self.setting_and_value();
+        Action::SetParam(name, Some(value))
+    }
+
+    /// Returns the action of **Show me** for the source's latest change.
+    pub fn demonstration(&mut self) -> Option<Action> {
+        Some(Action::Show(Some(self.source.showing_of(self.subject())?)))
+    }
+
+    pub fn target(&mut self) -> Target {
+        let all =
+            each_variant![Target: Node(self.node()), Event(self.event()), Letter(self.message())];
+        self.any(&all)
+    }
+
+    pub fn node(&mut self) -> NodeId {
+        NodeId(self.below(self.source.trace.cast.len()) as u16)
+    }
+
+    pub fn event(&mut self) -> u32 {
+        self.below(self.source.trace.records.len())
+    }
+
+    pub fn message(&mut self) -> u32 {
+        self.below(self.source.trace.letters.len())
+    }
+
+    pub fn time(&mut self) -> Time {
+        let recorded = self.source.trace.record(self.event()).time;
+        self.any(&[recorded, recorded, recorded, Time(0), Time(u64::MAX)])
+    }
+
+    pub fn coordinate(&mut self) -> f64 {
+        self.any(&[0.0, 300.0, -1e9, f64::MAX, f64::INFINITY, f64::NAN])
+    }
+
+    pub fn any<T: Clone>(&mut self, all: &[T]) -> T {
+        self.dice.pick(all).expect("a value").clone()
+    }
+
+    fn maybe<T>(&mut self, make: impl FnOnce(&mut Self) -> T) -> Option<T> {
+        (!self.dice.one_in(5)).then(|| make(self))
+    }
+
+    /// Returns an index into `count` items. Often it is the last one, or beyond it.
+    fn below(&mut self, count: usize) -> u32 {
+        let last = count.saturating_sub(1) as u32;
+        let inside = self.dice.between(0, last.into()) as u32;
+        self.any(&[inside, inside, inside, last, last + 1, u32::MAX])
+    }
+
+    fn offset(&mut self) -> i32 {
+        self.any(&[i32::MIN, -1, 0, 1, 1, i32::MAX])
+    }
+
+    fn rate(&mut self) -> u32 {
+        self.any(&[0, 1_200_000, u32::MAX])
+    }
+
+    fn cut(&mut self) -> Cut {
+        Cut::at(&self.source.trace, self.event()).with(self.node(), self.event())
+    }
+
+    fn part(&mut self) -> &'static str {
+        let asking = self.source.trace.beats.iter().filter(|part| part.predict.is_some());
+        let names: Vec<&str> = asking.map(|part| part.name).chain(["none"]).collect();
+        self.any(&names)
+    }
+
+    fn guess(&mut self) -> Guess {
+        let all = each_variant![Guess: Chose(self.below(4) as usize), Skipped];
+        self.any(&all)
+    }
+
+    fn line(&mut self) -> &'static str {
+        let rules = self.source.trace.algorithm.lines().filter(|line| line.rule.is_some());
+        let ids: Vec<&str> = rules.map(|line| line.id).chain(["none"]).collect();
+        self.any(&ids)
+    }
+
+    /// Returns one of the settings above the scene, which tend to change the nodes, with a value.
+    fn setting_and_value(&mut self) -> (&'static str, String) {
+        let Session { declared, storyboard, .. } = self.source;
+        let shown = storyboard.iter().flat_map(|storyboard| storyboard.settings);
+        let shown: Vec<_> = shown.filter_map(|(name, _)| declared.params.get(name)).collect();
+        let Some(param) = self.dice.pick(&shown) else { return ("none", "1".to_string()) };
+        let (least, most) = param.range_for(&declared.values);
+        let number = self.any(&[least, least + 1, least + 2]).min(most);
+        let text = match param.kind {
+            crate::lesson::Kind::Choice(words) => self.any(words).0.to_string(),
+            _ => param.text(param.of(number)),
+        };
+        (param.name, if self.dice.one_in(8) { "NaN".to_string() } else { text })
+    }
+
+    fn act(&mut self) -> String {
+        let Session { trace, declared, .. } = self.source;
+        let verb = self.dice.pick(&declared.commands).map_or("none", |command| command.verb);
+        let Some(message) = self.dice.pick(&trace.letters) else { return "heal".to_string() };
+        let span = self.any(&[Span(0), Span(9_000), Span(u64::MAX)]);
+        let fault =
+            self.any(&each_variant![MessageFault: Drop, Duplicate, Hold, Deliver, Delay(span)]);
+        // `Act` is not exhaustive, so the compiler cannot check this list.
+        let all = [
+            Act::Command(self.node().into(), verb, Vec::new()),
+            Act::Crash(self.node().into()),
+            Act::CrashAfter(self.node().into(), self.below(2)),
+            Act::Restart(self.node().into()),
+            Act::Pause(self.node().into()),
+            Act::Resume(self.node().into()),
+            Act::Split(vec![vec![self.node().into()]]),
+            Act::Cut(vec![self.node().into()], vec![self.node().into()]),
+            Act::Heal,
+            Act::Clock(self.node().into(), self.offset().into(), self.rate()),
+            Act::Disk(self.node().into(), Some(span)),
+            Act::Message(message.name, fault),
+            Act::Repair,
+            Act::Traffic(self.any(&[None, Some(1), Some(u8::MAX)])),
+            Act::ChaosOn,
+            Act::ChaosOff,
+        ];
+        self.any(&all).text(&trace.cast)
+    }
+
+    fn timed_act(&mut self) -> String {
+        format!("{}.{}", self.time().exact(), self.act())
+    }
+
+    /// Returns a link that the source offers, or its own, to which Back leads.
+    fn link(&mut self) -> Link {
+        let source = self.source;
+        let branch = source.branch(source.act_time(), &self.act());
+        let embedded = Link { embed: Some("story".to_string()), ..source.address() };
+        let mut all = vec![source.address(), source.share(), source.story_link(), branch, embedded];
+        all.extend(source.free_play_link());
+        self.any(&all)
+    }
+
+    fn subject(&mut self) -> Subject {
+        let all =
+            each_variant![Subject: Gain, Price, Effect, OwnRun, One("stale".into(), self.below(9))];
+        self.any(&all)
+    }
+
+    fn showing(&mut self) -> Showing {
+        let (name, value) = self.setting_and_value();
+        let settings = vec![(name.to_string(), value)];
+        Showing { subject: self.subject(), settings, further: Vec::new() }
+    }
+}

@@ -1,0 +1,142 @@
+//! Sends every kind of action to every kind of session, with ids of earlier runs and ids that no
+//! run has. Nothing may panic, and the session may refer only to what its run has.
+
+mod input;
+mod render;
+
+use crate::link::Link;
+use crate::live::Dice;
+use crate::patterns::catalog;
+use crate::{Action, Session, Undo};
+use challenges::Challenge;
+use course::catalog::Catalog;
+use input::Input;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+/// Number of earlier sessions from which ids are taken.
+const EARLIER_MAX: usize = 4;
+
+struct Walk {
+    catalog: Catalog,
+    session: Session,
+    /// The sessions of earlier runs, beginning with one of another pattern.
+    earlier: Vec<Session>,
+    undo: Undo,
+    dice: Dice,
+    /// The actions so far, for the message of a failure.
+    log: Vec<String>,
+}
+
+impl Walk {
+    /// Sends each kind of action once, in a random order and among other input.
+    fn run(&mut self) {
+        let mut kinds: Vec<usize> = (0..self.input().actions().len()).collect();
+        while !kinds.is_empty() {
+            let kind = kinds.swap_remove(self.dice.between(0, kinds.len() as u64 - 1) as usize);
+            let action = self.input().actions().swap_remove(kind);
+            self.apply(action);
+            let other = match self.dice.between(0, 11) {
+                0 => self.undo.undo(&self.session).map(|link| Action::Open(link.into())),
+                1 => self.undo.redo(&self.session).map(|link| Action::Open(link.into())),
+                2 => Some(self.input().setting()),
+                3 | 4 => self.input().click(),
+                5 => Some(Action::Select(Some(self.input().target()))),
+                6 => self.input().demonstration(),
+                _ => None,
+            };
+            other.into_iter().for_each(|action| self.apply(action));
+        }
+    }
+
+    fn input(&mut self) -> Input<'_> {
+        let source = self.dice.pick(&self.earlier).filter(|_| self.dice.one_in(2));
+        let source = source.unwrap_or(&self.session);
+        Input { session: &self.session, source, dice: &mut self.dice }
+    }
+
+    fn apply(&mut self, action: Action) {
+        self.log.push(match &action {
+            Action::Open(link) => format!("Open({link})"),
+            other => format!("{other:?}"),
+        });
+        // The page asks this first, to compute a long run in slices.
+        self.session.leads_to(&action);
+        let next = self.session.update(&self.catalog, action.clone());
+        self.undo.follow((&self.session, &next), &action, 0.0);
+        let before = std::mem::replace(&mut self.session, next);
+        if !before.link.same_experiment(&self.session.link) {
+            self.earlier.truncate(EARLIER_MAX - 1);
+            self.earlier.insert(1, before);
+        }
+        render::render(&mut self.input());
+    }
+}
+
+/// Walks from `start`, and returns the actions up to the first panic, if there is one.
+fn failure(start: Session, seed: u64) -> Option<String> {
+    let (catalog, mut dice) = (catalog(), Dice::new(seed, 0, 0));
+    let other = dice.pick(catalog.listed()).expect("a pattern").about.name;
+    let (earlier, log) = (vec![super::open(other)], vec![start.link.to_string()]);
+    let mut undo = Undo::default();
+    undo.visit(None, &start, None);
+    let mut walk = Walk { catalog, session: start, earlier, undo, dice, log };
+    catch_unwind(AssertUnwindSafe(|| walk.run())).err()?;
+    Some(format!("seed {seed}, at {}: {}", walk.session.link, walk.log.join("; ")))
+}
+
+/// Walks once or more from each of `starts`.
+fn check(starts: &[Session]) {
+    let rounds = effort::by_level(1, 1, 20);
+    let all = (0..).zip(starts.iter().cycle().take(rounds * starts.len()));
+    let failures: Vec<String> = all.filter_map(|(seed, it)| failure(it.clone(), seed)).collect();
+    assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+}
+
+/// Checks the link that `start` gives for each pattern.
+fn check_patterns(start: fn(&dyn crate::lesson::AnyLesson) -> Link) {
+    let catalog = catalog();
+    let open = |lesson| Session::open(&catalog, start(lesson)).expect("a session");
+    check(&catalog.iter().map(open).collect::<Vec<_>>());
+}
+
+#[test]
+fn in_a_story() {
+    check_patterns(|lesson| Link::of(lesson.about().name));
+}
+
+#[test]
+fn in_an_experiment() {
+    check_patterns(|lesson| lesson.presets()[0].opening(lesson.about().name));
+}
+
+#[test]
+fn in_an_exercise() {
+    check_patterns(|lesson| {
+        let name = lesson.about().name;
+        let exercise = course::exercise::declared(name, lesson.exercises()).remove(0);
+        Link { exercise: Some(exercise.id), ..Link::of(name) }
+    });
+}
+
+#[test]
+fn in_free_play() {
+    check_patterns(|lesson| lesson.free_play());
+}
+
+#[test]
+fn in_a_challenge() {
+    script::native::install_from_checkout().expect("an engine");
+    let open = |challenge: &Challenge| {
+        let starter = challenges::texts::task(challenge.name()).expect("a task").starter;
+        let link = challenges::opening_link(*challenge, starter);
+        Session::open(&catalog(), link).expect("a session")
+    };
+    check(&Challenge::ALL.iter().map(open).collect::<Vec<_>>());
+}
+
+#[test]
+fn in_an_imported_log() {
+    let text = "host,event,msg_id\na,sends,m1\nb,receives,m1\nb,sends,m2\nc,starts,\n";
+    let log = patternscope::logs::guessed(text).expect("a log");
+    check(&vec![Session::of_log(log.executions[0].trace.clone()); 4]);
+}

@@ -1,0 +1,119 @@
+//! Reads from a session what the page reads to render it.
+
+use super::input::Input;
+use crate::draw::Room;
+use crate::stale_ids::exists;
+use crate::trade_offs::Playback;
+use crate::{Guess, Session, target_text};
+use view::{Ghost, Point, SpacetimeOptions, Target, TopologyOptions};
+
+pub(super) fn render(input: &mut Input<'_>) {
+    assert_own_ids(input.session);
+    story(input.session);
+    stage(input);
+    diagram(input);
+    inspector(input);
+    show_me(input);
+}
+
+/// Asserts that the ids which the page uses as indexes are those of the session's run.
+fn assert_own_ids(session: &Session) {
+    let events = [Some(session.cursor), session.compared, session.until()];
+    let events = events.map(|event| event.map(Target::Event));
+    let others = [session.selected, session.hovered, session.beside.map(Target::Node)];
+    for target in events.into_iter().chain(others).flatten() {
+        assert!(exists(&session.trace, target), "{target:?}");
+    }
+    let predictions = session.predictions();
+    for question in predictions.judged.iter().chain(&predictions.now) {
+        if let Some(Guess::Chose(option)) = question.guess {
+            assert!(option < question.puzzle.options.len(), "{question:?}");
+        }
+    }
+}
+
+fn story(session: &Session) {
+    let _ = (session.page(), session.beats_now(), session.notes_now(), session.next_stop());
+    let _ = (session.part(), session.place_in_story(), session.chapter_answers());
+    let _ = (session.before_chapter(), session.left_chapter(), session.has_next_part_elsewhere());
+    let _ = (session.change(), session.moved_settings(), session.own_settings());
+    let _ = (session.experiment_result(), session.attempt(), session.hint(), session.gap_ms());
+    let _ = (session.shown_handler(), session.handler_heading(), session.share());
+    let _ = (session.feed(30), session.news(), session.previous_stop(), session.replay());
+    for verdict in &session.trace.verdicts {
+        session.guarantee_status(verdict);
+    }
+}
+
+fn stage(input: &mut Input<'_>) {
+    let session @ Session { trace, cursor, selected, hovered, beside, .. } = input.session;
+    let room = input.any(&[Room::Wide, Room::Presenting, Room::Narrow]);
+    if let Some(scene) = session.scene(room) {
+        for capsule in scene.visible_capsules() {
+            assert!(exists(trace, Target::Letter(capsule.flight.id)));
+        }
+        for (_, click) in trace.live_clicks(*cursor, &scene) {
+            click.label(trace);
+        }
+    }
+    trace.live_buttons(*cursor);
+    if let Some(Target::Node(node)) = selected {
+        trace.live_menu(*cursor, *node);
+    }
+    let (selected, hovered, compared) = (*selected, *hovered, *beside);
+    view::topology(
+        trace,
+        *cursor,
+        &TopologyOptions { selected, hovered, compared, ..Default::default() },
+    );
+}
+
+fn diagram(input: &mut Input<'_>) {
+    let session @ Session { trace, previous, .. } = input.session;
+    let ghost = previous.clone().and_then(|(trace, from)| Some(Ghost { trace, from: from? }));
+    let options = SpacetimeOptions {
+        selected: session.selected,
+        hovered: session.hovered,
+        until: session.until(),
+        clocks: session.clocks(),
+        compared: session.compared,
+        cut: session.cut.clone(),
+        differs: ghost.as_ref().map(|ghost| ghost.from),
+        ghost: ghost.filter(|_| session.ghost),
+        dragged: Some((input.message(), input.time())),
+        ..SpacetimeOptions::default()
+    };
+    view::diagram::with_labels(trace, session.cursor, &options, session.part_range(), None);
+    let pointer = Point::new(input.coordinate(), input.coordinate());
+    view::event_near(trace, &options, pointer);
+    view::time_at(trace, &options, pointer.x);
+    view::frontier_at(trace, &options, input.node(), pointer.x);
+    session.related();
+    if let Some(cut) = &session.cut {
+        cut.judge(trace).sentence(trace);
+    }
+}
+
+/// Calls the methods that take an id, with one that the run may lack.
+fn inspector(input: &mut Input<'_>) {
+    let (session, node, target) = (input.session, input.node(), input.target());
+    let _ = (target_text::text(&session.trace, target), session.emphasis(target));
+    let _ = (session.describe_changes(node), session.comparable(node), session.pair(node));
+    let _ = (session.origin(node, "log", "1"), session.crash_points(input.event()));
+    let _ = (session.live_until(input.event()), session.direction_at(input.event(), "none"));
+    for command in &session.declared.commands {
+        session.suggested_number_at(node, command.verb, (0, 1));
+    }
+}
+
+fn show_me(input: &mut Input<'_>) {
+    let declared = crate::patterns::trade_offs(&input.session.link.pattern);
+    let Some(shown) = input.session.demonstration(declared) else { return };
+    let playback = Playback::new(shown);
+    let position = input.coordinate().clamp(0.0, playback.end);
+    let _ = (playback.time(position), playback.next(position), playback.previous(position));
+    for (index, side) in playback.shown.sides.iter().enumerate() {
+        let (event, _) = playback.moment(index, position);
+        assert!(exists(&side.trace, Target::Event(event)));
+    }
+}

@@ -1,0 +1,25 @@
+//! Tests of ids that outlive their run.
+
+use super::{after, open};
+use crate::patterns::catalog;
+use crate::{Action, Guess, NodeId};
+use view::Target;
+
+#[test]
+fn a_click_on_a_clinic_that_is_gone_changes_nothing() {
+    let smaller = after("quorum", &[Action::SetParam("n", Some("4".to_string()))]);
+    let clinic_e = Some(Target::Node(NodeId(4)));
+    for action in [Action::Select(clinic_e), Action::Hover(clinic_e)] {
+        assert!(smaller.update(&catalog(), action) == smaller);
+    }
+    let clinic_d = Some(Target::Node(NodeId(3)));
+    assert_eq!(smaller.update(&catalog(), Action::Select(clinic_d)).selected, clinic_d);
+}
+
+#[test]
+fn an_answer_that_the_question_lacks_leaves_it_open() {
+    let asked = open("quorum?at=12");
+    let (part, question) = asked.question().expect("a question");
+    let beyond = Action::Guess(part.name, Guess::Chose(question.options.len()));
+    assert!(asked.update(&catalog(), beyond) == asked);
+}

@@ -21,6 +21,7 @@ mod algorithm;
 mod app;
 mod break_it;
 mod browser;
+mod by_address;
 mod chunks;
 mod clipboard;
 mod code;

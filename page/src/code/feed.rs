@@ -4,8 +4,8 @@
 use super::icons::{DOWN, RIGHT, outline};
 use super::outcome::{Finding, Outcome};
 use super::result::count;
-use super::run::ByAddress;
 use super::screen::View;
+use crate::by_address::ByAddress;
 use crate::free_play::icons::{glyph, tone};
 use crate::widgets::scroll::scroll_into_view;
 use challenges::run_list::{Detail, RunList};

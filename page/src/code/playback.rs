@@ -1,7 +1,7 @@
 //! Plays a challenge's run. The clock stops at the step to blame for a failure. A *case*, which is
 //! a run that a test found, replays from its start and skips the stretches with only heartbeats.
 
-use super::run::ByAddress;
+use crate::by_address::ByAddress;
 use crate::context::PlayContext;
 use crate::free_play::Clock;
 use crate::stage::Props as Run;

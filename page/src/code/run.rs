@@ -6,6 +6,7 @@ use super::outcome::Outcome;
 use super::playback::is_case;
 use super::result::banner;
 use super::screen::{Command, Tab, View};
+use crate::by_address::ByAddress;
 use crate::diagram::Diagram;
 use crate::free_play::icons::glyph;
 use crate::free_play::{Clock, Framing, HELD, Part, StageProps, State, draw};
@@ -31,21 +32,6 @@ const SCALE_MAX: f64 = 1.5;
 const SCALE_MIN: f64 = 12.0 / MIN_SIZE;
 /// The height of a scene's empty margins, which a low stage may cut off.
 const SPARE: f64 = 4.0;
-
-/// A value that is compared by its address.
-pub struct ByAddress<T>(pub Rc<T>);
-
-impl<T> PartialEq for ByAddress<T> {
-    fn eq(&self, other: &ByAddress<T>) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
-impl<T> Clone for ByAddress<T> {
-    fn clone(&self) -> ByAddress<T> {
-        ByAddress(self.0.clone())
-    }
-}
 
 /// A call of a handler, with its event.
 #[derive(PartialEq)]

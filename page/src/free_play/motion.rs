@@ -160,13 +160,15 @@ impl Motion {
     fn draw(&mut self, ctx: &Context<Self>, scene: Option<Scene>) {
         self.change.take_if(|(_, age_ms)| *age_ms >= CHANGE_MS || scene.is_none());
         let Some(mut scene) = scene else { return };
-        if let Some((from, age_ms)) = &self.change {
+        let changing = self.change.as_ref().map(|(from, age_ms)| {
             let capsules = std::mem::take(&mut scene.capsules);
             // Start one frame in, so that a click shows its effect at once.
-            scene = Scene { capsules, ..frame(from, &scene, (age_ms + 16.0) / CHANGE_MS) };
-        }
-        self.layers.draw(&scene, &ctx.props().handles);
-        self.shown = Some(scene);
+            let items = frame(from, &scene, (age_ms + 16.0) / CHANGE_MS);
+            scene.capsules.clone_from(&capsules);
+            Scene { capsules, ..items }
+        });
+        self.layers.draw(changing.as_ref().unwrap_or(&scene), &scene, &ctx.props().handles);
+        self.shown = Some(changing.unwrap_or(scene));
     }
 
     fn request_frame(&mut self) {

@@ -90,6 +90,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
     let size = use_size(&container);
     let line = use_state(|| None::<CutLine>);
     let (session, panel) = (&run.session, run.panel());
+    let cut_line = line.as_ref().filter(|line| line.belongs_to(session));
     let fitted = match framing {
         Some(framing) => (framing.fit)(session, size),
         None => {
@@ -126,7 +127,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
     let motion = html! {
         <Motion session={session.clone()} send={run.send.clone()} clock={clock.clone()}
             scene={fitted.as_ref().map(|it| it.scene.clone())} set_held={set_held.clone()}
-            {handles} framing={*framing} holds={*is_covered || line.is_some()} />
+            {handles} framing={*framing} holds={*is_covered || cut_line.is_some()} />
     };
     let view_box = [frame.x, frame.y, frame.width, frame.height].map(number).join(" ");
     let menu = session.selected.zip(fitted).map(|(target, fitted)| selection_menu::Props {
@@ -154,11 +155,11 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
                     onpointerdown={listeners.down} onpointermove={handlers.moved()}
                     onpointerup={handlers.up(Phase::Dropped)}
                     onpointercancel={handlers.up(Phase::Canceled)}>{ motion }</svg>
-                if let Some(line) = &*line {
+                if let Some(line) = cut_line {
                     { draw_line(line, (frame.width, frame.height)) }
                 }
             </section>
-            if let Some(cut_line) = line.as_ref().filter(|line| line.done) {
+            if let Some(cut_line) = cut_line.filter(|line| line.done) {
                 { cut_menu(&panel, effect, cut_line, Side::Top, line.setter()) }
             } else if let Some(menu) = &menu {
                 { selection_menu(menu) }

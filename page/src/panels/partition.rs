@@ -54,7 +54,7 @@ pub fn Partition(panel: &Panel) -> Html {
                 the sides are lost: all, or only those in one direction." }</p>
             <div class="row">
                 if has_many_nodes(trace) {
-                    { for side.iter().copied().map(chip) }
+                    { for chosen.iter().copied().map(chip) }
                     { node_field(trace, "", None, ("To this side", "name"), add) }
                 } else {
                     { for nodes(trace).map(chip) }

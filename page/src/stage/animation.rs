@@ -115,7 +115,7 @@ impl Component for Animation {
 impl Animation {
     /// Updates the DOM to match the current frame.
     fn draw(&mut self, ctx: &Context<Self>) {
-        self.layers.draw(&self.shown, &ctx.props().handles);
+        self.layers.draw(&self.shown, &ctx.props().scene, &ctx.props().handles);
     }
 
     fn finish(&mut self, ctx: &Context<Self>) {

@@ -46,7 +46,10 @@ pub fn Command(props: &Props) -> Html {
     let chosen = use_state(|| None::<NodeId>);
     // The text in each argument's field. A number field is `None` until the user edits it. Until
     // then its suggested value is recomputed on every render, as the run changes.
-    let typed = use_state(|| defaults(session, spec, props.to));
+    let stored = use_state(|| (*spec, defaults(session, spec, props.to)));
+    // In another run, a command with the same verb may have other arguments.
+    let typed =
+        if stored.0 == *spec { stored.1.clone() } else { defaults(session, spec, props.to) };
     let fits = |node: &NodeId| trace.cast.get(node.index()).is_some_and(|a| a.kind == spec.to);
     let first = nodes(trace).find(|node| fits(node));
     let Some(to) = props.to.or_else(|| chosen.filter(fits)).or(first) else {
@@ -57,11 +60,11 @@ pub fn Command(props: &Props) -> Html {
         Callback::from(move |node| chosen.set(Some(node)))
     };
     let set = |at: usize| {
-        let typed = typed.clone();
+        let (stored, spec, typed) = (stored.setter(), *spec, typed.clone());
         Callback::from(move |text: String| {
-            let mut next = (*typed).clone();
+            let mut next = typed.clone();
             next[at] = Some(text);
-            typed.set(next);
+            stored.set((spec, next));
         })
     };
     let options: Vec<Vec<RowOption>> =

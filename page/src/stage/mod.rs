@@ -102,6 +102,7 @@ pub fn Stage(props: &Props) -> Html {
     let (width, height) = use_size(&container);
     let session = &props.session;
     let line = use_state(|| None::<CutLine>);
+    let cut_line = line.as_ref().filter(|line| line.belongs_to(session));
     let measured = width > 0.0 && height > 0.0;
     let moment = (session.trace.digest(), use_experiment(&session.link), session.cursor);
     let rooms = scene::rooms((width, height), props.text_px);
@@ -145,7 +146,7 @@ pub fn Stage(props: &Props) -> Html {
     let branches = session.can_branch() && !props.is_editing;
     let effect = if branches { Effect::Branch } else { Effect::InPlace };
     let FirstTouch { touch, loader, acting } = use_first_touch(&panel, effect, (*scene).as_ref());
-    let menu = if line.is_some() { MENU_SIZE } else { selection_menu::SIZE };
+    let menu = if cut_line.is_some() { MENU_SIZE } else { selection_menu::SIZE };
     let size = (menu.0 / zoom, menu.1 / zoom);
     // Place the menu near the selection, where it hides as little of the drawing as possible.
     let menu_position = match (session.selected, &fitted) {
@@ -177,11 +178,11 @@ pub fn Stage(props: &Props) -> Html {
             } else if measured {
                 <Lazy view={LazyView::Ring(on_ring_loaded)} />
             }
-            if let Some(line) = &*line {
+            if let Some(line) = cut_line {
                 { draw_line(line, (options.width, options.height)) }
             }
         </section>
-        if let Some(cut_line) = &*line {
+        if let Some(cut_line) = cut_line {
             if cut_line.done {
                 <Lazy view={LazyView::CutMenu(Rc::new(CutMenu { panel, effect, side,
                     line: cut_line.clone(), set: line.setter() }))} />

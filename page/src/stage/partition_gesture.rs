@@ -6,13 +6,14 @@
 use super::choices::{Effect, perform};
 use super::ring::Ring;
 use super::scene::Fitted;
+use crate::by_address::ByAddress;
 use crate::panel::Panel;
 use crate::widgets::gesture::{Drag, Phase};
 use crate::widgets::icon::icon;
 use crate::widgets::svg::number;
 use patternscope::live::Act;
 use patternscope::run::Trace;
-use patternscope::session::NodeId;
+use patternscope::session::{NodeId, Session};
 use patternscope::view::ring::overlay::Side;
 use patternscope::view::{Point, TopologyOptions};
 use std::rc::Rc;
@@ -21,11 +22,20 @@ use yew::prelude::*;
 /// The drawn line, and the nodes on its left and right.
 #[derive(Clone, PartialEq)]
 pub struct CutLine {
+    /// The run in which it was drawn.
+    trace: ByAddress<Trace>,
     pub from: Point,
     pub to: Point,
     pub sides: (Vec<NodeId>, Vec<NodeId>),
     /// Whether the drag has ended, so that the menu is shown.
     pub done: bool,
+}
+
+impl CutLine {
+    /// Whether it was drawn in the run of `session`. Another run may lack its nodes.
+    pub fn belongs_to(&self, session: &Session) -> bool {
+        Rc::ptr_eq(&self.trace.0, &session.trace)
+    }
 }
 
 /// Returns the callback that turns a drag across the stage into a partition line. `fitted` is the
@@ -50,7 +60,8 @@ pub fn on_drag(
         };
         let splits = !sides.0.is_empty() && !sides.1.is_empty();
         let done = phase == Phase::Dropped;
-        line.set((splits || !done).then_some(CutLine { from, to, sides, done }));
+        let trace = ByAddress(trace.clone());
+        line.set((splits || !done).then_some(CutLine { trace, from, to, sides, done }));
     })
 }
 

@@ -1,11 +1,12 @@
 //! Presents a scene to the DOM patcher in `page/src/widgets/patch.rs`. Nodes and messages get a
-//! selection outline, the halo. Both can be reached with Tab.
+//! selection outline, the halo. Both can be reached with Tab. An item that is fading out takes no
+//! input.
 
 use crate::widgets::patch::{Drawn, Markup, Node, sync};
 use patternscope::draw::{Capsule, Geometry, Item, Rect, Scene, Shape, Subject};
 use patternscope::view::Target;
 use patternscope::view::diff::Key;
-use patternscope::view::stage::{element, group_element};
+use patternscope::view::stage::{Fate, element, group_element};
 use patternscope::view::svg::element::{Element, Value};
 use yew::{Html, NodeRef, html};
 
@@ -45,6 +46,7 @@ struct Layer {
     root: NodeRef,
     nodes: Vec<Node>,
     items: Vec<Item>,
+    fates: Vec<Fate>,
     handles: Vec<Handle>,
 }
 
@@ -54,29 +56,35 @@ impl Layers {
         self.0.iter().map(|layer| html! { <g ref={layer.root.clone()} /> }).collect()
     }
 
-    /// Updates the DOM to match `scene`.
-    pub fn draw(&mut self, scene: &Scene, handles: &[Handle]) {
-        let trails: Vec<Item> = scene.visible_capsules().map(Capsule::trail).collect();
-        let messages: Vec<Item> = scene.visible_capsules().map(Capsule::item).collect();
-        let (mut backdrops, foreground): (Vec<&Item>, Vec<&Item>) =
-            scene.items.iter().partition(|item| item.is_backdrop);
-        backdrops.extend(&trails);
-        let items = [backdrops, foreground, messages.iter().collect()];
-        for (layer, items) in self.0.iter_mut().zip(items) {
-            layer.draw(&items, handles);
+    /// Updates the DOM to match `scene`, which is `target` or a frame of the transition to it.
+    pub fn draw(&mut self, scene: &Scene, target: &Scene, handles: &[Handle]) {
+        let parts = |draw: fn(&Capsule) -> Item| -> Vec<(Item, Fate)> {
+            scene.visible_capsules().map(|it| (draw(it), Fate::of_message(it, target))).collect()
+        };
+        let (trails, messages) = (parts(Capsule::trail), parts(Capsule::item));
+        let items = scene.items.iter().map(|item| (item, Fate::of(item, &target.items)));
+        let (mut backdrops, foreground): (Vec<_>, Vec<_>) =
+            items.partition(|(item, _)| item.is_backdrop);
+        backdrops.extend(trails.iter().map(|(item, fate)| (item, fate.clone())));
+        let messages = messages.iter().map(|(item, fate)| (item, fate.clone())).collect();
+        for (layer, items) in self.0.iter_mut().zip([backdrops, foreground, messages]) {
+            layer.draw(items, handles);
         }
     }
 }
 
 impl Layer {
-    fn draw(&mut self, items: &[&Item], handles: &[Handle]) {
+    fn draw(&mut self, items: Vec<(&Item, Fate)>, handles: &[Handle]) {
         let Some(root) = self.root.cast::<web_sys::Element>() else { return };
-        let old: Vec<Part> = self.items.iter().map(|it| Part::of(it, &self.handles)).collect();
-        let new: Vec<Part> = items.iter().map(|it| Part::of(it, handles)).collect();
+        let old = self.items.iter().zip(&self.fates);
+        let old: Vec<Part> = old.map(|(item, fate)| Part::of(item, fate, &self.handles)).collect();
+        let new: Vec<Part> = items.iter().map(|(it, fate)| Part::of(it, fate, handles)).collect();
         sync(&root, &mut self.nodes, &old, &new, ());
         // Most items stay the same from one frame to the next, so copy only the others.
         self.items.truncate(items.len());
-        for (index, &item) in items.iter().enumerate() {
+        self.fates.clear();
+        for (index, (item, fate)) in items.into_iter().enumerate() {
+            self.fates.push(fate);
             match self.items.get_mut(index) {
                 Some(shown) if shown == item => {}
                 Some(shown) => shown.clone_from(item),
@@ -92,9 +100,10 @@ impl Layer {
 /// A part of a scene that has its own element.
 #[derive(Clone, PartialEq)]
 enum Part<'s> {
-    /// An item with its handle, and the handles of its children by their keys. Its `<g>` contains,
-    /// in this order: a tooltip and a halo if it has a handle, its shapes, and its children.
-    Group(&'s Item, Option<&'s Handle>, Vec<(&'s str, &'s Handle)>),
+    /// An item with its fate, its handle, and the handles of its children by their keys. Its `<g>`
+    /// contains, in this order: a tooltip and a halo if it has a handle, its shapes, and its
+    /// children.
+    Group(&'s Item, &'s Fate, Option<&'s Handle>, Vec<(&'s str, &'s Handle)>),
     /// The halo around these bounds.
     Halo(Rect),
     Shape(&'s Shape),
@@ -102,7 +111,7 @@ enum Part<'s> {
 
 impl<'s> Part<'s> {
     /// Returns the part for a top-level item.
-    fn of(item: &'s Item, handles: &'s [Handle]) -> Part<'s> {
+    fn of(item: &'s Item, fate: &'s Fate, handles: &'s [Handle]) -> Part<'s> {
         let target = match item.subject {
             Some(Subject::Node(node)) => Some(Target::Node(node)),
             Some(Subject::Message(id)) => Some(Target::Letter(id)),
@@ -121,7 +130,7 @@ impl<'s> Part<'s> {
                 _ => {}
             }
         }
-        Part::Group(item, by_key.or(by_target), of_children)
+        Part::Group(item, fate, by_key.or(by_target), of_children)
     }
 }
 
@@ -144,15 +153,17 @@ impl<'s> Drawn for Part<'s> {
 
     fn markup(&self, (): ()) -> Markup<'_, Part<'s>> {
         match *self {
-            Part::Group(item, handle, ref of_children) => {
+            Part::Group(item, fate, handle, ref of_children) => {
+                let handle = handle.filter(|_| *fate != Fate::Leaves);
                 let halo = handle.map(|_| Part::Halo(item.bounds));
-                let children = item.children.iter().map(|child| {
+                let children = item.children.iter().enumerate().map(|(index, child)| {
                     let found = of_children.iter().find(|(key, _)| *key == child.key);
-                    Part::Group(child, found.map(|(_, handle)| *handle), Vec::new())
+                    let handle = found.map(|(_, handle)| *handle);
+                    Part::Group(child, fate.of_child(index), handle, Vec::new())
                 });
                 let shapes = item.shapes.iter().map(Part::Shape);
                 Markup {
-                    element: group(item, handle),
+                    element: group(item, fate, handle),
                     title: handle.map(|handle| handle.label.as_str()),
                     children: halo.into_iter().chain(shapes).chain(children).collect(),
                 }
@@ -171,18 +182,23 @@ impl<'s> Drawn for Part<'s> {
     }
 }
 
-fn group<'s>(item: &'s Item, handle: Option<&'s Handle>) -> Element<'s> {
-    let target = item.subject.map(|subject| match subject {
+fn group<'s>(item: &'s Item, fate: &Fate, handle: Option<&'s Handle>) -> Element<'s> {
+    let is_leaving = *fate == Fate::Leaves;
+    let subject = item.subject.filter(|_| !is_leaving);
+    let target = subject.map(|subject| match subject {
         Subject::Node(node) | Subject::PartOf(node) => Target::Node(node),
         Subject::Message(id) => Target::Letter(id),
     });
     let acts = handle.is_some_and(|handle| matches!(handle.of, Handled::Key(_)));
-    let is_message = handle.is_some() && matches!(item.subject, Some(Subject::Message(_)));
-    let is_button = acts || is_message || matches!(item.subject, Some(Subject::Node(_)));
+    let is_message = handle.is_some() && matches!(subject, Some(Subject::Message(_)));
+    let is_button = acts || is_message || matches!(subject, Some(Subject::Node(_)));
     let for_button = |word| if is_button { Value::Word(word) } else { Value::Absent };
+    let for_leaving = |word| if is_leaving { Value::Word(word) } else { Value::Absent };
     group_element(item)
         .with("class", handle.map_or(Value::Absent, |handle| Value::Word(&handle.class)))
         .with("data-target", target.map_or(Value::Absent, Value::Target))
         .with("role", for_button("button"))
         .with("tabindex", for_button("0"))
+        .with("pointer-events", for_leaving("none"))
+        .with("aria-hidden", for_leaving("true"))
 }

@@ -5,6 +5,7 @@
 //! Each pattern draws its scenes. This module adds what all patterns share: highlighting, message
 //! placement, signs, animation and SVG output.
 
+mod fate;
 mod markup;
 mod motion;
 #[doc(hidden)]
@@ -14,6 +15,8 @@ mod placement;
 mod signs;
 mod spacing;
 
+#[doc(hidden)]
+pub use fate::Fate;
 pub use markup::to_svg;
 #[doc(hidden)]
 pub use markup::{element, group_element, opacity_attribute};

@@ -10,7 +10,8 @@
 //! A text that replaces another is never shown together with it. Old items are gone before new ones
 //! appear, and a text that fades is blank while a message or a lasting text is in its place.
 
-use crate::draw::{Capsule, Geometry, Item, Rect, Scene, Shape, Text};
+use super::obstacles::vertices;
+use crate::draw::{Capsule, Geometry, Item, Point, Rect, Scene, Shape, Text};
 
 /// Distance that a new item slides down while it fades in.
 const DROP: f64 = 8.0;
@@ -174,6 +175,9 @@ fn interpolate_item(from: &Item, to: &Item, fraction: f64) -> Item {
 /// Interpolates position, size, angles and numbers. Colors switch halfway, and CSS blends them.
 fn interpolate_shape(from: &Shape, to: &Shape, fraction: f64) -> Shape {
     let mut shape = if fraction < 0.5 { from } else { to }.clone();
+    if let Some(points) = interpolate_vertices(from, to, fraction) {
+        return Shape { geometry: Shape::line(&points).geometry, ..shape };
+    }
     match (&from.geometry, &to.geometry, &mut shape.geometry) {
         (Geometry::Rect(a, _), Geometry::Rect(b, _), Geometry::Rect(rect, _)) => {
             *rect = a.toward(*b, fraction);
@@ -203,6 +207,22 @@ fn interpolate_shape(from: &Shape, to: &Shape, fraction: f64) -> Shape {
         _ => {}
     }
     shape
+}
+
+/// Interpolates two different lines or polygons with the same number of vertices. Their position is
+/// in their path data, which would otherwise switch halfway.
+fn interpolate_vertices(from: &Shape, to: &Shape, fraction: f64) -> Option<Vec<Point>> {
+    let (Geometry::Path { d: old, degrees: 0.0, .. }, Geometry::Path { d: new, degrees: 0.0, .. }) =
+        (&from.geometry, &to.geometry)
+    else {
+        return None;
+    };
+    if old == new {
+        return None;
+    }
+    let (from, to) = (vertices(from)?, vertices(to)?);
+    let points = from.iter().zip(&to).map(|(from, to)| from.toward(*to, fraction));
+    (from.len() == to.len()).then(|| points.collect())
 }
 
 fn lifted(item: &Item, by: f64) -> Item {
@@ -245,7 +265,7 @@ fn number_in(text: &str) -> Option<(&str, u64, &str)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::{CapsuleContent, Flight, Point, Progress, Rect, Room, Track};
+    use crate::draw::{CapsuleContent, Flight, Progress, Rect, Room, Track};
 
     /// Returns a scene with a balance and the given messages.
     fn scene(balance: &str, messages: &[(u32, Progress)]) -> Scene {
@@ -339,6 +359,19 @@ mod tests {
                     }
                 }
             }
+        }
+    }
+
+    #[test]
+    fn a_polygon_moves_with_the_rest_of_its_item() {
+        let house = |x| {
+            let walls = Rect::new(x, 20.0, 40.0, 30.0);
+            let roof = [walls.at(0.0, 0.0), walls.at(20.0, -20.0), walls.at(40.0, 0.0)];
+            Item::new("house", walls).shapes([Shape::rect(walls, 0.0), Shape::polygon(&roof)])
+        };
+        for fraction in [0.25, 0.5, 0.75] {
+            let moved = interpolate_item(&house(0.0), &house(100.0), fraction);
+            assert_eq!(moved, house(100.0 * fraction));
         }
     }
 

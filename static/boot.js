@@ -36,6 +36,15 @@
     }
   });
 
+  // The buttons of page/src/app/panic.rs, which cannot rely on the engine. `data-reload` is the
+  // fragment to open, or empty for the current one.
+  addEventListener('click', (event) => {
+    const button = event.target.closest?.('[data-reload]');
+    if (!button) return;
+    if (button.dataset.reload) location.hash = button.dataset.reload;
+    again();
+  });
+
   // A released page has the home page in it, which needs no engine. Who has been here before has the
   // engine, and wants to see how far they have come.
   const isAway = () => !/^#?\/?$/.test(location.hash);

@@ -36,6 +36,7 @@ mod offline;
 mod local_file;
 mod basics;
 mod panels;
+mod panics;
 mod mangled_links;
 mod prepare;
 mod scenes;

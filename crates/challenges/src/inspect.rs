@@ -14,6 +14,7 @@ use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Span, Time};
 use crate::texts::phrases::clock;
 use script::{Action, Error, ErrorKind, Warning};
+use std::fmt;
 
 /// Maximum number of conflicting answers that are marked in the code.
 const ANSWERS_MAX: usize = 3;
@@ -32,14 +33,46 @@ pub struct HandlerStep {
     pub lines: Option<(u32, u32)>,
     /// Each change of state: "disk.total 0 → 40".
     pub changes: Vec<String>,
-    /// Each effect with its line: "Sent pay_ok {receipt: 1, id: 1} to Ana". A call that failed has
-    /// only its log lines.
-    pub effects: Vec<(u32, String)>,
+    /// Each effect with its line. A call that failed has only its log lines.
+    pub effects: Vec<(u32, Effect)>,
     /// The first warning of each line.
     pub warnings: Vec<Warning>,
     pub error: Option<Error>,
     /// Whether the call changed no state, and neither sent nor logged anything.
     pub is_idle: bool,
+}
+
+/// An effect of a handler. It is displayed as "Sent pay_ok {receipt: 1, id: 1} to Ana".
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Effect {
+    Sent {
+        message: String,
+        /// The receiver's name, which may be followed by a remark.
+        to: String,
+    },
+    Logged(String),
+    /// A timer, or a message that a crash has prevented.
+    Other(String),
+}
+
+impl fmt::Display for Effect {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Effect::Sent { message, to } => write!(f, "Sent {message} to {to}"),
+            Effect::Logged(text) => write!(f, "Logged {text}"),
+            Effect::Other(text) => f.write_str(text),
+        }
+    }
+}
+
+/// An answer to a client that a violation is about.
+#[derive(PartialEq)]
+struct SentAnswer {
+    event: u32,
+    line: u32,
+    effect: Effect,
+    /// The same effect, with its server and its time.
+    explained: Effect,
 }
 
 /// The first violation of a run.
@@ -111,14 +144,14 @@ fn repairs_too_late(shot: &Shot<'_, Scripted>) -> bool {
 pub fn blamed_step(trace: &Trace, failure: &Failure) -> Option<(u32, HandlerStep)> {
     let (event, answers) = trace.with_shot::<Scripted, _>(failure.event, |protocol, shot| {
         let answers = sent_answers(protocol.challenge, shot, &failure.violation);
-        let last = answers.last().map(|(event, ..)| *event);
+        let last = answers.last().map(|answer| answer.event);
         (blamed_event(protocol.challenge, shot, failure, last), answers)
     })?;
     let (event, mut step) = (event?, handled(trace, event?)?);
     if answers.len() > 1 {
-        step.effects.retain(|(_, text)| answers.iter().all(|it| !it.2.starts_with(text)));
+        step.effects.retain(|(_, effect)| answers.iter().all(|it| it.effect != *effect));
         let skipped = answers.len().saturating_sub(ANSWERS_MAX);
-        step.effects.extend(answers.into_iter().skip(skipped).map(|(_, line, text)| (line, text)));
+        step.effects.extend(answers.into_iter().skip(skipped).map(|it| (it.line, it.explained)));
     }
     Some((event, step))
 }
@@ -168,12 +201,12 @@ fn sending_event(trace: &Trace, event: u32) -> Option<u32> {
     Some(letter.copy_of.map_or(letter, |original| &trace.letters[original as usize]).sent_by)
 }
 
-/// Returns the event, the line and the text of each answer in `violation`, in the order of sending.
+/// Returns each answer in `violation`, in the order of sending.
 fn sent_answers(
     challenge: Challenge,
     shot: &Shot<'_, Scripted>,
     violation: &Violation,
-) -> Vec<(u32, u32, String)> {
+) -> Vec<SentAnswer> {
     let (trace, notes) = (shot.trace, shot.notes());
     let origin = |(arrival, client, note): &(u32, NodeId, Note)| {
         let (Note::Answered { id, message } | Note::AnsweredAgain { id, message }) = note else {
@@ -181,13 +214,16 @@ fn sent_answers(
         };
         let event = sending_event(trace, *arrival).filter(|_| violation.involves(*id))?;
         let step = handled(trace, event)?;
-        let text = format!("Sent {} to {}", message.whole(), challenge.name_of(*client));
-        let (line, _) = step.effects.iter().find(|(_, effect)| *effect == text)?;
+        let sent_to = |to| Effect::Sent { message: message.whole(), to };
+        let client = challenge.name_of(*client);
+        let effect = sent_to(client.to_string());
+        let (line, _) = step.effects.iter().find(|(_, other)| *other == effect)?;
         let time = clock(trace.record(event).time);
-        Some((event, *line, format!("{text} ({}, at {time})", step.name)))
+        let explained = sent_to(format!("{client} ({}, at {time})", step.name));
+        Some(SentAnswer { event, line: *line, effect, explained })
     };
     let mut answers: Vec<_> = notes.iter().filter_map(origin).collect();
-    sort_by_key(&mut answers, |(event, ..)| *event);
+    sort_by_key(&mut answers, |answer| answer.event);
     answers.dedup();
     answers
 }
@@ -222,27 +258,33 @@ pub(crate) fn describe(
         handler.map_or("", |handler| &handler.name)
     };
     let mut sends = 0;
-    let mut text = |action: &Action| match action {
+    let mut effect = |action: &Action| match action {
         Action::Send { to, kind, fields } => {
             sends += 1;
-            let verb = if sends <= sent { "Sent" } else { "Crashed before sending" };
             let message = Message { kind: kind.clone(), fields: fields.clone() }.whole();
-            format!("{verb} {message} to {}", name_for(challenge, node, NodeId(*to as u16)))
+            let to = name_for(challenge, node, NodeId(*to as u16)).to_string();
+            if sends <= sent {
+                Effect::Sent { message, to }
+            } else {
+                Effect::Other(format!("Crashed before sending {message} to {to}"))
+            }
         }
         Action::Arm { timer, least, most } => {
             let (least, most) = (Span::ms((*least).into()), Span::ms((*most).into()));
             let wait = if least == most { least.to_string() } else { format!("{least} to {most}") };
-            format!("Set the timer “{}” for {wait}", timer_name(timer))
+            Effect::Other(format!("Set the timer “{}” for {wait}", timer_name(timer)))
         }
-        Action::Cancel { timer } => format!("Canceled the timer “{}”", timer_name(timer)),
-        Action::Log(text) => format!("Logged {text}"),
+        Action::Cancel { timer } => {
+            Effect::Other(format!("Canceled the timer “{}”", timer_name(timer)))
+        }
+        Action::Log(text) => Effect::Logged(text.to_string()),
     };
     let effects = match &call.result {
-        Ok(step) => step.effects.iter().map(|it| (it.line, text(&it.action))).collect(),
+        Ok(step) => step.effects.iter().map(|it| (it.line, effect(&it.action))).collect(),
         Err(_) => diagnosis
             .logs
             .iter()
-            .map(|(line, it)| (*line, text(&Action::Log(it.clone()))))
+            .map(|(line, it)| (*line, Effect::Logged(it.to_string())))
             .collect(),
     };
     let changes =

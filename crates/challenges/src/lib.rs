@@ -30,7 +30,7 @@ pub mod texts;
 pub use challenge::{Challenge, Spec};
 pub use entry::lesson;
 pub use heartbeats::notable_events;
-pub use inspect::{Failure, HandlerStep, blamed_step, failure, handled, top_level_error};
+pub use inspect::{Effect, Failure, HandlerStep, blamed_step, failure, handled, top_level_error};
 pub use links::{PATTERN, challenge_of, opening_link, source_of, with_code};
 pub use protocol::Scripted;
 pub use requests::{Field, RequestKind};

@@ -1,7 +1,7 @@
 //! Chooses the lines that the editor marks: those of the handler on the stage, or after an edit
 //! those that differ from the code of the run or have an error. `page/editor/marks.js` draws them.
 
-use challenges::HandlerStep;
+use challenges::{Effect, HandlerStep};
 use script::{Error, Warning};
 use serde_json::{Value, json};
 
@@ -32,10 +32,10 @@ impl Marks {
         let mut marks: Vec<Value> = all.filter(|it| Some(it.line) != failed).map(warn).collect();
         let Some(step) = step else { return Marks::new(marks, None) };
         let mut noted: Vec<(u32, &str, Vec<String>)> = Vec::new();
-        for (line, text) in &step.effects {
+        for (line, effect) in &step.effects {
             match noted.iter_mut().find(|(other, ..)| other == line) {
-                Some((.., notes)) => notes.push(effect_note(text)),
-                None => noted.push((*line, "effect", vec![effect_note(text)])),
+                Some((.., notes)) => notes.push(effect_note(effect)),
+                None => noted.push((*line, "effect", vec![effect_note(effect)])),
             }
         }
         let first_line = step.lines.map(|(first, _)| first);
@@ -94,14 +94,14 @@ fn error_notes(error: &Error) -> Vec<String> {
     vec![error.message.replace('`', "'")]
 }
 
-/// Shortens the text of an effect, and marks the message in "Sent MESSAGE to NODE" as code.
-fn effect_note(text: &str) -> String {
-    let text = text.replace('`', "'");
-    match text.strip_prefix("Sent ").and_then(|rest| rest.rsplit_once(" to ")) {
-        Some((message, receiver)) => {
-            format!("Sent `{}` to {receiver}", shortened(message, NOTE_CHARS))
+/// Shortens the text of an effect, and marks a sent message as code.
+fn effect_note(effect: &Effect) -> String {
+    let plain = |text: &str| shortened(&text.replace('`', "'"), NOTE_CHARS);
+    match effect {
+        Effect::Sent { message, to } => {
+            Effect::Sent { message: format!("`{}`", plain(message)), to: to.clone() }.to_string()
         }
-        None => shortened(&text, NOTE_CHARS),
+        other => plain(&other.to_string()),
     }
 }
 

@@ -2,7 +2,7 @@
 //! true for the learner, for Chaos and for the test.
 
 use super::{RunList, Subject};
-use crate::inspect::describe;
+use crate::inspect::{Effect, describe};
 use crate::live::Style;
 use crate::presentation::describe_split;
 use crate::protocol::{HOP, Handled, Note, Trigger};
@@ -140,10 +140,9 @@ impl RunList {
         };
         let mut details = Vec::from_iter(self.lateness(event));
         details.extend(step.changes.into_iter().map(Detail::Change));
-        details.extend(merged(step.effects).into_iter().map(|text| {
-            text.strip_prefix("Logged ")
-                .map(|it| Detail::Log(it.into()))
-                .unwrap_or(Detail::Effect(text))
+        details.extend(merged(step.effects).into_iter().map(|effect| match effect {
+            Effect::Logged(text) => Detail::Log(text),
+            other => Detail::Effect(other.to_string()),
         }));
         details.extend(step.warnings.into_iter().map(Detail::Warning));
         details.extend(step.error.map(|error| Detail::Error(error.to_string())));
@@ -206,7 +205,8 @@ impl RunList {
             Some(Note::Answered { .. }) | None => None,
             Some(note) => Some(Detail::Text(note.to_string())),
         });
-        details.extend(sent.map(|(message, to)| Detail::Effect(format!("Sent {message} to {to}"))));
+        let sent = sent.map(|(message, to)| Effect::Sent { message, to: to.to_string() });
+        details.extend(sent.map(|effect| Detail::Effect(effect.to_string())));
         let again = if self.has_arrived_before(event) { " again" } else { "" };
         let from = format!(" from {}{again}.", self.name(route(id).from));
         (Style::Read, [format!("{name} got "), self.content(id), from], details)
@@ -278,15 +278,18 @@ impl RunList {
     }
 }
 
-/// Returns the texts of `effects`, with one text for a message that went to several nodes.
-fn merged(effects: Vec<(u32, String)>) -> Vec<String> {
-    let split = |text: &str| text.rfind(" to ").filter(|_| text.starts_with("Sent "));
-    let same = |(_, a): &(u32, String), (_, b): &(u32, String)| {
-        split(a).zip(split(b)).is_some_and(|(i, j)| a[..i] == b[..j])
-    };
-    let join = |group: &[(u32, String)]| {
-        let others = group[1..].iter().filter_map(|(_, it)| it.rsplit(" to ").next());
-        [&*group[0].1].into_iter().chain(others).collect::<Vec<_>>().join(", ")
-    };
-    effects.chunk_by(same).map(join).collect()
+/// Returns `effects`, with one effect for a message that went to several nodes.
+fn merged(effects: Vec<(u32, Effect)>) -> Vec<Effect> {
+    let mut all: Vec<Effect> = Vec::new();
+    for (_, effect) in effects {
+        match (all.last_mut(), &effect) {
+            (Some(Effect::Sent { message: last, to: receivers }), Effect::Sent { message, to })
+                if last == message =>
+            {
+                receivers.extend([", ", to]);
+            }
+            _ => all.push(effect),
+        }
+    }
+    all
 }

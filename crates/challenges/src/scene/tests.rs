@@ -90,6 +90,7 @@ fn a_late_answer_that_conflicts_is_shown_and_marked_with_the_other_one() {
     let (event, step) = crate::blamed_step(&game.trace, &failure).expect("a step");
     assert_eq!(game.trace.record(event).time, Time(212_000), "the second charge");
     let [(_, first), (_, second)] = &step.effects[..] else { panic!("{step:?}") };
+    let (first, second) = (first.to_string(), second.to_string());
     assert!(first.contains("receipt: 1") && second.contains("receipt: 2"), "{step:?}");
 }
 

@@ -157,7 +157,7 @@ fn only_workers_reach_the_store_and_it_refuses_old_tokens() {
     let trace = play(FencedLease, code, "");
     let last = handled(&trace, trace.last()).unwrap();
     assert_eq!((last.name, last.what.as_str()), ("Worker B", "refused"));
-    assert_eq!(last.effects, [(1, "Logged B".to_string())]);
+    assert_eq!(last.effects, [(1, challenges::Effect::Logged("B".to_string()))]);
 }
 
 #[test]

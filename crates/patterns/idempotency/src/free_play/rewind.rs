@@ -16,17 +16,16 @@ type Done = (u32, ChargeId);
 pub(super) fn click(shot: &Now<'_>, key: &str) -> Option<Click> {
     let (parent, part) = key.strip_prefix('/')?.strip_suffix('/')?.split_once('/')?;
     match (parent, part) {
-        ("inset", "Charges") => of_purchase(shot, charges(shot)).map(to_charge),
-        ("inset", "Parcels") => of_purchase(shot, parcels(shot)).map(to_parcel),
-        ("service", _) if shot.world.is_up(SERVICE) => {
-            // A row is named after its heading and its text: "Charge 2", or "× 3" for all.
-            let (heading, text) = part.split_once(": ")?;
-            match text.strip_prefix("Charge ").and_then(|id| id.parse::<ChargeId>().ok()) {
-                Some(id) => charges(shot).rfind(|it| it.1 == id).map(to_charge),
-                None if heading == "Charges" => charges(shot).next_back().map(to_charge),
-                None => None,
+        ("inset", "charges") => of_purchase(shot, charges(shot)).map(to_charge),
+        ("inset", "parcels") => of_purchase(shot, parcels(shot)).map(to_parcel),
+        ("service", _) if shot.world.is_up(SERVICE) => match part.split_once('-')? {
+            ("charge", id) => {
+                let id: ChargeId = id.parse().ok()?;
+                charges(shot).rfind(|it| it.1 == id).map(to_charge)
             }
-        }
+            ("charges", _) => charges(shot).next_back().map(to_charge),
+            _ => None,
+        },
         ("warehouse", _) if shot.world.is_up(WAREHOUSE) => {
             let index: usize = part.strip_prefix("parcel-")?.parse().ok()?;
             shelf(shot).get(index).copied().map(to_parcel)

@@ -40,6 +40,8 @@ pub(super) fn panel_in(view: &View<'_>, frame: Rect, title: &str, border: Color)
 
 /// A row of the tally.
 struct Count {
+    /// The key of its item.
+    key: &'static str,
     name: &'static str,
     value: u32,
     /// Whether the value is correct, or `None` if it is not judged at this moment.
@@ -53,6 +55,7 @@ fn counts(view: &View<'_>) -> [Count; 3] {
     let has_given_up = view.purchase.is_some_and(|purchase| purchase.phase == Phase::Unknown);
     [
         Count {
+            key: "requests",
             name: "Requests",
             value: view.exchanges.len() as u32,
             is_correct: None,
@@ -61,12 +64,14 @@ fn counts(view: &View<'_>) -> [Count; 3] {
             },
         },
         Count {
+            key: "charges",
             name: "Charges",
             value: charges.len() as u32,
             is_correct: (!charges.is_empty() || has_given_up).then_some(charges.len() == 1),
             draw: |at, color| icons::bill(at, color).to_vec(),
         },
         Count {
+            key: "parcels",
             name: "Parcels",
             value: parcels,
             is_correct: (parcels > 0 || view.is_parcel_missing()).then_some(parcels == 1),
@@ -108,7 +113,7 @@ impl Count {
                 .shape(sign.shape(center, color, 0.9))
         });
         let value = Shape::label(at, self.value.to_string(), size).fit(2.0 * gap - 14.0);
-        Item::new(self.name, frame).shape(value.fill(color).counting()).children(mark)
+        Item::new(self.key, frame).shape(value.fill(color).counting()).children(mark)
     }
 
     fn column(&self, frame: Rect) -> Item {

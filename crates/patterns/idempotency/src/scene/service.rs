@@ -67,9 +67,13 @@ pub(super) fn item(view: &View<'_>) -> Item {
     let mut item = things::server("service", frame, &name, Color::Ink, view.shot.status(SERVICE))
         .shapes([edge, Sign::Disk.shape(heading, ink, 0.9), title.fill(ink)]);
 
+    let charges = charges(view, if view.settings.keys { 1 } else { 2 });
+    for (row, (key, entry)) in charges.into_iter().enumerate() {
+        let name = if row == 0 { "Charges" } else { "" };
+        let charge = Item { key, ..entry.item(name, slots[row]) };
+        item = item.child(charge).children(label(view, name, row, slots[row]));
+    }
     let mut rows: Vec<(&str, usize, Entry)> = Vec::new();
-    let charges = charges(view, if view.settings.keys { 1 } else { 2 }).into_iter().enumerate();
-    rows.extend(charges.map(|(row, entry)| (if row == 0 { "Charges" } else { "" }, row, entry)));
     rows.extend(view.settings.keys.then(|| ("Keys", 1, keys(view))));
     if !view.shot.has_cue(ONLY_CHARGES) {
         if view.settings.is_on(Line::Outbox) {
@@ -110,17 +114,20 @@ fn label(view: &View<'_>, name: &str, row: usize, slot: Rect) -> Option<Item> {
 }
 
 /// Returns one entry for each charge, or a single one for all if they need more than `slots` rows.
-fn charges(view: &View<'_>, slots: usize) -> Vec<Entry> {
+/// Each comes with the key of its item, by which free play knows a click on it.
+fn charges(view: &View<'_>, slots: usize) -> Vec<(String, Entry)> {
     let count = view.service.charges.len();
     let color = if view.is_overcharged() { Color::Bad } else { Color::Ink };
     if count == 0 {
-        return vec![Entry::empty(&["no charge yet"])];
+        return vec![("no-charge".to_string(), Entry::empty(&["no charge yet"]))];
     }
     if count > slots {
-        return vec![Entry::new(Icon::Bill, &[&format!("× {count}")], color)];
+        let entry = Entry::new(Icon::Bill, &[&format!("× {count}")], color);
+        return vec![(format!("charges-{count}"), entry)];
     }
     let entry = |id: usize| {
-        Entry::new(Icon::Bill, &[&format!("Charge {id}")], if id == 1 { Color::Ink } else { color })
+        let color = if id == 1 { Color::Ink } else { color };
+        (format!("charge-{id}"), Entry::new(Icon::Bill, &[&format!("Charge {id}")], color))
     };
     (1..=count).map(entry).collect()
 }

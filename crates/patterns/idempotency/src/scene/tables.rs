@@ -108,6 +108,8 @@ fn outbox_table(view: &View<'_>) -> Option<Item> {
     let (shot, id) = (view.shot, *view.charges().first()?);
     let row = |name, value, color| (name, Detail::Blank, value, color);
     let crashes = shot.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(SERVICE));
+    // The narrow layout has space for only three rows.
+    let crashes = crashes.filter(|_| !view.layout.is_narrow());
     let crashes = crashes.map(|it| (it.from, row("Crash", "still in outbox", Color::Answer)));
     let steps = shot.notes().iter().filter_map(|(event, _, note)| {
         let row = match *note {
@@ -120,10 +122,6 @@ fn outbox_table(view: &View<'_>) -> Option<Item> {
     });
     let mut steps: Vec<_> = steps.chain(crashes).filter(|it| it.0 <= shot.event).collect();
     crate::sim::sorted::sort_by_key(&mut steps, |it| it.0);
-    if view.layout.is_narrow() {
-        // There is space for only three rows.
-        steps.retain(|(_, row)| row.0 != "Crash");
-    }
     let rows: Vec<Row<'_>> = steps.into_iter().map(|it| it.1).collect();
     Some(table(view, &format!("OrderPaid, ID {id}"), &rows))
 }

@@ -31,7 +31,7 @@ fn a_duplicate_has_its_own_capsule_and_reply_and_counts_as_a_request() {
         let end = scene(&unchecked, END, room);
         assert_eq!(labels(&end), [charge, "Paid", charge, "Paid"]);
         let mut rows = end.item("inset").expect("the totals").children.iter();
-        let requests = rows.find(|row| row.key == "Requests").expect("a row");
+        let requests = rows.find(|row| row.key == "requests").expect("a row");
         assert_eq!(requests.texts()[0].content, "2");
     }
 }

@@ -125,18 +125,19 @@ fn has_presumed_abort(ctx: &SceneContext<'_>) -> bool {
 /// is a yes or an acknowledgment, `Some(false)` is a no, and `None` has not arrived.
 fn answers(transaction: &Transaction) -> (&'static str, Vec<(NodeId, Option<bool>)>) {
     let has_votes = !transaction.yes.is_empty() || !transaction.no.is_empty();
-    let title = match transaction.phase {
-        Phase::Telling(_) if !transaction.answered.is_empty() || !has_votes => "ACKs",
-        Phase::Debiting | Phase::Crediting | Phase::Planning | Phase::Stepping => "Steps",
-        Phase::Releasing => "Steps",
-        Phase::Undoing(_) => "Undone",
-        Phase::Readying => "Ready",
-        _ => "Votes",
+    let (title, counts_yes) = match transaction.phase {
+        Phase::Telling(_) if !transaction.answered.is_empty() || !has_votes => ("ACKs", false),
+        Phase::Debiting | Phase::Crediting | Phase::Planning | Phase::Stepping => ("Steps", true),
+        Phase::Releasing => ("Steps", true),
+        Phase::Undoing(_) => ("Undone", false),
+        Phase::Readying => ("Ready", false),
+        _ => ("Votes", true),
     };
     let answer = |id: &NodeId| {
-        let has_answered = match title {
-            "Votes" | "Steps" => transaction.yes.contains_key(id),
-            _ => transaction.answered.contains(id),
+        let has_answered = if counts_yes {
+            transaction.yes.contains_key(id)
+        } else {
+            transaction.answered.contains(id)
         };
         (*id, if transaction.no.contains(id) { Some(false) } else { has_answered.then_some(true) })
     };

@@ -65,7 +65,7 @@ export const theme = EditorView.theme({
   '.cm-tooltip.cm-tooltip-autocomplete > ul > li[aria-selected]': {
     background: 'var(--accent-bg)', color: 'var(--accent)',
   },
-  '.cm-completionMatchedText': { fontWeight: '700', textDecoration: 'none' },
+  '.cm-completionMatchedText': { fontWeight: '700', textDecorationLine: 'none' },
   '.cm-completionDetail': { margin: '0', color: 'var(--soft)', fontStyle: 'normal' },
   '.cm-tooltip.cm-completionInfo': { padding: '6px 10px', font: '13px/19px var(--sans)' },
 });

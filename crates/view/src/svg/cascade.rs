@@ -109,7 +109,7 @@ impl<'c> Cascade<'c> {
         // The rules are sorted by specificity, so a later declaration wins.
         for rule in self.sheet.rules.iter().filter(|rule| rule.selector.matches(&element)) {
             let declarations = rule.declarations.iter();
-            for (name, value) in declarations.flat_map(|it| expand_shorthand(it.name, it.value)) {
+            for (name, value) in declarations.flat_map(|it| as_attributes(it.name, it.value)) {
                 declared.retain(|(other, _)| *other != name);
                 declared.push((name, value));
             }
@@ -190,9 +190,13 @@ pub(super) fn simplify_selectors(css: &str) -> String {
     out
 }
 
-/// Expands the shorthand `font: 600 12px serif` into four properties. Other declarations are
-/// returned unchanged.
-fn expand_shorthand<'c>(name: &'c str, value: &'c str) -> Vec<(&'c str, &'c str)> {
+/// Converts a declaration to SVG's presentation attributes. The shorthand `font: 600 12px serif`
+/// becomes four of them.
+fn as_attributes<'c>(name: &'c str, value: &'c str) -> Vec<(&'c str, &'c str)> {
+    // SVG has no attribute with the longhand's name.
+    if name == "text-decoration-line" {
+        return vec![("text-decoration", value)];
+    }
     if name != "font" {
         return vec![(name, value)];
     }

@@ -95,8 +95,23 @@ const CORRECTED: &[(&str, &str)] = &[
          ment.S3.B.Me%20too%21~473603us.unlike.S1.A&skip=all",
         NEGATIVE_LIKES,
     ),
+    ("/failure-detector?mistake=no-pause-guard&workload=empty&do=5200ms.freeze.M.5000", LATE_FAULT),
+    (
+        "/federated-query?query=limits&freshness=6.652097s&execution=sequential&pushdown=off&join\
+         =hash&cache=22.931985s&workers=3&lag=624.098ms&rows=1282&work=347.289ms&timeout=4.003536\
+         s&tick=483.272ms&latency=constant&delay=35.236ms&loss=9%&dup=16%&seed=5715158547629460&d\
+         o=2460532us.heal~4929374us.deliver.P2-E.3~1542314us.clock.FB2.-1872ms,150%~2267222us.dis\
+         k.FA1.5s~6185882us.slow.FB1.15~6036744us.drop.FB2-E.3",
+        LATE_FAULT,
+    ),
+    (
+        "/lease?mistake=renew-expired&renew=3s&retry=2.7s&latency=constant&do=0.delay.A-L.2.2.5s~\
+         0.drop.A-L.3&skip=all",
+        LATE_FAULT,
+    ),
 ];
 
+const LATE_FAULT: &str = "the run ended before a late fault had played out";
 const NEGATIVE_LIKES: &str = "an unlike without a like gave a negative count";
 const CUT_SHORT: &str = "the run ended while a guarantee could still be repaired";
 const BIND_COST: &str = "the cost of a bind join counted the side that supplies its keys twice";

@@ -51,9 +51,9 @@ impl Project {
             project.write(&file, fs::read(real.join(&file)).unwrap());
         }
         let (manifest, target) = (real.join("xtask/Cargo.toml"), temporary.parent().unwrap());
+        // Cargo also reads the repository's alias, and cannot merge an array with that string.
         let alias = format!(
-            "[alias]\nxtask = ['run', '--quiet', '--profile', 'tool', '--manifest-path', '{}', \
-             '--target-dir', '{}', '--']",
+            "[alias]\nxtask = 'run --quiet --profile tool --manifest-path {} --target-dir {} --'",
             manifest.display(),
             target.display()
         );

@@ -89,11 +89,11 @@ impl Session {
         let Some(inherited) = self.inherited else { return feed(most) };
         let mut items = feed(usize::MAX);
         items.retain(|item| item.id > 0);
-        let actions = items.iter_mut().rev().filter(|item| item.title.starts_with("You "));
+        let actions = items.iter_mut().rev().filter(|item| item.is_own());
         for item in actions.take(inherited) {
-            item.title = item.title.replacen("You", "The story", 1).into();
+            item.credit("The story");
         }
-        let own = items.iter().rposition(|item| item.title.starts_with("You "));
+        let own = items.iter().rposition(FeedItem::is_own);
         if let Some(index) = own {
             let greeting = FeedItem {
                 id: 0,
@@ -102,6 +102,7 @@ impl Session {
                 title: GREETING.into(),
                 outcomes: vec![Outcome::Told(GREETING_DETAIL.into())],
                 earlier: 0,
+                own_action: None,
             };
             items.insert(index + 1, greeting);
         }

@@ -115,7 +115,7 @@ impl Session {
     pub fn previous_stop(&self) -> Option<Time> {
         let time = |event| self.trace.record(event).time;
         let feed = if self.is_branch() { self.feed(usize::MAX) } else { Vec::new() };
-        let first = feed.iter().rfind(|item| item.title.starts_with("You "));
+        let first = feed.iter().rfind(|item| item.is_own());
         let start = first.map_or(self.live_start(), |item| item.time);
         let past = (1..=self.cursor).rev().skip_while(|at| time(*at) >= self.act_time());
         let step = past.take_while(|at| time(*at) > start).find(|at| is_step(&self.trace, *at));

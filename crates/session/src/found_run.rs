@@ -49,10 +49,10 @@ impl Session {
     /// lab made the faults.
     pub(super) fn credit_others(&self, mut items: Vec<FeedItem>) -> Vec<FeedItem> {
         let Some(end) = self.found_time() else { return items };
-        for item in items.iter_mut().filter(|it| it.time <= end && it.title.starts_with("You ")) {
+        for item in items.iter_mut().filter(|it| it.time <= end) {
             let is_request = matches!(item.style, Style::Request | Style::Read);
             let author = if is_request { "A user" } else { "The lab" };
-            item.title = item.title.replacen("You", author, 1).into();
+            item.credit(author);
         }
         items
     }

@@ -245,7 +245,7 @@ pub fn check_controls(lesson: &'static dyn AnyLesson, settings: &str) {
         let mut game = Game::open(lesson, settings);
         game.apply(&action).wait(30.0);
         let feed = game.live().journal.feed_at(game.event(), game.now, usize::MAX);
-        let own = feed.iter().find(|item| item.title.starts_with("You "));
+        let own = feed.iter().find(|item| item.is_own());
         let is_told = own.is_some_and(|it| it.style != Style::Notice && !it.outcomes.is_empty());
         assert!(is_told, "{action:?} has no outcome: {:#?}", game.feed());
     }

@@ -27,7 +27,7 @@ pub fn feed(panel: &Panel, ticks: &[bool]) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
     let (items, now) = (session.feed(ENTRIES_MAX), session.act_time());
-    let own = items.iter().find(|item| item.title.starts_with("You "));
+    let own = items.iter().find(|item| item.is_own());
     let announced = own.and_then(|item| {
         let told = item.outcomes.iter().filter_map(|outcome| match outcome {
             Outcome::Told(text) => Some(text),

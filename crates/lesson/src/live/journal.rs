@@ -50,6 +50,7 @@ struct Entry {
     time: Time,
     style: Style,
     title: Rc<str>,
+    own_action: Option<Rc<str>>,
     /// Each change with its event. `None` ends a pending state without a sentence.
     changes: Vec<(u32, Option<Outcome>)>,
     /// Whether the timeline has a mark for it.
@@ -71,6 +72,26 @@ pub struct FeedItem {
     pub outcomes: Vec<Outcome>,
     /// For an incident, the number of earlier ones with the same title. They are not listed.
     pub earlier: usize,
+    /// For an action of the learner, its title without a subject: "crashed Node C".
+    pub own_action: Option<Rc<str>>,
+}
+
+impl FeedItem {
+    /// Whether this is an action of the learner.
+    pub fn is_own(&self) -> bool {
+        self.own_action.is_some()
+    }
+
+    /// Makes `author`, such as "The story", the subject of the learner's action.
+    pub fn credit(&mut self, author: &str) {
+        if let Some(action) = self.own_action.take() {
+            self.title = action_title(author, &action).into();
+        }
+    }
+}
+
+fn action_title(author: &str, action: &str) -> String {
+    format!("{author} {action}.")
 }
 
 /// The record that a pattern's [observer](super::Play::observe) writes.
@@ -103,10 +124,6 @@ impl Journal {
         (self.event, self.time, self.action) = (event, time, action);
     }
 
-    pub(crate) fn set_time(&mut self, time: Time) {
-        self.time = time;
-    }
-
     pub(crate) fn add(&mut self, time: Time, style: Style, title: &str) -> EntryId {
         let (event, title) = (self.event, title.into());
         self.entries.push(Entry {
@@ -114,10 +131,30 @@ impl Journal {
             time,
             style,
             title,
+            own_action: None,
             changes: Vec::new(),
             is_marked: true,
         });
         EntryId(self.entries.len() as u32 - 1)
+    }
+
+    /// Adds the entry of an action, whose title has no subject yet. Traffic gets no entries.
+    pub(crate) fn add_action(
+        &mut self,
+        by: Source,
+        time: Time,
+        style: Style,
+        action: &str,
+    ) -> Option<EntryId> {
+        let author = match by {
+            Source::Learner => "You",
+            Source::Chaos => "Chaos",
+            Source::Traffic => return None,
+        };
+        self.time = time;
+        let entry = self.add(time, style, &action_title(author, action));
+        self.entries[entry.0 as usize].own_action = (by == Source::Learner).then(|| action.into());
+        Some(entry)
     }
 
     pub(crate) fn has_outcome(&self, entry: EntryId) -> bool {
@@ -225,9 +262,15 @@ impl Journal {
             if let Some(newest) = items.iter_mut().find(is_repeat) {
                 newest.earlier += 1;
             } else if items.len() < most {
-                let (time, style, title) = (entry.time, entry.style, entry.title.clone());
-                let outcomes = entry.outcomes_at(event);
-                items.push(FeedItem { id: id as u32, time, style, title, outcomes, earlier: 0 });
+                items.push(FeedItem {
+                    id: id as u32,
+                    time: entry.time,
+                    style: entry.style,
+                    title: entry.title.clone(),
+                    outcomes: entry.outcomes_at(event),
+                    earlier: 0,
+                    own_action: entry.own_action.clone(),
+                });
             }
         }
         items

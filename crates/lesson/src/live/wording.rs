@@ -11,7 +11,7 @@ use crate::sim::time::{NodeId, Span, TRUE_RATE_PPM};
 
 /// Formats a duration for prose, with at most three digits: "57 ms", "1.05 s", "12.4 s".
 pub fn duration(Span(us): Span) -> String {
-    let rounded = |unit: u64| (us + unit / 2) / unit;
+    let rounded = |unit: u64| us.saturating_add(unit / 2) / unit;
     match us {
         1..950 => format!("0.{}\u{a0}ms", rounded(100).max(1)),
         0..999_500 => format!("{}\u{a0}ms", rounded(1_000)),

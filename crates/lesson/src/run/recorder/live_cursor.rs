@@ -290,13 +290,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
     }
 
     fn add_entry(&mut self, by: Source, style: Style, title: &str) -> Option<EntryId> {
-        let subject = match by {
-            Source::Learner => "You",
-            Source::Chaos => "Chaos",
-            Source::Traffic => return None,
-        };
-        self.journal.set_time(self.now);
-        Some(self.journal.add(self.now, style, &format!("{subject} {title}.")))
+        self.journal.add_action(by, self.now, style, title)
     }
 
     fn post(&mut self, intervention: Intervention<L>, listed: Option<u32>, entry: Option<EntryId>) {

@@ -3,7 +3,6 @@
 
 use crate::browser::{set_title, window};
 use crate::context::AppContext;
-use crate::exercise::grading::Grading;
 use crate::exercise::list::AllExercises;
 use crate::header::{brand, search_button};
 use crate::home::Home;
@@ -108,7 +107,7 @@ pub fn GuidePage(GuidePageProps { context, link }: &GuidePageProps) -> Html {
         Page::Exercises => html! { <AllExercises /> },
         Page::Mark => {
             let exercise = link.param("of").unwrap_or_default().to_string();
-            html! { <Grading context={context.clone()} {exercise} /> }
+            html! { <Lazy view={LazyView::Marking(context.clone(), exercise)} /> }
         }
         page => html! {
             <main>{ raw(pages::page(page, &context.catalog, UrlContext::Lab).into_string()) }</main>

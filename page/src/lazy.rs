@@ -38,6 +38,8 @@ pub fn set_renderer(render: fn(&LazyView) -> Html) {
 pub const CHUNK: &str = "later";
 /// The name of the chunk with the ring view, which draws the nodes as a ring of cards.
 pub const RING: &str = "ring";
+/// The name of the chunk with the grader and its Unicode tables.
+const MARKING: &str = "marking";
 
 /// A lazily loaded view.
 #[derive(Clone, PartialEq)]
@@ -102,6 +104,9 @@ pub enum LazyView {
     Goals(Panel),
     /// The log viewer, which is a separate chunk (page/src/logs).
     Log(AppContext),
+    /// The page “Mark hand-ins”, with the exercise that the user came from. It is a separate chunk
+    /// (page/src/exercise/grading).
+    Marking(AppContext, String),
     /// The log viewer's export buttons.
     SaveLog(SaveLogProps),
     /// A worksheet view, which is in a separate chunk (page/src/worksheet).
@@ -121,6 +126,7 @@ impl LazyView {
         match self {
             LazyView::Log(_) => imported::NAME,
             LazyView::Worksheet(..) => patternscope::worksheet::NAME,
+            LazyView::Marking(..) => MARKING,
             LazyView::Ring(_) => RING,
             LazyView::TradeOffs(..) => trade_offs::CHUNK,
             LazyView::FreePlay(_) | LazyView::ExerciseBar(_) => FREE_PLAY,

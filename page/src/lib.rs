@@ -55,6 +55,7 @@ mod search_index;
 mod share;
 mod shortcuts;
 mod stage;
+mod storage_warning;
 mod story;
 mod text;
 mod theme;

@@ -134,7 +134,7 @@ pub(super) struct Grading {
     /// With --grade, the heading of the column with the student IDs
     #[arg(long, requires = "grade", value_name = "NAME", help_heading = "Teach and publish")]
     pub(super) id_column: Option<String>,
-    /// With --grade, treat all of FILE as the work of this student
+    /// With --grade, treat all of FILE as the work of this student, or of a group: ID,ID
     #[arg(long, requires = "grade", value_name = "ID", help_heading = "Teach and publish")]
     #[arg(conflicts_with = "id_column")]
     pub(super) student: Option<String>,
@@ -148,6 +148,17 @@ pub(super) struct Grading {
     #[arg(long, requires = "grade", value_name = "A..B", value_parser = extra_seeds)]
     #[arg(help_heading = "Teach and publish")]
     pub(super) extra_seeds: Option<RangeInclusive<u32>>,
+    /// With --grade, leave the code ungraded whose test has not ended after this many seconds
+    #[arg(long, requires = "grade", value_name = "SECONDS", help_heading = "Teach and publish")]
+    pub(super) time_limit: Option<u32>,
+    /// With --grade, print the class list with each student's total in this column
+    #[arg(long, requires = "grade", value_name = "NAME", help_heading = "Teach and publish")]
+    #[arg(conflicts_with = "student")]
+    pub(super) total_column: Option<String>,
+    /// With --grade, print the class list with each student's feedback in this column
+    #[arg(long, requires = "grade", value_name = "NAME", help_heading = "Teach and publish")]
+    #[arg(conflicts_with = "student")]
+    pub(super) feedback_column: Option<String>,
 }
 
 impl Cli {

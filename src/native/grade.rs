@@ -8,12 +8,13 @@ mod files;
 
 use super::challenge::{Build, install_chosen, install_engine};
 use super::cli::Grading;
-use crate::exercise::gradebook::{Gradebook, Grader, Ids, Plan};
+use crate::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Targets};
 use crate::lesson::Catalog;
 use files::read_text;
 use std::fs;
 use std::io::Write;
 use std::path::Path;
+use std::time::{Duration, Instant};
 
 /// Grades a class. The first of `args` defines the tasks, and the last holds hand-ins.
 /// [`sort_arguments`] decides about those in between. `engine` is the value of `--engine`.
@@ -24,6 +25,7 @@ pub(super) fn grade(
     engine: Option<&Path>,
     out: &mut impl Write,
 ) -> Result<(), String> {
+    let deadline = options.time_limit.map(|it| Instant::now() + Duration::from_secs(it.into()));
     let (plan, paths) = sort_arguments(catalog, args, options)?;
     let ids = match (&options.student, &options.id_column) {
         (Some(id), _) => Ids::Student(id.clone()),
@@ -36,7 +38,7 @@ pub(super) fn grade(
     let build = if options.gradescope.is_some() { Build::Never } else { Build::IfMissing };
     let install = || engine.map_or_else(|| install_engine(build), install_chosen);
     while grader.advance(catalog).map_err(|why| format!("{}: {why}", paths.join(", ")))? {
-        code::test_code(&mut grader, install, options.extra_seeds.as_ref())?;
+        code::test_code(&mut grader, install, options.extra_seeds.clone(), deadline);
     }
 
     let book = grader.gradebook(options.repeats.unwrap_or_default());
@@ -46,10 +48,26 @@ pub(super) fn grade(
     if let Some(folder) = &options.gradescope {
         write_results(&book, folder)?;
     }
-    let is_per_student = options.gradebook || options.repeats.is_some();
-    let table = grader.hand_ins_csv().filter(|_| !is_per_student).unwrap_or_else(|| book.csv());
+    let table = table(&grader, &book, options)?;
     let table = if options.bom { &table } else { table.trim_start_matches('\u{feff}') };
     out.write_all(table.as_bytes()).map_err(|why| why.to_string())
+}
+
+/// Returns the CSV that `options` ask for.
+fn table(grader: &Grader, book: &Gradebook, options: &Grading) -> Result<String, String> {
+    let targets =
+        Targets { total: options.total_column.clone(), feedback: options.feedback_column.clone() };
+    if targets == Targets::default() {
+        let is_per_student = options.gradebook || options.repeats.is_some();
+        return Ok(grader.hand_ins_csv().filter(|_| !is_per_student).unwrap_or_else(|| book.csv()));
+    }
+    let comments = vec![""; book.items.len()];
+    let feedback = |at| book.feedback(at, &comments, grader.title(), "");
+    let filled = grader.filled_list(book, &targets, &feedback)?;
+    for warning in &filled.warnings {
+        eprintln!("patternscope: {warning}");
+    }
+    Ok(filled.csv)
 }
 
 /// Returns the plan, and the paths of the hand-ins. A file between the first and the last argument

@@ -19,13 +19,13 @@ pub fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
     folder
 }
 
-fn run(folder: &Path, args: &[&str]) -> Output {
+pub fn run(folder: &Path, args: &[&str]) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_patternscope"));
     command.current_dir(folder).arg("--grade").args(args).output().expect("a command")
 }
 
 /// Returns the table that the command prints, or its error.
-fn grade(folder: &Path, args: &[&str]) -> Result<Vec<Vec<String>>, String> {
+pub fn grade(folder: &Path, args: &[&str]) -> Result<Vec<Vec<String>>, String> {
     let output = run(folder, args);
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     if output.status.success() {

@@ -1,7 +1,7 @@
 //! Runs the Gradescope script as the manual prints it, in a folder with Gradescope's layout.
 
 use crate::grading::LAB;
-use crate::grading::command::folder;
+use crate::grading::command::{folder, run};
 use crate::grading::worksheets::{hand_in, sheet};
 use challenges::{Challenge, opening_link};
 use patternscope::link::Link;
@@ -20,7 +20,8 @@ fn results(name: &str, email: &str, files: &[(&str, &[u8])]) -> Value {
     autograde(name, email, &[("worksheet.txt", sheet().to_file().as_bytes())], files).0
 }
 
-/// Like [`results`], with the lecturer's files in `source`. Also returns the warnings.
+/// Like [`results`], for one address or a group's joined by commas, with
+/// the lecturer's files in `source`. Also returns the warnings.
 fn autograde(
     name: &str,
     email: &str,
@@ -29,7 +30,8 @@ fn autograde(
 ) -> (Value, String) {
     let manual = include_str!("../../docs/grading.md");
     let script = manual.split("```bash\n").nth(1).and_then(|it| it.split("```").next());
-    let metadata = json!({ "users": [{ "email": email }] }).to_string();
+    let users: Vec<Value> = email.split(',').map(|it| json!({ "email": it })).collect();
+    let metadata = json!({ "users": users }).to_string();
     let folder = folder(
         &format!("gradescope-{name}"),
         &[("run_autograder", script.expect("a script")), ("submission_metadata.json", &metadata)],
@@ -128,6 +130,28 @@ fn the_hand_in_is_found_among_other_files() {
         assert_eq!(results["score"], 6.0, "{results}");
         assert!(results["output"].as_str().is_some_and(|it| it.contains("a.pdf")), "{results}");
     }
+}
+
+#[test]
+fn a_groups_hand_in_may_be_made_for_any_member() {
+    let link = hand_in(EMAIL, [1, 0], "");
+    for (members, score) in [("bo@example.edu,ada@example.edu", 6.0), ("bo@x.edu,cy@x.edu", 0.0)] {
+        assert_eq!(results("group", members, &[("a.txt", link.as_bytes())])["score"], score);
+    }
+}
+
+#[test]
+fn code_that_outlasts_the_time_limit_is_ungraded_and_the_other_items_count() {
+    let (sheet, link) = challenge_sheet(opening_link(Challenge::OrderNumbers, CODE));
+    let folder = folder("time-limit", &[("sheet.txt", &sheet), ("a.txt", &link)]);
+    fs::write(folder.join("engine.wasm"), engine()).expect("a file");
+    let options = ["--engine", "engine.wasm", "--gradescope", ".", "--time-limit", "0"];
+    let output =
+        run(&folder, &[&["sheet.txt", "a.txt", "--student", EMAIL][..], &options].concat());
+    let text = fs::read_to_string(folder.join("results.json")).expect("a result");
+    let results: Value = serde_json::from_str(&text).expect("JSON");
+    assert_eq!((&results["score"], results["tests"][0].get("score")), (&json!(1.0), None));
+    assert!(output.status.success() && String::from_utf8_lossy(&output.stderr).contains("limit"));
 }
 
 #[test]

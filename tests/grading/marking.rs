@@ -1,9 +1,12 @@
 //! Tests points and comments given by hand: what they stay with, their exports, the marking's file,
 //! and the storage that tabs share.
 
+use crate::grading::uploads::{self, BAD, GOOD, NUMBERS};
 use crate::grading::worksheets::sheet;
 use crate::grading::{RIGHT, STALE, WRONG, graded, records, totals};
-use patternscope::exercise::gradebook::marking::{Attachment, Desk, Kept, Marked, Marking, Store};
+use patternscope::exercise::gradebook::marking::{
+    Attachment, Desk, Kept, Marked, Marking, Marks, Store,
+};
 use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats, Upload};
 use patternscope::link::Link;
 use patternscope::session::code_grading::Tested;
@@ -108,6 +111,70 @@ fn a_mark_is_reported_and_not_applied_to_another_answer_or_worksheet() {
     assert_eq!((comments(&mut changed), marked(&mut changed).unused), (vec![String::new()], 1));
     changed.inputs = first.inputs;
     assert_eq!(comments(&mut changed), ["Good", ""]);
+}
+
+/// Returns each student's comment on their code, and the number of marks that are not applied.
+fn comments_on(marks: &mut Marks, files: &[(&str, &str)]) -> (Vec<String>, usize) {
+    let marked = marks.apply(&uploads::graded(NUMBERS, Ids::Detect, files), Repeats::Best);
+    let all = (0..marked.book.students.len()).map(|at| marked.comments(marks, at).concat());
+    (all.collect(), marked.unused)
+}
+
+/// Comments on each student's code. Returns those marks, and the same as version 0.5.0 saved them.
+fn commented(files: &[(&str, &str)], comments: &[&str]) -> [Marks; 2] {
+    let mut marking = Marking::default();
+    let grader = uploads::graded(NUMBERS, Ids::Detect, files);
+    let mut marked = marking.marks.apply(&grader, Repeats::Best);
+    for (at, comment) in comments.iter().enumerate() {
+        marked.edit(&mut marking.marks, (at, 0), |mark| mark.comment = comment.to_string());
+    }
+    let mut old: Value = serde_json::from_str(&marking.to_file()).expect("JSON");
+    for mark in old["marks"].as_array_mut().expect("marks") {
+        mark["student"].as_array_mut().expect("a student").truncate(4);
+    }
+    [marking.marks, Marking::from_file(&old.to_string()).expect("a marking").marks]
+}
+
+#[test]
+fn marks_follow_their_files_when_a_class_list_is_added_changed_or_removed() {
+    let lists = [
+        "",
+        "Identifier,Full name,ID number\nParticipant 7,Seán O’Brien,s1\nParticipant 8,Zoë Li,s2",
+        "Name,Student ID\n\"O'Brien, Sean\",s2\n\"Li, Zoe\",s1",
+    ];
+    for paths in [
+        ["Seán O’Brien_7_assignsubmission_file/a.js", "Zoë Li_8_assignsubmission_file/a.js"],
+        ["Seán O’Brien/a.js", "Zoë Li/a.js"],
+    ] {
+        let files = |list| [("class.csv", list), (paths[0], GOOD), (paths[1], BAD)];
+        for (before, after) in lists.into_iter().flat_map(|it| lists.map(|other| (it, other))) {
+            for mut marks in commented(&files(before), &["Seán's", "Zoë's"]) {
+                let expected = (vec!["Seán's".to_string(), "Zoë's".to_string()], 0);
+                assert_eq!(comments_on(&mut marks, &files(after)), expected, "{before} {after}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_groups_mark_reaches_each_member_and_can_then_differ() {
+    let list = "Name,Email,Group\nAda,a@x,Owls\nBo,b@x,Owls\nCy,c@x,Larks";
+    let files = [("Owls_7_assignsubmission_file/a.js", GOOD), ("class.csv", list)];
+    for mut marks in commented(&files[..1], &["Both"]) {
+        let grader = uploads::graded(NUMBERS, Ids::Detect, &files);
+        let mut marked = marks.apply(&grader, Repeats::Best);
+        marked.edit(&mut marks, (1, 0), |mark| mark.comment.push('!'));
+        let (comments, unused) = comments_on(&mut marks, &files);
+        assert_eq!((comments.join("|"), unused), ("Both|Both!|".to_string(), 0));
+    }
+}
+
+#[test]
+fn a_mark_for_no_answer_stays_when_that_is_left_ungraded() {
+    let files = [("class.csv", "Name,Email\nAda,a@x"), ("server.js", GOOD)];
+    for mut marks in commented(&files[..1], &["Excused"]) {
+        assert_eq!(comments_on(&mut marks, &files), (vec!["Excused".to_string()], 0));
+    }
 }
 
 #[test]

@@ -4,9 +4,12 @@ mod challenges;
 mod command;
 mod copied_code;
 mod copies;
+mod downloads;
 mod exercises;
 #[cfg(unix)]
 mod gradescope;
+mod import;
+mod joining;
 mod links;
 mod marking;
 mod people;

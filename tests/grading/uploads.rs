@@ -9,14 +9,14 @@ use patternscope::patterns::catalog;
 use patternscope::session::code_grading::{Tested, packed};
 use std::process::Command;
 
-const NUMBERS: &str = "write?challenge=order-numbers&test=2";
-const GOOD: &str = r#"disk = { n: 0 };
+pub const NUMBERS: &str = "write?challenge=order-numbers&test=2";
+pub const GOOD: &str = r#"disk = { n: 0 };
 on("take", (msg) => {
   disk.n += 1;
   reply(msg, { number: disk.n * 3 + nodes.indexOf(me) });
 });
 "#;
-const BAD: &str = r#"memory = { n: 0 };
+pub const BAD: &str = r#"memory = { n: 0 };
 on("take", (msg) => {
   memory.n += 1;
   reply(msg, { number: memory.n * 3 + nodes.indexOf(me) });
@@ -24,7 +24,7 @@ on("take", (msg) => {
 "#;
 
 /// Grades `files`. Of all code, only [`GOOD`] passes, in any layout.
-fn graded(tasks: &str, ids: Ids, files: &[(&str, &str)]) -> Grader {
+pub fn graded(tasks: &str, ids: Ids, files: &[(&str, &str)]) -> Grader {
     let catalog = catalog();
     let mut grader = Grader::new(&catalog, Plan::parse(tasks).unwrap(), ids).unwrap();
     let upload =
@@ -41,12 +41,12 @@ fn graded(tasks: &str, ids: Ids, files: &[(&str, &str)]) -> Grader {
     grader
 }
 
-fn book(tasks: &str, files: &[(&str, &str)]) -> Gradebook {
+pub fn book(tasks: &str, files: &[(&str, &str)]) -> Gradebook {
     graded(tasks, Ids::Detect, files).gradebook(Repeats::Best)
 }
 
 /// Returns `NAME|ID|POINTS` for each student, with `?` for an ungraded item.
-fn rows(book: &Gradebook) -> Vec<String> {
+pub fn rows(book: &Gradebook) -> Vec<String> {
     let text = |points: Option<f64>| points.map_or("?".to_string(), |it| it.to_string());
     let rows = book.students.iter().map(|it| {
         let points: String = it.grades.iter().map(|it| text(it.points)).collect();
@@ -128,12 +128,12 @@ fn a_file_that_cannot_be_used_is_named_and_costs_nobody_else() {
     ];
     let grader = graded(NUMBERS, Ids::Detect, &files);
     let book = grader.gradebook(Repeats::Best);
-    assert_eq!(rows(&book), ["al|101|1", "bo|102|?", "cy|103|?", "di|104|?", "ed|105|0"]);
+    assert_eq!(rows(&book), ["al|101|1", "bo|102|?", "cy|103|?", "di|104|?", "ed|105|?"]);
     assert!(files[1..].iter().all(|(path, _)| warns_of(&book, path)), "{:?}", book.warnings);
     assert!(warns_of(&book, "unpack"));
     let table = records(grader.hand_ins_csv().unwrap().trim_start_matches('\u{feff}'));
     let solved: Vec<&str> = table.iter().map(|row| row[2].as_str()).collect();
-    assert_eq!(solved, ["solved", "yes", "", "", "", "no"]);
+    assert_eq!(solved, ["solved", "yes", "", "", "", ""]);
 
     let groups = [("blue/al/a.js", GOOD), ("blue/bo/a.js", GOOD), ("cy/a.js", GOOD)];
     assert_eq!(rows(&self::book(NUMBERS, &groups)), ["cy||1"]);
@@ -184,7 +184,7 @@ fn files_join_their_students_rows_in_a_class_list() {
             "Student,ID,SIS User ID\n\"Li, Wei\",7,s1\n\"Li, Wei\",8,s2\n\"Ng, Bo\",9,s3",
             "liwei_8_1_a.js",
             "other_9_2_a.js",
-            "s1|0 s2|1 s3|0 9|0",
+            "s1|0 s2|1 s3|0",
         ),
         (
             "Identifier,Full name,Email address\nParticipant 7,Al Li,a@x\nParticipant 8,Bo Ng,b@x",
@@ -196,7 +196,7 @@ fn files_join_their_students_rows_in_a_class_list() {
             "Name,Student ID\nSeán O'Brien,s1\nWei Li,s2\nWei Li,s3",
             "obrienseán_7_1_a.js",
             "liwei_8_2_a.js",
-            "s1|1 s2|0 s3|0 8|0",
+            "s1|1 s2|0 s3|0",
         ),
         ("Name,Student ID\nAl Li,s1\nBo Ng,s2", "Bo Ng/a.js", "S1/a.js", "s1|0 s2|1"),
     ] {

@@ -70,7 +70,9 @@ fn a_damaged_or_foreign_hand_in_gets_a_row_and_a_remark() {
     let renamed = Worksheet { title: "Other".to_string(), ..sheet() };
     for (sheet, link) in [(sheet(), &link[..link.len() - 12]), (renamed, &link)] {
         let book = book(&sheet.to_file(), &format!("s1 {link}"));
-        assert_eq!((totals(&book), book.students[0].remarks.len()), (vec![0.0], 1), "{link}");
+        let student = &book.students[0];
+        assert_eq!((student.total_text(), student.remarks.len()), (None, 1), "{link}");
+        assert!(student.ungraded() == 4 && warns_of(&book, "s1"), "{book:?}");
     }
 }
 

@@ -31,11 +31,53 @@ fn is_inner_formula(part: &str) -> bool {
     part.trim_start_matches([' ', '"']).starts_with(FORMULA_SIGNS)
 }
 
+/// Returns the text after the dash, if `line` is an item of a bulleted list.
+fn after_bullet(line: &str) -> Option<&str> {
+    line.trim_start_matches(' ').strip_prefix(['-', '+'])?.strip_prefix(' ')
+}
+
+/// Whether `line` is a bullet with words only. As a formula it could call nothing, and its end
+/// could not be continued by the next field.
+fn is_harmless_bullet(line: &str) -> bool {
+    let is_word = |word: &str| {
+        word.starts_with(char::is_alphanumeric)
+            && word.chars().all(|c| c.is_alphanumeric() || ".,:?-'’".contains(c))
+    };
+    after_bullet(line).is_some_and(|text| {
+        text.split(' ').all(is_word) && text.ends_with(|c: char| c.is_alphanumeric() || c == '.')
+    })
+}
+
+/// Prepares a text that people will read for a field. If any of its bullets would get an
+/// apostrophe, all become “•”.
+#[doc(hidden)]
+pub fn prose(text: &str) -> String {
+    let text = text.trim_end();
+    let is_risky = |(at, line): (usize, &str)| {
+        after_bullet(line).is_some() && (at == 0 || !is_harmless_bullet(line))
+    };
+    if !text.lines().enumerate().any(is_risky) {
+        return text.to_string();
+    }
+    let with_dot = |line: &str| match after_bullet(line) {
+        Some(_) => line.replacen(['-', '+'], "•", 1),
+        None => line.to_string(),
+    };
+    text.split_inclusive('\n').map(with_dot).collect()
+}
+
 /// Puts an apostrophe before each possible formula in a field.
 fn guard(field: &str) -> String {
     let mut out = String::with_capacity(field.len());
     for (at, part) in field.split_inclusive(CELL_BREAKS).enumerate() {
-        let is_risky = if at == 0 { is_formula(field) } else { is_inner_formula(part) };
+        let is_line = out.ends_with(['\r', '\n']) && !part.ends_with([';', '\t']);
+        let is_bullet = is_line && is_harmless_bullet(part.trim_end());
+        // Moodle writes a dash for a missing date, and reads it back.
+        let is_risky = if at == 0 {
+            is_formula(field) && field != "-"
+        } else {
+            is_inner_formula(part) && !is_bullet
+        };
         if is_risky {
             out.push('\'');
         }
@@ -225,6 +267,19 @@ mod tests {
             assert!(!written.split(CELL_BREAKS).any(is_inner_formula), "{written:?}");
             assert_eq!(unescape_formula(&read(&written)[0].1[1]), text);
         }
+    }
+
+    #[test]
+    fn bullets_get_no_apostrophe_unless_they_could_call_something() {
+        let written = |text: &str| read(&escape(text))[0].1[0].clone();
+        for plain in ["Très bien.\n- mention atomicity\r\n  + it's on disk, so 2 fit.", "-"] {
+            assert_eq!(written(&prose(plain)), plain);
+        }
+        for attack in ["- SUM(1)", "- cmd|' /C x'!A0", "- cmd\t|x", "- 1&", "- 1-", "- 'a", "-a"] {
+            assert_eq!(written(&format!("x\n{attack}")), format!("x\n'{attack}"));
+        }
+        assert_eq!(written(&prose("- one\n- two\n")), "• one\n• two");
+        assert_eq!(written(&prose("x\n- one\n- f(1)\n=2")), "x\n• one\n• f(1)\n'=2");
     }
 
     #[test]

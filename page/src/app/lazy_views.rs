@@ -11,6 +11,7 @@ use crate::break_it::found::Found;
 use crate::diagram::selection::selection;
 use crate::exercise::editor::Editor;
 use crate::exercise::goals::goals;
+use crate::exercise::grading;
 use crate::exercise::list::of_pattern;
 use crate::exercise::solve::Solve;
 use crate::exercise::student_id;
@@ -46,6 +47,7 @@ pub fn render(lazy_view: &LazyView) -> Html {
     match lazy_view {
         LazyView::Log(context) => logs::draw(context),
         LazyView::Worksheet(context, view) => worksheet::draw(context, view),
+        LazyView::Marking(context, exercise) => grading::draw(context, exercise),
         LazyView::Ring(notify) => html! { <ring::Loaded notify={notify.clone()} /> },
         LazyView::FreePlay(props) => free_play::draw(&free_play::Part::Page(props)),
         LazyView::ExerciseBar(panel) => free_play::draw(&free_play::Part::ExerciseBar(panel)),
@@ -99,6 +101,7 @@ fn render_view(view: &LazyView) -> Html {
         LazyView::SaveLog(log) => html! { <SaveLog ..log.clone() /> },
         LazyView::Log(_)
         | LazyView::Worksheet(..)
+        | LazyView::Marking(..)
         | LazyView::Ring(_)
         | LazyView::TradeOffs(..)
         | LazyView::FreePlay(_)

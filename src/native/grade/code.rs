@@ -8,60 +8,85 @@ use crate::native::threads::{cores, in_given_order};
 use crate::session::code_grading::{test_of, tested};
 use challenges::check::{Test, Verdict};
 use course::challenge::Tested;
+use std::io;
 use std::ops::RangeInclusive;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::mpsc;
+use std::thread;
+use std::time::{Duration, Instant};
+
+/// A result for the link with an index, and whether its extra seeds are still to come.
+struct Progress {
+    index: usize,
+    result: Tested,
+    is_final: bool,
+}
 
 /// Runs the tests that `grader` is waiting for, if there are any. Code is left ungraded if
-/// `install_engine` fails or its test panics.
+/// `install_engine` fails, or if its test panics or has not ended by the `deadline`.
 pub(super) fn test_code(
     grader: &mut Grader,
     install_engine: impl FnOnce() -> Result<(), String>,
-    extra_seeds: Option<&RangeInclusive<u32>>,
-) -> Result<(), String> {
+    extra_seeds: Option<RangeInclusive<u32>>,
+    deadline: Option<Instant>,
+) {
     let links = grader.take_untested();
     if links.is_empty() {
-        return Ok(());
+        return;
     }
+    let mut leave_ungraded = |why: &str| {
+        links.iter().for_each(|link| grader.record_test(link, &Tested::ungraded(why)));
+    };
     if let Err(why) = install_engine() {
-        let result = Tested::ungraded(&format!("The code was not tested: {why}."));
-        links.iter().for_each(|link| grader.record_test(link, &result));
-        return Ok(());
+        return leave_ungraded(&format!("The code was not tested: {why}."));
     }
+    leave_ungraded("The code's test did not end within the grader's time limit.");
+    let (sender, receiver) = mpsc::channel();
+    let all = links.clone();
+    // A test cannot be interrupted, so a late one runs on until the command exits.
+    thread::spawn(move || test_all(&all, extra_seeds.as_ref(), &sender));
+    let report = |done| eprintln!("patternscope: tested {done} of {} programs", links.len());
+    let time_left = || deadline.map_or(Duration::MAX, |it| it.duration_since(Instant::now()));
+    let mut done = 0;
+    report(done);
+    while let Ok(Progress { index, result, is_final }) = receiver.recv_timeout(time_left()) {
+        grader.record_test(&links[index], &result);
+        if is_final {
+            done += 1;
+            report(done);
+        }
+    }
+}
+
+fn test_all(
+    links: &[Link],
+    extra_seeds: Option<&RangeInclusive<u32>>,
+    sender: &mpsc::Sender<Progress>,
+) {
     // A thread that keeps to one program makes the best use of the engine's cache.
     let (threads, finish): (usize, fn(Test) -> Verdict) =
         if links.len() >= cores() { (cores(), Test::finish) } else { (1, finish_on_all_cores) };
-    let report = |done| eprintln!("patternscope: tested {done} of {} programs", links.len());
-    report(0);
-    let mut done = 0;
-    let record = |(link, result): (&Link, Tested)| {
-        grader.record_test(link, &result);
-        done += 1;
-        report(done);
-        Ok(())
+    let run = |link: &Link, seeds: Option<&RangeInclusive<u32>>| {
+        or_ungraded(|| match (test_of(link), seeds) {
+            (Ok(test), Some(seeds)) => tested(link, &finish(test.with_seeds(seeds.clone()))),
+            (Ok(test), None) => tested(link, &finish(test)),
+            (Err(unreadable), _) => *unreadable,
+        })
     };
-    let work = |link| (link, or_ungraded(|| run_tests(link, extra_seeds, finish)));
-    in_given_order(links.iter().enumerate(), threads, work, record).map_err(|why| why.to_string())
+    let work = |index: usize| {
+        let mut result = run(&links[index], None);
+        if extra_seeds.is_some() && result.has_passed {
+            sender.send(Progress { index, result: result.clone(), is_final: false }).ok()?;
+            result.extra = Some(Box::new(run(&links[index], extra_seeds)));
+        }
+        sender.send(Progress { index, result, is_final: true }).ok()
+    };
+    // Sending fails only after the deadline, when no more results are wanted.
+    let emit = |sent: Option<()>| sent.ok_or(io::ErrorKind::TimedOut.into());
+    let _ = in_given_order((0..links.len()).enumerate(), threads, work, emit);
 }
 
 fn or_ungraded(test: impl FnOnce() -> Tested) -> Tested {
     catch_unwind(AssertUnwindSafe(test))
         .unwrap_or_else(|_| Tested::ungraded("An error in patternscope stopped the code's test."))
-}
-
-fn run_tests(
-    link: &Link,
-    extra_seeds: Option<&RangeInclusive<u32>>,
-    finish: fn(Test) -> Verdict,
-) -> Tested {
-    let test = match test_of(link) {
-        Ok(test) => test,
-        Err(unreadable) => return *unreadable,
-    };
-    let result = tested(link, &finish(test.clone()));
-    let extra =
-        extra_seeds.filter(|_| result.has_passed).map(|seeds| test.with_seeds(seeds.clone()));
-    Tested {
-        extra: extra.map(|test| Box::new(or_ungraded(|| tested(link, &finish(test))))),
-        ..result
-    }
 }

@@ -8,6 +8,7 @@ use super::{Grading, Msg, Question, State};
 use crate::browser::window;
 use crate::clipboard::copy;
 use crate::save::save_text;
+use crate::text::capitalize;
 use patternscope::exercise::gradebook::BYTES_MAX;
 use patternscope::exercise::gradebook::marking::{Attachment, Marking};
 use patternscope::worksheet::Worksheet;
@@ -24,6 +25,8 @@ pub enum Export {
     HandIns,
     /// One row per student, with the feedback in one cell.
     AllFeedback,
+    /// The class list, with results in its own columns.
+    Import,
     Gradescope(usize),
     Feedback(usize),
     CopyFeedback(usize),
@@ -34,6 +37,7 @@ pub enum Export {
 pub enum Place {
     Form,
     Table,
+    Import,
     Details,
 }
 
@@ -103,6 +107,13 @@ impl Grading {
             Export::AllFeedback => {
                 (Place::Table, save_text("feedback.csv", "text/csv", &book.feedback_csv(&feedback)))
             }
+            Export::Import => match grader.filled_list(book, &self.targets(grader), &feedback) {
+                Ok(filled) => {
+                    let status = save_text("import.csv", "text/csv", &filled.csv);
+                    (Place::Import, format!("{status} {}", filled.warnings.join(" ")))
+                }
+                Err(why) => (Place::Import, format!("{}.", capitalize(&why))),
+            },
             Export::Gradescope(at) => {
                 let results = book.gradescope_with(at, &marked.comments(marks, at));
                 (Place::Details, save_text("results.json", JSON, &results))

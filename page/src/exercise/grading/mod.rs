@@ -17,6 +17,7 @@ mod fields;
 mod files;
 mod form;
 mod grader;
+mod import;
 mod results;
 mod storage;
 mod uploads;
@@ -28,11 +29,12 @@ use files::{Export, Place};
 use form::Choice;
 use gloo_timers::callback::Timeout;
 use patternscope::exercise::gradebook::marking::{Attachment, Desk, Inputs, Marked, Marking};
-use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats};
+use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats, Targets};
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::session::code_grading::Tested;
+use patternscope::split_point;
 use results::Listing;
 use std::any::Any;
 use std::ops::Range;
@@ -42,6 +44,12 @@ use storage::Browser;
 use uploads::Source;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
+
+split_point!("marking", pub fn draw(context: &AppContext, exercise: &str) -> Html = render);
+
+fn render(context: &AppContext, exercise: &str) -> Html {
+    html! { <Grading context={context.clone()} exercise={exercise.to_string()} /> }
+}
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
@@ -94,6 +102,8 @@ pub enum Msg {
     Step(Listing),
     /// The lecturer typed in a field of the student and the item with these indexes.
     Edit(usize, usize, Edit),
+    /// Choose the list's columns for the results.
+    Targets(Targets),
     /// Save a file.
     Save(Export),
     /// Whether the browser has copied the feedback.
@@ -155,6 +165,8 @@ pub struct Grading {
     /// callbacks from an earlier pass can be ignored.
     pass: u32,
     listing: Listing,
+    /// The list's columns for the results, if the lecturer has chosen any.
+    targets: Option<Targets>,
     error: Option<String>,
     /// The status message of the last download.
     status: Option<(Place, String)>,
@@ -190,6 +202,7 @@ impl Component for Grading {
             state: State::Idle,
             pass: 0,
             listing: Listing::default(),
+            targets: None,
             error: None,
             status: None,
             _watcher: Watcher::new(ctx.link().callback(|()| Msg::Refresh)),
@@ -314,6 +327,7 @@ impl Grading {
                 (self.listing, self.status, self.is_stepping) = (listing, None, true)
             }
             Msg::Edit(student, item, edit) => self.edit((student, item), edit),
+            Msg::Targets(targets) => (self.targets, self.status) = (Some(targets), None),
             Msg::Save(export) => self.save(ctx, export),
             Msg::Copied(is_copied) => {
                 let refusal = "The browser does not allow copying. Save the feedback instead.";

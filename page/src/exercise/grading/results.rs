@@ -17,6 +17,10 @@ use yew::prelude::*;
 /// Number of students that are shown at once.
 const PAGE_SIZE: usize = 50;
 
+const UNNOTICED_COPIES: &str = "These copies get no flag: short solutions and short programs, even \
+    if they are identical, and written answers that have fewer than 12 words or differ in one. \
+    Comments in code are not compared.";
+
 /// A filter on the students in the table.
 #[derive(Copy, Clone, Default, PartialEq, Eq)]
 pub enum Filter {
@@ -87,23 +91,27 @@ pub(super) fn summary(book: &Gradebook) -> String {
     let count = book.students.len();
     if let [(_, Item { kind: Kind::Exercise(_), .. })] = book.items.as_slice() {
         let solved = book.students.iter().filter(|it| it.grades[0].status == Status::Right).count();
-        return format!("{solved} of {count} {} solved.", if count == 1 { "is" } else { "are" });
+        let verb = if count == 1 { "is" } else { "are" };
+        return format!("{solved} of {count} {verb} solved.{}", still_open(book));
     }
     let active = book.students.iter().filter(|it| it.has_work()).count();
     let mean = book.students.iter().map(Student::total).sum::<f64>() / active.max(1) as f64;
     let students = if count == 1 { "student" } else { "students" };
     let average = format!("{} of {} points on average", points_text(mean), book.possible());
-    let mut text = match active {
+    let text = match active {
         0 => format!("{count} {students}, with nothing to grade."),
         _ if active == count => format!("{count} {students}, with {average}."),
         _ => format!("{active} of {count} students handed in answers, with {average}."),
     };
+    text + &still_open(book)
+}
+
+fn still_open(book: &Gradebook) -> String {
     match book.students.iter().map(Student::ungraded).sum() {
-        0_usize => {}
-        1 => text.push_str(" 1 answer still needs your points."),
-        left => text.push_str(&format!(" {left} answers still need your points.")),
+        0_usize => String::new(),
+        1 => " 1 answer still needs your points.".to_string(),
+        left => format!(" {left} answers still need your points."),
     }
-    text
 }
 
 fn unused(count: usize) -> String {
@@ -197,6 +205,8 @@ impl Grading {
                             a similarity never does: either hand-in may be the original." }
                     }
                 </p>
+                <p class="hint" data-test="mark-limits">{ UNNOTICED_COPIES }</p>
+                { self.import(link, grader) }
             </section>
         }
     }
@@ -234,7 +244,7 @@ impl Grading {
         let filters = [
             (Filter::All, "All"),
             (Filter::Flagged, "Flagged"),
-            (Filter::Written, "With written answers"),
+            (Filter::Written, "To mark by hand"),
         ];
         html! {
             <div class="row top-line">
@@ -284,7 +294,7 @@ impl Grading {
                 { for student.grades.iter().zip(&book.items).map(cell) }
                 if book.items.len() > 1 {
                     <td class="points"><b data-test="mark-total">
-                        { points_text(student.total()) }</b></td>
+                        { student.total_text().unwrap_or_else(|| "?".to_string()) }</b></td>
                 }
                 <td class="notes">
                     for flag in &student.flags {

@@ -7,6 +7,7 @@ use super::files::Place;
 use super::form::{Choice, file_button};
 use super::{Export, Grading, Msg, Question};
 use crate::browser::window;
+use crate::storage_warning::STORAGE_WARNING;
 use patternscope::exercise::gradebook::marking::{Desk, Kept, Store};
 use std::cell::RefCell;
 use web_sys::Storage;
@@ -76,7 +77,7 @@ impl Grading {
                     }
                     if has_work && self.desk.kept() == Kept::All {
                         <p class="hint" data-test="mark-kept">{ "The hand-ins, points and comments \
-                            are kept in this browser on this device, until you clear them." }</p>
+                            are kept only in this browser. " }{ STORAGE_WARNING }</p>
                     }
                     <span class="hint" role="status">{ self.status_of(Place::Form) }</span>
                 </div>

@@ -113,6 +113,31 @@ fn points_given_by_hand_reach_the_saved_results() {
 }
 
 #[test]
+fn marks_outlast_a_new_class_list_and_reach_its_columns() {
+    let list = "Identifier,Full name,Grade,Notes\nParticipant 7,Zoë Li,,\n";
+    let link = "#/worksheet?hand-in=1&sheet=1a621b24&id=s1&wrote=They+overlap&end=01";
+    let page = open();
+    paste(&page, "mark-exercise", SHEET);
+    drop_files(&page, &[("Zoe Li_7_assignsubmission_file_a.txt", link)]);
+    page.wait_text("[data-test=mark-attached]", "Zoe");
+    page.wait_text("[data-test=mark-kept]", "Safari");
+    page.click("[data-test=mark]");
+    page.type_keys("[data-test=mark-points]", "1.5");
+    drop_files(&page, &[("class.csv", list)]);
+    page.wait_count("[data-test=mark-attached]", 2);
+    page.click("[data-test=mark]");
+    page.wait_for("[data-test=save-import]");
+    page.exec(
+        "const column = document.querySelector('[data-test=mark-feedback-column]');
+        column.value = 'Notes';
+        column.dispatchEvent(new Event('change', { bubbles: true }));",
+    );
+    let saved = save(&page, "save-import");
+    assert!(saved.contains("Participant 7,Zoë Li,1.5,\"Quorums\n"), "{saved}");
+    page.assert_no_console_errors();
+}
+
+#[test]
 fn an_error_keeps_what_was_typed_and_a_long_list_is_paged() {
     let list: String = (0..120).map(|at| format!("s{at} {STALE}&do={at}ms.read.B\n")).collect();
     let page = open();

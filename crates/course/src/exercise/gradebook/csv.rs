@@ -8,7 +8,7 @@
 use super::{Gradebook, Grader, Status, Student, code, points_text};
 use crate::exercise::hand_in::{HEAD, Row};
 use crate::worksheet::{Item, Kind};
-use export::csv::table;
+use export::csv::{prose, table};
 
 /// The summary columns of the table with one row per student. They follow the points of each item.
 const SUMMARY_COLUMNS: [&str; 5] = ["total", "possible", "ungraded", "reasons", "flags"];
@@ -42,7 +42,7 @@ impl Gradebook {
                 records
                     .iter_mut()
                     .zip(comments)
-                    .for_each(|(cells, row)| cells.push(row[at].into()));
+                    .for_each(|(cells, row)| cells.push(prose(row[at])));
             }
         }
         table(std::iter::once(head).chain(records))
@@ -54,7 +54,7 @@ impl Gradebook {
         cells
             .extend(student.grades.iter().map(|it| it.points.map(points_text).unwrap_or_default()));
         cells.extend([
-            points_text(student.total()),
+            student.total_text().unwrap_or_default(),
             self.possible().to_string(),
             student.ungraded().to_string(),
             self.reasons(student).join(" "),

@@ -18,6 +18,10 @@ use crate::link::Link;
 use crate::sim::sorted::SortedMap;
 use crate::worksheet::{self, Answer, Item, Submission};
 
+const DAMAGED: &str = "The hand-in's link is damaged.";
+const FOREIGN: &str = "The hand-in answers another worksheet, or another version of it. Grade it \
+    with the worksheet that the student got.";
+
 /// A worksheet item that can earn points: an exercise or a question.
 pub(super) struct Task {
     /// The item's number in the worksheet, from 1.
@@ -63,6 +67,13 @@ pub(super) struct Entry {
     pub(super) similar: Vec<(usize, usize)>,
 }
 
+impl Entry {
+    /// Leaves each of the `count` tasks ungraded, unless the student has an answer to it.
+    fn hold(&mut self, count: usize, reason: &'static str) {
+        self.held.extend((0..count).map(|task| Held { task, reason }));
+    }
+}
+
 /// Returns the normalized student ID that the link `text` states. The link may be a worksheet
 /// hand-in, or a link to a student's variant of an exercise.
 pub(super) fn claimed_student_id(text: &str) -> Option<String> {
@@ -90,6 +101,9 @@ impl Grader {
             copy_of: None,
             similar: Vec::new(),
         };
+        if let Some(reason) = hand_in.doubt {
+            entry.hold(self.tasks.len(), reason);
+        }
         let mut links = Vec::new();
         for (at, link) in hand_in.links.iter().enumerate() {
             // Skip repeated links. A learning platform may export a link twice, as its target and
@@ -105,6 +119,8 @@ impl Grader {
             } else if let Err(why) = self.judge_submission(catalog, &hand_in, at, &mut entry) {
                 let place = self.place(hand_in.line);
                 entry.remarks.push(format!("The hand-in in {place} is not graded: {why}."));
+                let is_damaged = Submission::from_link(&link.text).is_err();
+                entry.hold(self.tasks.len(), if is_damaged { DAMAGED } else { FOREIGN });
             }
         }
         if hand_in.links.is_empty() && hand_in.has_other_url {
@@ -113,6 +129,7 @@ impl Grader {
                  open it and put the full one into the list.",
                 self.place_as_subject(hand_in.line)
             ));
+            entry.hold(self.tasks.len(), "The hand-in's address is not a link to a run.");
         }
         self.judge_links(catalog, &hand_in, links, &mut entry);
         self.entries.push(entry);
@@ -165,7 +182,8 @@ impl Grader {
                 if !is_handed_in {
                     grade = task.missing_grade();
                     if let Some(judgment) = judgment.as_mut().filter(|_| !entry.held.is_empty()) {
-                        judgment.row.reason = entry.remarks.join(" ");
+                        let remarks = Some(entry.remarks.join(" ")).filter(|it| !it.is_empty());
+                        judgment.row.reason = remarks.unwrap_or(entry.held[0].reason.to_string());
                     }
                 }
                 entry.attempts.push(Attempt { task: at, submission: None, grade, judgment });
@@ -181,11 +199,7 @@ impl Grader {
         index: usize,
         entry: &mut Entry,
     ) -> Result<(), String> {
-        let submission = Submission::from_link(&hand_in.links[index].text).inspect_err(|_| {
-            let tasks = (0..self.tasks.len()).filter(|_| self.plan.fingerprint.is_some());
-            let reason = "The hand-in's link is damaged.";
-            entry.held.extend(tasks.map(|task| Held { task, reason }));
-        })?;
+        let submission = Submission::from_link(&hand_in.links[index].text)?;
         let fingerprint =
             self.plan.fingerprint.as_ref().ok_or("it answers a worksheet, but none was given")?;
         if submission.worksheet != *fingerprint

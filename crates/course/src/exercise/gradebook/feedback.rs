@@ -4,7 +4,7 @@
 use super::{Grade, Gradebook, Grader, Status, points_text};
 use crate::challenge;
 use crate::link::Link;
-use export::csv::table;
+use export::csv::{prose, table};
 
 impl Gradebook {
     /// Returns a CSV file for a mail merge, with each student's columns, total and feedback.
@@ -13,8 +13,8 @@ impl Gradebook {
     pub fn feedback_csv(&self, feedback: &dyn Fn(usize) -> String) -> String {
         let added = ["total", "possible", "feedback"].map(str::to_string);
         let records = self.students.iter().enumerate().map(|(at, student)| {
-            let text = feedback(at).trim_end().to_string();
-            let cells = [points_text(student.total()), self.possible().to_string(), text];
+            let total = student.total_text().unwrap_or_default();
+            let cells = [total, self.possible().to_string(), prose(&feedback(at))];
             [&student.cells[..], &cells].concat()
         });
         table(std::iter::once([&self.headings[..], &added].concat()).chain(records))

@@ -43,6 +43,7 @@ impl Grader {
             for id in judgments().filter_map(|(_, it)| it.made_for.as_ref()).chain(claim) {
                 let ownership = match owners.get(comparable_id(id)) {
                     Some(owner) if self.entries[*owner].student == entry.student => Ownership::Own,
+                    Some(owner) if self.is_same_file(at, *owner) => Ownership::Own,
                     Some(owner) => Ownership::Foreign(*owner),
                     None => self.owners.ownership(id, &entry.identity.key),
                 };
@@ -76,6 +77,9 @@ impl Grader {
             _ => self.similar_solutions(task),
         };
         for (at, source, start) in found {
+            if self.is_same_file(at, source) {
+                continue;
+            }
             let flag = self.with_item_number(
                 task,
                 &format!("{start} that of {}.", self.student_label(source)),
@@ -84,6 +88,12 @@ impl Grader {
             self.entries[at].similar.push((task, source));
             self.entries[at].copy_of.get_or_insert(self.list.hand_ins[source].line);
         }
+    }
+
+    /// Whether two entries are one file, which a group has handed in.
+    fn is_same_file(&self, one: usize, other: usize) -> bool {
+        let path = |at: usize| self.list.hand_ins[at].file.as_ref().map(|it| &it.path);
+        path(one).is_some() && path(one) == path(other)
     }
 
     /// Prefixes `sentence` with the item number of `task`, unless a single exercise is being

@@ -7,12 +7,13 @@ use super::entry::{Entry, Task, claimed_student_id};
 use super::id_owners::Owners;
 use super::other_variants::VariantSearch;
 use super::places::Source;
-use super::uploads::Challenges;
+use super::uploads::{Challenges, UNREAD_FILE, is_web_page};
 use super::{BYTES_MAX, Plan};
 use crate::catalog::Catalog;
 use crate::challenge;
 use crate::exercise::assignment::{base_name, is_assignment, normalize_id, practice_reason};
 use crate::exercise::hand_in::identity::is_same_id;
+use crate::exercise::hand_in::joining::Strays;
 use crate::exercise::hand_in::links::LINKS_MAX;
 use crate::exercise::hand_in::list::List;
 use crate::exercise::hand_in::uploaded::Uploaded;
@@ -41,7 +42,8 @@ pub enum Ids {
     Detect,
     /// The column with this heading.
     Column(String),
-    /// The whole list is the work of the student with this ID.
+    /// The whole list is the work of the student with this ID. For a group, separate the members'
+    /// IDs by commas.
     Student(String),
 }
 
@@ -79,6 +81,7 @@ pub struct Grader {
     pub(super) challenges: Challenges,
     /// The students' own files, which follow the lists.
     pub(super) uploaded: Vec<Uploaded>,
+    pub(super) strays: Strays,
     /// A sentence for each file that is not graded.
     pub(super) reports: Vec<String>,
     /// The origin of each list, in order.
@@ -97,8 +100,8 @@ impl Grader {
     /// Creates a grader. The engines of [`Plan::patterns`] must be loaded. The error is a message
     /// for the user.
     pub fn new(catalog: &Catalog, plan: Plan, ids: Ids) -> Result<Grader, String> {
-        if let Ids::Student(id) = &ids {
-            normalize_id(id)?;
+        if let Ids::Student(members) = &ids {
+            members.split(',').try_for_each(|id| normalize_id(id).map(drop))?;
         }
         let (mut tasks, mut warnings) = (Vec::new(), Vec::new());
         for (number, item) in (1..).zip(&plan.sheet.items).filter(|(_, it)| it.kind.is_graded()) {
@@ -155,6 +158,7 @@ impl Grader {
             untested: Vec::new(),
             challenges: if has_challenge { challenge::all(catalog) } else { &[] },
             uploaded: Vec::new(),
+            strays: Strays::default(),
             reports: Vec::new(),
             sources: Vec::new(),
             is_for_page: false,
@@ -262,6 +266,11 @@ impl Grader {
         if self.text.is_none() && self.files.iter().map(String::len).sum::<usize>() > BYTES_MAX {
             return Err(format!("the list is larger than {} MB", BYTES_MAX >> 20));
         }
+        if self.files.front().is_some_and(|text| is_web_page(text)) {
+            return Err("the list is a web page. Export it as CSV, or give it as a file that is \
+                        named after its student"
+                .to_string());
+        }
         if self.cast.is_empty() {
             let judges = self.tasks.iter().filter_map(|task| task.judge.as_ref());
             self.cast = judges.flat_map(|judge| judge.cast(catalog)).collect();
@@ -287,6 +296,17 @@ impl Grader {
         Ok(())
     }
 
+    /// Returns the ID among `members` for which the last hand-in was made, or else the first.
+    fn author<'m>(&self, members: &'m str, files: &[Uploaded]) -> &'m str {
+        let links = self.list.hand_ins.iter().flat_map(|it| &it.links);
+        let links = links.chain(files.iter().flat_map(|it| &it.links));
+        let member = |claim: String| {
+            members.split(',').find(|it| normalize_id(it).is_ok_and(|id| is_same_id(&id, &claim)))
+        };
+        let author = links.rev().filter_map(|it| claimed_student_id(&it.text)).find_map(member);
+        author.or(members.split(',').next()).unwrap_or(members)
+    }
+
     /// Gives each entry its student ID.
     fn identify(&mut self) -> Result<(), String> {
         self.list.drop_lecturers_links();
@@ -295,11 +315,18 @@ impl Grader {
             Ids::Detect | Ids::Student(_) => None,
         };
         let files = std::mem::take(&mut self.uploaded);
-        if let Ids::Student(id) = &self.ids {
-            self.list.assign_to(id, files);
+        if let Ids::Student(members) = &self.ids {
+            self.list.assign_to(self.author(members, &files), files);
+            if let [only] = self.list.hand_ins.as_mut_slice()
+                && only.links.is_empty()
+                && !self.reports.is_empty()
+            {
+                only.doubt = Some(UNREAD_FILE);
+            }
         } else {
             self.id_column = self.list.take_ids(chosen, &claimed_student_id);
             self.list.separate_people(self.id_column, &claimed_student_id);
+            let files = self.list.join(files, &self.strays, &claimed_student_id);
             self.list.add_files(files, self.id_column, &claimed_student_id);
         }
         self.warnings.append(&mut self.list.warnings);

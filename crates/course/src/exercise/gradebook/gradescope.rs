@@ -47,9 +47,13 @@ impl Gradebook {
     #[doc(hidden)]
     pub fn gradescope_with(&self, index: usize, comments: &[&str]) -> String {
         let student = &self.students[index];
+        let mut remarks = student.remarks.clone();
+        if student.grades.iter().any(|it| it.is_stuck() && it.points.is_none()) {
+            remarks.push("Some items could not be graded, so this score is not final.".into());
+        }
         let mut results = Results {
             score: student.total(),
-            output: student.remarks.join("\n"),
+            output: remarks.join("\n"),
             tests: self.items.iter().zip(&student.grades).map(test).collect(),
             extra_data: Extra { student_id: &student.id, flags: &student.flags },
         };

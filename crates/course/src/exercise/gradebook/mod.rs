@@ -32,6 +32,7 @@ mod flags;
 mod grader;
 mod gradescope;
 mod id_owners;
+mod import;
 #[doc(hidden)]
 pub mod marking;
 mod other_variants;
@@ -50,6 +51,8 @@ use crate::worksheet::Item;
 #[doc(hidden)]
 pub use grader::check_text;
 pub use grader::{Grader, Ids};
+#[doc(hidden)]
+pub use import::{Filled, Targets};
 pub use plan::Plan;
 pub use points::{Grade, Status, points_text};
 pub use repeats::Repeats;

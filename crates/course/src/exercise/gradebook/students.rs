@@ -3,7 +3,7 @@
 //! hand-ins, or if a student is identified only by the ID in their link.
 
 use super::entry::Attempt;
-use super::{Grade, Gradebook, Grader, Ids, Repeats, Status};
+use super::{Grade, Gradebook, Grader, Ids, Repeats, Status, points_text};
 
 /// The grades of one student.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,6 +28,14 @@ impl Student {
     /// Returns the sum of the points so far.
     pub fn total(&self) -> f64 {
         self.grades.iter().filter_map(|grade| grade.points).fold(0.0, |sum, points| sum + points)
+    }
+
+    /// Returns the total as text, or `None` in place of a 0 that is due to work left ungraded.
+    #[doc(hidden)]
+    pub fn total_text(&self) -> Option<String> {
+        let is_unknown = self.total() == 0.0
+            && self.grades.iter().any(|it| it.is_stuck() && it.points.is_none());
+        (!is_unknown).then(|| points_text(self.total()))
     }
 
     /// Returns the number of answers that still need points from the lecturer.
@@ -72,19 +80,15 @@ impl Grader {
     /// Returns the grades. Call it after [`Grader::advance`] has finished. `repeats` says which of
     /// a student's hand-ins counts. Calling this again with another value runs no simulation.
     pub fn gradebook(&self, repeats: Repeats) -> Gradebook {
-        let mut rows = vec![Vec::new(); self.students.len()];
-        for (at, entry) in self.entries.iter().enumerate().skip(self.list.preamble) {
-            rows[entry.student].push(at);
-        }
+        let rows = self.entries_by_student();
         let columns = &self.list.columns;
         let kept: Vec<usize> =
             (0..columns.len()).filter(|at| columns[*at].is_about_student()).collect();
-        let rows = rows.iter().filter(|indexes| !indexes.is_empty());
         let mut book = Gradebook {
             items: self.tasks.iter().map(|task| (task.number, task.item.clone())).collect(),
             headings: kept.iter().map(|at| columns[*at].heading.clone()).collect(),
             id_heading: self.id_column.map(|at| columns[at].heading.clone()),
-            students: rows.map(|indexes| self.student(indexes, &kept, repeats)).collect(),
+            students: rows.iter().map(|indexes| self.student(indexes, &kept, repeats)).collect(),
             warnings: self.warnings.clone(),
         };
         // Every row must identify its student. Add an ID column and a name column if the list's own
@@ -119,6 +123,16 @@ impl Grader {
         book.warnings.extend(self.reports.iter().cloned());
         book.warn_of_stuck_grades();
         book
+    }
+
+    /// Returns the indexes of the entries of each student in the gradebook.
+    pub(super) fn entries_by_student(&self) -> Vec<Vec<usize>> {
+        let mut all = vec![Vec::new(); self.students.len()];
+        for (at, entry) in self.entries.iter().enumerate().skip(self.list.preamble) {
+            all[entry.student].push(at);
+        }
+        all.retain(|indexes| !indexes.is_empty());
+        all
     }
 
     /// Merges the entries of one student. `indexes` identifies those entries, and `kept` identifies

@@ -5,6 +5,7 @@ use super::entry::{Entry, Task};
 use super::{Grade, Gradebook, Status};
 use crate::catalog::Catalog;
 use crate::exercise::Altered;
+use crate::exercise::hand_in::people::abridged;
 use crate::exercise::hand_in::{HandIn, Judgment, Row};
 use crate::link::Link;
 use crate::sim::sorted::SortedMap;
@@ -59,15 +60,20 @@ impl Task {
 }
 
 impl Gradebook {
-    /// Adds a warning for each reason why answers could not be graded.
+    /// Adds a warning for each reason why answers could not be graded, with the students' names.
     pub(super) fn warn_of_stuck_grades(&mut self) {
-        let mut counts: SortedMap<String, usize> = SortedMap::new();
-        for grade in self.students.iter().flat_map(|it| &it.grades).filter(|it| it.is_stuck()) {
-            *counts.entry(grade.reason.clone()).or_default() += 1;
+        let mut stuck: SortedMap<&str, Vec<String>> = SortedMap::new();
+        for student in &self.students {
+            for grade in student.grades.iter().filter(|it| it.is_stuck()) {
+                stuck.entry(&grade.reason).or_default().push(student.label());
+            }
         }
-        self.warnings.extend(counts.iter().map(|(reason, count)| match count {
-            1 => format!("1 answer is left ungraded. {reason}"),
-            _ => format!("{count} answers are left ungraded. {reason}"),
-        }));
+        for (reason, labels) in stuck.iter_mut() {
+            let count = labels.len();
+            let answers = if count == 1 { "answer is" } else { "answers are" };
+            labels.dedup();
+            let names = abridged(labels);
+            self.warnings.push(format!("{count} {answers} left ungraded, of {names}. {reason}"));
+        }
     }
 }

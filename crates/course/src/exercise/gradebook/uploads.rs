@@ -8,18 +8,20 @@ use super::entry::{Task, claimed_student_id};
 use super::grader::check_text;
 use super::{Grader, Ids, Plan};
 use crate::challenge;
-use crate::exercise::assignment::normalize_id;
-use crate::exercise::hand_in::identity::comparable_id;
 use crate::exercise::hand_in::links::{FoundLink, find_all};
+use crate::exercise::hand_in::roster::Sender;
 use crate::exercise::hand_in::uploaded::{Held, Uploaded};
 use crate::sim::sorted::{SortedMap, sort_by_key};
 use crate::worksheet::Submission;
-use content::{Content, FILE_MAX, has_handler, is_binary};
+pub(super) use content::is_web_page;
+use content::{Content, FILE_MAX, has_handler, is_binary, is_html};
 pub(super) use paths::Challenges;
-use paths::{Owner, folders, in_file_name, in_folder_name, is_plain_id, without_challenges};
+use paths::{folders, in_file_name, in_folder_name, is_plain_id, without_challenges};
 
 /// Names of files and folders that systems and tools leave behind, besides those with a dot first.
 const IGNORED: [&str; 5] = ["__MACOSX", "Thumbs.db", "desktop.ini", "node_modules", "Icon\r"];
+
+pub(super) const UNREAD_FILE: &str = "A file that may hold this answer could not be graded.";
 
 /// Returns code as links hold it, or `None` if it is too long.
 type Pack = fn(&str) -> Option<String>;
@@ -47,13 +49,14 @@ impl Upload {
             || name.contains("_assignfeedback_")
     }
 
-    /// Whether the file is neither code nor a student's file from a learning platform.
+    /// Whether the file is neither code, a web page, nor a student's file from a learning platform.
     pub fn is_list(&self) -> bool {
         let content = Content::of(&self.path, &self.text);
         let is_own = paths::on_platform(&self.path, !0).is_some()
             && !is_table(&self.path)
             && !has_rows(&self.path, self.text.as_deref().unwrap_or_default());
-        !content.is_code() && !is_own
+        let is_html = is_html(&self.path, self.text.as_deref().unwrap_or_default());
+        !content.is_code() && !is_html && !is_own
     }
 
     /// Frees the memory of a file that is not text.
@@ -73,14 +76,14 @@ fn has_rows(path: &str, text: &str) -> bool {
     let is_row = |line: &&str| {
         find_all(line).first().is_some_and(|link| line[..link.start].contains(char::is_alphabetic))
     };
-    !path.ends_with(".html") && text.split(['\n', '\r']).filter(is_row).nth(1).is_some()
+    !is_html(path, text) && text.split(['\n', '\r']).filter(is_row).nth(1).is_some()
 }
 
 struct File<'u> {
     path: &'u str,
     text: &'u str,
     content: Content,
-    owner: Option<Owner>,
+    owner: Option<Sender>,
     /// The part of the path that may name a challenge.
     own_part: String,
 }
@@ -93,7 +96,17 @@ impl File<'_> {
 
     fn is_class_list(&self) -> bool {
         matches!(self.content, Content::Text(_))
+            && !self.is_html()
             && (is_table(self.path) || Plan::is_class_list(self.text))
+    }
+
+    fn is_html(&self) -> bool {
+        is_html(self.path, self.text)
+    }
+
+    /// Whether the file has work that cannot be read as a list, so its path must say whose it is.
+    fn needs_owner(&self) -> bool {
+        self.content.is_code() || self.is_html() && self.content.has_work()
     }
 }
 
@@ -108,11 +121,10 @@ impl Grader {
             check_text(path, text)?;
         }
         let mut files = read(uploads);
-        if let Ids::Student(id) = &self.ids {
-            for file in files.iter_mut().filter(|file| file.content.is_code()) {
+        if matches!(self.ids, Ids::Student(_)) {
+            for file in files.iter_mut().filter(|file| file.needs_owner()) {
                 let serial = paths::on_platform(file.path, 0).map_or(0, |it| it.0.serial);
-                let key = comparable_id(&normalize_id(id)?).to_string();
-                file.owner = Some(Owner { key, id: Some(id.clone()), serial, ..Owner::default() });
+                file.owner = Some(Sender { serial, ..Sender::default() });
                 file.own_part = file.path.to_string();
             }
         } else {
@@ -128,14 +140,12 @@ impl Grader {
                 Ids::Student(_) => file.text.lines().nth(1_000).is_some(),
                 _ => has_own_files && !file.is_class_list(),
             };
+            let may_be_list = !file.is_html() && !file.text.trim().is_empty();
             match &file.content {
-                Content::Text(links) if !links.is_empty() || !is_stray => lists.push(file),
-                content if content.is_code() => self.reports.push(format!(
-                    "The file {} was not graded: it is not clear whose it is. Name it after the \
-                     student's ID, or put it into a folder with that name.",
-                    file.path
-                )),
-                _ => self.reports.push(skipped(file)),
+                Content::Text(links) if may_be_list && (!links.is_empty() || !is_stray) => {
+                    lists.push(file);
+                }
+                _ => self.skip(file),
             }
         }
         self.load_lists(&lists)?;
@@ -148,6 +158,23 @@ impl Grader {
             self.load_student(files, pack);
         }
         Ok(self.reports.clone())
+    }
+
+    /// Reports a file that is neither a list nor tied to a student.
+    fn skip(&mut self, file: &File) {
+        self.reports.push(if file.needs_owner() {
+            format!(
+                "The file {} was not graded: it is not clear whose it is. Name it after the \
+                 student's ID, or put it into a folder with that name.",
+                file.path
+            )
+        } else {
+            skipped(file)
+        });
+        let folder = folders(file.path).pop().and_then(|it| in_folder_name(it, self.challenges));
+        let names = folder.into_iter().chain(in_file_name(file.path, self.challenges));
+        self.strays.senders.extend(names.map(|name| Sender::called(&name, &[])));
+        self.strays.have_work |= file.needs_owner();
     }
 
     fn load_lists(&mut self, lists: &[&File]) -> Result<(), String> {
@@ -191,7 +218,7 @@ impl Grader {
             }
         }
         let all: Vec<&[&str]> = by_folder.keys().map(Vec::as_slice).collect();
-        let owners: Vec<Option<Option<Owner>>> =
+        let owners: Vec<Option<Option<Sender>>> =
             all.iter().map(|own| self.folder_owner(own, &all)).collect();
         let has_layout = has_platform || owners.iter().any(|it| matches!(it, Some(Some(_))));
         for ((own, indexes), owner) in by_folder.iter().zip(owners) {
@@ -207,11 +234,13 @@ impl Grader {
                 let named = in_file_name(file.path, self.challenges);
                 let plain_id = named.as_ref().is_some_and(|it| is_plain_id(it));
                 file.owner = match &owner {
-                    Some(Some(owner)) if !holds_class => is_personal.then(|| owner.clone()),
-                    _ if !file.content.is_code() => None,
+                    Some(Some(owner)) if !holds_class => {
+                        (is_personal || file.is_html()).then(|| owner.clone())
+                    }
+                    _ if !file.needs_owner() => None,
                     Some(None) | Some(Some(_)) if !plain_id => None,
                     None if has_layout && !plain_id => None,
-                    _ => named.map(|name| Owner::called(&name, &self.without_tasks(own))),
+                    _ => named.map(|name| Sender::called(&name, &self.without_tasks(own))),
                 };
             }
         }
@@ -220,7 +249,7 @@ impl Grader {
 
     /// Returns [`paths::on_platform`] for each file. A list, or a file in a student's folder, may
     /// have a name like Canvas's by chance. That counts only if most of the work has such names.
-    fn platform_owners(&self, files: &[File], shared: usize) -> Vec<Option<(Owner, String)>> {
+    fn platform_owners(&self, files: &[File], shared: usize) -> Vec<Option<(Sender, String)>> {
         let all = files.iter().map(|file| (file, paths::on_platform(file.path, shared)));
         let work: Vec<_> = all.clone().filter(|it| it.0.content.has_work()).collect();
         let names = work.iter().filter_map(|it| Some(&it.1.as_ref()?.0.name));
@@ -239,7 +268,7 @@ impl Grader {
 
     /// Returns `None` if none of the `folders` is named after anybody, and `Some(None)` if it is
     /// not clear which is the student's. `all` has the folders of all files.
-    fn folder_owner(&self, folders: &[&str], all: &[&[&str]]) -> Option<Option<Owner>> {
+    fn folder_owner(&self, folders: &[&str], all: &[&[&str]]) -> Option<Option<Sender>> {
         let name = |folder: &str| in_folder_name(folder, self.challenges);
         let named: Vec<(usize, String)> =
             folders.iter().enumerate().filter_map(|(at, it)| Some((at, name(it)?))).collect();
@@ -250,7 +279,7 @@ impl Grader {
             count_distinct(inside.filter_map(|rest| rest.iter().find_map(|it| name(it)))) > 1
         };
         let is_clear = !is_group && (named.len() <= 2 || is_plain_id(text));
-        Some(is_clear.then(|| Owner::called(text, &self.without_tasks(&folders[..*at]))))
+        Some(is_clear.then(|| Sender::called(text, &self.without_tasks(&folders[..*at]))))
     }
 
     fn without_tasks<'p>(&self, folders: &[&'p str]) -> Vec<&'p str> {
@@ -261,7 +290,7 @@ impl Grader {
     /// Handles the work of one student alone, whose folder is shared by all files.
     fn find_only_student(&self, files: &mut [File]) {
         let work: Vec<&File> = files.iter().filter(|it| it.content.has_work()).collect();
-        let is_open = |file: &&File| file.owner.is_none() && file.content.is_code();
+        let is_open = |file: &&File| file.owner.is_none() && file.needs_owner();
         if self.has_text() || work.is_empty() || !work.iter().all(is_open) {
             return;
         }
@@ -270,19 +299,19 @@ impl Grader {
         let name =
             name.filter(|it| is_plain_id(it) && work.iter().all(|it| folders(it.path) == folder));
         if let Some(name) = name.or((work.len() == 1).then(String::new)) {
-            for file in files.iter_mut().filter(|it| it.content.is_code()) {
-                file.owner = Some(Owner::called(&name, &[]));
+            for file in files.iter_mut().filter(|it| it.needs_owner()) {
+                file.owner = Some(Sender::called(&name, &[]));
             }
         }
     }
 
     /// Adds an entry for each of a student's `files` that has work, or else one without links.
     fn load_student(&mut self, files: &[File], pack: Pack) {
-        let Some(Owner { key, name, id, .. }) = files[0].owner.clone() else { return };
+        let Some(owner) = &files[0].owner else { return };
         let entry = |file: &File, links| Uploaded {
-            key: key.clone(),
-            name: name.clone(),
-            id: id.clone(),
+            sender: owner.clone(),
+            key: owner.key.clone(),
+            id: owner.id.clone(),
             path: file.path.to_string(),
             links,
             ..Uploaded::default()
@@ -305,14 +334,17 @@ impl Grader {
                 Ok(links) => entries.push(entry(file, links)),
                 Err((report, tasks)) => {
                     remarks.push(report);
-                    let reason = "A file that may hold this answer could not be graded.";
-                    held.extend(tasks.into_iter().map(|task| Held { task, reason }));
+                    held.extend(tasks);
                 }
             }
         }
         if entries.is_empty() {
             entries.push(entry(&files[0], Vec::new()));
+            if held.is_empty() {
+                held.extend(0..self.tasks.len());
+            }
         }
+        let held = held.into_iter().map(|task| Held { task, reason: UNREAD_FILE }).collect();
         self.reports.extend(remarks.iter().cloned());
         (entries[0].remarks, entries[0].held) = (remarks, held);
         self.uploaded.append(&mut entries);

@@ -7,6 +7,7 @@
 //! label above a column of IDs.
 
 use super::headings::{id_kind, is_heading, is_name_heading};
+use super::id_column::are_participants;
 use super::links;
 use export::csv::{Field, Reader};
 
@@ -60,7 +61,17 @@ impl Header {
         }
         self.known_headings() >= self.fields.len().min(2)
             || !self.name_columns().is_empty()
+            || self.labels_participants(below.clone())
             || self.labels_ids(below)
+    }
+
+    /// Whether this is the header of Moodle's grading worksheet, in any language.
+    fn labels_participants(&self, mut below: Reader<'_>) -> bool {
+        let records = std::iter::from_fn(|| below.record(&[self.delimiter])).take(SAMPLE);
+        let rows: Vec<Vec<Field>> = records.filter(|it| it.len() == self.fields.len()).collect();
+        self.fields.len() > 3
+            && !self.fields[0].text.contains(char::is_numeric)
+            && are_participants(&rows.iter().map(|it| it[0].text.as_str()).collect::<Vec<_>>())
     }
 
     /// Whether this row has a text label above a column of IDs. An ID is an email address, or a

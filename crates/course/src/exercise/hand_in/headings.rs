@@ -25,6 +25,10 @@ const SHARED_WORDS: &str = "section group team course class institution departme
     instructor lecturer grader marker partner gruppe kurs groupe cours grupo curso gruppo corso \
     groep";
 
+/// Headings of the column that says with which group a student hands in.
+const GROUP_WORDS: &str = "group groups team gruppe groupe équipe grupo equipo gruppo groep grupp \
+    grupa skupina ryhmä csoport grup группа група グループ 小组 그룹";
+
 /// Words for what describes a hand-in, not its student.
 const HAND_IN_WORDS: &str = "response submission question attempt score grade comment comments \
     status state timestamp time date submitted";
@@ -91,6 +95,11 @@ pub(super) fn is_heading(text: &str) -> bool {
 /// longer heading is a form's question, in which such a word may occur in passing.
 pub(super) fn is_about_others(heading: &str) -> bool {
     words(heading).count() <= 4 && (has(heading, SHARED_WORDS) || has(heading, HAND_IN_WORDS))
+}
+
+/// Whether the column has the name of each student's group, as "Group" and `group_name` do.
+pub(super) fn is_group_heading(heading: &str) -> bool {
+    has(heading, GROUP_WORDS) && words(heading).all(|it| is_among(&it, &[GROUP_WORDS, "name"]))
 }
 
 /// Returns the kind of student ID that a column with this heading holds.

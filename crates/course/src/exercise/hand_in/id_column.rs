@@ -102,6 +102,9 @@ impl List {
         id_kind(&column.heading).or_else(|| {
             let is_address = |cell: &&&str| cell.contains('@') && !cell.contains(' ');
             let cells = self.ids(at);
+            if at == 0 && !column.is_name() && are_participants(&cells) {
+                return Some(IdKind::Plain).filter(|_| !is_about_others(&column.heading));
+            }
             let has_addresses = 2 * cells.iter().filter(is_address).count() > cells.len();
             (has_addresses && !is_about_others(&column.heading)).then_some(IdKind::Address)
         })
@@ -205,6 +208,21 @@ impl List {
             !is_summary
         });
     }
+}
+
+/// Splits a platform's number such as “101” or “Teilnehmer/in4711” into its label and its digits.
+/// A student number such as “s1001” is not one.
+pub(super) fn platform_number(cell: &str) -> Option<(&str, &str)> {
+    let (label, digits) = cell.split_at(cell.trim_end_matches(|c: char| c.is_ascii_digit()).len());
+    let is_label = label.is_empty() || label.len() > 4 && !label.contains(char::is_numeric);
+    (is_label && !digits.is_empty()).then_some((label, digits))
+}
+
+/// Whether `cells` are numbers after the same label, as in “Participant 123”.
+pub(super) fn are_participants(cells: &[&str]) -> bool {
+    let labels: Vec<&str> =
+        cells.iter().map(|it| platform_number(it).map_or("", |it| it.0)).collect();
+    !labels.is_empty() && labels.iter().all(|label| !label.is_empty() && *label == labels[0])
 }
 
 /// Whether `cell` is empty, or says only that the value is missing.

@@ -51,7 +51,10 @@ impl List {
         let has_other_url = self.hand_ins.iter().any(|it| it.has_other_url);
         let handed_in = self.hand_ins.drain(..).filter(|it| !it.links.is_empty());
         self.hand_ins = handed_in.map(|it| entry(it.line, it.links)).collect();
-        files.into_iter().for_each(|file| self.push_file(file));
+        let key = entry(0, Vec::new()).identity(&|_| None).key;
+        for file in files {
+            self.push_file(Uploaded { key: key.clone(), id: Some(id.to_string()), ..file });
+        }
         if self.hand_ins.is_empty() {
             self.hand_ins.push(HandIn { has_other_url, ..entry(1, Vec::new()) });
         }
@@ -62,7 +65,7 @@ impl List {
     /// columns, and the entry has an ID or those columns say nothing about its student.
     pub(crate) fn name_of(&self, hand_in: &HandIn) -> String {
         if let Some(file) = &hand_in.file {
-            return file.name.clone();
+            return file.sender.name.clone();
         }
         let is_guess = hand_in.id.is_some() && !self.columns.iter().any(Column::is_name);
         if is_guess || hand_in.label.is_empty() { String::new() } else { hand_in.name.clone() }

@@ -5,6 +5,7 @@
 use super::header::{DELIMITERS, Header};
 use super::headings::{IdKind, id_kind, is_name_heading};
 use super::links::{self, FoundLink, LINKS_MAX};
+use super::roster::Sender;
 use super::uploaded::Uploaded;
 use crate::run::trace::Actor;
 use export::csv::{Field, Reader, unescape_formula};
@@ -41,6 +42,12 @@ pub struct HandIn {
     pub(crate) flags: Vec<String>,
     /// The student's own file, if the entry is one and not a row of a list.
     pub(crate) file: Option<Box<Uploaded>>,
+    /// The index in [`List::tables`], if the entry is a row of a table with a header.
+    pub(crate) table: Option<usize>,
+    /// Whom the entry named, if it is a file or was joined to a row of the class list.
+    pub(crate) sender: Option<Sender>,
+    /// A sentence that says why the student may have work that was not graded.
+    pub(crate) doubt: Option<&'static str>,
 }
 
 impl HandIn {
@@ -57,10 +64,13 @@ impl HandIn {
             is_id_contested: false,
             flags: Vec::new(),
             file: None,
+            table: None,
+            sender: None,
+            doubt: None,
         }
     }
 
-    pub(super) fn cell(&self, column: usize) -> &str {
+    pub(crate) fn cell(&self, column: usize) -> &str {
         self.cells.get(column).map_or("", String::as_str)
     }
 }
@@ -108,7 +118,11 @@ impl Column {
 pub(crate) struct List {
     /// The columns of all tables in the list. Columns with the same heading are merged.
     pub(crate) columns: Vec<Column>,
+    /// For each header, the index in `columns` of each of its fields.
+    pub(crate) tables: Vec<Vec<usize>>,
     pub(crate) hand_ins: Vec<HandIn>,
+    /// Whether there is work that may be that of any student who has no other.
+    pub(super) has_unknown_work: bool,
     /// Number of entries at the start of `hand_ins` that come before the header, such as a title
     /// line.
     pub(crate) preamble: usize,
@@ -195,6 +209,7 @@ impl List {
             }
             self.column_indexes.push(index);
         }
+        self.tables.push(self.column_indexes.clone());
         self.header = Some(header);
     }
 
@@ -208,6 +223,7 @@ impl List {
         // Fill in the cells only for a row of the table. If the table has several columns, a line
         // without any delimiter was added by hand below it, and gets no cells.
         if is_row {
+            hand_in.table = self.header.as_ref().map(|_| self.tables.len() - 1);
             hand_in.cells =
                 vec![String::new(); self.column_indexes.iter().max().map_or(0, |it| it + 1)];
             for (index, (text, has_link)) in self.column_indexes.iter().zip(rest) {

@@ -114,7 +114,7 @@ impl List {
             || id_column.is_none_or(|at| self.columns[at].id_kind <= Some(IdKind::Plain))
     }
 
-    fn has_names(&self) -> bool {
+    pub(super) fn has_names(&self) -> bool {
         self.columns.iter().any(|it| it.is_name())
     }
 
@@ -248,11 +248,15 @@ impl List {
     }
 
     fn warn_of(&mut self, all: &[String], sentence: &str) {
-        let listed = all[..all.len().min(LISTED_MAX)].join(", ");
-        match all.len().saturating_sub(LISTED_MAX) {
-            _ if all.is_empty() => {}
-            0 => self.warnings.push(format!("{sentence}: {listed}.")),
-            more => self.warnings.push(format!("{sentence}: {listed} and {more} more.")),
+        if !all.is_empty() {
+            self.warnings.push(format!("{sentence}: {}.", abridged(all)));
         }
     }
+}
+
+/// Joins the first few `names`, and counts the others.
+pub(crate) fn abridged(names: &[String]) -> String {
+    let (listed, more) = names.split_at(names.len().min(LISTED_MAX));
+    let listed = listed.join(", ");
+    if more.is_empty() { listed } else { format!("{listed} and {} more", more.len()) }
 }

@@ -67,7 +67,7 @@ impl Visit {
             return match chunk {
                 None | Some("common") => Some(Visit::AnyPattern),
                 Some("later" | "ring" | "search" | "your-log" | "worksheet") => None,
-                Some("free-play" | "trade-offs" | "write" | "write-page") => None,
+                Some("free-play" | "marking" | "trade-offs" | "write" | "write-page") => None,
                 Some(part) if part.ends_with("-checks") || part.ends_with("-live") => None,
                 Some(pattern) => Some(Visit::Pattern(pattern.to_owned())),
             };

@@ -1,7 +1,8 @@
 //! The JSON format of a marking. A file has the inputs and the marks. A device keeps them as two
 //! such documents, so that typing a comment does not rewrite the hand-ins.
 
-use super::marks::{Key, Mark, Owner};
+use super::class::Owner;
+use super::marks::{Key, Mark};
 use super::{Attachment, Inputs, Marking, Marks};
 use crate::exercise::gradebook::{BYTES_MAX, Ids};
 use serde_json::{Value, json};
@@ -103,7 +104,7 @@ impl Marks {
     pub(super) fn to_json(&self) -> Value {
         let mark = |(Key { owner, item, answer }, mark): (&Key, &Mark)| {
             json!({
-                "student": [owner.id, owner.name, owner.work, owner.is_unique],
+                "student": [owner.id, owner.name, owner.work, owner.is_unique, owner.sender],
                 "item": item,
                 "answer": answer,
                 "points": mark.points,
@@ -132,6 +133,7 @@ impl Marks {
                 name: text(&student[1])?,
                 work: text(&student[2])?,
                 is_unique: student[3].as_bool()?,
+                sender: text(&student[4]).unwrap_or_default(),
             };
             let key = Key { owner, item: text(&it["item"])?, answer: text(&it["answer"])? };
             let (points, comment) = (text(&it["points"])?, text(&it["comment"])?);

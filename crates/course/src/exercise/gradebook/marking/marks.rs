@@ -2,10 +2,9 @@
 //! answer, never a position. It therefore follows its answer through changes to the list or the
 //! answer keys, and applies to no other answer. Marks without an answer are kept, and counted.
 
-use crate::challenge;
-use crate::exercise::gradebook::{Grade, Gradebook, Grader, Repeats, Status, Student};
+use super::class::{Class, Owner, answer_hash, is_same_answer};
+use crate::exercise::gradebook::{Grade, Gradebook, Grader, Repeats, Student};
 use crate::link::Link;
-use crate::run::digest::{CHAIN_START, chain};
 use crate::sim::sorted::SortedMap;
 use crate::worksheet::Item;
 
@@ -20,17 +19,6 @@ pub struct Mark {
     pub comment: String,
     /// Number of edits. Of two tabs' versions of a mark, the one with more edits counts.
     pub(super) revision: u32,
-}
-
-/// A student, in terms that do not depend on the order of the list.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Owner {
-    pub(super) id: String,
-    pub(super) name: String,
-    /// A hash of the student's cells and answers, which tells namesakes apart.
-    pub(super) work: String,
-    /// Whether the ID and the name are enough to identify the student.
-    pub(super) is_unique: bool,
 }
 
 /// The subject of a mark.
@@ -93,7 +81,7 @@ impl Marks {
             None => item.link().map(Link::address).unwrap_or_default(),
         };
         let items: Vec<String> = book.items.iter().map(name).collect();
-        let class = Class::new(&book);
+        let class = Class::new(grader, &book);
         let keys = |(student, owner): (&Student, &Owner)| {
             let key = |(grade, item): (&Grade, &String)| Key {
                 owner: owner.clone(),
@@ -103,15 +91,24 @@ impl Marks {
             student.grades.iter().zip(&items).map(key).collect()
         };
         let mut keys: Vec<Vec<Key>> = book.students.iter().zip(&class.owners).map(keys).collect();
-        let (mut unused, mut outdated) = (0, SortedMap::new());
+        let (mut unused, mut outdated, mut shared) = (0, SortedMap::new(), Vec::new());
         for (key, mark) in self.all.iter().filter(|(_, mark)| !mark.is_empty()) {
-            let item = items.iter().position(|it| *it == key.item);
-            let Some((student, item)) = class.find(&key.owner).zip(item) else {
+            let Some(item) = items.iter().position(|it| *it == key.item) else {
                 unused += 1;
                 continue;
             };
+            let students = class.find(&key.owner, item, &key.answer);
+            let [student] = students[..] else {
+                // Each member of a group gets a copy, which can then be changed by itself.
+                let members = students.iter().map(|at| keys[*at][item].clone());
+                let count = shared.len();
+                let fitting = members.filter(|it| is_same_answer(&it.answer, &key.answer));
+                shared.extend(fitting.map(|member| (member, mark.clone())));
+                unused += usize::from(shared.len() == count);
+                continue;
+            };
             let current = &mut keys[student][item];
-            if current.answer != key.answer {
+            if !is_same_answer(&current.answer, &key.answer) {
                 unused += 1;
                 outdated.insert((student, item), mark.clone());
             } else if self.all.get(current).is_none_or(Mark::is_empty) {
@@ -119,6 +116,9 @@ impl Marks {
             } else if current != key {
                 unused += 1;
             }
+        }
+        for (member, mark) in shared {
+            self.all.entry(member).or_insert(mark);
         }
         let mut marked = Marked { book, unused, keys, outdated };
         for student in 0..marked.keys.len() {
@@ -178,85 +178,6 @@ impl Marked {
         let points = parse_points(typed, &self.book.items[item].1);
         self.book.students[student].grades[item].give(points);
     }
-}
-
-/// The students of a gradebook, indexed by ID and by name.
-struct Class<'b> {
-    students: &'b [Student],
-    owners: Vec<Owner>,
-    by_id: SortedMap<&'b str, Vec<usize>>,
-    by_name: SortedMap<&'b str, Vec<usize>>,
-}
-
-impl<'b> Class<'b> {
-    fn new(Gradebook { students, .. }: &'b Gradebook) -> Class<'b> {
-        let (by_id, by_name) = Default::default();
-        let mut class = Class { students, owners: Vec::new(), by_id, by_name };
-        let mut counts: SortedMap<(&str, &str), usize> = SortedMap::new();
-        for (at, student) in students.iter().enumerate() {
-            class.by_id.entry(&student.id).or_default().push(at);
-            class.by_name.entry(&student.name).or_default().push(at);
-            *counts.entry((&student.id, &student.name)).or_default() += 1;
-        }
-        // Rows that are equal in every respect are numbered.
-        let mut equals: SortedMap<String, usize> = SortedMap::new();
-        for Student { id, name, cells, grades, .. } in students {
-            let cells = [id, name].into_iter().chain(cells).filter(|it| !it.is_empty()).cloned();
-            let work = hash(cells.chain(grades.iter().map(answer_hash)));
-            let count = equals.entry(work.clone()).or_default();
-            *count += 1;
-            let is_named = !id.is_empty() || !name.is_empty();
-            class.owners.push(Owner {
-                id: id.clone(),
-                name: name.clone(),
-                work: format!("{work}.{count}"),
-                is_unique: is_named && counts.get(&(id.as_str(), name.as_str())) == Some(&1),
-            });
-        }
-        class
-    }
-
-    /// Returns the index of `owner`, unless no student or several could be meant.
-    fn find(&self, owner: &Owner) -> Option<usize> {
-        let with_id = self.by_id.get(owner.id.as_str()).map_or(&[][..], Vec::as_slice);
-        let with_name = self.by_name.get(owner.name.as_str()).map_or(&[][..], Vec::as_slice);
-        let is_same = |at: &usize| {
-            let other = &self.owners[*at];
-            let is_certain = owner.is_unique && other.is_unique || owner.work == other.work;
-            other.id == owner.id && other.name == owner.name && is_certain
-        };
-        let fewer = if with_id.len() < with_name.len() { with_id } else { with_name };
-        let same = fewer.iter().copied().find(is_same);
-        if same.is_some() || !owner.is_unique {
-            return same;
-        }
-        // The name may be spelled differently now, or the ID may come from another column.
-        let has_id = |at: usize| {
-            let Student { id, cells, .. } = &self.students[at];
-            owner.id.is_empty()
-                || id.is_empty()
-                || cells.iter().any(|cell| cell.trim().eq_ignore_ascii_case(&owner.id))
-        };
-        match (with_id, with_name) {
-            ([at], _) if !owner.id.is_empty() => Some(*at),
-            (_, [at]) if !owner.name.is_empty() && has_id(*at) => Some(*at),
-            _ => None,
-        }
-    }
-}
-
-fn hash(texts: impl Iterator<Item = String>) -> String {
-    format!("{:016x}", texts.fold(CHAIN_START, |hash, text| chain(hash, &text)))
-}
-
-/// Hashes what was handed in. The rest of a challenge's link depends on the test.
-fn answer_hash(Grade { answer, link, status, .. }: &Grade) -> String {
-    if *status == Status::Missing {
-        return String::new();
-    }
-    let parsed = Link::parse(link);
-    let code = challenge::name(&parsed).and(challenge::code(&parsed));
-    hash([code.unwrap_or(link).to_string(), answer.clone()].into_iter())
 }
 
 /// Returns the key under which versions 0.3 and 0.4 kept points.

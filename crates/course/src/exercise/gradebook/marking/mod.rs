@@ -1,9 +1,10 @@
 //! A lecturer's marking in the lab: what was assigned, the hand-ins, and the points and comments
 //! given by hand. Everything else is derived by grading again.
 //!
-//! `marks.rs` ties points and comments to answers, `file.rs` has the format, and `desk.rs` keeps
-//! the marking on a device.
+//! `marks.rs` ties points and comments to answers, and `class.rs` to students. `file.rs` has the
+//! format, and `desk.rs` keeps the marking on a device.
 
+mod class;
 mod copies;
 mod desk;
 mod file;

@@ -3,10 +3,11 @@
 
 use super::paths::split_extension;
 use crate::challenge;
+use crate::exercise::gradebook::marking::Marking;
 use crate::exercise::hand_in::links::{FoundLink, LINKS_MAX, find_all};
 use crate::exercise::hand_in::wrapped;
 use crate::link::Link;
-use crate::worksheet::Submission;
+use crate::worksheet::{Submission, Worksheet};
 
 /// Maximum size of a student's own file, in bytes.
 pub(super) const FILE_MAX: usize = 1 << 20;
@@ -40,9 +41,12 @@ impl Content {
             }
             Err(why) => return Content::Unread(why.clone()),
             Ok(text) if is_binary(text) => return Content::Binary,
+            Ok(text) if Worksheet::is_file(text) || Marking::is_file(text) => {
+                return Content::Unread("it is a worksheet or a marking, not a hand-in".into());
+            }
             Ok(text) => &text[..text.floor_char_boundary(FILE_MAX)],
         };
-        let is_html = matches!(extension, "html" | "htm");
+        let is_html = is_html(path, text);
         let plain = if is_html { without_tags(text) } else { text.to_string() };
         let is_script = SCRIPTS.contains(&extension);
         let mut links = links_in(&plain);
@@ -75,6 +79,18 @@ impl Content {
     pub(super) fn has_work(&self) -> bool {
         self.is_code() || !self.links().is_empty()
     }
+}
+
+pub(super) fn is_html(path: &str, text: &str) -> bool {
+    let extension = split_extension(path).1.to_ascii_lowercase();
+    matches!(extension.as_str(), "html" | "htm") || is_web_page(text)
+}
+
+/// Whether `text` is a whole page of HTML, as opposed to a list with HTML in its cells.
+pub(in crate::exercise::gradebook) fn is_web_page(text: &str) -> bool {
+    let text = text.trim_start_matches('\u{feff}').trim_start();
+    let start = text[..text.floor_char_boundary(20)].to_ascii_lowercase();
+    start.starts_with("<!doctype html") || start.starts_with("<html")
 }
 
 pub(super) fn is_binary(text: &str) -> bool {

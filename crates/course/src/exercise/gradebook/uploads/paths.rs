@@ -2,6 +2,8 @@
 //!
 //! ```text
 //! lovelaceada_LATE_101_9001_server-1.js               Canvas, also …_101_link.html
+//! lovelace_ada101_question_7_9001_server.js           a quiz in Canvas
+//! LATE_anon_aB3xQ_9001_server.js                      anonymous marking in Canvas
 //! Ada Lovelace_123_assignsubmission_file/server.js    Moodle, also without the folder
 //! Ada Lovelace/server.js                              a folder for each student
 //! s1001.js                                            a file for each student
@@ -9,6 +11,7 @@
 
 use crate::exercise::assignment::normalize_id;
 use crate::exercise::hand_in::identity::comparable_id;
+use crate::exercise::hand_in::roster::{Platform, Sender};
 
 /// Words in the names of files and folders that say nothing about a student.
 const COMMON_WORDS: &str = "server servers node main index app script code program source src lib \
@@ -20,42 +23,33 @@ const COMMON_WORDS: &str = "server servers node main index app script code progr
     students monday tuesday wednesday thursday friday";
 /// Follows the student's name and number in a path from Moodle.
 pub(super) const MOODLE: &str = "_assignsubmission_";
+/// Length of the code that Canvas gives a student for anonymous marking.
+const ANONYMOUS_ID_LENGTH: usize = 5;
 const SEPARATORS: [char; 6] = [' ', '_', '-', '.', '(', ')'];
 
 /// Each challenge's name in links, and its title.
 pub(in crate::exercise::gradebook) type Challenges = &'static [(&'static str, &'static str)];
 
-/// The student to whom a path belongs.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Owner {
-    /// Equal for all files of one student.
-    pub(super) key: String,
-    /// Empty if the path has only an ID.
-    pub(super) name: String,
-    pub(super) id: Option<String>,
-    /// A number that grows with the time of the upload, or 0.
-    pub(super) serial: u64,
-}
-
-impl Owner {
+impl Sender {
     /// Returns the student with this name or ID. Equal names in other `folders` are other students.
-    pub(super) fn called(text: &str, folders: &[&str]) -> Owner {
+    pub(super) fn called(text: &str, folders: &[&str]) -> Sender {
         let is_id = !text.contains(' ') && text.contains(|c: char| c == '@' || c.is_numeric());
         match normalize_id(text).ok().filter(|_| is_id) {
             Some(id) => {
                 let key = comparable_id(&id).to_string();
-                Owner { key, id: Some(text.to_string()), ..Owner::default() }
+                Sender { key, id: Some(text.to_string()), ..Sender::default() }
             }
             None => {
                 let key = [folders, &[text]].concat().join("/").to_lowercase();
-                Owner { key, name: text.to_string(), ..Owner::default() }
+                Sender { key, name: text.to_string(), ..Sender::default() }
             }
         }
     }
 
-    fn on_platform(name: &str, id: &str, serial: u64) -> Owner {
-        let key = format!("{name}\t{id}");
-        Owner { key, name: name.to_string(), id: Some(id.to_string()), serial }
+    fn on_platform(platform: Platform, name: &str, id: Option<&str>) -> Sender {
+        let key = format!("{name}\t{}", id.unwrap_or_default());
+        let id = id.map(str::to_string);
+        Sender { key, name: name.to_string(), id, platform: Some(platform), serial: 0 }
     }
 }
 
@@ -79,10 +73,10 @@ fn is_number(text: &str) -> bool {
 
 /// Returns the student of a path from Canvas or Moodle, and the end of the path that the student
 /// chose. The first `shared` folders are those of the whole class.
-pub(super) fn on_platform(path: &str, shared: usize) -> Option<(Owner, String)> {
+pub(super) fn on_platform(path: &str, shared: usize) -> Option<(Sender, String)> {
     let mut parts = folders(path);
     parts.extend(path.rsplit('/').next());
-    let with_rest = |at: usize, (owner, own): (Owner, String)| {
+    let with_rest = |at: usize, (owner, own): (Sender, String)| {
         (owner, format!("{own}/{}", parts[at + 1..].join("/")))
     };
     let all = || parts.iter().enumerate();
@@ -92,39 +86,61 @@ pub(super) fn on_platform(path: &str, shared: usize) -> Option<(Owner, String)> 
     })
 }
 
-fn moodle(part: &str) -> Option<(Owner, String)> {
+fn moodle(part: &str) -> Option<(Sender, String)> {
     let (student, own) = part.split_once(MOODLE)?;
-    let (name, id) = student.rsplit_once('_').filter(|(_, id)| is_number(id))?;
-    Some((Owner::on_platform(name, id, 0), own.to_string()))
+    // The default group has no number.
+    let numbered = student.rsplit_once('_').filter(|(_, id)| is_number(id));
+    let name = numbered.map_or(student, |it| it.0);
+    Some((Sender::on_platform(Platform::Moodle, name, numbered.map(|it| it.1)), own.to_string()))
 }
 
-fn canvas(part: &str) -> Option<(Owner, String)> {
+fn canvas(part: &str) -> Option<(Sender, String)> {
     let words: Vec<&str> = part.split('_').collect();
+    if let ["LATE", "anon", id, rest @ ..] | ["anon", id, rest @ ..] = &words[..]
+        && id.len() == ANONYMOUS_ID_LENGTH
+        && let Some((serial, own)) = canvas_upload(rest)
+    {
+        let id = format!("anon_{id}");
+        let owner = Sender { key: id.clone(), id: Some(id), ..Sender::default() };
+        return Some((Sender { serial: serial.parse().unwrap_or(0), ..owner }, own));
+    }
     let at = (1..words.len()).find(|at| is_number(words[*at]))?;
-    let (name, id) = (&words[..at], words[at]);
-    let (serial, own) = match &words[at + 1..] {
-        [last]
-            if last.ends_with(".html")
-                && (last.starts_with("link") || last.starts_with("text")) =>
-        {
-            ("0", String::new())
+    let (name, id, rest) = match (&words[..at], &words[at + 1..]) {
+        // A quiz has the student's number at the end of the name, and then the question's.
+        (name, ["question", _, rest @ ..]) => (name.join("_"), words[at], rest),
+        ([name @ .., last, "question"], rest) => {
+            let (last, id) = last.split_at(last.trim_end_matches(char::is_numeric).len());
+            ([name, &[last]].concat().join("_"), id, rest)
         }
-        [serial, own @ ..] if is_number(serial) && !own.is_empty() => (*serial, own.join("_")),
-        _ => return None,
+        ([name @ .., "LATE" | "late"] | name, rest) => (name.join("_"), words[at], rest),
     };
+    let (serial, own) = canvas_upload(rest)?;
     let is_year = id.starts_with("20") && (id.len() == 4 && serial.len() == 2 || id.len() == 8);
     let is_date = id.starts_with('0') || is_year && is_number(split_extension(&own).0);
-    let (name, id) = match name {
-        // A quiz has the student's number in the first word, and the question's after it.
-        [first, "question"] => {
-            let (name, id) = first.split_at(first.trim_end_matches(char::is_numeric).len());
-            (vec![name], id)
-        }
-        [name @ .., "LATE" | "late"] | name => (name.to_vec(), id),
+    let is_plain = |word: &str| word.len() > 2 && is_common(word);
+    let is_name = if words.contains(&"question") {
+        !name.split('_').all(is_plain)
+    } else {
+        !name.split('_').any(is_plain)
     };
-    let is_name = name.iter().all(|word| word.len() < 3 || !is_common(word)) && name != ["hw"];
-    let owner = Owner::on_platform(&name.join("_"), id, serial.parse().unwrap_or(0));
-    (is_name && !is_date && !id.is_empty()).then_some((owner, own))
+    // A group may be called “Group 1” or “Lab 1”, and only Canvas names a file `text.html`.
+    let is_group = name.starts_with("group") || own.is_empty();
+    let owner = Sender::on_platform(Platform::Canvas, &name, Some(id));
+    let owner = Sender { serial: serial.parse().unwrap_or(0), ..owner };
+    let is_sender = (is_name && name != "hw" || is_group) && !is_date && !id.is_empty();
+    is_sender.then_some((owner, own))
+}
+
+/// Returns the number of an upload and the file's own name, from the `words` after the student's.
+fn canvas_upload<'w>(words: &[&'w str]) -> Option<(&'w str, String)> {
+    let is_entry = |word: &str| {
+        word.ends_with(".html") && (word.starts_with("link") || word.starts_with("text"))
+    };
+    match words {
+        [last] if is_entry(last) => Some(("0", String::new())),
+        [serial, own @ ..] if is_number(serial) && !own.is_empty() => Some((serial, own.join("_"))),
+        _ => None,
+    }
 }
 
 /// Whether `text` has only words such as `server`, `hw3` and `1`.

@@ -1,0 +1,55 @@
+//! The row below the grades in which the lecturer chooses the class list's columns for the totals
+//! and the feedback, and saves that list for the platform's import.
+
+use super::files::Place;
+use super::{Export, Grading, Msg};
+use patternscope::exercise::gradebook::{Grader, Targets};
+use web_sys::HtmlSelectElement;
+use yew::html::Scope;
+use yew::prelude::*;
+
+impl Grading {
+    /// Returns the chosen columns, as long as the list has them, or else the usual ones.
+    pub(super) fn targets(&self, grader: &Grader) -> Targets {
+        let exists = |heading: &String| grader.target_headings().any(|it| it == heading);
+        let is_valid = |it: &Targets| it.total.iter().chain(&it.feedback).all(exists);
+        self.targets.clone().filter(is_valid).unwrap_or_else(|| grader.usual_targets())
+    }
+
+    pub(super) fn import(&self, link: &Scope<Grading>, grader: &Grader) -> Html {
+        if grader.target_headings().next().is_none() {
+            return Html::default();
+        }
+        let targets = self.targets(grader);
+        let select = |test: &'static str, field: fn(&mut Targets) -> &mut Option<String>| {
+            let (before, chosen) = (targets.clone(), field(&mut targets.clone()).take());
+            let onchange = link.callback(move |event: Event| {
+                let heading = event.target_unchecked_into::<HtmlSelectElement>().value();
+                let mut after = before.clone();
+                *field(&mut after) = Some(heading).filter(|it| !it.is_empty());
+                Msg::Targets(after)
+            });
+            html! {
+                <select data-test={test} {onchange}>
+                    <option value="" selected={chosen.is_none()}>{ "no column" }</option>
+                    for heading in grader.target_headings() {
+                        <option value={heading.to_string()}
+                            selected={chosen.as_deref() == Some(heading)}>{ heading }</option>
+                    }
+                </select>
+            }
+        };
+        html! {
+            <div class="row keeping import">
+                <b>{ "For Canvas or Moodle" }</b>
+                <label>{ "Totals into " }{ select("mark-total-column", |it| &mut it.total) }</label>
+                <label>{ "Feedback into " }
+                    { select("mark-feedback-column", |it| &mut it.feedback) }</label>
+                <button class="button" data-test="save-import"
+                    onclick={link.callback(|_| Msg::Save(Export::Import))}>
+                    { "Save list for import" }</button>
+                <span class="hint" role="status">{ self.status_of(Place::Import) }</span>
+            </div>
+        }
+    }
+}

@@ -34,7 +34,7 @@ fn the_command_fills_in_only_final_results_of_listed_students() {
     expected[1][5] = "1".to_string();
     assert_eq!(records(&String::from_utf8_lossy(&output.stdout)), expected);
     let log = String::from_utf8_lossy(&output.stderr);
-    assert!(log.contains("No results for Wren, Bo") && log.contains("No results for larkcy"));
+    assert!(log.contains("results for “Wren, Bo”") && log.contains("results for “larkcy”"));
     for column in ["SIS User ID", "Student", "Lab 4"] {
         let result = grade(&folder, &[STALE, ".", "--feedback-column", column]);
         assert!(result.is_err_and(|why| why.contains(column)), "{column}");

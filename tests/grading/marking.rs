@@ -156,6 +156,18 @@ fn marks_follow_their_files_when_a_class_list_is_added_changed_or_removed() {
     }
 }
 
+/// Version 0.5.0 took the question's number for the student's.
+#[test]
+fn a_mark_from_a_quiz_that_was_misread_finds_its_file() {
+    let files =
+        ["finch_ada101_question_7_81_a.js", "wren_bo102_question_7_82_a.js"].map(|it| (it, GOOD));
+    let [_, marks] = commented(&files, &["", "Bo's"]);
+    let file = Marking { marks, ..Marking::default() }.to_file();
+    let misread = file.replace("\"102\",\"wren_bo\"", "\"7\",\"wren_bo102_question\"");
+    let mut marks = Marking::from_file(&misread).expect("a marking").marks;
+    assert!(misread != file && comments_on(&mut marks, &files).0 == ["", "Bo's"]);
+}
+
 #[test]
 fn a_groups_mark_reaches_each_member_and_can_then_differ() {
     let list = "Name,Email,Group\nAda,a@x,Owls\nBo,b@x,Owls\nCy,c@x,Larks";

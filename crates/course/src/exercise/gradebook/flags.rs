@@ -40,10 +40,11 @@ impl Grader {
             let hand_in = &self.list.hand_ins[at];
             let claim =
                 entry.claim.iter().filter(|_| hand_in.file.is_none() || !hand_in.is_id_contested);
+            let author = hand_in.file.as_ref().and_then(|it| it.author.as_ref());
             for id in judgments().filter_map(|(_, it)| it.made_for.as_ref()).chain(claim) {
                 let ownership = match owners.get(comparable_id(id)) {
                     Some(owner) if self.entries[*owner].student == entry.student => Ownership::Own,
-                    Some(owner) if self.is_same_file(at, *owner) => Ownership::Own,
+                    _ if author == Some(id) => Ownership::Own,
                     Some(owner) => Ownership::Foreign(*owner),
                     None => self.owners.ownership(id, &entry.identity.key),
                 };

@@ -73,7 +73,7 @@ impl Gradebook {
             let answers = if count == 1 { "answer is" } else { "answers are" };
             labels.dedup();
             let names = abridged(labels);
-            self.warnings.push(format!("{count} {answers} left ungraded, of {names}. {reason}"));
+            self.warnings.push(format!("{count} {answers} left ungraded ({names}). {reason}"));
         }
     }
 }

@@ -298,7 +298,8 @@ impl Grader {
         let name = folder.last().and_then(|it| in_folder_name(it, self.challenges));
         let name =
             name.filter(|it| is_plain_id(it) && work.iter().all(|it| folders(it.path) == folder));
-        if let Some(name) = name.or((work.len() == 1).then(String::new)) {
+        let is_alone = work.len() == 1 && !files.iter().any(File::is_class_list);
+        if let Some(name) = name.or(is_alone.then(String::new)) {
             for file in files.iter_mut().filter(|it| it.needs_owner()) {
                 file.owner = Some(Sender::called(&name, &[]));
             }

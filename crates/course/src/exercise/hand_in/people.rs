@@ -194,14 +194,15 @@ impl List {
         }
         for (key, groups) in self.groups(id_column, claim).iter() {
             let first = &self.hand_ins[groups[0].rows[0]];
-            let shown = format!("“{}”", first.id.as_ref().unwrap_or(key));
+            let name = first.id.clone().unwrap_or(key.clone());
+            let shown = format!("“{name}”");
             let is_name = first.id.is_none()
                 && (key.contains(' ') || !key.contains(|c: char| c == '@' || c.is_numeric()));
             anonymous += usize::from(key.starts_with('\n'));
             let has_links =
                 |rows: &[usize]| rows.iter().any(|at| !self.hand_ins[*at].links.is_empty());
             if is_name && groups.iter().any(|it| it.rows.len() > 1) {
-                by_name.push(shown.clone());
+                by_name.push(name.clone());
             }
             if groups.len() > 1 {
                 let is_contested = groups.iter().filter(|it| has_links(&it.rows)).count() > 1;
@@ -216,7 +217,7 @@ impl List {
                         ));
                     }
                 }
-                shared.push(shown.clone());
+                shared.push(name.clone());
             }
             for (first, at) in groups.iter().filter_map(|it| Some((it.rows[0], it.renamed?))) {
                 let lines = (self.hand_ins[first].line, self.hand_ins[at].line);
@@ -224,7 +225,7 @@ impl List {
                     "Lines {} and {} have {shown} and similar names, so they were merged.",
                     lines.0, lines.1
                 ));
-                renamed.push(shown.clone());
+                renamed.push(name.clone());
             }
         }
         self.warn_of(
@@ -254,9 +255,9 @@ impl List {
     }
 }
 
-/// Joins the first few `names`, and counts the others.
+/// Quotes the first few `names`, and counts the others.
 pub(crate) fn abridged(names: &[String]) -> String {
     let (listed, more) = names.split_at(names.len().min(LISTED_MAX));
-    let listed = listed.join(", ");
+    let listed = format!("“{}”", listed.join("”, “"));
     if more.is_empty() { listed } else { format!("{listed} and {} more", more.len()) }
 }

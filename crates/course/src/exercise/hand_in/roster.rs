@@ -68,8 +68,8 @@ impl Index {
             return;
         }
         let students = self.0.entry(text.to_string()).or_default();
-        if !students.contains(&student) {
-            students.push(student);
+        if let Err(at) = students.binary_search(&student) {
+            students.insert(at, student);
         }
     }
 

@@ -2,6 +2,7 @@
 
 use crate::challenge;
 use crate::exercise::gradebook::{Grade, Gradebook, Grader, Status, Student};
+use crate::exercise::hand_in::HandIn;
 use crate::exercise::hand_in::names::Name;
 use crate::exercise::hand_in::roster::Sender;
 use crate::link::Link;
@@ -26,8 +27,10 @@ pub(super) struct Owner {
 pub(super) struct Class<'b> {
     students: &'b [Student],
     pub(super) owners: Vec<Owner>,
-    /// Whom each student's hand-ins named, before they were joined to the class list.
-    senders: Vec<Vec<&'b Sender>>,
+    /// The hash of each student's answer to each item.
+    pub(super) answers: Vec<Vec<String>>,
+    /// Each student's entries that have a sender.
+    sent: Vec<Vec<(&'b Sender, &'b HandIn)>>,
     by_sender: SortedMap<&'b str, Vec<usize>>,
     by_id: SortedMap<&'b str, Vec<usize>>,
     by_name: SortedMap<&'b str, Vec<usize>>,
@@ -35,16 +38,21 @@ pub(super) struct Class<'b> {
 
 impl<'b> Class<'b> {
     pub(super) fn new(grader: &'b Grader, Gradebook { students, .. }: &'b Gradebook) -> Class<'b> {
-        let sender = |at: &usize| grader.list.hand_ins[*at].sender.as_ref();
+        let with_sender = |at: &usize| {
+            let hand_in = &grader.list.hand_ins[*at];
+            Some((hand_in.sender.as_ref().filter(|it| !it.key.is_empty())?, hand_in))
+        };
         let entries = grader.entries_by_student();
-        let senders = entries.iter().map(|all| all.iter().filter_map(sender).collect()).collect();
+        let sent = entries.iter().map(|all| all.iter().filter_map(with_sender).collect()).collect();
+        let answers =
+            students.iter().map(|it| it.grades.iter().map(answer_hash).collect()).collect();
         let (owners, by_sender, by_id, by_name) = Default::default();
-        let mut class = Class { students, owners, senders, by_sender, by_id, by_name };
+        let mut class = Class { students, owners, answers, sent, by_sender, by_id, by_name };
         let mut counts: SortedMap<(&str, &str), usize> = SortedMap::new();
         for (at, student) in students.iter().enumerate() {
             class.by_id.entry(&student.id).or_default().push(at);
             class.by_name.entry(&student.name).or_default().push(at);
-            for sender in &class.senders[at] {
+            for (sender, _) in &class.sent[at] {
                 let all = class.by_sender.entry(&sender.key).or_default();
                 all.extend(Some(at).filter(|at| all.last() != Some(at)));
             }
@@ -52,16 +60,14 @@ impl<'b> Class<'b> {
         }
         // Rows that are equal in every respect are numbered.
         let mut equals: SortedMap<String, usize> = SortedMap::new();
-        for (Student { id, name, cells, grades, .. }, senders) in
-            students.iter().zip(&class.senders)
-        {
+        for (at, Student { id, name, cells, .. }) in students.iter().enumerate() {
             let cells = [id, name].into_iter().chain(cells).filter(|it| !it.is_empty()).cloned();
-            let work = hash(cells.chain(grades.iter().map(answer_hash)));
+            let work = hash(cells.chain(class.answers[at].iter().cloned()));
             let count = equals.entry(work.clone()).or_default();
             *count += 1;
             let is_named = !id.is_empty() || !name.is_empty();
             let is_own = |key: &&str| class.by_sender.get(key).is_some_and(|all| all.len() == 1);
-            let sender = senders.iter().map(|it| it.key.as_str()).find(is_own);
+            let sender = class.sent[at].iter().map(|it| it.0.key.as_str()).find(is_own);
             class.owners.push(Owner {
                 sender: sender.unwrap_or_default().to_string(),
                 id: id.clone(),
@@ -79,37 +85,39 @@ impl<'b> Class<'b> {
         if let Some(students) = self.by_sender.get(owner.sender.as_str()) {
             return students.clone();
         }
-        let has_answer = |at: &usize| answer_hash(&self.students[*at].grades[item]) == answer;
+        let has_answer = |at: &usize| self.answers[*at][item] == answer;
         let listed = self.find_listed(owner);
         if listed.as_ref().is_some_and(has_answer) || !owner.is_unique || !owner.sender.is_empty() {
             return listed.into_iter().collect();
         }
-        let all = || 0..self.students.len();
+        if let Some(students) = self.find_unjoined(owner) {
+            return students.clone();
+        }
+        // The mark was given under another list, so only the name and the answer are left.
+        let all = (0..self.students.len()).filter(has_answer);
+        let named: Vec<usize> = all.filter(|at| self.has_file_named(*at, owner)).collect();
+        if named.len() == 1 && !is_blank(answer) { named } else { listed.into_iter().collect() }
+    }
+
+    /// Returns the students of the one sender who was shown as `owner` without a class list.
+    fn find_unjoined(&self, owner: &Owner) -> Option<&Vec<usize>> {
         let was_owner = |it: &&Sender| match &it.id {
             Some(id) => *id == owner.id && (it.name.is_empty() || it.name == owner.name),
             None => !it.name.is_empty() && it.name == owner.name,
         };
-        let joined: Vec<usize> =
-            all().filter(|at| self.senders[*at].iter().any(was_owner)).collect();
-        let is_one_sender = |first: &usize| {
-            let is_theirs = |it: &&Sender| self.by_sender.get(it.key.as_str()) == Some(&joined);
-            self.senders[*first].iter().any(is_theirs)
-        };
-        if joined.first().is_some_and(is_one_sender) {
-            return joined;
-        }
-        // The mark was given under another list, so only the name and the answer are left.
+        let mut senders = self.sent.iter().flatten().map(|it| it.0).filter(was_owner);
+        let key = senders.next()?.key.as_str();
+        self.by_sender.get(key).filter(|_| senders.all(|other| other.key == key))
+    }
+
+    fn has_file_named(&self, student: usize, owner: &Owner) -> bool {
         let name = Name::new(&owner.name);
-        let is_named = |at: &usize| {
-            self.senders[*at].iter().any(|sender| name.is_same(&Name::new(&sender.name)))
-        };
-        match all()
-            .filter(|at| !is_blank(answer) && has_answer(at) && is_named(at))
-            .collect::<Vec<_>>()[..]
-        {
-            [student] => vec![student],
-            _ => listed.into_iter().collect(),
-        }
+        // Version 0.5 named a student after a part of a platform's path that it did not recognize.
+        let part = [&owner.name, &owner.id].into_iter().find(|it| it.contains('_'));
+        self.sent[student].iter().any(|(sender, hand_in)| {
+            let path = hand_in.file.as_ref().map_or("", |it| &it.path);
+            name.is_same(&Name::new(&sender.name)) || part.is_some_and(|it| path.contains(it))
+        })
     }
 
     /// Returns the student with the ID and name of `owner`, unless none or several could be meant.
@@ -146,7 +154,7 @@ fn hash(texts: impl Iterator<Item = String>) -> String {
 }
 
 /// Hashes what was handed in. The rest of a challenge's link depends on the test.
-pub(super) fn answer_hash(Grade { answer, link, status, .. }: &Grade) -> String {
+fn answer_hash(Grade { answer, link, status, .. }: &Grade) -> String {
     if *status == Status::Missing {
         return String::new();
     }

@@ -2,8 +2,8 @@
 //! answer, never a position. It therefore follows its answer through changes to the list or the
 //! answer keys, and applies to no other answer. Marks without an answer are kept, and counted.
 
-use super::class::{Class, Owner, answer_hash, is_same_answer};
-use crate::exercise::gradebook::{Grade, Gradebook, Grader, Repeats, Student};
+use super::class::{Class, Owner, is_same_answer};
+use crate::exercise::gradebook::{Grade, Gradebook, Grader, Repeats};
 use crate::link::Link;
 use crate::sim::sorted::SortedMap;
 use crate::worksheet::Item;
@@ -82,15 +82,15 @@ impl Marks {
         };
         let items: Vec<String> = book.items.iter().map(name).collect();
         let class = Class::new(grader, &book);
-        let keys = |(student, owner): (&Student, &Owner)| {
-            let key = |(grade, item): (&Grade, &String)| Key {
+        let keys = |(answers, owner): (&Vec<String>, &Owner)| {
+            let key = |(answer, item): (&String, &String)| Key {
                 owner: owner.clone(),
                 item: item.clone(),
-                answer: answer_hash(grade),
+                answer: answer.clone(),
             };
-            student.grades.iter().zip(&items).map(key).collect()
+            answers.iter().zip(&items).map(key).collect()
         };
-        let mut keys: Vec<Vec<Key>> = book.students.iter().zip(&class.owners).map(keys).collect();
+        let mut keys: Vec<Vec<Key>> = class.answers.iter().zip(&class.owners).map(keys).collect();
         let (mut unused, mut outdated, mut shared) = (0, SortedMap::new(), Vec::new());
         for (key, mark) in self.all.iter().filter(|(_, mark)| !mark.is_empty()) {
             let Some(item) = items.iter().position(|it| *it == key.item) else {

@@ -6,11 +6,13 @@ use crate::grading::{RIGHT, STALE, WRONG, flagged, totals, warns_of};
 use patternscope::exercise::gradebook::Gradebook;
 use patternscope::worksheet::Worksheet;
 
-pub const CANVAS: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Lab 3 (77),Current Score\n    \
-    Points Possible,,,,,1.00,(read only)\n\"Finch, Ada\",101,s1001,afinch,DS 1,,\n\
+pub const CANVAS: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Lab 3 (77),\
+    Current Score\n    Points Possible,,,,,1.00,(read only)\n\
+    \"Finch, Ada\",101,s1001,afinch,DS 1,,\n\
     \"Wren, Bo\",102,s1002,bwren,DS 1,,\n";
 pub const MOODLE: &str = "\u{feff}Identifier,Full name,Email address,Status,Grade,Maximum Grade,\
-    Last modified (grade),Feedback comments\nParticipant 4711,Ada Finch,ada@example.edu,x,,1.00,-,\n\
+    Last modified (grade),Feedback comments\n\
+    Participant 4711,Ada Finch,ada@example.edu,x,,1.00,-,\n\
     Participant 4712,Bo Wren,bo@example.edu,x,,1.00,-,\n";
 pub const ADA: &str = "Ada Finch_4711_assignsubmission_file/server.js";
 pub const BO: &str = "Bo Wren_4712_assignsubmission_file/server.js";
@@ -31,8 +33,9 @@ fn points(book: &Gradebook) -> String {
 fn text_entry(link: &str) -> String {
     let link = link.replace('&', "&amp;");
     format!(
-        "<!DOCTYPE html>\n<html>\n<head>\n<title>Lab 3: </title>\n</head>\n<body>\n<h1>Lab 3: </h1>\n\
-         <div style=\"width: 600px;\">\n  <p><a href=\"{link}\">{link}</a></p>\n</div>\n</body>\n</html>"
+        "<!DOCTYPE html>\n<html>\n<head>\n<title>Lab 3: </title>\n</head>\n<body>\n\
+         <h1>Lab 3: </h1>\n<div style=\"width: 600px;\">\n\
+         <p><a href=\"{link}\">{link}</a></p>\n</div>\n</body>\n</html>"
     )
 }
 
@@ -53,8 +56,12 @@ fn moodles_worksheet_joins_in_any_language() {
 }
 
 #[test]
-fn a_list_with_other_ids_joins_by_name() {
-    for list in ["Name,ID\nAda Finch,s1001\nBo Wren,s1002", "Name,ID\nFinch Ada,1\nWren Bo,2"] {
+fn a_list_needs_only_names_or_only_numbers() {
+    for list in [
+        "Name,ID\nAda Finch,s1001\nBo Wren,s1002",
+        "Name,ID\nFinch Ada,1\nWren Bo,2",
+        "Name,ID\n,4711\n,4712",
+    ] {
         assert_eq!(points(&download(NUMBERS, list, &[(ADA, GOOD), (BO, BAD)])), "1 0");
     }
 }

@@ -17,9 +17,9 @@ use yew::prelude::*;
 /// Number of students that are shown at once.
 const PAGE_SIZE: usize = 50;
 
-const UNNOTICED_COPIES: &str = "These copies get no flag: short solutions and short programs, even \
-    if they are identical, and written answers that have fewer than 12 words or differ in one. \
-    Comments in code are not compared.";
+const UNNOTICED_COPIES: &str = "The grader cannot notice copies of short solutions or short \
+    programs, even identical ones, and it does not compare comments in code. It also misses \
+    written answers that have under 12 words, or in which one word was changed.";
 
 /// A filter on the students in the table.
 #[derive(Copy, Clone, Default, PartialEq, Eq)]
@@ -95,7 +95,8 @@ pub(super) fn summary(book: &Gradebook) -> String {
         return format!("{solved} of {count} {verb} solved.{}", still_open(book));
     }
     let active = book.students.iter().filter(|it| it.has_work()).count();
-    let mean = book.students.iter().map(Student::total).sum::<f64>() / active.max(1) as f64;
+    let graded = book.students.iter().filter(|it| it.has_work() && it.total_text().is_some());
+    let mean = graded.clone().map(Student::total).sum::<f64>() / graded.count().max(1) as f64;
     let students = if count == 1 { "student" } else { "students" };
     let average = format!("{} of {} points on average", points_text(mean), book.possible());
     let text = match active {

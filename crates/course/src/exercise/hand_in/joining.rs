@@ -148,7 +148,7 @@ impl List {
             let name = Some(sender.name).filter(|it| !it.is_empty()).or(sender.id);
             let origin = name.map(|name| format!("of “{name}”"));
             self.warnings.push(format!(
-                "The hand-in {} could not be matched to the class list, so it has a row of its own.",
+                "The hand-in {} could not be matched to the class list, so it has its own row.",
                 origin.unwrap_or_else(|| format!("in line {}", self.hand_ins[at].line))
             ));
             self.has_unknown_work = true;

@@ -97,6 +97,15 @@ impl Numbers {
         self.agreements > 0 && self.agreements >= self.contradictions
     }
 
+    /// Whether the column may have the platform's numbers, so that two numbers are two students.
+    fn is_plausible(&self) -> bool {
+        self.agreements > 0 || self.has_most()
+    }
+
+    fn has_most(&self) -> bool {
+        self.found > 0 && 2 * self.found >= self.senders
+    }
+
     /// Whether most files are named after students, as opposed to groups.
     fn has_individuals(&self) -> bool {
         2 * self.agreements > self.senders
@@ -104,7 +113,7 @@ impl Numbers {
 
     /// Whether a number counts without a name that confirms it.
     fn is_trusted(&self, platform: Option<Platform>) -> bool {
-        let fits_groups = self.contradictions == 0 && 2 * self.found >= self.senders;
+        let fits_groups = self.contradictions == 0 && self.has_most();
         self.is_confirmed() || platform == Some(Platform::Canvas) && fits_groups
     }
 }
@@ -212,7 +221,7 @@ impl<'l> Roster<'l> {
         }
         let has_other_number = |student: usize| {
             let cell = self.list.hand_ins[student].cell(numbers.column);
-            numbers.is_confirmed() && sender.number().is_some() && platform_number(cell).is_some()
+            numbers.is_plausible() && sender.number().is_some() && platform_number(cell).is_some()
         };
         match (numbered, named) {
             ([], []) if sender.number().is_some() && numbers.has_individuals() => Match::Outsider,
@@ -241,11 +250,12 @@ impl<'l> Roster<'l> {
     /// Whether nothing in the name `written` speaks against the student who has its number.
     fn may_be(&self, student: usize, written: &Name, numbers: &Numbers) -> bool {
         let names = self.names_of(student);
-        let cell = self.list.hand_ins[student].cell(numbers.column);
+        let row = &self.list.hand_ins[student];
+        let cell = row.cell(numbers.column);
         // With anonymous marking, Moodle calls every student “Participant”.
         let is_anonymous =
             Name::new(cell.trim_end_matches(char::is_numeric)).key() == written.key();
-        let is_nameless = !self.list.has_names() && numbers.agreements == 0;
+        let is_nameless = self.list.name_of(row).is_empty() && numbers.agreements == 0;
         let may_be_transliterated = numbers.has_individuals()
             && names.iter().all(|name| name.is_latin() != written.is_latin());
         is_anonymous

@@ -18,8 +18,8 @@ pub(super) struct Owner {
     pub(super) work: String,
     /// Whether the ID and the name are enough to identify the student.
     pub(super) is_unique: bool,
-    /// The `Sender::key` of the student's own files, which no class list changes. Empty if there are
-    /// none, and in marks from version 0.5.
+    /// The `Sender::key` of the student's own files, which no class list changes. Empty if there
+    /// are none, and in marks from version 0.5.
     pub(super) sender: String,
 }
 

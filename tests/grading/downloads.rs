@@ -194,3 +194,14 @@ fn hand_ins_for_another_wording_are_ungraded_and_the_worksheet_is_no_list() {
     assert_eq!(points(&book), "???? 0000");
     assert!(warns_of(&book, "another version") && warns_of(&book, "worksheet.txt"), "{book:?}");
 }
+
+#[test]
+fn a_hand_in_with_links_only_to_other_work_is_left_ungraded() {
+    let other = text_entry("https://lab.example.edu/#/two-phase-commit?exercise=blocked");
+    let files = [("finchada_101_text.html", other.as_str())];
+    for tasks in [STALE, NUMBERS] {
+        let book = download(tasks, CANVAS, &files);
+        assert_eq!(points(&book), "? 0");
+        assert!(warns_of(&book, "Finch, Ada"), "{book:?}");
+    }
+}

@@ -21,6 +21,7 @@ use crate::worksheet::{self, Answer, Item, Submission};
 const DAMAGED: &str = "The hand-in's link is damaged.";
 const FOREIGN: &str = "The hand-in answers another worksheet, or another version of it. Grade it \
     with the worksheet that the student got.";
+const UNRELATED: &str = "The hand-in has links, but none to the work that is being graded.";
 
 /// A worksheet item that can earn points: an exercise or a question.
 pub(super) struct Task {
@@ -68,6 +69,10 @@ pub(super) struct Entry {
 }
 
 impl Entry {
+    fn has_answer(&self) -> bool {
+        self.attempts.iter().any(|it| it.submission.is_some() || it.grade.status != Status::Missing)
+    }
+
     /// Leaves each of the `count` tasks ungraded, unless the student has an answer to it.
     fn hold(&mut self, count: usize, reason: &'static str) {
         self.held.extend((0..count).map(|task| Held { task, reason }));
@@ -131,7 +136,11 @@ impl Grader {
             ));
             entry.hold(self.tasks.len(), "The hand-in's address is not a link to a run.");
         }
+        let has_links = !links.is_empty();
         self.judge_links(catalog, &hand_in, links, &mut entry);
+        if has_links && !entry.has_answer() {
+            entry.hold(self.tasks.len(), UNRELATED);
+        }
         self.entries.push(entry);
     }
 

@@ -40,9 +40,11 @@ impl Grader {
             let hand_in = &self.list.hand_ins[at];
             let claim =
                 entry.claim.iter().filter(|_| hand_in.file.is_none() || !hand_in.is_id_contested);
+            let author = hand_in.file.as_ref().and_then(|it| it.author.as_ref());
             for id in judgments().filter_map(|(_, it)| it.made_for.as_ref()).chain(claim) {
                 let ownership = match owners.get(comparable_id(id)) {
                     Some(owner) if self.entries[*owner].student == entry.student => Ownership::Own,
+                    _ if author == Some(id) => Ownership::Own,
                     Some(owner) => Ownership::Foreign(*owner),
                     None => self.owners.ownership(id, &entry.identity.key),
                 };
@@ -76,6 +78,9 @@ impl Grader {
             _ => self.similar_solutions(task),
         };
         for (at, source, start) in found {
+            if self.is_same_file(at, source) {
+                continue;
+            }
             let flag = self.with_item_number(
                 task,
                 &format!("{start} that of {}.", self.student_label(source)),
@@ -84,6 +89,12 @@ impl Grader {
             self.entries[at].similar.push((task, source));
             self.entries[at].copy_of.get_or_insert(self.list.hand_ins[source].line);
         }
+    }
+
+    /// Whether two entries are one file, which a group has handed in.
+    fn is_same_file(&self, one: usize, other: usize) -> bool {
+        let path = |at: usize| self.list.hand_ins[at].file.as_ref().map(|it| &it.path);
+        path(one).is_some() && path(one) == path(other)
     }
 
     /// Prefixes `sentence` with the item number of `task`, unless a single exercise is being

@@ -1,0 +1,174 @@
+//! Finds the student to whom a mark was given, after the class list was added, changed or removed.
+
+use crate::challenge;
+use crate::exercise::gradebook::{Grade, Gradebook, Grader, Status, Student};
+use crate::exercise::hand_in::HandIn;
+use crate::exercise::hand_in::names::Name;
+use crate::exercise::hand_in::roster::Sender;
+use crate::link::Link;
+use crate::run::digest::{CHAIN_START, chain};
+use crate::sim::sorted::SortedMap;
+
+/// A student, in terms that do not depend on the order of the list.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Owner {
+    pub(super) id: String,
+    pub(super) name: String,
+    /// A hash of the student's cells and answers, which tells namesakes apart.
+    pub(super) work: String,
+    /// Whether the ID and the name are enough to identify the student.
+    pub(super) is_unique: bool,
+    /// The `Sender::key` of the student's own files, which no class list changes. Empty if there
+    /// are none, and in marks from version 0.5.
+    pub(super) sender: String,
+}
+
+/// The students of a gradebook, indexed by ID and by name.
+pub(super) struct Class<'b> {
+    students: &'b [Student],
+    pub(super) owners: Vec<Owner>,
+    /// The hash of each student's answer to each item.
+    pub(super) answers: Vec<Vec<String>>,
+    /// Each student's entries that have a sender.
+    sent: Vec<Vec<(&'b Sender, &'b HandIn)>>,
+    by_sender: SortedMap<&'b str, Vec<usize>>,
+    by_id: SortedMap<&'b str, Vec<usize>>,
+    by_name: SortedMap<&'b str, Vec<usize>>,
+}
+
+impl<'b> Class<'b> {
+    pub(super) fn new(grader: &'b Grader, Gradebook { students, .. }: &'b Gradebook) -> Class<'b> {
+        let with_sender = |at: &usize| {
+            let hand_in = &grader.list.hand_ins[*at];
+            Some((hand_in.sender.as_ref().filter(|it| !it.key.is_empty())?, hand_in))
+        };
+        let entries = grader.entries_by_student();
+        let sent = entries.iter().map(|all| all.iter().filter_map(with_sender).collect()).collect();
+        let answers =
+            students.iter().map(|it| it.grades.iter().map(answer_hash).collect()).collect();
+        let (owners, by_sender, by_id, by_name) = Default::default();
+        let mut class = Class { students, owners, answers, sent, by_sender, by_id, by_name };
+        let mut counts: SortedMap<(&str, &str), usize> = SortedMap::new();
+        for (at, student) in students.iter().enumerate() {
+            class.by_id.entry(&student.id).or_default().push(at);
+            class.by_name.entry(&student.name).or_default().push(at);
+            for (sender, _) in &class.sent[at] {
+                let all = class.by_sender.entry(&sender.key).or_default();
+                all.extend(Some(at).filter(|at| all.last() != Some(at)));
+            }
+            *counts.entry((&student.id, &student.name)).or_default() += 1;
+        }
+        // Rows that are equal in every respect are numbered.
+        let mut equals: SortedMap<String, usize> = SortedMap::new();
+        for (at, Student { id, name, cells, .. }) in students.iter().enumerate() {
+            let cells = [id, name].into_iter().chain(cells).filter(|it| !it.is_empty()).cloned();
+            let work = hash(cells.chain(class.answers[at].iter().cloned()));
+            let count = equals.entry(work.clone()).or_default();
+            *count += 1;
+            let is_named = !id.is_empty() || !name.is_empty();
+            let is_own = |key: &&str| class.by_sender.get(key).is_some_and(|all| all.len() == 1);
+            let sender = class.sent[at].iter().map(|it| it.0.key.as_str()).find(is_own);
+            class.owners.push(Owner {
+                sender: sender.unwrap_or_default().to_string(),
+                id: id.clone(),
+                name: name.clone(),
+                work: format!("{work}.{count}"),
+                is_unique: is_named && counts.get(&(id.as_str(), name.as_str())) == Some(&1),
+            });
+        }
+        class
+    }
+
+    /// Returns the index of the student whom `owner` means, or those of a group's members. The mark
+    /// is for the `item` with this index, and for the `answer` with this hash.
+    pub(super) fn find(&self, owner: &Owner, item: usize, answer: &str) -> Vec<usize> {
+        if let Some(students) = self.by_sender.get(owner.sender.as_str()) {
+            return students.clone();
+        }
+        let has_answer = |at: &usize| self.answers[*at][item] == answer;
+        let listed = self.find_listed(owner);
+        if listed.as_ref().is_some_and(has_answer) || !owner.is_unique || !owner.sender.is_empty() {
+            return listed.into_iter().collect();
+        }
+        if let Some(students) = self.find_unjoined(owner) {
+            return students.clone();
+        }
+        // The mark was given under another list, so only the name and the answer are left.
+        let all = (0..self.students.len()).filter(has_answer);
+        let named: Vec<usize> = all.filter(|at| self.has_file_named(*at, owner)).collect();
+        if named.len() == 1 && !is_blank(answer) { named } else { listed.into_iter().collect() }
+    }
+
+    /// Returns the students of the one sender who was shown as `owner` without a class list.
+    fn find_unjoined(&self, owner: &Owner) -> Option<&Vec<usize>> {
+        let was_owner = |it: &&Sender| match &it.id {
+            Some(id) => *id == owner.id && (it.name.is_empty() || it.name == owner.name),
+            None => !it.name.is_empty() && it.name == owner.name,
+        };
+        let mut senders = self.sent.iter().flatten().map(|it| it.0).filter(was_owner);
+        let key = senders.next()?.key.as_str();
+        self.by_sender.get(key).filter(|_| senders.all(|other| other.key == key))
+    }
+
+    fn has_file_named(&self, student: usize, owner: &Owner) -> bool {
+        let name = Name::new(&owner.name);
+        // Version 0.5 named a student after a part of a platform's path that it did not recognize.
+        let part = [&owner.name, &owner.id].into_iter().find(|it| it.contains('_'));
+        self.sent[student].iter().any(|(sender, hand_in)| {
+            let path = hand_in.file.as_ref().map_or("", |it| &it.path);
+            name.is_same(&Name::new(&sender.name)) || part.is_some_and(|it| path.contains(it))
+        })
+    }
+
+    /// Returns the student with the ID and name of `owner`, unless none or several could be meant.
+    fn find_listed(&self, owner: &Owner) -> Option<usize> {
+        let with_id = self.by_id.get(owner.id.as_str()).map_or(&[][..], Vec::as_slice);
+        let with_name = self.by_name.get(owner.name.as_str()).map_or(&[][..], Vec::as_slice);
+        let is_same = |at: &usize| {
+            let other = &self.owners[*at];
+            let is_certain = owner.is_unique && other.is_unique || owner.work == other.work;
+            other.id == owner.id && other.name == owner.name && is_certain
+        };
+        let fewer = if with_id.len() < with_name.len() { with_id } else { with_name };
+        let same = fewer.iter().copied().find(is_same);
+        if same.is_some() || !owner.is_unique {
+            return same;
+        }
+        // The name may be spelled differently now, or the ID may come from another column.
+        let has_id = |at: usize| {
+            let Student { id, cells, .. } = &self.students[at];
+            owner.id.is_empty()
+                || id.is_empty()
+                || cells.iter().any(|cell| cell.trim().eq_ignore_ascii_case(&owner.id))
+        };
+        match (with_id, with_name) {
+            ([at], _) if !owner.id.is_empty() => Some(*at),
+            (_, [at]) if !owner.name.is_empty() && has_id(*at) => Some(*at),
+            _ => None,
+        }
+    }
+}
+
+fn hash(texts: impl Iterator<Item = String>) -> String {
+    format!("{:016x}", texts.fold(CHAIN_START, |hash, text| chain(hash, &text)))
+}
+
+/// Hashes what was handed in. The rest of a challenge's link depends on the test.
+fn answer_hash(Grade { answer, link, status, .. }: &Grade) -> String {
+    if *status == Status::Missing {
+        return String::new();
+    }
+    let parsed = Link::parse(link);
+    let code = challenge::name(&parsed).and(challenge::code(&parsed));
+    hash([code.unwrap_or(link).to_string(), answer.clone()].into_iter())
+}
+
+/// Whether two results of [`answer_hash`] are for the same answer. Having none is the same, whether
+/// that gives 0 or is left ungraded.
+pub(super) fn is_same_answer(one: &str, other: &str) -> bool {
+    one == other || is_blank(one) && is_blank(other)
+}
+
+fn is_blank(answer: &str) -> bool {
+    answer.is_empty() || answer == hash([String::new(), String::new()].into_iter())
+}

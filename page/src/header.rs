@@ -45,7 +45,7 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
             <span class="slash" aria-hidden="true">{ "/" }</span>
             <div class="title-and-modes">
                 <h1 title={about.scenario}>{ about.title }</h1>
-                if !crate::worksheet::owner::is_assessed() {
+                if !crate::owner::tab().is_assessed() {
                     <ModeTabs panel={panel.clone()} modes={modes.clone()} />
                 }
             </div>

@@ -9,8 +9,8 @@
 
 use crate::browser::window;
 use crate::context::AppContext;
+use crate::owner::tab;
 use crate::practice::{self};
-use crate::saved_progress::progress;
 use crate::text::raw;
 use gloo_timers::callback::Timeout;
 use patternscope::guide::challenges::Standings;
@@ -78,7 +78,7 @@ fn cached_picture(wanted: &str) -> Option<Rc<str>> {
 
 /// Returns the reader's progress in `pattern`.
 fn story_progress(pattern: &str) -> StoryProgress {
-    let progress = progress();
+    let progress = tab().progress();
     match (progress.story(pattern), progress.bookmark(pattern)) {
         (Some(story), _) if story.done => StoryProgress::Done,
         (_, Some(bookmark)) => StoryProgress::Begun(bookmark.part, bookmark.of),
@@ -89,7 +89,7 @@ fn story_progress(pattern: &str) -> StoryProgress {
 
 /// Returns the link to the furthest part that the reader has reached in the chapters of `pattern`.
 fn bookmark(pattern: &str) -> Option<Link> {
-    progress().bookmark(pattern).map(|bookmark| Link::parse(&bookmark.link))
+    tab().progress().bookmark(pattern).map(|bookmark| Link::parse(&bookmark.link))
 }
 
 /// The home page, which lists the catalog.
@@ -115,7 +115,7 @@ pub fn Home(AppContext { catalog }: &AppContext) -> Html {
         });
     }
     let picture = |name: &str| cached_picture(name).map_or_else(String::new, |it| it.to_string());
-    let (listed, standings) = (catalog_with_exercises(), Standings::of(&progress()));
+    let (listed, standings) = (catalog_with_exercises(), Standings::of(&tab().progress()));
     let shown = home_with_challenges(&listed, story_progress, bookmark, picture, &standings);
     let mut markup = shown.into_string();
     DOCUMENTS.with_borrow(|links| markup.push_str(links));

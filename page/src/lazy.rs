@@ -169,7 +169,7 @@ pub fn Lazy(Props { view }: &Props) -> Html {
         // The scene offers the same actions.
         (_, LazyView::ExerciseBar(_)) => html! {},
         (LoadState::Loading, LazyView::TradeOffs(Part::Card, _)) => html! {},
-        (LoadState::Loading, LazyView::Worksheet(_, View::Bar(_))) => html! {},
+        (LoadState::Loading, LazyView::Worksheet(_, View::Bar(..))) => html! {},
         (_, LazyView::Share(..)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>
         },

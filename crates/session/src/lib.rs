@@ -47,6 +47,8 @@ pub mod code_grading;
 pub mod jobs;
 mod mode;
 mod open;
+#[doc(hidden)]
+pub mod ownership;
 mod playback;
 mod pseudocode;
 pub mod notes;

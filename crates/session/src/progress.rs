@@ -28,6 +28,7 @@
 mod attempts;
 
 pub use attempts::Attempt;
+pub(crate) use attempts::hash;
 
 use super::Session;
 use crate::link::Link;

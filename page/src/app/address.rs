@@ -7,11 +7,12 @@
 //!
 //! Browsers list every address among the visited pages, so the address does not follow a run that
 //! plays. It catches up at the next action, and when the page loses the focus. Back and a reload
-//! leave no time for that, so `moments.rs` keeps the moment at which an entry was left.
+//! leave no time for that, so `moments.rs` keeps the moment at which an entry was left. It also
+//! keeps the code that an assessed challenge leaves out of its address.
 
 use super::moments::{self, Moment};
 use crate::browser::{hash, href, window};
-use crate::worksheet::owner;
+use crate::owner::tab;
 use gloo_timers::callback::Timeout;
 use patternscope::session::{Mode, Session};
 use std::cell::RefCell;
@@ -31,7 +32,7 @@ struct Entry {
     /// The id of an entry over another one starts with that entry's id and a `+`.
     id: String,
     mode: Mode,
-    /// The owner of the work that it shows (`worksheet/owner.rs`). Empty until it is opened.
+    /// The owner of the work that it shows (`session::ownership`). Empty until it is opened.
     owner: String,
 }
 
@@ -106,16 +107,19 @@ pub fn replace(fragment: &str) {
 
 /// Returns what the current entry should show. An entry whose work is gone is replaced first.
 pub fn current() -> Arrival {
-    Entry::read().and_then(|entry| owner::way_out(&entry.owner)).iter().for_each(|it| replace(it));
+    if let Some(way_out) = Entry::read().and_then(|entry| tab().way_out(&entry.owner, &hash())) {
+        replace(&way_out);
+    }
     let entry = Entry::read();
-    let moment = entry.as_ref().and_then(|entry| moments::find(&entry.id));
+    let owned = entry.as_ref().filter(|entry| !tab().is_orphan(&entry.owner));
+    let moment = owned.and_then(|entry| moments::find(&entry.id));
     let origin = match &moment {
         Some(moment) if moment.is_playing => Origin::LeftPlaying,
         Some(_) => Origin::LeftPaused,
         None => Origin::Outside,
     };
     let text = moment.and_then(|moment| moment.address).unwrap_or_else(hash);
-    let owner = owner::enter(entry.as_ref().map_or("", |it| &it.owner), &text);
+    let owner = tab().enter(entry.as_ref().map_or("", |it| &it.owner), &text);
     let mode = entry.map(|it| it.mode).filter(|mode| !mode.0.is_empty());
     Arrival { text, origin, mode, owner }
 }
@@ -131,7 +135,7 @@ pub fn enter() -> Arrival {
         let entry = Entry::read().unwrap_or_else(|| Entry::new(Mode::default()));
         let entry = Entry { owner: arrival.owner.clone(), ..entry };
         // A hand-in's page has no session, and a run may be left before it has opened.
-        if !owner::next_suffix().is_empty() {
+        if !tab().next_suffix().is_empty() {
             let _ = window().history().and_then(|it| it.replace_state(&entry.state(), ""));
         }
         let is_behind = arrival.text != known;
@@ -206,7 +210,7 @@ pub fn push(session: &Rc<Session>, mode: &Mode) {
         }
         state.catch_up();
         state.keep_moment();
-        let (mut entry, text) = (Entry::new(mode.clone()), href(&session.address()));
+        let (mut entry, text) = (Entry::new(mode.clone()), public_address(session));
         entry.owner.clone_from(&state.entry.owner);
         if session.showing().is_some() {
             entry.id = format!("{}+{}", state.entry.id, entry.id);
@@ -219,6 +223,22 @@ pub fn push(session: &Rc<Session>, mode: &Mode) {
         let (known, is_behind) = (hash(), pushed.is_err());
         *state = State { entry, known, shown, is_behind, has_moved: true, ..State::default() };
     });
+}
+
+/// Adds an entry that opens `fragment`, while its address is `public`.
+pub fn push_hidden(public: &str, fragment: String) {
+    STATE.with_borrow_mut(|state| {
+        state.catch_up();
+        let entry = Entry::new(Mode::default());
+        moments::keep(&entry.id, Some(Moment { address: Some(fragment), is_playing: false }));
+        let history = window().history();
+        let _ = history.and_then(|it| it.push_state_with_url(&entry.state(), "", Some(public)));
+        state.expected = Some(hash());
+    });
+}
+
+fn public_address(session: &Session) -> String {
+    href(&tab().public_link(session.address()))
 }
 
 /// Writes the address now, if it is behind.
@@ -281,7 +301,7 @@ impl State {
         else {
             return;
         };
-        let (state, text) = (self.entry.state(), href(&session.address()));
+        let (state, text) = (self.entry.state(), public_address(session));
         let history = window().history();
         if history.and_then(|it| it.replace_state_with_url(&state, "", Some(&text))).is_ok() {
             (self.known, self.is_behind) = (hash(), false);

@@ -4,7 +4,7 @@
 use super::history::Memory;
 use super::{Msg, address};
 use crate::browser::{href, window};
-use crate::worksheet::owner;
+use crate::owner::tab;
 use patternscope::link::Link;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -23,7 +23,7 @@ pub fn listen(send: Callback<Msg>, memory: &Rc<RefCell<Memory>>) {
     SEND.set(send.clone());
     on(&["hashchange", "popstate"], Box::new(move |_| send.emit(Msg::Address)));
     // Another tab may have deleted the work that this one shows.
-    let leave_work = |_| owner::way_out(&owner::shown()).iter().for_each(|it| reopen(it));
+    let leave_work = |_| tab().shown_way_out().iter().for_each(|it| reopen(it));
     on(&["storage", "pageshow"], Box::new(leave_work));
     on(&["click"], Box::new(|event| _ = follow_link(event.unchecked_ref())));
     let [pressed, released, left] = [memory.clone(), memory.clone(), memory.clone()];
@@ -51,10 +51,16 @@ fn on(names: &[&str], listener: Box<dyn FnMut(Event)>) {
 
 /// Opens `link` as a click on it would.
 pub fn navigate(link: &Link) {
-    if !open_in_place(link) {
-        let fragment = href(link);
+    if open_in_place(link) {
+        return;
+    }
+    let (fragment, public) = (href(link), href(&tab().public_link(link.clone())));
+    if public == fragment {
         address::expect(&fragment);
         let _ = window().location().set_hash(&fragment);
+    } else {
+        address::push_hidden(&public, fragment);
+        SEND.with_borrow(Clone::clone).emit(Msg::Address);
     }
 }
 

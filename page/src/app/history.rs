@@ -4,9 +4,9 @@
 use super::address::{self, Arrival, Origin};
 use super::{App, Msg};
 use crate::browser::{read_in_tab, write_in_tab};
+use crate::owner::tab;
 use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;
-use crate::worksheet::owner;
 use patternscope::session::{Action, Credit, Route, Session, Undo};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -22,7 +22,7 @@ thread_local! {
 
 /// Returns the storage key for the owner of the work on the screen.
 fn key(name: &str) -> String {
-    format!("{name}{}", owner::suffix())
+    format!("{name}{}", tab().suffix())
 }
 
 /// Deletes the runs that the tab remembers, so that Undo shows the next student none of them.
@@ -123,6 +123,7 @@ impl App {
         memory.undo.follow((before, next), action, js_sys::Date::now());
         let is_other_run = !next.link.same_experiment(&before.link);
         if is_other_run {
+            tab().own_run();
             memory.credit.follow(Some(before), next, Some(action));
             memory.is_unsaved |= !next.embedded();
             self.play.authors = memory.credit.authors(next);
@@ -173,13 +174,13 @@ impl App {
 
     /// Shows the route of a new address.
     pub(super) fn arrive(&mut self, route: Route) {
-        let is_other_owner = owner::is_changing();
-        if owner::is_gone() {
+        let is_other_owner = tab().is_changing();
+        if tab().is_gone() {
             forget_work();
         } else if is_other_owner {
             self.memory.borrow_mut().save();
         }
-        owner::arrive();
+        tab().arrive();
         if IS_FORGOTTEN.take() || is_other_owner {
             *self.memory.borrow_mut() = Memory::load();
         }

@@ -13,9 +13,9 @@ mod panic;
 use crate::browser::set_title;
 use crate::context::{AppContext, PlayContext};
 use crate::lazy::{self, Lazy, LazyView};
+use crate::owner::tab;
 use crate::widgets::player::Player;
 use crate::widgets::undo::History;
-use crate::worksheet::owner;
 use crate::{code, guide_pages, home, page, shortcuts};
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
@@ -155,7 +155,7 @@ impl Component for App {
             }
             // The key keeps what the components remember from passing to another owner.
             Route::Lesson(session) => html! {
-                <ContextProvider<AppContext> key={owner::shown()} context={ctx.props().clone()}>
+                <ContextProvider<AppContext> key={tab().suffix()} context={ctx.props().clone()}>
                 <ContextProvider<History> context={self.history()}>
                 <ContextProvider<PlayContext> context={self.play}>
                     { self.progress_bar() }

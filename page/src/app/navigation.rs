@@ -6,7 +6,7 @@ use crate::app::background_run::derive;
 use crate::app::{App, Msg, address};
 use crate::browser::hash;
 use crate::chunks::{missing_chunk, when_loaded};
-use crate::worksheet::owner;
+use crate::owner::tab;
 use crate::{code, lazy};
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
@@ -74,7 +74,7 @@ impl App {
             Route::Lesson(session)
                 if session.link.pattern == link.pattern
                     && missing_chunk(&link).is_none()
-                    && !owner::is_changing() =>
+                    && !tab().is_changing() =>
             {
                 let open = Action::Open(Box::new(self.catalog.normalize(code::completed(link))));
                 if self.is_ready(ctx, &open) {

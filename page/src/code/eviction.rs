@@ -2,8 +2,9 @@
 //! without a visit. Offers the progress file.
 
 use crate::browser::window;
+use crate::owner::tab;
 use crate::saved_progress::save_file;
-use crate::worksheet::owner;
+use crate::storage_warning::STORAGE_WARNING;
 use js_sys::Reflect;
 use std::cell::Cell;
 use yew::prelude::*;
@@ -29,12 +30,8 @@ pub(super) fn EvictionWarning() -> Html {
     html! {
         if !IS_DISMISSED.get() && is_webkit() {
             <p class="notice warn" data-test="eviction">
-                if owner::sheet().is_some() {
-                    <span>{ "This browser may delete your work after 7 days without a visit, so \
-                        save your hand-in before you leave." }</span>
-                } else {
-                    <span>{ "This browser may delete your drafts after 7 days without a visit, so \
-                        save your progress before you leave." }</span>
+                <span>{ STORAGE_WARNING }</span>
+                if tab().student_sheet().is_none() {
                     <button class="button small" onclick={|_: MouseEvent| drop(save_file())}>
                         { "Save all progress" }</button>
                 }

@@ -31,7 +31,6 @@ mod playback;
 mod result;
 mod run;
 mod screen;
-mod storage;
 mod task;
 mod testing;
 mod top;
@@ -40,12 +39,14 @@ mod typos;
 use crate::browser::adopt_styles;
 use crate::chunks::is_loaded;
 use crate::free_play::{self, Part};
+use crate::owner::tab;
 use crate::stage::Props as Run;
 use challenges::check::Version;
-use challenges::{Challenge, challenge_of, source_of, texts, with_code};
+use challenges::{Challenge, challenge_of, source_of, texts};
 use patternscope::link::Link;
 use patternscope::live::MODE;
 use patternscope::session::code_grading::{self, without_test};
+use patternscope::session::ownership::is_too_long;
 use patternscope::split_point;
 use patternscope::worksheet::Answer;
 use std::any::Any;
@@ -87,24 +88,12 @@ pub fn on_edit(notify: Callback<()>) {
     ON_EDIT.set(notify);
 }
 
-/// Returns the learner's draft for the challenge in `link`, or else the link's code, as an answer
-/// to a worksheet. It is blank if the draft is empty, too long or the starter. Returns `None` if
-/// the learner has not touched the starter. [`CHUNK`] must be loaded.
+/// Returns the learner's draft for the challenge in `link` as an answer to a worksheet, if there is
+/// a draft. [`CHUNK`] must be loaded.
 pub fn attempt(link: &Link) -> Option<Answer> {
     let answer = Cell::new(None);
     let _ = call(&Call::Attempt(link, &answer));
     answer.take()
-}
-
-fn attempt_of(link: &Link) -> Option<Answer> {
-    let challenge = challenge_of(link);
-    let is_work = |code: &String| !["", task_of(challenge).starter.trim()].contains(&code.trim());
-    let draft = storage::load(challenge).map(|it| it.draft);
-    let code = draft.or_else(|| source_of(link)?.ok().filter(is_work))?;
-    if !is_work(&code) || is_too_long(&code) {
-        return Some(Answer::Blank);
-    }
-    code_grading::hand_in(&with_code(link.clone(), &code)).map(Answer::attempt)
 }
 
 fn report_pass(pass: (Link, Version)) {
@@ -186,7 +175,7 @@ fn dispatch(call: &Call<'_>) -> Html {
             });
         }
         Call::Complete(link) => link.swap(&RefCell::new(complete(link.take()))),
-        Call::Attempt(link, answer) => answer.set(attempt_of(link)),
+        Call::Attempt(link, answer) => answer.set(tab().drafted_answer(link)),
         Call::Pack(source, packed) => packed.set(code_grading::packed(source)),
         Call::Unpack(link, source) => source.set(source_of(link).and_then(Result::ok)),
         Call::TestClass(links, notify, handle) => {
@@ -208,23 +197,13 @@ fn dispatch(call: &Call<'_>) -> Html {
 }
 
 fn complete(link: Link) -> Link {
-    let link = playback::with_aftermath(without_test(link).with_param(MODE.0, Some(MODE.1)));
-    if source_of(&link).is_some() {
-        return link;
-    }
-    let challenge = challenge_of(&link);
-    let attempt = storage::load_next(challenge).filter(|attempt| !is_too_long(&attempt.draft));
-    with_code(link, attempt.as_ref().map_or(task_of(challenge).starter, |it| &it.draft))
+    let link = without_test(link).with_param(MODE.0, Some(MODE.1));
+    tab().with_draft(playback::with_aftermath(link))
 }
 
 /// Returns the reason why the engine did not load.
 fn engine_error() -> Option<String> {
     LOADED.with_borrow(|loaded| loaded.clone()?.err())
-}
-
-/// Whether `source` does not fit into a link.
-fn is_too_long(source: &str) -> bool {
-    source.len() > script::limits::SOURCE_BYTES
 }
 
 fn task_of(challenge: Challenge) -> &'static texts::Task {

@@ -1,6 +1,5 @@
 //! The middle column: the editor with its title bar, its menu, its notices and its drawer.
 
-use super::drafts::Change;
 use super::drawer::{Drawer, drawer};
 use super::editor::Editor;
 use super::eviction::EvictionWarning;
@@ -11,9 +10,10 @@ use super::top::menu;
 use super::typos::use_typo;
 use super::{address_of, is_too_long, task_of};
 use crate::browser::window;
+use crate::owner::tab;
 use crate::save::save_text;
 use crate::saved_progress::save_file;
-use crate::worksheet::owner;
+use patternscope::session::ownership::Change;
 use script::limits::SOURCE_BYTES;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -84,7 +84,7 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
                 <h2>{ if draft.is_foreign { "Shared code" } else { "Your code" } }</h2>
                 <span>{ format!("runs on {}", task_of(challenge).runs_on) }</span>
                 { toggle(("API", BOOK), Drawer::ApiBasics) }
-                if !owner::is_assessed() { { toggle(("Hint", BULB), Drawer::Hint(0)) } }
+                if !tab().is_assessed() { { toggle(("Hint", BULB), Drawer::Hint(0)) } }
                 { more(view) }
             </div>
             <div role="status">{ notice(view) }<span class="hidden">{ spoken_typo }</span></div>
@@ -131,7 +131,7 @@ fn more(view: &View) -> Html {
                     { "Restore the code that passed" }</button>
             }
             <button onclick={download(view)}>{ "Save as a file" }</button>
-            if owner::sheet().is_none() {
+            if tab().student_sheet().is_none() {
                 <button onclick={|_: MouseEvent| drop(save_file())}>{ "Save all progress" }</button>
             }
             if !view.draft.is_foreign {
@@ -149,11 +149,12 @@ fn notice(view: &View) -> Html {
     html! {
         if draft.is_foreign {
             <p class="notice info" data-test="foreign">
-                <span>{ "This code came with the link. Your own draft is kept." }</span>
+                <span>{ "This code came with the link, and is saved only if you edit a copy." }
+                    if draft.attempt.is_some() { { " Your own draft is kept." } }</span>
                 <button class="button small" data-test="edit-copy"
                     onclick={replace_with(view, &draft.text)}>{ "Edit a copy" }</button>
                 <a class="button small" data-test="my-draft" href={address_of(view.challenge)}>
-                    { "Open my draft" }</a>
+                    { if draft.attempt.is_some() { "Open my draft" } else { "Write my own" } }</a>
             </p>
         } else if is_too_long(&draft.text) {
             <p class="notice warn" data-test="too-long"><span>

@@ -7,9 +7,9 @@ use super::pane::{code_that_passed, replace_with};
 use super::screen::{Command, View};
 use super::{engine_error, number_of, task_of, with_code_spans};
 use crate::browser::window;
+use crate::owner::tab;
 use crate::story::notices::notices;
 use crate::widgets::icon::icon;
-use crate::worksheet::owner::{self, is_assessed};
 use challenges::check::{Cost, RUNS};
 use challenges::run_list::Row;
 use challenges::texts::card;
@@ -66,7 +66,7 @@ pub fn result(view: &View) -> Html {
             { match &view.outcome {
                 Outcome::Testing(tried) => tally("Tried so far", tried),
                 Outcome::Passed { tried, costs, .. } => html! { <>
-                    if !is_assessed() { { explanation(task_of(view.challenge).explanation) } }
+                    if !tab().is_assessed() { { explanation(task_of(view.challenge).explanation) } }
                     { cost_table(costs) }
                     { tally("What was tried", tried) }
                     { lesson_link(view) }
@@ -89,7 +89,7 @@ fn explanation(text: &'static str) -> Html {
 }
 
 pub fn lesson_link(view: &View) -> Html {
-    let card = card(view.challenge.name()).filter(|_| !is_assessed());
+    let card = card(view.challenge.name()).filter(|_| !tab().is_assessed());
     let Some((pattern, title)) = card.map(|card| card.lesson) else { return html! {} };
     html! {
         <a class="write-link" href={format!("#/{pattern}")}>
@@ -136,7 +136,7 @@ fn verdict(view: &View, fold: Option<Html>) -> Html {
             icon("check"),
             if view.draft.is_foreign {
                 "The code of this link".to_string()
-            } else if owner::sheet().is_some() {
+            } else if tab().student_sheet().is_some() {
                 "The challenge is done".to_string()
             } else {
                 format!("Challenge {} is done", number_of(view.challenge))

@@ -1,7 +1,7 @@
 //! The root of a challenge's page. It joins the link, the draft and the test into one [`View`] for
 //! the regions, and carries out their commands. Ctrl+Enter starts a test.
 
-use super::drafts::{Change, Draft, use_draft};
+use super::drafts::{Draft, use_draft};
 use super::keyboard::use_keyboard;
 use super::outcome::{Outcome, Sources, revealed};
 use super::playback::{case_with, end_of, failure_of, is_case, use_playback};
@@ -22,6 +22,7 @@ use challenges::protocol::warnings_until;
 use challenges::run_list::RunList;
 use challenges::{Challenge, Failure, challenge_of, opening_link, source_of};
 use patternscope::link::Link;
+use patternscope::session::ownership::Change;
 use patternscope::session::{Action, Session};
 use script::Warning;
 use std::cell::RefCell;
@@ -152,7 +153,7 @@ impl Controls {
             _ if !view.can_run() => {}
             Command::Test => {
                 let is_stale = view.is_edited() || view.failure.is_some() || is_case(&session.link);
-                // The address is the learner's hand-in, so it has to hold the tested code.
+                // Outside a worksheet, the address is the hand-in, so it has to hold the tested code.
                 if is_stale || source_of(&Link::parse(&hash())).is_none() {
                     start(opening_link(view.challenge, text));
                 }

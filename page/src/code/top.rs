@@ -6,9 +6,9 @@ use super::{address_of, is_too_long, number_of};
 use crate::header::{brand, search_button};
 use crate::help::Help;
 use crate::lazy::{Lazy, LazyView};
+use crate::owner::tab;
 use crate::share::Remark;
 use crate::theme::ThemeButton;
-use crate::worksheet::owner::is_assessed;
 use challenges::{Challenge, with_code};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -31,12 +31,12 @@ pub fn top(view: &View) -> Html {
         <header class="top">
             { brand() }
             <span class="slash" aria-hidden="true">{ "/" }</span>
-            if !is_assessed() {
+            if !tab().is_assessed() {
                 <a class="write-crumb" href={LADDER}>{ "Write it yourself" }</a>
                 <span class="slash" aria-hidden="true">{ "/" }</span>
             }
             <h1>{ challenge.title() }</h1>
-            if !is_assessed() {
+            if !tab().is_assessed() {
                 { menu("rung", html! { <>{ position }{ outline(DOWN) }</> }, html! { <>
                     { for Challenge::ALL.iter().map(entry) }
                     <a href={LADDER}>{ "All challenges" }</a>

@@ -4,8 +4,8 @@
 
 use super::progress_file::ProgressFile;
 use crate::browser::href;
+use crate::owner::tab;
 use crate::panel::Panel;
-use crate::saved_progress::progress;
 use crate::story::experiments::back_to_story;
 use crate::widgets::icon::icon;
 use patternscope::exercise::assignment::{assignment_id, base_name, is_practice_only, student_of};
@@ -68,7 +68,7 @@ fn grading_link(panel: &Panel) -> Link {
 
 /// A card for the pattern's first unsolved exercise, or for its first exercise if all are solved.
 pub fn next_exercise(pattern: &str) -> Html {
-    let (catalog, saved) = (catalog_with_exercises(), progress());
+    let (catalog, saved) = (catalog_with_exercises(), tab().progress());
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
     let all = listed.map(|it| declared(pattern, it.exercises)).unwrap_or_default();
     let is_unsolved =
@@ -87,7 +87,7 @@ pub fn next_exercise(pattern: &str) -> Html {
 
 fn items(listed: &CatalogEntry, current_id: Option<&str>) -> Html {
     let pattern = listed.about.name;
-    let (saved, all) = (progress(), declared(pattern, listed.exercises));
+    let (saved, all) = (tab().progress(), declared(pattern, listed.exercises));
     let item = |exercise: Exercise| {
         let link = Link { exercise: Some(exercise.id.clone()), ..Link::of(pattern) };
         let solved = saved.exercise(&format!("{pattern}.{}", exercise.id));
@@ -149,7 +149,7 @@ pub fn AllExercises() -> Html {
 }
 
 fn solved_count(catalog: &Catalog) -> (usize, usize) {
-    let saved = progress();
+    let saved = tab().progress();
     let names = catalog.listed().iter().flat_map(|listed| {
         let pattern = listed.about.name;
         let all = declared(pattern, listed.exercises);

@@ -3,7 +3,8 @@
 //! but loses no draft and no completed task.
 
 use crate::browser::read_file;
-use crate::saved_progress::{replace, save_file};
+use crate::owner::tab;
+use crate::saved_progress::save_file;
 use patternscope::session::progress::Progress;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -42,8 +43,8 @@ pub(super) fn ProgressFile(ProgressFileProps { on_import }: &ProgressFileProps) 
                 };
                 status.set(match Progress::read(text.trim()) {
                     Some(mut progress) => {
-                        progress.keep_drafts_of(crate::saved_progress::progress());
-                        replace(&progress);
+                        progress.keep_drafts_of(tab().progress());
+                        tab().replace_progress(&progress);
                         on_import.emit(());
                         "Your progress is as it was in the file.".to_string()
                     }

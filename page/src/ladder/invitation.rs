@@ -1,7 +1,7 @@
 //! The band on a story's closing page that opens the lesson's challenge.
 
 use super::{href, load_styles, open_button};
-use crate::saved_progress::progress;
+use crate::owner::tab;
 use crate::text::raw;
 use patternscope::challenges::texts::CARDS;
 use patternscope::guide::Page;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// Offers the first challenge of `pattern` that has not passed, and links to its others. Renders
 /// nothing for a lesson without a challenge.
 pub fn invitation(pattern: &str) -> Html {
-    let standings = Standings::of(&progress());
+    let standings = Standings::of(&tab().progress());
     let open = of_lesson(pattern).find(|card| standings.get(card) != Standing::Passed);
     let Some(card) = open.or_else(|| of_lesson(pattern).next()) else { return html! {} };
     load_styles();

@@ -4,7 +4,7 @@
 pub mod invitation;
 
 use crate::browser::{adopt_styles, window};
-use crate::saved_progress::progress;
+use crate::owner::tab;
 use crate::text::raw;
 use patternscope::challenges::texts::{CARDS, Card};
 use patternscope::guide::Page;
@@ -41,7 +41,7 @@ pub fn Ladder() -> Html {
     // The home page links here from its last card.
     use_effect_with((), |()| window().scroll_to_with_x_and_y(0.0, 0.0));
     load_styles();
-    let standings = Standings::of(&progress());
+    let standings = Standings::of(&tab().progress());
     let next = standings.next();
     let button = next.map(|card| {
         let verb = if standings.get(card) == Standing::Begun { "Continue" } else { "Start" };

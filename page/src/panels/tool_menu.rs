@@ -14,7 +14,7 @@ pub(super) fn tool_menu(Props { panel, open, show, .. }: &Props, base: DefaultVi
     let tree = panel.session.trace.tree.map(Tool::Tree);
     let all = [Tool::Algorithm, Tool::Settings, Tool::Guarantees].into_iter().chain(tree);
     // Its comparisons and searches could solve an exercise.
-    let is_withheld = panel.session.exercise.is_some() && crate::worksheet::owner::is_assessed();
+    let is_withheld = panel.session.exercise.is_some() && crate::owner::tab().is_assessed();
     let all = all.chain([Tool::Inspect]).chain((!is_withheld).then_some(Tool::Measure));
     let button = |which: Tool| {
         let (title, word) = which.label_and_id();

@@ -8,7 +8,7 @@ pub mod open_answers;
 
 use crate::browser::adopt_styles;
 use crate::context::AppContext;
-use crate::saved_progress::{change, progress};
+use crate::owner::tab;
 use crate::text::raw;
 use list::question_list;
 use open_answers::use_open_answers;
@@ -81,7 +81,7 @@ fn save_answer(id: &str, text: String) {
 /// Returns the index of the question to ask next. Skipped questions wait until all others have been
 /// answered.
 fn next_question(ids: &[String]) -> usize {
-    let progress = progress();
+    let progress = tab().progress();
     let mut open = ids.to_vec();
     SKIPPED.with_borrow(|skipped| open.retain(|id| !skipped.contains(id)));
     if open.iter().all(|id| progress.answers.iter().any(|answer| answer.question == *id)) {
@@ -208,7 +208,7 @@ pub fn Practice(props: &Props) -> Html {
     let rate = |well: bool| {
         let (id, ids) = (current.id(), ids.clone());
         pick.reform(move |_: MouseEvent| {
-            change(|progress| progress.answered(&id, well));
+            tab().change_progress(|progress| progress.answered(&id, well));
             SKIPPED.with_borrow_mut(|skipped| skipped.retain(|other| *other != id));
             next_question(&ids)
         })
@@ -246,7 +246,7 @@ pub fn Practice(props: &Props) -> Html {
         let name = listed.about.name;
         html! { <option value={name} selected={*topic == name}>{ listed.about.title }</option> }
     };
-    let answers = progress().answers;
+    let answers = tab().progress().answers;
     let well = ids.iter().filter(|id| answers.iter().any(|it| it.question == **id && it.well));
     let senior = closing(current.topic).into_iter().find(|section| section.kind == "senior");
     let senior = senior.filter(|senior| *senior != current.section);

@@ -179,7 +179,7 @@ fn menu(
             { embed_selector(state, open) }
             { row(state, open, "", EMBED) }
             // Notes and exercises need a finished run.
-            if open.session.live.is_none() && !crate::worksheet::owner::is_assessed() {
+            if open.session.live.is_none() && !crate::owner::tab().is_assessed() {
                 <h3>{ "For a course" }</h3>
                 <div class="row">
                     <button class="button small" data-test="prepare" onclick={open_editor}>

@@ -2,7 +2,7 @@
 //! finished chapter stays colored. The chapter titles are in each pattern's own `chapters.rs`.
 
 use crate::browser::href;
-use crate::saved_progress::saved_text;
+use crate::owner::tab;
 use patternscope::lesson::storyboard::Chapter;
 use patternscope::session::Session;
 use patternscope::session::progress::Progress;
@@ -58,7 +58,7 @@ struct OtherBarsProps {
 /// to its end.
 #[component]
 fn OtherBars(props: &OtherBarsProps) -> Html {
-    let saved = saved_text().unwrap_or_default();
+    let saved = tab().progress_text().unwrap_or_default();
     let is_read = Progress::lists_chapter(&saved, props.pattern, props.index);
     let class = if is_read { "bar done" } else { "bar" };
     html! {

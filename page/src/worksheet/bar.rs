@@ -1,21 +1,21 @@
 //! The bar above the lab while a student works on a worksheet, with "Next item" and a button for
 //! leaving. It saves each finished item and each attempt, and says "Solution saved" or "Seen".
+//! In practice, it says that nothing is handed in, and leads back to the worksheet.
 //! It also gives **Test it** the item's version of a challenge's test.
 //! `crates/session/src/worksheet.rs` decides when an item counts as solved or seen.
 
-use super::storage::{self, Slot};
-use super::student::lab_link;
-use super::{owner, students};
 use crate::app::reopen;
-use crate::browser::{hash, href};
+use crate::browser::href;
 use crate::code;
 use crate::context::AppContext;
+use crate::owner::tab;
 use crate::widgets::icon::icon;
 use challenges::check::Version;
 use patternscope::link::Link;
 use patternscope::session::Session;
-use patternscope::session::code_grading::{challenge_name, hand_in};
-use patternscope::worksheet::{Answer, Kind, Sheet, Submission};
+use patternscope::session::code_grading::challenge_name;
+use patternscope::session::ownership::{Recorded, lab_link};
+use patternscope::worksheet::{Sheet, Submission};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -28,17 +28,18 @@ pub struct Props {
 /// The bar. During playback it gets new properties at every event, so it looks up the current item
 /// only when the run changes.
 pub struct Bar {
+    /// `None` if the browser's storage was cleared.
     sheet: Option<Sheet>,
     /// The worksheet's `href`.
     worksheet_href: String,
-    submission: Submission,
+    /// The work of this tab's student, unless the tab has left the worksheet or has no student.
+    work: Option<Submission>,
     /// The index of the item that the student opened last.
     opened: Option<usize>,
     /// The index of the item that the current run belongs to, if any.
     shown: Option<usize>,
-    /// Whether this browser tab has opened the worksheet or one of its items. The bar is hidden
-    /// until then.
-    is_own_tab: bool,
+    /// Whether the run came with its address, and is not saved.
+    is_withheld: bool,
 }
 
 pub enum Msg {
@@ -49,6 +50,8 @@ pub enum Msg {
     Passed(Box<Link>, Version),
     /// The code in the editor has changed.
     Edited,
+    /// The student wants the run that came with the address as their answer.
+    Save,
     Close,
 }
 
@@ -57,21 +60,17 @@ impl Component for Bar {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Bar {
-        let fingerprint = owner::sheet().or_else(owner::active_sheet).unwrap_or_default();
-        let tab = storage::tab().filter(|(it, _)| *it == fingerprint);
-        let is_own_tab = tab.is_some() || owner::sheet().is_some();
-        let (opened, sheet) = (tab.and_then(|(_, item)| item), storage::sheet(&fingerprint));
-        // Earlier versions stored no tasks, so this entry may have been taken for practice.
-        if let Some(sheet) = sheet.as_ref().filter(|_| Slot::Tasks(&fingerprint).get().is_none()) {
-            students::publish(sheet);
-            owner::end_practice();
-            reopen(&hash());
-        }
+        let sheet = tab().nearby_sheet().and_then(|fingerprint| tab().sheet(&fingerprint));
         let worksheet_href =
             sheet.as_ref().map_or_else(String::new, |it| format!("#{}", it.to_link()));
-        let work = Submission::default();
-        let mut bar =
-            Bar { sheet, worksheet_href, submission: work, opened, shown: None, is_own_tab };
+        let mut bar = Bar {
+            sheet,
+            worksheet_href,
+            work: None,
+            opened: None,
+            shown: None,
+            is_withheld: false,
+        };
         code::on_pass(ctx.link().callback(|(link, version)| Msg::Passed(Box::new(link), version)));
         code::on_edit(ctx.link().callback(|()| Msg::Edited));
         bar.locate(ctx);
@@ -90,7 +89,8 @@ impl Component for Bar {
         // Decide whether the item may have just been finished. Moving the cursor cannot solve an
         // exercise. It can only finish an item that is to be watched to its end.
         let is_unread = |(sheet, at): (&Sheet, usize)| {
-            !sheet.items[at].kind.is_graded() && self.submission.answers[at].is_blank()
+            let is_blank = self.work.as_ref().is_some_and(|work| work.answers[at].is_blank());
+            !sheet.items[at].kind.is_graded() && is_blank
         };
         let may_finish = is_new_run || self.sheet.as_ref().zip(self.shown).is_some_and(is_unread);
         let is_recorded = may_finish && self.record(ctx);
@@ -99,10 +99,9 @@ impl Component for Bar {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match (msg, &self.sheet) {
-            _ if owner::is_gone() => false,
+            _ if tab().is_gone() => false,
             (Msg::Go(item), Some(sheet)) => {
-                storage::activate(sheet, item);
-                owner::end_practice();
+                tab().go_to_item(sheet, item);
                 self.opened = item;
                 // Do not render: that could change the clicked link's `href` before the browser
                 // follows it.
@@ -111,24 +110,21 @@ impl Component for Bar {
             // The test may have started on an item with a weaker one.
             (Msg::Passed(_, Version::One), _) if self.test_version() != Version::One => false,
             (Msg::Passed(link, _), Some(sheet)) => {
-                let (Some(at), Some(code)) = (self.shown, hand_in(&link)) else { return false };
-                let answer = Answer::Solution(Box::new(code));
-                storage::edit_submission(sheet, |work| work.record(sheet, at, answer));
-                self.submission = storage::submission(sheet);
+                let Some((at, answer)) = self.shown.zip(tab().passed_answer(&link)) else {
+                    return false;
+                };
+                tab().record(sheet, at, answer);
+                self.work = tab().submission(sheet);
                 true
             }
-            (Msg::Passed(..), None) => false,
+            (Msg::Go(_) | Msg::Passed(..), None) => false,
             (Msg::Edited, _) => self.record(ctx),
-            _ => {
-                storage::deactivate();
-                // The student's work stays behind in the worksheet.
-                if owner::sheet().is_some() {
-                    let item = self.sheet.as_ref().zip(self.shown).map(|(it, at)| &it.items[at]);
-                    let task = item.filter(|it| it.kind.is_graded());
-                    let task = task.and_then(|it| it.link_for(&self.submission.student));
-                    reopen(&href(&task.unwrap_or_else(|| ctx.props().session.address())));
-                }
-                self.sheet = None;
+            (Msg::Save, _) => {
+                tab().own_run();
+                self.record(ctx)
+            }
+            (Msg::Close, _) => {
+                self.close(ctx);
                 true
             }
         }
@@ -143,25 +139,32 @@ impl Component for Bar {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Some(sheet) = self.sheet.as_ref().filter(|_| self.is_own_tab) else { return html! {} };
-        let at = self.shown.or(self.opened).filter(|at| *at < sheet.items.len());
+        if tab().nearby_sheet().is_none() {
+            return html! {};
+        }
+        let at = self.shown.or(self.opened);
         let go = |item: Option<usize>| ctx.link().callback(move |_: MouseEvent| Msg::Go(item));
-        let is_done = self.shown.is_some_and(|at| self.submission.has_answered(sheet, at));
-        let class = classes!("worksheet-bar", self.shown.map(|_| "on-item"));
+        let place = if self.shown.is_some() { "on-item" } else { "practice" };
+        let close =
+            if tab().student_sheet().is_some() { "Leave the worksheet" } else { "Close this bar" };
         html! {
-            <nav {class} aria-label="Worksheet" data-test="worksheet-bar">
-                <a class="button back" href={self.worksheet_href.clone()} onclick={go(at)}
-                    data-test="to-worksheet">{ icon("right") }{ "Worksheet" }</a>
-                <p role="status" data-test="item-state">{ self.status(sheet, at) }</p>
-                if let Some(next) = at.map(|at| at + 1) {
-                    <a class={classes!("button", "onward", is_done.then_some("primary"))}
-                        href={self.target(sheet, next)} onclick={go(Some(next))}
-                        data-test="next-item">
-                        { if next < sheet.items.len() { "Next item" } else { "Hand in" } }
-                        { icon("right") }</a>
+            <nav class={classes!("worksheet-bar", place)} aria-label="Worksheet"
+                data-test="worksheet-bar">
+                if self.sheet.is_some() {
+                    <a class="button back" href={self.worksheet_href.clone()} onclick={go(at)}
+                        data-test="to-worksheet">{ icon("right") }
+                        if self.shown.is_none() {
+                            <span class="wide">{ "Back to the worksheet" }</span>
+                            <span class="narrow">{ "Worksheet" }</span>
+                        } else {
+                            { "Worksheet" }
+                        }
+                    </a>
                 }
-                <button class="button square bare" aria-label="Leave the worksheet"
-                    title="Leave the worksheet. Your answers stay." data-test="leave-worksheet"
+                <p role="status" data-test="item-state">{ self.status(ctx) }</p>
+                { at.and_then(|at| self.onward(at + 1, go(Some(at + 1)))) }
+                <button class="button square bare" aria-label={close} title={close}
+                    data-test="leave-worksheet"
                     onclick={ctx.link().callback(|_: MouseEvent| Msg::Close)}>{ icon("cross") }
                 </button>
             </nav>
@@ -181,70 +184,85 @@ impl Bar {
     /// Finds the item that the current run belongs to, and makes it this tab's current item.
     fn locate(&mut self, ctx: &Context<Self>) {
         let Some(sheet) = &self.sheet else { return };
-        self.submission = storage::submission(sheet);
-        let found =
-            ctx.props().session.worksheet_item(sheet, &self.submission.student, self.opened);
-        // Items count in any tab, because a student may open one in a new tab. Chapters count only
-        // in the worksheet's own tab. Elsewhere, they are more likely an ordinary visit to the lab.
-        let counts = |at: &usize| match sheet.items[*at].kind {
-            Kind::Chapter(_) => self.is_own_tab,
-            Kind::Exercise(_) => owner::sheet().is_some(),
-            _ => true,
-        };
-        self.shown = found.filter(counts);
+        let position = tab().position().filter(|(it, _)| *it == sheet.fingerprint());
+        let is_student = tab().student_sheet().is_some();
+        // After the storage was cleared, the student stays until they type or go on.
+        let saved = tab().submission(sheet).or_else(|| self.work.take().filter(|_| is_student));
+        self.work = saved.filter(|_| is_student || position.is_some());
+        self.opened = position.and_then(|(_, item)| item).filter(|at| *at < sheet.items.len());
+        let work = self.work.as_ref().filter(|_| is_student);
+        let session = &ctx.props().session;
+        self.shown = work.and_then(|it| session.worksheet_item(sheet, &it.student, self.opened));
+        self.is_withheld = false;
         if self.shown.is_some() {
-            (self.opened, self.is_own_tab) = (self.shown, true);
-            storage::activate(sheet, self.shown);
+            self.opened = self.shown;
+            tab().activate(sheet, self.shown);
         }
     }
 
+    /// Returns the worksheet, the student's work and the index of the current item.
+    fn item(&self) -> Option<(&Sheet, &Submission, usize)> {
+        Some((self.sheet.as_ref()?, self.work.as_ref()?, self.shown?))
+    }
+
     /// Saves the answer to the current item if the student has solved it or reached its end,
-    /// or else the attempt. Returns whether an answer was saved.
+    /// or else the attempt. Returns whether there was one.
     fn record(&mut self, ctx: &Context<Self>) -> bool {
-        let (Some(sheet), Some(at)) = (&self.sheet, self.shown) else { return false };
-        if owner::is_gone() {
-            return false;
-        }
+        let Some((sheet, work, at)) = self.item() else { return false };
         let Props { context, session } = ctx.props();
-        let answer =
-            session.worksheet_answer(&context.catalog, &sheet.items[at], &self.submission.student);
+        let answer = session.worksheet_answer(&context.catalog, &sheet.items[at], &work.student);
         let attempt = || match challenge_name(&session.link) {
             Some(_) => code::attempt(&session.link),
             None => session.worksheet_attempt(),
         };
         let Some(answer) = answer.or_else(attempt) else { return false };
-        storage::edit_submission(sheet, |work| {
-            if !(answer.is_blank() && work.has_answered(sheet, at)) {
-                work.record(sheet, at, answer);
-            }
-        });
-        self.submission = storage::submission(sheet);
+        let recorded = tab().record(sheet, at, answer);
+        self.work = tab().submission(sheet);
+        self.is_withheld = recorded == Recorded::Withheld;
         true
     }
 
-    /// Returns the `href` for the item at index `at`. It leads to the worksheet if the item has no
-    /// link into the lab, or if it has instructions, which only the worksheet displays.
-    fn target(&self, sheet: &Sheet, at: usize) -> String {
-        let link =
-            lab_link(sheet, &self.submission, at).filter(|_| sheet.items[at].text.is_empty());
-        link.map_or_else(|| self.worksheet_href.clone(), |link| href(&link))
+    /// Leaves the student's work behind for practice. In practice, hides the bar.
+    fn close(&self, ctx: &Context<Self>) {
+        if tab().student_sheet().is_none() {
+            return tab().dismiss_worksheet();
+        }
+        tab().turn_to_practice();
+        let graded = self.item().filter(|(sheet, _, at)| sheet.items[*at].kind.is_graded());
+        let task = graded.and_then(|(sheet, work, at)| sheet.items[at].link_for(&work.student));
+        let link = task.unwrap_or_else(|| tab().public_link(ctx.props().session.address()));
+        reopen(&href(&link));
     }
 
-    fn status(&self, sheet: &Sheet, at: Option<usize>) -> Html {
-        let Some(at) = at else { return html! { <bdi class="name">{ &sheet.title }</bdi> } };
+    /// The link to the item at index `next`. It leads to the worksheet if the item has no link into
+    /// the lab, or if it has instructions, which only the worksheet displays.
+    fn onward(&self, next: usize, onclick: Callback<MouseEvent>) -> Option<Html> {
+        let (sheet, work) = self.sheet.as_ref().zip(self.work.as_ref())?;
+        let link = lab_link(sheet, work, next).filter(|_| sheet.items[next].text.is_empty());
+        let href = link.map_or_else(|| self.worksheet_href.clone(), |link| href(&link));
+        let is_done = self.shown.is_some_and(|at| work.has_answered(sheet, at));
+        Some(html! {
+            <a class={classes!("button", "onward", is_done.then_some("primary"))} {href} {onclick}
+                data-test="next-item">
+                { if next < sheet.items.len() { "Next item" } else { "Hand in" } }
+                { icon("right") }</a>
+        })
+    }
+
+    fn status(&self, ctx: &Context<Self>) -> Html {
+        let Some((sheet, work, at)) = self.item() else { return self.practice_notice() };
         let item = &sheet.items[at];
-        if self.shown.is_none() {
-            let text = match item.kind {
-                Kind::Exercise(_) => format!("Not item {}, so nothing is saved", at + 1),
-                _ => format!("You have left item {}", at + 1),
-            };
-            return html! { <span class="name soft">{ text }</span> };
-        }
         html! {
             <>
                 <b>{ format!("{} of {}", at + 1, sheet.items.len()) }</b>
                 <bdi class="name wide">{ &item.title }</bdi>
-                if self.submission.has_answered(sheet, at) {
+                if self.is_withheld {
+                    <span class="soft wide">{ "This run came with the link" }</span>
+                    <button class="button" data-test="save-run"
+                        onclick={ctx.link().callback(|_: MouseEvent| Msg::Save)}>
+                        <span class="wide">{ "Save it as my answer" }</span>
+                        <span class="narrow">{ "Save" }</span></button>
+                } else if work.has_answered(sheet, at) {
                     <span class="state" data-test="recorded">{ icon("check") }
                         if item.kind.is_graded() {
                             <span class="wide">{ "Solution saved" }</span>
@@ -253,10 +271,22 @@ impl Bar {
                             { "Seen" }
                         }
                     </span>
-                } else if self.submission.has_attempted(sheet, at) {
+                } else if work.has_attempted(sheet, at) {
                     <span class="soft wide" data-test="attempted">{ "Attempt saved" }</span>
                 }
             </>
+        }
+    }
+
+    fn practice_notice(&self) -> Html {
+        html! {
+            <span class="name" data-test="practice">
+                <b class="wide">{ "This is practice and will not be handed in." }</b>
+                <b class="narrow">{ "Practice, not handed in." }</b>
+                if self.sheet.is_none() {
+                    { " Open your worksheet’s link again, because this browser has lost it." }
+                }
+            </span>
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Text fields and helpers that the worksheet views share. One warns that the browser is not saving
 //! the work. Another cleans up and shortens file names.
 
-use super::storage;
 use crate::browser::window;
+use crate::owner::tab;
 use patternscope::lesson::text::capitalize;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
@@ -33,12 +33,11 @@ pub fn file_name(parts: &str) -> String {
     format!("{name}.txt")
 }
 
-/// Focuses the first element that matches `css`, which also scrolls it into view.
-pub fn focus(css: &str) {
+/// Focuses the first element that matches `css`, which also scrolls it into view. Returns whether
+/// there is one.
+pub fn focus(css: &str) -> bool {
     let found = window().document().and_then(|document| document.query_selector(css).ok()?);
-    if let Some(element) = found.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
-        let _ = element.focus();
-    }
+    found.and_then(|it| it.dyn_into::<HtmlElement>().ok()).is_some_and(|it| it.focus().is_ok())
 }
 
 /// Turns a callback that takes text into an `oninput` handler for an `<input>`.
@@ -85,7 +84,7 @@ pub fn user_text(text: &str) -> Html {
 /// A warning that ends with `advice`, shown only if saving to the browser's storage has failed.
 pub fn storage_warning(advice: &'static str) -> Html {
     html! {
-        if storage::is_failing() {
+        if tab().is_failing() {
             <p class="notice warn" role="alert" data-test="not-saved">
                 { "This browser is not saving your work, so a reload would lose it. " }
                 { advice }</p>

@@ -17,6 +17,9 @@ pub struct CopyProps {
     /// Called on each click, whether or not there is a URL.
     #[prop_or_default]
     pub onclick: Callback<()>,
+    /// Called once the result of a copy is on the screen.
+    #[prop_or_default]
+    pub onshown: Callback<()>,
     /// Further buttons in the same row.
     pub children: Html,
 }
@@ -34,6 +37,8 @@ pub fn CopyLink(props: &CopyProps) -> Html {
             copy(&url.clone(), Callback::from(move |done| result.set(Some((url.clone(), done)))));
         }
     };
+    let onshown = props.onshown.clone();
+    use_effect_with((*result).clone(), move |result| result.iter().for_each(|_| onshown.emit(())));
     let select = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     // Ignore the result if the URL has changed since it was copied, because the copy is out of
     // date.

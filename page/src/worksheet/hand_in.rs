@@ -7,25 +7,28 @@
 use super::controls::{file_name, focus, sentence, url};
 use super::copy_link::CopyLink;
 use super::student::card_selector;
+use crate::browser::window;
 use crate::save::save_text;
-use patternscope::exercise::assignment::normalize_id;
+use crate::storage_warning::STORAGE_WARNING;
+use patternscope::session::ownership::PracticeCode;
 use patternscope::worksheet::{Sheet, Submission};
 use std::rc::Rc;
+use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub sheet: Rc<Sheet>,
     pub submission: Submission,
-    /// Asks the student for a valid ID.
-    pub need_id: Callback<()>,
+    /// The indices of the challenges for which the browser has practice code.
+    pub practiced: Vec<usize>,
     /// Deletes the student's work.
-    pub clear: Callback<()>,
+    pub clear: Callback<PracticeCode>,
 }
 
 /// The hand-in section.
 #[component]
-pub fn HandIn(Props { sheet, submission, need_id, clear }: &Props) -> Html {
+pub fn HandIn(Props { sheet, submission, practiced, clear }: &Props) -> Html {
     let saved = use_state(String::new);
     let is_taken = use_state(|| false);
     let problems = submission.problems_with_id_label(&sheet.id_label_in_messages());
@@ -33,14 +36,19 @@ pub fn HandIn(Props { sheet, submission, need_id, clear }: &Props) -> Html {
     // Both buttons lead to the first problem, or else unfold "Delete my answers".
     let follow_up = {
         let (is_taken, is_ready) = (is_taken.setter(), link.is_some());
-        let (need_id, lacks_id) = (need_id.clone(), normalize_id(&submission.student).is_err());
         let item = problems.first().and_then(|problem| problem.item);
         Callback::from(move |()| match item {
-            _ if lacks_id => need_id.emit(()),
-            Some(at) => focus(&card_selector(at)),
+            Some(at) => _ = focus(&card_selector(at)),
             None => is_taken.set(is_ready),
         })
     };
+    use_effect_with((*saved).clone(), |saved| {
+        if !saved.is_empty() {
+            reveal_delete();
+        }
+    });
+    let practice = use_state(|| PracticeCode::Delete);
+    let chosen = *practice;
     let save = {
         let (saved, link, follow_up) = (saved.setter(), link.clone(), follow_up.clone());
         let name = file_name(&format!("hand-in {} {}", submission.student, sheet.title));
@@ -59,20 +67,49 @@ pub fn HandIn(Props { sheet, submission, need_id, clear }: &Props) -> Html {
                 <p class="notice warn" data-test="problem">
                     { sentence(&format!("you cannot hand in yet: {problem}")) }</p>
             }) }</>
-            <CopyLink label="Copy hand-in" url={link} onclick={follow_up}
+            <CopyLink label="Copy hand-in" url={link} onclick={follow_up} onshown={|()| reveal_delete()}
                 copied="Copied. Send this link to your lecturer, because nothing is sent for you.">
                 <button class="button" data-test="save-hand-in" onclick={save}>
                     { "Save as a file" }</button>
             </CopyLink>
             <p class="status" role="status" data-test="saved">{ &*saved }</p>
+            <p class="hint" data-test="storage-warning">{ STORAGE_WARNING }</p>
             <details open={*is_taken}>
                 <summary>{ "On a shared computer" }</summary>
                 <p>{ "After you have handed in, remove this ID and its name, answers and code \
                     from this browser. This cannot be undone." }</p>
-                <button class="button" data-test="clear" onclick={clear.reform(|_: MouseEvent| ())}>
+                if !practiced.is_empty() { { practice_choice(sheet, practiced, &practice) } }
+                <button class="button" data-test="clear"
+                    onclick={clear.reform(move |_: MouseEvent| chosen)}>
                     { "Delete my answers" }</button>
             </details>
         </section>
+    }
+}
+
+/// Scrolls "Delete my answers" into view.
+fn reveal_delete() {
+    let document = window().document();
+    if let Some(details) = document.and_then(|it| it.query_selector(".hand-in details").ok()?) {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        details.scroll_into_view_with_scroll_into_view_options(&options);
+    }
+}
+
+/// The checkbox that makes "Delete my answers" remove practice code too.
+fn practice_choice(sheet: &Sheet, items: &[usize], choice: &UseStateHandle<PracticeCode>) -> Html {
+    let titles: Vec<String> =
+        items.iter().map(|at| format!("“{}”", sheet.items[*at].title)).collect();
+    let is_checked = **choice == PracticeCode::Delete;
+    let toggled = if is_checked { PracticeCode::Keep } else { PracticeCode::Delete };
+    let choice = choice.setter();
+    html! {
+        <label class="tick">
+            <input type="checkbox" checked={is_checked} data-test="clear-practice"
+                onchange={move |_: Event| choice.set(toggled)} />
+            { format!("Also delete the practice code for {}", titles.join(", ")) }
+        </label>
     }
 }
 
@@ -85,7 +122,7 @@ fn unanswered_items(sheet: &Sheet, submission: &Submission) -> Html {
     let button = |at: usize| {
         html! {
             <button class="chip" aria-label={format!("Go to item {}", at + 1)}
-                onclick={move |_: MouseEvent| focus(&card_selector(at))}>{ at + 1 }</button>
+                onclick={move |_: MouseEvent| _ = focus(&card_selector(at))}>{ at + 1 }</button>
         }
     };
     html! {

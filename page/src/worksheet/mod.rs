@@ -15,26 +15,26 @@
 //! #/quorum?exercise=…         a pattern's page, with the bar above it
 //! ```
 //!
-//! The student's view and the bar share the student's progress through the browser's storage.
+//! The student's view and the bar share the student's work through `owner.rs`.
 
 mod bar;
 mod builder;
 mod controls;
 mod copy_link;
 mod hand_in;
-pub mod owner;
+mod identity;
 mod review;
 mod route;
-mod storage;
 mod student;
-mod students;
 
 use crate::browser::adopt_styles;
 use crate::context::AppContext;
 use crate::lazy::{Lazy, LazyView};
+use crate::owner::tab;
 use crate::widgets::icon::icon;
 use patternscope::link::Link;
 use patternscope::session::Session;
+use patternscope::session::ownership::Slot;
 use patternscope::split_point;
 use patternscope::worksheet::NAME;
 use route::Route;
@@ -49,8 +49,8 @@ use yew::prelude::*;
 pub enum View {
     /// The full page for this link: the builder, a worksheet or a hand-in.
     Page(Link),
-    /// The worksheet bar, shown above the lab with this session.
-    Bar(Rc<Session>),
+    /// The bar above the lab with this session, for the worksheet with this fingerprint.
+    Bar(Rc<Session>, String),
 }
 
 split_point!("worksheet", pub fn draw(context: &AppContext, view: &View) -> Html = render_view);
@@ -60,9 +60,10 @@ fn render_view(context: &AppContext, view: &View) -> Html {
     STYLES.call_once(|| adopt_styles(include_str!("style.css")));
     match view {
         View::Page(link) => html! { <Route context={context.clone()} link={link.clone()} /> },
-        View::Bar(session) => {
-            html! { <bar::Bar context={context.clone()} session={session.clone()} /> }
-        }
+        // A key takes effect only in a list.
+        View::Bar(session, sheet) => html! {
+            <><bar::Bar key={sheet.as_str()} context={context.clone()} session={session.clone()} /></>
+        },
     }
 }
 
@@ -70,7 +71,7 @@ fn render_view(context: &AppContext, view: &View) -> Html {
 /// passed through the browser's storage instead of a direct call, so that the caller's chunk does
 /// not include the worksheet code.
 pub fn add_to_draft(address: &str) {
-    storage::Slot::PendingLink.set(address);
+    tab().set(Slot::PendingLink, address);
     let _ = crate::browser::window().location().set_hash(&format!("/{NAME}"));
 }
 
@@ -82,7 +83,7 @@ pub fn next_button(class: &'static str, test: &'static str) -> Option<Html> {
         let link = document.and_then(|it| it.query_selector(".worksheet-bar .onward").ok()?);
         link.into_iter().for_each(|it| it.unchecked_into::<HtmlElement>().click());
     };
-    let label = owner::onward_label()?;
+    let label = if tab().is_last_item()? { "Hand in" } else { "Next item" };
     Some(html! { <button {class} data-test={test} {onclick}>{ label }{ icon("right") }</button> })
 }
 
@@ -95,7 +96,7 @@ pub struct Props {
 /// its chunk.
 #[component]
 pub fn BarIfActive(Props { session }: &Props) -> Html {
-    let is_active = *use_state(|| owner::sheet().or_else(owner::active_sheet).is_some());
-    let Some(context) = use_context::<AppContext>().filter(|_| is_active) else { return html! {} };
-    html! { <Lazy view={LazyView::Worksheet(context, View::Bar(session.clone()))} /> }
+    let found = use_context::<AppContext>().zip(tab().nearby_sheet());
+    let Some((context, sheet)) = found else { return html! {} };
+    html! { <Lazy view={LazyView::Worksheet(context, View::Bar(session.clone(), sheet))} /> }
 }

@@ -4,9 +4,9 @@
 //! answers.
 
 use super::controls::user_text;
-use super::storage;
 use super::student::describe;
 use crate::browser::{href, set_title};
+use crate::owner::tab;
 use patternscope::guide::Page;
 use patternscope::worksheet::{Answer, Item, Kind, NAME, Submission};
 use yew::prelude::*;
@@ -20,10 +20,10 @@ pub struct Props {
 #[component]
 pub fn Review(Props { submission }: &Props) -> Html {
     use_effect_with((), |()| set_title("Hand-in · patternscope"));
-    let known = [Some(storage::draft()), storage::sheet(&submission.worksheet)];
+    let known = [Some(tab().builder_draft()), tab().sheet(&submission.worksheet)];
     let sheet = known.into_iter().flatten().find(|sheet| submission.is_for(sheet));
-    let is_for_student =
-        sheet.as_ref().is_some_and(|it| it.is_assessed()) && !submission.is_for(&storage::draft());
+    let is_for_student = sheet.as_ref().is_some_and(|it| it.is_assessed())
+        && !submission.is_for(&tab().builder_draft());
     let card = |(at, answer): (usize, &Answer)| {
         let item = sheet.as_ref().map(|sheet| &sheet.items[at]);
         html! {

@@ -1,30 +1,22 @@
-//! A worksheet as a student sees it: the "Student ID" and name fields, the progress, and a card for
-//! each item. A card offers options, a text box, "Solve in the lab" or "I have seen it".
+//! A worksheet as a student sees it: the progress, and a card for each item. A card offers options,
+//! a text box, "Solve in the lab" or "I have seen it". Until the student has entered an ID in this
+//! tab (`identity.rs`), the cards are empty and take no answers.
 //!
 //! The "Hand in" section is in `hand_in.rs`, but its "Delete my answers" button is handled here.
 
-use super::controls::{
-    focus, on_text_area, pluralize, sentence, storage_warning, text_field, user_text,
-};
+use super::controls::{focus, on_text_area, pluralize, sentence, storage_warning, user_text};
 use super::hand_in::HandIn;
-use super::storage::{self, Watcher};
-use super::students;
-use crate::browser::{href, set_title, window};
+use super::identity::{ID_FIELD, Identity};
+use crate::app::forget_work;
+use crate::browser::{Watcher, href, set_title, window};
+use crate::owner::tab;
 use crate::widgets::icon::icon;
-use gloo_timers::callback::Timeout;
-use patternscope::exercise::assignment::{normalize_id, normalize_labeled_id};
-use patternscope::link::Link;
 use patternscope::patterns::catalog_with_exercises;
-use patternscope::session::code_grading::challenge_name;
+use patternscope::session::ownership::{PracticeCode, lab_link};
 use patternscope::worksheet::limits::TEXT_MAX;
 use patternscope::worksheet::{Answer, Item, Kind, NAME, Sheet, Submission};
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// The selector of the field for the student ID.
-pub const ID_FIELD: &str = "[data-test=student-id]";
-/// The pause in typing after which an ID counts as entered. Its start may be another student's ID.
-const ID_PAUSE_MS: u32 = 800;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -32,65 +24,28 @@ pub struct Props {
 }
 
 pub enum Msg {
-    Id(String),
-    /// The student has paused while typing the ID.
-    IdPaused,
-    /// The focus has left the ID's field.
-    IdEntered,
-    /// Copy the work that was just put aside to the ID that is entered now.
-    KeepWork,
     Name(String),
     Answer(usize, Answer),
     /// The student clicked the link that opens the item at this index in the lab.
     Open(usize),
-    /// The student tried to open a per-student exercise or to hand in, without a valid student ID.
-    NeedId,
     /// Delete the ID, the name and all work.
-    Clear,
-    /// Another tab has changed the storage.
+    Clear(PracticeCode),
+    /// The saved work may have changed.
     Reload,
 }
 
 /// The student's view.
 pub struct Student {
-    /// The submission exactly as the student entered it. The copy in storage differs, because its
-    /// texts are trimmed.
-    submission: Submission,
+    /// The work exactly as the student entered it, or `None` until they have entered their ID. The
+    /// copy in storage differs, because its texts are trimmed.
+    work: Option<Submission>,
     /// For each item, the reason why this version of the lab cannot open it, or `None` if it can.
     open_errors: Vec<Option<String>>,
-    /// Whether to report an empty ID.
-    needs_id: bool,
-    /// Whether the worksheet is the draft in this browser's builder.
+    /// The indices of the challenges for which the browser has practice code.
+    practiced: Vec<usize>,
+    /// Whether the lecturer came here from the builder.
     is_preview: bool,
-    /// Whether the work has its ID, so that another ID is another student.
-    has_owner: bool,
-    /// The work that was put aside last, while this view has been open.
-    previous: Option<Submission>,
-    /// Whether that work was copied to the current ID.
-    is_copied: bool,
-    id_pause: Option<Timeout>,
     _watcher: Watcher,
-}
-
-/// Returns the link that opens the item at index `at`, or the student's solution or attempt.
-/// Returns `None` for a question, and for a per-student exercise until the student ID is valid.
-pub fn lab_link(sheet: &Sheet, submission: &Submission, at: usize) -> Option<Link> {
-    let item = sheet.items.get(at)?;
-    match &submission.answers[at] {
-        Answer::Solution(link) if submission.has_answered(sheet, at) => Some((**link).clone()),
-        // A challenge's own link opens the student's draft, which may be newer than the attempt.
-        Answer::Solution(link) if challenge_name(link).is_some() => item.link().cloned(),
-        Answer::Solution(link) if submission.has_attempted(sheet, at) => {
-            Some(Link { at: None, ..(**link).clone() })
-        }
-        _ if item.is_per_student() => item.link_for(&normalize_id(&submission.student).ok()?),
-        _ => item.link().cloned(),
-    }
-}
-
-/// Returns the number of items that have an answer.
-pub fn answered_count(sheet: &Sheet, submission: &Submission) -> usize {
-    (0..sheet.items.len()).filter(|at| submission.has_answered(sheet, *at)).count()
 }
 
 /// Returns the CSS selector of the card of the item at index `at`.
@@ -104,19 +59,11 @@ impl Component for Student {
 
     fn create(ctx: &Context<Self>) -> Student {
         let (sheet, catalog) = (&ctx.props().sheet, catalog_with_exercises());
-        if !students::has_work(sheet) {
-            students::bring_back(sheet);
-        }
-        let submission = storage::submission(sheet);
         Student {
-            has_owner: normalize_id(&submission.student).is_ok(),
-            previous: None,
-            is_copied: false,
-            id_pause: None,
-            submission,
+            work: tab().submission(sheet),
             open_errors: sheet.items.iter().map(|item| item.unknown_target(&catalog)).collect(),
-            needs_id: false,
-            is_preview: storage::draft().to_link() == sheet.to_link(),
+            practiced: tab().practiced_items(sheet),
+            is_preview: tab().is_preview(sheet),
             _watcher: Watcher::new(ctx.link().callback(|()| Msg::Reload)),
         }
     }
@@ -124,48 +71,19 @@ impl Component for Student {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let sheet = &ctx.props().sheet;
         let mut edit = |change: &dyn Fn(&mut Submission)| {
-            change(&mut self.submission);
-            storage::edit_submission(sheet, change);
+            self.work.iter_mut().for_each(change);
+            tab().edit_submission(sheet, change);
         };
         match msg {
-            Msg::Id(text) => self.change_id(ctx, text),
-            Msg::IdPaused if students::has_work(sheet) => {}
-            Msg::IdPaused => self.bring_back(sheet),
-            Msg::IdEntered => {
-                self.bring_back(sheet);
-                self.has_owner = normalize_id(&self.submission.student).is_ok();
-            }
-            Msg::KeepWork => {
-                let previous = self.previous.as_ref();
-                self.is_copied =
-                    previous.and_then(|it| students::copy_from(sheet, &it.student)).is_some();
-                self.show_saved(sheet);
-                focus(ID_FIELD);
-            }
             Msg::Name(text) => edit(&|work| work.name.clone_from(&text)),
-            Msg::Answer(at, answer) => {
-                edit(&|work| work.answers[at] = answer.clone());
-                self.has_owner = normalize_id(&self.submission.student).is_ok();
+            Msg::Answer(at, answer) => edit(&|work| work.answers[at] = answer.clone()),
+            Msg::Open(at) => tab().go_to_item(sheet, Some(at)),
+            Msg::Clear(practice) => {
+                tab().delete(sheet, practice);
+                forget_work();
+                self.reload(sheet);
             }
-            Msg::Open(at) => storage::activate(sheet, Some(at)),
-            Msg::NeedId => {
-                self.needs_id = true;
-                focus(ID_FIELD);
-            }
-            Msg::Clear => {
-                students::delete(sheet);
-                (self.has_owner, self.previous) = (false, None);
-                (self.submission, self.needs_id) = (Submission::new(sheet), false);
-                focus(ID_FIELD);
-            }
-            Msg::Reload => {
-                let saved = storage::submission(sheet);
-                if saved.to_link() != self.submission.to_link() {
-                    self.has_owner = normalize_id(&saved.student).is_ok();
-                    self.submission = saved;
-                    students::publish(sheet);
-                }
-            }
+            Msg::Reload => self.reload(sheet),
         }
         true
     }
@@ -176,20 +94,21 @@ impl Component for Student {
         }
         let sheet = &ctx.props().sheet;
         set_title(&format!("{} · patternscope", sheet.title));
-        let tab =
-            storage::tab().filter(|(fingerprint, _)| *fingerprint == self.submission.worksheet);
+        let position = tab().position().filter(|(it, _)| *it == sheet.fingerprint());
         // A student who comes back from the lab returns to the item that this tab had open.
-        match tab.and_then(|(_, item)| item) {
-            Some(at) if at < sheet.items.len() => focus(&card_selector(at)),
-            Some(_) => focus(".hand-in"),
+        match position.and_then(|(_, item)| item).filter(|_| self.work.is_some()) {
+            Some(at) if at < sheet.items.len() => _ = focus(&card_selector(at)),
+            Some(_) => _ = focus(".hand-in"),
             None => window().scroll_to_with_x_and_y(0.0, 0.0),
         }
-        storage::activate(sheet, None);
+        tab().activate(sheet, None);
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (sheet, link) = (&ctx.props().sheet, ctx.link());
-        let (done, count) = (answered_count(sheet, &self.submission), sheet.items.len());
+        let blank = Submission::new(sheet);
+        let (work, count) = (self.work.as_ref().unwrap_or(&blank), sheet.items.len());
+        let done = (0..count).filter(|at| work.has_answered(sheet, *at)).count();
         html! {
             <article class="guide worksheet" data-test="worksheet">
                 if self.is_preview {
@@ -204,108 +123,40 @@ impl Component for Student {
                         so its exercises and challenges give no hints or explanations." }</p>
                 }
                 { storage_warning("Hand in before you close this tab.") }
-                { self.identity(ctx) }
+                <Identity sheet={sheet.clone()} work={self.work.clone()}
+                    set_name={link.callback(Msg::Name)} reload={link.callback(|()| Msg::Reload)} />
                 <p class="tally">
                     <progress max={count.to_string()} value={done.to_string()}
                         aria-label="Items done" />
                     <span data-test="tally">{ format!("{done} of {count} done") }</span>
                 </p>
                 <ol class="items">
-                    { for sheet.items.iter().enumerate().map(|(at, it)| self.item(ctx, at, it)) }
+                    { for (0..count).map(|at| self.item(ctx, work, at)) }
                 </ol>
-                <HandIn sheet={sheet.clone()} submission={self.submission.clone()}
-                    need_id={link.callback(|()| Msg::NeedId)}
-                    clear={link.callback(|()| Msg::Clear)} />
+                if let Some(work) = &self.work {
+                    <HandIn sheet={sheet.clone()} submission={work.clone()}
+                        practiced={self.practiced.clone()} clear={link.callback(Msg::Clear)} />
+                }
             </article>
         }
     }
 }
 
 impl Student {
-    /// Follows an edit of the ID. Work stays with the ID under which it was done.
-    fn change_id(&mut self, ctx: &Context<Self>, text: String) {
-        let (sheet, link) = (&ctx.props().sheet, ctx.link().clone());
-        let is_other = normalize_id(&text) != normalize_id(&self.submission.student);
-        if self.has_owner && is_other && students::has_work(sheet) {
-            students::put_aside(sheet);
-            let previous = std::mem::replace(&mut self.submission, Submission::new(sheet));
-            (self.previous, self.is_copied) = (Some(previous), false);
+    fn reload(&mut self, sheet: &Sheet) {
+        let saved = tab().submission(sheet);
+        if saved.as_ref().map(Submission::to_link) != self.work.as_ref().map(Submission::to_link) {
+            self.work = saved;
         }
-        storage::edit_submission(sheet, |work| work.student.clone_from(&text));
-        students::publish(sheet);
-        self.submission.student = text;
-        self.id_pause = Some(Timeout::new(ID_PAUSE_MS, move || link.send_message(Msg::IdPaused)));
+        self.practiced = tab().practiced_items(sheet);
     }
 
-    /// Shows the work that was put aside under the entered ID, if there is any.
-    fn bring_back(&mut self, sheet: &Sheet) {
-        if students::bring_back(sheet).is_some() {
-            self.show_saved(sheet);
-            (self.previous, self.is_copied) = (None, false);
-        }
-    }
-
-    /// Shows the saved work, and leaves the ID as it was typed.
-    fn show_saved(&mut self, sheet: &Sheet) {
-        let student = std::mem::take(&mut self.submission.student);
-        self.submission = Submission { student, ..storage::submission(sheet) };
-        self.has_owner = true;
-    }
-
-    /// Says where the work went when the ID changed, and offers to copy it to a corrected ID.
-    fn id_notice(&self, ctx: &Context<Self>) -> Html {
-        let Some(previous) = &self.previous else { return html! {} };
-        html! {
-            <p class="notice info" data-test="put-aside">
-                if self.is_copied {
-                    <span>{ "The work is copied, and also stays under the previous ID. To delete \
-                        it there, enter that ID and choose “Delete my answers”." }</span>
-                } else {
-                    <span>{ "The work under the previous ID is hidden until that ID is entered \
-                        again." }</span>
-                    if students::may_be_same(previous, &self.submission) {
-                        <button class="button small" data-test="keep-work"
-                            onclick={ctx.link().callback(|_: MouseEvent| Msg::KeepWork)}>
-                            { "I corrected my ID: copy my work" }</button>
-                    }
-                }
-            </p>
-        }
-    }
-
-    fn identity(&self, ctx: &Context<Self>) -> Html {
-        let (submission, link) = (&self.submission, ctx.link());
-        let shows_error = self.needs_id || !submission.student.trim().is_empty();
+    fn item(&self, ctx: &Context<Self>, work: &Submission, at: usize) -> Html {
         let sheet = &ctx.props().sheet;
-        let normalized = normalize_labeled_id(&submission.student, &sheet.id_label_in_messages());
-        let error = normalized.err().filter(|_| shows_error);
-        let label = if sheet.id_label.is_empty() { "Student ID" } else { &sheet.id_label };
-        html! {
-            <section class="card" aria-label="About you">
-                <div class="identity" onfocusout={link.callback(|_: FocusEvent| Msg::IdEntered)}>
-                    { text_field(label, "student-id", &submission.student,
-                        &link.callback(Msg::Id)) }
-                    { text_field("Name", "student-name", &submission.name,
-                        &link.callback(Msg::Name)) }
-                </div>
-                <p class="status error" role="alert" data-test="id-error">
-                    { error.map(|why| sentence(&why)) }</p>
-                <div class="status" role="status">{ self.id_notice(ctx) }</div>
-                <p class="hint">
-                    if sheet.items.iter().any(Item::is_per_student) {
-                        { "Your exercises depend on your ID, so check it before you start. " }
-                    }
-                    { "Your work stays in this browser until you hand it in." }
-                </p>
-            </section>
-        }
-    }
-
-    fn item(&self, ctx: &Context<Self>, at: usize, item: &Item) -> Html {
-        let is_done = self.submission.has_answered(&ctx.props().sheet, at);
+        let (item, is_done) = (&sheet.items[at], work.has_answered(sheet, at));
         let heading = format!("item-{}", at + 1);
         let answer = ctx.link().callback(move |answer| Msg::Answer(at, answer));
-        let given = &self.submission.answers[at];
+        let given = &work.answers[at];
         // The page cannot judge the answer to a question. So an answered question gets no check
         // mark, which would suggest that the answer is right.
         let (class, state) = match (is_done, item.link()) {
@@ -323,11 +174,25 @@ impl Student {
                     </p>
                     <h2 id={heading.clone()} class="written" dir="auto">{ &item.title }</h2>
                     { user_text(&item.text) }
-                    { match &item.kind {
-                        Kind::Choice { options, .. } => choice(&heading, options, given, &answer),
-                        Kind::Text { .. } => free_text(&heading, given, &answer),
-                        _ => self.open_button(ctx, at, &heading, &answer),
-                    } }
+                    if self.work.is_some() || item.link().is_none() {
+                        <fieldset class="body" disabled={self.work.is_none()} role="none">
+                            { match &item.kind {
+                                Kind::Choice { options, .. } => {
+                                    choice(&heading, options, given, &answer)
+                                }
+                                Kind::Text { .. } => free_text(&heading, given, &answer),
+                                _ => self.open_button(ctx, work, at, &heading, &answer),
+                            } }
+                        </fieldset>
+                    }
+                    if self.work.is_none() {
+                        <p class="actions">
+                            <button class="button" data-test="need-id"
+                                onclick={|_: MouseEvent| _ = focus(ID_FIELD)}>
+                                { format!("Fill in {} first", sheet.id_label_in_messages()) }
+                            </button>
+                        </p>
+                    }
                 </div>
             </li>
         }
@@ -338,11 +203,12 @@ impl Student {
     fn open_button(
         &self,
         ctx: &Context<Self>,
+        submission: &Submission,
         at: usize,
         heading: &str,
         set: &Callback<Answer>,
     ) -> Html {
-        let (sheet, submission) = (&ctx.props().sheet, &self.submission);
+        let sheet = &ctx.props().sheet;
         if let Some(why) = &self.open_errors[at] {
             return html! {
                 <p class="notice warn">
@@ -367,10 +233,6 @@ impl Student {
                         data-test="open-item"
                         onclick={ctx.link().callback(move |_: MouseEvent| Msg::Open(at))}>
                         { label }</a>
-                } else {
-                    <button class="button" data-test="need-id"
-                        onclick={ctx.link().callback(|_: MouseEvent| Msg::NeedId)}>
-                        { format!("Fill in {} first", sheet.id_label_in_messages()) }</button>
                 }
                 if !is_exercise {
                     <label class="tick">
@@ -385,6 +247,10 @@ impl Student {
                 } else if !is_done && !submission.answers[at].is_blank() {
                     <span class="error" data-test="other-variant">
                         { "Your solution is for another student ID, so it does not count." }</span>
+                }
+                if !is_done && self.practiced.contains(&at) {
+                    <span class="hint" data-test="practiced">{ "This browser also has practice \
+                        code for this challenge, which is not handed in." }</span>
                 }
             </p>
         }

@@ -36,9 +36,11 @@ impl Attempt {
         Attempt { challenge: challenge.to_string(), draft: draft.to_string(), ..Attempt::default() }
     }
 
-    /// Whether `source` is the draft, or a version of it that has run.
+    /// Whether `source` is the draft, or a version of it that has run or passed.
     pub fn owns(&self, source: &str) -> bool {
-        self.draft == source || self.ran.contains(&hash(source))
+        self.draft == source
+            || self.passing.as_deref() == Some(source)
+            || self.ran.contains(&hash(source))
     }
 
     /// Records that `source` is a version of the draft that has run.
@@ -110,7 +112,7 @@ fn push_recent<T: PartialEq>(list: &mut Vec<T>, item: T, most: usize) {
 }
 
 /// The 32-bit FNV-1a hash. It is stored, so it must not change.
-fn hash(text: &str) -> u32 {
+pub(crate) fn hash(text: &str) -> u32 {
     text.bytes().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))
 }
 

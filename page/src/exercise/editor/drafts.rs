@@ -32,7 +32,7 @@ pub(super) struct Store {
 
 impl Store {
     fn key(&self) -> String {
-        format!("patternscope-draft-{}{}", self.pattern, crate::worksheet::owner::suffix())
+        format!("patternscope-draft-{}{}", self.pattern, crate::owner::tab().suffix())
     }
 
     pub(super) fn get(&self) -> Drafts {

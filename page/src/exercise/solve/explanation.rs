@@ -7,8 +7,8 @@ use super::{exercises_source, siblings};
 use crate::browser::href;
 use crate::exercise::another_variant::AnotherVariant;
 use crate::exercise::minimality::MinimalityCheck;
+use crate::owner::tab;
 use crate::panel::Panel;
-use crate::saved_progress::progress;
 use crate::text::{capitalize, prose};
 use patternscope::exercise;
 use patternscope::exercise::assignment::base_name;
@@ -23,7 +23,7 @@ pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html
     let pattern = panel.session.trace.pattern;
     html! {
         <section class="verdict as-said" aria-label="Why it works" data-test="explanation">
-            if panel.session.is_borrowed_solution(&progress()) {
+            if panel.session.is_borrowed_solution(&tab().progress()) {
                 <p class="soft" data-test="borrowed">{ "This solution came with the link, so \
                     it does not count as your progress. Choose Start again to solve the \
                     exercise yourself." }</p>

@@ -13,10 +13,10 @@ mod verdict;
 
 use super::copy_links::{Assign, HandIn};
 use super::student_id::{AskForId, identity};
+use crate::owner::tab;
 use crate::panel::Panel;
-use crate::saved_progress::change;
 use crate::text::{capitalize, time};
-use crate::worksheet::{next_button, owner};
+use crate::worksheet::next_button;
 use budget::{budget, settings};
 use explanation::{explanation, next_link};
 use hints::{Hints, par_hint};
@@ -62,7 +62,7 @@ pub fn Solve(panel: &Panel) -> Html {
     // The explanation goes below the settings. Above them, it would appear out of view while the
     // learner drags a slider.
     let has_settings = exercise.allows("set");
-    let is_assessed = owner::is_assessed();
+    let is_assessed = tab().is_assessed();
     let explains = solved && !is_assessed;
     html! {
         <>
@@ -127,7 +127,7 @@ pub(super) fn attempt_key(session: &Session) -> Link {
 fn use_solved(session: &Rc<Session>) {
     let session = session.clone();
     use_effect_with(attempt_key(&session), move |_| {
-        change(|progress| session.record_solution(progress));
+        tab().change_progress(|progress| session.record_solution(progress));
     });
 }
 

@@ -5,9 +5,9 @@
 use crate::browser::href;
 use crate::chunks::when_loaded;
 use crate::context::AppContext;
+use crate::owner::tab;
 use crate::widgets::icon::icon;
 use crate::worksheet::controls::{sentence, text_field};
-use crate::worksheet::storage::Slot;
 use challenges::PATTERN as CHALLENGES;
 use challenges::texts::{CARDS, Card};
 use patternscope::exercise::assignment::{is_practice_only, variant_count};
@@ -18,6 +18,7 @@ use patternscope::lesson::storyboard::Chapter;
 use patternscope::lesson::{Catalog, CatalogEntry};
 use patternscope::link::Link;
 use patternscope::patterns::catalog_with_exercises;
+use patternscope::session::ownership::Slot;
 use patternscope::worksheet::limits::ITEMS_MAX;
 use patternscope::worksheet::{Item, Kind};
 use web_sys::HtmlSelectElement;
@@ -61,8 +62,8 @@ impl Component for AddPanel {
         let (pattern, error) = Default::default();
         // The editor of notes and exercises may have left a link for the builder to add. Treat that
         // link as if it were pasted, so that it gets the same checks.
-        let typed = Slot::PendingLink.get().unwrap_or_default();
-        Slot::PendingLink.set("");
+        let typed = tab().get(Slot::PendingLink).unwrap_or_default();
+        tab().set(Slot::PendingLink, "");
         if !typed.is_empty() && !ctx.props().is_full {
             ctx.link().send_message(Msg::Submit);
         }

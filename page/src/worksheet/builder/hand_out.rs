@@ -1,8 +1,10 @@
 //! The worksheet builder's "Hand it out" panel: "Copy students’ link", "Preview" and "Save your
 //! file". It lists the first few problems that block the link, and warns about a long link, a
-//! question with no right option, and changes made since the link was copied.
+//! question with no right option, and changes made since the link was copied. It also says how long
+//! the draft stays, and which copies grading misses.
 
 use crate::save::save_text;
+use crate::storage_warning::STORAGE_WARNING;
 use crate::worksheet::controls::{file_name, sentence, url};
 use crate::worksheet::copy_link::CopyLink;
 use patternscope::guide::Page;
@@ -26,11 +28,14 @@ pub struct Props {
     pub handed_out: Option<String>,
     /// Called when the lecturer asks for the link, even if problems prevent making one.
     pub notify: Callback<()>,
+    /// Deletes the draft.
+    pub delete: Callback<()>,
 }
 
 /// The panel that hands the worksheet out.
 #[component]
-pub fn HandOut(Props { sheet, problems, is_checked, handed_out, notify }: &Props) -> Html {
+pub fn HandOut(props: &Props) -> Html {
+    let Props { sheet, problems, is_checked, handed_out, notify, delete } = props;
     let saved = use_state(String::new);
     let link = problems.is_empty().then(|| sheet.to_link());
     let save = {
@@ -77,7 +82,19 @@ pub fn HandOut(Props { sheet, problems, is_checked, handed_out, notify }: &Props
                 <a href={format!("#/{}", Page::Mark.name())}>{ Page::Mark.title() }</a>
             </p>
             <p class="status" role="status" data-test="saved">{ &*saved }</p>
-            <p class="hint">{ "The file holds the answers, and grading needs it." }</p>
+            <p class="hint" data-test="storage-warning">
+                { "The file holds the answers, and grading needs it. " }{ STORAGE_WARNING }</p>
+            <p class="hint" data-test="unnoticed-copies">{ "Grading cannot notice a copied option, \
+                a written answer that is short or differs by one word, the same code for a short \
+                challenge, or code with many edits. It ignores comments, and flags only some \
+                copied solutions to exercises without variants." }</p>
+            <details>
+                <summary>{ "On a shared computer" }</summary>
+                <p>{ "Anyone who uses this browser can open the draft, with its answers. Save your \
+                    file, and then delete the draft. This cannot be undone." }</p>
+                <button class="button" data-test="delete-draft"
+                    onclick={delete.reform(|_: MouseEvent| ())}>{ "Delete the draft" }</button>
+            </details>
         </section>
     }
 }

@@ -214,7 +214,7 @@ fn choices(editor: &Editor<'_>, options: &[String], key: Option<usize>) -> Html 
         options.push(String::new());
         let css = format!("{} .option-row:last-of-type .text", card_selector(item));
         // The new option's field exists only after the next render, so focus it later.
-        gloo_timers::callback::Timeout::new(0, move || focus(&css)).forget();
+        gloo_timers::callback::Timeout::new(0, move || _ = focus(&css)).forget();
     });
     html! {
         <fieldset class="stack">

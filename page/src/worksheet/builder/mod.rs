@@ -8,12 +8,13 @@ mod item;
 mod open;
 
 use super::controls::{focus, pluralize, storage_warning, text_area, text_field};
-use super::storage::{self, Slot, Watcher};
-use crate::browser::{set_title, window};
+use crate::browser::{Watcher, set_title, window};
 use crate::context::AppContext;
+use crate::owner::tab;
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::patterns::catalog_with_exercises;
+use patternscope::session::ownership::Slot;
 use patternscope::worksheet::limits::ITEMS_MAX;
 use patternscope::worksheet::{Item, Kind, Problem, Sheet};
 use yew::prelude::*;
@@ -36,6 +37,8 @@ pub enum Msg {
     Undo,
     /// The lecturer is handing the worksheet out, or trying to.
     HandOut,
+    /// Remove the draft and its backup from the browser.
+    Delete,
     /// Another tab has changed the browser's storage, so the draft may have changed.
     Reload,
 }
@@ -63,11 +66,9 @@ impl Component for Builder {
 
     fn create(ctx: &Context<Self>) -> Builder {
         set_title(&format!("{} · patternscope", Page::WORKSHEET.title()));
-        // End any preview of the worksheet. The lecturer opens runs to prepare items, and those
-        // would otherwise show the worksheet bar that students see.
-        storage::deactivate();
+        tab().open_builder();
         Builder {
-            sheet: storage::draft(),
+            sheet: tab().builder_draft(),
             listing: catalog_with_exercises(),
             expanded: None,
             status: String::new(),
@@ -91,15 +92,16 @@ impl Component for Builder {
             Msg::Replace(sheet, status) => self.replace(sheet, status),
             Msg::Undo => self.undo(),
             Msg::HandOut => self.hand_out(),
+            Msg::Delete => self.delete(),
             Msg::Reload => {
-                let saved = storage::draft();
+                let saved = tab().builder_draft();
                 if saved.to_file() != self.sheet.to_file() {
                     (self.sheet, self.expanded) = (saved, None);
                 }
                 return true;
             }
         }
-        Slot::Draft.set(&self.sheet.to_file());
+        tab().set(Slot::Draft, &self.sheet.to_file());
         true
     }
 
@@ -155,8 +157,9 @@ impl Component for Builder {
                     </div>
                     <div class="stack beside-list">
                         <hand_out::HandOut sheet={sheet.clone()} problems={problems.clone()}
-                            is_checked={self.is_checked} handed_out={Slot::HandedOut.get()}
-                            notify={link.callback(|()| Msg::HandOut)} />
+                            is_checked={self.is_checked} handed_out={tab().get(Slot::HandedOut)}
+                            notify={link.callback(|()| Msg::HandOut)}
+                            delete={link.callback(|()| Msg::Delete)} />
                         <open::OpenPanel
                             open={link.callback(|(it, text)| Msg::Replace(it, text))} />
                     </div>
@@ -183,7 +186,7 @@ impl Builder {
                 <h2 id="items" tabindex="-1">
                     { format!("{}, {}", pluralize(count, "item"), pluralize(points, "point")) }</h2>
                 <p class="soft" role="status" data-test="builder-status">{ &self.status }</p>
-                if Slot::PreviousDraft.get().is_some() {
+                if tab().get(Slot::PreviousDraft).is_some() {
                     <button class="button small" data-test="undo"
                         onclick={send.reform(|_: MouseEvent| Msg::Undo)}>
                         { "Restore the previous draft" }</button>
@@ -235,15 +238,15 @@ impl Builder {
             return;
         }
         self.back_up();
-        Slot::HandedOut.set("");
+        tab().set(Slot::HandedOut, "");
         self.is_checked = !sheet.items.is_empty();
         (self.sheet, self.status) = (sheet, status);
     }
 
     fn undo(&mut self) {
-        let previous = Slot::PreviousDraft.get().and_then(|it| Sheet::from_draft(&it).ok());
+        let previous = tab().get(Slot::PreviousDraft).and_then(|it| Sheet::from_draft(&it).ok());
         let Some(previous) = previous else { return };
-        Slot::PreviousDraft.set("");
+        tab().set(Slot::PreviousDraft, "");
         self.back_up();
         self.sheet = previous;
         self.status = "Restored the previous draft.".to_string();
@@ -253,15 +256,23 @@ impl Builder {
     /// Backs up the draft for undo, before a change that discards text. Also closes the open form.
     fn back_up(&mut self) {
         if self.sheet != Sheet::default() {
-            Slot::PreviousDraft.set(&self.sheet.to_file());
+            tab().set(Slot::PreviousDraft, &self.sheet.to_file());
         }
         self.expanded = None;
+    }
+
+    fn delete(&mut self) {
+        tab().set(Slot::PreviousDraft, "");
+        tab().set(Slot::HandedOut, "");
+        (self.sheet, self.expanded, self.is_checked) = (Sheet::default(), None, false);
+        self.status = "Deleted the draft.".to_string();
+        self.focus = Some("#items".to_string());
     }
 
     fn hand_out(&mut self) {
         self.is_checked = true;
         if self.problems().is_empty() {
-            Slot::HandedOut.set(&self.sheet.fingerprint());
+            tab().set(Slot::HandedOut, &self.sheet.fingerprint());
         }
     }
 }

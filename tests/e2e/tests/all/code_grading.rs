@@ -18,7 +18,7 @@ fn copy_link(page: &Page) -> String {
 /// Passes the challenge of the worksheet at `sheet`, and returns the hand-in.
 fn solve(sheet: &str) -> String {
     let page = Page::open(&sheet[sheet.find('#').expect("a fragment")..]);
-    page.type_keys("[data-test=student-id]", "ada");
+    page.type_keys("[data-test=student-id]", "ada\n");
     page.click("[data-item='1'] a[href*=write]");
     let editor = "document.querySelector('[data-test=editor]')?.shadowRoot";
     let content = format!("{editor}?.querySelector('.cm-content')");

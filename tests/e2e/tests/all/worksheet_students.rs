@@ -2,7 +2,7 @@
 
 use crate::challenges::{wait_code, write};
 use crate::worksheets::{
-    CUSTOM_EXERCISE, by_test_id, choose_file, copy_link, go, item, open_builder,
+    CUSTOM_EXERCISE, by_test_id, choose_file, copy_link, go, item, open_builder, save_run,
 };
 use e2e::{Key, Page};
 use serde_json::json;
@@ -34,11 +34,25 @@ fn click(page: &Page, name: &str) {
     page.click(&by_test_id(name));
 }
 
-fn enter_id(page: &Page, id: &str) {
+/// Replaces the text in the ID's field, and submits it.
+fn submit_id(page: &Page, id: &str) {
     click(page, "student-id");
     page.press_with(Key::Control, 'a');
     id.chars().for_each(|key| page.press(key));
-    page.press(Key::Tab);
+    page.press(Key::Enter);
+    page.wait_for(&by_test_id("own-id"));
+}
+
+fn switch_to(page: &Page, id: &str) {
+    click(page, "sign-out");
+    submit_id(page, id);
+}
+
+/// Loads `link` without the tab's storage, as a new tab does.
+fn open_in_new_tab(page: &Page, link: &str) {
+    page.visit("#/glossary");
+    page.exec("sessionStorage.clear()");
+    page.visit(&format!("#/{link}"));
 }
 
 /// Opens the challenge from the worksheet, and waits for the first line of `code`.
@@ -64,45 +78,46 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
     write(&page, "// Practice");
     go(&page, &link);
     page.wait_for(&by_test_id("assessed"));
-    enter_id(&page, "adda");
+    submit_id(&page, "adda");
     open_challenge(&page, STARTER);
     assert_eq!(page.count("[data-test=hint], [data-test=rung]"), 0);
     assert_eq!(page.count(&by_test_id("attempted")), 0, "the starter is no attempt");
     write(&page, "// By Ada");
     click(&page, "run");
-    page.wait_until("the code in the address", "location.hash.includes('code=')");
-    let code = page.exec("return location.hash.match(/code=([^&]+)/)[1]");
+    page.wait_until("the run", "location.hash.includes('live=')");
     write(&page, "// Ada ran this last");
     click(&page, "run");
     write(&page, "// By Ada");
     page.wait_for(&by_test_id("attempted"));
+    assert!(!page.link().contains("code="), "the worksheet is assessed");
+    click(&page, "share");
+    let shared = page.prop(&by_test_id("shared-link"), "value").expect("a link");
+    let code = shared.split(['?', '&']).find_map(|it| it.strip_prefix("code=")).expect("code");
+    page.press(Key::Escape);
     click(&page, "next-item");
     page.wait_text(&by_test_id("task"), "Read stale data");
-    go(&page, &format!("{CUSTOM_EXERCISE}&do=40ms.read.B"));
+    save_run(&page, "40ms.read.B");
     page.wait_for(&by_test_id("recorded"));
     assert_eq!(page.count("[data-test=explanation], [data-test=panel-measure]"), 0);
     click(&page, "next-exercise");
     page.type_keys(&item(3, "textarea"), "Ada knows");
-    enter_id(&page, "ada");
-    click(&page, "keep-work");
-    page.wait_text(&by_test_id("tally"), "2 of 4");
-    // The original is still there.
-    enter_id(&page, "adda");
+    click(&page, "correct-id");
+    submit_id(&page, "ada");
     page.wait_text(&by_test_id("tally"), "2 of 4");
     let hand_in = copy_link(&page);
-    assert!(hand_in.contains(code.as_str().expect("code")), "the draft is not in {hand_in}");
-    click(&page, "clear");
-    enter_id(&page, "ada");
+    assert!(hand_in.contains("id=ada&") && hand_in.contains(code), "{hand_in}");
     page.type_keys(&by_test_id("student-name"), "Ada");
-    enter_id(&page, "adam");
-    page.wait_for(&by_test_id("keep-work"));
-    page.type_keys(&by_test_id("student-name"), "Adam");
-    page.wait_gone(&by_test_id("keep-work"));
-    enter_id(&page, "ada");
-
-    enter_id(&page, "ben");
+    switch_to(&page, "adam");
     page.wait_text(&by_test_id("tally"), "0 of 4");
-    assert_eq!(page.count(&by_test_id("keep-work")), 0);
+    page.type_keys(&by_test_id("student-name"), "Ada");
+    page.wait_for(&by_test_id("adopt"));
+    page.type_keys(&by_test_id("student-name"), "m");
+    page.wait_gone(&by_test_id("adopt"));
+    delete_answers(&page);
+
+    submit_id(&page, "ben");
+    page.wait_text(&by_test_id("tally"), "0 of 4");
+    assert_eq!(page.count(&by_test_id("adopt")), 0);
     page.back();
     page.wait_until("the worksheet", "location.hash.startsWith('#/worksheet')");
     page.click(&item(4, &by_test_id("open-item")));
@@ -113,7 +128,7 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
     write(&page, "// By Ben");
     click(&page, "to-worksheet");
 
-    enter_id(&page, "ADA");
+    switch_to(&page, "ADA");
     page.wait_text(&by_test_id("tally"), "2 of 4");
     open_challenge(&page, "// By Ada");
     click(&page, "to-worksheet");
@@ -121,7 +136,7 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
     page.back();
     page.wait_until("the worksheet", "location.hash.startsWith('#/worksheet')");
     page.reload();
-    enter_id(&page, "ben");
+    submit_id(&page, "ben");
     open_challenge(&page, "// By Ben");
     let stored = stored(&page);
     for trace in ["Ada", "ADA", "read.B"] {
@@ -130,6 +145,9 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
     click(&page, "leave-worksheet");
     wait_code(&page, "// Practice");
     page.wait_for(&by_test_id("hint"));
+    page.wait_text(&by_test_id("practice"), "will not be handed in");
+    click(&page, "to-worksheet");
+    open_challenge(&page, "// By Ben");
     page.assert_no_console_errors();
 }
 
@@ -153,12 +171,68 @@ fn answers_and_drafts_of_earlier_versions_open_and_are_deleted_together() {
         json!(drafts.to_string())
     ));
     go(&page, CHALLENGE);
+    page.wait_for(&by_test_id("practice"));
+    click(&page, "to-worksheet");
+    submit_id(&page, "ada");
+    open_challenge(&page, OLD_CODE);
     page.wait_for(&by_test_id("attempted"));
-    wait_code(&page, OLD_CODE.lines().next().unwrap_or_default());
     click(&page, "to-worksheet");
     assert_eq!(page.prop(&item(3, "textarea"), "value").as_deref(), Some("Because"));
     delete_answers(&page);
     let (stored, old_line) = (stored(&page), OLD_CODE.lines().next().unwrap_or_default());
     assert!(stored.contains("// Practice") && !stored.contains(old_line), "{stored}");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_new_tab_asks_who_is_there_and_delete_is_in_view_after_handing_in() {
+    let (page, link) = hand_out();
+    page.set_viewport(1366, 650);
+    go(&page, &link);
+    submit_id(&page, "s1002");
+    page.type_keys(&item(3, "textarea"), "Mine");
+    open_in_new_tab(&page, &link);
+    page.wait_for(&by_test_id("student-id"));
+    assert!(!page.text(&by_test_id("worksheet")).contains("s1002"));
+    assert_eq!(page.prop(&item(3, "textarea"), "value").as_deref(), Some(""));
+    submit_id(&page, "s1002");
+    page.reload();
+    page.wait_text(&by_test_id("tally"), "1 of 4");
+    open_challenge(&page, STARTER);
+    click(&page, "leave-worksheet");
+    page.wait_for(&by_test_id("practice"));
+    write(&page, "// Practice");
+    click(&page, "run");
+    page.wait_until("the run", "location.hash.includes('live=')");
+    click(&page, "to-worksheet");
+    copy_link(&page);
+    let bottom = "document.querySelector('[data-test=clear]').getBoundingClientRect().bottom";
+    page.wait_until("Delete in view", &format!("{bottom} <= innerHeight"));
+    page.wait_for("[data-test=clear-practice]:checked");
+    click(&page, "clear");
+    page.back();
+    page.wait_until("the worksheet", "location.hash.startsWith('#/worksheet')");
+    assert!(!stored(&page).contains("Practice"));
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_link_saves_no_code_and_a_cleared_storage_loses_none() {
+    let (page, link) = hand_out();
+    go(&page, &link);
+    submit_id(&page, "sean");
+    go(&page, &OLD_RUN.lines().next().expect("a link")["#/".len()..]);
+    page.wait_for(&by_test_id("foreign"));
+    click(&page, "to-worksheet");
+    assert!(!copy_link(&page).contains("code"));
+    open_challenge(&page, STARTER);
+    page.exec("localStorage.clear(); sessionStorage.clear()");
+    write(&page, "// After clearing");
+    page.wait_for(&by_test_id("attempted"));
+    page.reload();
+    wait_code(&page, "// After clearing");
+    page.exec("localStorage.clear()");
+    page.reload();
+    page.wait_text(&by_test_id("practice"), "link again");
     page.assert_no_console_errors();
 }

@@ -94,7 +94,7 @@ fn build() -> (String, String) {
 fn start(link: &str, id: &str, name: &str) -> Page {
     let page = Page::open(link);
     page.wait_text("h1", "Week <i>3</i>");
-    page.type_keys(&by_test_id("student-id"), id);
+    page.type_keys(&by_test_id("student-id"), &format!("{id}\n"));
     page.type_keys(&by_test_id("student-name"), name);
     page
 }
@@ -119,6 +119,12 @@ pub fn go(page: &Page, link: &str) {
     page.exec(&format!("location.hash = {}", json!(format!("#/{link}"))));
 }
 
+/// Opens the custom exercise with `acts` by its address, and saves that run as the answer.
+pub fn save_run(page: &Page, acts: &str) {
+    go(page, &format!("{CUSTOM_EXERCISE}&do={acts}"));
+    page.click(&by_test_id("save-run"));
+}
+
 /// Completes every item using the worksheet bar, and returns the contents of the hand-in file.
 fn solve_honestly(link: &str) -> String {
     let page = start(link, "S1001", "Ada");
@@ -134,9 +140,9 @@ fn solve_honestly(link: &str) -> String {
     page.reload();
     page.wait_text(&by_test_id("item-state"), "3 of 5");
     assert_eq!(page.count(&by_test_id("recorded")), 0);
-    go(&page, &format!("{CUSTOM_EXERCISE}&do=40ms.read.A"));
+    save_run(&page, "40ms.read.A");
     page.wait_for(&by_test_id("attempted"));
-    go(&page, &format!("{CUSTOM_EXERCISE}&do=40ms.read.B"));
+    save_run(&page, "40ms.read.B");
     page.wait_for(&by_test_id("recorded"));
     page.click(&by_test_id("next-item"));
     page.wait_until("the next item in focus", "document.activeElement.dataset.item === '4'");
@@ -164,7 +170,7 @@ fn forge_the_goal(link: &str) -> String {
     page.wait_text(&by_test_id("item-state"), "3 of 5");
     go(&page, &forged);
     page.wait_for(&by_test_id("solved"));
-    page.wait_text(&by_test_id("item-state"), "nothing is saved");
+    page.wait_text(&by_test_id("item-state"), "will not be handed in");
     page.click(&by_test_id("to-worksheet"));
     page.click_text("Two");
     page.wait_text(&by_test_id("tally"), "2 of 5");
@@ -240,6 +246,11 @@ fn the_builder_loses_nothing_to_bad_input_or_a_replaced_draft() {
     page.wait_gone("[data-item]");
     page.click(&by_test_id("undo"));
     page.wait_text("[data-item]", "Why?");
+    page.wait_text(&by_test_id("storage-warning"), "7 days");
+    page.click_text("On a shared computer");
+    page.click(&by_test_id("delete-draft"));
+    page.wait_gone("[data-item]");
+    assert_eq!(page.exec("return JSON.stringify(localStorage).includes('question')"), false);
     page.assert_no_console_errors();
 }
 
@@ -287,7 +298,7 @@ fn a_field_keeps_the_focus_while_its_errors_come_and_go() {
     // After its first keystroke, this option duplicates the first option.
     type_key_by_key(&page, ".option-row:nth-of-type(2) .text", "two");
     page.click(&by_test_id("preview"));
-    page.click(&by_test_id("copy-link"));
+    page.click(&by_test_id("enter-id"));
     page.wait_text(&by_test_id("id-error"), "empty");
     type_key_by_key(&page, &by_test_id("student-id"), "s12");
     page.assert_no_console_errors();
@@ -309,6 +320,8 @@ fn the_lecturer_labels_the_id_and_is_warned_of_a_question_without_a_right_option
     page.visit(&link);
     page.wait_text(".identity", "University email");
     page.wait_text(&by_test_id("need-id"), "University email");
+    page.type_keys(&by_test_id("student-id"), "ada@example.edu\n");
+    page.wait_for(&by_test_id("own-id"));
     page.click_text("Two");
     page.wait_text(&item(1, &by_test_id("state")), "Answered");
     assert_eq!(page.count(".is-done"), 0);
@@ -350,7 +363,7 @@ fn an_exercise_shows_its_task_on_a_phone_and_start_again_on_a_laptop() {
     let file = "worksheet 1\ntitle A\nexercise quorum?exercise=stale-read.assigned\ntitle B";
     choose_file(&page, "sheet-file", file);
     page.click(&by_test_id("preview"));
-    page.type_keys(&by_test_id("student-id"), "s1");
+    page.type_keys(&by_test_id("student-id"), "s1\n");
     page.click(&by_test_id("open-item"));
     page.wait_for(&by_test_id("worksheet-bar"));
     assert_visible(&page, "task");
@@ -379,7 +392,7 @@ fn every_view_passes_axe_and_fits_a_desktop_and_a_phone() {
         page.click(&by_test_id("preview"));
         page.click(&by_test_id("need-id"));
         check(&by_test_id("worksheet"));
-        page.type_keys(&by_test_id("student-id"), "s1");
+        page.type_keys(&by_test_id("student-id"), "s1\n");
         let hand_in = copy_link(&page);
         page.click("[aria-label='Go to item 4']");
         page.wait_until("the item in focus", "document.activeElement.dataset.item === '4'");

@@ -1,0 +1,139 @@
+//! Decides whether the editor shows the learner's draft or the code of a link, and saves drafts
+//! with their owner's progress. Code that came with a link is saved only once the learner chooses
+//! **Edit a copy**.
+
+use super::{Slot, Tab};
+use crate::link::Link;
+use crate::progress::Attempt;
+use challenges::{Challenge, challenge_of, source_of, texts, with_code};
+use course::challenge::hand_in;
+use course::worksheet::Answer;
+use std::rc::Rc;
+
+/// A change to the learner's work.
+pub enum Change {
+    /// The learner typed, which gave this text.
+    Edit(String),
+    /// This text takes the draft's place, and the draft becomes an earlier version.
+    Replace(Rc<str>),
+    /// The draft is about to run.
+    Run,
+    /// The draft passed the test.
+    Pass,
+}
+
+/// The learner's work on a challenge, as it was read from storage.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Draft {
+    challenge: Challenge,
+    pub attempt: Rc<Option<Attempt>>,
+    /// Whether the draft would be lost with this tab.
+    pub is_at_risk: bool,
+}
+
+/// Whether `source` does not fit into a link.
+pub fn is_too_long(source: &str) -> bool {
+    source.len() > script::limits::SOURCE_BYTES
+}
+
+fn starter(challenge: Challenge) -> &'static str {
+    texts::task(challenge.name()).map_or("", |task| task.starter)
+}
+
+impl Draft {
+    /// Whether `running`, the code of the link, is another person's. It then hides the draft.
+    pub fn is_foreign(&self, running: &str) -> bool {
+        let is_own = (*self.attempt).as_ref().is_some_and(|it| it.owns(running));
+        !(is_own || running.is_empty() || running == starter(self.challenge))
+    }
+
+    /// Returns the code to show beside a run of the code `running`.
+    pub fn text<'a>(&'a self, running: &'a str) -> &'a str {
+        let own = (*self.attempt).as_ref().filter(|_| !self.is_foreign(running));
+        own.map_or(running, |own| &own.draft)
+    }
+}
+
+impl Tab {
+    /// Returns the work on `challenge` of the owner on the screen.
+    pub fn draft(&self, challenge: Challenge) -> Draft {
+        let suffix = self.suffix();
+        let is_at_risk = self.get(Slot::UnsavedCode(challenge.name(), &suffix)).is_some();
+        Draft { challenge, attempt: Rc::new(self.attempt(challenge, &suffix)), is_at_risk }
+    }
+
+    fn attempt(&self, challenge: Challenge, suffix: &str) -> Option<Attempt> {
+        let unsaved = self.get(Slot::UnsavedCode(challenge.name(), suffix));
+        let unsaved = unsaved.and_then(|text| serde_json::from_str(&text).ok());
+        unsaved.or_else(|| self.progress_of(suffix).attempt(challenge.name()).cloned())
+    }
+
+    /// Gives the challenge that is being opened its owner's draft or the starter, if it has no code.
+    pub fn with_draft(&self, link: Link) -> Link {
+        if source_of(&link).is_some() {
+            return link;
+        }
+        let challenge = challenge_of(&link);
+        let attempt = self.attempt(challenge, &self.next_suffix());
+        let attempt = attempt.filter(|attempt| !is_too_long(&attempt.draft));
+        with_code(link, attempt.as_ref().map_or(starter(challenge), |it| &it.draft))
+    }
+
+    /// Saves a change to `draft`, which the editor shows beside a run of the code `running`.
+    pub fn change_draft(&self, draft: &Draft, running: &str, change: Change) {
+        let is_foreign = draft.is_foreign(running);
+        if is_foreign && !matches!(change, Change::Replace(_)) || self.is_gone() {
+            return;
+        }
+        self.student_sheet().iter().for_each(|sheet| self.restore(sheet));
+        let known = (*draft.attempt).clone();
+        let mut attempt = known.unwrap_or_else(|| Attempt::new(draft.challenge.name(), running));
+        let base = attempt.draft.clone();
+        if !is_foreign {
+            attempt.record_run(running);
+        }
+        match change {
+            Change::Edit(text) => attempt.draft = text,
+            Change::Replace(text) => attempt.replace(&text),
+            Change::Run => attempt.record_run(&base),
+            Change::Pass => attempt.record_pass(),
+        }
+        self.save(&attempt, &base);
+    }
+
+    /// Saves `attempt`, which was made from the draft `base`. If the browser's storage is full or
+    /// blocked, it stays in the tab.
+    fn save(&self, attempt: &Attempt, base: &str) {
+        self.change_progress(|progress| progress.save_attempt(attempt.clone(), base));
+        let is_current = |saved: &Attempt| {
+            let has_pass =
+                saved.passed && (attempt.passing.is_none() || saved.passing == attempt.passing);
+            saved.draft == attempt.draft && (has_pass || !attempt.passed)
+        };
+        let unsaved = if self.progress().attempt(&attempt.challenge).is_some_and(is_current) {
+            String::new()
+        } else {
+            serde_json::to_string(attempt).unwrap_or_default()
+        };
+        self.set(Slot::UnsavedCode(&attempt.challenge, &self.suffix()), &unsaved);
+    }
+
+    /// Returns the draft for the challenge in `link` as an answer to a worksheet, if there is a
+    /// draft. The answer is blank if the draft is empty, too long or the starter.
+    pub fn drafted_answer(&self, link: &Link) -> Option<Answer> {
+        let challenge = challenge_of(link);
+        let code = self.attempt(challenge, &self.suffix())?.draft;
+        if ["", starter(challenge).trim()].contains(&code.trim()) || is_too_long(&code) {
+            return Some(Answer::Blank);
+        }
+        hand_in(&with_code(link.clone(), &code)).map(Answer::attempt)
+    }
+
+    /// Returns the code in `link`, which has passed its test, as an answer to a worksheet. Returns
+    /// `None` for another person's code.
+    pub fn passed_answer(&self, link: &Link) -> Option<Answer> {
+        let code = source_of(link)?.ok()?;
+        self.attempt(challenge_of(link), &self.suffix()).filter(|it| it.owns(&code))?;
+        Some(Answer::Solution(Box::new(hand_in(link)?)))
+    }
+}

@@ -1,0 +1,49 @@
+//! Decides whose work a browser tab shows and saves: the browser's practice, or one student's work
+//! on one worksheet. The page only supplies the [`Storage`] and follows the decisions.
+//!
+//! `students.rs` asks who is there, `history.rs` gives each entry of the browser's history its
+//! owner, and `drafts.rs` and `answers.rs` save that owner's work.
+
+mod answers;
+mod drafts;
+mod history;
+mod storage;
+mod students;
+#[cfg(test)]
+mod tests;
+
+pub use answers::{Recorded, lab_link};
+pub use drafts::{Change, Draft, is_too_long};
+pub use storage::{Area, Slot, Storage};
+pub use students::PracticeCode;
+
+use history::Visit;
+use std::cell::{Cell, RefCell};
+use students::Backup;
+
+/// One page load in one browser tab.
+pub struct Tab {
+    storage: Box<dyn Storage>,
+    /// The values that the browser has refused to store, by key.
+    unsaved: RefCell<Vec<(String, String)>>,
+    /// The entry on the screen.
+    shown: RefCell<Visit>,
+    /// The current entry, which may still be loading.
+    next: RefCell<Visit>,
+    /// Whether the learner has changed the run since it came with an address.
+    is_own_run: Cell<bool>,
+    backup: RefCell<Backup>,
+}
+
+impl Tab {
+    pub fn new(storage: Box<dyn Storage>) -> Tab {
+        Tab {
+            storage,
+            unsaved: RefCell::default(),
+            shown: RefCell::default(),
+            next: RefCell::default(),
+            is_own_run: Cell::default(),
+            backup: RefCell::default(),
+        }
+    }
+}

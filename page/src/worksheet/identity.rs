@@ -1,0 +1,176 @@
+//! The card "About you" of a student's worksheet. It asks for the ID before the worksheet shows or
+//! takes any answers, and then offers the name, a correction of the ID and a change of student.
+
+use super::controls::{focus, sentence, text_field};
+use crate::owner::tab;
+use patternscope::worksheet::{Item, Sheet, Submission};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The selector of the field for the student ID.
+pub const ID_FIELD: &str = "[data-test=student-id]";
+const NAME_FIELD: &str = "[data-test=student-name]";
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub sheet: Rc<Sheet>,
+    /// The work of this tab's student, once there is one.
+    pub work: Option<Submission>,
+    pub set_name: Callback<String>,
+    /// Called when the saved work has changed.
+    pub reload: Callback<()>,
+}
+
+pub enum Msg {
+    Type(String),
+    Submit,
+    Correct,
+    Cancel,
+    SignOut,
+    Adopt,
+}
+
+#[derive(Default)]
+pub struct Identity {
+    typed: String,
+    is_correcting: bool,
+    error: Option<String>,
+    /// The selector of the element to focus once it is there.
+    focus: Option<&'static str>,
+}
+
+impl Component for Identity {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(_: &Context<Self>) -> Identity {
+        Identity::default()
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let Props { sheet, work, reload, .. } = ctx.props();
+        let result = match msg {
+            Msg::Type(text) => {
+                (self.typed, self.error) = (text, None);
+                return true;
+            }
+            Msg::Correct => {
+                self.typed = work.as_ref().map_or_else(String::new, |it| it.student.clone());
+                (self.is_correcting, self.focus) = (true, Some(ID_FIELD));
+                return true;
+            }
+            Msg::Submit if self.is_correcting => tab().correct_id(sheet, &self.typed),
+            Msg::Submit => tab().sign_in(sheet, &self.typed),
+            Msg::Cancel => Ok(()),
+            Msg::SignOut => tab().sign_out(sheet),
+            Msg::Adopt => {
+                tab().adopt_stray_work(sheet);
+                Ok(())
+            }
+        };
+        self.error = result.err();
+        if self.error.is_none() {
+            let field = if tab().submission(sheet).is_some() { NAME_FIELD } else { ID_FIELD };
+            *self = Identity { focus: Some(field), ..Identity::default() };
+            reload.emit(());
+        }
+        true
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+        if old.work.is_some() && ctx.props().work.is_none() {
+            *self = Identity { focus: Some(ID_FIELD), ..Identity::default() };
+        }
+        true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        self.focus.take_if(|css| focus(css));
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let Props { sheet, work, .. } = ctx.props();
+        let label = if sheet.id_label.is_empty() { "Student ID" } else { &sheet.id_label };
+        let hint = match work {
+            None => "Enter your ID to start, or to continue your work in this browser.",
+            Some(_) if self.is_correcting => "Your answers and code move to the corrected ID.",
+            Some(_) => {
+                "Your work stays in this browser after you hand it in, until you delete it. Anyone \
+                 who enters your ID here can open it."
+            }
+        };
+        html! {
+            <section class="card" aria-label="About you">
+                if work.is_none() { <h2>{ "Who is working?" }</h2> }
+                { match work.as_ref().filter(|_| !self.is_correcting) {
+                    Some(work) => student(ctx, label, work),
+                    None => self.id_form(ctx, label),
+                } }
+                <p class="status error" role="alert" data-test="id-error">
+                    { self.error.as_deref().map(sentence) }</p>
+                <div class="status" role="status">{ stray_work(ctx) }</div>
+                <p class="hint">{ hint }
+                    if sheet.items.iter().any(Item::is_per_student) {
+                        { " Your exercises depend on your ID, so check it before you start." }
+                    }
+                </p>
+            </section>
+        }
+    }
+}
+
+fn on_click(ctx: &Context<Identity>, msg: fn() -> Msg) -> Callback<MouseEvent> {
+    ctx.link().callback(move |_| msg())
+}
+
+impl Identity {
+    fn id_form(&self, ctx: &Context<Self>, label: &str) -> Html {
+        let onsubmit = ctx.link().callback(|event: SubmitEvent| {
+            event.prevent_default();
+            Msg::Submit
+        });
+        html! {
+            <form class="identity" {onsubmit}>
+                { text_field(label, "student-id", &self.typed, &ctx.link().callback(Msg::Type)) }
+                <p class="actions">
+                    <button class="button primary" data-test="enter-id">
+                        { if self.is_correcting { "Correct my ID" } else { "Continue" } }</button>
+                    if self.is_correcting {
+                        <button class="button" type="button" onclick={on_click(ctx, || Msg::Cancel)}>
+                            { "Cancel" }</button>
+                    }
+                </p>
+            </form>
+        }
+    }
+}
+
+fn student(ctx: &Context<Identity>, label: &str, work: &Submission) -> Html {
+    html! {
+        <>
+            <div class="identity">
+                <p class="labeled">{ label }<bdi data-test="own-id">{ &work.student }</bdi></p>
+                { text_field("Name", "student-name", &work.name, &ctx.props().set_name) }
+            </div>
+            <p class="actions">
+                <button class="button" data-test="sign-out" onclick={on_click(ctx, || Msg::SignOut)}>
+                    { "Switch to another student" }</button>
+                <button class="button" data-test="correct-id"
+                    onclick={on_click(ctx, || Msg::Correct)}>{ "I mistyped my ID" }</button>
+            </p>
+        </>
+    }
+}
+
+fn stray_work(ctx: &Context<Identity>) -> Html {
+    html! {
+        if tab().has_stray_work(&ctx.props().sheet) {
+            <p class="notice info" data-test="stray-work">
+                <span>{ "This browser has other answers to this worksheet, saved under your name \
+                    or without an ID." }</span>
+                <button class="button small" data-test="adopt" onclick={on_click(ctx, || Msg::Adopt)}>
+                    { "They are mine: add them" }</button>
+            </p>
+        }
+    }
+}

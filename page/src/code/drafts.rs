@@ -1,5 +1,5 @@
-//! Keeps the editor in step with the saved draft, which `session::ownership` reads and changes. Tabs
-//! that show the same challenge follow each other's edits.
+//! Keeps the editor in step with the saved draft, which `session::ownership` reads and changes.
+//! Tabs that show the same challenge follow each other's edits.
 
 use super::ON_EDIT;
 use crate::browser::window;

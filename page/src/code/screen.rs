@@ -153,7 +153,7 @@ impl Controls {
             _ if !view.can_run() => {}
             Command::Test => {
                 let is_stale = view.is_edited() || view.failure.is_some() || is_case(&session.link);
-                // Outside a worksheet, the address is the hand-in, so it has to hold the tested code.
+                // The address is the learner's hand-in, so it has to hold the tested code.
                 if is_stale || source_of(&Link::parse(&hash())).is_none() {
                     start(opening_link(view.challenge, text));
                 }

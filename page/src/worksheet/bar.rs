@@ -144,6 +144,9 @@ impl Component for Bar {
         }
         let at = self.shown.or(self.opened);
         let go = |item: Option<usize>| ctx.link().callback(move |_: MouseEvent| Msg::Go(item));
+        // The second half of a double click would hide the notice that the first one brought.
+        let on_close =
+            ctx.link().batch_callback(|it: MouseEvent| (it.detail() <= 1).then_some(Msg::Close));
         let place = if self.shown.is_some() { "on-item" } else { "practice" };
         let close =
             if tab().student_sheet().is_some() { "Leave the worksheet" } else { "Close this bar" };
@@ -165,7 +168,7 @@ impl Component for Bar {
                 { at.and_then(|at| self.onward(at + 1, go(Some(at + 1)))) }
                 <button class="button square bare" aria-label={close} title={close}
                     data-test="leave-worksheet"
-                    onclick={ctx.link().callback(|_: MouseEvent| Msg::Close)}>{ icon("cross") }
+                    onclick={on_close}>{ icon("cross") }
                 </button>
             </nav>
         }

@@ -67,7 +67,8 @@ pub fn HandIn(Props { sheet, submission, practiced, clear }: &Props) -> Html {
                 <p class="notice warn" data-test="problem">
                     { sentence(&format!("you cannot hand in yet: {problem}")) }</p>
             }) }</>
-            <CopyLink label="Copy hand-in" url={link} onclick={follow_up} onshown={|()| reveal_delete()}
+            <CopyLink label="Copy hand-in" url={link} onclick={follow_up}
+                onshown={|()| reveal_delete()}
                 copied="Copied. Send this link to your lecturer, because nothing is sent for you.">
                 <button class="button" data-test="save-hand-in" onclick={save}>
                     { "Save as a file" }</button>

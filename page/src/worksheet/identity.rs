@@ -7,8 +7,9 @@ use patternscope::worksheet::{Item, Sheet, Submission};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The selector of the field for the student ID.
-pub const ID_FIELD: &str = "[data-test=student-id]";
+/// The `id` of the form for the student ID, which the items' buttons also submit.
+pub const ID_FORM: &str = "id-form";
+const ID_FIELD: &str = "[data-test=student-id]";
 const NAME_FIELD: &str = "[data-test=student-name]";
 
 #[derive(Properties, PartialEq)]
@@ -69,7 +70,9 @@ impl Component for Identity {
             }
         };
         self.error = result.err();
-        if self.error.is_none() {
+        if self.error.is_some() {
+            focus(ID_FIELD);
+        } else {
             let field = if tab().submission(sheet).is_some() { NAME_FIELD } else { ID_FIELD };
             *self = Identity { focus: Some(field), ..Identity::default() };
             reload.emit(());
@@ -130,13 +133,14 @@ impl Identity {
             Msg::Submit
         });
         html! {
-            <form class="identity" {onsubmit}>
+            <form id={ID_FORM} class="identity" {onsubmit}>
                 { text_field(label, "student-id", &self.typed, &ctx.link().callback(Msg::Type)) }
                 <p class="actions">
                     <button class="button primary" data-test="enter-id">
                         { if self.is_correcting { "Correct my ID" } else { "Continue" } }</button>
                     if self.is_correcting {
-                        <button class="button" type="button" onclick={on_click(ctx, || Msg::Cancel)}>
+                        <button class="button" type="button"
+                            onclick={on_click(ctx, || Msg::Cancel)}>
                             { "Cancel" }</button>
                     }
                 </p>
@@ -153,7 +157,8 @@ fn student(ctx: &Context<Identity>, label: &str, work: &Submission) -> Html {
                 { text_field("Name", "student-name", &work.name, &ctx.props().set_name) }
             </div>
             <p class="actions">
-                <button class="button" data-test="sign-out" onclick={on_click(ctx, || Msg::SignOut)}>
+                <button class="button" data-test="sign-out"
+                    onclick={on_click(ctx, || Msg::SignOut)}>
                     { "Switch to another student" }</button>
                 <button class="button" data-test="correct-id"
                     onclick={on_click(ctx, || Msg::Correct)}>{ "I mistyped my ID" }</button>
@@ -168,7 +173,8 @@ fn stray_work(ctx: &Context<Identity>) -> Html {
             <p class="notice info" data-test="stray-work">
                 <span>{ "This browser has other answers to this worksheet, saved under your name \
                     or without an ID." }</span>
-                <button class="button small" data-test="adopt" onclick={on_click(ctx, || Msg::Adopt)}>
+                <button class="button small" data-test="adopt"
+                    onclick={on_click(ctx, || Msg::Adopt)}>
                     { "They are mine: add them" }</button>
             </p>
         }

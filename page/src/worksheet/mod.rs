@@ -62,7 +62,8 @@ fn render_view(context: &AppContext, view: &View) -> Html {
         View::Page(link) => html! { <Route context={context.clone()} link={link.clone()} /> },
         // A key takes effect only in a list.
         View::Bar(session, sheet) => html! {
-            <><bar::Bar key={sheet.as_str()} context={context.clone()} session={session.clone()} /></>
+            <><bar::Bar key={sheet.as_str()} context={context.clone()}
+                session={session.clone()} /></>
         },
     }
 }

@@ -6,7 +6,7 @@
 
 use super::controls::{focus, on_text_area, pluralize, sentence, storage_warning, user_text};
 use super::hand_in::HandIn;
-use super::identity::{ID_FIELD, Identity};
+use super::identity::{ID_FORM, Identity};
 use crate::app::forget_work;
 use crate::browser::{Watcher, href, set_title, window};
 use crate::owner::tab;
@@ -187,8 +187,7 @@ impl Student {
                     }
                     if self.work.is_none() {
                         <p class="actions">
-                            <button class="button" data-test="need-id"
-                                onclick={|_: MouseEvent| _ = focus(ID_FIELD)}>
+                            <button class="button" form={ID_FORM} data-test="need-id">
                                 { format!("Fill in {} first", sheet.id_label_in_messages()) }
                             </button>
                         </p>

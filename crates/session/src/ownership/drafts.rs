@@ -68,7 +68,7 @@ impl Tab {
         unsaved.or_else(|| self.progress_of(suffix).attempt(challenge.name()).cloned())
     }
 
-    /// Gives the challenge that is being opened its owner's draft or the starter, if it has no code.
+    /// Gives the link that is being opened its owner's draft or the starter, if it has no code.
     pub fn with_draft(&self, link: Link) -> Link {
         if source_of(&link).is_some() {
             return link;

@@ -148,6 +148,7 @@ impl Tab {
     pub fn arrive(&self) {
         self.shown.replace(self.next.borrow().clone());
         self.is_own_run.set(false);
+        self.drop_cleared_backup();
         self.student_sheet().iter().for_each(|sheet| self.back_up(sheet));
     }
 

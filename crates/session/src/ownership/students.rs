@@ -83,6 +83,13 @@ impl Tab {
         }
     }
 
+    /// Drops the backup if the storage was cleared. The student has moved on without typing.
+    pub(super) fn drop_cleared_backup(&self) {
+        if self.get(Slot::Token(&self.backup.borrow().sheet)).is_none() {
+            self.backup.take();
+        }
+    }
+
     /// Returns the work of this tab's student, or `None` if the tab has to ask who is there.
     pub fn submission(&self, sheet: &Sheet) -> Option<Submission> {
         self.is_signed_in(&sheet.fingerprint()).then(|| self.current_answers(sheet))
@@ -192,6 +199,7 @@ impl Tab {
 
     /// Puts the work of this tab's student aside, so that every tab asks who is there.
     pub fn sign_out(&self, sheet: &Sheet) -> Result<(), String> {
+        self.drop_cleared_backup();
         if self.is_signed_in(&sheet.fingerprint()) {
             self.put_aside(&self.current(sheet))?;
             self.make_current(sheet, &self.new_student(sheet, ""));
@@ -264,8 +272,8 @@ impl Tab {
 
     /// Deletes the ID, the name, the answers and all other work on `sheet` of this tab's student.
     pub fn delete(&self, sheet: &Sheet, practice: PracticeCode) {
+        self.drop_cleared_backup();
         if !self.is_signed_in(&sheet.fingerprint()) {
-            self.backup.take();
             return;
         }
         let Student { token, work } = self.current(sheet);

@@ -1,7 +1,7 @@
 //! The worksheet builder's "Hand it out" panel: "Copy students’ link", "Preview" and "Save your
 //! file". It lists the first few problems that block the link, and warns about a long link, a
 //! question with no right option, and changes made since the link was copied. It also says how long
-//! the draft stays, and which copies grading misses.
+//! the draft stays.
 
 use crate::save::save_text;
 use crate::storage_warning::STORAGE_WARNING;
@@ -84,10 +84,6 @@ pub fn HandOut(props: &Props) -> Html {
             <p class="status" role="status" data-test="saved">{ &*saved }</p>
             <p class="hint" data-test="storage-warning">
                 { "The file holds the answers, and grading needs it. " }{ STORAGE_WARNING }</p>
-            <p class="hint" data-test="unnoticed-copies">{ "Grading cannot notice a copied option, \
-                a written answer that is short or differs by one word, the same code for a short \
-                challenge, or code with many edits. It ignores comments, and flags only some \
-                copied solutions to exercises without variants." }</p>
             <details>
                 <summary>{ "On a shared computer" }</summary>
                 <p>{ "Anyone who uses this browser can open the draft, with its answers. Save your \

@@ -142,6 +142,11 @@ impl Component for Builder {
                             </label>
                             <p class="hint">{ "This travels in the students’ link. Students can \
                                 still find the hints outside the worksheet." }</p>
+                            <p class="hint" data-test="unnoticed-copies">{ "Grading cannot notice \
+                                a copied option, a written answer that is short or differs by one \
+                                word, the same code for a short challenge, or code with many \
+                                edits. It ignores comments in code, and flags only some copied \
+                                solutions to exercises without variants." }</p>
                         </section>
                         <section class="stack" aria-labelledby="items">
                             { self.list_heading(&send) }

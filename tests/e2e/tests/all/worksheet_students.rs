@@ -57,6 +57,9 @@ fn open_in_new_tab(page: &Page, link: &str) {
 
 /// Opens the challenge from the worksheet, and waits for the first line of `code`.
 fn open_challenge(page: &Page, code: &str) {
+    page.wait_for(&by_test_id("own-id"));
+    // The sticky tally may cover the link.
+    page.exec("scrollTo(0, 0)");
     page.click(&item(1, &by_test_id("open-item")));
     wait_code(page, code.lines().next().unwrap_or_default());
 }

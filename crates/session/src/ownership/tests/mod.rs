@@ -163,6 +163,17 @@ fn code_that_is_typed_after_the_storage_was_cleared_is_kept() {
 }
 
 #[test]
+fn cleared_work_stays_cleared_once_the_tab_moves_on() {
+    let (memory, sheet) = start();
+    let mut window = work_as(&memory, &sheet, "ada");
+    window.write("// Old");
+    memory.browser.borrow_mut().clear();
+    window.open_worksheet();
+    window.tab.go_to_item(&sheet, None);
+    assert_eq!(window.tab.submission(&sheet), None);
+}
+
+#[test]
 fn a_full_storage_loses_neither_new_code_nor_the_previous_student() {
     let (memory, sheet) = start();
     work_as(&memory, &sheet, "ada").write("// By Ada");

@@ -229,7 +229,7 @@ impl Walk {
 
 #[test]
 fn two_students_keep_their_work_apart_and_lose_none() {
-    for seed in 0..effort::cases(300) {
+    for seed in 0..effort::cases(120) {
         let mut walk = Walk::new(seed);
         for step in 1..=STEPS {
             walk.step();

@@ -64,8 +64,10 @@ fn open_challenge(page: &Page, code: &str) {
     wait_code(page, code.lines().next().unwrap_or_default());
 }
 
+/// Deletes the answers, but keeps the practice code.
 fn delete_answers(page: &Page) {
     page.click_text("On a shared computer");
+    click(page, "clear-practice");
     click(page, "clear");
 }
 

@@ -40,6 +40,7 @@ mod home;
 mod ladder;
 mod lazy;
 mod logs;
+mod owner;
 mod page;
 mod panel;
 mod panels;

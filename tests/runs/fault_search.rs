@@ -133,7 +133,6 @@ fn search_without(lesson: &dyn AnyLesson, rule: &Rule, link: &Link, runs: u32) -
 
 /// The rules whose absence the search does not expose in its usual number of runs.
 const MISSED: &[&str] = &[
-    "failure-detector/sigma-floor",
     "failure-detector/time-to-refute",
     "state-machine-replication/commit-first",
     "state-machine-replication/lease-margin",

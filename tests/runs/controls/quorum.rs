@@ -15,7 +15,9 @@ pub(super) fn check(board: &Board<'_>) {
         Some(Figure::Rate(outdated, all)) => {
             assert_eq!(all, reads.min(Journal::RECENT), "{at:?}");
             let is_complete = board.event == trace.last() && all == reads;
-            assert!(if is_complete { outdated == stale } else { outdated <= stale }, "{at:?}");
+            // The metric also counts the read inside each add, and the scoreboard does not.
+            let least = if is_complete { stale.saturating_sub(count("has-read-chart")) } else { 0 };
+            assert!((least..=stale).contains(&outdated), "{at:?}");
         }
         other => assert_eq!((other, reads), (Some(Figure::None), 0), "{at:?}"),
     }

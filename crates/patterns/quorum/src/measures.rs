@@ -26,7 +26,7 @@ pub(super) fn metrics(quorum: &Quorum, run: &Run<'_, Quorum>) -> Vec<Metric> {
     };
     let reads = history.reads();
     let first = reads.first().and_then(|(op, ..)| history.read_of(*op));
-    let is_stale = |read: &&Read| !history.missed_by(read, quorum.conflict).is_empty();
+    let is_stale = |read: &&Read| history.is_outdated(read, quorum.conflict);
     let stale = history.all_reads().iter().filter(is_stale).count();
     let failed = history
         .entries()

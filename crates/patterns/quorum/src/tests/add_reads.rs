@@ -42,7 +42,7 @@ fn an_add_that_reads_an_outdated_chart_breaks_the_guarantees_and_the_loss_is_tol
             assert_violated(&trace, guarantee);
         }
         let metrics = ["reads", "stale_reads", "fresh"].map(|name| metric(&trace, name));
-        assert_eq!(metrics, [1.0, 1.0, 0.0].map(Some));
+        assert_eq!(metrics, [1.0, 2.0, 0.0].map(Some), "the add and the doctor are both outdated");
         for part in ["overwritten", "answer", "ending"] {
             assert!(part_text(&trace, part).is_some_and(|it| it.contains("latex")), "{part}");
         }

@@ -2,4 +2,4 @@
 
 /// Shown wherever the page says that it keeps something, beside a way to save it as a file.
 pub const STORAGE_WARNING: &str =
-    "Safari deletes saved work after 7 days without a visit, and so does clearing the site's data.";
+    "Clearing the site's data deletes saved work, and Safari does so after 7 days without a visit.";

@@ -285,9 +285,11 @@ impl Bar {
         html! {
             <span class="name" data-test="practice">
                 <b class="wide">{ "This is practice and will not be handed in." }</b>
-                <b class="narrow">{ "Practice, not handed in." }</b>
+                <b class="narrow">{ "Practice does not count." }</b>
                 if self.sheet.is_none() {
                     { " Open your worksheet’s link again, because this browser has lost it." }
+                } else {
+                    <span class="wide">{ " Your answers in the worksheet are unchanged." }</span>
                 }
             </span>
         }

@@ -127,7 +127,7 @@ fn unanswered_items(sheet: &Sheet, submission: &Submission) -> Html {
         }
     };
     html! {
-        <p class="actions" data-test="open-items">{ "Not done yet:" }
+        <p class="actions" data-test="open-items">{ "Items still to do:" }
             { for unanswered.into_iter().map(button) }</p>
     }
 }

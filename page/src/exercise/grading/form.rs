@@ -41,7 +41,7 @@ impl Grading {
                 <div class="beside">
                     <div>
                         <label class="own"><b>{ "1. What you assigned" }</b>
-                            { "Links to exercises, one per line, or a worksheet" }
+                            { "Links to exercises or challenges, one per line, or a worksheet" }
                             <textarea rows="4" wrap="off" spellcheck="false" class="mono"
                                 data-test="mark-exercise" placeholder={TASKS_EXAMPLE}
                                 value={inputs.tasks.clone()} oninput={typed} /></label>
@@ -52,7 +52,7 @@ impl Grading {
                     </div>
                     <div>
                         <label class="own"><b>{ "2. What students handed in" }</b>
-                            { "A CSV export, a name and a link per line, or code files" }
+                            { "Links with names, or Canvas’s or Moodle’s download and class list" }
                             <textarea rows="4" wrap="off" spellcheck="false" class="mono"
                                 data-test="mark-list" placeholder={LIST_EXAMPLE}
                                 ref={self.pasted.clone()} oninput={pasted} /></label>

@@ -1,4 +1,4 @@
-//! The row below the grades in which the lecturer chooses the class list's columns for the totals
+//! The row above the grades in which the lecturer chooses the class list's columns for the totals
 //! and the feedback, and saves that list for the platform's import.
 
 use super::files::Place;
@@ -40,7 +40,7 @@ impl Grading {
             }
         };
         html! {
-            <div class="row keeping import">
+            <div class="row import">
                 <b>{ "For Canvas or Moodle" }</b>
                 <label>{ "Totals into " }{ select("mark-total-column", |it| &mut it.total) }</label>
                 <label>{ "Feedback into " }

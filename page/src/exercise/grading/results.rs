@@ -173,6 +173,7 @@ impl Grading {
                     <p class="notice warn" data-test="mark-unused">
                         <span>{ unused(marked.unused) }</span></p>
                 }
+                { self.import(link, grader) }
                 { self.controls(link, grader, book) }
                 <div class="figures" tabindex="0" role="group" aria-label="Grades by student">
                     <table>
@@ -207,7 +208,6 @@ impl Grading {
                     }
                 </p>
                 <p class="hint" data-test="mark-limits">{ UNNOTICED_COPIES }</p>
-                { self.import(link, grader) }
             </section>
         }
     }

@@ -77,7 +77,8 @@ impl Grading {
                     }
                     if has_work && self.desk.kept() == Kept::All {
                         <p class="hint" data-test="mark-kept">{ "The hand-ins, points and comments \
-                            are kept only in this browser. " }{ STORAGE_WARNING }</p>
+                            are kept only in this browser, where anyone can open them until you \
+                            choose Clear. " }{ STORAGE_WARNING }</p>
                     }
                     <span class="hint" role="status">{ self.status_of(Place::Form) }</span>
                 </div>

@@ -23,9 +23,10 @@ pub(super) fn check(board: &Board<'_>) {
     }
     assert_eq!(board.figure("read-wait") == Some(Figure::None), reads == 0, "{at:?}");
 
-    // Only a confirmed add can be lost, and only to another add.
+    // Only a confirmed add or write can be lost, and only to another add.
     let Some(Figure::Count(lost)) = board.figure("lost") else { panic!("{at:?}") };
-    assert!(lost as usize <= count("confirmed").min(count("adds").saturating_sub(1)), "{at:?}");
+    let others = count("adds").checked_sub(1).map_or(0, |adds| adds + count("writes"));
+    assert!(lost as usize <= count("confirmed").min(others), "{at:?}");
 
     // Each request has succeeded, has failed, or is still open.
     let Some(Figure::Count(failed)) = board.figure("failed") else { panic!("{at:?}") };

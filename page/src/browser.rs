@@ -40,6 +40,19 @@ pub fn write_in_tab(key: &str, text: &str) {
     }
 }
 
+/// Returns a preference of this browser. It is empty if there is none, or if storage is blocked.
+pub fn read_preference(key: &str) -> String {
+    let storage = window().local_storage().ok().flatten();
+    storage.and_then(|storage| storage.get_item(key).ok()?).unwrap_or_default()
+}
+
+/// Stores a preference. If storage is blocked or full, it lasts only as long as the page.
+pub fn write_preference(key: &str, text: &str) {
+    if let Ok(Some(storage)) = window().local_storage() {
+        let _ = storage.set_item(key, text);
+    }
+}
+
 /// A listener for changes that other tabs make to the storage. The listener is removed when this
 /// value is dropped.
 pub struct Watcher(Closure<dyn FnMut()>);
@@ -109,4 +122,9 @@ pub fn adopt_styles(css: &str) {
 /// Whether the window matches a media query.
 pub fn matches_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|query| query.matches())
+}
+
+/// Whether the window is too narrow for the text and the drawer at once (`static/frame.css`).
+pub fn is_narrow() -> bool {
+    matches_media("(max-width: 959px)")
 }

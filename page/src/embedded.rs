@@ -6,7 +6,7 @@
 use crate::algorithm::Listing;
 use crate::diagram::Diagram;
 use crate::lazy::{LazyView, lazy, trade_off};
-use crate::playback_controls::playback_controls;
+use crate::playback_controls::embedded_bar;
 use crate::stage::caption::caption;
 use crate::stage::{Props, Stage, lanes_style};
 use crate::story;
@@ -59,7 +59,7 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
                     Embed::Code => html! { <Listing panel={panel.clone()} shown={true} /> },
                 } }
             </main>
-            { playback_controls(&panel) }
+            { embedded_bar(&panel) }
         </div>
     }
 }

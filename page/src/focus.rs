@@ -99,7 +99,8 @@ pub fn should_focus_menu() -> bool {
     let is_in = |css| active().is_some_and(|it| it.closest(css).is_ok_and(|it| it.is_some()));
     IS_MENU_EXPECTED.take()
         || is_in(".stage, .diagram, .solving-bar")
-        || is_in("[data-by-hand]") && !is_in("input, select, textarea, .right, .code-editor")
+        || is_in("[data-by-hand]")
+            && !is_in("input, select, textarea, .tab-settings, .tab-state, .code-editor")
 }
 
 fn restore() {

@@ -1,6 +1,6 @@
 //! The top bar of a pattern's page: "Skip to the stage", the logo, the title, the tabs "Story",
-//! "Experiments", "Exercises" and "Free play", and the buttons for the search, "Present" (the F
-//! key), sharing, help and the theme. On a phone, the tabs are a menu below the title.
+//! "Free play" and "Exercises", and the buttons for the search, "Present" (the F key), sharing and
+//! the theme. On a phone, the tabs are a menu below the title.
 
 use crate::app::navigate;
 use crate::browser::window;
@@ -22,6 +22,10 @@ pub enum ListKind {
     Experiments,
     Exercises,
 }
+
+/// The context that opens a list in the left column, or closes it.
+#[derive(Clone, PartialEq)]
+pub struct Browse(pub Callback<Option<ListKind>>);
 
 /// The header's state and callbacks.
 #[derive(Clone, PartialEq)]
@@ -54,8 +58,8 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
             { search_button() }
             <PresentButton present={modes.present.clone()} />
             <Lazy view={LazyView::Share(panel.clone(), modes.open_editor.clone())} />
-            <Help />
             <ThemeButton />
+            <Help />
         </header>
     }
 }
@@ -72,10 +76,11 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
     let (is_open, opener) = (use_state_eq(|| false), use_node_ref());
     let session = &panel.session;
     let current = match modes.browsing {
-        Some(list) => Mode::List(list),
+        Some(ListKind::Exercises) => Mode::Exercises,
+        Some(ListKind::Experiments) => Mode::FreePlay,
         None if session.live.is_some() => Mode::FreePlay,
-        None if session.exercise.is_some() => Mode::List(ListKind::Exercises),
-        None if session.experiment().is_some() => Mode::List(ListKind::Experiments),
+        None if session.exercise.is_some() => Mode::Exercises,
+        None if session.experiment().is_some() => Mode::FreePlay,
         None => Mode::Story,
     };
     let close = {
@@ -92,14 +97,14 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
         let onclick = move |_: MouseEvent| {
             let free = panel.session.live.is_some();
             close.emit(());
-            show.emit(if let Mode::List(list) = mode { Some(list) } else { None });
+            show.emit((mode == Mode::Exercises).then_some(ListKind::Exercises));
             match mode {
                 Mode::Story if !free && panel.session.experiment().is_some() => {
                     navigate(&panel.session.story_link());
                 }
                 Mode::Story => panel.send.emit(Action::BackToStory),
                 Mode::FreePlay if !free => open_free_play(&panel.session),
-                Mode::FreePlay | Mode::List(_) => {}
+                Mode::FreePlay | Mode::Exercises => {}
             }
         };
         let (label, test) = mode.label_and_id();
@@ -108,8 +113,7 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
                 { label }</button>
         }
     };
-    let lists = [ListKind::Experiments, ListKind::Exercises].map(Mode::List);
-    let tabs = [Mode::Story, lists[0], lists[1], Mode::FreePlay].map(tab);
+    let tabs = [Mode::Story, Mode::FreePlay, Mode::Exercises].map(tab);
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
             close.emit(());
@@ -129,7 +133,8 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
         <nav class="modes" aria-label="Ways to learn" {onfocusout} {onkeydown}>
             <button ref={opener} class="mode-menu" data-test="mode-menu"
                 aria-label={format!("{label}: change mode")} aria-expanded={was_open.to_string()}
-                onclick={move |_: MouseEvent| toggle.set(!was_open)}>{ label }</button>
+                onclick={move |_: MouseEvent| toggle.set(!was_open)}>
+                { label }{ icon("down") }</button>
             <div class="mode-list">{ for tabs }</div>
         </nav>
     }
@@ -139,8 +144,8 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
 #[derive(Copy, Clone, PartialEq)]
 enum Mode {
     Story,
-    List(ListKind),
     FreePlay,
+    Exercises,
 }
 
 impl Mode {
@@ -148,9 +153,8 @@ impl Mode {
     fn label_and_id(self) -> (&'static str, &'static str) {
         match self {
             Mode::Story => ("Story", "mode-story"),
-            Mode::List(ListKind::Experiments) => ("Experiments", "mode-experiments"),
-            Mode::List(ListKind::Exercises) => ("Exercises", "mode-exercises"),
             Mode::FreePlay => ("Free play", "free-play"),
+            Mode::Exercises => ("Exercises", "mode-exercises"),
         }
     }
 }
@@ -179,7 +183,7 @@ fn PresentButton(PresentProps { present }: &PresentProps) -> Html {
     });
     use_keys(handler);
     html! {
-        <button class="button present" data-test="present" title="For a projector: F"
+        <button class="button bare present" data-test="present" title="For a projector: F"
             onclick={present.reform(|_: MouseEvent| ())}>{ icon("screen") }
             <span>{ "Present" }</span></button>
     }

@@ -1,58 +1,49 @@
 //! The "Keyboard" help dialog, which opens with its button or the `?` key and ends with a hint
 //! about mouse gestures. The list of keys and their descriptions is in `shortcuts.rs`.
 
+use crate::browser::window;
 use crate::lazy::{Lazy, LazyView};
 use crate::shortcuts::{SHORTCUTS, use_keys};
 use crate::widgets::icon::icon;
+use wasm_bindgen::JsCast;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-/// The help button and its dialog. The browser traps the focus, closes the dialog on Escape and
-/// restores the focus.
+const DIALOG_ID: &str = "keys";
+
+fn dialog() -> Option<HtmlDialogElement> {
+    window().document()?.get_element_by_id(DIALOG_ID)?.dyn_into().ok()
+}
+
+/// Opens the page's `Help`.
+pub fn open_help() {
+    if let Some(dialog) = dialog().filter(|it| !it.open()) {
+        let _ = dialog.show_modal();
+    }
+}
+
+/// The help dialog. The browser traps the focus, closes the dialog on Escape and restores the
+/// focus.
 #[component]
 pub fn Help() -> Html {
-    let dialog = use_node_ref();
-    let open = {
-        let dialog = dialog.clone();
-        move || {
-            if let Some(dialog) = dialog.cast::<HtmlDialogElement>().filter(|it| !it.open()) {
-                let _ = dialog.show_modal();
-            }
+    let handler = use_callback((), move |key: String, ()| {
+        let is_handled = key == "?";
+        if is_handled {
+            open_help();
         }
-    };
-    let handler = {
-        let open = open.clone();
-        use_callback((), move |key: String, ()| {
-            let is_handled = key == "?";
-            if is_handled {
-                open();
-            }
-            is_handled
-        })
-    };
+        is_handled
+    });
     use_keys(handler);
-    let onclick = Callback::from(move |_: MouseEvent| open());
-    let close = {
-        let dialog = dialog.clone();
-        Callback::from(move |_: MouseEvent| {
-            if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-                dialog.close();
-            }
-        })
-    };
+    let close = |_: MouseEvent| dialog().iter().for_each(HtmlDialogElement::close);
     html! {
-        <>
-            <button class="button square keys" aria-label="Keyboard" title="Keyboard: ?"
-                data-test="help" {onclick}>{ icon("keyboard") }</button>
-            <dialog ref={dialog} class="sheet" aria-labelledby="keys-title" data-test="keys">
-                <div class="title">
-                    <h2 id="keys-title">{ "Keyboard" }</h2>
-                    <button class="button square small bare" aria-label="Close" onclick={close}>
-                        { icon("cross") }</button>
-                </div>
-                <Lazy view={LazyView::Shortcuts} />
-            </dialog>
-        </>
+        <dialog id={DIALOG_ID} class="sheet" aria-labelledby="keys-title" data-test="keys">
+            <div class="title">
+                <h2 id="keys-title">{ "Keyboard" }</h2>
+                <button class="button square small bare" aria-label="Close" onclick={close}>
+                    { icon("cross") }</button>
+            </div>
+            <Lazy view={LazyView::Shortcuts} />
+        </dialog>
     }
 }
 

@@ -7,12 +7,13 @@
 
 use crate::chunks::{FREE_PLAY, is_loaded, when_loaded};
 use crate::context::AppContext;
+use crate::drawer::Tab;
 use crate::free_play;
 use crate::logs::save::SaveLogProps;
 use crate::panel::Panel;
 use crate::present;
 use crate::stage::partition_gesture::CutMenu;
-use crate::stage::{effects, selection_menu};
+use crate::stage::{self, effects, selection_menu};
 use crate::trade_offs::{self, Part};
 use crate::worksheet::View;
 use patternscope::link::Link;
@@ -54,16 +55,10 @@ pub enum LazyView {
     Solve(Panel),
     /// The controls of an embedded assignment.
     Assignment(Panel),
-    /// The settings and the interventions.
-    Settings(Panel),
-    /// The guarantees and their verdicts.
-    Guarantees(Panel),
+    /// The contents of a tab of the drawer.
+    Tab(Tab, stage::Props),
     /// The state of a node.
     State(Panel),
-    /// The tree of a run, such as the plan of a query.
-    Tree(Panel),
-    /// Surveys, comparisons and model checks.
-    Measure(Panel),
     /// The menu for the node or message that is selected on the stage.
     SelectionMenu(selection_menu::Props),
     /// Computes the effects of clicks on a recorded run's scene.
@@ -177,7 +172,7 @@ pub fn Lazy(Props { view }: &Props) -> Html {
         (LoadState::Loading, LazyView::TradeOffs(Part::Card, _)) => html! {},
         (LoadState::Loading, LazyView::Worksheet(_, View::Bar(..))) => html! {},
         (_, LazyView::Share(..)) => html! {
-            <button class="button primary" disabled=true>{ "Share" }</button>
+            <button class="button share-button" disabled=true>{ "Share" }</button>
         },
         (LoadState::Loading, _) => html! {
             <p class={classes!(class, "soft")} role="status">{ "Loading…" }</p>

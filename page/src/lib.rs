@@ -2,11 +2,10 @@
 //! native targets.
 //!
 //! `app` owns the browser's address and the session (the open run and the user's position in it).
-//! Each region of the page has a folder. `story` and `algorithm` are on the left, `stage` and
-//! `diagram` are in the middle, and `panels` is on the right. `free_play` has its own layout.
-//! All regions share `widgets` and
-//! `browser`, and those two modules import no region. `lazy` loads the views that a first visit
-//! does not need.
+//! Each region of the page has a folder, and `frame` arranges them: `story` or the feed of
+//! `free_play` on the left, then `stage`, and the `drawer` with `diagram`, `algorithm` and `panels`.
+//! All regions share `widgets` and `browser`, and those two modules import no region. `lazy` loads
+//! the views that a first visit does not need.
 //!
 //! Data flows in a loop:
 //!
@@ -28,10 +27,12 @@ mod code;
 mod context;
 mod deferred_redraw;
 mod diagram;
+mod drawer;
 mod embedded;
 mod exercise;
 mod film;
 mod focus;
+mod frame;
 mod free_play;
 mod guide_pages;
 mod header;

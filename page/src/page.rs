@@ -1,321 +1,171 @@
-//! A pattern's page. It tracks the open panel, the diagram's "Enlarge" and "Hide" buttons, and
-//! whether to show the whole algorithm or only the running handler. Phones also get tabs and the
-//! running line of code. `static/scene.css` sizes, places and hides the page's regions.
-//!
-//! On a wide screen, the regions are arranged like this:
-//!
-//! ```text
-//! ┌──────────────────────────────────────────────────────────────────┐
-//! │ top bar: story, experiments, free play            present, share │
-//! ├────────────┬─────────────────────────────────────────────────────┤
-//! │ current    │ key settings                              tool menu │
-//! │ story part │ stage                                               │
-//! │            │ caption                                             │
-//! │ code       │ diagram                                             │
-//! │ back, next │ playback controls                                   │
-//! └────────────┴─────────────────────────────────────────────────────┘
-//! ```
-//!
-//! The stage is the picture of the nodes, and the caption describes the current event. A small
-//! screen always shows the stage and the playback controls, with one other region between them.
+//! A pattern's page. It chooses the layout: the frame of `frame.rs`, an embed, a presentation, a
+//! challenge or the closing page. It also owns what the modes share, such as the drawer's state.
 
-use super::algorithm::Listing;
 use super::code;
 use super::deferred_redraw::{Deferred, Region};
-use super::diagram::Diagram;
 use super::embedded::embedded;
+use super::frame::{Regions, frame};
 use super::free_play;
-use super::header::{ListKind, Modes, header};
-use super::panel::{Memo, Panel};
-use super::panels::{DefaultView, Panels, Tool};
-use super::playback_controls::playback_controls;
+use super::header::{Browse, ListKind, Modes, header};
+use super::panel::Panel;
+use super::playback_controls::playback_bar;
 use super::present;
 use super::presenter::Presenter;
-use super::stage::caption::caption_with;
-use super::stage::{Props, Stage, lanes_style, mechanism_class};
+use super::stage::{Props, Stage, mechanism_class};
 use super::story::Column;
-use super::story::experiments::OpenMeasure;
 use super::story::question::use_answer_keys;
 use super::widgets::experiment::use_experiment;
-use super::widgets::icon::icon;
-use super::widgets::node_picker::node_lists;
-use crate::browser::matches_media;
 use crate::chunks::when_loaded;
-use crate::lazy::{CHUNK, Lazy, LazyView, lazy, trade_off};
-use crate::trade_offs;
-use patternscope::session::Action;
+use crate::drawer::{Change, Drawer, Tab, use_needed_tab, use_new_drawer};
+use crate::lazy::{CHUNK, Lazy, LazyView, lazy};
+use patternscope::session::{Action, Session};
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// The content that replaces the mode's own in the left column.
+#[derive(Copy, Clone, PartialEq)]
+enum Aside {
+    List(ListKind),
+    /// The editor of notes and exercises.
+    Editor,
+}
 
 /// The page of a pattern.
 #[component]
 pub fn Page(props: &Props) -> Html {
-    // The selected tab on a small screen.
-    let active_tab = use_state(|| "story");
-    let open = use_state(|| None::<Tool>);
-    let browsing = use_state(|| None::<ListKind>);
+    let (session, panel) = (&props.session, props.panel());
+    let drawer = use_new_drawer();
+    let aside = use_aside(&panel);
     let presenting = use_state(|| false);
     let (shows_diagram, hides_scene) = (use_state(|| false), use_state(|| false));
-    let is_editing = use_state(|| false);
-    let diagram = use_state(|| "auto");
-    // Whether the user chose to see the whole algorithm (`true`) or only the running handler. Until
-    // they choose, the whole algorithm is shown only while a rule is off.
-    let chosen_code = use_state(|| None::<bool>);
-    let session = &props.session;
-    let panel = props.panel();
-    // Chapters and exercises show only the running handler even while a rule is off, because they
-    // need the left column for their own text.
-    let shows_switches = session.breaks_a_rule() && session.chapter().is_none();
-    let is_whole = chosen_code.unwrap_or(shows_switches && session.exercise.is_none());
-    let experiment = use_experiment(&session.link);
-    {
-        // Close the list of experiments or exercises when the run changes, as it does when the user
-        // picks one.
-        let browsing = browsing.setter();
-        use_effect_with(experiment, move |_| browsing.set(None));
-    }
-    let is_showing = session.showing().is_some();
-    // The lists and the editor need the left column, which a demonstration turns off.
-    let close = (is_showing && (browsing.is_some() || *is_editing)).then(|| props.send.clone());
-    use_effect_with(close, |close| close.iter().for_each(|send| send.emit(Action::Show(None))));
-    let has_values = session.shown_values.is_some();
-    {
-        // All values and a panel need the same room, so each closes the other.
-        let (close, active_tab, send) = (open.setter(), active_tab.setter(), props.send.clone());
-        use_effect_with(has_values, move |has_values| {
-            if *has_values {
-                close.set(None);
-                active_tab.set("story");
-            }
-        });
-        use_effect_with(open.is_some(), move |is_open| {
-            if *is_open && has_values {
-                send.emit(Action::ShowValues(None));
-            }
-        });
-    }
-    let inspect = {
-        let (open, active_tab) = (open.setter(), active_tab.setter());
-        use_callback((), move |(), ()| {
-            open.set(Some(Tool::Inspect));
-            active_tab.set("more");
-        })
-    };
-    let measure = {
-        let (open, active_tab) = (open.setter(), active_tab.setter());
-        use_callback((), move |(), ()| {
-            open.set(Some(Tool::Measure));
-            active_tab.set("more");
-        })
-    };
-    let choose_code =
-        use_callback(chosen_code.setter(), |is_whole, chosen| chosen.set(Some(is_whole)));
-    let open_editor = {
-        let (is_editing, open, browsing, active_tab) =
-            (is_editing.setter(), open.setter(), browsing.setter(), active_tab.setter());
-        use_callback((), move |(), ()| {
-            is_editing.set(true);
-            open.set(None);
-            browsing.set(None);
-            active_tab.set("story");
-        })
-    };
-    let close_editor = use_callback(is_editing.setter(), |(), is_editing| is_editing.set(false));
-    // On a small screen, an open panel would hide the next mode.
-    let leave_tools = use_callback((open.setter(), active_tab.setter()), |(), (open, tab)| {
-        if matches_media("(max-width: 959px)") {
-            open.set(None);
-            tab.set("story");
-        }
+    use_move_on(session, *aside, &drawer);
+    use_needed_tab(session, &drawer);
+    let inspect = use_callback(drawer.dispatcher(), |(), drawer| {
+        drawer.dispatch(Change::Show(Tab::State.into()));
     });
-    use_effect_with((session.live.is_some(), leave_tools.clone()), |(_, leave)| leave.emit(()));
-    let browse = {
-        let (browsing, close) = (browsing.setter(), close_editor.clone());
-        use_callback((), move |on, ()| {
-            leave_tools.emit(());
-            close.emit(());
-            browsing.set(on);
-        })
-    };
+    let browse = use_callback(aside.setter(), |list: Option<_>, it| it.set(list.map(Aside::List)));
+    let open_editor = use_callback(aside.setter(), |(), aside| aside.set(Some(Aside::Editor)));
+    let close_editor = use_callback(aside.setter(), |(), aside| aside.set(None));
     let present = use_callback(presenting.setter(), |(), presenting| {
         // The page stays until the mode's code is there. `Lazy` reports a failed download.
         let presenting = presenting.clone();
         when_loaded(CHUNK, move |_| presenting.set(true));
     });
-    let modes = Modes { browsing: *browsing, browse, present, open_editor };
+    let browsing = match *aside {
+        Some(Aside::List(list)) => Some(list),
+        _ => None,
+    };
+    let modes = Modes { browsing, browse: browse.clone(), present, open_editor };
     let top = use_callback(modes, |panel: Panel, modes| header(&panel, modes));
     let top = html! { <Deferred panel={panel.clone()} region={Region::Code} view={top} /> };
-    let show = use_callback(open.setter(), |which, open| open.set(which));
-    let panels = use_callback((*open, show), |panel: Panel, (open, show)| {
-        html! { <Panels {panel} open={*open} show={show.clone()} /> }
-    });
     use_answer_keys(session, &panel);
     // A session that is opened anew has yet to learn that it is presented.
     let news = (session.is_presented() != *presenting).then(|| (props.send.clone(), *presenting));
     use_effect(move || news.iter().for_each(|(send, it)| send.emit(Action::Present(*it))));
-    let props = Props { inspect, ..props.clone() };
     if let Some(part) = session.embed() {
-        return embedded(&props, part);
+        return embedded(props, part);
     }
     if session.link.pattern == code::PATTERN {
-        return code::draw(&props);
+        return code::draw(props);
     }
     let leave = {
         let states = [&presenting, &shows_diagram, &hides_scene].map(UseStateHandle::setter);
         Callback::from(move |()| states.iter().for_each(|state| state.set(false)))
     };
     let presenter = Presenter { leave, shows_diagram, hides_scene };
-    if session.live.is_some() && !(*presenting && is_showing) {
-        let list = browsing.map(|list| list_of(list, &panel));
-        let (open, presenter) = (open.clone(), presenting.then_some(presenter));
-        let props = free_play::Props { run: props, top, list, open, presenter };
-        return html! { <Lazy view={LazyView::FreePlay(Rc::new(props))} /> };
-    }
-    if *presenting {
-        let view = LazyView::Present(Rc::new(present::Props { run: props, presenter }));
+    let is_showing = session.showing().is_some();
+    let is_live = session.live.is_some() && !(*presenting && is_showing);
+    if *presenting && !is_live {
+        let view = LazyView::Present(Rc::new(present::Props { run: props.clone(), presenter }));
         // Keyed, so that it does not inherit the loading state of free play's chunk.
         return html! { <><Lazy key="present" {view} /></> };
     }
-    // Both Prepare and Settings list the recorded run's interventions.
-    let props = Props { is_editing: *is_editing || *open == Some(Tool::Settings), ..props };
-    let base = DefaultView::of(session);
-    let has_chart = !session.trace.charts.is_empty();
-    let shows_story = browsing.is_none() && !*is_editing;
-    if session.is_closed() && shows_story && !is_showing {
-        return html! {
-            <div class="lab closed">{ top }{ lazy(LazyView::Closing, &panel) }</div>
+    let run = Props { inspect, ..props.clone() };
+    let page = if is_live {
+        let list = browsing.map(|list| list_of(list, &panel));
+        let presenter = presenting.then_some(presenter);
+        let props = free_play::Props { run, top, list, drawer: drawer.clone(), presenter };
+        html! { <Lazy view={LazyView::FreePlay(Rc::new(props))} /> }
+    } else if session.is_closed() && aside.is_none() && !is_showing {
+        html! { <div class="lab closed">{ top }{ lazy(LazyView::Closing, &panel) }</div> }
+    } else {
+        let left = match *aside {
+            Some(Aside::List(list)) => list_of(list, &panel),
+            Some(Aside::Editor) => html! { <Lazy view={LazyView::Editor(panel, close_editor)} /> },
+            None => html! { <Column ..panel /> },
         };
+        recorded(run, &drawer, *aside, (top, left))
+    };
+    html! {
+        <ContextProvider<Drawer> context={drawer}>
+            <ContextProvider<Browse> context={Browse(browse)}>{ page }</ContextProvider<Browse>>
+        </ContextProvider<Drawer>>
     }
-    let has_listing = base == DefaultView::Listing;
-    // These panels open beside the run, below their buttons.
-    let is_docked = open.is_some_and(|tool| !matches!(tool, Tool::Algorithm | Tool::Measure));
-    let has_bar = session.exercise.is_some() && !session.gestures().is_empty() && !*is_editing;
-    let lab = classes!(
-        "lab",
-        has_chart.then_some("charted"),
-        has_listing.then_some("staged"),
-        (has_listing && session.storyboard().is_some()).then_some("scenic"),
-        (session.part().is_some() && shows_story).then_some("chaptered"),
-        is_editing.then_some("preparing"),
-        (has_listing && is_docked).then_some("docked"),
-        has_bar.then_some("solving"),
-        is_showing.then_some("showing"),
-        (has_values && !is_showing).then_some("valued"),
+}
+
+/// Returns the content that replaces the left column's own, if there is any.
+#[hook]
+fn use_aside(panel: &Panel) -> UseStateHandle<Option<Aside>> {
+    let aside = use_state_eq(|| None);
+    // A list closes when the run changes, as it does when the user picks an entry.
+    let experiment = use_experiment(&panel.session.link);
+    use_effect_with(experiment, {
+        let aside = aside.clone();
+        move |_| {
+            if matches!(*aside, Some(Aside::List(_))) {
+                aside.set(None);
+            }
+        }
+    });
+    // The lists and the editor need the left column, which a demonstration turns off.
+    let close = (panel.session.showing().is_some() && aside.is_some()).then(|| panel.send.clone());
+    use_effect_with(close, |close| close.iter().for_each(|send| send.emit(Action::Show(None))));
+    aside
+}
+
+/// Uncovers the scene and the text when the left column has something new to read.
+#[hook]
+fn use_move_on(session: &Session, aside: Option<Aside>, drawer: &Drawer) {
+    let mode = (session.trace.pattern, session.live.is_some(), session.link.exercise.clone());
+    let shown = (mode, aside, session.is_closed());
+    let (previous, drawer) = (use_mut_ref(|| shown.clone()), drawer.dispatcher());
+    use_effect_with(shown, move |shown| {
+        if previous.replace(shown.clone()) != *shown {
+            drawer.dispatch(Change::MoveOn);
+        }
+    });
+}
+
+/// The frame of a story, an experiment or an exercise.
+fn recorded(run: Props, drawer: &Drawer, aside: Option<Aside>, (top, left): (Html, Html)) -> Html {
+    let is_preparing = aside == Some(Aside::Editor);
+    // Both Prepare and Settings list the recorded run's interventions.
+    let run = Props { is_editing: is_preparing || drawer.tab() == Some(Tab::Settings), ..run };
+    let (session, panel) = (&run.session, run.panel());
+    let has_bar = session.exercise.is_some() && !session.gestures().is_empty() && !is_preparing;
+    let class = classes!(
+        (session.part().is_some() && aside.is_none()).then_some("chaptered"),
+        is_preparing.then_some("preparing"),
+        (session.exercise.is_some() && !is_preparing).then_some("solving"),
         mechanism_class(session),
     );
-    let has_question = session.question().is_some() && !*is_editing;
-    let tab = |(name, label): (&'static str, &'static str)| {
-        let (is_active, active_tab, open, open_tool) =
-            (*active_tab == name, active_tab.setter(), open.setter(), *open);
-        let onclick = move |_: MouseEvent| {
-            active_tab.set(name);
-            open.set(match name {
-                "more" => open_tool.filter(|it| *it != Tool::Algorithm).or(Some(Tool::Settings)),
-                _ => None,
-            });
-        };
-        let class = classes!("tab", (has_question && name == "story").then_some("asks"));
-        html! {
-            <button {class} aria-pressed={is_active.to_string()} data-test={format!("tab-{name}")}
-                {onclick}>{ label }</button>
-        }
-    };
-    let column = if *is_editing { "Prepare" } else { "Story" };
-    let tabs = [
-        Some(("story", if has_question { "Question" } else { column })),
-        has_listing.then_some(("code", "Code")),
-        Some(("diagram", "Diagram")),
-        has_chart.then_some(("chart", "Chart")),
-        Some(("more", "Tools")),
-    ];
-    let opened = open.map(|open| open.label_and_id().1);
-    html! {
-        <div class={lab} data-room={*active_tab} data-panel={opened} style={lanes_style(session)}
-            data-code={if is_whole { "whole" } else { "handler" }} data-diagram={*diagram}>
-            { top }
-            <aside class="left" aria-label={column}>
-                { match *browsing {
-                    Some(list) => list_of(list, &panel),
-                    None if *is_editing => html! {
-                        <Lazy view={LazyView::Editor(panel.clone(), close_editor)} />
-                    },
-                    None => html! {
-                        <ContextProvider<OpenMeasure> context={OpenMeasure(measure)}>
-                            <Column ..panel.clone() />
-                        </ContextProvider<OpenMeasure>>
-                    },
-                } }
-                if has_listing {
-                    <div class="side base" hidden={!shows_story && *active_tab != "code"}>
-                        <Listing panel={panel.clone()} shown={*active_tab == "code"} {is_whole}
-                            set_whole={choose_code} />
-                    </div>
-                }
-            </aside>
-            if is_showing {
-                { trade_off(trade_offs::Part::ShowMe, &panel) }
+    let scene = html! {
+        <>
+            <Stage ..run.clone() />
+            if has_bar {
+                { lazy(LazyView::ExerciseBar, &panel) }
             } else {
-                <main class="middle">
-                    <Stage ..props.clone() />
-                    if has_bar { { lazy(LazyView::ExerciseBar, &panel) } }
-                    { caption_with(&panel, diagram_size(&diagram)) }
-                    if has_values {
-                        { trade_off(trade_offs::Part::AllValues, &panel) }
-                    } else {
-                        <Diagram ..props.clone() />
-                    }
-                </main>
+                <p class="stage-hint" data-test="tip">{ session.gestures().join(" ") }</p>
             }
-            <Deferred panel={panel.clone()} region={Region::Story} view={panels} />
-            { lazy(LazyView::Print, &panel) }
-            <Memo panel={panel.clone()} view={node_lists as fn(&Panel) -> Html} />
-            { running_line(&panel, &active_tab) }
-            <nav class="tabs" aria-label="Rooms">{ for tabs.into_iter().flatten().map(tab) }</nav>
-            { playback_controls(&panel) }
-        </div>
-    }
+        </>
+    };
+    let label = if is_preparing { "Prepare" } else { "Story" };
+    frame(&run, drawer, Regions { class, top, label, left, scene, playback: playback_bar(&panel) })
 }
 
 fn list_of(list: ListKind, panel: &Panel) -> Html {
     match list {
         ListKind::Experiments => lazy(LazyView::Experiments, panel),
         ListKind::Exercises => lazy(LazyView::Exercises, panel),
-    }
-}
-
-/// The buttons that enlarge, hide and show the diagram. At the initial size, `auto`, the diagram is
-/// hidden in a short window. Only the style sheet knows whether that is the case, so all buttons
-/// are rendered, and CSS hides those that do not apply.
-fn diagram_size(size: &UseStateHandle<&'static str>) -> Html {
-    let button = |class: &'static str, label: &'static str, next: &'static str| {
-        let size = size.setter();
-        html! {
-            <button {class} data-test={format!("diagram-{next}")}
-                onclick={move |_: MouseEvent| size.set(next)}>{ label }</button>
-        }
-    };
-    let (resize, resized) =
-        if **size == "large" { ("Shrink", "small") } else { ("Enlarge", "large") };
-    html! {
-        <span class="diagram-size" role="group" aria-label="Diagram">
-            { button("when-shown", resize, resized) }
-            { button("when-shown", "Hide", "hidden") }
-            { button("when-hidden", "Show diagram", "shown") }
-        </span>
-    }
-}
-
-/// A button with the algorithm's running line, shown below the story on a phone. Pressing it opens
-/// the Code tab.
-fn running_line(panel: &Panel, active_tab: &UseStateHandle<&'static str>) -> Html {
-    let session = &panel.session;
-    let Some(line) = session.line_now() else { return html! {} };
-    let text = line.text(&session.declared.params, &session.declared.values);
-    let active_tab = active_tab.setter();
-    html! {
-        <button class="now-line" data-test="now-line"
-            onclick={move |_: MouseEvent| active_tab.set("code")}>
-            { icon("right") }<span class="number">{ &line.number }</span><span>{ text }</span>
-        </button>
     }
 }

@@ -1,13 +1,13 @@
-//! The playback bar: play and step buttons, speed menu, event counter, and a scrubber with a
-//! limited number of marks for faults, violations and story parts. An embedded run also gets "Open
-//! in patternscope". The available speeds are in `crates/session/src/playback.rs`.
+//! The playback bar: a timeline with a limited number of marks for faults and violations, play and
+//! step buttons, the current event, the speed, and the drawer's button. An embedded run gets "Open
+//! in patternscope" instead. The available speeds are in `crates/session/src/playback.rs`.
 
 use crate::browser::href;
+use crate::drawer::DrawerButton;
 use crate::panel::Panel;
-use crate::story::next_button;
-use crate::text;
+use crate::stage::caption::caption;
 use crate::widgets::icon::icon;
-use crate::widgets::undo::Undo;
+use crate::widgets::undo::UndoButton;
 use patternscope::lesson::SortedSet;
 use patternscope::link::Link;
 use patternscope::run::trace::RecordKind;
@@ -16,53 +16,60 @@ use patternscope::view::number;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// The scrubber marks every event in runs of up to this many events.
-const MARK_ALL: u32 = 80;
 /// Maximum number of marks on the scrubber. More could not be told apart.
 const MARKS_MAX: usize = 240;
 
-/// The playback bar at the bottom of a pattern's page.
-pub fn playback_controls(panel: &Panel) -> Html {
-    let session = &panel.session;
-    let (cursor, last) = (session.cursor, session.trace.last());
-    let button = |label: &'static str, name: &'static str, action: Action, off: bool| {
-        html! {
-            <button class="round" aria-label={label} title={label} data-test={name}
-                onclick={panel.on(action)} disabled={off}>{ icon(name) }</button>
-        }
-    };
-    let (play, icon_name) = if session.playing { ("Pause", "pause") } else { ("Play", "play") };
-    let now = session.trace.record(cursor).time;
+/// The playback bar of the frame.
+pub fn playback_bar(panel: &Panel) -> Html {
     html! {
-        <footer class="transport" aria-label="Transport">
-            <div class="buttons">
-                { button("To the start", "first", Action::Home, cursor == 0) }
-                { button("Step back", "back", Action::Step(-1), cursor == 0) }
-                <button class="round big" aria-label={play} title={play} data-test="play"
-                    onclick={panel.on(Action::TogglePlay)}>{ icon(icon_name) }</button>
-                { button("Step forward", "forward", Action::Step(1), cursor == last) }
-                { button("To the end", "last", Action::End, cursor == last) }
-            </div>
-            if !session.embedded() {
-                <Undo />
-            }
-            { speed(panel) }
+        <footer class="transport" aria-label="Playback">
             { scrubber(panel) }
-            <p class="where mono" data-test="position">
-                <span class="count">
-                    <span class="word">{ "event " }</span>{ format!("{cursor} / {last}") }</span>
-                <span class="clock">{ text::time(now) }</span>
-            </p>
-            if session.embedded() {
-                <a class="button small" href={full_page_href(session)} target="_blank"
-                    rel="noopener"
-                    data-test="whole-page">{ "Open in patternscope" }</a>
-            } else if session.exercise.is_none() {
-                // Repeat the story's Next button here, because on a phone the story may be in a
-                // hidden tab.
-                { next_button(panel, "next-part") }
+            { buttons(panel) }
+            { caption(panel) }
+            // After a changed setting, the card has the button.
+            if !panel.session.has_changed_setting() {
+                <UndoButton />
             }
+            { speed(panel, "speed") }
+            <DrawerButton />
         </footer>
+    }
+}
+
+/// The playback bar of an embedded run.
+pub fn embedded_bar(panel: &Panel) -> Html {
+    html! {
+        <footer class="transport" aria-label="Playback">
+            { buttons(panel) }
+            { speed(panel, "speed") }
+            { scrubber(panel) }
+            <a class="button small" href={full_page_href(&panel.session)} target="_blank"
+                rel="noopener" data-test="whole-page">{ "Open in patternscope" }</a>
+        </footer>
+    }
+}
+
+/// The button that plays and pauses.
+pub fn play_button(panel: &Panel) -> Html {
+    let (label, name) = if panel.session.playing { ("Pause", "pause") } else { ("Play", "play") };
+    html! {
+        <button class="button play" aria-label={label} title={label} data-test="play"
+            onclick={panel.on(Action::TogglePlay)}>{ icon(name) }<span>{ label }</span></button>
+    }
+}
+
+fn buttons(panel: &Panel) -> Html {
+    let (cursor, last) = (panel.session.cursor, panel.session.trace.last());
+    html! {
+        <div class="buttons">
+            { play_button(panel) }
+            <button class="button back" aria-label="Step back" title="One event back: ←"
+                data-test="back" onclick={panel.on(Action::Step(-1))} disabled={cursor == 0}>
+                { icon("previous") }</button>
+            <button class="button forward" aria-label="Step forward" title="One event on: →"
+                data-test="forward" onclick={panel.on(Action::Step(1))} disabled={cursor == last}>
+                <span>{ "Step" }</span>{ icon("next") }</button>
+        </div>
     }
 }
 
@@ -71,7 +78,8 @@ fn full_page_href(session: &Session) -> String {
     href(&Link { embed: None, ..session.link.clone() })
 }
 
-fn speed(panel: &Panel) -> Html {
+/// The list of speeds. `test` is its test id.
+pub fn speed(panel: &Panel, test: &'static str) -> Html {
     let onchange = panel.send.reform(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
         Action::Speed(select.value().parse().unwrap_or(100))
@@ -79,14 +87,14 @@ fn speed(panel: &Panel) -> Html {
     let current = panel.session.speed;
     let option = |speed: u16| {
         let text = match speed {
-            25 => "¼×".to_string(),
-            50 => "½×".to_string(),
-            _ => format!("{}×", speed / 100),
+            25 => "¼× speed".to_string(),
+            50 => "½× speed".to_string(),
+            _ => format!("{}× speed", speed / 100),
         };
         html! { <option value={speed.to_string()} selected={speed == current}>{ text }</option> }
     };
     html! {
-        <select class="speed mono" aria-label="Speed" data-test="speed" {onchange}>
+        <select class="speed" aria-label="Speed" data-test={test} {onchange}>
             { for SPEEDS.into_iter().map(option) }
         </select>
     }
@@ -108,6 +116,7 @@ fn scrubber(panel: &Panel) -> Html {
                 value={cursor.to_string()} {oninput} aria-label="Event" aria-valuetext={text}
                 data-test="scrub" />
             <Marks all={marks(session)} {last} />
+            <p class="where" data-test="position">{ format!("event {cursor} / {last}") }</p>
         </div>
     }
 }
@@ -133,33 +142,25 @@ fn Marks(MarksProps { all, last }: &MarksProps) -> Html {
     html! { <div class="marks" aria-hidden="true">{ for all.iter().map(mark) }</div> }
 }
 
-/// Returns the scrubber's marks: violations, faults, story parts, and every event of a short run.
+/// Returns the scrubber's marks: the violations and faults that the reader has reached, and a
+/// teacher's notes.
 fn marks(session: &Session) -> Vec<(u32, &'static str)> {
     let trace = &session.trace;
     let last_visible = session.until().unwrap_or(trace.last());
-    let parts = trace.beats.iter().filter_map(|part| part.at).filter(|_| !session.hides_story());
-    let story_events: Vec<u32> = parts.chain(session.notes().iter().map(|note| note.at)).collect();
+    let notes: Vec<u32> = session.notes().iter().map(|note| note.at).collect();
     let kind = |at: u32| {
         let record = trace.record(at);
-        // Do not reveal violations that the reader has not reached.
-        if at > last_visible {
-            story_events.contains(&at).then_some("beat")
-        } else if !record.breaks.is_empty() {
+        if at <= last_visible && !record.breaks.is_empty() {
             Some("break")
-        } else if record.kind == RecordKind::Fault {
+        } else if at <= last_visible && record.kind == RecordKind::Fault {
             Some("fault")
-        } else if story_events.contains(&at) {
-            Some("beat")
         } else {
-            (trace.last() <= MARK_ALL).then_some("event")
+            notes.contains(&at).then_some("beat")
         }
     };
-    let mut candidates: SortedSet<u32> = if trace.last() <= MARK_ALL {
-        (0..=trace.last()).collect()
-    } else {
-        trace.faults_and_violations().iter().copied().take(MARKS_MAX).collect()
-    };
-    candidates.extend(story_events.iter().copied().filter(|at| *at <= trace.last()));
+    let mut candidates: SortedSet<u32> =
+        trace.faults_and_violations().iter().copied().take(MARKS_MAX).collect();
+    candidates.extend(notes.iter().copied().filter(|at| *at <= trace.last()));
     let all = candidates.into_iter().filter_map(|at| Some((at, kind(at)?)));
     all.take(MARKS_MAX).collect()
 }

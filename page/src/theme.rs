@@ -14,7 +14,7 @@ pub fn ThemeButton() -> Html {
     let label = format!("Colors: {}", theme.as_deref().unwrap_or("system"));
     // The style sheet shows the icon of the current theme.
     html! {
-        <button class="button square theme" data-test="theme" aria-label={label.clone()}
+        <button class="button square bare theme" data-test="theme" aria-label={label.clone()}
             title={label}>{ icon("system") }{ icon("sun") }{ icon("moon") }</button>
     }
 }

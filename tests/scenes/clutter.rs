@@ -21,8 +21,9 @@ fn no_story_part_is_cluttered() {
         for (index, stop) in all.iter().enumerate() {
             let is_seen = |earlier: &Session| earlier.link.same_experiment(&stop.link);
             let is_new_run = index > 0 && !all[..index].iter().any(is_seen);
+            assert!(!is_new_run || stop.starts_over(), "{pattern}, part {}", index + 1);
             let since = stop.direction().losses_after.expect("a story part");
-            let moment = PartMoment { is_new_run, since, ..moment(stop) };
+            let moment = PartMoment { since, ..moment(stop) };
             for room in Room::ALL {
                 let place = format!("{pattern}, part {} ({room:?})", index + 1);
                 for problem in clutter::problems(&stop.scene(room).expect("a scene"), moment) {
@@ -41,7 +42,7 @@ fn no_story_part_is_cluttered() {
 }
 
 fn moment(session: &Session) -> PartMoment<'_> {
-    PartMoment { trace: &session.trace, event: session.cursor, since: 0, is_new_run: false }
+    PartMoment { trace: &session.trace, event: session.cursor, since: 0 }
 }
 
 /// Returns the session and the scene of a moment of the first chapter of two-phase commit.
@@ -152,9 +153,6 @@ fn a_restart_without_a_sign_is_found() {
     let (session, mut scene) = transfer(13);
     assert_eq!(clutter::unmarked_restarts(&scene, moment(&session)), [""; 0]);
     scene.items.retain(|item| !item.key.starts_with("restarted-"));
-    let problems =
-        clutter::unmarked_restarts(&scene, PartMoment { is_new_run: true, ..moment(&session) });
-    let expected =
-        ["Coordinator", "the story"].map(|it| format!("{it} has restarted without a sign"));
-    assert_eq!(problems, expected);
+    let problems = clutter::unmarked_restarts(&scene, moment(&session));
+    assert_eq!(problems, ["Coordinator has restarted without a sign"]);
 }

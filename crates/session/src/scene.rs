@@ -10,17 +10,14 @@ impl Session {
     pub fn scene(&self, room: Room) -> Option<Scene> {
         match self.live {
             Some(clock) => self.trace.cued_live_scene((self.cursor, clock.now), room, self.cue),
-            None => {
-                let mut direction = self.direction();
-                direction.cues.extend(self.starts_over().then_some(stage::NEW_RUN));
-                stage::scene(&self.trace, self.cursor, room, &direction)
-            }
+            None => stage::scene(&self.trace, self.cursor, room, &self.direction()),
         }
     }
 
     /// Whether the story has just left one run for another: at the opening of a later chapter, or
     /// anywhere in a part's further run.
-    fn starts_over(&self) -> bool {
+    #[doc(hidden)]
+    pub fn starts_over(&self) -> bool {
         let (Some((index, chapter)), Some(part)) = (self.chapter(), self.part()) else {
             return false;
         };

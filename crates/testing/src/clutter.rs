@@ -10,7 +10,6 @@ use crate::draw::{
 use crate::run::Trace;
 use crate::run::trace::{Ending, StretchKind};
 use crate::sim::NodeId;
-use view::stage::NEW_RUN;
 use view::stage::obstacles::{cross_bounds, crosses, distance};
 
 /// Minimum distance between a text and the left and right sides of its border. Above and below,
@@ -33,8 +32,6 @@ pub struct PartMoment<'t> {
     pub event: u32,
     /// The last earlier event at which a part is shown, or 0.
     pub since: u32,
-    /// Whether the part before this one showed another run.
-    pub is_new_run: bool,
 }
 
 /// Returns a sentence for every fault in the scene of a story part.
@@ -225,8 +222,7 @@ pub fn unmarked_restarts(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
     };
     let unmarked = restarts(moment).into_iter().filter(|node| !has_word && !has_icon(node));
     let names = unmarked.map(|node| moment.trace.name(node));
-    let story = (moment.is_new_run && scene.item(NEW_RUN).is_none()).then_some("the story");
-    names.chain(story).map(|name| format!("{name} has restarted without a sign")).collect()
+    names.map(|name| format!("{name} has restarted without a sign")).collect()
 }
 
 /// Returns the nodes whose latest crash has ended since the previous part.

@@ -36,6 +36,12 @@ pub fn icon(name: &str) -> (&'static str, &'static str) {
         "keyboard" => ("M2 4.5h12v7.5H2zM4.5 7v.01M7 7v.01M9.5 7v.01M12 7v.01M5 9.7h6", false),
         "screen" => ("M2 3h12v8H2zM8 11v2.5M5.5 13.5h5", false),
         "plus" => ("M8 3.5v9M3.5 8h9", false),
+        "previous" => ("M10 3.5L5.5 8l4.5 4.5", false),
+        "next" => ("M6 3.5L10.5 8 6 12.5", false),
+        "up" => ("M3.5 10L8 5.5l4.5 4.5", false),
+        "down" => ("M3.5 6L8 10.5 12.5 6", false),
+        "bolt" => ("M9.2 1.8L3.8 9h3.6l-.6 5.2L12.2 7H8.6z", true),
+        "chart" => ("M2.5 2.5v11h11M5.8 11V8M8.8 11V4.5M11.8 11V6.8", false),
         _ => ("", false),
     };
     (if filled { "icon filled" } else { "icon" }, d)

@@ -5,10 +5,10 @@
 //! on demand. That works because the components are reachable only through the `split_point!` in
 //! this file.
 
-use crate::algorithm::operator_tree::TreePanel;
 use crate::algorithm::rule_off::RuleOff;
 use crate::break_it::found::Found;
 use crate::diagram::selection::selection;
+use crate::drawer::tabs;
 use crate::exercise::editor::Editor;
 use crate::exercise::goals::goals;
 use crate::exercise::grading;
@@ -22,8 +22,7 @@ use crate::lazy::LazyView;
 use crate::logs;
 use crate::logs::save::SaveLog;
 use crate::panel::{Memo, Panel};
-use crate::panels::contents::{MeasurePanel, inspect, settings};
-use crate::panels::guarantees::guarantees;
+use crate::panels::contents::inspect;
 use crate::panels::print::Print;
 use crate::present::Present;
 use crate::reason::Reason;
@@ -68,11 +67,8 @@ fn render_view(view: &LazyView) -> Html {
         LazyView::Exercises(panel) => of_pattern(panel),
         LazyView::Assignment(panel) => html! { <student_id::Embedded ..panel.clone() /> },
         LazyView::Solve(panel) => html! { <Solve ..panel.clone() /> },
-        LazyView::Settings(panel) => settings(panel),
-        LazyView::Guarantees(panel) => guarantees(panel),
+        LazyView::Tab(tab, run) => tabs::render(*tab, run),
         LazyView::State(panel) => inspect(panel),
-        LazyView::Tree(panel) => html! { <TreePanel ..panel.clone() /> },
-        LazyView::Measure(panel) => html! { <MeasurePanel ..panel.clone() /> },
         LazyView::SelectionMenu(props) => selection_menu(props),
         LazyView::Twin(props) => html! { <Twin ..props.clone() /> },
         LazyView::Selection(panel) => selection(panel),

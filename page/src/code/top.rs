@@ -4,11 +4,12 @@ use super::icons::{DOWN, outline};
 use super::screen::View;
 use super::{address_of, is_too_long, number_of};
 use crate::header::{brand, search_button};
-use crate::help::Help;
+use crate::help::{Help, open_help};
 use crate::lazy::{Lazy, LazyView};
 use crate::owner::tab;
 use crate::share::Remark;
 use crate::theme::ThemeButton;
+use crate::widgets::icon::icon;
 use challenges::{Challenge, with_code};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -45,6 +46,8 @@ pub fn top(view: &View) -> Html {
             <span class="space"></span>
             { search_button() }
             <ShareCode view={view.clone()} />
+            <button class="button square bare keys" aria-label="Keyboard" title="Keyboard: ?"
+                data-test="help" onclick={|_: MouseEvent| open_help()}>{ icon("keyboard") }</button>
             <Help />
             <ThemeButton />
         </header>

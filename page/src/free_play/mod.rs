@@ -1,18 +1,5 @@
-//! The page of free play, which is a separate chunk. `style.css` arranges its regions:
-//!
-//! ```text
-//! ┌──────────────────────────────────────────────────────────────────┐
-//! │ top bar                                                          │
-//! ├────────────┬─────────────────────────────────────────────────────┤
-//! │ tabs       │ key settings                              tool menu │
-//! │ tasks      │ stage                                               │
-//! │ feed       │ action bar                           Traffic, Chaos │
-//! │            │ scoreboard                                          │
-//! │ undo       │ clock and timeline                                  │
-//! └────────────┴─────────────────────────────────────────────────────┘
-//! ```
-//!
-//! A panel opens beside the stage, below its button.
+//! Free play, which is a separate chunk. It fills the frame (`frame.rs`) with the feed on the left,
+//! and the action bar and the scoreboard below the stage.
 
 mod action_bar;
 mod clock;
@@ -27,19 +14,14 @@ mod tasks;
 mod timeline;
 mod way_back;
 
-use crate::algorithm::Listing;
 use crate::break_it::change_card;
 use crate::browser::{adopt_styles, href};
-use crate::deferred_redraw::{Deferred, Region};
-use crate::diagram::Diagram;
-use crate::lazy::trade_off;
-use crate::panel::{Memo, Panel};
-use crate::panels::{Panels, Tool};
+use crate::drawer::{Drawer, DrawerButton, Place};
+use crate::frame::{Regions, frame};
+use crate::panel::Panel;
 use crate::presenter::{Clicker, Presenter};
-use crate::stage::{Props as Run, lanes_style};
-use crate::trade_offs;
+use crate::stage::Props as Run;
 use crate::widgets::icon::icon;
-use crate::widgets::node_picker::node_lists;
 use crate::widgets::undo::History;
 use patternscope::session::Action;
 use patternscope::split_point;
@@ -65,8 +47,7 @@ pub struct Props {
     pub top: Html,
     /// The list of experiments or exercises, while it is open.
     pub list: Option<Html>,
-    /// The open panel.
-    pub open: UseStateHandle<Option<Tool>>,
+    pub drawer: Drawer,
     /// `None` outside presentation mode.
     pub presenter: Option<Presenter>,
 }
@@ -80,8 +61,8 @@ pub enum Part<'p> {
     ActionBar(&'p Panel),
     /// The action bar of an exercise.
     ExerciseBar(&'p Panel),
-    /// The timeline, with the clock's state if it is not the usual one, and the diagram's switch.
-    Timeline(&'p Panel, Option<State>, &'p UseStateHandle<bool>),
+    /// The timeline, with the clock's state if it is not the usual one, and its last button.
+    Timeline(&'p Panel, Option<State>, Html),
 }
 
 split_point!("free_play", pub fn draw(part: &Part<'_>) -> Html = render);
@@ -97,12 +78,12 @@ fn render(part: &Part<'_>) -> Html {
         Part::Stage(props) => html! { <LiveStage ..props.clone() /> },
         Part::ActionBar(panel) => action_bar::action_bar(panel),
         Part::ExerciseBar(panel) => html! { <exercise_bar::ExerciseBar ..(*panel).clone() /> },
-        Part::Timeline(panel, state, diagram) => timeline::timeline(panel, *state, diagram),
+        Part::Timeline(panel, state, last) => timeline::timeline(panel, *state, last.clone()),
     }
 }
 
 #[component]
-fn FreePlay(Props { run, top, list, open, presenter }: &Props) -> Html {
+fn FreePlay(Props { run, top, list, drawer, presenter }: &Props) -> Html {
     let clock = use_memo((), |()| Clock::default());
     let send = use_callback((run.send.clone(), clock.clone()), |action, (send, clock)| {
         clock.send_in_time(send, action);
@@ -110,88 +91,30 @@ fn FreePlay(Props { run, top, list, open, presenter }: &Props) -> Html {
     let is_held = use_state_eq(|| false);
     let set_held = use_callback(is_held.setter(), |is_held, state| state.set(is_held));
     let ticks = tasks::use_ticks(&run.session);
-    let tab = use_state(|| "story");
-    let shows_diagram = use_state(|| false);
-    let show = use_callback(open.setter(), |which, open| open.set(which));
-    let panels = use_callback((**open, show), |panel: Panel, (open, show)| {
-        html! { <Panels {panel} open={*open} show={show.clone()} /> }
-    });
     let leave = presenter.as_ref().map(|it| &it.leave);
-    let shows_diagram = presenter.as_ref().map_or(shows_diagram, |it| it.shows_diagram.clone());
     let text_px = if leave.is_some() { PRESENTING_TEXT_PX } else { run.text_px };
     let run = Run { send, text_px, ..run.clone() };
     let (session, panel) = (&run.session, run.panel());
-    let room = if open.is_some() { "more" } else { *tab };
-    let room = if list.is_some() { "list" } else { room };
-    let tree = session.trace.tree.map(|_| "with-tree");
-    let mut class = classes!("lab", "free", tree, leave.is_some().then_some("presenting"));
-    let is_showing = session.showing().is_some();
-    class.push(is_showing.then_some("showing"));
-    let has_values = session.shown_values.is_some() && !is_showing;
-    class.push(has_values.then_some("valued"));
-    html! {
-        <div {class} data-test="free" data-room={room} style={lanes_style(session)}
-            data-view={presenter.as_ref().map(|it| it.view().0)}
-            data-panel={open.map(|open| open.label_and_id().1)}>
+    let class = classes!("free", leave.is_some().then_some("presenting"));
+    let top = html! {
+        <>
             { leave.map_or_else(|| top.clone(), |leave| presenter_bar(&panel, leave)) }
             if let Some(presenter) = presenter.clone() { <Clicker run={run.clone()} {presenter} /> }
-            if is_showing {
-                { trade_off(trade_offs::Part::ShowMe, &panel) }
-            } else {
-                <main class="live-run">
-                    <LiveStage run={run.clone()} clock={Rc::clone(&clock)} {set_held}
-                        is_covered={**open == Some(Tool::Measure)} />
-                    { action_bar::action_bar(&panel) }
-                    if has_values { { trade_off(trade_offs::Part::AllValues, &panel) } }
-                    if *shows_diagram && !has_values {
-                        <Diagram ..run.clone() />
-                    } else {
-                        { scoreboard::scoreboard(session) }
-                    }
-                    { timeline::timeline(&panel, is_held.then_some(HELD), &shows_diagram) }
-                </main>
-            }
-            <aside class="live-left" aria-label="Free play">
-                if list.is_none() { { tabs(&panel, room, &tab, open) } }
-                { match (list, *tab) {
-                    (Some(list), _) => html! { <div class="live-room list">{ list.clone() }</div> },
-                    (None, "code") => html! {
-                        <div class="live-room code">
-                            <Listing panel={panel.clone()} shown=true />
-                        </div>
-                    },
-                    (None, _) => feed::feed(&panel, &ticks),
-                } }
-                if list.is_none() { { change_card(&panel) }<Foot ..panel.clone() /> }
-            </aside>
-            <Deferred panel={panel.clone()} region={Region::Story} view={panels} />
-            <Memo panel={panel.clone()} view={node_lists as fn(&Panel) -> Html} />
-        </div>
-    }
-}
-
-/// The tabs of the left column. "Tools" opens the panels on a small screen.
-fn tabs(
-    panel: &Panel,
-    room: &str,
-    tab: &UseStateHandle<&'static str>,
-    open: &UseStateHandle<Option<Tool>>,
-) -> Html {
-    let button = |(name, label): (&'static str, &'static str)| {
-        let (tab, open) = (tab.setter(), open.setter());
-        let onclick = move |_: MouseEvent| {
-            open.set((name == "more").then_some(Tool::Settings));
-            tab.set(if name == "more" { "story" } else { name });
-        };
-        html! {
-            <button class={name} aria-pressed={(room == name).to_string()}
-                data-test={format!("tab-{name}")} {onclick}>{ label }</button>
-        }
+        </>
     };
-    let has_listing = !panel.session.trace.algorithm.rows.is_empty();
-    let all = [("story", "What happened"), ("code", "Algorithm"), ("more", "Tools")];
-    let all = all.into_iter().filter(|(name, _)| has_listing || *name != "code");
-    html! { <nav class="live-tabs" aria-label="Rooms">{ for all.map(button) }</nav> }
+    let left = list.clone().unwrap_or_else(|| {
+        html! { <>{ feed::feed(&panel, &ticks) }{ change_card(&panel) }<Foot ..panel.clone() /></> }
+    });
+    let scene = html! {
+        <>
+            <LiveStage run={run.clone()} clock={Rc::clone(&clock)} {set_held}
+                is_covered={drawer.open().is_some_and(Place::covers_scene)} />
+            { action_bar::action_bar(&panel) }
+            { scoreboard::scoreboard(session) }
+        </>
+    };
+    let playback = timeline::timeline(&panel, is_held.then_some(HELD), html! { <DrawerButton /> });
+    frame(&run, drawer, Regions { class, top, label: "Free play", left, scene, playback })
 }
 
 /// The buttons under the left column.

@@ -4,7 +4,7 @@
 use super::clock::Clock;
 use super::motion::Motion;
 use super::slide::use_slide;
-use crate::browser::matches_media;
+use crate::browser::is_narrow;
 use crate::stage::choices::Effect;
 use crate::stage::clicks::{Acting, use_listeners};
 use crate::stage::effects::{acting, clicks_in};
@@ -16,7 +16,7 @@ use crate::stage::scene_patch::{Handle, Handled};
 use crate::stage::selection_menu::{self, selection_menu};
 use crate::stage::{Props as Run, Stage};
 use crate::widgets::gesture::{Gestures, Phase, Pick, use_handlers};
-use crate::widgets::size::use_size;
+use crate::widgets::size::use_stage_sizes;
 use patternscope::draw::text::MIN_SIZE;
 use patternscope::draw::{Room, Scene};
 use patternscope::run::Trace;
@@ -73,12 +73,12 @@ pub struct Props {
 }
 
 /// Returns the rooms to try, best first. On a tablet or a phone, the narrow room replaces one whose
-/// labels would be too small. A laptop keeps its drawing when a panel opens beside it.
+/// labels would be too small.
 fn live_rooms(size: (f64, f64), text_px: f64) -> Vec<Room> {
     let mut rooms = rooms(size, text_px);
     let label_px = |room: Room| room.scale_in(size.0, size.1) * MIN_SIZE;
     let is_small = |room: &Room| label_px(*room) < LABEL_PX_MIN.min(label_px(Room::Narrow));
-    if rooms.first().is_some_and(is_small) && matches_media("(max-width: 1199px)") {
+    if rooms.first().is_some_and(is_small) && is_narrow() {
         rooms.insert(0, Room::Narrow);
     }
     rooms
@@ -87,14 +87,15 @@ fn live_rooms(size: (f64, f64), text_px: f64) -> Vec<Room> {
 #[component]
 pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) -> Html {
     let (container, root) = (use_node_ref(), use_node_ref());
-    let size = use_size(&container);
+    let [size, undivided] = use_stage_sizes(&container);
     let line = use_state(|| None::<CutLine>);
     let (session, panel) = (&run.session, run.panel());
     let cut_line = line.as_ref().filter(|line| line.belongs_to(session));
     let fitted = match framing {
         Some(framing) => (framing.fit)(session, size),
         None => {
-            let scene = live_rooms(size, run.text_px).iter().find_map(|room| session.scene(*room));
+            let rooms = live_rooms(undivided, run.text_px);
+            let scene = rooms.iter().find_map(|room| session.scene(*room));
             scene.map(|scene| Fitted::new(Rc::new(scene), size, run.text_px))
         }
     };

@@ -28,11 +28,7 @@ pub enum State {
 }
 
 /// The bar.
-pub fn timeline(
-    panel: &Panel,
-    special: Option<State>,
-    shows_diagram: &UseStateHandle<bool>,
-) -> Html {
+pub fn timeline(panel: &Panel, special: Option<State>, last: Html) -> Html {
     let session = &panel.session;
     let (Some(run), Some(clock)) = (session.trace.live(), session.live) else { return html! {} };
     let (play, icon_name) = if session.playing { ("Pause", "pause") } else { ("Play", "play") };
@@ -51,7 +47,6 @@ pub fn timeline(
             }
         }
     };
-    let (toggle, is_shown) = (shows_diagram.setter(), **shows_diagram);
     html! {
         <footer class="live-timeline" aria-label="Transport">
             <button class={classes!("round", (!session.playing).then_some("big"))} aria-label={play}
@@ -68,9 +63,7 @@ pub fn timeline(
             { scrubber(panel, run, clock) }
             <span class="live-time mono" data-test="time" data-us={clock.now.0.to_string()}>
                 { duration(Span(clock.now.0)) }</span>
-            <button class="button small live-diagram" data-test="diagram-shown"
-                onclick={move |_: MouseEvent| toggle.set(!is_shown)}>
-                { if is_shown { "Hide diagram" } else { "Show diagram" } }</button>
+            { last }
         </footer>
     }
 }

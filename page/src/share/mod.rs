@@ -102,7 +102,7 @@ pub fn Share(Props { panel, open_editor }: &Props) -> Html {
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
     html! {
         <div class="share">
-            <button class="button primary" data-test="share" aria-haspopup="dialog"
+            <button class="button share-button" data-test="share" aria-haspopup="dialog"
                 aria-expanded={if open.is_some() { "true" } else { "false" }} {onclick}>
                 { "Share" }
             </button>

@@ -1,11 +1,11 @@
-//! The caption below the stage, which gives the current event's time, kind and description. It also
-//! reports cut connections and a broken guarantee. At the start of a run, it shows a tip. A long
-//! caption gets a smaller font. `announcer.rs` decides when screen readers hear it.
+//! The caption, which gives the current event's time and description. It also reports cut
+//! connections and a broken guarantee. A long caption gets a smaller font. `announcer.rs` decides
+//! when screen readers hear it.
 
 use super::announcer::Announcer;
 use crate::panel::Panel;
 use crate::text;
-use patternscope::run::trace::{Announcement, RecordKind};
+use patternscope::run::trace::Announcement;
 use patternscope::session::Session;
 use patternscope::view::stage::describe_cuts;
 use yew::prelude::*;
@@ -16,24 +16,9 @@ const LONG_CAPTION: usize = 130;
 
 /// The caption of the current event.
 pub fn caption(panel: &Panel) -> Html {
-    caption_with(panel, Html::default())
-}
-
-/// The caption, with `controls` at its right end.
-pub fn caption_with(panel: &Panel, controls: Html) -> Html {
     let trace = &panel.session.trace;
     let record = trace.record(panel.session.cursor);
-    let kind = match record.kind {
-        RecordKind::Start => "start",
-        RecordKind::Deliver => "arrival",
-        RecordKind::Lost => "loss",
-        RecordKind::Timer => "timer",
-        RecordKind::Forced => "disk write",
-        RecordKind::Command => "command",
-        RecordKind::Fault => "change",
-        RecordKind::Fate => "message",
-    };
-    // Only the most important violation is shown. The Guarantees panel lists the rest.
+    // Only the most important violation is shown. The Guarantees tab lists the rest.
     let broken = record.breaks.iter().map(|at| &trace.verdicts[*at as usize]);
     let broken = trace.statements().most_important(broken);
     // In a chapter the caption omits the violation, because the chapter's own text reveals it,
@@ -41,17 +26,15 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
     let broken = broken.filter(|_| panel.session.part().is_none());
     let notes = notes(&panel.session);
     let notes_length = notes.iter().map(|note| note.text.len()).sum::<usize>();
-    let tip = tip(&panel.session);
-    let is_long = notes_length + record.text.len() + tip.len() > LONG_CAPTION;
+    let is_long = notes_length + record.text.len() > LONG_CAPTION;
     // List the cut connections as text, because a scene draws only some of the connections.
     let cuts = panel.session.storyboard().map(|_| describe_cuts(trace, panel.session.cursor));
     let cuts = cuts.unwrap_or_default().join("; ");
     html! {
         <section class="caption" aria-label="What happened">
-            <p class="mono soft" aria-hidden="true">
-                { text::time(record.time) }<span class="kind">{ kind }</span>
-            </p>
-            <p class={classes!("sentence", is_long.then_some("long"))} data-test="caption">
+            <p class="time" aria-hidden="true">{ text::time(record.time) }</p>
+            <p class={classes!("sentence", is_long.then_some("long"))} data-test="caption"
+                tabindex={is_long.then_some("0")}>
                 if !cuts.is_empty() {
                     <strong class="cuts" data-test="cuts">{ format!("Cut: {cuts}") }</strong>
                 }
@@ -63,21 +46,10 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
                     <strong class="breaks">
                         { format!(" {}.", trace.statements().headline(verdict)) }</strong>
                 }
-                if !tip.is_empty() {
-                    <span class="note tip" data-test="tip">{ " " }{ tip }</span>
-                }
             </p>
             <Announcer ..panel.clone() />
-            { controls }
         </section>
     }
-}
-
-/// Returns the tip on how to intervene, for the start of a run that is not a chapter. It goes into
-/// the caption, because a scene may fill the whole stage.
-fn tip(session: &Session) -> String {
-    let is_start = session.cursor == 0 && session.part().is_none() && !session.trace.is_imported();
-    if is_start { session.gestures().join(" ") } else { String::new() }
 }
 
 /// Returns the nodes' reports during this event. They give away the event's outcome, so if several

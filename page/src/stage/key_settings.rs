@@ -1,20 +1,22 @@
-//! The row above the scene with the pattern's most important settings, and a live verdict that sums
-//! up their effect. A number gets − and + buttons, a slider or a text field, depending on its
-//! range. An exercise hides the settings, and a narrow window shortens the verdict.
+//! The row above the scene with the pattern's most important settings, a live verdict that sums up
+//! their effect, and **More settings**. A number gets − and + buttons, a slider or a text field,
+//! depending on its range. An exercise hides the settings, and a phone shortens the verdict.
 
 use crate::break_it::{Warning, warning};
+use crate::drawer::{Tab, on_show, use_drawer};
 use crate::panel::Panel;
 use crate::widgets::field::{Editor, STOPS_MAX, choice, off_switch, slider, switch};
 use crate::widgets::icon::icon;
 use crate::widgets::typed_setting::TypedSetting;
 use patternscope::draw::Color;
-use patternscope::lesson::{Choice, Kind, Param, Switch, Value};
+use patternscope::lesson::text::capitalize;
+use patternscope::lesson::{Choice, Kind, Param, Switch, Value, Values};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Maximum range of a number setting that gets − and + buttons. A wider range gets a text field and
-/// possibly a slider.
+/// Maximum range of a number setting that gets − and + buttons. A wider range gets a slider or a
+/// text field.
 const STEPS_MAX: i64 = 20;
 
 pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
@@ -34,11 +36,12 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
         }
         _ => (text.clone(), *color),
     });
-    // The style sheet takes the color from the check mark of Guarantees beside such a verdict.
-    let is_alarming = matches!(verdict, Some((_, Color::Warn | Color::Bad)));
-    let alarming = (is_alarming && session.chapter().is_none()).then_some("alarming");
+    let declared = &session.declared;
+    let params = shown.iter().filter_map(|(name, _)| declared.params.get(name));
+    let mut params = params.filter(|param| param.applies(&declared.values));
+    let fields = params.any(|param| !has_stepper(param, &declared.values)).then_some("fields");
     html! {
-        <div class={classes!("key-settings", alarming)} data-test="key-settings">
+        <div class={classes!("key-settings", fields)} data-test="key-settings">
             <Settings panel={panel.clone()} {shown} moved={session.moved_settings()} />
             if let Some((text, color)) = verdict {
                 <strong data-test="live-verdict" style={format!("color:var({})", color.variable())}>
@@ -50,8 +53,24 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
                     { clauses(&text) }
                 </strong>
             }
+            <MoreSettings />
         </div>
     }
+}
+
+#[component]
+fn MoreSettings() -> Html {
+    let Some(drawer) = use_drawer() else { return html! {} };
+    html! {
+        <button class="more-settings" data-test="more-settings"
+            onclick={on_show(&drawer, Tab::Settings)}>{ "More settings" }</button>
+    }
+}
+
+fn has_stepper(param: &Param, values: &Values) -> bool {
+    let (least, most) = param.range_for(values);
+    let is_integer = matches!(param.kind, Kind::Number { decimals: 0, .. });
+    is_integer && most - least <= STEPS_MAX && !param.can_be_off
 }
 
 #[derive(Properties)]
@@ -97,9 +116,7 @@ fn setting(panel: &Panel, param: &Param, label: &'static str, moved: &[&str]) ->
             let names = panel.session.storyboard().map_or(&[][..], |it| it.value_names);
             choice(editor, words, value, &id, names)
         }
-        (Kind::Number { decimals: 0, .. }, Value::Number(number))
-            if most - least <= STEPS_MAX && !param.can_be_off =>
-        {
+        (_, Value::Number(number)) if has_stepper(param, &declared.values) => {
             // Clicks add up while the run of an earlier one is still being computed.
             let wanted = Rc::new(Cell::new(number));
             let step = |by: i64, verb: &str, sign: &'static str| {
@@ -127,15 +144,27 @@ fn setting(panel: &Panel, param: &Param, label: &'static str, moved: &[&str]) ->
     let class = classes!("key-setting", moved.contains(&name).then_some("moved"));
     html! {
         <span {class} key={name} title={param.about}>
-            <label for={id.clone()}>{ label }</label>
+            <label for={id.clone()}>{ spelled_out(label, param) }</label>
             { control }
             <span class="hidden" id={format!("{id}-hint")}>{ param.about }</span>
         </span>
     }
 }
 
-/// The editor of a number or duration: a text field, a slider if the range is small enough, and a
-/// switch if the setting can be turned off.
+/// Puts a word before a label that is only a symbol, as in "Read **R**". The parameter's own label
+/// has it after the symbol.
+fn spelled_out(label: &'static str, param: &Param) -> Html {
+    let mut words = param.label.split(' ');
+    match (words.next(), words.next()) {
+        (Some(symbol), Some(word)) if symbol == label && label.len() == 1 => {
+            html! { <><span class="rest">{ capitalize(word) }{ " " }</span><b>{ label }</b></> }
+        }
+        _ => html! { label },
+    }
+}
+
+/// The editor of a number or duration: a slider if the range is small enough, or else a text field.
+/// A setting that can be turned off also has a switch.
 fn amount(editor: Editor, value: Value, id: &str) -> Html {
     let param = &editor.param;
     let (least, most) = param.range_for(editor.values());
@@ -144,10 +173,10 @@ fn amount(editor: Editor, value: Value, id: &str) -> Html {
             if param.can_be_off {
                 { off_switch(editor.clone(), value, id) }
             }
-            if most.saturating_sub(least) <= STOPS_MAX {
+            if value != Value::Off && most.saturating_sub(least) <= STOPS_MAX {
                 { slider(editor.clone(), value, (least, most)) }
-            }
-            if value != Value::Off {
+                <output id={id.to_string()}>{ param.text(value) }</output>
+            } else if value != Value::Off {
                 <TypedSetting editor={editor.clone()} id={id.to_string()} class="text" />
             }
         </span>

@@ -31,7 +31,7 @@ use crate::panel::Panel;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::gesture::{Gestures, Pick};
 use crate::widgets::player::{Layer, Player};
-use crate::widgets::size::use_size;
+use crate::widgets::size::use_stage_sizes;
 use crate::widgets::svg::Drawing;
 use broken_guarantee::VerdictBanner;
 use choices::Effect;
@@ -99,13 +99,13 @@ impl Props {
 #[component]
 pub fn Stage(props: &Props) -> Html {
     let container = use_node_ref();
-    let (width, height) = use_size(&container);
+    let [(width, height), undivided] = use_stage_sizes(&container);
     let session = &props.session;
     let line = use_state(|| None::<CutLine>);
     let cut_line = line.as_ref().filter(|line| line.belongs_to(session));
     let measured = width > 0.0 && height > 0.0;
     let moment = (session.trace.digest(), use_experiment(&session.link), session.cursor);
-    let rooms = scene::rooms((width, height), props.text_px);
+    let rooms = scene::rooms(undivided, props.text_px);
     let scene = use_memo((moment, session.direction(), rooms), |(.., rooms)| {
         rooms.iter().find_map(|room| session.scene(*room)).map(Rc::new)
     });

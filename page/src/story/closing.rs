@@ -8,6 +8,7 @@ use crate::exercise::list::next_exercise;
 use crate::ladder::invitation::invitation;
 use crate::panel::{Memo, Panel};
 use crate::practice::open_answers::use_open_answers;
+use crate::story::try_it_yourself::AllExperiments;
 use crate::story::{about, experiments};
 use crate::text::raw;
 use patternscope::guide::closing::{
@@ -122,6 +123,7 @@ pub fn Closing(panel: &Panel) -> Html {
                         <h2>{ "Experiments" }</h2>
                         <Memo panel={panel.clone()}
                             view={experiments::suggestions as fn(&Panel) -> Html} />
+                        <AllExperiments />
                     </section>
                     { raw(next_pattern_link(&catalog, pattern, UrlContext::Lab).into_string()) }
                 </div>

@@ -4,6 +4,7 @@
 
 use super::about::about;
 use crate::browser::href;
+use crate::drawer::{Tab, on_show, use_drawer};
 use crate::panel::Panel;
 use patternscope::lesson::{Preset, Shows};
 use patternscope::patterns::catalog;
@@ -17,16 +18,11 @@ fn is_current(panel: &Panel, preset: &Preset) -> bool {
     panel.session.experiment().is_some_and(|own| std::ptr::eq(own, preset))
 }
 
-/// The context that opens the Measure panel.
-#[derive(Clone, PartialEq)]
-pub struct OpenMeasure(pub Callback<()>);
-
 /// The button below a hint that names a sweep.
 #[component]
 fn SweepButton() -> Html {
-    let context = use_context::<OpenMeasure>();
-    let Some(OpenMeasure(open)) = context else { return html! {} };
-    let onclick = open.reform(|_: MouseEvent| ());
+    let Some(drawer) = use_drawer() else { return html! {} };
+    let onclick = on_show(&drawer, Tab::Measure);
     html! {
         <p><button class="inline" data-test="to-sweep" {onclick}>{ "Go to the sweep" }</button></p>
     }

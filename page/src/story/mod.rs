@@ -22,7 +22,8 @@ use crate::panel::{Memo, Panel};
 use crate::practice::back_link;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::scroll::scroll_into_view;
-use step_buttons::step_buttons;
+use step_buttons::StepButtons;
+use try_it_yourself::ToExperiments;
 use yew::prelude::*;
 
 pub use current_part::current_part;
@@ -70,12 +71,9 @@ fn Story(panel: &Panel) -> Html {
     // selector skips the notice for teachers below an exercise, which is always there.
     let experiment = use_experiment(&session.link);
     use_effect_with(experiment, |_| scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0)));
-    // On a small screen, the column's result stays in view below the other tabs.
-    let has_verdict = session.exercise.is_some() || session.found_verdict().is_some();
-    let result = (has_verdict && !session.has_changed_setting()).then_some("verdict");
     html! {
         <>
-            <div class="column" data-test="story" data-result={result}
+            <div class="column" data-test="story"
                 data-task={session.exercise.is_some().then_some("")}>
                 { back_link() }
                 { found_banner(panel) }
@@ -96,15 +94,15 @@ fn Story(panel: &Panel) -> Html {
                     { progress(panel, &page) }
                     { current_part(panel, &page) }
                     { risk_line(panel) }
-                    { question::earlier_answers(panel, &page.earlier) }
+                    <ToExperiments ..panel.clone() />
                     if session.cursor == session.trace.last() && session.chapter().is_none() {
                         { lazy(LazyView::End, panel) }
                     }
                 }
+                { change_card(panel) }
             </div>
-            { change_card(panel) }
             if session.exercise.is_none() {
-                { step_buttons(panel) }
+                <StepButtons ..panel.clone() />
             }
         </>
     }

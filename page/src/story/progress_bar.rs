@@ -1,19 +1,15 @@
-//! The story's progress bar, and the "Part 2 of 5" counter that lists the parts reached so far.
+//! The story's progress bar, and the line "Part 2 of 5" above the part's title.
 
 use super::chapters;
 use crate::panel::{Highlight, Panel};
-use crate::shortcuts::intercept;
 use patternscope::lesson::pluralize;
-use patternscope::run::trace::NarratedPart;
 use patternscope::session::Action;
 use patternscope::session::tour::{Page, Stop};
 use patternscope::view::Target;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// The story's progress bar, and the list of the parts reached so far. The bar has one segment for
-/// each stop, which is an event at which story parts are shown.
+/// The story's progress bar. It has one segment for each stop, which is an event at which story
+/// parts are shown.
 pub fn progress(panel: &Panel, page: &Page) -> Html {
     let session = &panel.session;
     let stops = session.listed_stops();
@@ -25,13 +21,14 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
         };
         let Highlight { enter, leave, class: highlight_class } =
             panel.highlight(Some(Target::Event(stop.at)));
+        let title = (number <= page.number).then(|| stop.parts[0].title);
         html! {
             <i class={classes!(class, highlight_class)} data-test="beat" onpointerenter={enter}
-                onpointerleave={leave} onclick={panel.on(go_to_stop(panel, stop))}></i>
+                onpointerleave={leave} {title} onclick={panel.on(go_to_stop(panel, stop))}></i>
         }
     };
     let has_chapter = session.chapter().or(session.left_chapter()).is_some();
-    // Hidden from screen readers, because the list of parts has the same links.
+    // Hidden from screen readers, because Back and Next lead to the same parts.
     let bars =
         html! { <div class="bars" aria-hidden="true">{ for (1..).zip(&stops).map(bar) }</div> };
     html! {
@@ -43,7 +40,7 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
                 { bars }
             }
             if !stops.is_empty() {
-                <Parts ..panel.clone() />
+                <p class="part-count" data-test="beat-count">{ count(panel, page) }</p>
             }
         </div>
     }
@@ -58,54 +55,17 @@ fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
     }
 }
 
-/// The "Part 2 of 5" counter, which expands into a list of the parts reached so far. The list
-/// closes when the user picks a part or presses Escape.
-#[component]
-fn Parts(panel: &Panel) -> Html {
-    let list = use_node_ref();
-    {
-        let list = list.clone();
-        use_effect_with((), move |()| {
-            // Intercept Escape, so that it does not also clear the selection or end a presentation.
-            let handler = move |action: Action| action == Action::Escape && collapse(&list);
-            let listener = intercept(Callback::from(handler));
-            move || drop(listener)
-        });
-    }
-    let session = &panel.session;
-    let stops = session.listed_stops();
-    let reached: Vec<&Stop> = stops.iter().take(session.page().number).collect();
-    let item = |(stop, part): (&Stop, &&NarratedPart)| {
-        let (list, send, action) = (list.clone(), panel.send.clone(), go_to_stop(panel, stop));
-        let onclick = move |_: MouseEvent| {
-            collapse(&list);
-            send.emit(action.clone());
-        };
-        html! { <li><button class="plain" {onclick}>{ part.title }</button></li> }
-    };
-    let items = reached.iter().flat_map(|stop| stop.parts.iter().map(|part| (*stop, part)));
-    let count = match reached.len() {
-        0 => pluralize(stops.len() as u64, "part"),
-        number => format!("Part {number} of {}", stops.len()),
+fn count(panel: &Panel, page: &Page) -> Html {
+    let text = match page.number {
+        0 => pluralize(page.of as u64, "part"),
+        number => format!("Part {number} of {}", page.of),
     };
     html! {
-        <details ref={list.clone()}>
-            <summary data-test="beat-count">{ count }</summary>
-            <ol class="parts">{ for items.map(item) }</ol>
-        </details>
+        <>
+            <span class="number">{ text }</span>
+            if panel.session.starts_over() {
+                <span class="new-run" data-test="new-run">{ "a new run starts here" }</span>
+            }
+        </>
     }
-}
-
-/// Closes the `<details>` element `list` and moves the focus to its summary. Returns `false` if it
-/// was not open.
-fn collapse(list: &NodeRef) -> bool {
-    let Some(list) = list.cast::<Element>().filter(|list| list.has_attribute("open")) else {
-        return false;
-    };
-    let _ = list.remove_attribute("open");
-    let opener = list.query_selector("summary").ok().flatten();
-    if let Some(opener) = opener.and_then(|opener| opener.dyn_into::<HtmlElement>().ok()) {
-        let _ = opener.focus();
-    }
-    true
 }

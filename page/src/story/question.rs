@@ -1,6 +1,5 @@
-//! The story's prediction questions, answered by click or digit key, and the list of "Earlier
-//! answers". An answer is graded once the run reveals the outcome. A wrong answer can link to a run
-//! in which it would be right.
+//! The story's prediction questions, answered by click or digit key. An answer is graded once the
+//! run reveals the outcome. A wrong answer can link to a run in which it would be right.
 
 use crate::browser::href;
 use crate::panel::{Panel, event_button};
@@ -76,18 +75,6 @@ pub fn graded_answer(panel: &Panel, judged: &GradedAnswer) -> Html {
             </p>
             { run.unwrap_or_default() }
         </section>
-    }
-}
-
-/// A collapsed list of the graded answers to earlier questions.
-pub fn earlier_answers(panel: &Panel, all: &[GradedAnswer]) -> Html {
-    html! {
-        if !all.is_empty() {
-            <details class="earlier" data-test="earlier">
-                <summary>{ format!("Earlier answers: {}", all.len()) }</summary>
-                { for all.iter().map(|one| graded_answer(panel, one)) }
-            </details>
-        }
     }
 }
 

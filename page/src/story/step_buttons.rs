@@ -1,17 +1,21 @@
 //! Shows the story's Back and Next buttons. Chooses the label of the Next button, such as "Next
 //! part", "Next chapter" or "Skip question".
 
+use crate::drawer::{Change, use_drawer};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::session::{Action, Guess};
 use yew::prelude::*;
 
-/// The Back and Next buttons, which always stay in the same place.
-pub fn step_buttons(panel: &Panel) -> Html {
-    let session = &panel.session;
+/// The Back and Next buttons, which always stay in the same place. They bring back a scene or a
+/// text that the drawer covers.
+#[component]
+pub fn StepButtons(panel: &Panel) -> Html {
+    let (session, drawer) = (&panel.session, use_drawer());
     let is_first = session.cursor <= if session.hides_story() { 0 } else { session.trace.opening };
+    let onclick = move |_: MouseEvent| drawer.iter().for_each(|it| it.dispatch(Change::MoveOn));
     html! {
-        <div class="steps">
+        <div class="steps" {onclick}>
             <button class="button" data-test="beat-back" disabled={is_first}
                 onclick={panel.on(Action::Beat(-1))}>{ "Back" }</button>
             { next_button(panel, "beat-next") }

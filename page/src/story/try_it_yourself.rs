@@ -2,9 +2,31 @@
 //! and "Play the story again". The closing page, "What you have seen", is in `closing.rs`.
 
 use super::{about, experiments};
+use crate::header::{Browse, ListKind};
 use crate::panel::{Memo, Panel};
+use crate::widgets::icon::icon;
 use patternscope::session::Action;
 use yew::prelude::*;
+
+/// The way from the story's last chapter to the list of experiments.
+#[component]
+pub fn ToExperiments(panel: &Panel) -> Html {
+    let session = &panel.session;
+    let chapters = session.storyboard().map_or(0, |storyboard| storyboard.chapters.len());
+    let is_last = session.chapter().is_some_and(|(index, _)| index + 1 == chapters);
+    html! { if is_last && session.question().is_none() { <AllExperiments /> } }
+}
+
+/// The button that opens the list of experiments.
+#[component]
+pub fn AllExperiments() -> Html {
+    let Some(Browse(browse)) = use_context::<Browse>() else { return html! {} };
+    html! {
+        <button class="quiet to-experiments" data-test="to-experiments"
+            onclick={browse.reform(|_: MouseEvent| Some(ListKind::Experiments))}>
+            { "More cases in the experiments" }{ icon("next") }</button>
+    }
+}
 
 /// The section at the end of a run: experiments to try, and "About".
 pub fn end(panel: &Panel) -> Html {

@@ -1,4 +1,4 @@
-//! Shows the undo and redo buttons in the playback bar. Their keyboard shortcuts are in
+//! The Undo button, and the context that it shares with Redo. Their keyboard shortcuts are in
 //! `shortcuts.rs`. `crates/session/src/undo.rs` decides what counts as one step.
 
 use crate::widgets::icon::icon;
@@ -15,24 +15,15 @@ pub struct History {
     pub go_history: Callback<i32>,
 }
 
-/// The undo and redo buttons.
+/// The Undo button, once there is something to undo.
 #[component]
-pub fn Undo() -> Html {
-    let Some(history) = use_context::<History>() else {
+pub fn UndoButton() -> Html {
+    let Some(history) = use_context::<History>().filter(|history| history.back) else {
         return html! {};
     };
-    let button =
-        |label: &'static str, name: &'static str, keys: &'static str, by: i32, on: bool| {
-            let onclick = history.go_history.reform(move |_: MouseEvent| by);
-            html! {
-                <button class="round" aria-label={label} title={format!("{label}: {keys}")}
-                    data-test={name} disabled={!on} {onclick}>{ icon(name) }</button>
-            }
-        };
     html! {
-        <div class="buttons history" role="group" aria-label="Changes">
-            { button("Undo the last change", "undo", "ctrl Z", -1, history.back) }
-            { button("Redo it", "redo", "ctrl shift Z", 1, history.forward) }
-        </div>
+        <button class="button undo" title="Undo the last change: ctrl Z" data-test="undo"
+            onclick={history.go_history.reform(|_: MouseEvent| -1)}>
+            { icon("undo") }<span>{ "Undo" }</span></button>
     }
 }

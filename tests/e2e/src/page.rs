@@ -198,7 +198,7 @@ impl Page {
         self.wait_idle();
         self.eventually(&format!("be at event {event}"), async |client| {
             let position = find(client, "[data-test=position]").await?;
-            let text = position.text().await.map_err(error_summary)?;
+            let text = position.html(true).await.map_err(error_summary)?;
             let shown = text.split(|c: char| !c.is_ascii_digit()).find_map(|it| it.parse().ok());
             if shown == Some(event) { Ok(()) } else { Err(format!("it says \"{text}\"")) }
         });

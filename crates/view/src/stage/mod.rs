@@ -16,6 +16,11 @@ mod signs;
 mod spacing;
 
 #[doc(hidden)]
+use crate::draw::{Form, Item, Room, Scene};
+use crate::lesson::{AnyLesson, Direction};
+use crate::run::Trace;
+use crate::sim::sorted::sort_by_key;
+#[doc(hidden)]
 pub use fate::Fate;
 pub use markup::to_svg;
 #[doc(hidden)]
@@ -24,13 +29,6 @@ pub use motion::frame;
 pub use partition_text::describe_cuts;
 #[doc(hidden)]
 pub use placement::{menu_position, sides_of_line};
-#[doc(hidden)]
-pub use signs::NEW_RUN;
-
-use crate::draw::{Form, Item, Room, Scene};
-use crate::lesson::{AnyLesson, Direction};
-use crate::run::Trace;
-use crate::sim::sorted::sort_by_key;
 
 /// Returns the scene after `event`, or `None` if the pattern draws no scene. The items in
 /// `direction.focus` are highlighted. If the scene has none of those items, the node of the event

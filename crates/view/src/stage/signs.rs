@@ -1,6 +1,6 @@
 //! The signs that all patterns' scenes share: "arrived" beside the message of the current event,
-//! "restarted" beside a node, and "New run" when a story starts over. Each takes a free place. If
-//! space is short, it shrinks to a word or an icon, or is left out.
+//! and "restarted" beside a node. Each takes a free place. If space is short, it shrinks to an
+//! icon, or is left out.
 
 use super::obstacles::{Obstacles, crosses, vertices};
 use crate::draw::text::{self, MIN_SIZE};
@@ -10,13 +10,8 @@ use crate::run::Trace;
 use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, Status};
 
-/// The cue of a story part that does not continue the run of the part before it.
-pub const NEW_RUN: &str = "new-run";
-
 /// The gap between a sign and anything else.
 const GAP: f64 = 3.0;
-/// Distance between the positions that are tried for the "New run" sign.
-const GRID: f64 = 4.0;
 /// Width and height of the icon of a restart.
 const ICON: f64 = 18.0;
 /// An arrow that turns in a circle.
@@ -24,9 +19,6 @@ const CIRCULAR_ARROW: &str = "M5 2A5.5 5.5 0 1 1 4.5-3M5.5-7v4.5h-4.5";
 
 /// Adds the signs for `event`.
 pub(super) fn add(scene: &mut Scene, trace: &Trace, event: u32, direction: &Direction) {
-    if direction.cues.contains(&NEW_RUN) {
-        add_new_run(scene);
-    }
     let nodes = restarted(trace, event, direction);
     if !nodes.is_empty() && !says_restarted(scene) {
         for node in nodes {
@@ -57,23 +49,6 @@ fn restarted(trace: &Trace, event: u32, direction: &Direction) -> Vec<NodeId> {
 
 fn says_restarted(scene: &Scene) -> bool {
     scene.items.iter().flat_map(Item::texts).any(|text| text.content.contains("restarted"))
-}
-
-fn add_new_run(scene: &mut Scene) {
-    const LABEL: &str = "New run";
-    let (space, area, color) = (FreeSpace::of(scene), scene.room.area(), Color::Request);
-    let steps = |length: f64| (0..(length / GRID) as u32).map(|step| f64::from(step) * GRID);
-    let anywhere = |width: f64, height: f64| {
-        let row = |y| steps(area.width).map(move |x| Rect::new(x, y, width, height));
-        space.first(steps(area.height).flat_map(row))
-    };
-    let word = || {
-        let place = anywhere(text::width(LABEL, MIN_SIZE), MIN_SIZE)?;
-        Some(Item::of_text(NEW_RUN, Shape::label(place.center(), LABEL, MIN_SIZE).fill(color)))
-    };
-    let chip = anywhere(chip_width(LABEL), things::CHIP_HEIGHT);
-    let sign = chip.map(|place| restart_chip(NEW_RUN, place, LABEL, color)).or_else(word);
-    scene.items.extend(sign.or_else(|| Some(restart_icon(NEW_RUN, anywhere(ICON, ICON)?, color))));
 }
 
 /// Puts a chip beside `node`. If none fits, puts an icon beside the node or on one of its corners.

@@ -45,7 +45,7 @@ fn an_unknown_pattern_is_reported() {
 #[test]
 fn stepping_back_restores_the_exact_state() {
     let page = Page::open_animated("#/quorum");
-    panels::open(&page, "inspect");
+    panels::open(&page, "state");
     page.wait_for("[data-test=card]");
     let mut seen = Vec::new();
     let state = || {
@@ -274,7 +274,7 @@ fn the_theme_is_remembered() {
 #[test]
 fn a_message_in_flight_is_held_and_released() {
     let page = Page::open("#/quorum?skip=all&do=6ms.write.A.penicillin&at=1&select=A-B.1");
-    panels::open(&page, "inspect");
+    panels::open(&page, "state");
     page.wait_for("[data-test=letter]");
     page.click("[data-test=letter] [data-test=letter-hold]");
     page.wait_until("the address", "location.hash.includes('.hold.A-B.1')");

@@ -119,7 +119,7 @@ fn lanes_of_a_large_cast_are_folded_and_unfolded() {
 #[test]
 fn a_node_of_a_large_cluster_is_selected_by_typing_its_name() {
     let page = open("#/failure-detector?detector=swim&members=40&skip=all&at=60&select=M7");
-    panels::open(&page, "inspect");
+    panels::open(&page, "state");
     let field = "[data-test=inspector] input.which";
     page.wait_for(field);
     let inspected = |name: &str| {

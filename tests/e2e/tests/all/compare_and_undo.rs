@@ -50,7 +50,7 @@ fn the_values_of_a_setting_are_compared_and_one_is_opened() {
     wait_for_comparison(&page);
     assert_eq!(table_row(&page, "Write latency, ms"), first, "the same runs");
     page.click("[data-test=last]");
-    panels::open(&page, "inspect");
+    panels::open(&page, "state");
     page.wait_text("[data-test=costs]", &first[3]);
     panels::open(&page, "measure");
     crate::undo(&page);

@@ -31,7 +31,7 @@ fn hovering_highlights_an_item_in_every_view() {
     page.hover("[data-test=act]");
     page.wait_for("[data-test=act].lit");
     page.wait_for("[data-test=diagram] .event.hovered");
-    panels::open(&page, "inspect");
+    panels::open(&page, "state");
     page.hover("#inspector-title");
     page.wait_for("[data-test=stage] .node.hovered");
     page.hover("h1");
@@ -157,7 +157,7 @@ fn the_keyboard_does_everything_and_shows_its_map() {
 #[test]
 fn a_step_reports_its_state_changes() {
     let page = open("#/quorum?skip=all&do=6ms.write.A.penicillin");
-    panels::open(&page, "inspect");
+    panels::open(&page, "state");
     page.press(Key::End);
     let mut marked_steps = 0;
     for _ in 0..8 {
@@ -205,7 +205,7 @@ fn the_page_never_scrolls_while_it_plays() {
 #[test]
 fn a_question_is_asked_before_it_is_answered() {
     let page = open("#/quorum?seed=1&at=1");
-    panels::open(&page, "inspect");
+    panels::open(&page, "state");
     page.click("[data-test=play]");
     page.wait_for("[data-test=option]");
     assert_eq!(page.count("[data-test=diagram] .event.future"), 0, "nobody sees what will come");

@@ -1,13 +1,21 @@
-//! Opens the panels beside the run.
+//! Opens and closes the drawer's tabs.
 
 use e2e::Page;
 
-/// Opens the `settings`, `guarantees`, `inspect` or `measure` panel, unless it is already open.
+const BUTTON: &str = "[data-test=drawer]";
+
+/// Opens the tab `diagram`, `algorithm`, `settings`, `state`, `guarantees` or `measure`.
 pub fn open(page: &Page, name: &str) {
-    let button = format!("[data-test=panel-{name}]");
-    page.wait_for(&button);
-    if page.attr(&button, "aria-expanded").as_deref() != Some("true") {
-        page.click(&button);
+    if page.attr(BUTTON, "aria-expanded").as_deref() != Some("true") {
+        page.click(BUTTON);
     }
-    page.wait_for(&format!("{button}[aria-expanded=true]"));
+    page.click(&format!("[data-test=tab-{name}]"));
+    page.wait_for(&format!("[data-test={name}-panel] > :not(.later)"));
+}
+
+/// Closes the drawer. Measure hides the drawer's button on a wide screen, and has its own.
+pub fn close(page: &Page) {
+    let is_measuring = page.count("[data-test=measure-panel]") > 0;
+    page.click(if is_measuring { "[data-test=drawer-size]" } else { BUTTON });
+    page.wait_gone(".drawer");
 }

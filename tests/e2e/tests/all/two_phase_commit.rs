@@ -26,7 +26,7 @@ fn choose(page: &Page, css: &str, option: &str) {
 #[test]
 fn a_record_in_a_log_leads_to_its_event_and_a_crash_is_put_there() {
     let page = open("#/two-phase-commit?at=6&select=N1");
-    panels::open(&page, "inspect");
+    panels::open(&page, "state");
     page.wait_text("[data-test=card] [data-test=cells]", "PREPARED");
     page.click("[data-test=card] [data-test=cell]");
     page.wait_until("the address", "location.hash.includes('select=event.2')");

@@ -45,7 +45,7 @@ fn the_same_events_give_one_two_or_three_likes() {
 #[test]
 fn a_clock_is_a_row_of_cells_that_light_up() {
     let page = open("#/vector-clock?at=1&select=S1");
-    panels::open(&page, "inspect");
+    panels::open(&page, "state");
     page.wait_for("[data-test=card] [data-test=cells]");
     page.wait_text("[data-test=change]", "S1 from 0 to 1");
     page.wait_at_least("[data-test=cells] .changed", 1); // the like incremented one entry
@@ -69,7 +69,7 @@ fn clocks_are_shown_beside_events_and_kept_in_the_link() {
 #[test]
 fn two_servers_and_two_events_are_compared_cell_by_cell() {
     let page = open("#/vector-clock?at=2&select=S1&with=S2");
-    panels::open(&page, "inspect");
+    panels::open(&page, "state");
     page.wait_text(
         "[data-test=pair-words]",
         "neither is ahead: what Server 1 and Server 2 say is concurrent",

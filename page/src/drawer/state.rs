@@ -1,0 +1,204 @@
+//! The drawer's state: its tab, the section within that tab, and its size. The browser remembers
+//! the tab that the user opened. Any view below the page reaches the state through `use_drawer`.
+
+use crate::browser::{is_narrow, read_preference, write_preference};
+use std::rc::Rc;
+use yew::prelude::*;
+
+const STORAGE_KEY: &str = "patternscope-drawer";
+
+/// The section of Guarantees that holds the model checks.
+pub const PROOFS: &str = "proofs";
+
+/// A tab of the drawer.
+#[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
+pub enum Tab {
+    #[default]
+    Diagram,
+    Algorithm,
+    Settings,
+    State,
+    Guarantees,
+    Measure,
+}
+
+impl Tab {
+    pub const ALL: [Tab; 6] =
+        [Tab::Diagram, Tab::Algorithm, Tab::Settings, Tab::State, Tab::Guarantees, Tab::Measure];
+
+    /// Returns the stable id, as it is stored and linked.
+    pub fn id(self) -> &'static str {
+        match self {
+            Tab::Diagram => "diagram",
+            Tab::Algorithm => "algorithm",
+            Tab::Settings => "settings",
+            Tab::State => "state",
+            Tab::Guarantees => "guarantees",
+            Tab::Measure => "measure",
+        }
+    }
+}
+
+/// A tab, and optionally a section of it, such as a chart of Measure.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Place {
+    pub tab: Tab,
+    pub section: Option<AttrValue>,
+}
+
+impl Place {
+    /// Parses `TAB` or `TAB.SECTION`.
+    pub fn parse(text: &str) -> Option<Place> {
+        let (id, section) = text.split_once('.').unwrap_or((text, ""));
+        let tab = Tab::ALL.into_iter().find(|tab| tab.id() == id)?;
+        Some(Place { tab, section: (!section.is_empty()).then(|| section.to_string().into()) })
+    }
+
+    /// Returns the text that `parse` reads.
+    pub fn text(&self) -> String {
+        match &self.section {
+            Some(section) => format!("{}.{section}", self.tab.id()),
+            None => self.tab.id().to_string(),
+        }
+    }
+
+    /// Whether the place is too large to share the page with the scene.
+    pub fn covers_scene(&self) -> bool {
+        let is_proofs = self.tab == Tab::Guarantees && self.section.as_deref() == Some(PROOFS);
+        self.tab == Tab::Measure || is_proofs
+    }
+}
+
+impl From<Tab> for Place {
+    fn from(tab: Tab) -> Place {
+        Place { tab, section: None }
+    }
+}
+
+/// The cause of the drawer being open.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+enum Opener {
+    User,
+    /// The run needs the tab, and the drawer closes again when it no longer does.
+    Run,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct State {
+    /// The open place, or the one that the drawer's button would open.
+    place: Place,
+    opener: Option<Opener>,
+    /// Whether the user has pressed Enlarge.
+    has_enlarged: bool,
+}
+
+/// A change of the drawer.
+pub enum Change {
+    Show(Place),
+    Toggle,
+    Close,
+    Enlarge(bool),
+    /// The run needs this tab, or no tab any more.
+    Need(Option<Tab>),
+    /// The story has moved on, or another run has opened, so the scene and the text return.
+    MoveOn,
+}
+
+impl State {
+    /// Returns the state in which the user left the drawer. On a narrow screen it would hide the
+    /// story, so it starts closed there.
+    fn remembered() -> State {
+        let Some(place) = Place::parse(&read_preference(STORAGE_KEY)) else {
+            return State::default();
+        };
+        State { place, opener: (!is_narrow()).then_some(Opener::User), has_enlarged: false }
+    }
+
+    /// Returns the open place.
+    pub fn open(&self) -> Option<&Place> {
+        self.opener.map(|_| &self.place)
+    }
+
+    /// Returns the open tab.
+    pub fn tab(&self) -> Option<Tab> {
+        self.open().map(|place| place.tab)
+    }
+
+    /// Returns the open tab's section.
+    pub fn section(&self) -> Option<&str> {
+        self.open()?.section.as_deref()
+    }
+
+    /// Whether the drawer covers the scene.
+    pub fn is_enlarged(&self) -> bool {
+        self.open().is_some_and(|place| self.has_enlarged || place.covers_scene())
+    }
+
+    fn showing(&self, place: Place, opener: Opener) -> State {
+        State { place, opener: Some(opener), ..*self }
+    }
+
+    fn closed(&self) -> State {
+        let place = if self.place.covers_scene() { Place::default() } else { self.place.clone() };
+        State { place, opener: None, has_enlarged: false }
+    }
+
+    fn changed(&self, change: Change) -> State {
+        let is_users = self.opener == Some(Opener::User);
+        match change {
+            Change::Show(place) => self.showing(place, Opener::User),
+            Change::Toggle if self.opener.is_none() => {
+                self.showing(self.place.clone(), Opener::User)
+            }
+            Change::Toggle | Change::Close => self.closed(),
+            Change::Enlarge(has_enlarged) => State { has_enlarged, ..self.clone() },
+            Change::Need(Some(tab)) if is_users => self.showing(tab.into(), Opener::User),
+            Change::Need(Some(tab)) => self.showing(tab.into(), Opener::Run),
+            Change::Need(None) if !is_users => self.closed(),
+            Change::MoveOn if is_narrow() || self.place.tab == Tab::Measure => self.closed(),
+            Change::MoveOn if self.place.covers_scene() => {
+                State { place: self.place.tab.into(), has_enlarged: false, ..*self }
+            }
+            Change::Need(None) | Change::MoveOn => self.clone(),
+        }
+    }
+}
+
+impl Reducible for State {
+    type Action = Change;
+
+    fn reduce(self: Rc<State>, change: Change) -> Rc<State> {
+        Rc::new(self.changed(change))
+    }
+}
+
+/// The drawer's state, and the way to change it.
+pub type Drawer = UseReducerHandle<State>;
+
+/// Creates the state, for the page to provide as a context.
+#[hook]
+pub fn use_new_drawer() -> Drawer {
+    let drawer = use_reducer_eq(State::remembered);
+    // Measure is not remembered, because the next lesson would open without its scene.
+    let is_kept = |tab: &Tab| drawer.opener == Some(Opener::User) && *tab != Tab::Measure;
+    let kept = drawer.tab().filter(is_kept);
+    let previous = use_mut_ref(|| kept);
+    use_effect_with(kept, move |&kept| {
+        if previous.replace(kept) != kept {
+            write_preference(STORAGE_KEY, kept.map_or("", Tab::id));
+        }
+    });
+    drawer
+}
+
+/// Returns the page's drawer. Embeds, presentations and challenges have none.
+#[hook]
+pub fn use_drawer() -> Option<Drawer> {
+    use_context::<Drawer>()
+}
+
+/// Returns a click handler that opens `place`.
+pub fn on_show(drawer: &Drawer, place: impl Into<Place>) -> Callback<MouseEvent> {
+    let (drawer, place) = (drawer.dispatcher(), place.into());
+    Callback::from(move |_| drawer.dispatch(Change::Show(place.clone())))
+}

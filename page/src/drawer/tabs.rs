@@ -1,0 +1,21 @@
+//! The contents of the drawer's tabs.
+
+use super::Tab;
+use crate::algorithm::Listing;
+use crate::diagram::Diagram;
+use crate::panels::contents::{MeasurePanel, inspect, settings};
+use crate::panels::guarantees::guarantees;
+use crate::stage::Props as Run;
+use yew::prelude::*;
+
+pub fn render(tab: Tab, run: &Run) -> Html {
+    let panel = run.panel();
+    match tab {
+        Tab::Diagram => html! { <Diagram ..run.clone() /> },
+        Tab::Algorithm => html! { <Listing {panel} shown=true /> },
+        Tab::Settings => settings(&panel),
+        Tab::State => inspect(&panel),
+        Tab::Guarantees => guarantees(&panel),
+        Tab::Measure => html! { <MeasurePanel ..panel /> },
+    }
+}

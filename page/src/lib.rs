@@ -41,6 +41,7 @@ mod home;
 mod ladder;
 mod lazy;
 mod logs;
+mod measure;
 mod owner;
 mod page;
 mod panel;

@@ -3,7 +3,8 @@
 use super::Tab;
 use crate::algorithm::Listing;
 use crate::diagram::Diagram;
-use crate::panels::contents::{MeasurePanel, inspect, settings};
+use crate::measure::MeasurePanel;
+use crate::panels::contents::{inspect, settings};
 use crate::panels::guarantees::guarantees;
 use crate::stage::Props as Run;
 use yew::prelude::*;

@@ -1,6 +1,5 @@
 //! The sections of the drawer's tabs Settings, State, Guarantees and Measure.
 
-mod compare;
 pub mod contents;
 mod costs;
 mod faults;
@@ -8,8 +7,7 @@ pub mod guarantees;
 mod inspector;
 mod interventions;
 mod message_card;
-mod model_checks;
+pub mod model_checks;
 mod partition;
 pub mod print;
 mod settings;
-mod survey;

@@ -6,8 +6,8 @@
 //! `crates/session/src/variants/values.rs` chooses the values to compare.
 
 use crate::browser::href;
+use crate::measure::survey::select_value;
 use crate::panel::Panel;
-use crate::panels::survey::select_value;
 use crate::text::prose;
 use crate::widgets::icon::icon;
 use crate::workers::{self, Job};

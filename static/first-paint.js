@@ -78,7 +78,7 @@
         drawn = scene;
         stage.innerHTML = scene.svg;
         settings.querySelector('strong')?.remove();
-        settings.insertAdjacentHTML('beforeend', scene.verdict);
+        settings.lastChild.insertAdjacentHTML('beforebegin', scene.verdict);
       }
       if (scene) stage.firstChild.setAttribute('viewBox', viewBox);
     });

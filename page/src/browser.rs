@@ -124,7 +124,12 @@ pub fn matches_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|query| query.matches())
 }
 
-/// Whether the window is too narrow for the text and the drawer at once (`static/frame.css`).
+/// Whether the window is too small for the text and the drawer at once (`static/frame.css`).
+pub fn is_phone() -> bool {
+    matches_media("(max-width: 599px), (max-width: 959px) and (min-aspect-ratio: 4/3)")
+}
+
+/// Whether the frame's regions are stacked.
 pub fn is_narrow() -> bool {
     matches_media("(max-width: 959px)")
 }

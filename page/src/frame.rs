@@ -11,7 +11,7 @@
 //! └────────────┴─────────────────────────────────────────────────────┘
 //! ```
 //!
-//! A narrow screen stacks the same regions, and there the drawer takes the text's place.
+//! A narrow screen stacks the same regions, and on a phone the drawer takes the text's place.
 
 use crate::drawer::{self, Drawer, shown_place};
 use crate::lazy::{LazyView, lazy, trade_off};

@@ -1,7 +1,7 @@
 //! The drawer's state: its tab, the section within that tab, and its size. The browser remembers
 //! the tab that the user opened. Any view below the page reaches the state through `use_drawer`.
 
-use crate::browser::{is_narrow, read_preference, write_preference};
+use crate::browser::{is_phone, read_preference, write_preference};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -105,13 +105,13 @@ pub enum Change {
 }
 
 impl State {
-    /// Returns the state in which the user left the drawer. On a narrow screen it would hide the
-    /// story, so it starts closed there.
+    /// Returns the state in which the user left the drawer. On a phone it would hide the story,
+    /// so it starts closed there.
     fn remembered() -> State {
         let Some(place) = Place::parse(&read_preference(STORAGE_KEY)) else {
             return State::default();
         };
-        State { place, opener: (!is_narrow()).then_some(Opener::User), has_enlarged: false }
+        State { place, opener: (!is_phone()).then_some(Opener::User), has_enlarged: false }
     }
 
     /// Returns the open place.
@@ -155,7 +155,7 @@ impl State {
             Change::Need(Some(tab)) if is_users => self.showing(tab.into(), Opener::User),
             Change::Need(Some(tab)) => self.showing(tab.into(), Opener::Run),
             Change::Need(None) if !is_users => self.closed(),
-            Change::MoveOn if is_narrow() || self.place.tab == Tab::Measure => self.closed(),
+            Change::MoveOn if is_phone() || self.place.tab == Tab::Measure => self.closed(),
             Change::MoveOn if self.place.covers_scene() => {
                 State { place: self.place.tab.into(), has_enlarged: false, ..*self }
             }

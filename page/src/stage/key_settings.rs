@@ -143,7 +143,7 @@ fn setting(panel: &Panel, param: &Param, label: &'static str, moved: &[&str]) ->
     };
     let class = classes!("key-setting", moved.contains(&name).then_some("moved"));
     html! {
-        <span {class} key={name} title={param.about}>
+        <span {class} key={name} data-setting={name} title={param.about}>
             <label for={id.clone()}>{ spelled_out(label, param) }</label>
             { control }
             <span class="hidden" id={format!("{id}-hint")}>{ param.about }</span>

@@ -5,7 +5,7 @@ use super::story::prose;
 use super::{icon, live_selector};
 use crate::draw::{Color, Item, Scene, Subject};
 use crate::lesson::text::capitalize;
-use crate::lesson::{Choice, Kind, Param, Switch, Value};
+use crate::lesson::{Choice, Kind, Param, Switch, Value, Values};
 use crate::session::Session;
 use crate::view::stage::{element, opacity_attribute};
 use maud::{Markup, PreEscaped, html};
@@ -58,13 +58,21 @@ pub(super) fn key_settings(session: &Session) -> Markup {
     let all = session.storyboard().map_or(&[][..], |storyboard| storyboard.settings);
     let declared = &session.declared;
     let param = |name| declared.params.get(name).filter(|it| it.applies(&declared.values));
+    let shown = all.iter().filter(|(name, _)| !hidden.contains(name));
+    let shown: Vec<_> = shown.filter_map(|(name, label)| Some((param(name)?, label))).collect();
+    let has_fields = shown.iter().any(|(param, _)| !has_stepper(param, &declared.values));
     html! {
-        div.key-settings {
-            @for (name, label) in all.iter().filter(|(name, _)| !hidden.contains(name)) {
-                @if let Some(param) = param(name) { (setting(session, param, label)) }
-            }
+        div.key-settings.fields[has_fields] {
+            @for (param, label) in shown { (setting(session, param, label)) }
+            button.more-settings data-live=(live_selector("more-settings")) { "More settings" }
         }
     }
+}
+
+fn has_stepper(param: &Param, values: &Values) -> bool {
+    let (least, most) = param.range_for(values);
+    let is_integer = matches!(param.kind, Kind::Number { decimals: 0, .. });
+    is_integer && most - least <= STEPPER_MAX && !param.can_be_off
 }
 
 /// Renders a setting. Its fields are `inert`, because the static scene cannot follow a change. A
@@ -79,7 +87,7 @@ fn setting(session: &Session, param: &Param, label: &str) -> Markup {
             input.switch type="checkbox" checked[value == Value::Choice("on")] inert;
         },
         (Kind::Choice(words), _) => choice(session, param, words),
-        (_, Value::Number(number)) if most - least <= STEPPER_MAX && !param.can_be_off => {
+        (_, Value::Number(number)) if has_stepper(param, values) => {
             let step = |by: i64, verb: &str, sign: &str| {
                 html! {
                     button aria-label={ (verb) " " (label) }
@@ -96,7 +104,22 @@ fn setting(session: &Session, param: &Param, label: &str) -> Markup {
         }
         _ => amount(param, value, (least, most)),
     };
-    html! { span.key-setting data-live={ "#" (id) } { label { (label) } (field) } }
+    html! {
+        span.key-setting data-live={ "[data-setting=" (param.name) "] :is(input, select, output)" } {
+            label { (spelled_out(label, param)) } (field)
+        }
+    }
+}
+
+/// Puts a word before a label that is only a symbol, as in "Read **R**".
+fn spelled_out(label: &str, param: &Param) -> Markup {
+    let mut words = param.label.split(' ');
+    match (words.next(), words.next()) {
+        (Some(symbol), Some(word)) if symbol == label && label.len() == 1 => {
+            html! { span.rest { (capitalize(word)) " " } b { (label) } }
+        }
+        _ => html! { (label) },
+    }
 }
 
 /// Renders a drop-down list. It needs all its options, because the longest one sets its width.
@@ -127,8 +150,10 @@ fn amount(param: &Param, value: Value, (least, most): (i64, i64)) -> Markup {
             @if let (Value::Number(amount), ..=SLIDER_MAX) = (value, most.saturating_sub(least)) {
                 input.slider type="range" min=(least) max=(most) value=(amount)
                     style={ "--done:" ((amount - least) * 100 / (most - least).max(1)) "%" };
+                output { (param.text(value)) }
+            } @else if value != Value::Off {
+                input.text value=(param.text(value));
             }
-            @if value != Value::Off { input.text value=(param.text(value)); }
         }
     }
 }
@@ -141,7 +166,7 @@ pub(super) fn caption(session: &Session) -> Markup {
     let length = record.text.len() + notes.iter().map(|it| it.text.len()).sum::<usize>();
     html! {
         section.caption aria-label="What happened" {
-            p.mono.soft aria-hidden="true" { (time(session)) }
+            p.time aria-hidden="true" { (time(session)) }
             p.sentence.long[length > LONG_CAPTION_BYTES] {
                 (prose(&record.text))
                 @for note in notes {
@@ -151,17 +176,12 @@ pub(super) fn caption(session: &Session) -> Markup {
                     }
                 }
             }
-            span.diagram-size {
-                button.when-shown data-live=(live_selector("diagram-large")) { "Enlarge" }
-                button.when-shown data-live=(live_selector("diagram-hidden")) { "Hide" }
-                button.when-hidden data-live=(live_selector("diagram-shown")) { "Show diagram" }
-            }
         }
     }
 }
 
 /// Formats the time of the current event.
-pub(super) fn time(session: &Session) -> String {
+fn time(session: &Session) -> String {
     let time = session.trace.record(session.cursor).time;
     if time.0 == 0 { "0\u{a0}ms".to_string() } else { time.to_string() }
 }

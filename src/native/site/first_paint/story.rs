@@ -16,7 +16,7 @@ pub(super) fn column(session: &Session, part: &Part) -> Markup {
     html! {
         div.column {
             div.notices {}
-            (progress(session, part))
+            (progress(session))
             section.telling aria-label="The story so far" {
                 h2 { (part.title) }
                 (paragraph(session, part))
@@ -26,23 +26,21 @@ pub(super) fn column(session: &Session, part: &Part) -> Markup {
         }
         div.steps {
             button.button disabled { "Back" }
-            (next_button(session, "beat-next"))
+            (next_button(session))
         }
     }
 }
 
-/// Renders the button that advances the story. `name` identifies the button that replaces this one
-/// once the engine has loaded.
-pub(super) fn next_button(session: &Session, name: &str) -> Markup {
+fn next_button(session: &Session) -> Markup {
     let has_question = session.question().is_some();
     html! {
-        button.button.next.primary[!has_question] data-live=(live_selector(name)) {
+        button.button.next.primary[!has_question] data-live=(live_selector("beat-next")) {
             @if has_question { "Skip question" } @else { "Next part" (icon("right")) }
         }
     }
 }
 
-fn progress(session: &Session, part: &Part) -> Markup {
+fn progress(session: &Session) -> Markup {
     let chapters = session.storyboard().map_or(&[][..], |storyboard| storyboard.chapters);
     let (current, shown) = (session.chapter().map(|(index, _)| index), session.page().number);
     html! {
@@ -66,11 +64,9 @@ fn progress(session: &Session, part: &Part) -> Markup {
                     }
                 }
             }
-            details {
-                summary data-live=(live_selector("beat-count")) {
-                    "Part " (shown) " of " (session.stops().len())
-                }
-                ol.parts { li { button.plain data-live=".parts .plain" { (part.title) } } }
+            p.part-count {
+                span.number { "Part " (shown) " of " (session.stops().len()) }
+                @if session.starts_over() { span.new-run { "a new run starts here" } }
             }
         }
     }

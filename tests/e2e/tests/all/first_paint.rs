@@ -231,7 +231,7 @@ fn a_bookmark_in_a_later_part_shows_no_opening() {
     assert_eq!(site.page.exec("return held.pictureFrames"), 0);
     // The chapter's own link still opens its first part.
     site.visit("#/quorum");
-    site.page.wait_text(".first-paint .progress summary", "Part 1 of");
+    site.page.wait_text(".first-paint .part-count", "Part 1 of");
     site.release();
     site.page.wait_text("[data-test=beat-count]", "Part 1 of");
 }

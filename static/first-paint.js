@@ -11,6 +11,7 @@
   const NARROW_WORTH = 0.85;
   const WIDE_RATIO = 1.6;
   const WIDE_PX = 480;
+  const LAPTOP_PX = 620;
   const ENLARGEMENT_MAX = 1.7;
   // Maximum number of frames to wait for the engine's scene, or for a press to end.
   const FRAMES_MAX = 120;
@@ -90,7 +91,7 @@
     const scaleOf = (scene) => Math.min(width / scene.width, height / scene.height);
     const textPx = (scene) => scaleOf(scene) * smallestText;
     const worth = (scene) => Math.trunc(textPx(scene) * (scene.isNarrow ? NARROW_WORTH : 1) * 100);
-    const isWide = width > WIDE_RATIO * height && width > WIDE_PX;
+    const isWide = width > LAPTOP_PX || (width > WIDE_RATIO * height && width > WIDE_PX);
     const legible = scenes.filter((it) => (it.isNarrow ? !isWide : textPx(it) >= LEGIBLE_PX));
     // The scenes are listed from the largest room to the smallest.
     if (legible.length === 0) legible.push(...scenes.filter((it) => !it.isNarrow).slice(-1));

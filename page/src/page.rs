@@ -18,6 +18,7 @@ use super::widgets::experiment::use_experiment;
 use crate::chunks::when_loaded;
 use crate::drawer::{Change, Drawer, Tab, use_needed_tab, use_new_drawer};
 use crate::lazy::{CHUNK, Lazy, LazyView, lazy};
+use crate::shortcuts::intercept;
 use patternscope::session::{Action, Session};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -128,7 +129,19 @@ fn use_aside(panel: &Panel) -> UseStateHandle<Option<Aside>> {
 fn use_move_on(session: &Session, aside: Option<Aside>, drawer: &Drawer) {
     let mode = (session.trace.pattern, session.live.is_some(), session.link.exercise.clone());
     let shown = (mode, aside, session.is_closed());
-    let (previous, drawer) = (use_mut_ref(|| shown.clone()), drawer.dispatcher());
+    let previous = use_mut_ref(|| shown.clone());
+    // The keys for the previous and the next part do what Back and Next do.
+    use_effect_with(drawer.dispatcher(), |drawer| {
+        let drawer = drawer.clone();
+        let listener = intercept(Callback::from(move |action| {
+            if matches!(action, Action::Beat(_)) {
+                drawer.dispatch(Change::MoveOn);
+            }
+            false
+        }));
+        move || drop(listener)
+    });
+    let drawer = drawer.dispatcher();
     use_effect_with(shown, move |shown| {
         if previous.replace(shown.clone()) != *shown {
             drawer.dispatch(Change::MoveOn);

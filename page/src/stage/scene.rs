@@ -22,6 +22,8 @@ const ENLARGEMENT_MAX: f64 = 1.7;
 /// A stage is wide if it exceeds both this ratio of width to height, and this width in CSS pixels.
 const WIDE_RATIO: f64 = 1.6;
 const WIDE_PX: f64 = 480.0;
+/// A stage of this width is wide at any height, so that a laptop never shows the phone's drawing.
+const LAPTOP_PX: f64 = 620.0;
 /// The length of a transition after a single step, in ms.
 const STEP_MS: f64 = 800.0;
 /// Maximum length of a transition during playback, in ms. If the next event comes sooner, the
@@ -32,7 +34,7 @@ const PLAYING_MS: f64 = 1_100.0;
 /// small, because the narrow room omits detail and would leave most of the stage empty.
 pub fn rooms((width, height): (f64, f64), text_px: f64) -> Vec<Room> {
     let mut rooms = Room::fitting(width, height, text_px);
-    if width > WIDE_RATIO * height && width > WIDE_PX {
+    if width > LAPTOP_PX || width > WIDE_RATIO * height && width > WIDE_PX {
         rooms.retain(|room| *room != Room::Narrow);
         rooms.extend([Room::Presenting, Room::Narrow]);
     }

@@ -14,9 +14,6 @@ const LINKS: [(&str, &str); 6] = [
     ("quorum-node", "#/quorum?at=17&select=B"),
     ("quorum-message", "#/quorum?at=17&select=A-B.1"),
 ];
-/// The tab to open for each link in the tabbed layout, because it shows the link's target.
-const TABS: [(&str, &str); 3] =
-    [("quorum-question", "story"), ("quorum-node", "insight"), ("quorum-message", "insight")];
 const SIZES: [(u32, u32); 5] = [(1440, 900), (1024, 768), (768, 1024), (390, 844), (360, 640)];
 const SCHEMES: [(&str, ColorScheme); 2] =
     [("light", ColorScheme::Light), ("dark", ColorScheme::Dark)];
@@ -43,22 +40,11 @@ fn capture_all(page: &Page, folder: &Path) {
             for (link_name, link) in LINKS {
                 page.visit(link);
                 page.wait_for("h1");
-                show_tab(page, link_name);
                 page.wait_until("all fonts", "document.fonts.status === 'loaded'");
                 let name = format!("{link_name}-{width}x{height}-{scheme_name}.png");
                 page.screenshot(&folder.join(&name));
                 println!("{name}");
             }
-        }
-    }
-}
-
-fn show_tab(page: &Page, link_name: &str) {
-    for (_, tab_name) in TABS.iter().filter(|(name, _)| *name == link_name) {
-        let tab = format!("[data-test=tab-{tab_name}]");
-        page.wait_for("[data-test=stage] .node");
-        if page.exec(&format!("return document.querySelector('{tab}').checkVisibility()")) == true {
-            page.click(&tab);
         }
     }
 }

@@ -15,8 +15,6 @@ const STATES: [(&str, &str); 8] = [
     ("a wish that cannot be", "#/quorum?n=77&flavour=mint&at=40"),
     ("free play", "#/raft?workload=idle&live=on&do=400ms.traffic.on~900ms.crash.@leader&at=1s"),
 ];
-const PANELS: [&str; 4] = ["settings", "guarantees", "inspect", "measure"];
-const TABS: [&str; 4] = ["story", "code", "diagram", "more"];
 const DESKTOP: (u32, u32) = (1440, 900);
 const PHONE: (u32, u32) = (390, 844);
 
@@ -33,15 +31,11 @@ fn check_every_state(size: (u32, u32), scheme: ColorScheme, check: impl Fn(&Page
         if is_pattern {
             page.wait_for("[data-test=stage] .node");
         }
-        let views: Vec<&str> = match (is_pattern, size == PHONE) {
-            (false, _) => vec!["all"],
-            (true, false) => ["all"].into_iter().chain(PANELS).collect(),
-            (true, true) => TABS.into_iter().chain(PANELS).collect(),
-        };
-        for view in views {
-            if TABS.contains(&view) {
-                page.click(&format!("[data-test=tab-{view}]"));
-            } else if PANELS.contains(&view) {
+        let tabs = panels::TABS.into_iter().filter(|_| is_pattern);
+        for view in ["all"].into_iter().chain(tabs) {
+            if view != "all" {
+                // On a phone, the menu of a selection lies over the drawer's tabs.
+                page.exec("document.querySelector('.picked')?.toggleAttribute('hidden', true)");
                 panels::open(&page, view);
             }
             open_comparison(&page);

@@ -6,9 +6,7 @@ use crate::{PLAYING, panels};
 
 /// Returns the event number that the playback controls show.
 fn position(page: &Page) -> u32 {
-    let text = page.text("[data-test=position]");
-    let number = text.split_whitespace().find_map(|word| word.parse().ok());
-    number.unwrap_or_else(|| panic!("no event number in \"{text}\""))
+    page.prop("[data-test=scrub]", "value").and_then(|it| it.parse().ok()).expect("a number")
 }
 
 #[test]
@@ -28,6 +26,7 @@ fn from_home_into_the_story_and_back() {
     page.wait_text(".chapters [aria-current]", "1 The problem");
     page.wait_count("[data-test=beat]", 4);
     page.wait_at_least("[data-test=stage] .node", 5);
+    panels::open(&page, "diagram");
     page.wait_at_least("[data-test=diagram] .lane", 5);
     page.click("[data-test=brand]");
     page.wait_for("[data-test=catalog]");
@@ -95,9 +94,10 @@ fn the_space_bar_plays_after_a_click_and_presses_what_the_tab_key_reached() {
     assert!(!page.link().contains("restart"), "{}", page.link());
     page.press(' ');
     page.press(Key::Tab);
-    page.exec("document.querySelector('[data-test=first]').focus()");
+    let event = position(&page);
+    page.exec("document.querySelector('[data-test=back]').focus()");
     page.press(' ');
-    page.wait_event(0);
+    page.wait_event(event - 1);
 }
 
 #[test]
@@ -220,7 +220,7 @@ fn a_violation_is_reported_at_its_event() {
     panels::open(&page, "guarantees");
     page.wait_for("[data-test=guarantee]");
     assert_eq!(page.count("[data-test=guarantee].broken"), 0, "not before it happens");
-    page.click("[data-test=last]");
+    page.press(Key::End);
     page.wait_for("[data-test=guarantee].broken");
     page.click("[data-test=guarantee].broken button");
     page.wait_text("[data-test=caption]", "A doctor saw an outdated chart");
@@ -230,7 +230,8 @@ fn a_violation_is_reported_at_its_event() {
 #[test]
 fn clicking_an_experiment_opens_it() {
     let page = Page::open("#/quorum");
-    page.click("[data-test=mode-experiments]");
+    page.click("[data-test=free-play]");
+    page.click("[data-test=experiments]");
     page.wait_for("[data-test=preset]");
     page.wait_at_least("[data-test=preset]", 13); // eleven claims and two mistakes at least
     page.click("[data-test=preset]");
@@ -302,7 +303,7 @@ fn many_seeds_are_measured_beside_theory() {
     page.wait_for("[data-test=many-table]");
     page.click("[data-test=many-broken] a");
     page.wait_until("the seed", "location.hash.includes('seed=')");
-    page.click("[data-test=last]");
+    page.press(Key::End);
     panels::open(&page, "guarantees");
     page.wait_for("[data-test=guarantee].broken");
     page.assert_no_console_errors();

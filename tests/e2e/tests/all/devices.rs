@@ -18,8 +18,7 @@ const COVERED: &str = "
     });
     const name = (one) => one.dataset.test || one.className || one.tagName;
     const box = (one) => one.getBoundingClientRect();
-    const regions = seen('.top, .stage, .caption, .column, .diagram, .side, .menu, .tabs,'
-        + ' .transport');
+    const regions = seen('.top, .key-settings, .stage, .caption, .column, .drawer, .steps');
     const wrong = [];
     regions.forEach((one, at) => regions.slice(at + 1).forEach((other) => {
         const [a, b] = [box(one), box(other)];
@@ -27,7 +26,7 @@ const COVERED: &str = "
         const high = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
         if (wide > 0.5 && high > 0.5) wrong.push(`${name(one)} and ${name(other)} overlap`);
     }));
-    for (const one of seen('.lab :is(button, select, input, summary, a[href])')) {
+    for (const one of seen('.lab :is(button, select, input, summary, a[href]):not(.skip)')) {
         const { left, right, top, bottom } = box(one);
         const [x, y] = [(left + right) / 2, (top + bottom) / 2];
         // Content that is scrolled out of view is still reachable.
@@ -48,7 +47,7 @@ const COVERED: &str = "
     }
     return wrong";
 
-/// One tab shows at a time, nothing overlaps, and every tab and button can be tapped.
+/// The text or one tab shows at a time, nothing overlaps, and every tab and button can be tapped.
 #[test]
 fn on_a_phone_nothing_overlaps() {
     let page = Page::open("#/quorum");
@@ -58,20 +57,12 @@ fn on_a_phone_nothing_overlaps() {
         for pattern in crate::patterns() {
             page.visit(&format!("#/{pattern}"));
             page.wait_for("[data-test=stage] .node");
-            let tabs = page.exec(
-                "return [...document.querySelectorAll('.tab')].map((one) => one.dataset.test)",
-            );
-            let tabs: Vec<&str> =
-                tabs.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
-            assert!(tabs.len() >= 3, "{pattern}: {tabs:?}");
-            for tab in tabs {
-                page.click(&format!("[data-test={tab}]"));
-                page.wait_until(
-                    &format!("{tab} of {pattern} chosen"),
-                    &format!("document.querySelector('[data-test={tab}]').ariaPressed === 'true'"),
-                );
-                let visible_panes = "return ['.column', '.diagram', '.base', '.opened']
-                    .filter((css) => document.querySelector(css)?.checkVisibility()).length";
+            for tab in ["story"].into_iter().chain(panels::TABS) {
+                if tab != "story" {
+                    panels::open(&page, tab);
+                }
+                let visible_panes = "return [...document.querySelectorAll('.column, .drawer-body')]
+                    .filter((one) => one.checkVisibility({ visibilityProperty: true })).length";
                 let label = format!("{pattern} at {width}×{height}, {tab}");
                 if page.exec(visible_panes) != json!(1) {
                     problems.push(format!("{label}: not one room"));
@@ -239,7 +230,7 @@ fn a_frame_with_scripts_only_works() {
         page.wait_for("[data-test=stage] .node");
         assert_eq!(page.exec("return origin"), "null", "{name}: it is nobody's page");
         page.click("[data-test=forward]");
-        page.wait_text("[data-test=position]", "5 /");
+        page.wait_event(5);
         let seventh =
             r"/\b7\s*\//.test(document.querySelector('[data-test=position]').textContent)";
         page.wait_during("event 7", seventh, || page.click("[data-test=play]"));

@@ -34,21 +34,20 @@ const uncut = (parts) => {
 };
 
 // On small screens the columns have no boxes, and their panes are laid out directly in the window.
-const ROOMS = ".left, .column, .steps, .diagram, .stage, .caption, .side, .menu";
-const parts = all(`.top, ${ROOMS}, .tabs, .transport`);
+const ROOMS = ".left, .column, .steps, .key-settings, .verdict-banner, .stage, .caption, .drawer";
+const parts = all(`.top, ${ROOMS}, .transport`);
 const outer = parts.filter((one) => !parts.some((other) => other !== one && other.contains(one)));
-// If there is no space beside the run, an open panel is an overlay until it is closed.
-apart(outer.filter((one) => !(one.matches(".opened") && getComputedStyle(one).zIndex > 0)));
+apart(outer);
 for (const one of outer) {
   const { left, right, top, bottom } = one.getBoundingClientRect();
   const high = paper || (top >= -0.5 && bottom <= innerHeight + 0.5);
   const wide = left >= -0.5 && right <= innerWidth + 0.5;
   if (!(wide && (high || one.closest(".home")))) wrong.push(`${name(one)} leaves the window`);
 }
-const controls = all(".top :is(a, button, h1), .transport :is(button, input, select, .where), .tab");
+const controls = all(".top :is(a, button, h1), :is(.transport, .steps, .drawer-tabs) :is(button, select)");
 apart(controls);
 uncut(controls);
-uncut(all(".entry, .entry *, .telling *, .steps *, .menu *, .notice, .field label, .act span"));
+uncut(all(".entry, .entry *, .telling *, .steps *, .key-settings strong, .notice, .field label, .act span"));
 const { scrollWidth } = document.documentElement;
 if (scrollWidth > innerWidth) wrong.push(`it scrolls sideways: ${scrollWidth} in ${innerWidth}`);
 return wrong;

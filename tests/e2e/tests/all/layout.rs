@@ -1,7 +1,7 @@
 //! Tests the layout at every screen size, when zoomed, in print and with reduced motion. The tests
 //! compare bounding boxes, not pixels.
 
-use e2e::Page;
+use e2e::{Key, Page};
 
 use crate::panels;
 use serde_json::{Value, json};
@@ -17,12 +17,6 @@ const LINKS: [&str; 6] = [
     "#/quorum?at=14&select=A-B.1",
     "#/quorum?n=77&flavour=mint&do=12ms.crash.Z&at=9",
 ];
-const TABS: [(&str, &str); 4] =
-    [("story", "column"), ("code", "base"), ("diagram", "diagram"), ("more", "opened")];
-const PANELS: [&str; 4] = ["settings", "guarantees", "inspect", "measure"];
-/// The width below which the columns become tabs.
-const NARROW: u32 = 960;
-
 /// The height that a page may take up.
 #[derive(Copy, Clone, PartialEq)]
 enum Height {
@@ -44,15 +38,13 @@ fn assert_no_problems(problems: &[String]) {
     assert!(problems.is_empty(), "{} things are wrong:\n{}", problems.len(), problems.join("\n"));
 }
 
-/// Checks the layout of a pattern's page, tab by tab if it has tabs.
+/// Checks the layout of a pattern's page, with the drawer closed and at each of its tabs.
 fn check_tabs(page: &Page, label: &str) -> Vec<String> {
     page.wait_for("[data-test=stage] .node");
-    // On a phone, a chapter's text and its Next button replace the caption and the player.
-    let is_compact =
-        page.exec("return !document.querySelector('.transport').checkVisibility()") == true;
-    let parts =
-        if is_compact { ["beat-next", "stage", "story"] } else { ["play", "stage", "caption"] };
-    for part in parts {
+    if page.count(".drawer") > 0 {
+        panels::close(page);
+    }
+    for part in ["beat-next", "play", "drawer", "stage", "story"] {
         let inside = "top >= 0 && bottom <= innerHeight && bottom - top > 10";
         page.wait_until(
             &format!("`{part}` on the screen at {label}"),
@@ -62,20 +54,14 @@ fn check_tabs(page: &Page, label: &str) -> Vec<String> {
             ),
         );
     }
-    let mut found = Vec::new();
-    for (name, class) in TABS {
-        let tab = format!("[data-test=tab-{name}]");
-        let offered = format!("return document.querySelector('{tab}').checkVisibility()");
-        if page.exec(&offered) == true {
-            page.click(&tab);
-            let shown = format!("document.querySelector('.{class}').offsetHeight > 60");
-            page.wait_until(&format!("the room {name} at {label}"), &shown);
-        }
-        found.extend(layout_problems(page, Height::Window, &format!("{label}, {name}")));
-    }
-    for panel in PANELS {
-        panels::open(page, panel);
-        found.extend(layout_problems(page, Height::Window, &format!("{label}, {panel}")));
+    let mut found = layout_problems(page, Height::Window, label);
+    // On a phone, the menu of a selection lies over the drawer's tabs.
+    page.press(Key::Escape);
+    for tab in panels::TABS {
+        panels::open(page, tab);
+        let shown = "document.querySelector('.drawer-body').offsetHeight > 60";
+        page.wait_until(&format!("room for {tab} at {label}"), shown);
+        found.extend(layout_problems(page, Height::Window, &format!("{label}, {tab}")));
     }
     found
 }
@@ -96,8 +82,6 @@ fn nothing_overlaps_is_cut_or_scrolls_sideways_on_any_screen() {
         for link in LINKS {
             page.visit(link);
             found.extend(check_tabs(&page, &format!("{link} at {width}×{height}")));
-            let tabs = page.exec("return document.querySelector('.tabs').checkVisibility()");
-            assert_eq!(tabs, width < NARROW, "tabs at {width}×{height}");
         }
     }
     assert_no_problems(&found);
@@ -110,7 +94,7 @@ fn the_layout_holds_at_200_percent_zoom() {
     page.set_zoomed_viewport(720, 450, 2.0);
     let mut found = check_tabs(&page, "200 %");
     page.click("[data-test=forward]");
-    page.wait_text("[data-test=position]", "15 /");
+    page.wait_event(15);
     page.visit("#/");
     page.wait_for("[data-test=start]");
     found.extend(layout_problems(&page, Height::Unlimited, "home at 200 %"));
@@ -122,10 +106,11 @@ fn the_print_layout_has_the_story_and_both_drawings() {
     let page = Page::open("#/quorum?at=14");
     page.click("[data-test=theme]");
     page.click("[data-test=theme]");
+    page.wait_for("[data-test=stage] .node");
+    page.emulate_print();
     page.wait_for("[data-test=diagram] .lane");
     let lanes = "return document.querySelector('[data-test=diagram] svg').getAttribute('height')";
-    let on_screen = page.exec(lanes);
-    page.emulate_print();
+    let at_first = page.exec(lanes);
     // The width of a desktop, and of an A4 sheet with margins.
     for width in [1440, 718] {
         page.set_viewport(width, 1000);
@@ -135,8 +120,8 @@ fn the_print_layout_has_the_story_and_both_drawings() {
                 &format!("document.querySelector('[data-test={part}]').offsetHeight > 10"),
             );
         }
-        let hidden = "['.transport', '.tabs', '.tools', '.share', '.menu']
-            .every((css) => !document.querySelector(css).checkVisibility())";
+        let hidden = "[...document.querySelectorAll('.lab :is(.buttons, .scrub, .tools, .share)')]
+            .every((one) => !one.checkVisibility())";
         page.wait_until("no controls on paper", hidden);
         let clipped = "return [...document.querySelectorAll('.lab, .lab *:not(svg *, .hidden)')]
             .filter((one) => getComputedStyle(one).overflowY !== 'visible'
@@ -155,7 +140,7 @@ fn the_print_layout_has_the_story_and_both_drawings() {
         let tops: Vec<f64> =
             tops.as_array().into_iter().flatten().filter_map(|y| y.as_f64()).collect();
         assert!(tops.len() == 5 && tops.is_sorted(), "what is seen, told, measured: {tops:?}");
-        assert_eq!(page.exec(lanes), on_screen, "lanes are as far apart as on the screen");
+        assert_eq!(page.exec(lanes), at_first, "the lanes do not shrink");
         let color_scheme = "return getComputedStyle(document.body).colorScheme";
         assert_ne!(page.exec(color_scheme), "dark", "paper is white");
     }
@@ -169,14 +154,14 @@ fn step(page: &Page) -> [Value; 2] {
             [...document.querySelectorAll('[data-motion], .scene .letter > .halo')]
                 .map((one) => ['transform', 'x', 'y'].map((name) => one.getAttribute(name))))";
     page.wait_for("[data-test=stage] .letter");
-    let before = page.text("[data-test=position]");
+    let before = page.prop("[data-test=scrub]", "value");
     page.exec(
         "const request = requestAnimationFrame.bind(window);
          window.frameTime = 0;
          window.requestAnimationFrame = (draw) => request(() => draw(frameTime))",
     );
     page.click("[data-test=forward]");
-    assert_ne!(page.text("[data-test=position]"), before);
+    assert_ne!(page.prop("[data-test=scrub]", "value"), before);
     [page.exec(positions), page.exec(&format!("window.frameTime = 900; {positions}"))]
 }
 
@@ -224,14 +209,14 @@ fn frames_of_usual_sizes_show_cards_and_every_lane() {
 fn modes_and_help_are_reached_on_the_smallest_screen() {
     const MENU: &str = "[data-test=mode-menu]";
     let page = Page::open_sized("#/quorum", 360, 640);
-    page.click("[data-test=tab-more]");
+    panels::open(&page, "settings");
     for (mode, name) in
         [("free-play", "Free play"), ("mode-exercises", "Exercises"), ("mode-story", "Story")]
     {
         page.click(MENU);
         page.click(&format!("[data-test={mode}]"));
         page.wait_text(&format!("{MENU}[aria-expanded=false]"), name);
-        page.wait_gone("[data-room=more]");
+        page.wait_gone(".drawer");
     }
     page.press('?');
     page.wait_for("[data-test=keys][open]");

@@ -18,6 +18,7 @@ mod devices;
 mod scene_modes;
 mod exercises;
 mod film;
+mod frame;
 mod free_play;
 mod rendering;
 mod first_paint;

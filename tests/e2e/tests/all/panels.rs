@@ -2,9 +2,10 @@
 
 use e2e::Page;
 
+pub const TABS: [&str; 6] = ["diagram", "algorithm", "settings", "state", "guarantees", "measure"];
 const BUTTON: &str = "[data-test=drawer]";
 
-/// Opens the tab `diagram`, `algorithm`, `settings`, `state`, `guarantees` or `measure`.
+/// Opens one of the `TABS`.
 pub fn open(page: &Page, name: &str) {
     if page.attr(BUTTON, "aria-expanded").as_deref() != Some("true") {
         page.click(BUTTON);

@@ -3,6 +3,8 @@
 use e2e::{ColorScheme, Key, Page};
 use serde_json::json;
 
+use crate::panels;
+
 /// Each pattern with an event of its second chapter at which a question is asked.
 const QUESTIONS: &[(&str, u32)] = &[
     ("vector-clock", 3),
@@ -99,6 +101,9 @@ fn the_settings_above_the_scene_change_the_run_and_its_verdict() {
 
 #[test]
 fn scene_text_is_readable_and_answers_are_in_sight_in_every_window() {
+    let mut listed: Vec<&str> = QUESTIONS.iter().map(|(pattern, _)| *pattern).collect();
+    listed.sort_unstable();
+    assert_eq!(listed, crate::patterns(), "QUESTIONS lists every pattern");
     let page = Page::open("#/");
     for &(pattern, event) in QUESTIONS {
         page.visit(&format!("#/{pattern}?at={event}"));
@@ -129,45 +134,6 @@ fn a_chapter_is_presented_with_large_text_and_the_diagram_on_request() {
 }
 
 #[test]
-fn only_the_running_handler_is_shown_until_the_whole_algorithm_is_opened() {
-    let page = Page::open("#/two-phase-commit?at=8");
-    page.wait_for(".line.now");
-    let shown = "return [...document.querySelectorAll('.listing .line')]
-        .filter((line) => line.checkVisibility()).length";
-    let handler = page.exec(shown).as_u64().expect("a count");
-    page.click("[data-test=whole-algorithm]");
-    let whole = page.exec(shown).as_u64().expect("a count");
-    assert!((2..=9).contains(&handler) && whole > 20, "{handler}, then {whole} lines");
-}
-
-#[test]
-fn the_code_gives_way_to_the_story_and_has_a_heading_only_above_code() {
-    let problems = "const [column, title, line] = ['.column', '.algorithm h2', '.in-handler']
-            .map((css) => document.querySelector(css));
-        const hasCode = Boolean(line?.checkVisibility());
-        return Object.entries({
-            'the code hides text': hasCode && column.scrollHeight > column.clientHeight + 1,
-            'the heading does not match': title.checkVisibility() != hasCode,
-            'the heading is cut': title.scrollWidth > title.clientWidth,
-        }).filter(([, isTrue]) => isTrue).map(([fault]) => fault)";
-    let page = Page::open("#/");
-    for pattern in crate::patterns() {
-        let Some((_, event)) = QUESTIONS.iter().find(|(name, _)| *name == pattern) else {
-            panic!("add {pattern} to QUESTIONS");
-        };
-        page.visit(&format!("#/{pattern}?at={event}"));
-        page.wait_for(".option");
-        assert_eq!(page.exec(problems), json!([]), "{pattern}, before the answer");
-        page.click(".option");
-        page.wait_gone(".option");
-        for (width, height) in [(1366, 650), (1440, 790)] {
-            page.set_viewport(width, height);
-            assert_eq!(page.exec(problems), json!([]), "{pattern} at {width}×{height}");
-        }
-    }
-}
-
-#[test]
 fn back_to_the_story_returns_to_the_part_that_was_left() {
     let page = Page::open("#/quorum");
     page.click("[data-test=chapter-3]");
@@ -175,7 +141,7 @@ fn back_to_the_story_returns_to_the_part_that_was_left() {
     page.click(".chapters [data-test=beat]:last-child");
     page.wait_for(".chapters .now:last-child");
     let part = page.text(".telling h2");
-    page.click("[data-test=mode-experiments]");
+    page.click("[data-test=to-experiments]");
     page.click("[data-test=preset]");
     page.click("[data-test=default-story]");
     page.wait_for("[data-test=chapter-3][aria-current]");
@@ -185,6 +151,7 @@ fn back_to_the_story_returns_to_the_part_that_was_left() {
 #[test]
 fn the_diagram_zooms_in_on_the_part_and_labels_its_arrows() {
     let page = Page::open("#/two-phase-commit?at=3");
+    panels::open(&page, "diagram");
     page.wait_text("[data-test=diagram] .arrow-label", "PREPARE");
     let (_, _, width, _) = page.rect("[data-test=diagram] .lane-line");
     let [from, to] = [1, 3].map(|n| page.center(&format!(".diagram .event[data-target=e{n}]")).0);
@@ -196,6 +163,7 @@ fn a_low_diagram_shows_the_messages_of_the_part_and_cuts_off_no_lane() {
     let is_whole = "(({ scrollHeight, clientHeight }) => scrollHeight == clientHeight)
         (document.querySelector('[data-test=diagram] .room'))";
     let page = Page::open_sized("#/raft?at=85", 1440, 790);
+    panels::open(&page, "diagram");
     page.wait_for("[data-test=all-messages]");
     let of_part = page.count("[data-test=diagram] .letter");
     page.click("[data-test=all-messages]");

@@ -73,7 +73,7 @@ fn the_next_thing_to_press_is_in_view_and_the_scene_fills_every_window() {
     for (link, selectors) in [
         (QUESTION, &[".predict h3", ".option", NEXT][..]),
         ("#/raft?at=106", &[".predict h3", ".option", NEXT]),
-        (EXERCISE, &["[data-test=task]", "[data-test=play]", ".where .clock", ".scrub input"]),
+        (EXERCISE, &["[data-test=task]", "[data-test=play]", ".caption .time", ".scrub input"]),
         (&format!("{EXERCISE}&do=40ms.read.B"), &["[data-test=next-exercise]"]),
         (FREE_PLAY, &[".live-action", "[data-test=play]"]),
     ] {
@@ -104,13 +104,13 @@ fn announcements(page: &Page) -> Vec<String> {
 #[test]
 fn a_part_of_a_story_is_announced_once() {
     let page = Page::open_animated("#/raft?at=20");
+    crate::panels::open(&page, "algorithm");
     page.wait_for(".line.now");
     page.exec(
         "const speed = document.querySelector('select.speed');
          speed.selectedIndex = speed.length - 1;
          speed.dispatchEvent(new Event('change', { bubbles: true }))",
     );
-    page.click("[data-test=whole-algorithm]");
     page.exec(LISTEN);
     page.wait_during("playback", crate::PLAYING, || page.click(NEXT));
     page.wait_until("the next part", &format!("!({})", crate::PLAYING));

@@ -6,7 +6,7 @@
 
 use e2e::{Key, Page};
 
-use crate::PLAYING;
+use crate::{PLAYING, panels};
 
 /// A script that returns the number of part titles and whether the current part is visible.
 const PART_VISIBILITY: &str = "
@@ -30,7 +30,7 @@ fn part(page: &Page) -> (usize, usize) {
 #[test]
 fn next_skips_no_part_and_shows_each() {
     let page = Page::open("#/state-machine-replication?seed=1");
-    page.wait_for("[data-test=diagram] .lane");
+    page.wait_for("[data-test=stage] .node");
     let (mut now, total) = part(&page);
     assert!(total > 10, "{total} parts are a long story");
     let is_at_end = "document.querySelector('[data-test=forward]').disabled";
@@ -53,17 +53,18 @@ fn next_skips_no_part_and_shows_each() {
     panic!("the story does not end");
 }
 
-/// On a phone the story tab opens first, at the current part.
+/// On a phone the drawer takes the text's place, and Next brings the text back.
 #[test]
-fn the_story_tab_opens_at_the_current_part() {
+fn a_phone_returns_from_the_drawer_to_the_current_part() {
     let page = Page::open_sized("#/state-machine-replication?seed=1&at=250", 390, 844);
     page.wait_for("[data-test=beat-text]");
-    page.click("[data-test=tab-diagram]");
+    panels::open(&page, "diagram");
     page.wait_for("[data-test=diagram] .event");
-    page.click("[data-test=tab-story]");
+    panels::close(&page);
     page.wait_until("the part that is told", &format!("(() => {{ {PART_VISIBILITY} }})()[1]"));
-    // The Next button is also available within reach of a thumb.
-    page.wait_during("playing", PLAYING, || page.click("[data-test=next-part]"));
+    panels::open(&page, "diagram");
+    page.wait_during("playing", PLAYING, || page.click("[data-test=beat-next]"));
+    page.wait_gone(".drawer");
     page.assert_no_console_errors();
 }
 
@@ -75,8 +76,7 @@ fn the_menu_of_a_node_opens_its_state() {
     page.wait_text("#inspector-title", "Clinic B");
     page.press(Key::Escape);
     page.wait_gone("[data-test=selected]");
-    page.click("[data-test=panel-inspect]");
-    page.wait_for("[data-test=algorithm]");
+    panels::close(&page);
     page.assert_no_console_errors();
 }
 
@@ -153,7 +153,7 @@ fn a_lecture_has_large_text_and_keyboard_control() {
     page.click("[data-test=lecture] [data-test=stage] .node[data-target=n1]");
     page.wait_for("[data-test=lecture] .node.selected[data-target=n1]");
     page.click("[data-test=leave]");
-    page.wait_for("[data-test=algorithm]");
+    page.wait_for("[data-test=drawer]");
     page.assert_no_console_errors();
 }
 
@@ -214,23 +214,22 @@ fn the_closing_page_starts_the_story_over_at_its_first_chapter() {
     page.wait_for("[data-test=chapter-1][aria-current]");
 }
 
-/// The list of parts closes after a choice, and the focus returns to where it was.
 #[test]
-fn the_list_of_parts_closes() {
-    let page = Page::open("#/quorum?seed=1&at=20&select=B");
-    page.wait_for("[data-test=stage] .node");
-    let closed = "!document.querySelector('.progress details').open
-        && document.activeElement.dataset.test == 'beat-count'";
-    page.click("[data-test=beat-count]");
-    page.wait_for(".progress details[open]");
-    page.press(Key::Escape);
-    page.wait_until("a closed list", closed);
-    // Escape closed only the list and kept the selection.
-    page.wait_for("[data-test=selected]");
-    page.click("[data-test=beat-count]");
-    page.click(".parts li:nth-child(3) button");
-    page.wait_until("a closed list", closed);
-    page.wait_event(2);
+fn the_bars_and_back_return_to_a_part_with_its_answer() {
+    let page = Page::open("#/quorum?at=12");
+    page.click("[data-test=option]");
+    page.press_with(Key::Shift, Key::Right);
+    page.press_with(Key::Shift, Key::Right);
+    page.wait_for("[data-test=answer]");
+    let title = page.text(".telling h2");
+    page.press_with(Key::Shift, Key::Right);
+    page.wait_gone("[data-test=answer]");
+    page.click("[data-test=beat-back]");
+    page.wait_text(".telling h2", &title);
+    page.wait_text("[data-test=answer]", "your answer");
+    page.click("[data-test=beat]:first-child");
+    page.wait_text("[data-test=beat-count]", "Part 1 of 9");
+    page.wait_text("[data-test=new-run]", "a new run starts here");
     page.assert_no_console_errors();
 }
 

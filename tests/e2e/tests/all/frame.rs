@@ -1,0 +1,131 @@
+//! Tests the frame that the modes share, and its drawer.
+
+use e2e::{Key, Page};
+use serde_json::json;
+
+use crate::panels;
+
+/// Maximum number of controls on the first screen of a pattern's second chapter.
+const CONTROLS_MAX: u64 = 28;
+
+/// A script that counts the controls in the window.
+const COUNT_CONTROLS: &str = "
+    return [...document.querySelectorAll('button, a, input, select, summary')]
+        .filter((one) => one.checkVisibility() && one.getBoundingClientRect().bottom > 0).length";
+
+/// A script that lists the scene's items and their labels.
+const DRAWING: &str = "return [...document.querySelectorAll('.scene text')]
+    .map((one) => [one.textContent, one.getAttribute('x'), one.getAttribute('y')].join())";
+
+/// Returns whether an element is whole, uncovered and in the window.
+fn is_in_view(page: &Page, css: &str) -> bool {
+    let script = format!(
+        "const one = document.querySelector({css:?});
+         const {{ left, right, top, bottom }} = one.getBoundingClientRect();
+         return right <= innerWidth && one.scrollWidth <= one.clientWidth + 1
+             && one.contains(document.elementFromPoint(left + 4, (top + bottom) / 2))"
+    );
+    page.exec(&script) == true
+}
+
+#[test]
+fn a_story_opens_with_few_controls_and_a_closed_drawer() {
+    let page = Page::open_sized("#/", 1440, 790);
+    for pattern in crate::patterns() {
+        page.visit(&format!("#/{pattern}"));
+        page.wait_for("[data-test=stage] .node");
+        page.wait_for("[data-test=share]");
+        let controls = page.exec(COUNT_CONTROLS).as_u64().expect("a count");
+        assert!(controls <= CONTROLS_MAX, "{pattern} has {controls} controls");
+        assert_eq!(page.count(".drawer, .diagram, .algorithm"), 0, "{pattern}");
+    }
+}
+
+#[test]
+fn the_drawer_scales_the_scene_but_keeps_its_drawing() {
+    let page = Page::open("#/");
+    for (width, height) in [(1440, 790), (1366, 650), (1024, 768)] {
+        page.set_viewport(width, height);
+        page.visit("#/quorum?at=20");
+        page.wait_for("[data-test=stage] .node");
+        let (drawing, stage) = (page.exec(DRAWING), page.rect("[data-test=stage]"));
+        panels::open(&page, "guarantees");
+        page.wait_still("[data-test=stage] .node");
+        assert!(page.rect("[data-test=stage]").3 < stage.3, "{width}×{height}");
+        assert_eq!(page.exec(DRAWING), drawing, "{width}×{height}");
+        assert!(is_in_view(&page, ".telling h2"), "{width}×{height}");
+        panels::close(&page);
+    }
+}
+
+#[test]
+fn the_drawer_is_remembered_except_where_it_would_hide_the_lesson() {
+    let page = Page::open("#/quorum");
+    panels::open(&page, "state");
+    page.click("[data-test=free-play]");
+    page.wait_for(".free [data-test=state-panel]");
+    page.visit("#/lease");
+    page.wait_for("[data-test=state-panel]");
+
+    page.set_viewport(390, 750);
+    page.reload();
+    page.wait_for("[data-test=stage] .node");
+    assert_eq!(page.count(".drawer"), 0, "a phone shows the text");
+
+    page.set_viewport(1440, 790);
+    panels::open(&page, "measure");
+    page.visit("#/quorum");
+    page.wait_for("[data-test=stage] .node");
+    assert_eq!(page.count(".enlarged"), 0, "the next lesson shows its scene");
+}
+
+#[test]
+fn measure_covers_the_scene_until_the_next_part() {
+    let page = Page::open("#/quorum");
+    panels::open(&page, "measure");
+    assert!(is_in_view(&page, ".telling h2"));
+    let is_shown = "return ['.stage', '.transport'].map((css) =>
+        document.querySelector(css).checkVisibility({ visibilityProperty: true }))";
+    assert_eq!(page.exec(is_shown), json!([false, false]));
+    page.click("[data-test=beat-next]");
+    page.wait_gone(".drawer");
+    assert_eq!(page.exec(is_shown), json!([true, true]));
+
+    panels::open(&page, "measure");
+    page.exec("document.activeElement.blur()");
+    page.press_with(Key::Shift, Key::Right);
+    page.wait_gone(".drawer");
+}
+
+#[test]
+fn the_verdict_and_a_broken_guarantee_show_at_every_width() {
+    let page = Page::open("#/");
+    for (link, parts) in [
+        ("#/quorum?r=1&w=1&seed=2&at=18", &["live-verdict", "broken"][..]),
+        ("#/failure-detector", &["live-verdict"]),
+        ("#/failure-detector?live=on&at=2s", &["live-verdict"]),
+        ("#/lease", &["live-verdict"]),
+    ] {
+        page.visit(link);
+        page.wait_for("[data-test=live-verdict]");
+        panels::open(&page, "state");
+        for width in [360, 599, 600, 820, 959, 960, 1100, 1279, 1280, 1366, 1440] {
+            page.set_viewport(width, 790);
+            for part in parts {
+                let css = format!("[data-test={part}]");
+                assert!(is_in_view(&page, &css), "{part} of {link} at {width}");
+            }
+        }
+    }
+}
+
+#[test]
+fn undo_appears_once_there_is_something_to_undo() {
+    let page = Page::open("#/quorum?at=5");
+    panels::open(&page, "settings");
+    assert_eq!(page.count("[data-test=undo]"), 0);
+    page.exec("document.querySelector('[data-test=faults] [data-test=crash]').click()");
+    page.click("[data-test=undo]");
+    page.wait_gone("[data-test=undo]");
+    page.wait_until("the first run", "!location.hash.includes('crash')");
+}

@@ -31,7 +31,9 @@ pub fn question(panel: &Panel, question: &Question) -> Html {
                 <p data-test="said">{ "You said: " }<b>{ question.puzzle.options[at] }</b>
                     { ". Play on, and the run will show it." }</p>
             } else {
-                <div class="options">{ for order.into_iter().enumerate().map(option) }</div>
+                <div class={classes!("options", (order.len() > 3).then_some("many"))}>
+                    { for order.into_iter().enumerate().map(option) }
+                </div>
             }
         </section>
     }

@@ -31,7 +31,7 @@ pub fn question(panel: &Panel, question: &Question) -> Html {
                 <p data-test="said">{ "You said: " }<b>{ question.puzzle.options[at] }</b>
                     { ". Play on, and the run will show it." }</p>
             } else {
-                <div class={classes!("options", (order.len() > 3).then_some("many"))}>
+                <div class={classes!("options", (order.len() > 3).then_some("four"))}>
                     { for order.into_iter().enumerate().map(option) }
                 </div>
             }

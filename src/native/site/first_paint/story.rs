@@ -140,7 +140,7 @@ fn question(session: &Session) -> Markup {
     html! {
         section.predict aria-label="Prediction" {
             h3 { (question.question) }
-            div.options.many[question.options.len() > 3] {
+            div.options.four[question.options.len() > 3] {
                 @for (index, option) in session.option_order(question).into_iter().enumerate() {
                     button.option data-live=(live_selector("option")) {
                         kbd aria-hidden="true" { (index + 1) }

@@ -146,7 +146,7 @@ fn a_failed_load_of_the_lazy_views_can_be_retried() {
     fs::rename(&chunk, hidden_path(&chunk)).expect("a file to move");
     site.visit("#/quorum");
     site.page.wait_for("[data-test=stage] .node");
-    site.page.click("[data-test=panel-settings]");
+    site.page.click("[data-test=more-settings]");
     site.page.wait_text("[data-test=settings-panel]", "did not arrive");
     fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
     site.page.click("[data-test=settings-panel] .later button");

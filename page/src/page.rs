@@ -82,10 +82,13 @@ pub fn Page(props: &Props) -> Html {
         return html! { <><Lazy key="present" {view} /></> };
     }
     let run = Props { inspect, ..props.clone() };
+    if *presenting {
+        let props = free_play::Props { run, top, list: None, presenter: Some(presenter) };
+        return html! { <Lazy view={LazyView::FreePlay(Rc::new(props))} /> };
+    }
     let page = if is_live {
         let list = browsing.map(|list| list_of(list, &panel));
-        let presenter = presenting.then_some(presenter);
-        let props = free_play::Props { run, top, list, drawer: drawer.clone(), presenter };
+        let props = free_play::Props { run, top, list, presenter: None };
         html! { <Lazy view={LazyView::FreePlay(Rc::new(props))} /> }
     } else if session.is_closed() && aside.is_none() && !is_showing {
         html! { <div class="lab closed">{ top }{ lazy(LazyView::Closing, &panel) }</div> }

@@ -9,6 +9,10 @@ use yew::prelude::*;
 
 /// Minimum height of a keyboard, in CSS pixels. A browser's own bars are lower.
 const KEYBOARD_PX: f64 = 120.0;
+/// Maximum height of a window that the browser has shrunk for a keyboard, in CSS pixels.
+const SHRUNK_PX: f64 = 280.0;
+/// Selects the editor while it has the focus.
+const TYPING: &str = ".code-field:focus-within";
 /// Selects a button under the editor while it is pressed.
 const PRESSED: &str = ".write-go :active";
 
@@ -20,8 +24,7 @@ pub fn use_keyboard() -> Option<String> {
     use_effect_with((), move |()| {
         let listener = Closure::<dyn Fn(Event)>::new(move |event: Event| {
             // A press closes the keyboard, and its button must not move before the click.
-            let pressed = window().document().and_then(|it| it.query_selector(PRESSED).ok()?);
-            if pressed.is_none() || event.type_() != "resize" {
+            if !exists(PRESSED) || event.type_() != "resize" {
                 setter.set(visible_part());
             }
         });
@@ -48,6 +51,10 @@ pub fn use_keyboard() -> Option<String> {
     (*visible).clone()
 }
 
+fn exists(selector: &str) -> bool {
+    window().document().and_then(|it| it.query_selector(selector).ok()?).is_some()
+}
+
 fn viewport() -> Option<EventTarget> {
     Reflect::get(&window(), &"visualViewport".into()).ok()?.dyn_into().ok()
 }
@@ -58,6 +65,7 @@ fn visible_part() -> Option<String> {
     let (top, height) = (read("offsetTop")?, read("height")?);
     let whole = f64::from(window().document()?.document_element()?.client_height());
     // Zooming in also shrinks the viewport.
-    let is_open = read("scale")? < 1.05 && whole - height >= KEYBOARD_PX;
+    let is_covered = read("scale")? < 1.05 && whole - height >= KEYBOARD_PX;
+    let is_open = is_covered || whole <= SHRUNK_PX && exists(TYPING);
     is_open.then(|| format!("--visible-top:{}px;--visible:{}px", top as i32, height as i32))
 }

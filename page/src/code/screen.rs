@@ -254,7 +254,7 @@ pub fn Screen(run: &Run) -> Html {
     use_reactions(&view, controls);
     let keyboard = use_keyboard().filter(|_| *tab == Tab::Code);
     html! {
-        <div class="lab free write" data-room="story" data-tab={tab.name()} data-test="challenge"
+        <div class="lab free write" data-tab={tab.name()} data-test="challenge"
             data-keyboard={keyboard.is_some().then_some("")}
             style={format!("{};{}", lanes_style(session), keyboard.clone().unwrap_or_default())}>
             { top::top(&view) }

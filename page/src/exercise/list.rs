@@ -6,7 +6,6 @@ use super::progress_file::ProgressFile;
 use crate::browser::href;
 use crate::owner::tab;
 use crate::panel::Panel;
-use crate::story::experiments::back_to_story;
 use crate::widgets::icon::icon;
 use patternscope::exercise::assignment::{assignment_id, base_name, is_practice_only, student_of};
 use patternscope::exercise::{Exercise, declared};
@@ -33,8 +32,8 @@ pub fn of_pattern(panel: &Panel) -> Html {
                 <h2>{ "Exercises" }</h2>
                 <p>{ "Reach a goal with few interventions. The engine checks your solution." }</p>
             </div>
-            { back_to_story(panel) }
             { listed.map(|listed| items(listed, current_id)).unwrap_or_default() }
+            { to_challenges() }
             <h3>{ "For a course" }</h3>
             <ul class="links">
                 <li>{ page_link(Page::WORKSHEET) }</li>
@@ -46,6 +45,13 @@ pub fn of_pattern(panel: &Panel) -> Html {
             <p class="hint assigning">{ ASSIGNMENT_HINT }</p>
             <p class="hint">{ "To make an exercise of your own from this run, choose Share." }</p>
         </div>
+    }
+}
+
+fn to_challenges() -> Html {
+    html! {
+        <p class="to-challenges" data-test="to-challenges">{ page_link(Page::CHALLENGES) }
+            { ": program a server in JavaScript, and the lab tests it with faults." }</p>
     }
 }
 
@@ -128,6 +134,7 @@ pub fn AllExercises() -> Html {
             <article class="guide" data-test="all-exercises">
                 <h1>{ Page::Exercises.title() }</h1>
                 <p class="lead">{ Page::Exercises.description() }</p>
+                { to_challenges() }
                 <p data-test="for-a-course">{ "For a course: " }{ page_link(Page::WORKSHEET) }
                     { " · " }{ page_link(Page::Mark) }</p>
                 <p class="soft">{ format!("{done} of {count} solved") }</p>

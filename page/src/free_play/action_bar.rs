@@ -45,8 +45,7 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
     }
     let flip_traffic = Act::Traffic((!traffic).then_some(run.traffic_version));
     let flip_chaos = if chaos { Act::ChaosOff } else { Act::ChaosOn };
-    let sizes = [(4, "five"), (5, "six")].into_iter().filter(|(fewer, _)| buttons.len() > *fewer);
-    let class = classes!("live-bar", sizes.map(|(_, name)| name).collect::<Classes>());
+    let class = classes!("live-bar", (buttons.len() > 4).then_some("five"));
     html! {
         <div {class} role="group" aria-label="Actions" data-test="actions">
             { for buttons.iter().map(|it| button(panel, it)) }

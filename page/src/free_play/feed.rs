@@ -1,18 +1,17 @@
-//! The tab "What happened": the tasks of **Try this**, and the feed with its newest entry on top.
-//! A screen reader is told only the outcomes of the learner's latest action.
+//! The left column: the way to the experiments, the tasks, the feed with its newest entry on top,
+//! and the card. A screen reader is told only the outcomes of the learner's latest action.
 
 use super::icons::{glyph, tone};
+use super::scoreboard::scoreboard;
 use super::tasks::tasks;
-use crate::break_it::{found_banner, risk_line};
+use crate::break_it::{change_card, found_banner, risk_line};
 use crate::browser::href;
-use crate::context::PlayContext;
 use crate::panel::Panel;
+use crate::story::experiments::ExperimentsFold;
 use crate::story::notices::notices;
 use crate::text::prose;
-use crate::widgets::icon::icon;
-use patternscope::live::{FeedItem, LiveRun, Outcome, duration};
+use patternscope::live::{FeedItem, Outcome, duration};
 use patternscope::session::{Action, Session, Span, Time};
-use patternscope::view::number;
 use yew::prelude::*;
 
 /// Maximum number of entries in the feed.
@@ -22,8 +21,8 @@ const REWOUND: &str =
 const HINT: &str =
     "Press a button under the scene, or click anything in it. What you do appears here.";
 
-/// The tasks and the feed.
-pub fn feed(panel: &Panel, ticks: &[bool]) -> Html {
+/// The column.
+pub fn column(panel: &Panel, ticks: &[bool]) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
     let (items, now) = (session.feed(ENTRIES_MAX), session.act_time());
@@ -38,8 +37,30 @@ pub fn feed(panel: &Panel, ticks: &[bool]) -> Html {
     let is_fresh = items.len() <= 1;
     let now = if items.iter().any(is_pending) { now } else { Time(0) };
     html! {
-        <div class="live-room" data-test="story">
-            { super::way_back::way_back(panel) }
+        <div class="column live-column" data-test="story">
+            <div class="live-room">
+                <ExperimentsFold count={session.declared.presets.len()} />
+                if session.found_verdict().is_none() {
+                    { tasks(session, run, ticks) }
+                }
+                <div class="live-notices">{ all_notices(panel) }</div>
+                <Entries {items} {now} send={panel.send.clone()} />
+                if is_fresh {
+                    <p class="live-hint">{ HINT }</p>
+                }
+                // A phone has no room for the scores below the scene.
+                { scoreboard(session, "column-scores") }
+                <p class="hidden" role="status">{ announced.as_deref() }</p>
+            </div>
+            <div class="live-card">{ change_card(panel) }{ risk_line(panel) }</div>
+        </div>
+    }
+}
+
+fn all_notices(panel: &Panel) -> Html {
+    let session = &panel.session;
+    html! {
+        <>
             { found_banner(panel) }
             { notices(panel) }
             if session.is_full() {
@@ -51,52 +72,20 @@ pub fn feed(panel: &Panel, ticks: &[bool]) -> Html {
             if session.live.is_some_and(|it| it.is_rewound()) && session.found_verdict().is_none() {
                 <p class="notice info" data-test="advice"><span>{ REWOUND }</span></p>
             }
-            if session.found_verdict().is_none() {
-                if !session.playing && !session.is_full() {
-                    <Waiting send={panel.send.clone()} />
-                }
-                { tasks(session, run, ticks) }
-            }
-            { risk_line(panel) }
-            <p class="live-pace" data-test="pace">{ pace(run, session.speed) }</p>
-            <Entries {items} {now} send={panel.send.clone()} />
-            if is_fresh {
-                <p class="live-hint">{ HINT }</p>
-            }
-            <p class="hidden" role="status">{ announced.as_deref() }</p>
-        </div>
+        </>
     }
 }
 
-/// Says how the times in the feed relate to the time on the screen.
-fn pace(run: &LiveRun, speed: u16) -> String {
-    let slowdown = run.setup.slowdown_tenths as f64 * 10.0 / f64::from(speed);
-    let pace = match slowdown {
-        ..0.95 => format!("{}× faster than", number(1.0 / slowdown)),
-        ..1.05 => "in".to_string(),
-        _ => format!("{}× slower than", number(slowdown)),
-    };
-    format!("Times are simulated, and play {pace} real time.")
-}
-
-#[derive(Properties, PartialEq)]
-struct WaitingProps {
-    send: Callback<Action>,
-}
-
-/// The way to go on with a run that opened paused.
-#[component]
-fn Waiting(WaitingProps { send }: &WaitingProps) -> Html {
-    let context = use_context::<PlayContext>().unwrap_or_default();
+/// The feed's newest entry as running text, for the playback bar.
+pub fn latest(session: &Session) -> Html {
+    let Some(item) = session.feed(1).pop() else { return html! {} };
+    let told = item.outcomes.iter().rev().find_map(|outcome| match outcome {
+        Outcome::Told(text) => Some(prose(text)),
+        Outcome::Pending(..) => None,
+    });
     html! {
-        if context.is_waiting {
-            <p class="notice info live-waiting">
-                <span>{ "The run is paused at this moment." }</span>
-                <button class="button small primary" data-test="go-on"
-                    onclick={send.reform(|_| Action::TogglePlay)}>{ icon("play") }{ "Go on" }
-                </button>
-            </p>
-        }
+        <span class={classes!("live-latest", tone(item.style))} data-test="latest">
+            <b>{ &*item.title }</b>{ " " }{ told }</span>
     }
 }
 

@@ -7,23 +7,20 @@ mod exercise_bar;
 mod feed;
 pub mod icons;
 mod motion;
+mod presented;
 mod scoreboard;
 mod slide;
 mod stage;
 mod tasks;
 mod timeline;
-mod way_back;
 
-use crate::break_it::change_card;
 use crate::browser::{adopt_styles, href};
-use crate::drawer::{Drawer, DrawerButton, Place};
+use crate::drawer::{DrawerButton, Place, use_drawer};
 use crate::frame::{Regions, frame};
 use crate::panel::Panel;
-use crate::presenter::{Clicker, Presenter};
+use crate::presenter::Presenter;
 use crate::stage::Props as Run;
-use crate::widgets::icon::icon;
-use crate::widgets::undo::History;
-use patternscope::session::Action;
+use crate::widgets::undo::UndoButton;
 use patternscope::split_point;
 use stage::LiveStage;
 use std::rc::Rc;
@@ -47,12 +44,11 @@ pub struct Props {
     pub top: Html,
     /// The list of experiments or exercises, while it is open.
     pub list: Option<Html>,
-    pub drawer: Drawer,
     /// `None` outside presentation mode.
     pub presenter: Option<Presenter>,
 }
 
-/// The page, or a part of it that a challenge or an exercise shows too.
+/// The page, or a part of it that a challenge, an exercise or the drawer shows.
 pub enum Part<'p> {
     Page(&'p Props),
     /// Nothing but the styles.
@@ -63,6 +59,10 @@ pub enum Part<'p> {
     ExerciseBar(&'p Panel),
     /// The timeline, with the clock's state if it is not the usual one, and its last button.
     Timeline(&'p Panel, Option<State>, Html),
+    /// The list of speeds, for the drawer's Settings.
+    Speed(&'p Panel),
+    /// The scores that are not below the scene, for the drawer's State.
+    MoreScores(&'p Panel),
 }
 
 split_point!("free_play", pub fn draw(part: &Part<'_>) -> Html = render);
@@ -78,12 +78,14 @@ fn render(part: &Part<'_>) -> Html {
         Part::Stage(props) => html! { <LiveStage ..props.clone() /> },
         Part::ActionBar(panel) => action_bar::action_bar(panel),
         Part::ExerciseBar(panel) => html! { <exercise_bar::ExerciseBar ..(*panel).clone() /> },
-        Part::Timeline(panel, state, last) => timeline::timeline(panel, *state, last.clone()),
+        Part::Timeline(panel, state, last) => timeline::compact(panel, *state, last.clone()),
+        Part::Speed(panel) => timeline::speed(panel, "settings-speed"),
+        Part::MoreScores(panel) => scoreboard::more_scores(&panel.session),
     }
 }
 
 #[component]
-fn FreePlay(Props { run, top, list, drawer, presenter }: &Props) -> Html {
+fn FreePlay(Props { run, top, list, presenter }: &Props) -> Html {
     let clock = use_memo((), |()| Clock::default());
     let send = use_callback((run.send.clone(), clock.clone()), |action, (send, clock)| {
         clock.send_in_time(send, action);
@@ -91,65 +93,46 @@ fn FreePlay(Props { run, top, list, drawer, presenter }: &Props) -> Html {
     let is_held = use_state_eq(|| false);
     let set_held = use_callback(is_held.setter(), |is_held, state| state.set(is_held));
     let ticks = tasks::use_ticks(&run.session);
-    let leave = presenter.as_ref().map(|it| &it.leave);
-    let text_px = if leave.is_some() { PRESENTING_TEXT_PX } else { run.text_px };
+    let drawer = use_drawer();
+    let text_px = if presenter.is_some() { PRESENTING_TEXT_PX } else { run.text_px };
     let run = Run { send, text_px, ..run.clone() };
     let (session, panel) = (&run.session, run.panel());
-    let class = classes!("free", leave.is_some().then_some("presenting"));
-    let top = html! {
-        <>
-            { leave.map_or_else(|| top.clone(), |leave| presenter_bar(&panel, leave)) }
-            if let Some(presenter) = presenter.clone() { <Clicker run={run.clone()} {presenter} /> }
-        </>
-    };
-    let left = list.clone().unwrap_or_else(|| {
-        html! { <>{ feed::feed(&panel, &ticks) }{ change_card(&panel) }<Foot ..panel.clone() /></> }
-    });
+    let place = drawer.as_ref().and_then(|drawer| drawer.open());
+    let state = is_held.then_some(HELD);
     let scene = html! {
         <>
             <LiveStage run={run.clone()} clock={Rc::clone(&clock)} {set_held}
-                is_covered={drawer.open().is_some_and(Place::covers_scene)} />
+                is_covered={place.is_some_and(Place::covers_scene)} />
             { action_bar::action_bar(&panel) }
-            { scoreboard::scoreboard(session) }
         </>
     };
-    let playback = timeline::timeline(&panel, is_held.then_some(HELD), html! { <DrawerButton /> });
-    frame(&run, drawer, Regions { class, top, label: "Free play", left, scene, playback })
-}
-
-/// The buttons under the left column.
-#[component]
-fn Foot(panel: &Panel) -> Html {
-    let history = use_context::<History>();
-    let can_undo = history.as_ref().is_some_and(|history| history.back);
-    let redo = history.as_ref().filter(|history| history.forward);
-    let redo = redo.map(|history| history.go_history.reform(|_: MouseEvent| 1));
-    let undo = history.map(|history| history.go_history.reform(|_: MouseEvent| -1));
-    html! {
-        <div class="live-foot">
-            <button class="button" data-test="undo" title="ctrl Z" onclick={undo}
-                disabled={!can_undo}>{ icon("undo") }{ "Undo" }</button>
-            <button class="button square" data-test="redo" aria-label="Redo"
-                title="Redo: ctrl shift Z" disabled={redo.is_none()} onclick={redo}>
-                { icon("redo") }</button>
-            <a class="button" data-test="start-over" href={href(&panel.session.start_over())}>
-                { "Start over" }</a>
-            <button class="button bare" data-test="back-to-story"
-                onclick={panel.on(Action::BackToStory)}>{ "Back to the story" }</button>
-        </div>
+    if let Some(presenter) = presenter {
+        return presented::presented(&run, presenter, scene, state);
     }
-}
-
-/// The top bar while presenting. The feed's newest entry is its title.
-fn presenter_bar(panel: &Panel, leave: &Callback<()>) -> Html {
-    html! {
-        <header class="top">
-            <button class="button primary" data-test="presenter-back"
-                onclick={panel.on(Action::BackToStory)}>{ "Back to the story" }</button>
-            { feed::headline(&panel.session) }
-            <span class="space"></span>
-            <button class="button" data-test="leave" onclick={leave.reform(|_: MouseEvent| ())}>
-                { "Leave" }</button>
-        </header>
-    }
+    let left = html! {
+        <>
+            { list.clone().unwrap_or_else(|| feed::column(&panel, &ticks)) }
+            <div class="steps">
+                <UndoButton />
+                <a class="button" data-test="start-over" href={href(&session.start_over())}>
+                    { "Start over" }</a>
+            </div>
+        </>
+    };
+    let is_feed_covered = place.is_some() || list.is_some();
+    let playback = html! {
+        <footer class="transport" aria-label="Playback">
+            { timeline::controls(&panel, state, is_feed_covered.then(|| feed::latest(session))) }
+            <DrawerButton />
+        </footer>
+    };
+    let regions = Regions {
+        class: classes!("free", "free-play", list.is_some().then_some("browsing")),
+        top: top.clone(),
+        label: "Free play",
+        left,
+        scene: html! { <>{ scene }{ scoreboard::scoreboard(session, "scoreboard") }</> },
+        playback,
+    };
+    frame(&run, &drawer.expect("the page provides a drawer unless it is presented"), regions)
 }

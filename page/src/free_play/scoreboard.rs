@@ -1,21 +1,48 @@
-//! The scoreboard: the pattern's figures, and a bar for each of the latest requests.
+//! The pattern's scores. The first few stand below the scene. The drawer's State has the others,
+//! and a bar for each of the latest requests.
 
 use patternscope::lesson::Tone;
-use patternscope::live::{Figure, Journal, Request, Score, ScoreName, duration};
+use patternscope::live::{Figure, Journal, LiveRun, Request, Score, ScoreName, duration};
 use patternscope::session::Session;
 use yew::prelude::*;
 
 /// The height of the longest bar, and the distance from one bar to the next.
 const HEIGHT: u64 = 26;
 const PITCH: usize = 15;
+/// Number of scores below the scene.
+const MAIN_SCORES: usize = 4;
 
-/// The scoreboard.
-pub fn scoreboard(session: &Session) -> Html {
+/// The main scores. `test` is their test id.
+pub fn scoreboard(session: &Session, test: &'static str) -> Html {
     let Some(run) = session.trace.live().filter(|run| !run.setup.scores.is_empty()) else {
         return html! {};
     };
+    html! {
+        <section class="live-score" aria-label="Scoreboard" data-test={test}>
+            { for figures(session, run).take(MAIN_SCORES) }
+        </section>
+    }
+}
+
+/// The other scores, and the latest requests.
+pub fn more_scores(session: &Session) -> Html {
+    let has_more =
+        |run: &&LiveRun| run.setup.scores.len() > MAIN_SCORES || !run.setup.requests.is_empty();
+    let Some(run) = session.trace.live().filter(has_more) else { return html! {} };
+    let requests: Vec<Request> = run.journal.requests_at(session.cursor).collect();
+    html! {
+        <section class="live-more" aria-label="More scores" data-test="more-scores">
+            { for figures(session, run).skip(MAIN_SCORES) }
+            if !run.setup.requests.is_empty() {
+                <Bars label={run.setup.requests} {requests} />
+            }
+        </section>
+    }
+}
+
+fn figures(session: &Session, run: &LiveRun) -> impl Iterator<Item = Html> {
     let before = session.scores_before();
-    let figure = |(index, (name, score)): (usize, (ScoreName, Score))| {
+    let figure = move |(index, (name, score)): (usize, (ScoreName, Score))| {
         let (value, remark) = score.text(session.act_time());
         let was = before.get(index).and_then(Option::as_ref);
         let remark = was.map_or(remark, |was| format!("was {was}"));
@@ -32,17 +59,7 @@ pub fn scoreboard(session: &Session) -> Html {
             </div>
         }
     };
-    let scores = run.scores_at(session.cursor);
-    let requests: Vec<Request> = run.journal.requests_at(session.cursor).collect();
-    let class = classes!("live-score", (run.setup.scores.len() > 3).then_some("many"));
-    html! {
-        <section {class} aria-label="Scoreboard" data-test="scoreboard">
-            { for scores.enumerate().map(figure) }
-            if !run.setup.requests.is_empty() {
-                <Bars label={run.setup.requests} {requests} />
-            }
-        </section>
-    }
+    run.scores_at(session.cursor).enumerate().map(figure)
 }
 
 #[derive(Properties, PartialEq)]

@@ -25,7 +25,7 @@ pub fn use_ticks(session: &Session) -> Vec<bool> {
     ticks.to_vec()
 }
 
-/// The list of tasks, with the reason why one of them is not ticked.
+/// The next task, which unfolds to all of them, and the reason why one is not ticked.
 pub fn tasks(session: &Session, run: &LiveRun, ticks: &[bool]) -> Html {
     let (all, completed) = (run.setup.tasks, session.completed_tasks());
     let mut open = all.iter().zip(ticks).filter(|(_, is_done)| !**is_done).peekable();
@@ -50,7 +50,9 @@ fn Tasks(Props { all, ticks, note }: &Props) -> Html {
     if all.is_empty() {
         return html! {};
     }
-    let count = format!("{} of {}", ticks.iter().filter(|it| **it).count(), all.len());
+    let count = format!("{}/{}", ticks.iter().filter(|it| **it).count(), all.len());
+    let next = all.iter().zip(ticks).find(|(_, is_done)| !**is_done);
+    let next = next.map_or("All tasks are done", |(task, _)| task.title);
     let task = |(task, is_done): (&Task, &bool)| {
         html! {
             <li key={task.id} class={is_done.then_some("done")}>
@@ -67,9 +69,13 @@ fn Tasks(Props { all, ticks, note }: &Props) -> Html {
         }
     };
     html! {
-        <section class="live-tasks" data-test="tasks">
-            <h2>{ "Try this" }<span>{ count }</span></h2>
-            <ul>{ for all.iter().zip(ticks).map(task) }</ul>
+        <section class="live-tasks" aria-label="Try this" data-test="tasks">
+            <details>
+                <summary class="fold-row" data-test="next-task">
+                    <b>{ "Try" }</b><span>{ next }</span><small>{ count }</small>{ icon("down") }
+                </summary>
+                <ul>{ for all.iter().zip(ticks).map(task) }</ul>
+            </details>
             if let Some(note) = note { <p data-test="tasks-note">{ *note }</p> }
         </section>
     }

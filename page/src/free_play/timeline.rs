@@ -1,9 +1,9 @@
-//! The bar at the bottom of free play: pause, the clock's state and speed, and a timeline that
-//! rewinds the run and marks the feed's entries.
+//! The controls of free play's playback bar: pause, the clock's state and speed, and a timeline
+//! that rewinds the run and marks the feed's entries.
 
 use super::icons::{glyph, tone};
 use crate::panel::Panel;
-use crate::widgets::icon::icon;
+use crate::playback_controls::play_button;
 use crate::widgets::size::use_size;
 use patternscope::live::{LiveRun, Style, duration};
 use patternscope::session::{Action, CRAWL, LiveClock, SPEEDS, Span, Time};
@@ -27,44 +27,74 @@ pub enum State {
     Fixed(&'static str, &'static str),
 }
 
-/// The bar.
-pub fn timeline(panel: &Panel, special: Option<State>, last: Html) -> Html {
+/// The controls in a single row, for a challenge or a projector. `last` ends the row.
+pub fn compact(panel: &Panel, special: Option<State>, last: Html) -> Html {
+    let class = classes!("live-timeline", (!panel.session.playing).then_some("paused"));
+    html! { <footer {class} aria-label="Playback">{ controls(panel, special, None) }{ last }</footer> }
+}
+
+/// The controls. `news` takes the place of the sentence about the clock's pace.
+pub fn controls(panel: &Panel, special: Option<State>, news: Option<Html>) -> Html {
     let session = &panel.session;
     let (Some(run), Some(clock)) = (session.trace.live(), session.live) else { return html! {} };
-    let (play, icon_name) = if session.playing { ("Pause", "pause") } else { ("Play", "play") };
-    let (state, color) = match special {
+    let pace = html! { <span data-test="pace">{ pace(run, session.speed) }</span> };
+    html! {
+        <>
+            <div class="buttons">{ play_button(panel) }</div>
+            <div class="caption">
+                <p class="time" data-test="time" data-us={clock.now.0.to_string()}>
+                    { duration(Span(clock.now.0)) }</p>
+                { state(panel, clock, special) }
+                <p class="sentence">{ news.unwrap_or(pace) }</p>
+            </div>
+            { speed(panel, "speed") }
+            { scrubber(panel, run, clock) }
+        </>
+    }
+}
+
+/// The clock's state, or the way back from the past.
+fn state(panel: &Panel, clock: LiveClock, special: Option<State>) -> Html {
+    let (send, is_playing) = (panel.send.clone(), panel.session.playing);
+    let back_to_live = move |_: MouseEvent| {
+        send.emit(Action::End);
+        if !is_playing {
+            send.emit(Action::TogglePlay);
+        }
+    };
+    let (label, color) = match special {
         Some(State::Fixed(label, color)) => (label, color),
-        _ if !session.playing => ("Paused", "soft"),
+        _ if !is_playing => ("Paused", "soft"),
         Some(State::Running(label, color)) => (label, color),
         None => ("Live", "tone-good"),
     };
-    let back_to_live = {
-        let (send, is_playing) = (panel.send.clone(), session.playing);
-        move |_: MouseEvent| {
-            send.emit(Action::End);
-            if !is_playing {
-                send.emit(Action::TogglePlay);
-            }
-        }
-    };
     html! {
-        <footer class="live-timeline" aria-label="Transport">
-            <button class={classes!("round", (!session.playing).then_some("big"))} aria-label={play}
-                title={play} data-test="play" onclick={panel.on(Action::TogglePlay)}>
-                { icon(icon_name) }</button>
-            if clock.is_rewound() && !matches!(special, Some(State::Fixed(..))) {
-                <button class="button small" data-test="back-to-live" onclick={back_to_live}>
-                    { "Back to live" }</button>
-            } else {
-                <span class={classes!("live-state", color)} data-test="state">{ state }</span>
-            }
-            <Speed slowdown_tenths={run.setup.slowdown_tenths} percent={session.clock_speed()}
-                send={panel.send.clone()} />
-            { scrubber(panel, run, clock) }
-            <span class="live-time mono" data-test="time" data-us={clock.now.0.to_string()}>
-                { duration(Span(clock.now.0)) }</span>
-            { last }
-        </footer>
+        if clock.is_rewound() && !matches!(special, Some(State::Fixed(..))) {
+            <button class="button small" data-test="back-to-live" onclick={back_to_live}>
+                { "Back to live" }</button>
+        } else {
+            <span class={classes!("live-state", color)} data-test="state">{ label }</span>
+        }
+    }
+}
+
+/// Says how the times in the feed relate to the time on the screen.
+fn pace(run: &LiveRun, speed: u16) -> String {
+    let slowdown = run.setup.slowdown_tenths as f64 * 10.0 / f64::from(speed);
+    let pace = match slowdown {
+        ..0.95 => format!("{}× faster than", number(1.0 / slowdown)),
+        ..1.05 => "in".to_string(),
+        _ => format!("{}× slower than", number(slowdown)),
+    };
+    format!("Times are simulated, and play {pace} real time.")
+}
+
+/// The list of speeds. `test` is its test id.
+pub fn speed(panel: &Panel, test: &'static str) -> Html {
+    let Some(run) = panel.session.trace.live() else { return html! {} };
+    html! {
+        <Speed slowdown_tenths={run.setup.slowdown_tenths} percent={panel.session.clock_speed()}
+            send={panel.send.clone()} {test} />
     }
 }
 
@@ -73,10 +103,11 @@ struct SpeedProps {
     slowdown_tenths: u64,
     percent: u16,
     send: Callback<Action>,
+    test: &'static str,
 }
 
 #[component]
-fn Speed(SpeedProps { slowdown_tenths, percent, send }: &SpeedProps) -> Html {
+fn Speed(SpeedProps { slowdown_tenths, percent, send, test }: &SpeedProps) -> Html {
     let onchange = send.reform(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
         Action::Speed(select.value().parse().unwrap_or(100))
@@ -91,7 +122,7 @@ fn Speed(SpeedProps { slowdown_tenths, percent, send }: &SpeedProps) -> Html {
         html! { <option value={speed.to_string()} selected={speed == *percent}>{ text }</option> }
     };
     html! {
-        <select class="live-speed" aria-label="Speed" data-test="speed" {onchange}>
+        <select class="speed" aria-label="Speed" data-test={*test} {onchange}>
             { for [CRAWL].into_iter().chain(SPEEDS).map(option) }
         </select>
     }

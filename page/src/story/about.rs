@@ -8,6 +8,16 @@ use yew::prelude::*;
 
 /// The "About" section.
 pub fn about(panel: &Panel) -> Html {
+    html! {
+        <section class="block" aria-labelledby="about-title" data-test="about">
+            <h2 id="about-title">{ "About" }</h2>
+            { description(panel) }
+        </section>
+    }
+}
+
+/// The section without its heading.
+pub fn description(panel: &Panel) -> Html {
     let declared = &panel.session.declared;
     let about = declared.about;
     let claim = |number: u8| -> Option<&Preset> {
@@ -31,8 +41,7 @@ pub fn about(panel: &Panel) -> Html {
         html! { <ul class="trades">{ for all.map(|trade| trade_off(is_advantage, trade)) }</ul> }
     };
     html! {
-        <section class="block" aria-labelledby="about-title" data-test="about">
-            <h2 id="about-title">{ "About" }</h2>
+        <>
             <p>{ about.idea }</p>
             <details>
                 <summary>{ "Advantages and limits" }</summary>
@@ -54,6 +63,6 @@ pub fn about(panel: &Panel) -> Html {
                     }) }
                 </ul>
             </details>
-        </section>
+        </>
     }
 }

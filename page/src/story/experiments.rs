@@ -1,18 +1,56 @@
 //! Lists a pattern's experiments. An experiment is a prepared run that demonstrates one thing. A
-//! few appear under "Try these first", and then all follow by topic. While one is open, its title
-//! and "Back to the story" appear above the story.
+//! few appear under "Try these first", and then all follow by topic. "Start from an experiment"
+//! unfolds the list in the left column. While an experiment is open, its title is above the story.
 
-use super::about::about;
+use super::about;
 use crate::browser::href;
 use crate::drawer::{Tab, on_show, use_drawer};
+use crate::header::{Browse, ListKind};
 use crate::panel::Panel;
+use crate::widgets::icon::icon;
 use patternscope::lesson::{Preset, Shows};
 use patternscope::patterns::catalog;
-use patternscope::session::Action;
+use std::cell::Cell;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// Number of experiments that are suggested.
 const SUGGESTED: usize = 3;
+
+thread_local! {
+    /// Whether the list has just been folded, so that the button in its place takes the focus.
+    static WAS_FOLDED: Cell<bool> = const { Cell::new(false) };
+}
+
+#[derive(Properties, PartialEq)]
+pub struct FoldProps {
+    /// Number of experiments.
+    pub count: usize,
+    #[prop_or_default]
+    pub is_open: bool,
+}
+
+/// The row that unfolds the list, or folds it again.
+#[component]
+pub fn ExperimentsFold(&FoldProps { count, is_open }: &FoldProps) -> Html {
+    let button = use_node_ref();
+    use_effect_with(button.clone(), move |button| {
+        if WAS_FOLDED.take() || is_open {
+            let _ = button.cast::<HtmlElement>().map(|button| button.focus());
+        }
+    });
+    let Some(Browse(browse)) = use_context::<Browse>() else { return html! {} };
+    let onclick = browse.reform(move |_: MouseEvent| {
+        WAS_FOLDED.set(is_open);
+        (!is_open).then_some(ListKind::Experiments)
+    });
+    html! {
+        <button ref={button} class="fold-row to-start" data-test="experiments"
+            aria-expanded={is_open.to_string()} {onclick}>
+            <span>{ "Start from an experiment" }</span><small>{ count }</small>{ icon("down") }
+        </button>
+    }
+}
 
 fn is_current(panel: &Panel, preset: &Preset) -> bool {
     panel.session.experiment().is_some_and(|own| std::ptr::eq(own, preset))
@@ -31,14 +69,14 @@ fn SweepButton() -> Html {
 /// The title of the current experiment and its hint about what to watch for, shown above the story.
 pub fn current_experiment(panel: &Panel) -> Html {
     let Some(preset) = panel.session.experiment() else { return html! {} };
-    let story = panel.session.story_link();
+    let free_play = panel.session.free_play_link().map(|link| href(&link));
     let lesson = catalog().get(panel.session.declared.about.name);
     let sweeps = lesson.map_or(&[][..], |lesson| lesson.sweeps());
     let names_sweep = sweeps.iter().any(|sweep| preset.watch.contains(sweep.title));
     html! {
         <section class="what-if" aria-label="Experiment" data-test="what-if">
             <p class="kind">{ "Experiment" }
-                <a href={href(&story)} data-test="default-story">{ "Back to the story" }</a></p>
+                <a href={free_play} data-test="to-free-play">{ "Play freely" }</a></p>
             <h2>{ preset.title }</h2>
             <p data-test="watch">{ preset.watch }</p>
             if names_sweep {
@@ -50,9 +88,24 @@ pub fn current_experiment(panel: &Panel) -> Html {
 
 fn link(panel: &Panel, preset: &Preset) -> Html {
     let href = href(&preset.opening(panel.session.declared.about.name));
+    html! { <ExperimentLink {href} title={preset.title} is_current={is_current(panel, preset)} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct LinkProps {
+    href: String,
+    title: &'static str,
+    is_current: bool,
+}
+
+/// The list folds when the run changes. The link to the current run has to fold it by itself.
+#[component]
+fn ExperimentLink(LinkProps { href, title, is_current }: &LinkProps) -> Html {
+    let browse = use_context::<Browse>().filter(|_| *is_current);
+    let onclick = browse.map(|Browse(browse)| browse.reform(|_: MouseEvent| None));
     html! {
-        <a {href} data-test="preset" aria-current={is_current(panel, preset).then_some("true")}>
-            { preset.title }</a>
+        <a href={href.clone()} data-test="preset" aria-current={is_current.then_some("true")}
+            {onclick}>{ *title }</a>
     }
 }
 
@@ -103,8 +156,8 @@ fn group(panel: &Panel, title: &str, hint: &str, presets: &[&Preset]) -> Html {
     html! {
         if !presets.is_empty() {
             <details class="topic" {open}>
-                <summary><span data-test="topic">{ title }</span>
-                    <span class="soft">{ presets.len() }</span></summary>
+                <summary class="fold-row"><span data-test="topic">{ title }</span>
+                    <small>{ presets.len() }</small>{ icon("down") }</summary>
                 if !hint.is_empty() {
                     <p class="hint">{ hint }</p>
                 }
@@ -140,36 +193,22 @@ fn groups(panel: &Panel) -> Vec<Html> {
     all
 }
 
-/// The way from a list back to the story, unless the story's run is open. From free play, it keeps
-/// the learner's settings.
-pub fn back_to_story(panel: &Panel) -> Html {
-    let (story, label) = (panel.session.story_link(), "Back to the story");
-    html! {
-        if panel.session.live.is_some() {
-            <p><button class="inline" data-test="back-to-story"
-                onclick={panel.on(Action::BackToStory)}>{ label }</button></p>
-        } else if !panel.session.link.same_experiment(&story) {
-            <p><a href={href(&story)}>{ label }</a></p>
-        }
-    }
-}
-
 /// The list of experiments, and a description of the pattern.
 pub fn experiments(panel: &Panel) -> Html {
-    let card = |preset: &Preset| {
-        html! { <li>{ link(panel, preset) }<p class="hint">{ preset.watch }</p></li> }
-    };
     html! {
-        <div class="column" data-test="presets">
-            <div class="telling"><h2>{ "Experiments" }</h2></div>
-            { back_to_story(panel) }
-            <h3>{ "Try these first" }</h3>
-            <ul class="suggested" data-test="suggested">
-                { for ranked(panel).into_iter().take(SUGGESTED).map(card) }
-            </ul>
-            <h3>{ "All experiments" }</h3>
+        <div class="column with-fold" data-test="presets">
+            <ExperimentsFold count={panel.session.declared.presets.len()} is_open=true />
+            <h2 class="list-title">{ "Try these first" }</h2>
+            <div class="suggested" data-test="suggested">
+                { list(panel, ranked(panel).into_iter().take(SUGGESTED)) }
+            </div>
+            <h2 class="list-title">{ "All experiments" }</h2>
             { for groups(panel).into_iter() }
-            { about(panel) }
+            <details class="topic" data-test="about">
+                <summary class="fold-row">
+                    <span>{ "About this pattern, and sources" }</span>{ icon("down") }</summary>
+                { about::description(panel) }
+            </details>
         </div>
     }
 }

@@ -71,10 +71,14 @@ fn Story(panel: &Panel) -> Html {
     // selector skips the notice for teachers below an exercise, which is always there.
     let experiment = use_experiment(&session.link);
     use_effect_with(experiment, |_| scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0)));
+    let is_experiment = session.experiment().is_some() && session.exercise.is_none();
     html! {
         <>
-            <div class="column" data-test="story"
+            <div class={classes!("column", is_experiment.then_some("with-fold"))} data-test="story"
                 data-task={session.exercise.is_some().then_some("")}>
+                if is_experiment {
+                    <experiments::ExperimentsFold count={session.declared.presets.len()} />
+                }
                 { back_link() }
                 { found_banner(panel) }
                 { notices::notices(panel) }

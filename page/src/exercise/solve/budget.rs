@@ -53,7 +53,7 @@ pub(super) fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> H
     let all = exercise.may.iter().zip(&attempt.spent.each);
     html! {
         <>
-            <h3>{ "You may use" }</h3>
+            <h3 class="budget-title">{ "You may use" }</h3>
             <ul class="budget" data-test="budget">{ for all.map(row) }</ul>
             <p class="hint">{ instructions }</p>
         </>

@@ -50,7 +50,7 @@ pub fn Solve(panel: &Panel) -> Html {
     };
     if is_assignment(&exercise.id) {
         return html! {
-            <div class="telling exercise" data-test="exercise">
+            <div class="telling exercise asking" data-test="exercise">
                 { heading(panel, exercise) }
                 <AskForId ..panel.clone() />
             </div>
@@ -99,7 +99,7 @@ pub fn Solve(panel: &Panel) -> Html {
                     <Hints key={exercise.id.clone()} hints={exercise.hints.clone()} />
                 }
             </div>
-            <div class="steps">
+            <div class={classes!("steps", solved.then_some("solved"))}>
                 <button class="button" data-test="start-again" onclick={panel.on(Action::Reset)}>
                     { "Start again" }</button>
                 <HandIn panel={panel.clone()} {solved} />

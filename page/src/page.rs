@@ -18,6 +18,7 @@ use super::widgets::experiment::use_experiment;
 use crate::chunks::when_loaded;
 use crate::drawer::{Change, Drawer, Tab, use_needed_tab, use_new_drawer};
 use crate::lazy::{CHUNK, Lazy, LazyView, lazy};
+use crate::measure::place::{uncovering, use_requested_values};
 use crate::shortcuts::intercept;
 use patternscope::session::{Action, Session};
 use std::rc::Rc;
@@ -41,6 +42,7 @@ pub fn Page(props: &Props) -> Html {
     let (shows_diagram, hides_scene) = (use_state(|| false), use_state(|| false));
     use_move_on(session, *aside, &drawer);
     use_needed_tab(session, &drawer);
+    use_requested_values(&panel, &drawer);
     let inspect = use_callback(drawer.dispatcher(), |(), drawer| {
         drawer.dispatch(Change::Show(Tab::State.into()));
     });
@@ -77,7 +79,8 @@ pub fn Page(props: &Props) -> Html {
     let is_showing = session.showing().is_some();
     let is_live = session.live.is_some() && !(*presenting && is_showing);
     if *presenting && !is_live {
-        let view = LazyView::Present(Rc::new(present::Props { run: props.clone(), presenter }));
+        let run = Props { send: uncovering(&panel), ..props.clone() };
+        let view = LazyView::Present(Rc::new(present::Props { run, presenter }));
         // Keyed, so that it does not inherit the loading state of free play's chunk.
         return html! { <><Lazy key="present" {view} /></> };
     }

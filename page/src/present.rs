@@ -16,6 +16,7 @@ use super::widgets::scroll::scroll_into_view;
 use super::widgets::size::use_size;
 use crate::break_it::change_card;
 use crate::lazy::{LazyView, lazy, trade_off};
+use crate::measure::place::values_cover;
 use crate::stage::{lanes_style, mechanism_class};
 use crate::trade_offs::Part;
 use web_sys::Element;
@@ -97,20 +98,16 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
     let class = if has_scene { Some("wide") } else { crowded.then_some("crowded") };
     let text_px = if has_scene { SCENE_TEXT_PX } else { run.text_px };
     let title = session.experiment().filter(|_| !session.hides_story()).map(|it| it.title);
-    let valued = session.shown_values.map(|_| "valued");
     html! {
-        <div class={classes!("lecture", class, valued, mechanism_class(session))}
+        <div class={classes!("lecture", class, mechanism_class(session))}
             data-test="lecture" data-view={view}
             style={lanes_style(session)}>
             <main class="run">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
                 <Stage {text_px} ..run.clone() />
                 { caption(&panel) }
-                if valued.is_some() {
-                    { trade_off(Part::AllValues, &panel) }
-                } else {
-                    <Diagram ..run.clone() />
-                }
+                <Diagram ..run.clone() />
+                { values_cover(&panel) }
             </main>
             { change_card(&panel) }
             <aside ref={story_area} class="speech" aria-label="Story">

@@ -100,7 +100,9 @@ impl Props {
             "f" | "F" => presenter.leave.emit(()),
             // A demonstration has its own keys.
             _ if session.showing().is_some() => return false,
-            "Escape" if session.selected.is_some() => send.emit(Action::Escape),
+            "Escape" if session.selected.is_some() || session.shown_values.is_some() => {
+                send.emit(Action::Escape);
+            }
             "Escape" => presenter.leave.emit(()),
             "d" | "D" => presenter.switch_view(),
             " " if session.runs_freely() || !has_next => send.emit(Action::TogglePlay),

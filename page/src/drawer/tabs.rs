@@ -3,10 +3,11 @@
 use super::Tab;
 use crate::algorithm::Listing;
 use crate::diagram::Diagram;
-use crate::measure::MeasurePanel;
+use crate::lazy::trade_off;
 use crate::panels::contents::{inspect, settings};
 use crate::panels::guarantees::guarantees;
 use crate::stage::Props as Run;
+use crate::trade_offs::Part;
 use yew::prelude::*;
 
 pub fn render(tab: Tab, run: &Run) -> Html {
@@ -17,6 +18,6 @@ pub fn render(tab: Tab, run: &Run) -> Html {
         Tab::Settings => settings(&panel),
         Tab::State => inspect(&panel),
         Tab::Guarantees => guarantees(&panel),
-        Tab::Measure => html! { <MeasurePanel ..panel /> },
+        Tab::Measure => trade_off(Part::Measure, &panel),
     }
 }

@@ -1,32 +1,170 @@
-//! The drawer's tab Measure.
+//! Measure: one list, and the chart that is chosen in it. It is a tab of the drawer, and its code
+//! is in the chunk of `trade_offs`. A presentation has no drawer, so there **All values** covers
+//! the scene.
+//!
+//! A chart renders its `.measure-tools`, which stand beside the list, and its `.measure-chart`.
 
+mod all_values;
+mod chart;
 mod compare;
+mod kept;
+pub mod place;
 mod survey;
 
-use crate::break_it::search::offer;
+use crate::browser::{adopt_styles, window};
+use crate::drawer::{Change, use_drawer};
 use crate::panel::Panel;
-use crate::panels::model_checks::Checks;
+use crate::shortcuts::{intercept, is_inside};
+use crate::widgets::field::Select;
+use crate::widgets::icon::icon;
+use all_values::AllValues;
+use chart::Chart;
 use compare::Compare;
-use survey::Surveys;
+use gloo_timers::callback::Timeout;
+use kept::with_kept;
+use patternscope::session::Action;
+use std::sync::Once;
+use survey::SurveyChart;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// The Measure panel: "Many runs" (surveys), "Break it", "Compare settings" and model checks.
+/// The drawer's tab. Its section is the id of the chart.
 #[component]
-pub fn MeasurePanel(panel: &Panel) -> Html {
+pub fn Measure(panel: &Panel) -> Html {
+    let (session, drawer) = (&panel.session, use_drawer());
+    let section = drawer.as_ref().and_then(|it| it.section()).map(String::from);
+    let drawer = drawer.map(|it| it.dispatcher());
+    let choose = use_callback(drawer.clone(), |id: String, drawer| {
+        drawer.iter().for_each(|it| it.dispatch(Change::Show(place::of(id.clone()))));
+    });
+    let close = use_callback(drawer, |(), drawer| {
+        drawer.iter().for_each(|it| it.dispatch(Change::Close));
+        return_focus();
+    });
+    use_escape(session.selected.is_none().then(|| close.clone()));
+
+    let pattern = session.trace.pattern;
+    let key = (pattern, session.declared.values.clone(), session.exercise.is_some());
+    let listed = use_memo((key, section.clone()), |(_, section)| {
+        let wanted = section.clone().or_else(|| chart::preferred(session));
+        let wanted = wanted.unwrap_or_default();
+        let charts = chart::all(session, &wanted);
+        let index = charts.iter().position(|chart| chart.has_id(&wanted)).unwrap_or(0);
+        (charts, index)
+    });
+    let (charts, shown) = (&listed.0, &listed.0[listed.1]);
+    // The section always names the chart that is shown, so that a shared link restores it.
+    use_effect_with((shown.id(), section), {
+        let choose = choose.clone();
+        move |(id, section)| {
+            with_kept(pattern, |kept| kept.chart = Some(id.clone()));
+            if section.as_ref() != Some(id) {
+                choose.emit(id.clone());
+            }
+        }
+    });
+    let onkeydown = move |event: KeyboardEvent| {
+        // The shortcuts leave out the keys that are pressed in a list.
+        if event.key() == "Escape" && is_inside(&event, "select") {
+            close.emit(());
+        }
+    };
+    html! { <div class="measure" {onkeydown}>{ contents(panel, charts, shown, &choose) }</div> }
+}
+
+/// **All values** over the scene of a presentation, for the setting that the session names.
+#[component]
+pub fn Presented(panel: &Panel) -> Html {
     let session = &panel.session;
+    let charts = chart::of_settings(session);
+    let wanted = session.shown_values.map(place::values_id).unwrap_or_default();
+    let Some(shown) = charts.iter().find(|it| it.has_id(&wanted)).or(charts.first()) else {
+        return html! {};
+    };
+    let (all, send) = (charts.clone(), panel.send.clone());
+    let choose = Callback::from(move |id: String| {
+        let chosen = all.iter().find(|chart| chart.has_id(&id));
+        if let Some(Chart::Values(entry)) = chosen {
+            send.emit(Action::ShowValues(Some(entry.names[0])));
+        }
+    });
+    let onclick = panel.send.reform(|_: MouseEvent| {
+        return_focus();
+        Action::ShowValues(None)
+    });
     html! {
-        <div class="measure">
-            <Surveys session={session.clone()} />
-            <div>
-                if session.exercise.is_none() {
-                    <section class="block" aria-labelledby="own-title" data-test="own-settings">
-                        <h2 id="own-title">{ "Are your settings safe?" }</h2>
-                        { offer(session, None) }
-                    </section>
-                }
-                <Compare ..panel.clone() />
-                <Checks session={session.clone()} />
+        <div class="measure-cover">
+            <div class="measure">
+                { contents(panel, &charts, shown, &choose) }
+                <button class="quiet measure-close" data-test="close-values" {onclick}>
+                    { "Back to the scene" }{ icon("down") }</button>
             </div>
         </div>
     }
+}
+
+/// The list of `charts`, and the one that is `shown`.
+fn contents(panel: &Panel, charts: &[Chart], shown: &Chart, choose: &Callback<String>) -> Html {
+    static STYLES: Once = Once::new();
+    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    let (panel, pattern) = (panel.clone(), panel.session.trace.pattern);
+    let key = format!("{pattern} {}", shown.id());
+    let chart = match shown.clone() {
+        Chart::Values(entry) => html! { <AllValues {key} {panel} {entry} /> },
+        Chart::Sweep(sweep) => {
+            html! { <SurveyChart {key} session={panel.session} sweep={Some(sweep.name)} /> }
+        }
+        Chart::Seeds => html! { <SurveyChart {key} session={panel.session} sweep={None} /> },
+        Chart::Each(name) => html! { <Compare key={pattern} {panel} {name} {choose} /> },
+    };
+    let group = |charts: &[Chart]| {
+        let option = |it: &Chart| html! { <option value={it.id()}>{ it.label() }</option> };
+        html! { <optgroup label={charts[0].group()}>{ for charts.iter().map(option) }</optgroup> }
+    };
+    let onchange = choose.reform(|event: Event| select_value(&event));
+    html! {
+        <>
+            <label class="hidden" for="chart">{ "Chart" }</label>
+            <Select id="chart" word={shown.id()} {onchange}>
+                { for charts.chunk_by(|one, next| one.group() == next.group()).map(group) }
+            </Select>
+            <>{ chart }</>
+        </>
+    }
+}
+
+/// Calls `close`, if there is one, in place of the shortcut Escape.
+#[hook]
+fn use_escape(close: Option<Callback<()>>) {
+    use_effect_with(close, |close| {
+        let listener = close.clone().map(|close| {
+            intercept(Callback::from(move |action| {
+                let is_escape = matches!(action, Action::Escape);
+                if is_escape {
+                    close.emit(());
+                }
+                is_escape
+            }))
+        });
+        move || drop(listener)
+    });
+}
+
+/// Moves the focus to a button that opens Measure, once Measure no longer covers it.
+fn return_focus() {
+    Timeout::new(0, || focus(find(".effect-all").or_else(|| find(".drawer-button")))).forget();
+}
+
+fn find(selector: &str) -> Option<HtmlElement> {
+    window().document()?.query_selector(selector).ok()??.dyn_into().ok()
+}
+
+fn focus(element: Option<HtmlElement>) {
+    let _ = element.map(|it| it.focus());
+}
+
+/// Returns the value of the `<select>` that fired the event.
+fn select_value(event: &Event) -> String {
+    event.target_unchecked_into::<HtmlSelectElement>().value()
 }

@@ -42,7 +42,7 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
     let fields = params.any(|param| !has_stepper(param, &declared.values)).then_some("fields");
     html! {
         <div class={classes!("key-settings", fields)} data-test="key-settings">
-            <Settings panel={panel.clone()} {shown} moved={session.moved_settings()} />
+            <Settings panel={panel.clone()} {shown} />
             if let Some((text, color)) = verdict {
                 <strong data-test="live-verdict" style={format!("color:var({})", color.variable())}>
                     { match color {
@@ -78,25 +78,27 @@ struct Props {
     panel: Panel,
     /// The name and the label of each setting.
     shown: Vec<(&'static str, &'static str)>,
-    /// The names of the settings that moved with the latest change.
-    moved: Vec<&'static str>,
 }
 
 /// Compares the session only by its settings, so that playback does not render the controls again.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        Rc::ptr_eq(&self.panel.session.declared, &other.panel.session.declared)
+        self.panel.session.has_same_change(&other.panel.session)
             && self.panel.session.setting_note() == other.panel.session.setting_note()
-            && (&self.shown, &self.moved) == (&other.shown, &other.moved)
+            && self.shown == other.shown
     }
 }
 
 #[component]
-fn Settings(Props { panel, shown, moved }: &Props) -> Html {
+fn Settings(Props { panel, shown }: &Props) -> Html {
     let declared = &panel.session.declared;
     let params = shown.iter().filter_map(|(name, label)| Some((declared.params.get(name)?, label)));
     let params = params.filter(|(param, _)| param.applies(&declared.values));
-    params.map(|(param, label)| setting(panel, param, label, moved)).collect()
+    let mut changed = Vec::new();
+    if let Some(change) = panel.session.change() {
+        changed.extend(change.settings.iter().map(|it| it.name).chain(change.moved));
+    }
+    params.map(|(param, label)| setting(panel, param, label, &changed)).collect()
 }
 
 /// Splits a verdict at its colon, so that a narrow window can show only the first clause.
@@ -105,7 +107,7 @@ fn clauses(verdict: &str) -> Html {
     html! { <span>{ first }<span class="rest">{ rest }</span></span> }
 }
 
-fn setting(panel: &Panel, param: &Param, label: &'static str, moved: &[&str]) -> Html {
+fn setting(panel: &Panel, param: &Param, label: &'static str, changed: &[&str]) -> Html {
     let (declared, name) = (&panel.session.declared, param.name);
     let editor = Editor { panel: panel.clone(), param: param.clone() };
     let (id, value) = (format!("key-{name}"), declared.values.get(name));
@@ -141,7 +143,7 @@ fn setting(panel: &Panel, param: &Param, label: &'static str, moved: &[&str]) ->
         }
         _ => amount(editor, value, &id),
     };
-    let class = classes!("key-setting", moved.contains(&name).then_some("moved"));
+    let class = classes!("key-setting", changed.contains(&name).then_some("changed"));
     html! {
         <span {class} key={name} data-setting={name} title={param.about}>
             <label for={id.clone()}>{ spelled_out(label, param) }</label>

@@ -4,8 +4,9 @@
 
 use super::about;
 use crate::browser::href;
-use crate::drawer::{Tab, on_show, use_drawer};
+use crate::drawer::{on_show, use_drawer};
 use crate::header::{Browse, ListKind};
+use crate::measure::place;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::lesson::{Preset, Shows};
@@ -56,11 +57,16 @@ fn is_current(panel: &Panel, preset: &Preset) -> bool {
     panel.session.experiment().is_some_and(|own| std::ptr::eq(own, preset))
 }
 
+#[derive(Properties, PartialEq)]
+struct SweepProps {
+    name: &'static str,
+}
+
 /// The button below a hint that names a sweep.
 #[component]
-fn SweepButton() -> Html {
+fn SweepButton(SweepProps { name }: &SweepProps) -> Html {
     let Some(drawer) = use_drawer() else { return html! {} };
-    let onclick = on_show(&drawer, Tab::Measure);
+    let onclick = on_show(&drawer, place::of(place::sweep_id(name)));
     html! {
         <p><button class="inline" data-test="to-sweep" {onclick}>{ "Go to the sweep" }</button></p>
     }
@@ -72,15 +78,15 @@ pub fn current_experiment(panel: &Panel) -> Html {
     let free_play = panel.session.free_play_link().map(|link| href(&link));
     let lesson = catalog().get(panel.session.declared.about.name);
     let sweeps = lesson.map_or(&[][..], |lesson| lesson.sweeps());
-    let names_sweep = sweeps.iter().any(|sweep| preset.watch.contains(sweep.title));
+    let named = sweeps.iter().find(|sweep| preset.watch.contains(sweep.title));
     html! {
         <section class="what-if" aria-label="Experiment" data-test="what-if">
             <p class="kind">{ "Experiment" }
                 <a href={free_play} data-test="to-free-play">{ "Play freely" }</a></p>
             <h2>{ preset.title }</h2>
             <p data-test="watch">{ preset.watch }</p>
-            if names_sweep {
-                <SweepButton />
+            if let Some(sweep) = named {
+                <SweepButton name={sweep.name} />
             }
         </section>
     }

@@ -1,15 +1,13 @@
 //! The card about the latest change of settings: one gain, one price, and what became of the
 //! learner's run. Without a change, it is one line about a guarantee at risk, with **Break it**.
-//! `break_it/mod.rs` decides when it is shown, and `card.css` places it.
+//! `break_it/mod.rs` decides when it is shown.
 
-use super::measurements::{use_assumed, use_measuring, with_results};
 use crate::break_it::risk::Risk;
 use crate::break_it::search::button;
 use crate::browser::{adopt_styles, href};
 use crate::panel::Panel;
 use crate::text::prose;
 use crate::widgets::icon::icon;
-use crate::widgets::scroll::scroll_into_view;
 use gloo_timers::callback::Timeout;
 use patternscope::session::change::{Change, Changed};
 use patternscope::session::showing::Subject;
@@ -19,17 +17,13 @@ use std::rc::Rc;
 use std::sync::Once;
 use yew::prelude::*;
 
-/// Time in ms that a setting must rest before its averages are measured.
-const MEASURE_AFTER_MS: u32 = 150;
 /// Time in ms that a text must rest before a screen reader is told.
 const ANNOUNCE_AFTER_MS: u32 = 600;
-const WAITING: &str = "Waits for the answer to the question.";
+const WAITING: &str = "Gain and price follow your answer.";
 
 const PLUS: &str = "M8 1.2a6.8 6.8 0 1 0 .01 0zM8 5v6M5 8h6";
 const MINUS: &str = "M8 1.2a6.8 6.8 0 1 0 .01 0zM5 8h6";
 const ARROW: &str = "M8 1.2a6.8 6.8 0 1 0 .01 0zM5 8h6M8.6 5.6L11 8l-2.4 2.4";
-const CHART: &str = "M2 2v12h12M5.5 11V8M8.7 11V4.5M12 11V6.5";
-const CHEVRON: &str = "M6 3.5L10.5 8 6 12.5";
 
 /// A session that equals any other with the same change, so that playback computes nothing again.
 #[derive(Clone)]
@@ -44,7 +38,6 @@ impl PartialEq for SameChange {
 /// The content of the card that does not depend on the moment.
 struct Content {
     change: Option<Change>,
-    pair: Option<Pair>,
     claims: Vec<Claim>,
     own_run: Option<OwnRun>,
     risk: Option<Risk>,
@@ -62,7 +55,6 @@ impl Content {
             claims: pair.as_ref().map(Pair::claims).unwrap_or_default(),
             own_run: session.own_run(declared),
             risk: Risk::of(session, change.as_ref().map(|it| &it.undo)),
-            pair,
             change,
         }
     }
@@ -76,11 +68,7 @@ pub fn Card(panel: &Panel) -> Html {
     let same = SameChange(session.clone());
     let content = use_memo(same.clone(), |same| Content::of(&same.0));
     let own_run = content.own_run.as_ref().and_then(|run| run.sentence(session));
-    use_effect_with((same, own_run.is_some()), |(same, _)| {
-        if same.0.has_changed_setting() {
-            keep_in_view();
-        }
-    });
+    let is_folded = use_folding(same, session);
     let Some(change) = &content.change else {
         return html! {
             if let Some(risk) = &content.risk {
@@ -88,46 +76,52 @@ pub fn Card(panel: &Panel) -> Html {
             }
         };
     };
+    let is_asking = session.has_open_question();
+    let waits = content.claims.iter().any(|it| is_asking || it.answers_question_of(session));
     let mut spoken = change.title.clone();
-    let row = |(index, claim): (usize, &Claim)| {
+    let row = |claim: &Claim| {
         let (label, test, sign, subject) = match claim.role {
             Role::Gain => ("You gain", "gain", PLUS, Subject::Gain),
             Role::Price => ("You pay", "price", MINUS, Subject::Price),
             Role::Effect => ("What changes", "effect", ARROW, Subject::Effect),
         };
-        let waits = claim.answers_question_of(session);
-        let text = if waits { WAITING } else { &claim.text };
+        let text = &claim.text;
         spoken += &format!(" {label}: {}", text.replace("**", ""));
         let is_shown = is_showing(session, &subject).then_some("shown");
         html! {
             <div class={classes!("effect-row", format!("is-{test}"), is_shown)} data-test={test}>
                 <h3>{ glyph(sign) }{ label }</h3>
-                if waits {
-                    <p class="soft">{ WAITING }</p>
-                } else {
-                    <Sentence content={content.clone()} {index} />
-                    if claim.shown.is_some() { { show_me(panel, subject, label) } }
-                }
+                { sentence(text) }
+                if claim.shown.is_some() { { show_me(panel, subject, label) } }
             </div>
         }
     };
-    let rows: Html = content.claims.iter().enumerate().map(row).collect();
-    let is_own_shown = is_showing(session, &Subject::OwnRun).then_some("shown");
-    let class = classes!("effect", (!content.claims.is_empty()).then_some("full"));
+    let rows: Html = content.claims.iter().filter(|_| !waits).map(row).collect();
+    if waits {
+        spoken += &format!(" {WAITING}");
+    }
     html! {
         <>
-            <section {class} aria-label="Your change" data-test="change">
-                { head(panel, change) }
-                { rows }
-                if let Some(text) = &own_run {
-                    <div class={classes!("effect-own", is_own_shown)} data-test="own-run">
-                        <p><span class="soft">{ "Your run: " }</span>{ prose(text) }</p>
-                        { show_me(panel, Subject::OwnRun, "Your run") }
-                    </div>
-                }
-                { last_row(panel, &content) }
-                if session.has_open_question() {
-                    <p class="effect-asks">{ "Close this card to answer the question." }</p>
+            <section class="effect" aria-label="Your change" data-test="change">
+                <div class={classes!("effect-head", own_run.is_some().then_some("has-run"))}>
+                    { title(change, &is_folded) }
+                    <a class="quiet" href={href(&change.undo)} data-test="undo-change">{ "Undo" }</a>
+                    if !*is_folded {
+                        if !change.aside.is_empty() {
+                            <p class="soft" data-test="aside">{ prose(&change.aside) }</p>
+                        }
+                        if let Some(text) = &own_run {
+                            <p data-test="own-run">
+                                <span class="soft">{ "Your run: " }</span>{ prose(text) }{ " " }
+                                { show_me(panel, Subject::OwnRun, "Your run") }
+                            </p>
+                        }
+                        if waits { <p class="soft" data-test="waiting">{ WAITING }</p> }
+                    }
+                </div>
+                if !*is_folded && !waits {
+                    { rows }
+                    { last_row(panel, &content) }
                 }
             </section>
             <Announcement text={spoken} />
@@ -136,13 +130,19 @@ pub fn Card(panel: &Panel) -> Html {
     }
 }
 
-/// Scrolls to what the card may have pushed out of view: the question, or the control in use.
-fn keep_in_view() {
-    scroll_into_view(".column .predict", (0.0, 4.0));
-    scroll_into_view(":is(.sheet-of-panel, .listing) :is(input, select):focus", (8.0, 40.0));
+/// Returns whether the card is folded. A change unfolds it, and another part of the story folds it.
+#[hook]
+fn use_folding(change: SameChange, session: &Session) -> UseStateHandle<bool> {
+    let part = session.live.is_none().then(|| session.page().number);
+    let changed_in = *use_memo(change.clone(), |_| part);
+    let is_folded = use_state_eq(|| false);
+    let fold = is_folded.setter();
+    use_effect_with((change, part), move |_| fold.set(part != changed_in));
+    is_folded
 }
 
-fn head(panel: &Panel, change: &Change) -> Html {
+/// The heading that names the change, and folds or unfolds the card.
+fn title(change: &Change, is_folded: &UseStateHandle<bool>) -> Html {
     let setting = |Changed { label, from, to, is_choice, .. }: &Changed| {
         // Options with names of their own, such as protocols, need no label.
         let is_name =
@@ -155,20 +155,17 @@ fn head(panel: &Panel, change: &Change) -> Html {
             </span>
         }
     };
+    let (is_open, fold) = (!**is_folded, is_folded.setter());
     html! {
-        <div class="effect-head">
-            <h2>
+        <h2>
+            <button data-test="fold-change" aria-expanded={is_open.to_string()}
+                onclick={move |_: MouseEvent| fold.set(is_open)}>
                 { for change.settings.iter().map(setting) }
                 <span class={classes!((!change.settings.is_empty()).then_some("hidden"))}>
                     { change.title.trim_end_matches(&change.aside) }</span>
-            </h2>
-            <a href={href(&change.undo)} data-test="undo-change">{ "Undo" }</a>
-            <button class="button square small bare" aria-label="Dismiss"
-                onclick={panel.on(Action::Settle)}>{ icon("cross") }</button>
-            if !change.aside.is_empty() {
-                <p data-test="aside">{ prose(&change.aside) }</p>
-            }
-        </div>
+                { icon(if is_open { "up" } else { "down" }) }
+            </button>
+        </h2>
     }
 }
 
@@ -184,7 +181,7 @@ fn show_me(panel: &Panel, subject: Subject, label: &str) -> Html {
         send.emit(Action::Show(session.showing_of(subject.clone()).filter(|_| !is_open)));
     };
     html! {
-        <button class={if is_own { "inline" } else { "button" }} data-test="show-me" {onclick}
+        <button class="quiet" data-test="show-me" {onclick}
             aria-label={format!("Show me: {label}")} aria-pressed={is_open.to_string()}>
             if !is_own { { icon("play") } }
             { "Show me" }
@@ -195,7 +192,6 @@ fn show_me(panel: &Panel, subject: Subject, label: &str) -> Html {
 /// The row with **All values** and **Break it**.
 fn last_row(panel: &Panel, Content { risk, pictured, .. }: &Content) -> Html {
     let session = &panel.session;
-    let is_open = session.shown_values.is_some() && session.showing().is_none();
     let test = risk.as_ref().map(|_| "risk");
     match (pictured, risk) {
         (None, None) => html! {},
@@ -203,13 +199,10 @@ fn last_row(panel: &Panel, Content { risk, pictured, .. }: &Content) -> Html {
             <div class="effect-last" data-test={test}>{ at_risk(session, risk) }</div>
         },
         (Some(name), _) => html! {
-            <div class={classes!("effect-last", is_open.then_some("shown"))} data-test={test}>
-                <button class="effect-all" data-test="open-values"
-                    aria-expanded={is_open.to_string()}
-                    onclick={panel.on(Action::ShowValues((!is_open).then_some(name)))}>
-                    { glyph(CHART) }<span>{ "All values" }</span>
-                    if risk.is_none() { { glyph(CHEVRON) } }
-                </button>
+            <div class="effect-last" data-test={test}>
+                <button class="quiet effect-all" data-test="open-values"
+                    onclick={panel.on(Action::ShowValues(Some(name)))}>
+                    { icon("chart") }{ "All values" }</button>
                 { for risk.as_ref().map(|risk| button(session, risk.guarantees.clone())) }
             </div>
         },
@@ -220,41 +213,12 @@ fn at_risk(session: &Session, risk: &Risk) -> Html {
     html! { <><p>{ prose(&risk.text) }</p>{ button(session, risk.guarantees.clone()) }</> }
 }
 
-#[derive(Properties)]
-struct SentenceProps {
-    content: Rc<Content>,
-    /// The index of the claim.
-    index: usize,
-}
-
-impl PartialEq for SentenceProps {
-    fn eq(&self, other: &SentenceProps) -> bool {
-        Rc::ptr_eq(&self.content, &other.content) && self.index == other.index
-    }
-}
-
-/// The sentence of a claim, with the figures of **All values** once they are measured.
-#[component]
-fn Sentence(SentenceProps { content, index }: &SentenceProps) -> Html {
-    let (claim, pair, assumed) = (&content.claims[*index], content.pair.as_ref(), use_assumed());
-    let key = (SentenceProps { content: content.clone(), index: *index }, assumed.clone());
-    let probes = use_memo(key, |_| pair.map(|it| it.probes(claim, &assumed)).unwrap_or_default());
-    let results = use_measuring(probes.clone(), MEASURE_AFTER_MS);
-    let key = (SentenceProps { content: content.clone(), index: *index }, assumed.clone(), results);
-    let averaged = use_memo(key, |_| with_results(|all| pair?.averaged(claim, &assumed, all)));
-    // The style sheet reserves the height of both sentences, so that the card does not jump.
-    let template = claim.shown.as_ref().and_then(|(_, effect)| effect.averaged.as_ref());
-    let plain = |text: &str| text.replace("**", "");
+/// A sentence in which `**` encloses the words that matter most.
+fn sentence(text: &str) -> Html {
     let piece = |(at, text): (usize, &str)| {
         html! { if at % 2 == 1 { <b>{ prose(text) }</b> } else { { prose(text) } } }
     };
-    let text = averaged.as_deref().unwrap_or(&claim.text);
-    html! {
-        <p data-first={template.map(|_| plain(&claim.text))}
-            data-second={template.map(|(_, text)| plain(text))}>
-            <span>{ for text.split("**").enumerate().map(piece) }</span>
-        </p>
-    }
+    html! { <p>{ for text.split("**").enumerate().map(piece) }</p> }
 }
 
 #[derive(Properties, PartialEq)]

@@ -1,13 +1,11 @@
-//! What a setting buys and costs: the card, **Show me** and **All values**. They are one chunk,
-//! together with every pattern's declarations.
+//! What a setting buys and costs: the card and **Show me**. They are one chunk, together with
+//! Measure and every pattern's declarations.
 
-mod all_values;
 mod card;
-mod measurements;
 mod show_me;
 
+use crate::measure::{Measure, Presented};
 use crate::panel::Panel;
-use all_values::{AllValues, Place};
 use patternscope::session::Session;
 use patternscope::session::trade_offs::TradeOffs;
 use patternscope::split_point;
@@ -21,8 +19,8 @@ pub const CHUNK: &str = "trade-offs";
 pub enum Part {
     Card,
     ShowMe,
+    /// **All values** in a presentation.
     AllValues,
-    /// **All values** in the Measure panel.
     Measure,
 }
 
@@ -32,12 +30,11 @@ fn declared(session: &Session) -> TradeOffs {
 
 fn render((part, panel): &(Part, &Panel)) -> Html {
     let panel = (*panel).clone();
-    measurements::open_pattern(&panel.session.link.pattern);
     match part {
         Part::Card => html! { <card::Card ..panel /> },
         Part::ShowMe => html! { <show_me::ShowMe ..panel /> },
-        Part::AllValues => html! { <AllValues {panel} place={Place::BesideScene} /> },
-        Part::Measure => html! { <AllValues {panel} place={Place::Measure} /> },
+        Part::AllValues => html! { <Presented ..panel /> },
+        Part::Measure => html! { <Measure ..panel /> },
     }
 }
 

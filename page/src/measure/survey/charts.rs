@@ -1,11 +1,13 @@
-//! The results of "Many runs" as charts and tables. The chart size, the tooltips and the table's
+//! The results of a survey as charts and tables. The charts' scale, the tooltips and the table's
 //! columns, such as the tail percentile, are set here. `crates/view/src/chart/sweep.rs` draws the
 //! charts.
 //!
 //! A chart shows means with 95% confidence bands, and the values that theory predicts. Each point
 //! links to a run whose result is close to that point's mean.
 
+use super::violations::verdict;
 use crate::browser::href;
+use crate::widgets::size::use_size;
 use crate::widgets::svg::{number, overlaid, picture};
 use patternscope::lesson::{MetricKind, Plot, Spacing, format_rounded};
 use patternscope::run::Summary;
@@ -14,8 +16,8 @@ use patternscope::view::chart::sweep::{Graph, GraphLine, graph, legend};
 use std::rc::Rc;
 use yew::prelude::*;
 
-const WIDTH: f64 = 280.0;
-const HEIGHT: f64 = 160.0;
+/// The size of a unit of the drawings, in CSS pixels.
+const SCALE: f64 = 1.1;
 
 /// Whether the survey is predefined by the pattern or was set up by the user. The tables of a
 /// predefined survey start collapsed.
@@ -60,6 +62,10 @@ pub fn SurveyResults(Props { survey, plots, kind: survey_kind }: &Props) -> Html
     // Render the tables only once the user has expanded them, because they take half of the render
     // time.
     let was_opened = use_state_eq(|| false);
+    // The style sheet gives all charts the same size.
+    let first = use_node_ref();
+    let (width, height) = use_size(&first);
+    let size = (width / SCALE, height / SCALE);
     let open = was_opened.setter();
     let ontoggle = move |_: Event| open.set(true);
     let all: Vec<(&Plot, Vec<Vec<RowStats>>)> =
@@ -72,18 +78,23 @@ pub fn SurveyResults(Props { survey, plots, kind: survey_kind }: &Props) -> Html
     cited.dedup();
     let source = |source: &&str| html! { <p class="hint">{ format!("Theory: {source}.") }</p> };
     let tables = || all.iter().map(|(plot, stats)| table(survey, plot, stats));
+    let framed = |(index, (plot, stats)): (usize, &(&Plot, Vec<Vec<RowStats>>))| {
+        let node = if index == 0 { first.clone() } else { NodeRef::default() };
+        html! {
+            <div class="plot" data-test="plot" ref={node}>{ chart(survey, plot, stats, size) }</div>
+        }
+    };
     html! {
         <>
             if varied && (theory || names.len() > 1) {
-                <div class="inks">
-                    { picture(&legend(&names, theory.then_some("theory"), WIDTH)) }
+                <div class="inks" style={format!("width:{width}px")}>
+                    { picture(&legend(&names, theory.then_some("theory"), size.0)) }
                 </div>
             }
             if varied {
-                <div class="plots">
-                    { for all.iter().map(|(plot, stats)| chart(survey, plot, stats)) }
-                </div>
+                <div class="plots">{ for all.iter().enumerate().map(framed) }</div>
             }
+            { verdict(survey) }
             if *survey_kind == SurveyKind::Declared {
                 <details data-test="sweep-figures" {ontoggle}>
                     <summary>{ "The figures" }</summary>
@@ -100,7 +111,7 @@ pub fn SurveyResults(Props { survey, plots, kind: survey_kind }: &Props) -> Html
     }
 }
 
-fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
+fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>], size: (f64, f64)) -> Html {
     let dot = |(row, stats): (&SurveyRow, &RowStats)| {
         let expected = row.expected(plot.metric).map(|theory| theory.mean);
         (stats.as_ref().map(|(summary, _)| *summary), expected)
@@ -118,7 +129,7 @@ fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
         upward: plot.spacing,
         lines: survey.lines.iter().zip(stats).map(line).collect(),
     };
-    let plotted = graph(&drawn, WIDTH, HEIGHT);
+    let plotted = graph(&drawn, size.0, size.1);
     // These links are not tab stops, because the table offers the same links to keyboard users.
     let link = |(line, value, at): &(usize, usize, patternscope::view::Point)| {
         let (name, row) = (survey.lines[*line].name, &survey.lines[*line].rows[*value]);
@@ -138,11 +149,7 @@ fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
             </a>
         }
     };
-    html! {
-        <div class="plot" data-test="plot">
-            { overlaid(&plotted.scene, html! { { for plotted.marks.iter().map(link) } }) }
-        </div>
-    }
+    overlaid(&plotted.scene, html! { { for plotted.marks.iter().map(link) } })
 }
 
 /// Formats a summary as "12.5 ± 0.4", or a proportion as "0.03 (0.01–0.08)".

@@ -1,15 +1,16 @@
-//! The three selectors of the "Many runs" tool: the metric to measure, the parameter to vary, and
+//! The three selectors of **With other seeds**: the metric to measure, the parameter to vary, and
 //! whether the runs play the story's scripted commands and faults.
 
-use super::{Msg, Surveys, select_value};
+use super::{Msg, SurveyChart};
+use crate::measure::select_value;
 use patternscope::session::Session;
 use patternscope::session::survey::Survey;
 use yew::prelude::*;
 
-impl Surveys {
+impl SurveyChart {
     pub(super) fn workload_select(&self, ctx: &Context<Self>, session: &Session) -> Html {
         let onchange = ctx.link().callback(|event: Event| Msg::Workload(select_value(&event)));
-        let without = self.without_story;
+        let without = self.state.without_story;
         html! {
             if self.link_without_story(session).is_some() {
                 <select aria-label="What happens in a run" data-test="many-under" {onchange}>
@@ -22,7 +23,7 @@ impl Surveys {
 
     pub(super) fn metric(&self, session: &Session) -> &'static str {
         let all = &session.trace.metrics;
-        let chosen = all.iter().find(|metric| Some(metric.name) == self.metric.as_deref());
+        let chosen = all.iter().find(|metric| Some(metric.name) == self.state.metric.as_deref());
         chosen.or(all.first()).map_or("", |metric| metric.name)
     }
 
@@ -44,12 +45,12 @@ impl Surveys {
         let (params, values) = (&session.declared.params, &session.declared.values);
         let option = |name: &'static str| {
             let label = params.get(name).map_or(name, |param| param.label);
-            let selected = self.vary.as_deref() == Some(name);
+            let selected = self.state.vary.as_deref() == Some(name);
             html! { <option value={name} {selected}>{ format!("for each {label}") }</option> }
         };
         html! {
             <select aria-label="What is varied" data-test="many-vary" {onchange}>
-                <option value="" selected={self.vary.is_none()}>{ "as it is" }</option>
+                <option value="" selected={self.state.vary.is_none()}>{ "as it is" }</option>
                 { for Survey::varying(params, values).into_iter().map(option) }
             </select>
         }

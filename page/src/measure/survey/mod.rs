@@ -1,26 +1,24 @@
-//! The "Many runs" tool in the Measure panel, which repeats a run with many seeds and summarizes
-//! the results. This file starts, stops and resumes the runs, sets their number and the redraw
-//! interval, and renders "How this was measured".
-//!
-//! One such measurement is a survey. The tool offers the pattern's predefined surveys (sweeps), and
-//! a survey of the current settings.
+//! A survey, which repeats a run with many seeds and summarizes the results. It is one of the
+//! pattern's sweeps, which starts at once, or **With other seeds**, which has a form. This file
+//! starts, stops and resumes the runs, and sets their number and the redraw interval.
 
 mod charts;
 mod form;
 mod violations;
 
+use super::kept::with_kept;
 use crate::browser::href;
 use crate::widgets::progress_bar::ProgressBar;
-use crate::widgets::scroll::scroll_into_view;
 use crate::workers::{self, Job};
 use charts::{SurveyKind, SurveyResults};
-use patternscope::lesson::{AnyLesson, Catalog, Plot, SortedMap, Sweep};
+use patternscope::lesson::{AnyLesson, Plot, Sweep};
 use patternscope::link::Link;
+use patternscope::patterns::catalog;
 use patternscope::session::Session;
 use patternscope::session::jobs::{Report, Request};
 use patternscope::session::survey::{Batch, Survey};
 use std::rc::Rc;
-use web_sys::HtmlSelectElement;
+use violations::broken;
 use yew::prelude::*;
 
 /// Number of runs in the survey of the current settings, for each value of the varied parameter.
@@ -28,24 +26,23 @@ const RUNS: u32 = 400;
 /// Minimum interval between redraws while results arrive.
 const REDRAW_MS: f64 = 200.0;
 
+const IN_FREE_PLAY: &str = "Each run repeats your actions, including Traffic, and goes on for two \
+    more minutes. Its counts cover all requests, but the scoreboard’s rates cover the last 20.";
+
+/// Give the component a key, so that another pattern or sweep starts afresh.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub session: Rc<Session>,
-}
-
-/// Identifies a survey: a predefined one by its index, or the survey of the current settings.
-#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum SurveyId {
-    Declared(usize),
-    Current,
+    /// The name of the sweep, or `None` for the current run.
+    pub sweep: Option<&'static str>,
 }
 
 pub enum Msg {
-    /// Start or stop a survey.
-    Toggle(SurveyId),
+    /// Start or stop the survey.
+    Toggle,
     /// A background job has reported results. The index is that of the survey's row (one
     /// combination of settings) that the job measures.
-    Measured(SurveyId, usize, Report),
+    Measured(usize, Report),
     /// Show this metric.
     Metric(String),
     /// Vary this parameter, or none if the name is empty.
@@ -55,231 +52,190 @@ pub enum Msg {
     Workload(String),
 }
 
-/// The survey panel.
-pub struct Surveys {
-    catalog: Catalog,
+/// The state that is kept while the chart is not shown.
+#[derive(Default)]
+pub struct Surveyed {
+    /// The learner's run.
     link: Link,
-    surveys: SortedMap<SurveyId, Survey>,
-    /// The copy of each survey that was last drawn, with the timestamp in ms at which it was
-    /// copied. A survey's charts are redrawn only when its own copy is replaced.
-    snapshots: SortedMap<SurveyId, (Rc<Survey>, f64)>,
-    running: SortedMap<SurveyId, Vec<Job>>,
+    survey: Option<Survey>,
     metric: Option<String>,
     vary: Option<String>,
     without_story: bool,
 }
 
-impl Component for Surveys {
+pub struct SurveyChart {
+    lesson: Option<&'static dyn AnyLesson>,
+    sweep: Option<&'static Sweep>,
+    state: Surveyed,
+    /// The copy of the survey that was last drawn, with the timestamp in ms at which it was copied.
+    /// The charts are redrawn only when it is replaced.
+    snapshot: Option<(Rc<Survey>, f64)>,
+    /// The running jobs. Empty while the survey is stopped or complete.
+    jobs: Vec<Job>,
+}
+
+impl Component for SurveyChart {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(ctx: &Context<Self>) -> Surveys {
-        Surveys {
-            catalog: patternscope::patterns::catalog(),
-            link: ctx.props().session.link.experiment(),
-            surveys: SortedMap::new(),
-            running: SortedMap::new(),
-            snapshots: SortedMap::new(),
-            metric: None,
-            vary: None,
-            without_story: false,
+    fn create(ctx: &Context<Self>) -> SurveyChart {
+        let Props { session, sweep: name } = ctx.props();
+        let lesson = catalog().get(session.trace.pattern);
+        let sweep = lesson.and_then(|it| it.sweeps().iter().find(|it| Some(it.name) == *name));
+        let state = with_kept(session.trace.pattern, |kept| kept.surveys.remove(name));
+        let state = state.unwrap_or_default();
+        let mut chart = SurveyChart { lesson, sweep, state, snapshot: None, jobs: Vec::new() };
+        chart.follow(session);
+        if chart.is_unfinished() || (sweep.is_some() && chart.state.survey.is_none()) {
+            chart.start(ctx);
         }
+        chart.take_snapshot();
+        chart
     }
 
-    /// Discards the surveys that no longer apply. A new pattern discards all of them. A new run
-    /// discards the survey of the current settings, unless that survey covers the run with some
-    /// seed.
+    fn destroy(&mut self, ctx: &Context<Self>) {
+        let (Props { session, sweep }, state) = (ctx.props(), std::mem::take(&mut self.state));
+        with_kept(session.trace.pattern, |kept| kept.surveys.insert(*sweep, state));
+    }
+
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
-        let link = ctx.props().session.link.experiment();
-        if link == self.link {
-            return false;
-        }
-        if link.pattern != self.link.pattern {
-            self.surveys.clear();
-            self.snapshots.clear();
-            self.running.clear();
-            (self.metric, self.vary) = (None, None);
-        } else if self.surveys.get(&SurveyId::Current).is_some_and(|survey| !survey.has(&link)) {
-            self.discard_current();
-        }
-        self.link = link;
-        true
+        self.follow(&ctx.props().session)
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Toggle(id) => {
-                if self.running.remove(&id).is_none() {
-                    self.start(ctx, id);
+            Msg::Toggle => {
+                if self.jobs.is_empty() {
+                    self.start(ctx);
+                } else {
+                    self.jobs.clear();
                 }
-                self.snapshot(id);
+                self.take_snapshot();
             }
-            Msg::Measured(id, row, report) => return self.add_results(id, row, report),
-            Msg::Metric(name) => self.metric = Some(name),
+            Msg::Measured(row, report) => return self.add_results(row, report),
+            Msg::Metric(name) => self.state.metric = Some(name),
             Msg::Vary(name) => {
-                self.vary = (!name.is_empty()).then_some(name);
-                self.discard_current();
+                self.state.vary = (!name.is_empty()).then_some(name);
+                self.discard();
             }
             Msg::Workload(what) => {
-                self.without_story = !what.is_empty();
-                self.discard_current();
+                self.state.without_story = !what.is_empty();
+                self.discard();
             }
         }
         true
     }
 
-    /// Shows the sweep that the hint of the current experiment names.
-    fn rendered(&mut self, _: &Context<Self>, is_first: bool) {
-        if is_first {
-            scroll_into_view("[data-named]", (0.0, 120.0));
-        }
-    }
-
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let session = &ctx.props().session;
-        let declared = self.lesson().map_or(&[][..], |lesson| lesson.sweeps());
-        let item = |(at, sweep): (usize, &Sweep)| self.item(ctx, at, sweep);
-        html! {
-            <section class="block" aria-labelledby="many-title" data-test="many">
-                <h2 id="many-title">{ "Many runs" }</h2>
-                <p class="hint">{ "One experiment with many seeds, and what comes of it." }</p>
-                if !declared.is_empty() {
-                    <ul class="checks">{ for declared.iter().enumerate().map(item) }</ul>
-                    <h3>{ "The experiment at hand" }</h3>
-                }
-                if session.live.is_some() {
-                    <p class="hint">{ IN_FREE_PLAY }</p>
-                }
-                <div class="row">
-                    { self.metrics(ctx, session) }
-                    { self.parameters(ctx, session) }
-                    { self.workload_select(ctx, session) }
-                    { self.button(ctx, SurveyId::Current, &format!("Run {RUNS}"), "") }
-                </div>
-                { self.progress(SurveyId::Current) }
-                if let Some((survey, _)) = self.snapshots.get(&SurveyId::Current) {
-                    { self.verdict(survey) }
-                    { self.result(survey, session) }
-                }
-            </section>
+        match self.sweep {
+            Some(sweep) => self.sweep_view(ctx, sweep),
+            None => self.seeds_view(ctx),
         }
     }
 }
 
-const IN_FREE_PLAY: &str = "Each run repeats your actions, including Traffic, and goes on for two \
-    more minutes. Its counts cover all requests, but the scoreboard’s rates cover the last 20.";
-
-impl Surveys {
-    fn lesson(&self) -> Option<&dyn AnyLesson> {
-        self.catalog.get(&self.link.pattern)
+impl SurveyChart {
+    fn is_unfinished(&self) -> bool {
+        self.state.survey.as_ref().is_some_and(|survey| survey.progress() < 1.0)
     }
 
-    fn is_running(&self, id: SurveyId) -> bool {
-        self.running.contains_key(&id)
-    }
-
-    /// Discards the survey of the current settings.
-    fn discard_current(&mut self) {
-        self.surveys.remove(&SurveyId::Current);
-        self.snapshots.remove(&SurveyId::Current);
-        self.running.remove(&SurveyId::Current);
-    }
-
-    /// Starts a survey, or resumes a stopped one.
-    fn start(&mut self, ctx: &Context<Self>, id: SurveyId) {
-        let Some(lesson) = self.catalog.get(&self.link.pattern) else { return };
-        let stopped = self.surveys.get(&id).is_some_and(|survey| survey.progress() < 1.0);
-        if !stopped {
-            let survey = match id {
-                SurveyId::Declared(at) => Survey::declared(lesson, &lesson.sweeps()[at]),
-                SurveyId::Current => {
-                    let bare = self
-                        .link_without_story(&ctx.props().session)
-                        .filter(|_| self.without_story);
-                    let link = bare.as_ref().unwrap_or(&self.link);
-                    Survey::new(lesson, link, self.vary.as_deref(), RUNS)
-                }
-            };
-            self.surveys.insert(id, survey);
+    /// Discards a survey of another run, unless it covers this one with some seed. A sweep has
+    /// settings of its own. Returns whether the run has changed.
+    fn follow(&mut self, session: &Session) -> bool {
+        let link = session.link.experiment();
+        if self.sweep.is_some() || link == self.state.link {
+            return false;
         }
-        let Some(survey) = self.surveys.get(&id) else { return };
+        if self.state.survey.as_ref().is_some_and(|survey| !survey.has(&link)) {
+            self.discard();
+        }
+        self.state.link = link;
+        true
+    }
+
+    fn discard(&mut self) {
+        (self.state.survey, self.snapshot, self.jobs) = (None, None, Vec::new());
+    }
+
+    /// Starts the survey, or resumes it.
+    fn start(&mut self, ctx: &Context<Self>) {
+        let Some(lesson) = self.lesson else { return };
+        let unfinished = self.state.survey.take().filter(|survey| survey.progress() < 1.0);
+        let survey = unfinished.unwrap_or_else(|| self.new_survey(lesson, &ctx.props().session));
         let job = |(row, link, seeds): Batch| {
-            let to_msg = move |(report, _)| Msg::Measured(id, row, report);
+            let to_msg = move |(report, _)| Msg::Measured(row, report);
             workers::start(Request::Measure(link, seeds), ctx.link().callback(to_msg))
         };
-        let jobs = survey.batches(workers::max_workers()).into_iter().map(job).collect();
-        self.running.insert(id, jobs);
+        self.jobs = survey.batches(workers::max_workers()).into_iter().map(job).collect();
+        self.state.survey = Some(survey);
+    }
+
+    fn new_survey(&self, lesson: &dyn AnyLesson, session: &Session) -> Survey {
+        if let Some(sweep) = self.sweep {
+            return Survey::declared(lesson, sweep);
+        }
+        let bare = self.link_without_story(session).filter(|_| self.state.without_story);
+        let link = bare.as_ref().unwrap_or(&self.state.link);
+        Survey::new(lesson, link, self.state.vary.as_deref(), RUNS)
     }
 
     /// Adds results. Returns whether to redraw now.
-    fn add_results(&mut self, id: SurveyId, row: usize, report: Report) -> bool {
-        let (Some(survey), Report::Measured(tally)) = (self.surveys.get_mut(&id), report) else {
+    fn add_results(&mut self, row: usize, report: Report) -> bool {
+        let (Some(survey), Report::Measured(tally)) = (&mut self.state.survey, report) else {
             // The job could not run. Stop, so that the button offers to resume.
-            return self.running.remove(&id).is_some();
+            self.jobs.clear();
+            return true;
         };
         survey.merge(row, tally);
         let (now, is_done) = (js_sys::Date::now(), survey.progress() >= 1.0);
         if is_done {
-            self.running.remove(&id);
+            self.jobs.clear();
         }
         let should_redraw =
-            is_done || self.snapshots.get(&id).is_none_or(|(_, ms)| now > ms + REDRAW_MS);
+            is_done || self.snapshot.as_ref().is_none_or(|(_, ms)| now > ms + REDRAW_MS);
         if should_redraw {
-            self.snapshot(id);
+            self.take_snapshot();
         }
         should_redraw
     }
 
-    /// Takes a new copy of a survey for drawing.
-    fn snapshot(&mut self, id: SurveyId) {
-        if let Some(survey) = self.surveys.get(&id) {
-            self.snapshots.insert(id, (Rc::new(survey.clone()), js_sys::Date::now()));
-        }
+    fn take_snapshot(&mut self) {
+        self.snapshot = self.state.survey.clone().map(|it| (Rc::new(it), js_sys::Date::now()));
     }
 
-    fn button(&self, ctx: &Context<Self>, id: SurveyId, text: &str, title: &str) -> Html {
-        let onclick = ctx.link().callback(move |_: MouseEvent| Msg::Toggle(id));
-        let stopped = self.surveys.get(&id).is_some_and(|survey| survey.progress() < 1.0);
-        let text = match (self.is_running(id), stopped) {
-            (true, _) => "Stop",
-            (false, true) => "Go on",
-            (false, false) => text,
+    /// The button that starts, stops or resumes the survey, and the progress while it runs.
+    fn controls(&self, ctx: &Context<Self>, test: &'static str) -> Html {
+        let running = self.state.survey.as_ref().filter(|_| !self.jobs.is_empty());
+        let text = match running {
+            Some(_) => "Stop".to_string(),
+            None if self.is_unfinished() => "Go on".to_string(),
+            None => format!("Run {RUNS}"),
         };
-        let test = if id == SurveyId::Current { "many-run" } else { "sweep-run" };
         html! {
-            <button class="button small" data-test={test} {onclick}
-                aria-label={(!title.is_empty()).then(|| format!("{text}: {title}"))}>
-                { text.to_string() }
-            </button>
+            <>
+                <button class="button" data-test={test}
+                    onclick={ctx.link().callback(|_: MouseEvent| Msg::Toggle)}>{ text }</button>
+                if let Some(survey) = running {
+                    <ProgressBar label="Runs made" fraction={survey.progress()} />
+                }
+            </>
         }
     }
 
-    fn progress(&self, id: SurveyId) -> Html {
-        let survey = self.surveys.get(&id).filter(|_| self.is_running(id));
+    fn sweep_view(&self, ctx: &Context<Self>, sweep: &Sweep) -> Html {
+        let (Some(lesson), Some((survey, _))) = (self.lesson, &self.snapshot) else {
+            return html! {};
+        };
         html! {
-            if let Some(survey) = survey {
-                <ProgressBar label="Runs made" fraction={survey.progress()} />
-            }
-        }
-    }
-
-    /// A predefined survey with its results so far.
-    fn item(&self, ctx: &Context<Self>, at: usize, sweep: &Sweep) -> Html {
-        let id = SurveyId::Declared(at);
-        let experiment = ctx.props().session.experiment();
-        let is_named = experiment.is_some_and(|preset| preset.watch.contains(sweep.title));
-        html! {
-            <li data-test="sweep" data-named={is_named.then_some("true")}>
-                <div class="row">
-                    <span>{ sweep.title }</span>
-                    { self.button(ctx, id, "Measure", sweep.title) }
+            <>
+                <div class="measure-tools">
+                    if self.is_unfinished() { { self.controls(ctx, "sweep-run") } }
                 </div>
-                { self.progress(id) }
-                if let Some((survey, _)) = self.snapshots.get(&id) {
-                    { self.verdict(survey) }
+                <div class="measure-chart survey" data-test="sweep"
+                    aria-busy={self.is_unfinished().to_string()}>
+                    <p id="chart-hint">{ sweep.watch }</p>
                     <SurveyResults survey={survey.clone()} plots={sweep.plots.to_vec()}
                         kind={SurveyKind::Declared} />
-                    <p class="hint">{ sweep.watch }</p>
                     <details data-test="sweep-method">
                         <summary>{ "How this was measured" }</summary>
                         <p class="hint">
@@ -288,23 +244,50 @@ impl Surveys {
                             { ". Bands and ± are 95% intervals of the mean, and a point opens a \
                                run." }
                         </p>
-                        { self.broken(survey) }
+                        { broken(lesson, survey) }
                     </details>
-                }
-            </li>
+                </div>
+            </>
+        }
+    }
+
+    fn seeds_view(&self, ctx: &Context<Self>) -> Html {
+        let session = &ctx.props().session;
+        html! {
+            <>
+                <div class="measure-tools">
+                    { self.metrics(ctx, session) }
+                    { self.parameters(ctx, session) }
+                    { self.workload_select(ctx, session) }
+                    { self.controls(ctx, "many-run") }
+                </div>
+                <div class="measure-chart survey" data-test="many">
+                    <p id="chart-hint">
+                        { format!("Repeats this run with {RUNS} seeds, so that the random delays \
+                                   and losses differ. ") }
+                        if session.live.is_some() { { IN_FREE_PLAY } }
+                    </p>
+                    if let (Some(lesson), Some((survey, _))) = (self.lesson, &self.snapshot) {
+                        <SurveyResults survey={survey.clone()} kind={SurveyKind::AdHoc}
+                            plots={vec![Plot::of(self.metric(session))]} />
+                        <p class="hint" data-test="many-what">{ self.measured(survey, session) }</p>
+                        { broken(lesson, survey) }
+                    }
+                </div>
+            </>
         }
     }
 
     /// Returns the current link with the pattern's measuring workload and no interventions. Returns
     /// `None` if that workload would change no setting.
     fn link_without_story(&self, session: &Session) -> Option<Link> {
-        Survey::bare(&self.link, session.declared.study.measure)
+        Survey::bare(&self.state.link, session.declared.study.measure)
     }
 
     /// Says whether the survey measured the current run as it is, or without the story and the
     /// user's interventions.
     fn measured(&self, survey: &Survey, session: &Session) -> Html {
-        if survey.has(&self.link) {
+        if survey.has(&self.state.link) {
             return html! { "Measured: this experiment as it is, with all that is done in it." };
         }
         let href = href(&survey.link);
@@ -315,22 +298,4 @@ impl Surveys {
             </>
         }
     }
-
-    fn result(&self, survey: &Rc<Survey>, session: &Session) -> Html {
-        let plot = Plot::of(self.metric(session));
-        html! {
-            <div class="many" data-test="many-result">
-                <p class="hint" data-test="many-what">{ self.measured(survey, session) }</p>
-                <SurveyResults survey={survey.clone()} plots={vec![plot]}
-                    kind={SurveyKind::AdHoc} />
-                { self.broken(survey) }
-            </div>
-        }
-    }
-}
-
-/// Returns the value of the `<select>` that fired the event.
-pub fn select_value(event: &Event) -> String {
-    let select: HtmlSelectElement = event.target_unchecked_into();
-    select.value()
 }

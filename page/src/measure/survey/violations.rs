@@ -1,52 +1,48 @@
-//! The guarantees that broke in "Many runs", each with its number of runs and a link to an example.
-//! The summary above the charts shows only the most frequent ones.
+//! The guarantees that broke in a survey, each with its number of runs and a link to an example.
+//! The summary shows only the most frequent ones.
 
-use super::Surveys;
 use crate::browser::href;
 use patternscope::lesson::statement::violation_by_title;
 use patternscope::lesson::{AnyLesson, pluralize};
+use patternscope::patterns::catalog;
 use patternscope::session::survey::{Finding, Survey, SurveyRow};
 use yew::prelude::*;
 
-/// Maximum number of broken guarantees in the summary above the charts.
+/// Maximum number of broken guarantees in the summary.
 const FINDINGS_SHOWN: usize = 2;
 
-impl Surveys {
-    /// The most frequent violations in plain words, each with a run that shows it.
-    pub(super) fn verdict(&self, survey: &Survey) -> Html {
-        let done: u32 = survey.rows().map(|row| row.done).sum();
-        let Some(lesson) = self.lesson().filter(|_| done > 0) else { return html! {} };
-        let (findings, runs) = (survey.findings(lesson), pluralize(done, "run"));
-        let line = |Finding { statement, count, example, .. }: &Finding| {
-            html! {
-                <p data-test="many-broken">
-                    <b>{ format!("In {count} of {runs}, {statement}. ") }</b>
-                    <a href={href(example)}>{ "Open one" }</a>
-                </p>
-            }
-        };
+/// The most frequent violations in plain words, each with a run that shows it.
+pub fn verdict(survey: &Survey) -> Html {
+    let done: u32 = survey.rows().map(|row| row.done).sum();
+    let Some(lesson) = catalog().get(&survey.link.pattern).filter(|_| done > 0) else {
+        return html! {};
+    };
+    let (findings, runs) = (survey.findings(lesson), pluralize(done, "run"));
+    let line = |Finding { statement, count, example, .. }: &Finding| {
         html! {
-            <div class={classes!("pinned", if findings.is_empty() { "good" } else { "bad" })}
-                data-test="many-verdict">
-                if findings.is_empty() {
-                    <p><b>{ format!("No guarantee was broken in {runs}.") }</b></p>
-                }
-                { for findings.iter().take(FINDINGS_SHOWN).map(line) }
-            </div>
+            <p data-test="many-broken">
+                <b>{ format!("In {count} of {runs}, {statement}. ") }</b>
+                <a href={href(example)}>{ "Open one" }</a>
+            </p>
         }
-    }
-
-    /// Lists the violations for each value of the varied setting. If no setting is varied, lists
-    /// them only if the summary above the charts cannot show them all.
-    pub(super) fn broken(&self, survey: &Survey) -> Html {
-        let is_in_verdict =
-            survey.over.is_none() && survey.rows().all(|row| row.broken.len() <= FINDINGS_SHOWN);
-        self.lesson().filter(|_| !is_in_verdict).map(|it| broken(it, survey)).unwrap_or_default()
+    };
+    html! {
+        <div class={classes!("notice", if findings.is_empty() { "good" } else { "bad" })}
+            data-test="many-verdict">
+            if findings.is_empty() {
+                <p><b>{ format!("No guarantee was broken in {runs}.") }</b></p>
+            }
+            { for findings.iter().take(FINDINGS_SHOWN).map(line) }
+        </div>
     }
 }
 
-/// Lists the number of runs in which each guarantee was broken.
-fn broken(lesson: &dyn AnyLesson, survey: &Survey) -> Html {
+/// Lists the violations for each value of the varied setting. If no setting is varied, lists them
+/// only if the summary cannot show them all.
+pub fn broken(lesson: &dyn AnyLesson, survey: &Survey) -> Html {
+    if survey.over.is_none() && survey.rows().all(|row| row.broken.len() <= FINDINGS_SHOWN) {
+        return html! {};
+    }
     let rows = survey.lines.iter().flat_map(|line| line.rows.iter().map(|row| (line.name, row)));
     let row_html = |(name, row): (&str, &SurveyRow)| {
         let name = if name.is_empty() { String::new() } else { format!(" ({name})") };

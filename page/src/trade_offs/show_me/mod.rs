@@ -1,5 +1,5 @@
-//! **Show me** and **Show one**, which take the place of the run while the link has them. The
-//! settings stay in reach, and changing one plays the new comparison.
+//! **Show me**, which takes the place of the run while the link has it. The settings stay in reach,
+//! and changing one plays the new comparison.
 //!
 //! `player.rs` has the clock and the keys, `side.rs` one scene, and `timeline.rs` the controls.
 //! `surroundings.rs` moves the focus and turns the rest of the left column off.

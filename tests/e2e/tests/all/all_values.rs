@@ -1,4 +1,4 @@
-//! Tests **All values** beside the scene, on a phone and under Measure.
+//! Tests **All values** under Measure, on a phone and in a presentation, and the card that opens it.
 
 use e2e::{Key, Page};
 
@@ -12,7 +12,8 @@ fn the_grid_sets_both_quorums_and_plays_a_counted_failure() {
     page.click("[data-test='key-w+1']");
     page.click("[data-test=open-values]");
     page.wait_for(FINAL);
-    page.wait_count("[data-test=value]", 9);
+    page.wait_count("[data-test=measure-panel] [data-test=value]", 9);
+    page.wait_for("[data-test=value][aria-checked=true]:focus");
     assert_eq!(page.axe(), Vec::<String>::new());
 
     let place = page.rect("[data-cell='0']");
@@ -30,35 +31,70 @@ fn the_grid_sets_both_quorums_and_plays_a_counted_failure() {
     page.set_viewport(390, 750);
     page.click("[data-test=need]");
     page.wait_for("[data-test=need][aria-pressed=true]");
-    page.click("[data-test=close-values]");
-    page.wait_gone("[data-test=all-values]");
+    page.press(Key::Escape);
+    page.wait_gone(".drawer");
+    page.wait_for("[data-test=open-values]:focus");
     page.assert_no_console_errors();
 }
 
 #[test]
 fn measure_starts_with_rows_or_curves_that_the_keyboard_sets() {
     let page = Page::open("#/two-phase-commit");
-    panels::open(&page, "measure");
-    let choose = |name: &str| {
-        page.wait_for("#values-of");
-        page.exec(&format!(
-            "const list = document.querySelector('#values-of');
-             list.value = '{name}';
-             list.dispatchEvent(new Event('change', {{ bubbles: true }}))"
-        ));
-    };
-    choose("protocol");
+    panels::chart(&page, "values-protocol");
     page.click("[data-cell='0']");
     page.press(Key::Down);
     page.wait_for("[data-cell='1'][aria-pressed=true]:focus");
     page.wait_for(FINAL);
     assert_eq!(page.axe(), Vec::<String>::new());
 
-    choose("participants");
+    panels::chart(&page, "values-participants");
     page.click("[data-test=curves]");
     page.press(Key::Home);
     page.wait_for("[data-test=all-values] [role=slider][aria-valuenow='0']:focus");
     page.wait_for(FINAL);
     assert_eq!(page.axe(), Vec::<String>::new());
     page.assert_no_console_errors();
+}
+
+#[test]
+fn a_presentation_is_covered_until_escape_or_the_next_slide() {
+    let page = Page::open("#/quorum?n=3&at=2");
+    page.click("[data-test='key-w+1']");
+    page.wait_for("[data-test=open-values]");
+    page.click("[data-test=present]");
+    page.wait_for("[data-test=lecture]");
+    let ways: [fn(&Page); 2] =
+        [|page| page.press(Key::Escape), |page| page.click("[data-test=next-stop]")];
+    for uncover in ways {
+        page.click("[data-test=open-values]");
+        page.wait_for("[data-test=lecture] [data-test=all-values]");
+        uncover(&page);
+        page.wait_gone("[data-test=all-values]");
+        assert_eq!(page.count("[data-test=lecture]"), 1);
+    }
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn on_a_phone_the_card_follows_the_text_and_the_next_part_folds_it() {
+    let page = Page::open_sized("#/quorum?n=3&at=2", 390, 750);
+    page.click("[data-test='key-w+1']");
+    page.wait_for("[data-test=gain]");
+    page.wait_for(".key-setting.changed #key-w");
+    let (_, text_top, _, text_height) = page.rect(".column .telling");
+    assert!(page.rect("[data-test=change]").1 >= text_top + text_height);
+    page.click("[data-test=beat-next]");
+    page.wait_for("[data-test=fold-change][aria-expanded=false]");
+    assert_eq!((page.count("[data-test=gain]"), page.count("[data-test=undo-change]")), (0, 1));
+    page.click("[data-test=fold-change]");
+    page.wait_for("[data-test=fold-change][aria-expanded=true]");
+}
+
+#[test]
+fn gain_and_price_follow_the_answer_to_a_question() {
+    let page = Page::open("#/quorum?at=12");
+    page.wait_for("[data-test=option]");
+    page.click("[data-test='key-w+1']");
+    page.wait_for("[data-test=waiting]");
+    assert_eq!(page.count("[data-test=gain], [data-test=price], [data-test=open-values]"), 0);
 }

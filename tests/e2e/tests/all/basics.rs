@@ -293,7 +293,7 @@ fn a_message_in_flight_is_held_and_released() {
 fn many_seeds_are_measured_beside_theory() {
     let link = "n=3&r=1&w=1&workload=probe&latency=exponential&read_repair=off";
     let page = Page::open(&format!("#/quorum?{link}"));
-    panels::open(&page, "measure");
+    panels::chart(&page, "seeds");
     page.click("[data-test=many-run]");
     page.wait_text("[data-test=many-table]", "±");
     page.wait_text("[data-test=many-table]", "theory");

@@ -31,9 +31,7 @@ fn wait_for_comparison(page: &Page) {
 #[test]
 fn the_values_of_a_setting_are_compared_and_one_is_opened() {
     let page = open("#/quorum?at=26");
-    panels::open(&page, "measure");
-    assert_eq!(page.count("[data-test=variants-table]"), 0, "nothing is run unasked");
-    page.click("[data-test=variants-run]");
+    panels::chart(&page, "each");
     wait_for_comparison(&page);
     page.wait_count("[data-test=variant]", 5);
     let first = table_row(&page, "Write latency, ms");
@@ -49,8 +47,8 @@ fn the_values_of_a_setting_are_compared_and_one_is_opened() {
     page.wait_text("[data-test=variant].here", "4");
     wait_for_comparison(&page);
     assert_eq!(table_row(&page, "Write latency, ms"), first, "the same runs");
-    page.click("[data-test=last]");
     panels::open(&page, "state");
+    page.press(Key::End);
     page.wait_text("[data-test=costs]", &first[3]);
     panels::open(&page, "measure");
     crate::undo(&page);
@@ -62,7 +60,8 @@ fn the_values_of_a_setting_are_compared_and_one_is_opened() {
 #[test]
 fn the_comparison_follows_the_experiment_and_the_choice() {
     let page = open("#/quorum?at=26");
-    panels::open(&page, "measure");
+    panels::chart(&page, "each");
+    page.wait_for("[data-test=variants-param]");
     page.exec(
         "const select = document.querySelector('[data-test=variants-param]');
          select.value = 'n'; select.dispatchEvent(new Event('change', { bubbles: true }))",
@@ -81,24 +80,18 @@ fn the_comparison_follows_the_experiment_and_the_choice() {
             before[0], before[4]
         ),
     );
-    page.click("[data-test=variants-large]");
-    page.wait_for("[data-test=variants-window][open] [data-test=variants-table]");
-    let (x, _, width, _) = page.rect("[data-test=variants-window]");
-    assert!(x >= 0.0 && x + width <= 1440.0 && width > 600.0);
-    page.press(Key::Escape);
-    page.wait_gone("[data-test=variants-window][open]");
-    page.click("[data-test=variants-run]");
+    panels::chart(&page, "seeds");
     page.wait_gone("[data-test=variants-table]");
+    panels::chart(&page, "each");
+    page.wait_count("[data-test=variant]", 9); // the chosen setting is kept
     page.assert_no_console_errors();
 }
 
-/// All values of a parameter are visible at once, both in the narrow column and on a phone.
+/// All values of a parameter are visible at once, on a phone and on a laptop.
 #[test]
 fn nothing_of_the_comparison_is_cut_off() {
     let page = Page::open_sized("#/quorum?at=26", 390, 844);
-    page.click("[data-test=tab-more]");
-    panels::open(&page, "measure");
-    page.click("[data-test=variants-run]");
+    panels::chart(&page, "each");
     wait_for_comparison(&page);
     let fits = "const box = document.querySelector('[data-test=variants-table]');
         return [document.documentElement.scrollWidth <= innerWidth,
@@ -111,8 +104,7 @@ fn nothing_of_the_comparison_is_cut_off() {
 #[test]
 fn an_open_question_is_not_answered_by_the_comparison() {
     let page = open("#/quorum?at=12");
-    panels::open(&page, "measure");
-    page.click("[data-test=variants-run]");
+    panels::chart(&page, "each");
     page.wait_text("[data-test=variants]", "when the open question is answered");
     assert_eq!(page.count("[data-test=variants-table]"), 0);
     page.click("[data-test=option]");
@@ -122,7 +114,7 @@ fn an_open_question_is_not_answered_by_the_comparison() {
 #[test]
 fn many_runs_are_measured_without_the_story_and_say_so() {
     let page = open("#/quorum?do=12ms.crash.B");
-    panels::open(&page, "measure");
+    panels::chart(&page, "seeds");
     page.click("[data-test=many-run]");
     page.wait_text("[data-test=many-what]", "this experiment as it is");
     page.exec(
@@ -136,7 +128,7 @@ fn many_runs_are_measured_without_the_story_and_say_so() {
     let link = page.attr("[data-test=many-what] a", "href");
     assert_eq!(link.as_deref(), Some("#/quorum?workload=probe"));
     page.visit("#/quorum?workload=probe");
-    panels::open(&page, "measure");
+    panels::chart(&page, "seeds");
     page.wait_for("[data-test=many-run]");
     assert_eq!(page.count("[data-test=many-under]"), 0, "it is without the story already");
 }

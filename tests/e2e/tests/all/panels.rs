@@ -20,3 +20,18 @@ pub fn close(page: &Page) {
     page.click(if is_measuring { "[data-test=drawer-size]" } else { BUTTON });
     page.wait_gone(".drawer");
 }
+
+/// Opens Measure at the first chart whose id starts with `id`: `values-NAME`, `sweep-NAME`, `seeds`
+/// or `each`.
+pub fn chart(page: &Page, id: &str) {
+    if page.count("#chart") == 0 {
+        open(page, "measure");
+    }
+    let option = format!("#chart option[value^='{id}']");
+    page.wait_for(&option);
+    page.exec(&format!(
+        "const list = document.querySelector('#chart');
+         list.value = document.querySelector({option:?}).value;
+         list.dispatchEvent(new Event('change', {{ bubbles: true }}))"
+    ));
+}

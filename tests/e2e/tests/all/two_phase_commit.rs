@@ -58,9 +58,8 @@ fn doubt_is_drawn_and_lasts_as_long_as_the_coordinator_is_down() {
 #[test]
 fn the_protocols_are_compared_with_the_same_seed() {
     let page = open("#/two-phase-commit?at=99999");
-    panels::open(&page, "measure");
-    page.wait_text("[data-test=variants-param]", "Protocol");
-    page.click("[data-test=variants-run]");
+    panels::chart(&page, "each");
+    page.wait_text("[data-test=variants-param] option:checked", "Protocol");
     page.wait_for("[data-test=variants-table][aria-busy=false]");
     page.wait_count("[data-test=variant]", 6);
     let figures = page.exec(

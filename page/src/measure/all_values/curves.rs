@@ -2,7 +2,8 @@
 //! at measured values, so a drag starts no runs.
 
 use super::axes::{Area, Point, label_area, positions, text_width, ticks};
-use super::figures::{Figures, Shared, focus, on_keys};
+use super::figures::{Figures, Shared, on_keys};
+use crate::measure::{find, focus};
 use crate::widgets::size::use_size;
 use patternscope::session::trade_offs::Unit;
 use patternscope::view::number;
@@ -55,7 +56,7 @@ pub fn Curves(Props { figures, label }: &Props) -> Html {
             let x = (f64::from(event.client_x()) - bounds.left()) * width / bounds.width();
             let nearest = (0..xs.len()).min_by_key(|cell| ((xs[*cell] - x).abs() * 10.0) as i64);
             figures.set(nearest.unwrap_or(0));
-            focus(Some(element), "[role=slider]");
+            focus(find(".values-curves [role=slider]"));
         })
     };
     // The horizontal position at which the pointer went down, until it has moved enough to drag.
@@ -142,7 +143,7 @@ impl Layout<'_> {
         html! {
             <div class={format!("curve-title hue-{column}")}
                 style={at((0.0, self.band * column as f64))}>
-                <h3>{ label }<small>{ for noun.map(|noun| format!(" ({noun})")) }</small></h3>
+                <h2>{ label }<small>{ for noun.map(|noun| format!(" ({noun})")) }</small></h2>
                 { for show_one }
             </div>
         }

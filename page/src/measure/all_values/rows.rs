@@ -16,7 +16,7 @@ pub fn rows(figures: &Shared<Figures>, label: &str) -> Html {
                 <td class={classes!(format!("hue-{column}"), figures.rough(cell, column))}>
                     <span>{ figures.text(cell, column) }</span>
                     { bar(figures.share(cell, column)) }
-                    if sheet.columns[column].failure.is_some() {
+                    if sheet.columns.iter().any(|it| it.failure.is_some()) {
                         <div>{ for figures.show_one(cell, column, "") }</div>
                     }
                 </td>

@@ -89,7 +89,7 @@ impl Layout<'_> {
         });
         html! {
             <div class="grid-title">
-                <h3>{ for sheet.columns.first().map(|column| column.label) }</h3>
+                <h2>{ for sheet.columns.first().map(|column| column.label) }</h2>
                 { for show_one }
                 <p>{ for sheet.picture.boundary.as_ref().map(|(_, caption)| caption.clone()) }</p>
             </div>

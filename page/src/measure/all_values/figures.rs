@@ -1,7 +1,8 @@
 //! The figures of a sheet so far, and what the grid, the curves and the rows share: a value's
-//! description, the marks on it, setting it, and **Show one**.
+//! description, the marks on it, setting it, and **Show me**.
 
-use crate::trade_offs::measurements::with_results;
+use super::measurements::with_results;
+use crate::measure::{find, focus};
 use crate::widgets::icon::icon;
 use patternscope::session::Action;
 use patternscope::session::showing::{Showing, Subject};
@@ -9,8 +10,6 @@ use patternscope::session::trade_offs::{Reading, Sheet};
 use std::cell::Cell;
 use std::ops::Deref;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// A value that is compared by identity.
@@ -195,7 +194,7 @@ impl Figures {
         });
         Some(html! {
             <button class="show-one" data-test={format!("show-one-{id}")} {title} {onclick}>
-                { icon("play") }<span>{ format!("Show one{place}") }</span>
+                { icon("play") }<span>{ format!("Show me{place}") }</span>
             </button>
         })
     }
@@ -221,17 +220,9 @@ pub fn on_keys(figures: &Shared<Figures>, width: usize, up: isize) -> Callback<K
         };
         event.prevent_default();
         let Some(to) = to else { return };
-        let body = event.target_unchecked_into::<Element>().closest(".values-body");
-        focus(body.ok().flatten(), &format!("[data-cell='{to}']"));
+        focus(find(&format!(".values-body [data-cell='{to}']")));
         figures.set(to);
     })
-}
-
-/// Focuses the first element in `root` that matches `selector`.
-pub fn focus(root: Option<Element>, selector: &str) {
-    if let Some(found) = root.and_then(|root| root.query_selector(selector).ok()?) {
-        let _ = found.unchecked_into::<HtmlElement>().focus();
-    }
 }
 
 /// The mark of the need with this index.

@@ -1,0 +1,174 @@
+//! **All values**: a setting's whole range at once. This file draws the frame, the needs and the
+//! assumptions. Two numbers get a `grid.rs`, one number gets `curves.rs`, and a choice gets
+//! `rows.rs`.
+
+mod axes;
+mod curves;
+mod figures;
+mod grid;
+mod measurements;
+mod rows;
+
+use super::chart::Entry;
+use super::kept::with_kept;
+use super::{find, focus, select_value};
+use crate::browser::adopt_styles;
+use crate::panel::Panel;
+use crate::widgets::field::Select;
+use figures::{Figures, Shared, badge};
+use measurements::{has_failed, plan, use_measuring, with_results};
+use patternscope::patterns::trade_offs;
+use patternscope::session::Action;
+use patternscope::session::trade_offs::{Control, Offer, Probe, Sheet, Unit};
+use std::rc::Rc;
+use std::sync::Once;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub panel: Panel,
+    pub entry: Entry,
+}
+
+/// Changes the assumption with a name to a value.
+type Assume = Callback<(&'static str, String)>;
+
+/// Builds the sheet once for each change of settings, so that playback does not redraw it.
+#[component]
+pub fn AllValues(Props { panel, entry }: &Props) -> Html {
+    static STYLES: Once = Once::new();
+    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    let (session, update) = (&panel.session, use_force_update());
+    let pattern = session.trace.pattern;
+    let assume = use_callback((), move |(name, value): (&'static str, String), ()| {
+        with_kept(pattern, |kept| {
+            kept.assumed.retain(|(other, _)| other != name);
+            kept.assumed.push((name.to_string(), value));
+        });
+        update.force_update();
+    });
+    let assumed = with_kept(pattern, |kept| kept.assumed.clone());
+    let key = (session.declared.values.clone(), session.has_changed_setting(), assumed);
+    let latest = use_mut_ref(|| None::<Rc<Sheet>>);
+    let built = use_memo(key, |(.., assumed)| {
+        let (earlier, declared) = (latest.take(), trade_offs(&session.link.pattern));
+        let sheet = session.sheet_after(earlier.as_deref(), declared, entry.names[0], assumed)?;
+        Some(Shared(latest.borrow_mut().insert(Rc::new(sheet)).clone()))
+    });
+    // The card's button takes the focus along, to the learner's value.
+    use_effect_with((), |()| {
+        if find(".effect-all:focus").is_some() {
+            focus(find(".values-body [tabindex='0']"));
+        }
+    });
+    let Some(sheet) = (*built).clone() else { return Html::default() };
+    html! { <Frame entry={entry.clone()} {sheet} {assume} send={panel.send.clone()} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct FrameProps {
+    entry: Entry,
+    sheet: Shared<Sheet>,
+    assume: Assume,
+    send: Callback<Action>,
+}
+
+#[component]
+fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
+    let probes = use_memo(sheet.clone(), |sheet| sheet.probes());
+    let version = use_measuring(probes.clone());
+    let figures = Shared(use_memo((sheet.clone(), send.clone(), version), |(sheet, send, _)| {
+        Figures::new(sheet.clone(), send.clone())
+    }));
+    let (state, label, labels) = (figures.state(), entry.labels[0], entry.labels.clone());
+    let (noun, hint, picture) = if labels.len() > 1 {
+        ("square", "Click a square to set both.", html! { <grid::Grid {figures} {labels} /> })
+    } else if entry.is_choice {
+        ("figure", "Click a row to choose it.", rows::rows(&figures, label))
+    } else {
+        ("dot", "Click or drag to set it.", html! { <curves::Curves {figures} {label} /> })
+    };
+    let (is_final, has_failed) = (state == "final", state != "final" && has_failed());
+    let progress = with_results(|all| all.progress(&probes));
+    let assumes = format!("Assumes {} {}", sheet.picture.assumes, runs(&probes, sheet, noun));
+    html! {
+        <>
+            <div class="measure-tools values-hint">
+                <p id="chart-hint">{ if is_final || has_failed { hint } else { "Measuring…" } }</p>
+                <i hidden={is_final} style={format!("scale:{progress:.2} 1")}></i>
+            </div>
+            <section class="measure-chart values" data-test="all-values" data-state={state}
+                aria-label={entry.title()}>
+                if has_failed {
+                    <p class="notice bad" role="alert">
+                        <span>{ "The code that measures these runs did not arrive." }</span>
+                        <button class="button small" onclick={|_: MouseEvent| plan()}>
+                            { "Try again" }</button>
+                    </p>
+                }
+                <div class="values-body" aria-busy={(!is_final).to_string()}>{ picture }</div>
+                if sheet.controls.is_empty() {
+                    <p class="values-foot" data-test="assumes">{ assumes }</p>
+                } else {
+                    <details class="values-foot" data-test="assumes">
+                        <summary>{ assumes }</summary>
+                        { for sheet.controls.iter().map(|it| control(it, assume)) }
+                    </details>
+                }
+            </section>
+            if !sheet.offers.is_empty() {
+                <section class="values-needs" aria-labelledby="needs-title">
+                    <h2 id="needs-title">{ "What do you need?" }</h2>
+                    { for sheet.offers.iter().enumerate().map(|(at, it)| offer(at, it, send)) }
+                </section>
+            }
+        </>
+    }
+}
+
+/// Says how many runs are behind a figure. `noun` is what shows one.
+fn runs(probes: &[Probe], sheet: &Sheet, noun: &str) -> String {
+    let all = || probes.iter().map(|probe| probe.runs);
+    let text = |runs: Option<u32>| Unit::Count("run", "runs").text(runs.map(f64::from));
+    let (least, most) = (all().min().unwrap_or(1), all().max());
+    if sheet.picture.grid.is_some() {
+        let squares = sheet.cells.iter().filter_map(|cell| Some(cell.columns.first()?.runs));
+        format!("{} per {noun}.", text(squares.min()))
+    } else if Some(least) == most {
+        format!("{} per {noun}.", text(most))
+    } else {
+        format!("Up to {} per {noun}.", text(most))
+    }
+}
+
+fn control(Control { name, label, options, chosen }: &Control, assume: &Assume) -> Html {
+    let (id, name) = (format!("assume-{name}"), *name);
+    let onchange = assume.reform(move |event: Event| (name, select_value(&event)));
+    let option = |(value, shown): &(String, String)| {
+        html! { <option value={value.clone()}>{ shown }</option> }
+    };
+    html! {
+        <span class="values-control">
+            <label for={id.clone()}>{ *label }</label>
+            <Select id={id.clone()} word={chosen.clone()} {onchange}>
+                { for options.iter().map(option) }
+            </Select>
+            <span hidden=true id={format!("{id}-hint")}>{ "Changes only the measured runs" }</span>
+        </span>
+    }
+}
+
+fn offer(index: usize, offer: &Offer, send: &Callback<Action>) -> Html {
+    let settings = offer.settings.clone();
+    let onclick = send.reform(move |_: MouseEvent| Action::SetParams(settings.clone()));
+    html! {
+        <button data-test="need" aria-pressed={offer.is_met.to_string()} {onclick}>
+            { badge(index) }
+            <span>
+                <b>{ offer.need.title }{ ": " }</b>
+                <em>{ offer.label.replace(" = ", "\u{a0}=\u{a0}") }{ ". " }</em>
+                { &offer.need.reason }
+            </span>
+        </button>
+    }
+}

@@ -15,7 +15,6 @@
 
 use crate::drawer::{self, Drawer, shown_place};
 use crate::lazy::{LazyView, lazy, trade_off};
-use crate::measure::place::values_cover;
 use crate::panel::{Memo, Panel};
 use crate::stage::{Props as Run, lanes_style};
 use crate::trade_offs::Part;
@@ -52,10 +51,7 @@ pub fn frame(run: &Run, drawer: &Drawer, regions: Regions) -> Html {
             if is_showing {
                 { trade_off(Part::ShowMe, &panel) }
             } else {
-                <main class="middle">
-                    { scene }{ drawer::drawer(run, drawer) }{ playback }
-                    { values_cover(&panel) }
-                </main>
+                <main class="middle">{ scene }{ drawer::drawer(run, drawer) }{ playback }</main>
             }
             { lazy(LazyView::Print, &panel) }
             <Memo panel={panel.clone()} view={node_lists as fn(&Panel) -> Html} />

@@ -78,13 +78,14 @@ pub fn Page(props: &Props) -> Html {
     let presenter = Presenter { leave, shows_diagram, hides_scene };
     let is_showing = session.showing().is_some();
     let is_live = session.live.is_some() && !(*presenting && is_showing);
+    let send = if *presenting { uncovering(&panel) } else { props.send.clone() };
     if *presenting && !is_live {
-        let run = Props { send: uncovering(&panel), ..props.clone() };
+        let run = Props { send, ..props.clone() };
         let view = LazyView::Present(Rc::new(present::Props { run, presenter }));
         // Keyed, so that it does not inherit the loading state of free play's chunk.
         return html! { <><Lazy key="present" {view} /></> };
     }
-    let run = Props { inspect, ..props.clone() };
+    let run = Props { inspect, send, ..props.clone() };
     if *presenting {
         let props = free_play::Props { run, top, list: None, presenter: Some(presenter) };
         return html! { <Lazy view={LazyView::FreePlay(Rc::new(props))} /> };

@@ -4,6 +4,7 @@
 use super::{State, feed, scoreboard, timeline};
 use crate::break_it::change_card;
 use crate::diagram::Diagram;
+use crate::measure::place::values_cover;
 use crate::panel::{Memo, Panel};
 use crate::presenter::{Clicker, Presenter};
 use crate::stage::{Props as Run, lanes_style};
@@ -27,6 +28,7 @@ pub fn presented(run: &Run, presenter: &Presenter, scene: Html, state: Option<St
                     { scoreboard::scoreboard(session, "scoreboard") }
                 }
                 { timeline::compact(&panel, state, view_button(presenter)) }
+                { values_cover(&panel) }
             </main>
             <aside class="live-card" aria-label="Free play">{ change_card(&panel) }</aside>
             <Memo panel={panel.clone()} view={node_lists as fn(&Panel) -> Html} />

@@ -43,8 +43,7 @@ pub fn use_requested_values(panel: &Panel, drawer: &Drawer) {
 
 /// Covers the scene of a presentation with **All values**, while that is open.
 pub fn values_cover(panel: &Panel) -> Html {
-    let is_open = panel.session.is_presented() && panel.session.shown_values.is_some();
-    html! { if is_open { { trade_off(Part::AllValues, panel) } } }
+    html! { if panel.session.shown_values.is_some() { { trade_off(Part::AllValues, panel) } } }
 }
 
 /// Returns the panel's `send`, which also uncovers the scene when the story moves to another part.

@@ -69,7 +69,7 @@ pub fn start(request: Request, notify: OnProgress) -> Job {
     job
 }
 
-/// Starts the runs of "Compare settings" that have no result yet. `notify` gets the index and the
+/// Starts the runs of a comparison that have no result yet. `notify` gets the index and the
 /// outcome of each.
 pub fn compare(variants: &Variants, notify: &Callback<(usize, Outcome)>) -> Vec<Job> {
     outcomes(variants.pending_runs(), notify)

@@ -5,29 +5,35 @@ use e2e::Page;
 
 use crate::panels;
 
-/// Runs `script` to alter the browser, then opens the Measure panel.
+/// Runs `script` to alter the browser.
 fn open(link: &str, script: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=stage] .node");
     page.exec(script);
-    panels::open(&page, "measure");
     page
 }
 
-/// Starts one job of each kind at the same time, and waits for all results.
+/// Runs jobs of each kind, two checks at the same time, and returns the results.
 fn run_jobs(page: &Page) -> [String; 3] {
+    panels::open(page, "guarantees");
+    page.click("[data-test=proofs]");
+    page.wait_for("[data-test=check-run]");
     // Click in a single script, because `Page::click` would wait for work that runs on the main
     // thread.
     page.exec(
         "const check = (at) => `[data-test=check]:nth-child(${at}) [data-test=check-run]`;
-         const others = ['[data-test=sweep-run]', '[data-test=variants-run]'];
-         for (const css of [check(2), check(1), ...others]) document.querySelector(css).click()",
+         for (const css of [check(2), check(1)]) document.querySelector(css).click()",
     );
     page.wait_for("[data-test=check]:nth-child(1) .pinned");
     page.wait_for("[data-test=check]:nth-child(2) .pinned");
-    page.wait_for("[data-test=variants-table][aria-busy=false]");
-    page.wait_text("[data-test=sweep-run]", "Measure");
-    ["checks", "variants-table", "sweep"].map(|name| page.text(&format!("[data-test={name}]")))
+    let checks = page.text("[data-test=checks]");
+    let result = |chart: &str, test: &str| {
+        let finished = format!("[data-test={test}][aria-busy=false]");
+        panels::chart(page, chart);
+        page.wait_for(&finished);
+        page.text(&finished)
+    };
+    [checks, result("each", "variants-table"), result("sweep", "sweep")]
 }
 
 #[test]

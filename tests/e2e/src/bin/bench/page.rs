@@ -171,15 +171,22 @@ pub fn measure_drag(page: &Page, (name, link, slider): (&str, &str, &str)) -> Ro
     Row::new(&what, "ms", vec![percentile_95(&durations)]).at_most(TWO_FRAMES)
 }
 
-/// Measures frame times while all sweeps and model checks of a pattern run concurrently.
+/// Measures frame times while a pattern's sweeps run one by one, and then all its model checks.
 fn measure_under_load(page: &Page) -> [Row; 2] {
     eprintln!("the page, measuring and proving");
     let (mut missed, mut longest) = (Vec::new(), Vec::new());
     for _ in 0..WINDOWS {
         page.visit("#/quorum");
-        page.click("[data-test=panel-measure]");
+        if page.attr("[data-test=drawer]", "aria-expanded").as_deref() != Some("true") {
+            page.click("[data-test=drawer]");
+        }
+        page.click("[data-test=tab-measure]");
+        page.wait_for("#chart");
+        let mut gaps = numbers(&page.exec("return watch.sweepAll()"));
+        page.click("[data-test=tab-guarantees]");
+        page.click("[data-test=proofs]");
         page.wait_for("[data-test=check-run]");
-        let gaps = numbers(&page.exec("return watch.measureAll()"));
+        gaps.extend(numbers(&page.exec("return watch.proveAll()")));
         missed.push(percent_missed(&gaps));
         longest.push(gaps.into_iter().fold(0.0, f64::max));
     }

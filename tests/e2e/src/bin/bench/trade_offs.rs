@@ -7,7 +7,7 @@ use crate::page::{SLIDERS, measure_drag, numbers, percent_missed, start};
 use crate::table::{Row, Table, catch_panic};
 
 /// For each kind of picture: its name, and a link whose card has a price. It opens with **Show
-/// me**, which measures nothing for **All values**.
+/// me**, which restores the change.
 const CHANGES: [(&str, &str); 3] = [
     ("R and W", "#/quorum?w=5&at=13&with=price~w:3"),
     ("φ", "#/failure-detector?phi=4&at=44&with=price~phi:8"),

@@ -189,20 +189,37 @@ window.watch = (() => {
     return changed ? { spent, elements } : null;
   };
 
-  // Starts every sweep and check. Returns the times between frames until the last one finishes.
-  watch.measureAll = async () => {
-    if (find("play").title === "Pause") find("play").click();
-    const buttons = [...document.querySelectorAll("[data-test=sweep-run], [data-test=check-run]")];
-    for (const button of buttons) button.click();
+  // Returns the times between frames for as long as `isBusy` holds.
+  const gapsWhile = async (isBusy) => {
     await painted();
     const gaps = [];
     let before = await new Promise(request);
-    while (buttons.some((button) => button.textContent === "Stop")) {
+    while (isBusy()) {
       const now = await new Promise(request);
       gaps.push(now - before);
       before = now;
     }
     return gaps;
+  };
+
+  // Chooses each sweep in Measure's list. Returns the times between frames while they run.
+  watch.sweepAll = async () => {
+    if (find("play").title === "Pause") find("play").click();
+    const list = document.querySelector("#chart");
+    const gaps = [];
+    for (const { value } of list.querySelectorAll("option[value^=sweep]")) {
+      list.value = value;
+      list.dispatchEvent(new Event("change", { bubbles: true }));
+      gaps.push(...(await gapsWhile(() => find("sweep-run")?.textContent === "Stop")));
+    }
+    return gaps;
+  };
+
+  // Starts every check. Returns the times between frames until the last one finishes.
+  watch.proveAll = () => {
+    const buttons = [...document.querySelectorAll("[data-test=check-run]")];
+    for (const button of buttons) button.click();
+    return gapsWhile(() => buttons.some((button) => button.textContent === "Stop"));
   };
 
   // Returns the times between frames during the next `duration` ms.

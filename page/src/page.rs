@@ -16,7 +16,7 @@ use super::story::Column;
 use super::story::question::use_answer_keys;
 use super::widgets::experiment::use_experiment;
 use crate::chunks::when_loaded;
-use crate::drawer::{Change, Drawer, Tab, use_needed_tab, use_new_drawer};
+use crate::drawer::{Change, Drawer, Tab, use_linked_place, use_needed_tab, use_new_drawer};
 use crate::lazy::{CHUNK, Lazy, LazyView, lazy};
 use crate::measure::place::{uncovering, use_requested_values};
 use crate::shortcuts::intercept;
@@ -43,6 +43,8 @@ pub fn Page(props: &Props) -> Html {
     use_move_on(session, *aside, &drawer);
     use_needed_tab(session, &drawer);
     use_requested_values(&panel, &drawer);
+    // Last, because a link's tab outranks the others.
+    use_linked_place(&drawer);
     let inspect = use_callback(drawer.dispatcher(), |(), drawer| {
         drawer.dispatch(Change::Show(Tab::State.into()));
     });

@@ -55,6 +55,7 @@ pub mod notes;
 mod pace;
 mod selection;
 mod settings;
+mod shared_view;
 #[doc(hidden)]
 pub mod showing;
 mod stale_ids;
@@ -122,6 +123,8 @@ pub use selection::Emphasis;
 pub use crate::compat::{renamed::session::*, rounds};
 #[doc(hidden)]
 pub use reason::Reason;
+#[doc(hidden)]
+pub use shared_view::SharedView;
 #[doc(hidden)]
 pub use {mode::Mode, tasks::Authors, tasks::Credit, undo::Undo};
 

@@ -6,6 +6,9 @@ pub const EXERCISES: &str = "exercises";
 pub const MARK: &str = "mark-hand-ins";
 pub const GLOSSARY: &str = "glossary";
 pub const CHALLENGES: &str = "challenges";
+/// The section of the home page for teachers.
+#[doc(hidden)]
+pub const TEACHERS: &str = "for-teachers";
 
 /// The ids of the comparisons, repeated from the guide's `comparisons.txt`. This keeps that file
 /// out of WebAssembly chunks that only look up a page by name.
@@ -22,6 +25,6 @@ pub const COMPARISON_IDS: &[&str] = &[
 /// Whether `name` is the name of a page.
 pub(crate) fn is_page(name: &str) -> bool {
     let tools = [course::worksheet::NAME, crate::run::imported::NAME];
-    let others = [WHICH, INTERVIEW, EXERCISES, MARK, GLOSSARY, CHALLENGES];
+    let others = [WHICH, INTERVIEW, EXERCISES, MARK, GLOSSARY, CHALLENGES, TEACHERS];
     others.iter().chain(&tools).chain(COMPARISON_IDS).any(|page| *page == name)
 }

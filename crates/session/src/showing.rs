@@ -14,6 +14,9 @@ use std::rc::Rc;
 
 type Settings = Vec<(String, String)>;
 
+/// Stands for a `~` within a value, such as a list of rules, because `~` separates the groups.
+const TILDE: &str = "%7E";
+
 /// What is shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Subject {
@@ -55,7 +58,7 @@ impl Showing {
             None => WORDS.into_iter().find(|(word, _)| *word == head)?.1,
         };
         let settings = |group: &str| -> Option<Settings> {
-            let pair = |(name, value): (&str, &str)| (name.to_string(), value.to_string());
+            let pair = |(name, value): (&str, &str)| (name.to_string(), value.replace(TILDE, "~"));
             group.split(',').map(|text| text.split_once(':').map(pair)).collect()
         };
         let (settings, further) =
@@ -73,6 +76,7 @@ impl Showing {
         };
         for group in [&self.settings, &self.further] {
             for (index, (name, value)) in group.iter().enumerate() {
+                let value = value.replace('~', TILDE);
                 text += &format!("{}{name}:{value}", if index == 0 { '~' } else { ',' });
             }
         }
@@ -105,6 +109,25 @@ impl Session {
         (!settings.is_empty()).then_some(Showing { subject, settings, further })
     }
 
+    /// Returns the settings before the latest change, in the form of `with=own…` without that word.
+    pub(super) fn earlier_settings(&self) -> Option<String> {
+        let text = self.showing_of(Subject::OwnRun)?.text(self.live_change_time());
+        Some(text.split_once(['.', '~'])?.1.to_string())
+    }
+
+    /// Returns this session as if its settings had just been changed from `text`, which is a result
+    /// of `earlier_settings`. Returns `None` if that is no possible change.
+    #[doc(hidden)]
+    pub fn with_earlier_settings(&self, text: &str) -> Option<Session> {
+        let has_time = !text.split('~').next()?.contains(':');
+        self.restored(&format!("own{}{text}", if has_time { '.' } else { '~' })).ok()
+    }
+
+    /// Returns the time of the latest change of settings in free play.
+    fn live_change_time(&self) -> Option<Time> {
+        self.before().filter(|_| self.live.is_some()).map(|it| it.changed_at)
+    }
+
     /// Whether the link's `with` is meant for this module, and not to compare events or nodes.
     pub(super) fn asks_to_show(&self) -> bool {
         let Some(text) = &self.link.with else { return false };
@@ -121,7 +144,7 @@ impl Session {
     /// was running.
     pub(super) fn with_showing(self, showing: Option<&Showing>) -> Session {
         let runs = self.live.is_some() && (self.playing || self.is_held);
-        let changed_at = self.before().filter(|_| self.live.is_some()).map(|it| it.changed_at);
+        let changed_at = self.live_change_time();
         let mut next = self.with_compared_event(None);
         next.link.with = showing.map(|showing| showing.text(changed_at));
         Session { playing: runs && showing.is_none(), is_held: runs && showing.is_some(), ..next }

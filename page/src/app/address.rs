@@ -14,7 +14,7 @@ use super::moments::{self, Moment};
 use crate::browser::{hash, href, window};
 use crate::owner::tab;
 use gloo_timers::callback::Timeout;
-use patternscope::session::{Mode, Session};
+use patternscope::session::{Mode, Session, SharedView};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -70,11 +70,15 @@ pub enum Origin {
 
 /// An address to open.
 pub struct Arrival {
+    /// The text of the link, without the parts in `view`.
     pub text: String,
+    pub view: SharedView,
     pub origin: Origin,
     /// The mode that the entry had when it was left.
     pub mode: Option<Mode>,
     owner: String,
+    /// Whether the entry was left at a moment that its address does not have.
+    is_behind: bool,
 }
 
 #[derive(Default)]
@@ -107,7 +111,8 @@ pub fn replace(fragment: &str) {
 
 /// Returns what the current entry should show. An entry whose work is gone is replaced first.
 pub fn current() -> Arrival {
-    if let Some(way_out) = Entry::read().and_then(|entry| tab().way_out(&entry.owner, &hash())) {
+    let link = SharedView::split(&hash()).0;
+    if let Some(way_out) = Entry::read().and_then(|entry| tab().way_out(&entry.owner, &link)) {
         replace(&way_out);
     }
     let entry = Entry::read();
@@ -118,10 +123,11 @@ pub fn current() -> Arrival {
         Some(_) => Origin::LeftPaused,
         None => Origin::Outside,
     };
-    let text = moment.and_then(|moment| moment.address).unwrap_or_else(hash);
+    let address = moment.and_then(|moment| moment.address).unwrap_or_else(hash);
+    let (text, view) = SharedView::split(&address);
     let owner = tab().enter(entry.as_ref().map_or("", |it| &it.owner), &text);
     let mode = entry.map(|it| it.mode).filter(|mode| !mode.0.is_empty());
-    Arrival { text, origin, mode, owner }
+    Arrival { text, view, origin, mode, owner, is_behind: address != hash() }
 }
 
 /// Leaves the previous entry for the current one, and returns what that should show.
@@ -138,7 +144,7 @@ pub fn enter() -> Arrival {
         if !tab().next_suffix().is_empty() {
             let _ = window().history().and_then(|it| it.replace_state(&entry.state(), ""));
         }
-        let is_behind = arrival.text != known;
+        let is_behind = arrival.is_behind;
         let has_moment = matches!(arrival.origin, Origin::LeftPlaying | Origin::LeftPaused);
         *state =
             State { entry, known, is_behind, has_moved: is_behind, has_moment, ..State::default() };

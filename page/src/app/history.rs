@@ -185,11 +185,14 @@ impl App {
             *self.memory.borrow_mut() = Memory::load();
         }
         let (before, arrival) = (self.session().filter(|_| !is_other_owner), self.arrival.take());
-        let (Route::Lesson(opened), Some(Arrival { origin, mode, .. })) = (&route, arrival) else {
+        let (Route::Lesson(opened), Some(Arrival { origin, mode, view, .. })) = (&route, arrival)
+        else {
             self.route = route;
             return;
         };
-        let mut next = Session::clone(opened);
+        self.linked = self.linked.next(view.tab.as_deref());
+        let changed = view.was.and_then(|was| opened.with_earlier_settings(&was));
+        let mut next = changed.unwrap_or_else(|| Session::clone(opened));
         // The banner of a found run starts its replay.
         let has_clock = next.live.is_some() && !next.embedded() && !next.is_at_finding();
         let is_moment = origin == Origin::Outside && next.link.at.is_some();

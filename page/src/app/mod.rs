@@ -12,6 +12,7 @@ mod panic;
 
 use crate::browser::set_title;
 use crate::context::{AppContext, PlayContext};
+use crate::drawer::LinkedPlace;
 use crate::lazy::{self, Lazy, LazyView};
 use crate::owner::tab;
 use crate::widgets::player::Player;
@@ -73,6 +74,7 @@ pub struct App {
     /// The new address, until its session is shown.
     arrival: Option<address::Arrival>,
     play: PlayContext,
+    linked: LinkedPlace,
     /// Whether a link has opened since the last render. Until the next one, the clock of free play
     /// still reports the time of the run before.
     is_clock_stale: bool,
@@ -108,6 +110,7 @@ impl Component for App {
             memory,
             arrival: Some(arrival),
             play: PlayContext::default(),
+            linked: LinkedPlace::default(),
             is_clock_stale: false,
             player,
             send,
@@ -158,12 +161,14 @@ impl Component for App {
                 <ContextProvider<AppContext> key={tab().suffix()} context={ctx.props().clone()}>
                 <ContextProvider<History> context={self.history()}>
                 <ContextProvider<PlayContext> context={self.play}>
+                <ContextProvider<LinkedPlace> context={self.linked.clone()}>
                     { self.progress_bar() }
                     if !session.embedded() {
                         <Lazy view={LazyView::Progress(session.clone())} />
                     }
                     <page::Page session={session.clone()} send={self.send.clone()}
                         player={self.player.clone()} />
+                </ContextProvider<LinkedPlace>>
                 </ContextProvider<PlayContext>>
                 </ContextProvider<History>>
                 </ContextProvider<AppContext>>

@@ -1,6 +1,7 @@
 //! The drawer below the scene: its button, its row of tabs, and the frame around the open tab. A
 //! closed tab renders nothing, and the tabs' code loads on demand (`tabs.rs`).
 
+mod linked;
 mod needs;
 mod state;
 pub mod tabs;
@@ -13,6 +14,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+pub use linked::{LinkedPlace, use_linked_place};
 pub use needs::use_needed_tab;
 pub use state::{Change, Drawer, PROOFS, Place, Tab, on_show, use_drawer, use_new_drawer};
 

@@ -1,6 +1,6 @@
-//! The form for exporting a film (a GIF or a video). Its buttons choose the range of events, the
-//! size and the format. The form shows the film's duration and file size, or explains why the film
-//! cannot be exported. The limit on the duration is in `plan.rs`.
+//! The form for exporting a film (a GIF or a video). Its buttons choose the range of events and
+//! the size. The form shows the film's duration and file size, or explains why the film cannot be
+//! exported. The limit on the duration is in `plan.rs`.
 
 use super::export::format_size;
 use super::frame::Size;
@@ -27,7 +27,6 @@ impl Film {
         };
         let with_range = |(from, to)| Settings { from, to, ..settings.clone() };
         let with_size = |size| Settings { size, ..settings.clone() };
-        let with_format = |format| Settings { format, ..settings.clone() };
         let event_field =
             |text: &'static str, test: &'static str, value: u32, set: fn(&mut Settings, u32)| {
                 let next = settings.clone();
@@ -63,10 +62,6 @@ impl Film {
                 <div class="row">
                     { chip(&Size::Chat.label(), "film-chat", with_size(Size::Chat)) }
                     { chip(&Size::Slide.label(), "film-slide", with_size(Size::Slide)) }
-                </div>
-                <div class="row">
-                    { chip("GIF", "film-gif", with_format(Format::Gif)) }
-                    { chip("Video", "film-video", with_format(Format::Video)) }
                 </div>
                 { self.summary(ctx) }
             </div>

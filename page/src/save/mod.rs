@@ -1,5 +1,5 @@
-//! Saves a run from the share dialog as SVG, PNG, JSON, Mermaid or ShiViz. Each format's label and
-//! file name are here. `crates/export/src/` writes the text formats.
+//! Saves a run from the share dialog as SVG, PNG, JSON, Mermaid or ShiViz. Each format's file
+//! name is here. `crates/export/src/` writes the text formats.
 
 mod download;
 mod pictures;
@@ -33,29 +33,8 @@ pub enum Format {
 }
 
 impl Format {
-    /// The format's name.
-    pub fn name(self) -> &'static str {
-        match self {
-            Format::Svg(_) => "SVG",
-            Format::Png(_) => "PNG",
-            Format::Json => "JSON",
-            Format::Mermaid => "Mermaid",
-            Format::Shiviz => "ShiViz",
-        }
-    }
-
-    /// Returns the accessible label of the format's button.
-    pub fn label(self) -> String {
-        match self {
-            Format::Svg(sheet) | Format::Png(sheet) => {
-                format!("Save {} as {}", sheet.word(), self.name())
-            }
-            _ => format!("Download {}", self.name()),
-        }
-    }
-
     /// Returns the suffix of the file name.
-    pub fn suffix(self) -> String {
+    fn suffix(self) -> String {
         match self {
             Format::Svg(sheet) => format!("{}.svg", sheet.word()),
             Format::Png(sheet) => format!("{}.png", sheet.word()),

@@ -1,50 +1,63 @@
-//! Writes the iframe code that embeds a run, including its width and height. Shows the "Beside it"
-//! buttons, which choose the view that appears next to the embedded stage. `embedded.rs` lays out
-//! the embedded page.
+//! The fold "Embed in a page": the iframe code, and the choice of the view beside the scene.
+//! `embedded.rs` lays out the embedded page.
 
-use super::DialogState;
-use super::links::address;
+use super::links::{Copied, Field, Shared, url};
 use patternscope::link::Link;
-use patternscope::session::{Embed, Session};
+use patternscope::session::Embed;
 use patternscope::view::svg::Escaped;
 use yew::prelude::*;
 
 /// Returns the iframe code for embedding the run. The link omits the digest, because an embed does
 /// not report whether the run was reproduced exactly.
-pub(super) fn embed(session: &Session, link: Link, part: Embed) -> String {
-    let link = Link { run: None, embed: Some(part.word().to_string()), ..link };
-    let address = address(&link.address());
-    let (address, title) = (Escaped(&address), Escaped(session.declared.about.title));
+fn iframe(shared: &Shared, part: Embed) -> String {
+    let link = Link { run: None, embed: Some(part.word().to_string()), ..shared.link() };
+    let address = url(&link.address());
+    let (address, title) = (Escaped(&address), Escaped(shared.session.declared.about.title));
     format!(
         "<iframe src=\"{address}\" width=\"600\" height=\"400\" \
          title=\"{title}, played by patternscope\"></iframe>"
     )
 }
 
-/// The selector for the view that an embed shows beside the stage.
-pub(super) fn embed_selector(
-    state: &UseStateHandle<Option<DialogState>>,
-    open: &DialogState,
-) -> Html {
-    let trace = &open.session.trace;
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub shared: Shared,
+    pub on_copied: Callback<Copied>,
+}
+
+#[component]
+pub(super) fn EmbedCode(Props { shared, on_copied }: &Props) -> Html {
+    let chosen = use_state(|| Embed::Run);
+    let trace = &shared.session.trace;
     let offered = [
         (Embed::Run, "Diagram", true),
         (Embed::Story, "Story", true),
         (Embed::Code, "Algorithm", !trace.algorithm.rows.is_empty()),
         (Embed::Chart, "Chart", !trace.charts.is_empty()),
     ];
-    let part = |(part, word, _): (Embed, &'static str, bool)| {
-        let (set, next) = (state.setter(), DialogState { part, ..open.clone() });
+    let chip = |(part, word, _): (Embed, &'static str, bool)| {
+        let choose = chosen.setter();
         html! {
-            <button class="chip" aria-pressed={(open.part == part).to_string()}
+            <button class="chip" aria-pressed={(*chosen == part).to_string()}
                 data-test={format!("embed-{}", part.word())}
-                onclick={move |_: MouseEvent| set.set(Some(next.clone()))}>{ word }</button>
+                onclick={move |_: MouseEvent| choose.set(part)}>{ word }</button>
         }
     };
+    let code = iframe(shared, *chosen);
+    let onclick = {
+        let (code, on_copied) = (code.clone(), on_copied.clone());
+        move |_: MouseEvent| Field::Embed.copy(&code, &on_copied)
+    };
     html! {
-        <div class="row" role="group" aria-label="Beside the stage">
-            <span class="name">{ "Beside it" }</span>
-            { for offered.into_iter().filter(|(.., is_available)| *is_available).map(part) }
-        </div>
+        <>
+            <div class="row" role="group" aria-label="Shown with the scene">
+                <span class="hint">{ "With" }</span>
+                { for offered.into_iter().filter(|(.., is_available)| *is_available).map(chip) }
+            </div>
+            { Field::Embed.view(code) }
+            <div class="row">
+                <button class="button" data-test="copy-embed" {onclick}>{ "Copy embed code" }</button>
+            </div>
+        </>
     }
 }

@@ -1,89 +1,101 @@
-//! The share dialog's read-only fields, which hold a full URL or the embed code. "Link to this
-//! moment" is built by `Session::share` in `crates/session/src/lib.rs`. "Link to the start" is that
-//! link without the current event and the selection.
+//! The link that the share dialog offers, and the read-only fields from which a text is copied.
 
-use super::DialogState;
-use super::embed::embed;
 use crate::browser::window;
+use crate::clipboard;
 use patternscope::link::Link;
-use patternscope::session::{Embed, Session};
+use patternscope::session::{Session, SharedView};
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// A text that can be copied.
+/// The page as it was when the dialog opened.
+#[derive(Clone, PartialEq)]
+pub(super) struct Shared {
+    pub session: Rc<Session>,
+    pub view: SharedView,
+    /// Whether the link opens at this moment, and not at the start.
+    pub is_at_moment: bool,
+}
+
+impl Shared {
+    pub fn link(&self) -> Link {
+        let link = self.session.share();
+        if self.is_at_moment { link } else { Link { at: None, select: None, with: None, ..link } }
+    }
+
+    /// Returns the full URL. A link to this moment also has the open tab and the latest change.
+    pub fn address(&self) -> String {
+        let link = self.link();
+        url(&if self.is_at_moment { self.view.address(&link) } else { link.address() })
+    }
+}
+
+/// Returns the page's URL with this fragment.
+pub(super) fn url(fragment: &str) -> String {
+    let href = window().location().href().unwrap_or_default();
+    let page = href.split('#').next().unwrap_or_default();
+    format!("{page}#{fragment}")
+}
+
+/// A field whose text can be copied.
 #[derive(Copy, Clone, PartialEq)]
-pub(super) enum CopyKind {
-    Moment,
-    Start,
+pub(super) enum Field {
+    Link,
     Embed,
 }
 
-impl CopyKind {
-    pub(super) fn label(self) -> &'static str {
+/// The browser's answer to a copy.
+#[derive(Copy, Clone, PartialEq)]
+pub(super) struct Copied {
+    pub field: Field,
+    pub is_refused: bool,
+}
+
+impl Field {
+    pub fn name(self) -> &'static str {
         match self {
-            CopyKind::Moment => "link to this moment",
-            CopyKind::Start => "link to the start",
-            CopyKind::Embed => "embed code",
+            Field::Link => "Link",
+            Field::Embed => "Embed code",
         }
     }
 
-    pub(super) fn text(self, session: &Session, part: Embed) -> String {
-        let link = session.share();
+    fn id(self) -> &'static str {
         match self {
-            CopyKind::Moment => address(&link.address()),
-            CopyKind::Start => {
-                address(&Link { at: None, select: None, with: None, ..link }.address())
+            Field::Link => "shared-link",
+            Field::Embed => "embed-code",
+        }
+    }
+
+    /// The field, which selects its text on focus, for copying by hand.
+    pub fn view(self, value: String) -> Html {
+        let onfocus =
+            |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
+        html! {
+            <input id={self.id()} data-test={self.id()} class="text mono" aria-label={self.name()}
+                readonly=true autofocus={self == Field::Link} {onfocus} {value} />
+        }
+    }
+
+    /// Copies `text`. If the browser refuses, selects it in the field.
+    pub fn copy(self, text: &str, notify: &Callback<Copied>) {
+        let shown = text.to_string();
+        let on_answer = notify.reform(move |is_copied: bool| {
+            if !is_copied {
+                self.select(&shown);
             }
-            CopyKind::Embed => embed(session, link, part),
-        }
+            Copied { field: self, is_refused: !is_copied }
+        });
+        clipboard::copy(text, on_answer);
     }
-}
 
-/// A read-only field that selects its text on focus, for copying by hand.
-pub(super) fn field(
-    id: &'static str,
-    test: &'static str,
-    kind: CopyKind,
-    open: &DialogState,
-) -> Html {
-    let label = match kind {
-        CopyKind::Embed => "Embed code, for another page",
-        CopyKind::Moment => "Link to this moment",
-        CopyKind::Start => "Link to the start",
-    };
-    html! {
-        <>
-            <label for={id}>{ label }</label>
-            <input {id} class="text mono" readonly=true onfocus={select_all}
-                autofocus={kind != CopyKind::Embed} value={kind.text(&open.session, open.part)}
-                data-test={test} />
-        </>
-    }
-}
-
-/// Selects `text` in its field after the browser refused to copy it, so that the user can copy it
-/// by hand. Sets the field's value directly, because the next render has not happened yet.
-pub(super) fn select(kind: CopyKind, text: &str) {
-    let id = if kind == CopyKind::Embed { "share-embed" } else { "share-link" };
-    let element = window().document().and_then(|document| document.get_element_by_id(id));
-    if let Some(field) = element.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) {
+    /// Sets the value as well, because the next render may not have happened yet.
+    fn select(self, text: &str) -> Option<()> {
+        let field = window().document()?.get_element_by_id(self.id())?;
+        let field: HtmlInputElement = field.unchecked_into();
         field.set_value(text);
-        let _ = field.focus();
+        field.focus().ok()?;
         field.select();
+        Some(())
     }
-}
-
-fn select_all(event: FocusEvent) {
-    let field = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
-    if let Some(field) = field {
-        field.select();
-    }
-}
-
-/// Returns the page's URL with `link` as its fragment.
-pub(super) fn address(link: &str) -> String {
-    let href = window().location().href().unwrap_or_default();
-    let page = href.split('#').next().unwrap_or_default();
-    format!("{page}#{link}")
 }

@@ -1,43 +1,28 @@
-//! The "Share" button and the layout of its dialog, including "Prepare this run for others". The
-//! page's keyboard shortcuts are blocked while the dialog is open. The buttons for copying and
-//! saving are in `buttons.rs`.
+//! The "Share" button, which copies the link at once, and the layout of its dialog. The page's
+//! keyboard shortcuts are blocked while the dialog is open.
 //!
 //! The dialog is a native modal dialog, so the browser keeps the focus inside it. Pressing Escape
 //! or clicking outside closes the dialog, and the browser then restores the focus. Links and
 //! exports use the session as it was when the dialog opened.
 
-mod buttons;
 mod embed;
+mod files;
 mod links;
 
-use crate::browser::window;
+use crate::browser::{adopt_styles, window};
+use crate::drawer::{Place, shown_place, use_drawer};
 use crate::exercise::editor::is_custom_exercise;
-use crate::film::Film;
 use crate::panel::Panel;
-use crate::save::{self};
 use crate::widgets::icon::icon;
-use buttons::{EMBED, FILES, LINKS, row};
-use embed::embed_selector;
-use links::{CopyKind, field};
-use patternscope::session::{Embed, Session};
-use std::rc::Rc;
+use embed::EmbedCode;
+use files::Files;
+use links::{Copied, Field, Shared};
+use patternscope::session::SharedView;
+use std::sync::Once;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlDialogElement};
 use yew::prelude::*;
-
-/// The state of the open dialog.
-#[derive(Clone, PartialEq)]
-struct DialogState {
-    /// The session as it was when the dialog was opened.
-    session: Rc<Session>,
-    /// The kind of link that is shown.
-    link: CopyKind,
-    /// The view that an embed shows beside the stage.
-    part: Embed,
-    /// The status message of the last action.
-    status: String,
-}
 
 /// A sentence about the content of the links, which a page may provide as a context.
 #[derive(Clone, PartialEq)]
@@ -53,63 +38,63 @@ pub struct Props {
 /// The button, and the dialog that it opens.
 #[component]
 pub fn Share(Props { panel, open_editor }: &Props) -> Html {
-    let open = use_state(|| None::<DialogState>);
-    let (dialog, remark) = (use_node_ref(), use_context::<Remark>());
+    let (open, copied) = (use_state(|| None::<Shared>), use_state(|| None::<Copied>));
+    let (dialog, drawer) = (use_node_ref(), use_drawer());
     use_block_shortcuts(open.is_some());
-    {
-        let dialog = dialog.clone();
-        use_effect_with(open.is_some(), move |open| {
-            if let (true, Some(dialog)) = (open, dialog.cast::<HtmlDialogElement>()) {
-                let _ = dialog.show_modal();
-            }
-        });
-    }
-    let onclick = {
-        let (open, session) = (open.clone(), panel.session.clone());
-        move |_: MouseEvent| {
-            let session = session.clone();
-            let (link, part) = (CopyKind::Moment, Embed::Run);
-            open.set(Some(DialogState { session, link, part, status: String::new() }));
+    use_effect_with((open.is_some(), dialog.clone()), |(is_open, dialog)| {
+        static STYLES: Once = Once::new();
+        if let (true, Some(dialog)) = (is_open, dialog.cast::<HtmlDialogElement>()) {
+            STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+            let _ = dialog.show_modal();
         }
+    });
+    let on_copied = use_callback(copied.setter(), |result, copied| copied.set(Some(result)));
+    // Browsers allow the copy only during the click.
+    let share = {
+        let (open, on_copied) = (open.setter(), on_copied.clone());
+        Callback::from(move |shared: Shared| {
+            let address = shared.address();
+            open.set(Some(shared));
+            Field::Link.copy(&address, &on_copied);
+        })
+    };
+    let onclick = {
+        let session = panel.session.clone();
+        share.reform(move |_: MouseEvent| {
+            let place = drawer.as_ref().and_then(|drawer| shown_place(drawer, &session));
+            let view = SharedView::of(&session, place.map(Place::text));
+            Shared { session: session.clone(), view, is_at_moment: true }
+        })
     };
     let onclose = {
-        let open = open.clone();
-        move |_: Event| open.set(None)
-    };
-    // Close on a click on the backdrop or on the close button.
-    let close = {
-        let dialog = dialog.clone();
-        move |event: MouseEvent| {
-            let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-            let closes = element.is_some_and(|element| {
-                element.tag_name() == "DIALOG" || element.closest("[data-close]").is_ok_and(is_some)
-            });
-            if let (true, Some(dialog)) = (closes, dialog.cast::<HtmlDialogElement>()) {
-                dialog.close();
-            }
+        let (open, copied) = (open.setter(), copied.setter());
+        move |_: Event| {
+            open.set(None);
+            copied.set(None);
         }
     };
-    // The editor cannot take the focus until the modal dialog is closed.
-    let open_editor = {
-        let dialog = dialog.clone();
-        open_editor.reform(move |_: MouseEvent| {
-            if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-                dialog.close();
+    let close = use_callback(dialog.clone(), |(), dialog| {
+        dialog.cast::<HtmlDialogElement>().iter().for_each(HtmlDialogElement::close);
+    });
+    let on_backdrop = {
+        let close = close.clone();
+        move |event: MouseEvent| {
+            if event.target_unchecked_into::<Element>().tag_name() == "DIALOG" {
+                close.emit(());
             }
-        })
+        }
     };
     // Disable the page's shortcuts in the dialog, but keep the browser's default handling.
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
     html! {
         <div class="share">
             <button class="button share-button" data-test="share" aria-haspopup="dialog"
-                aria-expanded={if open.is_some() { "true" } else { "false" }} {onclick}>
-                { "Share" }
-            </button>
-            <dialog ref={dialog} class="sharing"
-                aria-labelledby="share-title" data-test="shared" {onclose} onclick={close}
-                {onkeydown}>
-                { menu(&open, open_editor, remark) }
+                aria-expanded={open.is_some().to_string()} {onclick}>{ "Share" }</button>
+            <dialog ref={dialog} class="sharing" aria-label="Share" data-test="shared" {onclose}
+                onclick={on_backdrop} {onkeydown}>
+                if let Some(shared) = (*open).clone() {
+                    <Menu {shared} copied={*copied} {share} {on_copied} {close} {open_editor} />
+                }
             </dialog>
         </div>
     }
@@ -145,58 +130,90 @@ fn use_block_shortcuts(is_open: bool) {
     });
 }
 
-fn is_some(element: Option<Element>) -> bool {
-    element.is_some()
+#[derive(Properties, PartialEq)]
+struct MenuProps {
+    shared: Shared,
+    /// The result of the latest copy, once the browser has answered.
+    copied: Option<Copied>,
+    /// Shows and copies another link.
+    share: Callback<Shared>,
+    on_copied: Callback<Copied>,
+    close: Callback<()>,
+    open_editor: Callback<()>,
 }
 
-fn menu(
-    state: &UseStateHandle<Option<DialogState>>,
-    open_editor: Callback<MouseEvent>,
-    remark: Option<Remark>,
-) -> Html {
-    let Some(open) = state.as_ref() else {
-        return Html::default();
-    };
-    let prepare_label = if is_custom_exercise(&open.session) {
-        "Edit this exercise"
-    } else {
-        "Prepare this run for others: exercise, notes"
-    };
-    let rows = FILES.iter().map(|(name, buttons)| row(state, open, name, buttons));
+#[component]
+fn Menu(props @ MenuProps { shared, copied, share, close, .. }: &MenuProps) -> Html {
+    let remark = use_context::<Remark>();
+    let toggled = Shared { is_at_moment: !shared.is_at_moment, ..shared.clone() };
+    let again = shared.clone();
+    let embed = html! { <EmbedCode shared={shared.clone()} on_copied={&props.on_copied} /> };
+    let files = html! { <Files session={shared.session.clone()} /> };
     html! {
         <div class="inside">
             <div class="title">
-                <h2 id="share-title">{ "Share" }</h2>
-                <button class="button square small" aria-label="Close" data-close=""
-                    data-test="share-close">{ icon("cross") }</button>
+                <h2 aria-live="polite" data-test="share-title">{ title(*copied) }</h2>
+                <button class="button square small bare" aria-label="Close" data-test="share-close"
+                    onclick={close.reform(|_: MouseEvent| ())}>{ icon("cross") }</button>
             </div>
-            { field("share-link", "shared-link", open.link, open) }
-            { row(state, open, "", LINKS) }
+            <p class="hint" role="status" data-test="copy-status">
+                if copied.is_some_and(|it| it.is_refused) {
+                    { "The browser does not let the page copy, so the text is selected for you." }
+                }
+            </p>
+            { Field::Link.view(shared.address()) }
+            <div class="moment">
+                <label>
+                    <input type="checkbox" data-test="at-moment" checked={shared.is_at_moment}
+                        onchange={share.reform(move |_: Event| toggled.clone())} />
+                    { "Open at this moment" }
+                </label>
+                if copied.is_some_and(|it| it.is_refused || it.field != Field::Link) {
+                    <button class="quiet" data-test="copy-link"
+                        onclick={share.reform(move |_: MouseEvent| again.clone())}>
+                        { "Copy link" }</button>
+                }
+            </div>
             if let Some(Remark(text)) = remark {
                 <p class="hint" data-test="share-remark">{ text }</p>
             }
-            { field("share-embed", "embed-code", CopyKind::Embed, open) }
-            { embed_selector(state, open) }
-            { row(state, open, "", EMBED) }
-            // Notes and exercises need a finished run.
-            if open.session.live.is_none() && !crate::owner::tab().is_assessed() {
-                <h3>{ "For a course" }</h3>
-                <div class="row">
-                    <button class="button small" data-test="prepare" onclick={open_editor}>
-                        { prepare_label }</button>
-                </div>
-            }
-            <h3>{ "Save" }</h3>
-            { for rows }
-            <Film session={open.session.clone()} />
-            <p class="hint">
-                <a href="#/your-log" data-test="own-log">{ "Open a log of your own system" }</a>
-                { " in the same diagram." }
-            </p>
-            if let Some(caution) = save::mermaid_warning(&open.session) {
-                <p class="hint" data-test="caution">{ caution }</p>
-            }
-            <p role="status" data-test="share-status">{ &open.status }</p>
+            { fold("Embed in a page", "embed-fold", embed) }
+            { fold("Save as a file", "save-fold", files) }
+            { prepare_button(props) }
         </div>
+    }
+}
+
+fn title(copied: Option<Copied>) -> Html {
+    match copied {
+        None => html! { "Share" },
+        Some(Copied { field, is_refused: true }) => {
+            html! { <>{ field.name() }{ " not copied" }</> }
+        }
+        Some(Copied { field, .. }) => html! { <>{ icon("check") }{ field.name() }{ " copied" }</> },
+    }
+}
+
+fn fold(summary: &'static str, test: &'static str, content: Html) -> Html {
+    html! {
+        <details name="share">
+            <summary class="share-row" data-test={test}>{ summary }{ icon("down") }</summary>
+            { content }
+        </details>
+    }
+}
+
+fn prepare_button(MenuProps { shared, close, open_editor, .. }: &MenuProps) -> Html {
+    // Notes and exercises need a finished run.
+    if shared.session.live.is_some() || crate::owner::tab().is_assessed() {
+        return html! {};
+    }
+    let is_custom = is_custom_exercise(&shared.session);
+    let label = if is_custom { "Edit this exercise" } else { "Prepare this run for others" };
+    // The editor cannot take the focus until the modal dialog is closed.
+    let close = close.clone();
+    let onclick = open_editor.reform(move |_: MouseEvent| close.emit(()));
+    html! {
+        <button class="share-row" data-test="prepare" {onclick}>{ label }{ icon("next") }</button>
     }
 }

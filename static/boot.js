@@ -1,40 +1,11 @@
-// What happens before the engine: the reader's colours, the download, and words if it fails.
-// A plain script in the head, so that the colours are right when the page is first drawn.
+// What happens before the engine: the download, and words if it fails.
 (() => {
   'use strict';
 
   const SLOW_MS = 15_000;
   const isFile = location.protocol === 'file:';
   const find = (css) => document.querySelector(css);
-
-  // The attribute says which colours the reader has chosen; without it the system does.
   const root = document.documentElement;
-  const THEMES = ['system', 'light', 'dark'];
-  const paint = (theme) => {
-    if (theme === 'light' || theme === 'dark') root.dataset.theme = theme;
-    else delete root.dataset.theme;
-  };
-  try {
-    paint(localStorage.getItem('patternscope-theme'));
-  } catch {
-    // Storage is forbidden, so nothing is remembered.
-  }
-
-  // The button is drawn by page/src/theme.rs, and before the engine by index.html.
-  addEventListener('click', (event) => {
-    const button = event.target.closest?.('.theme');
-    if (!button) return;
-    const now = THEMES.indexOf(root.dataset.theme ?? 'system');
-    const theme = THEMES[(now + 1) % THEMES.length];
-    paint(theme);
-    button.title = `Colors: ${theme}`;
-    button.setAttribute('aria-label', button.title);
-    try {
-      localStorage.setItem('patternscope-theme', theme);
-    } catch {
-      // The choice lasts as long as the page.
-    }
-  });
 
   // The buttons of page/src/app/panic.rs, which cannot rely on the engine. `data-reload` is the
   // fragment to open, or empty for the current one.
@@ -47,7 +18,7 @@
 
   // A released page has the home page in it, which needs no engine. Who has been here before has the
   // engine, and wants to see how far they have come.
-  const isAway = () => !/^#?\/?$/.test(location.hash);
+  const isAway = () => !/^#?(\/?|for-teachers)$/.test(location.hash);
   const show = () => root.classList.toggle('away', isAway());
   show();
   addEventListener('hashchange', show);

@@ -1,5 +1,5 @@
 //! Routes an address that names no pattern to the home page or a guide page. These pages get their
-//! browser tab title here, and a top bar with links such as "Which pattern when?" and "Glossary".
+//! browser tab title here, and a top bar with links such as "Which pattern when?" and "Interview".
 
 use crate::browser::{set_title, window};
 use crate::context::AppContext;
@@ -13,30 +13,22 @@ use crate::text::raw;
 use crate::theme::ThemeButton;
 use crate::worksheet::View;
 use patternscope::guide::write::UrlContext;
-use patternscope::guide::{Page, pages};
+use patternscope::guide::{Page, header, pages};
 use patternscope::link::{Complaint, Link};
+use patternscope::session::page_names::TEACHERS;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// Wraps a page that is not a pattern in the site header.
 pub fn with_header(inner: Html) -> Html {
-    let link = |page: Page, text: &'static str| {
-        html! { <a href={format!("#/{}", page.name())}>{ text }</a> }
-    };
+    let links = header::links(UrlContext::Lab).map(|(href, text)| html! { <a {href}>{ text }</a> });
     html! {
         <>
             <header class="top">
                 { brand() }
                 <span class="space"></span>
-                <nav class="modes" aria-label="To read">
-                    { link(Page::CHALLENGES, "Write it yourself") }
-                    { link(Page::Which, "Which pattern when?") }
-                    { link(Page::Interview, "Interview") }
-                    { link(Page::Exercises, "Exercises") }
-                    { link(Page::Glossary, "Glossary") }
-                    { link(Page::Log, "Your own log") }
-                </nav>
+                <nav class="modes" aria-label="To read">{ for links }</nav>
                 { search_button() }
                 <ThemeButton />
             </header>
@@ -74,7 +66,7 @@ pub fn view(context: &AppContext, link: &Link, complaint: Option<&Complaint>) ->
     })
 }
 
-/// Moves the focus to the term or problem with this id, which scrolls to it and highlights it.
+/// Moves the focus to the term, problem or section with this id, which scrolls to it.
 fn focus_entry(id: &str) -> Option<HtmlElement> {
     let entry: HtmlElement = window().document()?.get_element_by_id(id)?.dyn_into().ok()?;
     entry.set_attribute("tabindex", "-1").ok()?;
@@ -90,7 +82,8 @@ pub fn GuidePage(GuidePageProps { context, link }: &GuidePageProps) -> Html {
         let title = page.map(|page| format!("{} · patternscope", page.title()));
         set_title(title.as_deref().unwrap_or("patternscope"));
     });
-    use_effect_with(link.param("entry").map(str::to_string), |id| {
+    let entry = if link.pattern == TEACHERS { Some(TEACHERS) } else { link.param("entry") };
+    use_effect_with(entry.map(str::to_string), |id| {
         let entry = id.as_deref().and_then(focus_entry);
         move || drop(entry.map(|entry| entry.remove_attribute("tabindex")))
     });

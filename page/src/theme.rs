@@ -1,5 +1,5 @@
 //! Draws the button that switches the color theme. The switching itself is done by
-//! `static/boot.js`, which also remembers the choice. The button therefore works even before the
+//! `static/theme.js`, which also remembers the choice. The button therefore works even before the
 //! lab's WebAssembly code has loaded.
 
 use crate::browser::window;

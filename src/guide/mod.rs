@@ -18,6 +18,8 @@ pub mod challenges;
 mod citations;
 pub mod closing;
 pub mod designs;
+#[doc(hidden)]
+pub mod header;
 pub mod home;
 mod page_list;
 pub mod pages;

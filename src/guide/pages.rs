@@ -80,6 +80,10 @@ fn interview(catalog: &Catalog, context: UrlContext) -> Markup {
 fn exercises(catalog: &Catalog, context: UrlContext) -> Markup {
     html! {
         p.lead { (Page::Exercises.description()) }
+        p {
+            a href=(context.page(Page::CHALLENGES.name())) { (Page::CHALLENGES.title()) }
+            ": program a server in JavaScript, and the lab tests it with faults."
+        }
         @for entry in entries() {
             @let found = catalog.listed().iter().find(|it| it.about.name == entry.pattern);
             @if let Some(listed) = found.filter(|listed| !listed.exercises.is_empty()) {

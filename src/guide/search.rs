@@ -12,6 +12,7 @@
 
 mod labels;
 
+use super::header::FOR_TEACHERS;
 use super::home::entries;
 use super::read::{Section, sections};
 use super::reasons::{self, Explanation};
@@ -25,6 +26,7 @@ use crate::link::Link;
 use challenges::texts::{CARDS, Card, task};
 use maud::{Markup, html};
 use serde_json::{Value, json};
+use session::page_names::TEACHERS;
 
 const NOT_COVERED: &str = include_str!("texts/not_covered.txt");
 const SYNONYMS: &str = include_str!("texts/synonyms.txt");
@@ -101,6 +103,7 @@ fn all(catalog: &Catalog) -> Vec<Entry> {
     }
     all.extend(CARDS.iter().map(challenge));
     all.extend(Page::all().into_iter().map(page));
+    all.push(for_teachers());
     all.extend(reasons::problems().iter().map(problem));
     for line in sections(SYNONYMS).into_iter().flat_map(|section| section.items) {
         for entry in all.iter_mut().filter(|it| it.is_about(line.part(1), line.part(2))) {
@@ -152,6 +155,11 @@ fn problem(problem: &Explanation) -> Entry {
 fn page(page: Page) -> Entry {
     let passages = vec![strip_citations(page.description())];
     Entry { passages, ..Entry::new("guide", page.title(), page.name()) }
+}
+
+fn for_teachers() -> Entry {
+    let text = "Present a story in a lecture, build a worksheet for your class, and mark hand-ins.";
+    Entry { passages: vec![text.to_string()], ..Entry::new("guide", FOR_TEACHERS, TEACHERS) }
 }
 
 /// Returns a challenge's entry. Its hints are left out, because they give the solution away.
@@ -264,7 +272,8 @@ mod tests {
         }
         for Entry { link, passages, .. } in ALL.iter() {
             let name = Link::parse(link).pattern;
-            assert!(catalog.get(&name).is_some() || Page::named(&name).is_some(), "{link}");
+            let is_page = Page::named(&name).is_some() || name == TEACHERS;
+            assert!(catalog.get(&name).is_some() || is_page, "{link}");
             assert!(!passages.concat().is_empty() && !passages.concat().contains("[["), "{link}");
         }
     }

@@ -1,16 +1,19 @@
-//! Renders the links at the bottom of the home page. "Which pattern when?", "Interview",
-//! "Exercises" and "For teachers" have an icon and a description. The guide's other pages follow as
-//! plain links.
+//! Renders the links at the bottom of the home page: the main pages of the guide, the comparisons,
+//! and the section "For teachers".
 
+use super::entries;
 use crate::exercise::declared;
+use crate::guide::header::FOR_TEACHERS;
 use crate::guide::read::sections;
 use crate::guide::{CLOSINGS, Page, WHICH, designs};
 use crate::lesson::Catalog;
+use crate::link::Link;
 use maud::{Markup, html};
+use session::page_names::{COMPARISON_IDS, TEACHERS};
 
-/// A featured page of the guide, with an icon and a description.
+/// A link with an icon and a description.
 struct Feature {
-    page: Page,
+    link: Link,
     title: &'static str,
     text: String,
     /// SVG path data, centered on the origin.
@@ -18,7 +21,7 @@ struct Feature {
     test_id: &'static str,
 }
 
-fn features(catalog: &Catalog) -> [Feature; 3] {
+fn features(catalog: &Catalog) -> [Feature; 4] {
     let problems: usize = sections(WHICH).iter().map(|section| section.items.len()).sum();
     let closings = CLOSINGS.iter().flat_map(|(_, text)| sections(text));
     let questions = closings.filter(|section| section.kind == "ask").count();
@@ -27,66 +30,94 @@ fn features(catalog: &Catalog) -> [Feature; 3] {
     let exercises: usize = patterns.map(|it| declared(it.about.name, it.exercises).len()).sum();
     [
         Feature {
-            page: Page::Which,
+            link: Link::of(Page::Which.name()),
             title: Page::Which.title(),
             text: format!("Start from one of {problems} common problems and find its pattern."),
             icon: "M0-9v18M0-7h6l3 2.5-3 2.5H0M0 0h-6l-3 2.5 3 2.5H0",
             test_id: "which",
         },
         Feature {
-            page: Page::Interview,
+            link: Link::of(Page::Interview.name()),
             title: "Interview",
             text: format!("Answer {questions} questions aloud, then watch each answer run."),
             icon: "M-9-7H9V4H0l-5 4V4h-4zM-5-3H5M-5 0H1",
             test_id: "interview",
         },
         Feature {
-            page: Page::Exercises,
+            link: Link::of(Page::Exercises.name()),
             title: Page::Exercises.title(),
             text: format!("Break a system or keep it whole, in {exercises} checked exercises."),
             icon: "M-6 9V-8H8L4-3.5 8 1H-6",
             test_id: "all-exercises",
         },
+        Feature {
+            link: Link::of(Page::Glossary.name()),
+            title: Page::Glossary.title(),
+            text: "Look up a term, and open a run that shows what it means.".to_string(),
+            icon: "M0-5V8M0-5q-4-3-9-2V6q5-1 9 2 4-3 9-2V-7q-5-1-9 2",
+            test_id: "glossary",
+        },
     ]
 }
 
-/// Renders the links to all pages of the guide: first the featured pages, then the rest.
+fn teachers_features() -> [Feature; 4] {
+    [
+        Feature {
+            link: entries()[0].start(),
+            title: "Present a story",
+            text: "Open a story, choose Present, and go on with a clicker.".to_string(),
+            icon: "M-9-8H9V4H-9zM-4 9l4-5 4 5M-5 0l3-4 3 3 4-4",
+            test_id: "to-present",
+        },
+        Feature {
+            link: Link::of(Page::WORKSHEET.name()),
+            title: Page::WORKSHEET.title(),
+            text: "Put chapters, exercises and your own questions into one link.".to_string(),
+            icon: "M-7-9H7V9H-7zM-3-4H3M-3 0H3M-3 4H1",
+            test_id: "to-worksheet",
+        },
+        Feature {
+            link: Link::of(Page::Mark.name()),
+            title: Page::Mark.title(),
+            text: "Paste your students’ links, and get one graded row for each.".to_string(),
+            icon: "M-9-4l2 2 4-5M-9 5l2 2 4-5M1-4H9M1 5H9",
+            test_id: "to-marking",
+        },
+        Feature {
+            link: Link::of(Page::Log.name()),
+            title: Page::Log.title(),
+            text: "See a log of a real system in the same diagram as the lessons.".to_string(),
+            icon: "M-9-6H9M-9 6H9M-6-6l5 12M2 6L7-6",
+            test_id: "own-log",
+        },
+    ]
+}
+
+/// Renders the links to all pages of the guide but the challenges, which have a card.
 pub(super) fn links(catalog: &Catalog) -> Markup {
-    let features = features(catalog);
-    let is_featured = |page: &Page| {
-        matches!(*page, Page::WORKSHEET | Page::Mark | Page::CHALLENGES)
-            || features.iter().any(|it| it.page == *page)
-    };
-    let others = Page::all().into_iter().filter(|page| !is_featured(page));
     html! {
-        nav.ways aria-label="More to do" {
-            @for feature in &features {
-                a href={ "#/" (feature.page.name()) } data-test=(feature.test_id) {
-                    svg viewBox="-20 -20 40 40" aria-hidden="true" { path d=(feature.icon) {} }
-                    strong { (feature.title) }
-                    span { (feature.text) }
-                }
-            }
-            (for_teachers())
+        nav.ways aria-label="More to do" { @for it in features(catalog) { (it.markup()) } }
+        nav.more-pages aria-label="Comparisons" {
+            @for id in COMPARISON_IDS { a href={ "#/" (id) } { (Page::Comparison(id).title()) } }
         }
-        nav.more-pages aria-label="More to read" {
-            @for page in others { a href={ "#/" (page.name()) } { (page.title()) } }
+        section.teachers id=(TEACHERS) data-test="for-teachers" {
+            h2 { (FOR_TEACHERS) }
+            p {
+                "In any lesson, Share adds your own notes or an exercise to the run, embeds it in \
+                 your page, or saves it for your slides."
+            }
+            div.ways { @for it in teachers_features() { (it.markup()) } }
         }
     }
 }
 
-/// Renders the feature for teachers, which leads to two pages.
-fn for_teachers() -> Markup {
-    html! {
-        div data-test="for-teachers" {
-            svg viewBox="-20 -20 40 40" aria-hidden="true" {
-                path d="M-9-8H9V4H-9zM-4 9l4-5 4 5M-5 0l3-4 3 3 4-4" {}
-            }
-            strong { "For teachers" }
-            span {
-                a href={ "#/" (Page::WORKSHEET.name()) } { (Page::WORKSHEET.title()) }
-                " for your class, then "
-                a href={ "#/" (Page::Mark.name()) } { "mark the hand-ins" } "."
+impl Feature {
+    fn markup(&self) -> Markup {
+        html! {
+            a href={ "#" (self.link.to_string()) } data-test=(self.test_id) {
+                svg viewBox="-20 -20 40 40" aria-hidden="true" { path d=(self.icon) {} }
+                strong { (self.title) }
+                span { (self.text) }
             }
         }
     }

@@ -7,11 +7,13 @@ use crate::guide::closing::{
 };
 use crate::guide::home::entries;
 use crate::guide::urls::{LAB, UrlContext};
-use crate::guide::{self, Page, recap, search};
+use crate::guide::{self, Page, header, recap, search};
 use crate::lesson::{About, Catalog};
+use crate::view::icons::icon;
 use maud::{DOCTYPE, Markup, html};
 
-/// The Content Security Policy of the static pages. Their only script is the search.
+/// The Content Security Policy of the static pages. Their only scripts are the search and the
+/// choice of colors.
 const POLICY: &str = "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; \
     style-src-attr 'unsafe-inline'; img-src 'self' data:; frame-src 'self'; base-uri 'none'; \
     form-action 'none'";
@@ -81,6 +83,24 @@ fn pattern(catalog: &Catalog, about: &About) -> Markup {
     }
 }
 
+fn top_bar() -> Markup {
+    html! {
+        header.top {
+            a.brand href=(LAB) { "patternscope" }
+            span.space {}
+            nav.modes aria-label="To read" {
+                @for (href, text) in header::links(UrlContext::Document) { a href=(href) { (text) } }
+            }
+            (search::button("Search"))
+            button.button.square.bare.theme aria-label="Colors" data-test="theme" {
+                @for (class, path) in ["system", "sun", "moon"].map(icon) {
+                    svg class=(class) viewBox="0 0 16 16" aria-hidden="true" { path d=(path) {} }
+                }
+            }
+        }
+    }
+}
+
 pub(super) fn render(document: &Document, styles: &[&str], site: Option<&SiteUrl>) -> String {
     let Document { file, title, description, preview, body } = document;
     let page = html! {
@@ -96,14 +116,11 @@ pub(super) fn render(document: &Document, styles: &[&str], site: Option<&SiteUrl
                 (open_graph(site, file, title, description, preview))
                 link rel="icon" type="image/svg+xml" href="./icon.svg";
                 @for style in styles { link rel="stylesheet" href={ "./" (style) }; }
+                script src="./theme.js" {}
                 script src="./search-button.js" defer {}
             }
             body.document {
-                header.top {
-                    a.brand href=(LAB) { "patternscope" }
-                    span.space {}
-                    (search::button("Search"))
-                }
+                (top_bar())
                 main { (body) }
             }
         }

@@ -3,7 +3,8 @@
 use super::metadata::PREVIEW;
 use super::*;
 use crate::guide::home::entries;
-use crate::guide::{self, Page};
+use crate::guide::urls::UrlContext;
+use crate::guide::{self, Page, header};
 use std::path::PathBuf;
 
 const INDEX: &str = "<head><meta name=\"description\" content=\"Run &amp; learn\">\
@@ -91,6 +92,20 @@ fn every_document_can_load_the_search_and_its_index() {
         assert!(page.contains("script-src 'self'; connect-src 'self';"), "{file}");
         assert!(page.contains("<script src=\"./search-button.js\" defer>"), "{file}");
         assert!(page.contains("button search-button"), "{file}");
+    }
+}
+
+#[test]
+fn every_page_has_the_same_links_in_its_header() {
+    let index = include_str!("../../../index.html");
+    let nav = index.split_once("<nav").and_then(|(_, rest)| rest.split_once("</nav>"));
+    let written: Vec<&str> = nav.expect("a list of links").0.trim().lines().skip(1).collect();
+    let anchor = |(href, text)| format!("<a href=\"{href}\">{text}</a>");
+    let written: Vec<&str> = written.into_iter().map(str::trim).collect();
+    assert_eq!(written, header::links(UrlContext::Lab).map(anchor));
+    let links = header::links(UrlContext::Document).map(anchor).concat();
+    for document in documents(&catalog()) {
+        assert!(render(&document, &[], None).contains(&links), "{}", document.file);
     }
 }
 

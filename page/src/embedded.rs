@@ -21,8 +21,7 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
     if session.showing().is_some() {
         return html! { <div class="show-alone">{ trade_off(Part::ShowMe, &panel) }</div> };
     }
-    let scenic = session.storyboard().map(|_| "has-scene");
-    let class = classes!("embedded", format!("part-{}", part.word()), scenic);
+    let class = classes!("embedded", format!("part-{}", part.word()));
     let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
     let is_assigned = is_assignment(id) || student_of(id).is_some();
     // Show the exercise's task above the stage. This is not needed with `Embed::Story`, which shows
@@ -54,7 +53,13 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
                         </>
                     },
                     Embed::Story => html! {
-                        <div class="column">{ story::current_part(&panel, &session.page()) }</div>
+                        <div class="column">
+                            if session.starts_over() {
+                                <p class="part-count" data-test="new-run">
+                                    { "A new run starts here" }</p>
+                            }
+                            { story::current_part(&panel, &session.page()) }
+                        </div>
                     },
                     Embed::Code => html! { <Listing panel={panel.clone()} shown={true} /> },
                 } }

@@ -1,11 +1,6 @@
-//! Presentation mode, for a projector, with its buttons. Its keys are in `presenter.rs`. The
-//! scene's text has a minimum size, and the story's text shrinks to fit. The layout is in
-//! `static/scene.css`. Small windows and patterns without a scene use `static/style.css`.
-//!
-//! The title is at the top, the scene takes the full width, and the story's text is below it.
-//!
-//! A pattern without a scene has a different layout. The picture of the nodes and the diagram are
-//! on the left, and the text is on the right.
+//! Presentation mode, for a projector: the title and the buttons, the main settings, the scene at
+//! full width, and the story's text. The scene's text has a minimum size, and the story's text
+//! shrinks to fit. The keys are in `presenter.rs`, and the layout is in `static/present.css`.
 
 use super::diagram::Diagram;
 use super::presenter::{Clicker, Presenter};
@@ -17,7 +12,7 @@ use super::widgets::size::use_size;
 use crate::break_it::change_card;
 use crate::lazy::{LazyView, lazy, trade_off};
 use crate::measure::place::values_cover;
-use crate::stage::{lanes_style, mechanism_class};
+use crate::stage::mechanism_class;
 use crate::trade_offs::Part;
 use web_sys::Element;
 use yew::prelude::*;
@@ -79,10 +74,8 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
             scroll_into_view(".speech .verdict", (0.0, 12.0));
         }
     });
-    let hint = |key: &'static str, text: &'static str| {
-        html! { <span><kbd>{ key }</kbd>{ text }</span> }
-    };
     let leave_button = leave_button(&presenter.leave);
+    let shows_diagram = *presenter.shows_diagram;
     let ((view, switch_label), presenter) = (presenter.view(), presenter.clone());
     if session.is_closed() {
         return html! {
@@ -93,24 +86,22 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
             </div>
         };
     }
-    let crowded = session.trace.cast.len() > 7 || !session.trace.charts.is_empty();
-    let has_scene = session.storyboard().is_some();
-    let class = if has_scene { Some("wide") } else { crowded.then_some("crowded") };
-    let text_px = if has_scene { SCENE_TEXT_PX } else { run.text_px };
     let title = session.experiment().filter(|_| !session.hides_story()).map(|it| it.title);
     html! {
-        <div class={classes!("lecture", class, mechanism_class(session))}
-            data-test="lecture" data-view={view}
-            style={lanes_style(session)}>
+        <div class={classes!("lecture", mechanism_class(session))}
+            data-test="lecture" data-view={view}>
             <main class="run">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
-                <Stage {text_px} ..run.clone() />
+                <Stage text_px={SCENE_TEXT_PX} ..run.clone() />
                 { caption(&panel) }
-                <Diagram ..run.clone() />
+                if shows_diagram {
+                    <Diagram ..run.clone() />
+                }
                 { values_cover(&panel) }
             </main>
             { change_card(&panel) }
-            <aside ref={story_area} class="speech" aria-label="Story">
+            <aside ref={story_area} class={classes!("speech", title.is_none().then_some("untitled"))}
+                aria-label="Story">
                 if let Some(title) = title {
                     <h2 class="talk-title" data-test="talk-title">{ title }</h2>
                 } else if !session.hides_story() {
@@ -121,16 +112,10 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
                     if has_next {
                         { next_button(&panel, "next-stop") }
                     }
-                    if has_scene {
-                        <button class="button" data-test="lecture-view" aria-keyshortcuts="D"
-                            onclick={move |_: MouseEvent| presenter.switch_view()}>
-                            { switch_label }</button>
-                    }
+                    <button class="button" data-test="lecture-view" aria-keyshortcuts="D"
+                        onclick={move |_: MouseEvent| presenter.switch_view()}>
+                        { switch_label }</button>
                     { leave_button }
-                    <p class="keys" aria-hidden="true">
-                        { hint("1–3", " answer") }{ hint("space", " next") }
-                        { hint("esc", " leave") }
-                    </p>
                 </div>
             </aside>
         </div>

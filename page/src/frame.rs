@@ -45,7 +45,8 @@ pub fn frame(run: &Run, drawer: &Drawer, regions: Regions) -> Html {
     class.push(is_showing.then_some("showing"));
     class.push(place.map(|_| if drawer.is_enlarged() { "enlarged" } else { "divided" }));
     html! {
-        <div {class} data-drawer={place.map(|place| place.tab.id())} style={lanes_style(session)}>
+        <div {class} data-drawer={place.map(|place| place.tab.id())} style={lanes_style(session)}
+            data-test={session.live.map(|_| "free")}>
             { top }
             <aside class="left" aria-label={label}>{ left }</aside>
             if is_showing {

@@ -121,7 +121,7 @@ pub fn RunColumn(Props { view, run, clock }: &Props) -> Html {
             { draw(&Part::ActionBar(&view.panel)) }
             if is_shown { <Diagram fitted={view.end} ..run /> }
             { strip(view) }
-            { draw(&Part::Timeline(&view.panel, state, diagram_button(&shows_diagram))) }
+            { draw(&Part::Timeline(&view.panel, state)) }
         </section>
     }
 }
@@ -219,14 +219,5 @@ fn describe(view: &View, call: &HandlerStep) -> Html {
                 _ => html! {},
             } }</p>
         </>
-    }
-}
-
-fn diagram_button(is_shown: &UseStateHandle<bool>) -> Html {
-    let (toggle, is_shown) = (is_shown.setter(), **is_shown);
-    html! {
-        <button class="button small live-diagram" data-test="diagram-shown"
-            onclick={move |_: MouseEvent| toggle.set(!is_shown)}>
-            { if is_shown { "Hide diagram" } else { "Show diagram" } }</button>
     }
 }

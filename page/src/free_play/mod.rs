@@ -57,8 +57,8 @@ pub enum Part<'p> {
     ActionBar(&'p Panel),
     /// The action bar of an exercise.
     ExerciseBar(&'p Panel),
-    /// The timeline, with the clock's state if it is not the usual one, and its last button.
-    Timeline(&'p Panel, Option<State>, Html),
+    /// The timeline, with the clock's state if it is not the usual one.
+    Timeline(&'p Panel, Option<State>),
     /// The list of speeds, for the drawer's Settings.
     Speed(&'p Panel),
     /// The scores that are not below the scene, for the drawer's State.
@@ -78,7 +78,7 @@ fn render(part: &Part<'_>) -> Html {
         Part::Stage(props) => html! { <LiveStage ..props.clone() /> },
         Part::ActionBar(panel) => action_bar::action_bar(panel),
         Part::ExerciseBar(panel) => html! { <exercise_bar::ExerciseBar ..(*panel).clone() /> },
-        Part::Timeline(panel, state, last) => timeline::compact(panel, *state, last.clone()),
+        Part::Timeline(panel, state) => timeline::compact(panel, *state, Html::default()),
         Part::Speed(panel) => timeline::speed(panel, "settings-speed"),
         Part::MoreScores(panel) => scoreboard::more_scores(&panel.session),
     }

@@ -389,6 +389,19 @@ fn the_task_and_the_next_button_are_in_view_at_every_size() {
 }
 
 #[test]
+fn the_bars_fold_when_a_keyboard_shrinks_the_window() {
+    let page = open(OPEN);
+    page.set_viewport(844, 390);
+    page.click("[data-test=write-tabs-code]");
+    focus_editor(&page);
+    page.set_viewport(844, 190);
+    page.wait_for("[data-keyboard]");
+    assert!(page.rect("[data-test=editor]").3 > 180.0);
+    page.set_viewport(844, 390);
+    page.wait_gone("[data-keyboard]");
+}
+
+#[test]
 fn a_challenge_passes_axe_in_both_themes() {
     let page = open(OPEN);
     assert_eq!(page.axe(), [""; 0]);

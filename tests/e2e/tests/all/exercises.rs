@@ -4,7 +4,9 @@
 use std::env;
 use std::process::{Command, Stdio};
 
-use e2e::Page;
+use e2e::{Key, Page};
+
+use crate::panels;
 
 const SOLUTION: &str = "#/quorum?exercise=stale-read&do=40ms.read.B";
 
@@ -197,7 +199,7 @@ fn a_solved_custom_exercise_can_be_proved_to_need_that_many_interventions() {
 fn a_change_to_a_locked_setting_is_rejected() {
     let page = open("#/quorum?exercise=stale-read");
     page.wait_for("[data-test=task]");
-    page.click("[data-test=panel-settings]");
+    panels::open(&page, "settings");
     page.exec(
         "const field = document.querySelector('#param-r'); field.value = 3; \
          field.dispatchEvent(new Event('input', { bubbles: true })); \
@@ -312,8 +314,24 @@ fn an_intervention_without_a_limit_turns_the_link_into_a_hand_in() {
 fn a_message_that_is_about_to_arrive_can_be_dropped() {
     let page = open("#/sharding?exercise=lost-item&at=11&select=D-C.1");
     page.click("[data-test=letter-drop]");
-    page.click("[data-test=last]");
+    page.wait_until("the new address", "location.hash.includes('drop')");
+    page.press(Key::End);
     page.wait_text("[data-test=unsolved]", "Not finished");
-    let after = page.text("[data-test=position]");
-    assert!(!after.contains("/ 17"), "the handoff is not repeated: {after}");
+    let last = page.attr("[data-test=scrub]", "max");
+    assert_ne!(last.as_deref(), Some("17"), "the handoff is not repeated");
+}
+
+#[test]
+fn a_sideways_phone_shows_the_budget_and_legible_labels() {
+    // A worksheet's bar takes 36 of the 390 pixels.
+    let page = Page::open_sized("#/quorum?exercise=stale-read.id.s1001", 844, 354);
+    page.wait_for("[data-test=press-read]");
+    page.wait_until(
+        "labels of 12 px",
+        "[...document.querySelectorAll('.scene text')].every(it => 11.95 <=
+           parseFloat(getComputedStyle(it).fontSize) * it.ownerSVGElement.getScreenCTM().a)",
+    );
+    let (_, top, _, height) = page.rect("[data-test=budget]");
+    let (_, column_top, _, column_height) = page.rect("[data-test=story]");
+    assert!(column_top <= top && top + height <= column_top + column_height);
 }

@@ -69,13 +69,11 @@ fn every_pattern_completes_its_tasks_and_reopens_its_link() {
         enter(&page);
         let steps = script.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
         steps.for_each(|line| play(&page, line));
-        page.wait_text("[data-test=tasks]", "3 of 3");
-        // A link does not hold the comparison with an earlier setting.
-        if page.count("[data-test=undo-change]") > 0 {
-            page.click("[data-test=change] [aria-label=Dismiss]");
-            page.wait_gone("[data-test=undo-change]");
-        }
-        let state = || [FEED, TIME, "[data-test=scoreboard]"].map(|css| page.text(css));
+        page.wait_text("[data-test=tasks]", "3/3");
+        // A link does not hold the comparison with an earlier setting, which is in the remarks.
+        let scores = "return [...document.querySelectorAll('[data-test=scoreboard] b')]
+            .map((one) => one.textContent)";
+        let state = || (page.text(FEED), page.text(TIME), page.exec(scores));
         let before = state();
         page.reload();
         page.wait_for(FEED);
@@ -97,7 +95,7 @@ fn three_clicks_from_the_home_page_crash_the_leader_and_a_new_one_appears() {
          speed.value = 800;
          speed.dispatchEvent(new Event('change', { bubbles: true }));",
     );
-    page.wait_text("[data-test=tasks]", "1 of 3");
+    page.wait_text("[data-test=tasks]", "1/3");
     page.assert_no_console_errors();
 }
 
@@ -159,13 +157,72 @@ fn with_reduced_motion_the_clock_waits_for_play() {
 }
 
 #[test]
-fn panels_open_beside_the_scene() {
+fn the_drawer_opens_below_the_scores_and_its_state_has_the_others() {
     let page = open("quorum");
-    for panel in ["settings", "guarantees", "inspect"] {
-        panels::open(&page, panel);
-        let (left, _, width, _) = page.rect("[data-test=stage] .scene");
-        assert!(width > 400.0 && left + width <= page.rect(".opened").0 + 0.5, "{panel}");
+    for tab in ["settings", "guarantees", "state"] {
+        panels::open(&page, tab);
+        let (_, top, _, height) = page.rect("[data-test=scoreboard]");
+        assert!(top + height <= page.rect(".drawer").1 + 0.5, "{tab}");
     }
+    assert_eq!(page.count("[data-test=scoreboard] .live-figure"), 4);
+    page.wait_count("[data-test=more-scores] .live-figure", 2);
+    page.wait_for("[data-test=more-scores] .live-recent");
+}
+
+#[test]
+fn a_phone_lists_the_latest_result_first_and_keeps_it_beside_the_drawer() {
+    let link = "#/quorum?live=on&skip=all&do=2ms.write.A.latex~90ms.read.D&at=200ms";
+    let page = Page::open_sized(link, 390, 750);
+    page.wait_for(FEED);
+    let order = [
+        "[data-test=feed] li:first-child",
+        "[data-test=tasks]",
+        "[data-test=experiments]",
+        "[data-test=column-scores]",
+        "[data-test=feed] li:nth-child(2)",
+    ];
+    let tops = order.map(|css| page.rect(css).1);
+    assert!(tops.is_sorted(), "{tops:?}");
+    panels::open(&page, "settings");
+    page.wait_text("[data-test=latest]", "You read the chart");
+    page.wait_text("[data-test=settings-speed]", "slower");
+}
+
+#[test]
+fn the_card_leaves_the_latest_result_in_view() {
+    let link = "#/quorum?live=on&skip=all&do=2ms.write.A.latex~90ms.read.D&at=200ms";
+    let page = Page::open_sized(link, 1366, 650);
+    page.click("[data-test=key-r-1]");
+    page.wait_for("[data-test=change]");
+    let (_, top, _, height) = page.rect("[data-test=feed] li");
+    let (_, card_top, _, card_height) = page.rect("[data-test=change]");
+    assert!(top + height <= card_top);
+    assert!(card_top + card_height <= page.rect("[data-test=start-over]").1);
+}
+
+#[test]
+fn an_experiment_is_picked_from_free_play_and_leads_back_to_it() {
+    const FOLD: &str = "[data-test=experiments]";
+    let has_focus = format!("document.activeElement.matches('{FOLD}')");
+    let page = open("quorum");
+    page.click(FOLD);
+    page.wait_for("[data-test=presets]");
+    assert_eq!(page.count(FEED), 0);
+    assert_eq!(page.axe(), [""; 0]);
+    page.wait_until("the focus on the open fold", &has_focus);
+    page.press(Key::Enter);
+    page.wait_for(FEED);
+    page.wait_until("the focus on the closed fold", &has_focus);
+
+    page.click(FOLD);
+    page.click("[data-test=preset]");
+    page.wait_for("[data-test=what-if]");
+    page.wait_for("[data-test=free-play][aria-current]");
+    page.click(FOLD);
+    page.click("[data-test=preset][aria-current]");
+    page.wait_for("[data-test=what-if]");
+    enter(&page);
+    page.assert_no_console_errors();
 }
 
 /// A script that lists the controls that are covered or cut off, and the labels under 12 px.
@@ -176,8 +233,8 @@ const OUT_OF_SIGHT: &str = "
         return [left + 4, right - 4].every((x) =>
             one.contains(document.elementFromPoint(x, (top + bottom) / 2)));
     };
-    const controls = all(`.live-action, .live-switches input, [data-test=play], .live-tabs button,
-        .top .button:not(.skip), .modes button, .menu button, [data-test=live-verdict]`);
+    const controls = all(`.live-action, .live-switches input, [data-test=play], .steps .button,
+        .top .button:not(.skip), .modes button, [data-test=drawer], [data-test=live-verdict]`);
     const isSmall = (text) =>
         parseFloat(getComputedStyle(text).fontSize) * text.ownerSVGElement.getScreenCTM().a < 11.95;
     return [...controls.filter((one) => !isInView(one)), ...all('.scene text').filter(isSmall)]
@@ -193,9 +250,7 @@ fn every_action_is_in_view_and_every_label_is_legible_in_every_window() {
         page.set_viewport(width, height);
         page.wait_still("[data-test=stage] .scene");
         assert_eq!(page.exec(OUT_OF_SIGHT), json!([]), "{width} × {height}");
-        if !others.contains(&(width, height)) {
-            assert!(page.rect("[data-test=live-verdict]").3 > 0.0, "{width} × {height}");
-        }
+        assert!(page.rect("[data-test=live-verdict]").3 > 0.0, "{width} × {height}");
     }
 }
 
@@ -209,7 +264,7 @@ fn acting_on_a_story_leads_to_free_play_and_back_to_the_same_part() {
     page.wait_text(FEED, "You crashed Clinic");
     wait(&page, 0.5);
     let time = page.text(TIME);
-    page.click("[data-test=way-back]");
+    page.click("[data-test=mode-story]");
     page.wait_text("[data-test=beat-text]", &part);
     assert_eq!(page.count("[data-test=selected]"), 0);
     enter(&page);

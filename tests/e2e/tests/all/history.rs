@@ -82,29 +82,30 @@ fn back_leaves_free_play_in_one_press_and_undo_keeps_its_steps() {
 fn a_link_to_a_moment_opens_paused_and_its_ticks_are_not_saved() {
     let page = Page::open_animated(ELECTED);
     page.wait_text("[data-test=state]", "Paused");
-    page.wait_text(TASKS, "1 of");
-    page.click("[data-test=go-on]");
+    page.wait_text(TASKS, "1/");
+    page.click("[data-test=play]");
     page.wait_until("the clock running", PLAYING);
     page.click("[data-test=start-over]");
-    page.wait_text(TASKS, "0 of");
+    page.wait_text(TASKS, "0/");
 }
 
 #[test]
 fn a_task_has_a_hint_and_stays_completed() {
     let page = Page::open("#/raft");
     enter(&page);
+    page.click("[data-test=next-task]");
     page.click("[data-test=task-title]");
     assert_ne!(page.text("[data-test=task-hint]"), "");
     page.click("[data-test=press-crash]");
     page.wait_until("the address", "location.hash.includes('crash')");
     page.exec("location.hash = location.hash.replace(/&at=[^&]*/, '') + '&at=3s'");
-    page.wait_text(TASKS, "1 of");
+    page.wait_text(TASKS, "1/");
     page.click("[data-test=start-over]");
     page.wait_count("[data-test=feed] li", 1);
-    page.wait_text(TASKS, "1 of");
+    page.wait_text(TASKS, "1/");
     page.visit("#/raft");
     enter(&page);
-    page.wait_text(TASKS, "1 of");
+    page.wait_text(TASKS, "1/");
     page.click("[data-test=chaos]");
     page.wait_text("[data-test=tasks-note]", "Chaos");
 }
@@ -115,7 +116,7 @@ const CONTROLS: [&str; 6] = [
     ".live-action[aria-disabled=false], .live-switches input",
     ".key-settings button:enabled",
     "[data-test=mode-story], [data-test=free-play]:not([aria-current])",
-    "[data-test=undo]:enabled, [data-test=redo]:enabled",
+    "[data-test=undo]",
     ".key-settings button:enabled, [data-test=start-over]",
 ];
 

@@ -132,6 +132,7 @@ fn a_message_in_flight_can_be_dropped() {
 #[test]
 fn acting_after_a_rewind_discards_later_actions_and_undo_restores_them() {
     let page = open("quorum");
+    assert_eq!(page.count("[data-test=undo]"), 0);
     for step in ["press write", "wait 5", "press split", "wait 5"] {
         play(&page, step);
     }

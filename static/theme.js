@@ -30,7 +30,7 @@
     const now = THEMES.indexOf(root.dataset.theme ?? 'system');
     const theme = THEMES[(now + 1) % THEMES.length];
     paint(theme);
-    label(button);
+    document.querySelectorAll('.theme').forEach(label);
     try {
       localStorage.setItem('patternscope-theme', theme);
     } catch {

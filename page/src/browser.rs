@@ -133,3 +133,9 @@ pub fn is_phone() -> bool {
 pub fn is_narrow() -> bool {
     matches_media("(max-width: 959px)")
 }
+
+/// Whether any element matches the selector.
+pub fn is_present(css: &str) -> bool {
+    let document = window().document();
+    document.is_some_and(|it| it.query_selector(css).is_ok_and(|found| found.is_some()))
+}

@@ -3,9 +3,7 @@
 //! `embed=` parameter are in `crates/session/src/embed.rs`. `share/embed.rs` writes the iframe
 //! code.
 
-use crate::algorithm::Listing;
-use crate::diagram::Diagram;
-use crate::lazy::{LazyView, lazy, trade_off};
+use crate::lazy::{Lazy, LazyView, lazy, trade_off};
 use crate::playback_controls::embedded_bar;
 use crate::stage::caption::caption;
 use crate::stage::{Props, Stage, lanes_style};
@@ -49,7 +47,7 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
                     Embed::Run | Embed::Chart => html! {
                         <>
                             { story::announcement(&panel) }{ story::notes(&panel) }
-                            <Diagram ..props.clone() />
+                            <Lazy view={LazyView::Diagram(props.clone())} />
                         </>
                     },
                     Embed::Story => html! {
@@ -61,7 +59,7 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
                             { story::current_part(&panel, &session.page()) }
                         </div>
                     },
-                    Embed::Code => html! { <Listing panel={panel.clone()} shown={true} /> },
+                    Embed::Code => lazy(LazyView::Listing, &panel),
                 } }
             </main>
             { embedded_bar(&panel) }

@@ -63,15 +63,14 @@ pub enum LazyView {
     SelectionMenu(selection_menu::Props),
     /// Computes the effects of clicks on a recorded run's scene.
     Twin(effects::Props),
-    /// The analysis of the selected event, or of the cut (a line across the diagram that separates
-    /// past from future).
-    Selection(Panel),
+    /// The space-time diagram.
+    Diagram(stage::Props),
     /// The section below the story at the last event.
     End(Panel),
     /// The list of experiments.
     Experiments(Panel),
-    /// The effect of switched-off rules.
-    RuleOff(Panel),
+    /// The pseudocode.
+    Listing(Panel),
     /// The reason for which the guide opened the run.
     Reason(Panel),
     /// A view of what a setting buys and costs, which is in a separate chunk (page/src/trade_offs).

@@ -15,7 +15,7 @@
 //! - `help.rs`: `?`
 //! - `static/search-button.js`: Ctrl+K
 
-use crate::browser::window;
+use crate::browser::{is_present, window};
 use gloo_timers::callback::Timeout;
 use patternscope::session::{Action, Kind};
 use wasm_bindgen::closure::Closure;
@@ -172,12 +172,6 @@ pub fn intercept(handler: Callback<Action, bool>) -> Listener {
 /// Calls `handler` with each key press, before any element or other listener sees it.
 pub fn capture(handler: impl FnMut(KeyboardEvent) + 'static) -> Listener {
     Listener::in_phase(handler, Phase::Capture)
-}
-
-/// Whether any element matches the selector.
-fn is_present(css: &str) -> bool {
-    let document = window().document();
-    document.is_some_and(|it| it.query_selector(css).is_ok_and(|found| found.is_some()))
 }
 
 fn focus_selected() {

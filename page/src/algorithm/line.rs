@@ -1,21 +1,18 @@
 //! One line of the pseudocode listing, marked as running, already run or switched off. A line can
-//! have a number, a switch that turns it off, and fields that edit a setting inline.
+//! have a number, the values of settings, and a switch that turns it off.
 //!
 //! Each line is its own component, so that stepping to another event redraws only the lines whose
 //! appearance changes.
 
 use super::optional_rules::{is_hidden, is_optional};
 use crate::panel::Panel;
-use crate::widgets::field::Editor;
 use crate::widgets::icon::icon;
-use patternscope::lesson::Kind;
 use patternscope::lesson::algorithm::{Highlights, Line, Row, Token};
 use patternscope::session::{Action, Session};
 use std::rc::Rc;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The current line, the handler in the code box and the lines that have run so far. They are
+/// The current line, the running handler and the lines that have run so far. They are
 /// computed once per render and shared by all lines.
 pub struct Progress<'s> {
     now: Option<&'s Line>,
@@ -74,7 +71,7 @@ impl<'s> Progress<'s> {
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub struct Appearance {
     state: [&'static str; 3],
-    /// Whether the line belongs to the handler in the code box.
+    /// Whether the line belongs to the running handler.
     is_in_handler: bool,
     /// Whether the story's part is about this line, although it is not the current line.
     is_subject: bool,
@@ -163,7 +160,7 @@ fn token(panel: &Panel, token: Token<'_>) -> Html {
         Token::Keyword(word) => html! { <span class="keyword">{ word }</span> },
         Token::Comment(text) => html! { <span class="comment">{ text }</span> },
         Token::Code(text) => html! { text },
-        Token::Param(name) => param_input(panel, name),
+        Token::Param(name) => value(&panel.session, name),
     }
 }
 
@@ -172,27 +169,12 @@ fn toggle(panel: &Panel, line: &'static str, on: bool) -> Callback<Event> {
     Callback::from(move |_| send.emit(Action::Switch(line, on)))
 }
 
-/// An inline editor for a parameter.
-fn param_input(panel: &Panel, name: &str) -> Html {
-    let declared = &panel.session.declared;
+/// The value of a parameter.
+fn value(session: &Session, name: &str) -> Html {
+    let declared = &session.declared;
     let Some(param) = declared.params.get(name) else { return html! {} };
-    let text = param.text(declared.values.get(param.name));
-    let (lowest, highest) = param.range_for(&declared.values);
-    // A number input cannot display "10%" or "off".
-    let is_number = matches!(param.kind, Kind::Number { .. }) && text.parse::<i64>().is_ok();
-    let editor = Editor { panel: panel.clone(), param: param.clone() };
-    let onchange = Callback::from(move |event: Event| {
-        editor.enter(&event.target_unchecked_into());
-    });
-    // Select the value, so that typing replaces it.
-    let onfocus = Callback::from(|event: FocusEvent| {
-        event.target_unchecked_into::<HtmlInputElement>().select();
-    });
-    let kind = if is_number { "number" } else { "text" };
-    let bound = |bound: i64| is_number.then(|| bound.to_string());
     html! {
-        <input type={kind} class="value" data-test={format!("value-{name}")} value={text.clone()}
-            min={bound(lowest)} max={bound(highest)} aria-label={param.label} title={param.about}
-            style={format!("--signs:{}", text.chars().count())} {onchange} {onfocus} />
+        <b data-test={format!("value-{name}")} title={param.label}>
+            { param.text(declared.values.get(param.name)) }</b>
     }
 }

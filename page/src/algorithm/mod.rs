@@ -1,46 +1,38 @@
-//! The pseudocode listing, with the "Whole algorithm" and "Show optional rules" buttons. Its
-//! heading counts the rules that are off.
-//!
-//! A remark below the listing explains what a line is for. While a rule is off, `rule_off.rs`
-//! supplies the remark.
+//! The pseudocode listing, with a switch for each rule. Beside it, a remark explains what a line is
+//! for. While a rule is off, `rule_off.rs` supplies the remark. `tab.rs` arranges the drawer's tab.
 
 mod line;
 pub mod operator_tree;
 pub mod optional_rules;
-pub mod rule_off;
+mod rule_off;
 mod scrolling;
+pub mod tab;
 
+use crate::browser::adopt_styles;
 use crate::deferred_redraw::{Region, use_deferred};
-use crate::lazy::{LazyView as View, lazy};
 use crate::panel::Panel;
 use gloo_timers::callback::Timeout;
 use line::{ListingLine, Progress};
 use optional_rules::is_hidden;
 use patternscope::lesson::algorithm::{Line, Row};
+use rule_off::RuleOff;
 use scrolling::roles;
+use std::sync::Once;
 use yew::prelude::*;
 
 pub use optional_rules::disabled_lines;
 
-#[derive(Properties, Clone, PartialEq)]
-pub struct Props {
-    pub panel: Panel,
-    /// Whether the listing is visible. Never read, but a change triggers a render, so that a
-    /// listing that was hidden can scroll to the running line.
-    pub shown: bool,
-    /// Whether the whole algorithm is shown, or only one handler.
-    #[prop_or(true)]
-    pub is_whole: bool,
-    /// Asks the parent to change `is_whole`. If `None`, the listing has no button for that.
-    #[prop_or_default]
-    pub set_whole: Option<Callback<bool>>,
-}
-
 /// The algorithm listing, which marks the executed lines and the running line.
 #[component]
-pub fn Listing(props: &Props) -> Html {
-    let session = use_deferred(&props.panel.session, Region::Code);
-    html! { <Code panel={Panel { session, ..props.panel.clone() }} ..props.clone() /> }
+pub fn Listing(panel: &Panel) -> Html {
+    add_styles();
+    let session = use_deferred(&panel.session, Region::Code);
+    html! { <Code {session} ..panel.clone() /> }
+}
+
+fn add_styles() {
+    static STYLES: Once = Once::new();
+    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
 }
 
 enum Msg {
@@ -59,6 +51,8 @@ struct Code {
     list: NodeRef,
     /// The displayed number of the line that was last scrolled into view.
     revealed_line: Option<String>,
+    /// Whether the list has been scrolled to its first position.
+    has_opened: bool,
     /// The timer that sends `Msg::Reveal` after layout, while one is pending.
     reveal_timer: Option<Timeout>,
     /// The id of the line whose explanation the user has opened.
@@ -69,7 +63,7 @@ struct Code {
 
 impl Component for Code {
     type Message = Msg;
-    type Properties = Props;
+    type Properties = Panel;
 
     fn create(_: &Context<Self>) -> Code {
         Code::default()
@@ -85,7 +79,7 @@ impl Component for Code {
             }
             Msg::Reveal => {
                 self.reveal_timer = None;
-                self.reveal(main_line(&ctx.props().panel));
+                self.reveal(main_line(ctx.props()));
                 return false;
             }
         }
@@ -93,9 +87,9 @@ impl Component for Code {
     }
 
     /// Scrolls only when the main line changes, so that the user can scroll away in between.
-    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        let now = main_line(&ctx.props().panel).map(|line| &line.number);
-        if now != self.revealed_line.as_ref() && self.reveal_timer.is_none() {
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        let now = main_line(ctx.props()).map(|line| &line.number);
+        if (is_first || now != self.revealed_line.as_ref()) && self.reveal_timer.is_none() {
             // Wait for layout: reading a position now would force a second reflow.
             let notify = ctx.link().callback(|()| Msg::Reveal);
             self.reveal_timer = Some(Timeout::new(0, move || notify.emit(())));
@@ -103,21 +97,9 @@ impl Component for Code {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let panel = &ctx.props().panel;
+        let panel = ctx.props();
         let algorithm = &panel.session.trace.algorithm;
-        let off = disabled_lines(&panel.session);
-        let count = match off.len() {
-            0 if panel.session.exercise.is_some() => {
-                html! { <span class="soft">{ "Locked in exercises" }</span> }
-            }
-            0 => html! { <span class="soft">{ "Switch a rule off" }</span> },
-            1 => html! { <span class="tone-bad">{ "1 rule is off" }</span> },
-            more => html! { <span class="tone-bad">{ format!("{more} rules are off") }</span> },
-        };
         let progress = Progress::of(&panel.session);
-        let heading = panel.session.handler_heading();
-        let is_at_rest = panel.session.shown_line().is_none();
-        let class = classes!("algorithm", is_at_rest.then_some("at-rest"));
         let explain = ctx.link().callback(Msg::Explain);
         let row = |(at, row): (usize, &Row)| match row {
             Row::Role(role, nodes) => html! {
@@ -133,25 +115,8 @@ impl Component for Code {
         };
         let more = algorithm.lines().filter(|line| is_hidden(&panel.session, line)).count();
         let toggle = ctx.link().callback(|_: MouseEvent| Msg::ToggleOptional);
-        // The remark on the running line changes with every event, so it is not announced.
-        let is_announced = self.explained.is_some() || !off.is_empty() && ctx.props().is_whole;
         html! {
-            <section {class} aria-labelledby="algorithm-title" data-test="algorithm">
-                <div class="title">
-                    <h2 id="algorithm-title" tabindex="-1">
-                        if let Some(heading) = heading {
-                            <span class="for-whole">{ "The algorithm" }</span>
-                            <span class="for-handler" data-test="runs-this">{ heading }</span>
-                        } else {
-                            { "The algorithm" }
-                        }
-                    </h2>
-                    { count }
-                    { whole_button(ctx.props()) }
-                </div>
-                if ctx.props().is_whole {
-                    { roles(ctx, &off) }
-                }
+            <section class="algorithm" aria-label="The algorithm" data-test="algorithm">
                 <ol class={classes!("listing", algorithm.is_pseudocode().then_some("pseudocode"))}
                     ref={self.list.clone()}>
                     { for algorithm.rows.iter().enumerate().map(row) }
@@ -162,32 +127,45 @@ impl Component for Code {
                             { format!(" {more} optional rules") }</button></li>
                     }
                 </ol>
-                <div class="remark" role="status" data-test="remark"
-                    aria-live={if is_announced { "polite" } else { "off" }}>
-                    if off.is_empty() {
-                        { remark(panel, self.explained) }
-                    } else if !panel.session.embedded() {
-                        { lazy(View::RuleOff, panel) }
-                    }
-                </div>
+                { self.notes(ctx) }
             </section>
         }
     }
 }
 
-fn whole_button(Props { is_whole, set_whole: choose, .. }: &Props) -> Html {
-    let (Some(choose), is_whole) = (choose, *is_whole) else { return html! {} };
-    html! {
-        <button class="inline whole-algorithm" data-test="whole-algorithm"
-            aria-expanded={is_whole.to_string()}
-            onclick={choose.reform(move |_: MouseEvent| !is_whole)}>
-            if is_whole {
-                { "Running code only" }
-            } else {
-                <span class="when-open">{ "Whole algorithm" }</span>
-                <span class="when-collapsed">{ "Show the algorithm" }</span>
-            }
-        </button>
+impl Code {
+    /// The column beside the listing: a heading, the remark, and the ways to other code.
+    fn notes(&self, ctx: &Context<Self>) -> Html {
+        let (panel, session) = (ctx.props(), &ctx.props().session);
+        let off = disabled_lines(session);
+        // The remark on the running line changes with every event, so it is not announced.
+        let is_running_line = self.explained.is_none() && off.is_empty();
+        let heading = session.handler_heading().filter(|_| is_running_line);
+        let status = match off.len() {
+            0 if session.exercise.is_some() => html! { <span>{ "Locked in exercises" }</span> },
+            0 => html! {},
+            1 => html! { <span class="tone-bad">{ "1 rule is off" }</span> },
+            more => html! { <span class="tone-bad">{ format!("{more} rules are off") }</span> },
+        };
+        html! {
+            <div class="code-notes">
+                <div class="title">
+                    <h2 data-test="runs-this">{ heading.as_deref().unwrap_or("The algorithm") }</h2>
+                    { status }
+                    <tab::PlanButton name={session.trace.tree} />
+                </div>
+                <div class="remark" role="status" data-test="remark"
+                    aria-live={if is_running_line { "off" } else { "polite" }}>
+                    if off.is_empty() || self.explained.is_some() {
+                        { remark(panel, self.explained) }
+                    }
+                    if !off.is_empty() && !session.embedded() {
+                        <RuleOff ..panel.clone() />
+                    }
+                </div>
+                { roles(ctx, &off) }
+            </div>
+        }
     }
 }
 
@@ -206,11 +184,11 @@ fn remark(panel: &Panel, explained: Option<&'static str>) -> Html {
             None => ", or switch a rule off to see what breaks.",
         };
         return html! {
-            <p class="hint">{ "Each line is lit when a node runs it. Click its number to see what \
+            <p class="soft">{ "Each line is lit when a node runs it. Click its number to see what \
                 it is for" }{ ending }</p>
         };
     };
     html! {
-        <p class="hint"><b>{ format!("Line {}. ", line.number) }</b>{ rule.why }</p>
+        <p><b>{ format!("Line {}. ", line.number) }</b>{ rule.why }</p>
     }
 }

@@ -1,4 +1,4 @@
-//! The "Plan" panel, which shows a run's operator tree, such as the plan of a query. Clicking an
+//! The section "Plan", which shows a run's operator tree, such as the plan of a query. Clicking an
 //! operator shows that operator's rows and query. The "Other choices" table compares the estimated
 //! and measured costs of alternative plans.
 //!
@@ -8,7 +8,6 @@ use crate::browser::href;
 use crate::panel::{Highlight, Panel};
 use crate::widgets::cells::tone;
 use crate::widgets::icon::icon;
-use crate::widgets::scroll::scroll_into_view;
 use crate::widgets::svg::picture;
 use crate::workers::{self, Job};
 use patternscope::lesson::SortedMap;
@@ -18,11 +17,15 @@ use patternscope::session::jobs::{Report, Request};
 use patternscope::session::{Action, Session, alternatives};
 use patternscope::view::{Target, tree};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlDialogElement, HtmlElement};
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// Height in pixels of the operator details, which overlay the bottom of the panel.
-const DETAILS_PX: f64 = 170.0;
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub panel: Panel,
+    /// Returns to the listing.
+    pub back: Callback<MouseEvent>,
+}
 
 pub enum Msg {
     /// Toggle the details of the operator at this index.
@@ -31,10 +34,6 @@ pub enum Msg {
     Measure,
     /// An alternative was measured: its parameters in link syntax, and its formatted costs.
     Costs(String, Vec<String>),
-    /// Show the tree in a dialog.
-    Enlarge,
-    /// The dialog was closed.
-    Closed,
 }
 
 /// The tree panel.
@@ -43,48 +42,33 @@ pub struct TreePanel {
     link: Link,
     /// Index of the operator whose details are shown.
     chosen: Option<usize>,
-    /// Whether the chosen operator still has to be scrolled into view.
-    needs_scroll: bool,
     /// Measured costs of the alternatives, keyed by their parameters.
     measured: SortedMap<String, Vec<String>>,
     /// Measurements in progress.
     running: Vec<Job>,
-    is_enlarged: bool,
-    dialog: NodeRef,
 }
 
 impl Component for TreePanel {
     type Message = Msg;
-    type Properties = Panel;
+    type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> TreePanel {
         TreePanel {
-            link: ctx.props().session.link.experiment(),
+            link: ctx.props().panel.session.link.experiment(),
             chosen: None,
-            needs_scroll: false,
             measured: SortedMap::new(),
             running: Vec::new(),
-            is_enlarged: false,
-            dialog: NodeRef::default(),
         }
     }
 
     /// Resets the measurements and the selection when the link describes a different run.
-    fn changed(&mut self, ctx: &Context<Self>, _: &Panel) -> bool {
-        let link = ctx.props().session.link.experiment();
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        let link = ctx.props().panel.session.link.experiment();
         if link != self.link {
             (self.link, self.measured) = (link, SortedMap::new());
             (self.running, self.chosen) = (Vec::new(), None);
         }
         true
-    }
-
-    /// Scrolls a newly chosen operator into view, above the details that overlay the panel's
-    /// bottom.
-    fn rendered(&mut self, _: &Context<Self>, _first: bool) {
-        if std::mem::take(&mut self.needs_scroll) {
-            scroll_into_view(".tree > ul > .operator.chosen", (0.0, DETAILS_PX));
-        }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
@@ -93,53 +77,30 @@ impl Component for TreePanel {
             Msg::Measure => self.measure(ctx),
             Msg::Costs(params, costs) => {
                 self.measured.insert(params, costs);
-                if self.unmeasured(&ctx.props().session).is_empty() {
+                if self.unmeasured(&ctx.props().panel.session).is_empty() {
                     self.running.clear();
                 }
             }
-            Msg::Enlarge => {
-                let dialog = self.dialog.cast::<HtmlDialogElement>();
-                self.is_enlarged = dialog.is_some_and(|dialog| dialog.show_modal().is_ok());
-            }
-            Msg::Closed => self.is_enlarged = false,
         }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let session = &ctx.props().session;
+        let session = &ctx.props().panel.session;
         let Some(name) = session.trace.tree else { return html! {} };
         let tree = session.trace.tree(session.cursor);
-        let (onclick, onclose) = (
-            ctx.link().callback(|_: MouseEvent| Msg::Enlarge),
-            ctx.link().callback(|_: Event| Msg::Closed),
-        );
-        let dialog = self.dialog.clone();
-        let close = Callback::from(move |_: MouseEvent| {
-            if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-                dialog.close();
-            }
-        });
         html! {
             <section class="tree" aria-label={name} data-test="tree">
-                <div class="title">
-                    <h2>{ name }</h2>
-                    if !tree.operators.is_empty() {
-                        <button class="button small" data-test="tree-large" {onclick}>
-                            { "Enlarge" }</button>
-                    }
-                </div>
-                { self.body(ctx, &tree) }
-                <dialog ref={self.dialog.clone()} class="sheet wide" aria-label={name} {onclose}>
+                <div class="operators">
                     <div class="title">
+                        <button class="quiet" data-test="back-to-code" onclick={&ctx.props().back}>
+                            { icon("previous") }{ "Pseudocode" }</button>
                         <h2>{ name }</h2>
-                        <button class="button square small bare" aria-label="Close"
-                            onclick={close}>{ icon("cross") }</button>
+                        <p class="soft">{ &tree.title }</p>
                     </div>
-                    if self.is_enlarged {
-                        { self.body(ctx, &tree) }
-                    }
-                </dialog>
+                    { self.operators(ctx, &tree) }
+                </div>
+                <div class="plan-notes">{ self.notes(ctx, &tree) }</div>
             </section>
         }
     }
@@ -147,14 +108,13 @@ impl Component for TreePanel {
 
 impl TreePanel {
     fn toggle_details(&mut self, ctx: &Context<Self>, at: usize) {
-        let session = &ctx.props().session;
+        let session = &ctx.props().panel.session;
         self.chosen = (self.chosen != Some(at)).then_some(at);
-        self.needs_scroll = self.chosen.is_some();
         let tree = session.trace.tree(session.cursor);
         let node = tree.operators.get(at).and_then(|it| it.node);
         if let Some(node) = node {
             let target = self.chosen.map(|_| Target::Node(node));
-            ctx.props().send.emit(Action::Select(target));
+            ctx.props().panel.send.emit(Action::Select(target));
         }
     }
 
@@ -170,7 +130,7 @@ impl TreePanel {
             };
             workers::start(request, Callback::from(notify))
         };
-        self.running = self.unmeasured(&ctx.props().session).into_iter().map(job).collect();
+        self.running = self.unmeasured(&ctx.props().panel.session).into_iter().map(job).collect();
     }
 
     /// The alternatives that are not measured yet.
@@ -181,22 +141,11 @@ impl TreePanel {
         alternatives.filter(is_unmeasured).collect()
     }
 
-    fn body(&self, ctx: &Context<Self>, it: &Tree) -> Html {
-        let panel = ctx.props();
-        let session = &panel.session;
+    fn operators(&self, ctx: &Context<Self>, it: &Tree) -> Html {
         let rows = tree::rows(it);
         let head = it.columns.iter().map(|name| html! { <span class="reading">{ name }</span> });
-        let chosen = self.chosen.filter(|at| *at < it.operators.len());
-        let detail = chosen.map(|at| session.trace.operator(session.cursor, at));
         let rows = it.operators.iter().zip(&rows).enumerate();
         html! {
-            <>
-            if !it.title.is_empty() {
-                <p class="asks-for">{ &it.title }</p>
-            }
-            if let Some(result) = &it.result {
-                { self.result(ctx, result) }
-            }
             if !it.operators.is_empty() {
                 <div class="operator head" aria-hidden="true">
                     <span class="what" />{ for head }</div>
@@ -205,8 +154,20 @@ impl TreePanel {
                     { for rows.map(|(at, (operator, row))| self.row(ctx, it, at, operator, row)) }
                 </ul>
             }
-            if let (Some(detail), Some(at)) = (detail, chosen) {
-                { operator_details(&it.operators[at], &detail) }
+        }
+    }
+
+    /// The result, the chosen operator's details, and the alternatives.
+    fn notes(&self, ctx: &Context<Self>, it: &Tree) -> Html {
+        let session = &ctx.props().panel.session;
+        let chosen = self.chosen.filter(|at| *at < it.operators.len());
+        html! {
+            <>
+            if let Some(result) = &it.result {
+                { self.result(ctx, result) }
+            }
+            if let Some(at) = chosen {
+                { operator_details(&it.operators[at], &session.trace.operator(session.cursor, at)) }
             } else {
                 <ul class="tree-remarks">
                     { for it.remarks.iter().map(|remark| html! { <li>{ remark }</li> }) }
@@ -243,7 +204,8 @@ impl TreePanel {
         it: &Operator,
         row: &tree::Row,
     ) -> Html {
-        let Highlight { enter, leave, class } = ctx.props().highlight(it.node.map(Target::Node));
+        let Highlight { enter, leave, class } =
+            ctx.props().panel.highlight(it.node.map(Target::Node));
         let chosen = self.chosen == Some(at);
         let is_tab_stop =
             chosen || (at == 0 && self.chosen.is_none_or(|at| at >= tree.operators.len()));
@@ -258,6 +220,9 @@ impl TreePanel {
             })
         };
         let class = classes!("operator", class, tone(it.tone), chosen.then_some("chosen"));
+        // An operator without measurements leaves their columns to its label.
+        let is_measured = it.readings.iter().any(|reading| !reading.text.is_empty());
+        let columns = if is_measured { tree.columns.len() } else { 0 };
         let waits = it.progress == patternscope::lesson::Progress::Waiting;
         html! {
             <li role="treeitem" class={classes!(class, waits.then_some("waits"))}
@@ -274,14 +239,14 @@ impl TreePanel {
                         <span class="place">{ &it.place }</span>
                     }
                 </span>
-                { for (0..tree.columns.len()).map(|column| reading(it.readings.get(column))) }
+                { for (0..columns).map(|column| reading(it.readings.get(column))) }
             </li>
         }
     }
 
     /// A table of the estimated and measured costs of the alternative trees.
     fn alternatives(&self, ctx: &Context<Self>, it: &Tree) -> Html {
-        let trace = &ctx.props().session.trace;
+        let trace = &ctx.props().panel.session.trace;
         let names = alternatives::names(trace);
         let own = alternatives::measured(trace);
         let cells = |texts: Option<&Vec<String>>| -> Html {
@@ -313,7 +278,7 @@ impl TreePanel {
         };
         let span = names.len().to_string();
         let all = it.alternatives.iter();
-        let has_unmeasured = !self.unmeasured(&ctx.props().session).is_empty();
+        let has_unmeasured = !self.unmeasured(&ctx.props().panel.session).is_empty();
         let onclick = ctx.link().callback(|_: MouseEvent| Msg::Measure);
         html! {
             <div class="alternatives" data-test="alternatives">
@@ -325,7 +290,7 @@ impl TreePanel {
                             { "Measure with the same seed" }</button>
                     }
                 </div>
-                <div class="side-by-side" tabindex="0" role="group" aria-label="Other choices">
+                <div class="costs" tabindex="0" role="group" aria-label="Other choices">
                 <table class="card">
                     <thead>
                         <tr><td></td>
@@ -350,6 +315,7 @@ fn reading(it: Option<&Reading>) -> Html {
 
 /// The details of an operator.
 pub fn operator_details(it: &Operator, detail: &Detail) -> Html {
+    super::add_styles();
     let place = if it.place.is_empty() { String::new() } else { format!(" · {}", it.place) };
     html! {
         <div class="detail" data-test="detail">

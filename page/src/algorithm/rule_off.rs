@@ -1,4 +1,4 @@
-//! The remark below the pseudocode while a rule is switched off. It names the guarantee that
+//! The remark beside the pseudocode while a rule is switched off. It names the guarantee that
 //! breaks, compares a few metrics "With" and "Without" the rule, and offers "See a run that needs
 //! it" and "Find the shortest run that breaks it".
 //!
@@ -34,7 +34,7 @@ pub enum Msg {
     BlameDone(usize, Outcome),
 }
 
-/// The remark below the listing while a rule is off.
+/// The remark beside the listing while a rule is off.
 #[derive(Default)]
 pub struct RuleOff {
     link: Link,
@@ -50,8 +50,6 @@ pub struct RuleOff {
     found: Option<(&'static Rule, Checked)>,
     /// Whether the search result still has to be scrolled into view.
     needs_scroll: bool,
-    /// Whether the remark has grown since the last render.
-    has_grown: bool,
 }
 
 impl Component for RuleOff {
@@ -87,13 +85,9 @@ impl Component for RuleOff {
             Msg::ComparisonDone(at, outcome) => {
                 if let Some(compared) = &mut self.comparison {
                     compared.set_outcome(at, outcome);
-                    self.has_grown = true;
                 }
             }
-            Msg::BlameDone(at, outcome) => {
-                self.blame.set_outcome(at, outcome);
-                self.has_grown = true;
-            }
+            Msg::BlameDone(at, outcome) => self.blame.set_outcome(at, outcome),
         }
         true
     }
@@ -101,10 +95,6 @@ impl Component for RuleOff {
     fn rendered(&mut self, _: &Context<Self>, _first: bool) {
         if std::mem::take(&mut self.needs_scroll) {
             scroll_into_view(".remark .shortest", (8.0, 8.0));
-        }
-        // When the remark grows, the listing shrinks. Keep the switch that was just used in view.
-        if std::mem::take(&mut self.has_grown) {
-            scroll_into_view(".listing .line:has(.switch:focus)", (4.0, 4.0));
         }
     }
 
@@ -133,7 +123,6 @@ impl RuleOff {
             return;
         }
         (self.link, self.search, self.found) = (link, None, None);
-        self.has_grown = true;
         let lesson = catalog().get(&self.link.pattern);
         let session = &ctx.props().session;
         self.blame =

@@ -7,10 +7,13 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+/// The space to keep between a revealed line and the edge of the list, in CSS pixels.
+const MARGIN: i32 = 8;
+
 /// Renders a button for each role in the algorithm, which scrolls to that role's code. The button
 /// is marked if one of the role's lines is in `off`.
 pub(super) fn roles(ctx: &Context<Code>, off: &[&Line]) -> Html {
-    let rows = &ctx.props().panel.session.trace.algorithm.rows;
+    let rows = &ctx.props().session.trace.algorithm.rows;
     let button = |(at, row): (usize, &Row)| {
         let Row::Role(role, _) = row else { return None };
         let mut role_lines = rows[at + 1..].iter().map_while(|row| match row {
@@ -42,23 +45,28 @@ impl Code {
         let Some(list) = self.list.cast::<HtmlElement>() else { return };
         let found = list.query_selector(&format!(":scope > :nth-child({})", row + 1));
         if let Some(row) = found.ok().flatten().and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
-            list.set_scroll_top(row.offset_top() - list.offset_top());
+            list.set_scroll_top(row.offset_top());
         }
     }
 
-    /// Scrolls to the main line, unless it is already in view or the list is hidden.
-    pub(super) fn reveal(&mut self, main: Option<&Line>) {
-        let list = self.list.cast::<HtmlElement>().filter(|list| list.client_height() > 0);
-        let Some(list) = list else { return };
+    /// Scrolls to the main line's handler, unless it is in view. Of a handler that is too long, it
+    /// shows the part with that line. A listing that opens with a rule off shows that rule.
+    pub(super) fn reveal(&mut self, main: Option<&Line>) -> Option<()> {
+        let list = self.list.cast::<HtmlElement>().filter(|list| list.client_height() > 0)?;
         self.revealed_line = main.map(|line| line.number.clone());
-        let find = |selector| list.query_selector(selector).ok().flatten();
-        let line = find(".line.subject").or_else(|| find(".line.now"));
-        if let Some(line) = line.and_then(|line| line.dyn_into::<HtmlElement>().ok()) {
-            let (top, height) = (line.offset_top() - list.offset_top(), list.client_height());
-            let visible = list.scroll_top()..=list.scroll_top() + height - line.offset_height();
-            if !visible.contains(&top) {
-                list.set_scroll_top(top - height / 3);
-            }
+        let find = |css| list.query_selector(css).ok()??.dyn_into::<HtmlElement>().ok();
+        let (shown_top, height) = (list.scroll_top(), list.client_height());
+        let has_opened = std::mem::replace(&mut self.has_opened, true);
+        if let Some(off) = find(".line.off").filter(|_| !has_opened) {
+            list.set_scroll_top(off.offset_top() - height / 3);
+            return Some(());
         }
+        let line = find(".line.subject").or_else(|| find(".line.now"))?;
+        let bottom = line.offset_top() + line.offset_height();
+        let top = (find(".line.in-handler")?.offset_top() - MARGIN).max(bottom + MARGIN - height);
+        if top < shown_top || bottom > shown_top + height {
+            list.set_scroll_top(top);
+        }
+        Some(())
     }
 }

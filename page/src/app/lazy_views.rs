@@ -5,9 +5,9 @@
 //! on demand. That works because the components are reachable only through the `split_point!` in
 //! this file.
 
-use crate::algorithm::rule_off::RuleOff;
+use crate::algorithm::Listing;
 use crate::break_it::found::Found;
-use crate::diagram::selection::selection;
+use crate::diagram::Diagram;
 use crate::drawer::tabs;
 use crate::exercise::editor::Editor;
 use crate::exercise::goals::goals;
@@ -22,8 +22,8 @@ use crate::lazy::LazyView;
 use crate::logs;
 use crate::logs::save::SaveLog;
 use crate::panel::{Memo, Panel};
-use crate::panels::contents::inspect;
 use crate::panels::print::Print;
+use crate::panels::state::state;
 use crate::present::Present;
 use crate::reason::Reason;
 use crate::saved_progress::SaveProgress;
@@ -68,15 +68,15 @@ fn render_view(view: &LazyView) -> Html {
         LazyView::Assignment(panel) => html! { <student_id::Embedded ..panel.clone() /> },
         LazyView::Solve(panel) => html! { <Solve ..panel.clone() /> },
         LazyView::Tab(tab, run) => tabs::render(*tab, run),
-        LazyView::State(panel) => inspect(panel),
+        LazyView::State(panel) => state(panel),
         LazyView::SelectionMenu(props) => selection_menu(props),
         LazyView::Twin(props) => html! { <Twin ..props.clone() /> },
-        LazyView::Selection(panel) => selection(panel),
+        LazyView::Diagram(run) => html! { <Diagram ..run.clone() /> },
         LazyView::End(panel) => end(panel),
         LazyView::Experiments(panel) => html! {
             <Memo panel={panel.clone()} view={experiments as fn(&Panel) -> Html} />
         },
-        LazyView::RuleOff(panel) => html! { <RuleOff ..panel.clone() /> },
+        LazyView::Listing(panel) => html! { <Listing ..panel.clone() /> },
         LazyView::Reason(panel) => html! { <Reason ..panel.clone() /> },
         LazyView::Found(panel) => html! { <Found ..panel.clone() /> },
         LazyView::Definition(name) => definition(name),

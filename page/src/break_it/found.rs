@@ -2,6 +2,7 @@
 //! when its link opens.
 
 use crate::browser::href;
+use crate::drawer::{Change, use_drawer};
 use crate::panel::Panel;
 use crate::text::prose;
 use crate::widgets::experiment::use_experiment;
@@ -32,7 +33,10 @@ pub fn Found(panel: &Panel) -> Html {
         })
     };
     let (starts, at_opening) = (session.is_at_finding() && !reduced_motion(), replay.clone());
+    let drawer = use_drawer();
     use_effect_with(experiment, move |_| {
+        // The search may have started in a drawer that covers this banner.
+        drawer.iter().for_each(|drawer| drawer.dispatch(Change::MoveOn));
         if starts {
             at_opening.emit(());
         }

@@ -3,6 +3,7 @@
 
 use crate::app::navigate;
 use crate::browser::href;
+use crate::widgets::icon::icon;
 use crate::workers::{self, Job};
 use patternscope::fault_search::{
     FAULTS_TRIED, FEWER_RUNS, Finding, NOT_COUNTED, RUNS, Searched, link_to_search,
@@ -94,7 +95,7 @@ impl BreakIt {
         let is_running = self.job.is_some();
         let onclick = ctx.link().callback(move |_| if is_running { Msg::Stop } else { Msg::Start });
         let about = match &self.searched {
-            _ if !is_running => "Looks for a run that fails with these settings.".to_string(),
+            _ if !is_running => "Looks for a run that fails with your settings.".to_string(),
             Some(Searched { found: Some(_), .. }) => {
                 "A run failed. Looking for a simpler one…".to_string()
             }
@@ -105,7 +106,7 @@ impl BreakIt {
         html! {
             <div class="break-controls">
                 <button class="button small" data-test="break-it" {onclick}>
-                    if is_running { { "Stop" } } else { { bolt() }{ "Break it" } }
+                    if is_running { { "Stop" } } else { { icon("bolt") }{ "Break it" } }
                 </button>
                 <span {class}>{ about }</span>
             </div>
@@ -130,14 +131,6 @@ pub fn button(session: &Session, guarantees: Vec<String>) -> Html {
     let settings = Link { params: link.params.clone(), ..Link::of(&link.pattern) };
     let key = format!("{settings} {}", link.acts.is_empty());
     html! { <><BreakIt {key} {link} {guarantees} /></> }
-}
-
-fn bolt() -> Html {
-    html! {
-        <svg class="icon filled" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-            <path d="M9.2 1.8L3.8 9h3.6l-.8 5.2L12.2 7H8.5z" />
-        </svg>
-    }
 }
 
 fn found(props: &Props, finding: &Finding) -> Html {

@@ -7,9 +7,9 @@ use super::playback::is_case;
 use super::result::banner;
 use super::screen::{Command, Tab, View};
 use crate::by_address::ByAddress;
-use crate::diagram::Diagram;
 use crate::free_play::icons::glyph;
 use crate::free_play::{Clock, Framing, HELD, Part, StageProps, State, draw};
+use crate::lazy::{Lazy, LazyView};
 use crate::stage::Props as Run;
 use crate::stage::scene::Fitted;
 use crate::widgets::icon::icon;
@@ -119,7 +119,7 @@ pub fn RunColumn(Props { view, run, clock }: &Props) -> Html {
             <div class="write-banner">if has_verdict { { banner(view) } }</div>
             <>{ draw(&Part::Stage(stage)) }</>
             { draw(&Part::ActionBar(&view.panel)) }
-            if is_shown { <Diagram fitted={view.end} ..run /> }
+            if is_shown { <Lazy view={LazyView::Diagram(Run { fitted: Some(view.end), ..run })} /> }
             { strip(view) }
             { draw(&Part::Timeline(&view.panel, state)) }
         </section>

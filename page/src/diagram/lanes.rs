@@ -6,8 +6,8 @@
 use super::Render;
 use super::chart::RunChart;
 use super::chart_legend::ChartLegend;
+use super::shortcuts::use_shortcuts;
 use super::viewport::{Viewport, is_studied};
-use crate::shortcuts::use_keys;
 use crate::stage::Props;
 use crate::widgets::player::Layer;
 use crate::widgets::size::use_size;
@@ -32,7 +32,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
     let (width, height) = use_size(&container);
     let chart_container = use_node_ref();
     let chart = use_size(&chart_container);
-    // A small screen shows either the diagram or the chart. If the diagram is hidden, its width is
+    // A small drawer shows either the diagram or the chart. If the diagram is hidden, its width is
     // 0, so use the chart's.
     let width = if width > 0.0 { width } else { chart.0 };
     let session = &props.session;
@@ -118,7 +118,16 @@ pub(super) fn Lanes(props: &Props) -> Html {
     let render = Render { props: props.clone(), options, viewport, set_viewport, dragged };
     use_wheel(&container, render.wheel());
     use_wheel(&chart_container, render.wheel());
-    use_keys(render.shortcuts());
+    use_shortcuts(&render);
+    let unfolded = use_state_eq(|| false);
+    // Events, cuts, clocks and the arrows that an exercise lets the user drag are in the lanes.
+    let needs_lanes = is_studied(session) || session.clocks() || session.exercise.is_some();
+    let shows_lanes = use_state_eq(|| needs_lanes);
+    use_effect_with((needs_lanes, shows_lanes.setter()), |(needs_lanes, shows_lanes)| {
+        if *needs_lanes {
+            shows_lanes.set(true);
+        }
+    });
     let shown = use_state(|| 0);
     let charts = trace.charts.len();
     let (chart_index, has_chart) = ((*shown).min(charts.max(1) - 1), charts > 0);
@@ -128,8 +137,9 @@ pub(super) fn Lanes(props: &Props) -> Html {
         let mut chips = trace.records.iter().filter_map(|record| record.chip.as_ref());
         chips.any(|(text, _)| is_vector(text)).then_some("with-vectors")
     });
+    let charted = if *shows_lanes { "charted lanes-first" } else { "charted chart-first" };
     html! {
-        <section class={classes!("diagram", has_chart.then_some("charted"), *vectors)}
+        <section class={classes!("diagram", has_chart.then_some(charted), *vectors)}
             aria-label="Space-time diagram" data-test="diagram">
             <div class="room" ref={container}>
                 if part_messages.is_some() {
@@ -148,10 +158,11 @@ pub(super) fn Lanes(props: &Props) -> Html {
                 }
             </div>
             if has_chart {
+                { lanes_or_chart(&shows_lanes) }
                 <ChartLegend panel={props.panel()} chart={chart_index}
                     show={move |chart| shown.set(chart)} />
             }
-            { render.toolbar(can_fold.then_some(&show_all)) }
+            { render.toolbar(can_fold.then_some(&show_all), &unfolded) }
         </section>
     }
 }
@@ -166,6 +177,22 @@ fn max_lanes(session: &Session, height: f64) -> Option<usize> {
         return Some(limit.map_or(roomy, |limit| limit.min(roomy)));
     }
     limit.filter(|_| !session.trace.is_imported() && session.cut.is_none())
+}
+
+/// The choice between the lanes and the chart, where only one of them fits.
+fn lanes_or_chart(shows_lanes: &UseStateHandle<bool>) -> Html {
+    let button = |label: &'static str, test: &'static str, value: bool| {
+        let setter = shows_lanes.setter();
+        html! {
+            <button data-test={test} aria-pressed={(**shows_lanes == value).to_string()}
+                onclick={move |_: MouseEvent| setter.set(value)}>{ label }</button>
+        }
+    };
+    html! {
+        <div class="lanes-or-chart">
+            { button("Lanes", "show-lanes", true) }{ button("Chart", "show-chart", false) }
+        </div>
+    }
 }
 
 fn all_messages_button(is_on: &UseStateHandle<bool>) -> Html {

@@ -1,17 +1,18 @@
 //! The space-time diagram, which has a lane for each node and an arrow for each message. This
-//! folder makes it interactive, and `crates/view/src/diagram/` draws its shapes. The "Enlarge" and
-//! "Hide" buttons are in `page.rs`.
+//! folder makes it interactive, and `crates/view/src/diagram/` draws its shapes. Code outside the
+//! chunk "later" renders it through `LazyView::Diagram`, which keeps it out of the first download.
 
 mod chart;
 mod chart_legend;
 mod gestures;
-mod shortcuts;
+pub mod shortcuts;
 mod lanes;
 mod legend;
-pub mod selection;
+mod selection;
 mod toolbar;
 mod viewport;
 
+use crate::browser::adopt_styles;
 use crate::deferred_redraw::{Region, use_deferred};
 use crate::stage::Props;
 use lanes::Lanes;
@@ -19,9 +20,10 @@ use patternscope::run::Trace;
 use patternscope::session::Time;
 use patternscope::view::SpacetimeOptions;
 use std::rc::Rc;
+use std::sync::Once;
 use yew::prelude::*;
 
-pub use viewport::Viewport;
+pub use viewport::{Viewport, is_studied};
 
 /// The state shared by the event handlers of one render.
 #[derive(Clone)]
@@ -37,6 +39,8 @@ struct Render {
 /// The run as a diagram.
 #[component]
 pub fn Diagram(props: &Props) -> Html {
+    static STYLES: Once = Once::new();
+    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
     let session = use_deferred(&props.session, Region::Diagram);
     html! { <Lanes {session} ..props.clone() /> }
 }

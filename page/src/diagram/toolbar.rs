@@ -1,41 +1,70 @@
-//! The diagram's toolbar: the zoom buttons, "Previous run", "All lanes", "Clocks", "Check a
-//! snapshot", "Scale by time" and a hint. The hint's text is in `crates/session/src/hint.rs`, and
-//! "Enlarge" is in `page.rs`. `static/scene.css` hides the toolbar in a short window.
+//! The diagram's toolbar: the findings, the options with the legend and a hint, and the zoom
+//! buttons. In a small drawer the buttons stand beside the lanes, and one of them unfolds the
+//! options. The hint's text is in `crates/session/src/hint.rs`.
 
 use super::Render;
 use super::legend::legend;
+use super::selection::selection;
 use super::shortcuts::ZOOM_STEP;
-use super::viewport::Viewport;
-use crate::lazy::{LazyView, lazy};
+use super::viewport::{Viewport, is_studied};
 use crate::panel::{Memo, Panel};
 use crate::widgets::icon::icon;
 use patternscope::session::Action;
-use patternscope::view::{Axis, Target};
+use patternscope::view::Axis;
 use yew::prelude::*;
 
 impl Render {
     /// The toolbar. `show_all` is the state of the "All lanes" button, or `None` if no lane can be
     /// hidden.
-    pub(super) fn toolbar(&self, show_all: Option<&UseStateHandle<bool>>) -> Html {
+    pub(super) fn toolbar(
+        &self,
+        show_all: Option<&UseStateHandle<bool>>,
+        unfolded: &UseStateHandle<bool>,
+    ) -> Html {
         let session = &self.props.session;
-        let set = |label: &'static str, name: &'static str, next: Viewport, test: &'static str| {
-            let (set_viewport, off) = (self.set_viewport.clone(), next == self.viewport);
+        let zoom = |label: &'static str, name: &'static str, next: Viewport, test: &'static str| {
             html! {
-                <button class="button square small" aria-label={label} title={label} disabled={off}
-                    data-test={test} onclick={move |_: MouseEvent| set_viewport.emit(next)}>
+                <button class="button square small" aria-label={label} title={label}
+                    disabled={next == self.viewport} data-test={test}
+                    onclick={self.set_viewport.reform(move |_: MouseEvent| next)}>
                     { icon(name) }
                 </button>
             }
         };
-        let (set_viewport, other_axis) =
-            (self.set_viewport.clone(), self.viewport.with_other_axis(session));
+        let (is_unfolded, fold, toggle) = (**unfolded, unfolded.setter(), unfolded.setter());
+        html! {
+            <div class="tools">
+                if is_studied(session) {
+                    <div class="findings">{ selection(&self.props.panel()) }</div>
+                }
+                <button class="button square small unfold" data-test="diagram-options"
+                    aria-label="Options and legend" title="Snapshot, clocks, scale and legend"
+                    aria-expanded={is_unfolded.to_string()}
+                    onclick={move |_: MouseEvent| toggle.set(!is_unfolded)}>{ "•••" }</button>
+                <div class={classes!("diagram-options", is_unfolded.then_some("unfolded"))}
+                    onclick={move |_: MouseEvent| fold.set(false)}>
+                    <Memo panel={self.props.panel()} view={legend as fn(&Panel) -> Html} />
+                    if !is_studied(session) {
+                        <p class="could" data-test="hint">{ session.hint() }</p>
+                    }
+                    { self.options(show_all) }
+                </div>
+                <div class="zoom">
+                    { zoom("Zoom in", "plus", self.zoomed(1.0 / ZOOM_STEP), "zoom-in") }
+                    { zoom("Zoom out", "bar", self.zoomed(ZOOM_STEP), "zoom-out") }
+                    { zoom("Show the whole run", "fit", self.viewport.whole(session), "zoom-all") }
+                </div>
+            </div>
+        }
+    }
+
+    fn options(&self, show_all: Option<&UseStateHandle<bool>>) -> Html {
+        let (session, panel) = (&self.props.session, self.props.panel());
+        let other_axis = self.viewport.with_other_axis(session);
         let axis = match self.viewport.axis {
-            Axis::Time => "by time",
-            Axis::Steps => "by step",
+            Axis::Time => "Scale by time",
+            Axis::Steps => "Scale by step",
         };
-        let title = "The distance between events: the time between them, or the same for all";
-        let panel = self.props.panel();
-        let cut = session.cut.is_some();
         let all_lanes = show_all.filter(|_| self.props.lanes.is_none()).map(|show_all| {
             let (is_on, show_all) = (**show_all, show_all.setter());
             html! {
@@ -45,14 +74,7 @@ impl Render {
             }
         });
         html! {
-            <div class="tools">
-                <Memo panel={panel.clone()} view={legend as fn(&Panel) -> Html} />
-                <p class="could" data-test="hint">{ session.hint() }</p>
-                <div class="findings">
-                    if cut || matches!(session.selected, Some(Target::Event(_))) {
-                        { lazy(LazyView::Selection, &panel) }
-                    }
-                </div>
+            <>
                 if let Some((_, Some(_))) = session.previous {
                     <button class="button small" data-test="ghost"
                         aria-pressed={session.ghost.to_string()}
@@ -67,20 +89,19 @@ impl Render {
                         title="Write beside every event its logical clock: what its node knew of"
                         onclick={panel.on(Action::ToggleClocks)}>{ "Clocks" }</button>
                 }
-                <button class="button small" data-test="cut" aria-pressed={cut.to_string()}
+                <button class="button small" data-test="cut"
+                    aria-pressed={session.cut.is_some().to_string()}
                     title="Drag a line through all lanes, and see whether the nodes could \
                         have been in those states at one moment (a consistent cut)"
-                    onclick={panel.on(Action::ToggleCut)}>
-                    <span><span class="word">{ "Check a " }</span>{ "snapshot" }</span></button>
+                    onclick={panel.on(Action::ToggleCut)}>{ "Check a snapshot" }</button>
                 if self.trace().is_timed() {
-                    <button class="button small" data-test="axis" {title}
-                        onclick={move |_: MouseEvent| set_viewport.emit(other_axis)}>
-                        <span class="word">{ "Scale " }</span>{ axis }</button>
+                    <button class="button small" data-test="axis"
+                        title="The distance between events: the time between them, or the same \
+                            for all"
+                        onclick={self.set_viewport.reform(move |_: MouseEvent| other_axis)}>
+                        { axis }</button>
                 }
-                { set("Zoom in", "plus", self.zoomed(1.0 / ZOOM_STEP), "zoom-in") }
-                { set("Zoom out", "bar", self.zoomed(ZOOM_STEP), "zoom-out") }
-                { set("Show the whole run", "fit", self.viewport.whole(session), "zoom-all") }
-            </div>
+            </>
         }
     }
 }

@@ -278,7 +278,7 @@ fn recent_action(session: &Session) -> Option<u32> {
 }
 
 /// Whether the user studies an event or a cut across the lanes.
-pub(super) fn is_studied(session: &Session) -> bool {
+pub fn is_studied(session: &Session) -> bool {
     session.cut.is_some() || matches!(session.selected, Some(Target::Event(_)))
 }
 

@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 pub use linked::{LinkedPlace, use_linked_place};
 pub use needs::use_needed_tab;
-pub use state::{Change, Drawer, PROOFS, Place, Tab, on_show, use_drawer, use_new_drawer};
+pub use state::{Change, Drawer, PLAN, PROOFS, Place, Tab, on_show, use_drawer, use_new_drawer};
 
 /// Whether `tab` is offered. Measure could solve an assessed exercise.
 fn is_offered(tab: Tab, session: &Session) -> bool {
@@ -42,6 +42,7 @@ fn label(tab: Tab) -> &'static str {
 /// The button that opens and closes the drawer.
 #[component]
 pub fn DrawerButton() -> Html {
+    needs::use_diagram_keys();
     let Some(drawer) = use_drawer() else { return html! {} };
     let is_open = drawer.open().is_some();
     html! {
@@ -59,12 +60,15 @@ pub fn drawer(run: &Run, drawer: &Drawer) -> Html {
     let Some(place) = shown_place(drawer, &run.session) else { return html! {} };
     let tabs: Vec<Tab> = Tab::ALL.into_iter().filter(|it| is_offered(*it, &run.session)).collect();
     let (id, body) = (place.tab.id(), LazyView::Tab(place.tab, run.clone()));
+    // A tab that the run has opened stays open once the user works in it.
+    let dispatcher = drawer.dispatcher();
+    let keep = move |_: FocusEvent| dispatcher.dispatch(Change::Keep);
     html! {
         <section class="drawer" aria-label="Diagram, code, charts">
             <TabRow {tabs} drawer={drawer.clone()} />
             <div class={classes!("drawer-body", format!("tab-{id}"))} key={id} role="tabpanel"
                 aria-labelledby={format!("tab-{id}")} data-test={format!("{id}-panel")}
-                tabindex="0">
+                tabindex="0" onfocusin={keep}>
                 <Lazy view={body} />
             </div>
         </section>

@@ -1,6 +1,12 @@
-//! Opens the tab that a run needs, such as Diagram for a link with a cut.
+//! Opens the tab that a link, a key, an exercise or an experiment needs, such as Diagram for a link
+//! with a cut. On a narrow screen the drawer hides the text, so only a link or a key opens it there.
 
-use super::{Change, Drawer, Tab};
+use super::{Change, Drawer, LinkedPlace, PLAN, Place, Tab, use_drawer};
+use crate::browser::{is_narrow, is_present};
+use crate::diagram::is_studied;
+use crate::diagram::shortcuts::Shortcut;
+use crate::shortcuts::use_keys;
+use patternscope::lesson::Shows;
 use patternscope::session::Session;
 use patternscope::view::Target;
 use yew::prelude::*;
@@ -8,11 +14,90 @@ use yew::prelude::*;
 /// Opens a tab when the session begins to need it.
 #[hook]
 pub fn use_needed_tab(session: &Session, drawer: &Drawer) {
-    let drawer = drawer.dispatcher();
-    use_effect_with(needed_tab(session), move |tab| drawer.dispatch(Change::Need(*tab)));
+    // This context changes with every link that is followed.
+    let visit = use_context::<LinkedPlace>();
+    let previous_visit = use_mut_ref(|| visit.clone());
+    let dispatcher = drawer.dispatcher();
+    use_effect_with((needed_place(session), visit.clone()), move |(place, visit)| {
+        let is_link = previous_visit.replace(visit.clone()) != *visit;
+        if is_link || !place.as_ref().is_some_and(would_interrupt) {
+            dispatcher.dispatch(Change::Need(place.clone()));
+        }
+    });
+    // A click selects too, but it opens a menu and no tab.
+    let (tab, dispatcher) = (session.selected.map(tab_of), drawer.dispatcher());
+    let tab = tab.filter(|_| !needs_diagram(session));
+    use_effect_with(visit, move |_| {
+        if let Some(tab) = tab {
+            dispatcher.dispatch(Change::Need(Some(tab.into())));
+        }
+    });
 }
 
-fn needed_tab(session: &Session) -> Option<Tab> {
-    let has_event = matches!(session.selected, Some(Target::Event(_)));
-    (has_event || session.cut.is_some() || session.clocks()).then_some(Tab::Diagram)
+/// Opens Diagram for its keys, while no diagram is there to take them.
+#[hook]
+pub fn use_diagram_keys() {
+    let dispatcher = use_drawer().map(|drawer| drawer.dispatcher());
+    let on_key = use_callback(dispatcher, |key: String, dispatcher| {
+        let shortcut = Shortcut::of(&key).filter(|_| !has_diagram());
+        let Some((shortcut, dispatcher)) = shortcut.zip(dispatcher.as_ref()) else { return false };
+        shortcut.postpone();
+        dispatcher.dispatch(Change::Show(Tab::Diagram.into()));
+        true
+    });
+    use_keys(on_key);
+}
+
+fn has_diagram() -> bool {
+    is_present(".drawer .diagram")
+}
+
+/// Whether going to `place` would take away a tab that serves the user as well.
+fn would_interrupt(place: &Place) -> bool {
+    if place.tab == Tab::Diagram { has_diagram() } else { is_present(".drawer:focus-within") }
+}
+
+/// Returns the tab that shows a selection.
+fn tab_of(target: Target) -> Tab {
+    match target {
+        Target::Node(_) => Tab::State,
+        Target::Letter(_) | Target::Event(_) => Tab::Diagram,
+    }
+}
+
+fn needs_diagram(session: &Session) -> bool {
+    is_studied(session) || session.clocks()
+}
+
+fn needed_place(session: &Session) -> Option<Place> {
+    if needs_diagram(session) {
+        return Some(Tab::Diagram.into());
+    }
+    // A chapter's text is about the scene alone.
+    if is_narrow() || session.live.is_some() || session.chapter().is_some() {
+        return None;
+    }
+    if let Some(exercise) = &session.exercise {
+        let can_drag_arrows = exercise.may.iter().any(|allowed| allowed.verb == "delay");
+        return can_drag_arrows.then(|| Tab::Diagram.into());
+    }
+    if session.breaks_a_rule() {
+        return Some(Tab::Algorithm.into());
+    }
+    place_of_experiment(session.trace.pattern, session.experiment()?.shows)
+}
+
+/// Returns the place with the evidence for a claim, if the scene does not show it.
+fn place_of_experiment(pattern: &str, shows: Shows) -> Option<Place> {
+    match (pattern, shows) {
+        // The bytes that each source sends, and the rows of the result.
+        ("federated-query", Shows::Claim(2 | 11)) => Some(Place::section(Tab::Algorithm, PLAN)),
+        // The formats of the sources.
+        ("federated-query", Shows::Claim(12)) => Some(Tab::Settings.into()),
+        // The bytes that vectors and syncs take.
+        ("vector-clock", Shows::Claim(9)) | ("version-vector", Shows::Claim(9 | 10)) => {
+            Some(Tab::State.into())
+        }
+        _ => None,
+    }
 }

@@ -9,6 +9,8 @@ const STORAGE_KEY: &str = "patternscope-drawer";
 
 /// The section of Guarantees that holds the model checks.
 pub const PROOFS: &str = "proofs";
+/// The section of Algorithm that holds the query plan.
+pub const PLAN: &str = "plan";
 
 /// A tab of the drawer.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
@@ -47,6 +49,11 @@ pub struct Place {
 }
 
 impl Place {
+    /// Returns the section of `tab` that has this id.
+    pub const fn section(tab: Tab, id: &'static str) -> Place {
+        Place { tab, section: Some(AttrValue::Static(id)) }
+    }
+
     /// Parses `TAB` or `TAB.SECTION`.
     pub fn parse(text: &str) -> Option<Place> {
         let (id, section) = text.split_once('.').unwrap_or((text, ""));
@@ -98,8 +105,10 @@ pub enum Change {
     Toggle,
     Close,
     Enlarge(bool),
-    /// The run needs this tab, or no tab any more.
-    Need(Option<Tab>),
+    /// The user works in the open tab, so it stays when the run no longer needs it.
+    Keep,
+    /// The run needs this place, or none any more.
+    Need(Option<Place>),
     /// The story has moved on, or another run has opened, so the scene and the text return.
     MoveOn,
 }
@@ -152,8 +161,9 @@ impl State {
             }
             Change::Toggle | Change::Close => self.closed(),
             Change::Enlarge(has_enlarged) => State { has_enlarged, ..self.clone() },
-            Change::Need(Some(tab)) if is_users => self.showing(tab.into(), Opener::User),
-            Change::Need(Some(tab)) => self.showing(tab.into(), Opener::Run),
+            Change::Keep => State { opener: self.opener.and(Some(Opener::User)), ..self.clone() },
+            Change::Need(Some(place)) if is_users => self.showing(place, Opener::User),
+            Change::Need(Some(place)) => self.showing(place, Opener::Run),
             Change::Need(None) if !is_users => self.closed(),
             Change::MoveOn if is_phone() || self.place.tab == Tab::Measure => self.closed(),
             Change::MoveOn if self.place.covers_scene() => {

@@ -3,7 +3,7 @@
 
 use super::{State, feed, scoreboard, timeline};
 use crate::break_it::change_card;
-use crate::diagram::Diagram;
+use crate::lazy::{Lazy, LazyView};
 use crate::measure::place::values_cover;
 use crate::panel::{Memo, Panel};
 use crate::presenter::{Clicker, Presenter};
@@ -23,7 +23,7 @@ pub fn presented(run: &Run, presenter: &Presenter, scene: Html, state: Option<St
             <main class="live-run">
                 { scene }
                 if *presenter.shows_diagram {
-                    <Diagram ..run.clone() />
+                    <Lazy view={LazyView::Diagram(run.clone())} />
                 } else {
                     { scoreboard::scoreboard(session, "scoreboard") }
                 }

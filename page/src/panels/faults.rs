@@ -1,9 +1,8 @@
-//! The "Act" section of the Settings panel, where the user injects a fault or sends a command at
-//! the current moment. Buttons such as "Crash" act on the selected node, or else on the first node.
-//! They come from `stage/choices.rs`.
+//! The form "Add a request or a fault" in Settings, where the user injects a fault or sends a
+//! command at the current moment. Buttons such as "Crash" act on the selected node, or else on the
+//! first node. They come from `stage/choices.rs`.
 
 use crate::panel::Panel;
-use crate::panels::interventions::Interventions;
 use crate::panels::partition::Partition;
 use crate::stage::choices::status_choices;
 use crate::stage::command_form::Command;
@@ -14,7 +13,7 @@ use patternscope::view::Target;
 use yew::prelude::*;
 
 /// The controls that crash, restart, pause or resume a node, partition or heal the network, and
-/// send the pattern's commands. The list of interventions follows them.
+/// send the pattern's commands.
 pub fn faults(panel: &Panel) -> Html {
     let session = &panel.session;
     let trace = &session.trace;
@@ -29,13 +28,9 @@ pub fn faults(panel: &Panel) -> Html {
     });
     let commands = session.declared.commands.iter();
     html! {
-        <section class="block" aria-labelledby="faults-title" data-test="faults">
-            <div class="title">
-                <h2 id="faults-title">{ "Act" }</h2>
-                <span class="soft">{ "at " }
-                    <span class="mono" data-test="act-time">{ text::time(session.act_time()) }
-                    </span></span>
-            </div>
+        <>
+            <p class="hint">{ "It happens at " }
+                <span data-test="act-time">{ text::time(session.act_time()) }</span>{ "." }</p>
             <div class="row">
                 { node_select(trace, "", Some(node), "Node", pick) }
                 { for status_choices(session, node).into_iter()
@@ -45,7 +40,6 @@ pub fn faults(panel: &Panel) -> Html {
             { for commands.map(|spec| html! {
                 <Command key={spec.verb} spec={*spec} session={session.clone()} send={&add} />
             }) }
-            <Interventions ..panel.clone() />
-        </section>
+        </>
     }
 }

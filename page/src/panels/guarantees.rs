@@ -1,29 +1,88 @@
-//! The Guarantees panel, which lists each guarantee with an icon for its status at the current
-//! event. A broken one is expanded and shows where it broke. One that the settings do not promise
-//! is tagged "not guaranteed here". `crates/session/src/verdict.rs` computes the status.
+//! The drawer's tab Guarantees. It lists the guarantees that the settings promise and those that
+//! they do not, each with its status at the current event, and leads to **Break it** and the proofs.
+//! A broken one is expanded and shows where it broke. `crates/session/src/verdict.rs` computes the
+//! status.
 
+use super::model_checks::Checks;
 use crate::break_it::search::offer;
+use crate::drawer::{PROOFS, Place, Tab, on_show, use_drawer};
 use crate::panel::{Highlight, Panel, event_button};
 use crate::text;
 use crate::widgets::icon::icon;
+use patternscope::patterns::catalog;
 use patternscope::run::trace::{PropertyStatus, Verdict};
 use patternscope::session::verdict::Sign;
 use patternscope::view::Target;
 use yew::prelude::*;
 
-/// Lists every guarantee with its status at the current event.
-pub fn guarantees(panel: &Panel) -> Html {
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub panel: Panel,
+    /// Whether the model checks may be offered.
+    pub has_proofs: bool,
+}
+
+#[component]
+pub fn GuaranteesTab(Props { panel, has_proofs }: &Props) -> Html {
+    super::add_styles();
+    let Some(drawer) = use_drawer() else { return html! {} };
+    let session = &panel.session;
+    let lesson = catalog().get(session.trace.pattern).filter(|_| *has_proofs);
+    let checks = lesson.map_or(0, |lesson| lesson.checks().len());
+    if checks > 0 && drawer.section() == Some(PROOFS) {
+        return html! {
+            <>
+                <button class="quiet" data-test="back-to-guarantees"
+                    onclick={on_show(&drawer, Tab::Guarantees)}>
+                    { icon("previous") }{ "All guarantees" }</button>
+                <Checks session={session.clone()} />
+            </>
+        };
+    }
+    let about_proofs = match checks {
+        1 => "One check tries every order, within bounds.".to_string(),
+        _ => format!("{checks} checks try every order, within bounds."),
+    };
     html! {
-        <section class="block" aria-labelledby="guarantees-title" data-test="guarantees">
-            <h2 id="guarantees-title">{ "Guarantees" }</h2>
-            <ul class="guarantees">
-                { for panel.session.trace.verdicts.iter().map(|verdict| item(panel, verdict)) }
-            </ul>
-            <p class="hint">
-                { "This is one run. All orderings, under Measure, tries every order of events." }
-            </p>
-            { offer(&panel.session, None) }
-        </section>
+        <div class="guarantee-columns" data-test="guarantees">
+            { guarantees(panel) }
+            if checks > 0 || session.exercise.is_none() {
+                <section class="beyond">
+                    <h2>{ "Beyond this one run" }</h2>
+                    { offer(session, None) }
+                    if checks > 0 {
+                        <p class="to-proofs">
+                            <button class="button small" data-test="proofs"
+                                onclick={on_show(&drawer, Place::section(Tab::Guarantees, PROOFS))}>
+                                { "Proofs" }{ icon("next") }</button>
+                            <span>{ about_proofs }</span>
+                        </p>
+                    }
+                </section>
+            }
+        </div>
+    }
+}
+
+/// The two lists of guarantees. An empty one is left out.
+pub(super) fn guarantees(panel: &Panel) -> Html {
+    let (promised, others): (Vec<&Verdict>, Vec<&Verdict>) =
+        panel.session.trace.verdicts.iter().partition(|verdict| verdict.promised.is_ok());
+    let list = |title: &'static str, test: &'static str, verdicts: Vec<&Verdict>| {
+        html! {
+            if !verdicts.is_empty() {
+                <section class={classes!("guarantees", test)} data-test={test}>
+                    <h2>{ title }</h2>
+                    <ul>{ for verdicts.into_iter().map(|verdict| item(panel, verdict)) }</ul>
+                </section>
+            }
+        }
+    };
+    html! {
+        <>
+            { list("Promised by your settings", "promised", promised) }
+            { list("Not promised", "not-promised", others) }
+        </>
     }
 }
 
@@ -38,12 +97,13 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
         Sign::Open if promised => ("open", "circle"),
         Sign::Holds | Sign::Open => ("unpromised", "bar"),
     };
+    let is_awaited = promised && status.sign == Sign::Open && !is_unjudged;
     let event_link = status.event.map(|event| html! { <>{ " " }{ event_button(panel, event) }</> });
     let Highlight { enter, leave, class: highlight_class } =
         panel.highlight(status.event.map(Target::Event));
     html! {
-        <li class={classes!(class, highlight_class)} data-test="guarantee" onpointerenter={enter}
-            onpointerleave={leave}>
+        <li class={classes!(class, highlight_class)} key={verdict.name} data-test="guarantee"
+            onpointerenter={enter} onpointerleave={leave}>
             { icon(icon_name) }
             <details open={status.sign == Sign::Broken || is_unjudged}>
                 <summary>
@@ -51,11 +111,8 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
                     if is_unjudged {
                         <span class="tag">{ "not judged" }</span>
                     }
-                    if !promised {
-                        <span class="tag">{ "not guaranteed here" }</span>
-                    }
-                    <span class="hidden">
-                        { format!(" {}", with_period(status.words.clone())) }</span>
+                    <span class={if is_awaited { "awaited" } else { "hidden" }}>
+                        { " " }{ &status.words }</span>
                 </summary>
                 <p class="hint">
                     if status.sign == Sign::Broken {

@@ -1,4 +1,4 @@
-//! A node's state in the Inspect panel, including its timer, status, clock and disk. Values that
+//! A node's state in the tab State, including its timer, status, clock and disk. Values that
 //! the current event changed are highlighted, and durable ones are marked "survives a crash".
 //! Selectors choose the node, and another node to "Compare with".
 
@@ -30,6 +30,7 @@ fn acting_node(session: &Session) -> Option<NodeId> {
 
 /// The selected node's card, and the selected message.
 pub fn inspector(panel: &Panel) -> Html {
+    super::add_styles();
     let session = &panel.session;
     let node = inspected_node(session);
     let stage = session.trace.stage();
@@ -38,18 +39,20 @@ pub fn inspector(panel: &Panel) -> Html {
     let (card, old) = (&card, before.as_ref());
     let Highlight { enter, leave, class } = panel.highlight(Some(Target::Node(node)));
     html! {
-        <section class="block" aria-labelledby="inspector-title" data-test="inspector">
+        <section class="block inspector" aria-labelledby="inspector-title" data-test="inspector">
             <div class={classes!("title", class)} onpointerenter={enter} onpointerleave={leave}>
                 <h2 id="inspector-title">{ session.trace.name(node) }</h2>
                 { node_picker(panel) }
             </div>
             <p class="change" data-test="change">
                 { text::prose(&session.describe_changes(node)) }</p>
-            { rows(panel, node, card, old) }
-            { comparison(panel, node) }
-            if let Some(Target::Letter(message)) = session.selected {
-                { message_card(panel, message) }
-            }
+            <div class="node-state">{ rows(panel, node, card, old) }</div>
+            <div>
+                { comparison(panel, node) }
+                if let Some(Target::Letter(message)) = session.selected {
+                    { message_card(panel, message) }
+                }
+            </div>
         </section>
     }
 }
@@ -63,7 +66,7 @@ fn node_picker(panel: &Panel) -> Html {
     };
     let select = panel.send.reform(|node: Option<NodeId>| Action::Select(node.map(Target::Node)));
     if has_many_nodes(trace) {
-        return node_field(trace, "", chosen, ("Inspect", "who acts"), select);
+        return node_field(trace, "", chosen, ("Node", "the acting node"), select);
     }
     let onchange = select.reform(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
@@ -74,8 +77,8 @@ fn node_picker(panel: &Panel) -> Html {
         { trace.name(node) }</option> }
     };
     html! {
-        <select class="bare" aria-label="Inspect" data-test="inspect" {onchange}>
-            <option value="" selected={chosen.is_none()}>{ "who acts" }</option>
+        <select aria-label="Node" data-test="inspect" {onchange}>
+            <option value="" selected={chosen.is_none()}>{ "the acting node" }</option>
             { for nodes(trace).map(option) }
         </select>
     }
@@ -123,7 +126,7 @@ fn rows(panel: &Panel, node: NodeId, card: &Card, old: Option<&Card>) -> Html {
                 }
             </tbody>
         </table>
-        <p class="legend hint">
+        <p class="durability hint">
             <i class="keep durable"></i>{ "survives a crash " }
             <i class="keep volatile"></i>{ "lost in a crash" }
         </p>
@@ -158,7 +161,7 @@ fn comparison(panel: &Panel, node: NodeId) -> Html {
     html! {
         <div class="pair">
             <label>{ "Compare with " }
-                <select class="bare" data-test="beside" {onchange}>
+                <select data-test="beside" {onchange}>
                     <option value="" selected={chosen.is_none()}>{ "nobody" }</option>
                     { for others.iter().map(option) }
                 </select>

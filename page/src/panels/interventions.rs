@@ -1,5 +1,5 @@
-//! The "What is done" list in the Settings panel, which shows a run's interventions (commands and
-//! faults). Users can edit or take back their own. The story's interventions can be left out and
+//! The list of requests and faults in Settings, which shows all of a run's interventions.
+//! Users can edit or take back their own. The story's interventions can be left out and
 //! put back. An intervention is flagged if it had no effect or could not be parsed.
 
 use crate::panel::{Highlight, Panel};
@@ -33,9 +33,6 @@ pub fn Interventions(panel: &Panel) -> Html {
     };
     html! {
         <>
-            if !interventions.is_empty() {
-                <h3>{ "What is done" }</h3>
-            }
             <ul class="acts" data-test="acts">
                 { for interventions.into_iter().map(row) }
             </ul>

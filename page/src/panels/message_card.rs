@@ -1,4 +1,4 @@
-//! Shows the selected message in the Inspect panel, with its sender and receiver. Also says when
+//! Shows the selected message in the tab State, with its sender and receiver. Also says when
 //! the message arrives, or why it was lost. The buttons that drop or hold the message are in
 //! `stage/choices.rs`.
 

@@ -1,13 +1,17 @@
-//! The sections of the drawer's tabs Settings, State, Guarantees and Measure.
+//! The sections of the drawer's tabs Settings, State and Guarantees, and what is only printed.
 
-pub mod contents;
-mod costs;
 mod faults;
 pub mod guarantees;
 mod inspector;
 mod interventions;
 mod message_card;
-pub mod model_checks;
+mod model_checks;
 mod partition;
 pub mod print;
-mod settings;
+pub mod settings;
+pub mod state;
+
+fn add_styles() {
+    static STYLES: std::sync::Once = std::sync::Once::new();
+    STYLES.call_once(|| crate::browser::adopt_styles(include_str!("style.css")));
+}

@@ -1,8 +1,9 @@
-//! The "All orderings" tool in the Measure panel, which starts and stops the pattern's model
+//! The section "Proofs" of Guarantees, which starts and stops the pattern's model
 //! checks. It describes each check's bounds ("What is tried") and result, and lists the moves of a
 //! counterexample. The search through every order of events is in `crates/lesson/src/check/`.
 
 use crate::browser::href;
+use crate::drawer::{Change, use_drawer};
 use crate::text::{capitalize, prose};
 use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job};
@@ -124,17 +125,14 @@ impl Component for Checks {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        if self.all.is_empty() {
-            return html! {};
-        }
         html! {
-            <section class="block" aria-labelledby="checks-title" data-test="checks">
-                <h2 id="checks-title">{ "All orderings" }</h2>
+            <section class="proofs" aria-labelledby="checks-title" data-test="checks">
+                <h2 id="checks-title">{ "Proofs" }</h2>
                 <p class="hint">
                     { "Not one run but all of them: every order of messages, within bounds. \
                        What breaks comes back as the shortest run." }
                 </p>
-                <ul class="checks">{ for (0..self.all.len()).map(|at| self.item(ctx, at)) }</ul>
+                <ul>{ for (0..self.all.len()).map(|at| self.item(ctx, at)) }</ul>
             </section>
         }
     }
@@ -285,19 +283,31 @@ fn broken(headline: &str, check: &Check, counterexample: &Counterexample) -> Htm
             }
             { list(&moves[given..]) }
             if let Some((link, event)) = run {
-                <p class="row">
-                    <a class="button small" data-test="counterexample" href={href(link)}>
-                        { "Open this run" }
-                    </a>
-                    <a class="button small" href={href(&link_at(link, *event))}>
-                        { "Where it breaks" }
-                    </a>
-                </p>
+                <OpenRun link={link.clone()} event={*event} />
             }
         </>
     }
 }
 
-fn link_at(link: &Link, event: u32) -> Link {
-    Link { at: Some(event.to_string()), ..link.clone() }
+#[derive(Properties, PartialEq)]
+struct OpenRunProps {
+    link: Link,
+    /// The event at which the guarantee breaks.
+    event: u32,
+}
+
+/// The links to a counterexample. They uncover the scene, which the proofs hide.
+#[component]
+fn OpenRun(OpenRunProps { link, event }: &OpenRunProps) -> Html {
+    let drawer = use_drawer();
+    let uncover = move |_: MouseEvent| drawer.iter().for_each(|it| it.dispatch(Change::MoveOn));
+    let at_violation = Link { at: Some(event.to_string()), ..link.clone() };
+    html! {
+        <p class="row">
+            <a class="button small" data-test="counterexample" href={href(link)}
+                onclick={uncover.clone()}>{ "Open this run" }</a>
+            <a class="button small" href={href(&at_violation)} onclick={uncover}>
+                { "Where it breaks" }</a>
+        </p>
+    }
 }

@@ -1,4 +1,4 @@
-//! The "Partition" form in the Settings panel. The user picks the nodes on one side, and then
+//! The "Partition" form in Settings. The user picks the nodes on one side, and then
 //! splits the network or cuts it in one direction only. "Heal" reconnects it.
 
 use crate::panel::Panel;
@@ -48,7 +48,7 @@ pub fn Partition(panel: &Panel) -> Html {
         }
     };
     html! {
-        <details class="fold" open={is_cut} data-test="partition">
+        <details open={is_cut} data-test="partition">
             <summary>{ "Partition" }{ if is_cut { " (connections are cut)" } else { "" } }</summary>
             <p class="hint">{ "Choose one side, or draw a line across the stage. Messages between \
                 the sides are lost: all, or only those in one direction." }</p>

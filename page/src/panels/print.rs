@@ -1,10 +1,14 @@
-//! Extra content for printing: the story so far, the guarantees and a node's state. On screen,
-//! these sections appear only after a click, so a printout would otherwise lack them.
+//! Extra content for printing: the diagram, the story so far, the guarantees and a node's state. On
+//! screen, these sections appear only after a click, so a printout would otherwise lack them.
 
 use super::guarantees::guarantees;
 use super::inspector::inspector;
 use crate::browser::window;
+use crate::diagram::Viewport;
 use crate::panel::Panel;
+use crate::widgets::svg::picture;
+use patternscope::session::Session;
+use patternscope::view::{SpacetimeOptions, diagram_with_charts};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
@@ -39,6 +43,7 @@ pub fn Print(panel: &Panel) -> Html {
     let reached = session.stops().into_iter().filter(|stop| stop.at <= session.cursor);
     html! {
         if printing {
+            { diagram(session) }
             <section class="printed" data-test="printed">
                 { for reached.flat_map(|stop| stop.parts).map(|part| html! {
                     <div class="block"><h3>{ part.title }</h3><p>{ &part.text }</p></div>
@@ -47,5 +52,27 @@ pub fn Print(panel: &Panel) -> Html {
                 { inspector(panel) }
             </section>
         }
+    }
+}
+
+/// The range of the diagram that the tab shows, or would show.
+fn diagram(session: &Session) -> Html {
+    let Viewport { axis, from, to, .. } = Viewport::shown(session);
+    let options = SpacetimeOptions {
+        axis,
+        from,
+        to,
+        selected: session.selected,
+        compared: session.compared,
+        cut: session.cut.clone(),
+        clocks: session.clocks(),
+        until: session.until(),
+        discreet: session.has_open_question(),
+        ..SpacetimeOptions::default()
+    };
+    html! {
+        <div class="diagram printed-diagram" data-test="printed-diagram">
+            { picture(&diagram_with_charts(&session.trace, session.cursor, &options)) }
+        </div>
     }
 }

@@ -106,6 +106,7 @@ pub fn Command(props: &Props) -> Html {
         (Fields::All, Some(_)) => ("row command", "command", "node"),
         (Fields::All, None) => ("row command", "command", "act"),
     };
+    let class = classes!(class, args.clone().next().map(|_| "with-fields"));
     let id_prefix = format!("{id_prefix}-{}", spec.verb);
     html! {
         <form {class} {onsubmit} data-test={format!("{name}-{}", spec.verb)}>

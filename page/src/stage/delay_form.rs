@@ -21,7 +21,7 @@ pub fn delay_form(panel: &Panel, id: u32, message: &Message) -> Html {
         }
     };
     html! {
-        <form class="quick" data-test="quick-delay" {onsubmit}>
+        <form class="quick with-fields" data-test="quick-delay" {onsubmit}>
             <button class="button small">{ "Arrive after" }</button>
             <input class="text mono" aria-label="Time in flight" placeholder="50ms" required=true
                 pattern={DURATION} title="How long the message takes: 50ms, 2s" />

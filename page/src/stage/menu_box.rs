@@ -33,6 +33,8 @@ pub struct Props {
     pub side: Side,
     /// The subject's name and state, for a screen reader.
     pub label: String,
+    #[prop_or_default]
+    pub class: Classes,
     pub children: Html,
 }
 
@@ -44,7 +46,7 @@ struct Placed {
 }
 
 #[component]
-pub fn MenuBox(Props { place, side, label, children }: &Props) -> Html {
+pub fn MenuBox(Props { place, side, label, class, children }: &Props) -> Html {
     let root = use_node_ref();
     let placed = use_mut_ref(|| None);
     {
@@ -72,8 +74,8 @@ pub fn MenuBox(Props { place, side, label, children }: &Props) -> Html {
     });
     let side = if place.is_some() { "near" } else { side.word() };
     html! {
-        <div ref={root} class="picked action-menu" data-test="selected" data-side={side}
-            role="group" aria-label={label.clone()} tabindex="-1">
+        <div ref={root} class={classes!("picked", "action-menu", class.clone())}
+            data-test="selected" data-side={side} role="group" aria-label={label.clone()} tabindex="-1">
             { children.clone() }
         </div>
     }

@@ -104,12 +104,13 @@ fn Menu(Props { panel, target, effect, place, side, inspect }: &Props) -> Html {
             .then_some("The clock waits while this is open."),
     };
     html! {
-        <MenuBox place={place.clone()} side={*side} {label}>
+        <MenuBox place={place.clone()} side={*side} {label}
+            class={classes!(session.shown_operator.map(|_| "with-rows"))}>
             <strong>{ title }</strong>
             { lines.unwrap_or_else(|| nothing_allowed(session)) }
             <button class="choice" data-test="show-state" onclick={inspect}
-                aria-label={format!("Inspect {name}")}>
-                { glyph(Style::Read) }{ "Inspect" }</button>
+                aria-label={format!("Show state: {name}")}>
+                { glyph(Style::Read) }{ "Show state" }</button>
             { more.unwrap_or_default() }
             <button class="button square small bare close" aria-label="Close the menu" title="Esc"
                 onclick={panel.on(Action::Select(None))}>{ icon("cross") }</button>

@@ -1,4 +1,4 @@
-//! Shows a node's log, vector clock or other list as a row of cells in the Inspect panel. Changed
+//! Shows a node's log, vector clock or other list as a row of cells in the tab State. Changed
 //! cells are highlighted and scrolled into view. Also has the table that compares two vectors.
 //!
 //! Markers between the cells show positions in the list, such as a commit index.

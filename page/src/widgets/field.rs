@@ -102,16 +102,19 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
     };
     html! {
         <div class="field" key={param.name} data-test={id.clone()}>
-            <label for={id.clone()}>{ label(title) }</label>
+            <label for={id.clone()} title={param.about}>{ label(title) }</label>
             { input }
             <p class="hint" id={format!("{id}-hint")}>
                 if has_no_effect {
                     <b>{ "Does nothing here. " }</b>
                 }
-                { param.about }
-                if let Some((_, meaning)) = meaning {
-                    { ": " }{ *meaning }
-                }
+                <span class="about">
+                    { param.about }
+                    if let Some((_, meaning)) = meaning {
+                        { ": " }{ *meaning }
+                    }
+                    { " " }
+                </span>
                 if let Some((words, text)) = reset(&panel.session, param, names) {
                     <button class="inline" data-test={format!("{id}-default")}
                         onclick={panel.on(Action::SetParam(param.name, text))}>

@@ -14,7 +14,6 @@ use super::msg::Msg;
 use super::past_and_future::past_and_future;
 use super::save::SaveLogProps;
 use crate::browser::window;
-use crate::diagram::Diagram;
 use crate::lazy::{Lazy, LazyView};
 use crate::stage::{Props, TEXT_PX};
 use crate::widgets::player::Player;
@@ -98,7 +97,7 @@ impl Pane {
                 <div class="row">{ self.search(send, at) }{ self.hosts(send, at) }</div>
                 { self.event(send, at) }
                 <div class="log-panes" style={format!("--high:clamp(340px,{height}px,66vh)")}>
-                    <div class="frame"><Diagram ..props /></div>
+                    <div class="frame"><Lazy view={LazyView::Diagram(props)} /></div>
                     <EventList execution={self.execution.clone()} cursor={self.session.cursor}
                         matches={(!self.query.trim().is_empty()).then(|| self.matches.clone())}
                         on_select={send.reform(move |event| Msg::Do(at, Action::Go(event)))} />

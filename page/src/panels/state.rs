@@ -1,11 +1,25 @@
-//! Shows the table "The whole run" in the Inspect panel, with the run's costs and metrics.
-//! `contents.rs` decides when the table is hidden.
+//! The drawer's tab State: a node's state, the selected message, and the costs of the whole run.
 
-use crate::panel::Panel;
+use super::inspector::inspector;
+use crate::panel::{Memo, Panel};
 use patternscope::lesson::format_number;
 use yew::prelude::*;
 
-pub fn costs(panel: &Panel) -> Html {
+pub fn state(panel: &Panel) -> Html {
+    html! {
+        <>
+            { inspector(panel) }
+            // Hide the costs of the whole run while the story asks a question or still hides later
+            // events, because they could give an answer away.
+            if !panel.session.has_open_question() && panel.session.until().is_none() {
+                <Memo panel={panel.clone()} view={costs as fn(&Panel) -> Html} />
+            }
+        </>
+    }
+}
+
+/// The run's metrics and costs.
+fn costs(panel: &Panel) -> Html {
     let trace = &panel.session.trace;
     let row = |(name, value): (&'static str, Option<f64>)| {
         html! { <tr><th scope="row">{ name }</th><td>{ format_number(value) }</td></tr> }

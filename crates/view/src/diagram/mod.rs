@@ -103,7 +103,7 @@ pub fn with_labels(
     bars.iter().for_each(|bar| placer.reserve(bar.bounds(&plot)));
     shapes.extend(local_clock::time_labels(&plot, &mut placer));
     if let Some((first, last)) = labeled {
-        shapes.extend(arrow_labels::labels(&plot, first..=last, &mut placer));
+        shapes.extend(arrow_labels::labels(&plot, &visible, first..=last, &mut placer));
     }
     shapes.extend(divergence_flag::divergence_flag(&plot));
     shapes.extend(playhead(&plot));

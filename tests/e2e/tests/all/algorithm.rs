@@ -1,14 +1,14 @@
-//! Tests the pseudocode panel: highlighted lines, disabled rules and the violations that they
+//! Tests the tab Algorithm: highlighted lines, disabled rules and the violations that they
 //! cause.
 
 use e2e::{Key, Page};
 
+use crate::panels;
+
 fn open(link: &str) -> Page {
     let page = Page::open(link);
+    panels::open(&page, "algorithm");
     page.wait_for("[data-test=algorithm]");
-    if page.attr("[data-test=whole-algorithm]", "aria-expanded").as_deref() == Some("false") {
-        page.click("[data-test=whole-algorithm]");
-    }
     page
 }
 
@@ -55,7 +55,7 @@ fn a_rule_is_switched_off_and_on_again() {
 fn the_banner_switches_the_rule_to_blame_back_on() {
     let page = open("#/two-phase-commit?amount=3000&off=check-money");
     assert_eq!(page.count("[data-test=broken]"), 0, "not before it happens");
-    page.click("[data-test=last]");
+    page.press(Key::End);
     page.wait_text("[data-test=broken]", "An account was overdrawn");
     page.click("[data-test=switch-back]");
     page.wait_gone("[data-test=broken]");
@@ -102,20 +102,35 @@ fn a_run_that_does_not_need_a_rule_leads_to_one_that_does() {
 }
 
 #[test]
-fn a_parameter_is_changed_in_its_line() {
+fn a_line_shows_the_value_of_its_setting() {
     let page = open("#/quorum");
-    page.exec(
-        "const field = document.querySelector('[data-test=line-wait-for-w] input.value'); \
-         field.value = '5'; field.dispatchEvent(new Event('change', { bubbles: true }));",
-    );
-    page.wait_until("the link says w=5", "location.hash.includes('w=5')");
-    assert_eq!(page.prop("[data-test=value-w]", "value").as_deref(), Some("5"));
+    page.click("[data-test='key-w+1']");
+    page.wait_text("[data-test=line-wait-for-w] [data-test=value-w]", "4");
+}
+
+#[test]
+fn a_question_hides_the_listing_until_it_is_asked_for() {
+    let page = open("#/quorum?at=2");
+    page.visit("#/quorum?at=12");
+    page.wait_for("[data-test=predict]");
+    page.wait_gone("[data-test=algorithm]");
+    page.click("[data-test=show-algorithm]");
+    page.wait_for("[data-test=algorithm] .line");
+}
+
+#[test]
+fn a_wide_window_has_the_diagram_beside_the_listing() {
+    let page = open("#/quorum?at=19");
+    page.press('e');
+    page.wait_for("[data-test=algorithm-panel] [data-test=diagram] .event.selected");
+    page.set_viewport(1366, 650);
+    page.wait_gone("[data-test=diagram]");
 }
 
 #[test]
 fn on_a_phone_the_algorithm_has_a_tab() {
     let page = Page::open_sized("#/quorum?at=2", 390, 844);
-    page.click("[data-test=tab-code]");
+    panels::open(&page, "algorithm");
     page.wait_for("[data-test=line-send-write].now");
     let is_visible = "(() => {
         const line = document.querySelector('.line.now').getBoundingClientRect();
@@ -130,5 +145,5 @@ fn on_a_phone_the_algorithm_has_a_tab() {
 #[test]
 fn a_setting_with_a_unit_is_shown_in_its_line() {
     let page = open("#/state-machine-replication?reads=lease&drift=20%25");
-    assert_eq!(page.prop("[data-test=value-drift]", "value").as_deref(), Some("20%"));
+    page.wait_text("[data-test=value-drift]", "20%");
 }

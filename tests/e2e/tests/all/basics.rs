@@ -87,7 +87,7 @@ fn the_keyboard_steps_plays_and_jumps() {
 #[test]
 fn the_space_bar_plays_after_a_click_and_presses_what_the_tab_key_reached() {
     let page = Page::open("#/lease?at=20");
-    panels::open(&page, "settings");
+    panels::unfold(&page, "faults");
     page.click("[data-test=faults] [data-test=crash]");
     page.wait_until("the crash", "location.hash.includes('crash.A')");
     page.wait_during("playing", PLAYING, || page.press(' '));
@@ -170,8 +170,9 @@ fn a_manual_crash_is_listed_linked_and_undone() {
     page.click("[data-test=stage] .node[data-target=n2]");
     page.click("[data-test=show-state]");
     page.wait_text("#inspector-title", "Clinic C");
-    panels::open(&page, "settings");
+    panels::unfold(&page, "faults");
     page.click("[data-test=faults] [data-test=crash]");
+    panels::unfold(&page, "interventions");
     page.wait_text("[data-test=acts]", "Clinic C crashes");
     page.wait_text("[data-test=caption]", "Clinic C crashes");
     page.wait_until("the address", "location.hash.includes('crash.C')");
@@ -185,7 +186,7 @@ fn a_manual_crash_is_listed_linked_and_undone() {
 #[test]
 fn a_command_and_a_partition_are_given_by_form() {
     let page = Page::open("#/quorum?skip=all&do=6ms.write.A.penicillin");
-    panels::open(&page, "settings");
+    panels::unfold(&page, "faults");
     page.click("[data-test=command-read] button");
     page.wait_until("the address", "location.hash.includes('.read.A')");
     page.click("[data-test=partition] summary");
@@ -193,6 +194,7 @@ fn a_command_and_a_partition_are_given_by_form() {
     page.click("[data-test=side-B]");
     page.click("[data-test=split]");
     page.wait_until("the address", "location.hash.includes('.split.A,B')");
+    panels::unfold(&page, "interventions");
     page.wait_text("[data-test=acts]", "network splits");
     page.click("[data-test=heal]");
     page.wait_until("the address", "location.hash.includes('.heal')");
@@ -202,7 +204,7 @@ fn a_command_and_a_partition_are_given_by_form() {
 #[test]
 fn a_script_line_is_left_out_and_put_back() {
     let page = Page::open("#/quorum");
-    panels::open(&page, "settings");
+    panels::unfold(&page, "interventions");
     page.wait_for("[data-test=act]");
     let before = page.count("[data-test=act]");
     page.click("[data-test=act] [data-test=remove-act]");
@@ -283,7 +285,7 @@ fn a_message_in_flight_is_held_and_released() {
     page.click("[data-test=letter] [data-test=letter-deliver]");
     page.wait_until("the address", "location.hash.includes('.deliver.A-B.1')");
     page.wait_text("[data-test=caption]", "receives");
-    panels::open(&page, "settings");
+    panels::unfold(&page, "interventions");
     page.wait_text("[data-test=acts]", "delivered at once");
     page.wait_gone("[data-test=stage] .letter.held");
     page.assert_no_console_errors();
@@ -313,8 +315,7 @@ fn many_seeds_are_measured_beside_theory() {
 fn plus_and_minus_visit_every_round_duration() {
     let page = Page::open("#/quorum?delay=10ms&at=5");
     page.wait_event(5);
-    panels::open(&page, "settings");
-    page.click("[data-test^=group-Network] summary");
+    panels::unfold(&page, "network");
     for (button, values) in
         [("more", ["20ms", "50ms", "100ms"]), ("less", ["50ms", "20ms", "10ms"])]
     {

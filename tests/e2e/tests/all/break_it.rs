@@ -2,13 +2,15 @@
 
 use e2e::Page;
 
+use crate::panels;
+
 const CARD: &str = "[data-test=change]";
 
 #[test]
 fn an_unsafe_setting_leads_to_a_failing_run_and_its_remedy() {
     let page = Page::open("#/quorum?at=19");
     page.click("[data-test=key-w-1]");
-    page.wait_text(CARD, "You changed W from 3 to 2.");
+    page.wait_text(CARD, "W 3 →");
     page.wait_text("[data-test=gain]", "You gain");
     page.wait_text("[data-test=price]", "You pay");
     page.click("[data-test=risk] [data-test=break-it]");
@@ -29,8 +31,8 @@ fn a_safe_setting_is_tested_under_guarantees_and_can_be_undone() {
     page.click("[data-test='key-w+1']");
     page.wait_for("[data-test=change] [data-test=open-values]");
     assert_eq!(page.count("[data-test=break-it]"), 0);
-    page.click("[data-test=panel-guarantees]");
-    page.click("[data-test=guarantees] > [data-test=search] [data-test=break-it]");
+    panels::open(&page, "guarantees");
+    page.click(".beyond [data-test=break-it]");
     page.wait_text("[data-test=none-found]", "runs with faults");
     page.wait_text("[data-test=guarantees]", "This is a test, not a proof.");
     page.click("[data-test=undo-change]");
@@ -42,10 +44,15 @@ fn a_safe_setting_is_tested_under_guarantees_and_can_be_undone() {
 #[test]
 fn a_proof_for_other_settings_says_so_in_its_headline() {
     let page = Page::open("#/quorum?w=2&r=2");
-    page.click("[data-test=panel-measure]");
+    panels::proofs(&page);
     page.click("[data-test=checks] [data-test=check-run]");
     page.wait_text("[data-test=proved] b", "Not your settings.");
     assert_eq!(page.count("[data-test=proved].good"), 0);
+    page.click("[data-test=back-to-guarantees]");
+    page.wait_text(
+        ".divided [data-test=not-promised]",
+        "A read returns the latest confirmed write",
+    );
 }
 
 #[test]
@@ -66,16 +73,23 @@ fn a_rule_that_a_setting_switches_off_is_named_and_no_label_is_green() {
     let page = Page::open("#/quorum?w=1&read_repair=off&seed=2&r=5&at=12");
     page.wait_text("[data-test=risk]", "A rule is off: Read repair.");
     page.wait_text("[data-test=live-verdict]", "but a rule is off");
-    page.wait_for("[data-test=panel-guarantees] .tone-warn");
 }
 
 #[test]
 fn an_open_panel_shows_the_effect_of_a_setting() {
     for link in ["#/quorum?at=19", "#/quorum?workload=empty&live=on"] {
         let page = Page::open(link);
-        page.click("[data-test=panel-settings]");
+        panels::open(&page, "settings");
         page.click("[data-test=key-w-1]");
-        page.wait_text(CARD, "You changed W from 3 to 2.");
+        page.wait_text(CARD, "W 3 →");
         assert_eq!(page.count(CARD), 1);
     }
+}
+
+#[test]
+fn an_exercise_has_no_search_that_could_solve_it() {
+    let page = Page::open("#/quorum?exercise=stale-read");
+    panels::open(&page, "guarantees");
+    page.wait_for("[data-test=guarantee]");
+    assert_eq!(page.count("[data-test=break-it]"), 0);
 }

@@ -12,8 +12,7 @@ const LEVEL: &str = "[data-test=level-phi]";
 /// Opens the page at desktop size, with the diagram enlarged.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
-    page.click("[data-test=diagram-large]");
-    page.wait_for("[data-test=diagram] .event");
+    panels::enlarge_diagram(&page);
     page
 }
 
@@ -28,7 +27,6 @@ fn a_level_is_dragged_and_the_parameter_follows() {
     page.wait_for("[data-test=chart] .curve");
     page.wait_count("[data-test=chart] .curve:not(.end)", 4); // one curve per service
     assert!((phi(&page) - 8.0).abs() < 1e-9);
-    panels::open(&page, "settings");
     let (x, y) = page.center(LEVEL);
     page.drag_from_to((x, y), (x, y + 40.0));
     page.wait_until("another threshold in the address", "/[?&]phi=/.test(location.hash)");
@@ -36,11 +34,27 @@ fn a_level_is_dragged_and_the_parameter_follows() {
     assert!(lower < 7.0, "{lower} after dragging down");
     let drawn = "document.querySelector('[data-test=chart] .level.tone-bad').textContent";
     page.wait_until("the level", &format!("{drawn}.includes('failover {lower}')"));
+    panels::open(&page, "settings");
     assert_eq!(page.prop("#param-phi", "value"), Some(lower.to_string()), "the form follows");
     page.click("[data-test=param-phi-default]");
     page.wait_until("the threshold of before", "!location.hash.includes('phi=')");
+    panels::open(&page, "diagram");
     assert!((phi(&page) - 8.0).abs() < 1e-9);
     page.assert_no_console_errors();
+}
+
+#[test]
+fn a_small_drawer_shows_the_chart_or_the_lanes() {
+    let page = Page::open(MONITOR);
+    panels::open(&page, "diagram");
+    page.wait_for("[data-test=chart] .curve");
+    page.click("[data-test=show-lanes]");
+    page.wait_for("[data-test=diagram] .lane");
+    page.wait_gone("[data-test=chart]");
+    page.click("[data-test=show-chart]");
+    page.wait_gone("[data-test=diagram] .lane");
+    page.press('x');
+    page.wait_for("[data-test=diagram] [data-grip=c0]");
 }
 
 #[test]

@@ -205,12 +205,13 @@ fn fields_and_frames_keep_their_own_history() {
 #[test]
 fn the_query_plan_shows_its_result_rows() {
     let page = open("#/federated-query");
-    page.wait_for("[data-test=algorithm] .line");
-    panels::open(&page, "tree");
+    panels::open(&page, "algorithm");
+    page.click("[data-test=plan]");
     page.wait_for("[data-test=tree]");
     assert_eq!(page.count("[data-test=tree-result]"), 0, "nothing is asked yet");
     page.visit("#/federated-query?at=34");
-    panels::open(&page, "tree");
+    panels::open(&page, "algorithm");
+    page.click("[data-test=plan]");
     page.click("[data-test=tree-result]");
     page.wait_text("[data-test=detail] thead", "symbol");
     page.wait_count("[data-test=detail] tbody tr", 7);

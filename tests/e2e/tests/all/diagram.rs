@@ -5,9 +5,10 @@ use e2e::{Key, Page};
 
 use crate::{PLAYING, panels};
 
-/// Opens the page at desktop size.
+/// Opens the page at desktop size, with the diagram below the scene.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
+    panels::open(&page, "diagram");
     page.wait_for("[data-test=diagram] .event");
     page
 }
@@ -27,10 +28,10 @@ fn hovering_highlights_an_item_in_every_view() {
     page.hover("[data-test=beat]:nth-child(3)");
     page.wait_for("[data-test=beat].lit");
     page.wait_for("[data-test=diagram] .event.hovered");
-    panels::open(&page, "settings");
+    panels::unfold(&page, "interventions");
+    page.exec("document.querySelector('[data-test=act]').scrollIntoView({ block: 'center' })");
     page.hover("[data-test=act]");
     page.wait_for("[data-test=act].lit");
-    page.wait_for("[data-test=diagram] .event.hovered");
     panels::open(&page, "state");
     page.hover("#inspector-title");
     page.wait_for("[data-test=stage] .node.hovered");
@@ -67,6 +68,7 @@ fn concurrent_events_are_described_as_concurrent() {
 #[test]
 fn a_cut_is_dragged_and_judged() {
     let page = open_zoomed_out("#/quorum?at=14");
+    page.click("[data-test=diagram-options]");
     page.click("[data-test=cut]");
     page.wait_text("[data-test=cut-words]", "Consistent");
     // Move the cut to before the send on the sender's lane, and leave the receiver's lane alone.
@@ -102,6 +104,7 @@ fn the_diagram_zooms_and_pans() {
     page.wait_until("other ticks", &format!("{ticks} != {zoomed}"));
     page.wait_event(14);
     page.press('t');
+    page.click("[data-test=diagram-options]");
     page.wait_text("[data-test=axis]", "by step");
     page.assert_no_console_errors();
 }
@@ -117,16 +120,16 @@ fn the_story_can_be_left_for_free_play_and_resumed() {
     page.wait_until("a stop", "document.querySelector('[data-test=play]').title == 'Play'");
     page.click("[data-test=beat-back]");
     let part_text = page.text("[data-test=beat-text]");
-    let event = page.text("[data-test=position]");
+    let event = page.prop("[data-test=scrub]", "value").and_then(|it| it.parse().ok());
     page.click("[data-test=free-play]");
     page.wait_for("[data-test=free]");
-    panels::open(&page, "settings");
+    panels::unfold(&page, "faults");
     page.click("[data-test=faults] [data-test=crash]");
     page.wait_until("the crash", "location.hash.includes('crash')");
     page.wait_during("playing", PLAYING, || page.click("[data-test=play]"));
-    page.click("[data-test=back-to-story]");
+    page.click("[data-test=mode-story]");
     page.wait_text("[data-test=beat-text]", &part_text);
-    page.wait_text("[data-test=position]", &event);
+    page.wait_event(event.expect("an event"));
     page.wait_until("the crash gone", "!location.hash.includes('crash')");
     page.assert_no_console_errors();
 }
@@ -192,6 +195,7 @@ fn an_embedded_page_shows_the_stage_diagram_and_controls() {
 #[test]
 fn the_page_never_scrolls_while_it_plays() {
     let page = Page::open_animated("#/quorum");
+    panels::open(&page, "diagram");
     page.wait_for("[data-test=diagram] .event");
     let last = page.prop("[data-test=scrub]", "max").and_then(|max| max.parse::<u32>().ok());
     for event in 0..last.expect("the last event") {
@@ -205,15 +209,18 @@ fn the_page_never_scrolls_while_it_plays() {
 #[test]
 fn a_question_is_asked_before_it_is_answered() {
     let page = open("#/quorum?seed=1&at=1");
-    panels::open(&page, "state");
     page.click("[data-test=play]");
     page.wait_for("[data-test=option]");
     assert_eq!(page.count("[data-test=diagram] .event.future"), 0, "nobody sees what will come");
     assert_eq!(page.count("[data-test=diagram] .head.future"), 0, "no arrow tells the end");
+    panels::open(&page, "state");
     assert_eq!(page.count("[data-test=costs]"), 0, "no figure of the whole run does");
+    panels::open(&page, "diagram");
+    page.wait_for("[data-test=diagram] .event");
     page.press(Key::Right);
     assert_eq!(page.count("[data-test=diagram] .head.future"), 0, "nor after a step by hand");
     page.click("[data-test=option]");
+    panels::open(&page, "state");
     page.press(Key::End);
     page.wait_for("[data-test=costs]");
 }
@@ -222,6 +229,7 @@ fn a_question_is_asked_before_it_is_answered() {
 #[test]
 fn a_hint_matches_the_hovered_item_and_causes_no_layout_shift() {
     let page = open("#/quorum?at=26");
+    page.click("[data-test=diagram-options]");
     page.wait_text("[data-test=hint]", "Click anything");
     let bounds = page.rect("[data-test=diagram] .drawing");
     page.hover("[data-test=stage] .node[data-target=n1]");
@@ -235,4 +243,69 @@ fn a_hint_matches_the_hovered_item_and_causes_no_layout_shift() {
     page.hover("[data-test=stage] .node[data-target=n1]");
     page.wait_for("[data-test=stage] .node.hovered");
     page.wait_text("[data-test=hint]", "choose an answer");
+}
+
+#[test]
+fn a_key_opens_the_closed_diagram_and_is_applied() {
+    let page = Page::open("#/quorum?at=14");
+    page.wait_for("[data-test=drawer]");
+    page.press('t');
+    page.click("[data-test=diagram-options]");
+    page.wait_text("[data-test=axis]", "by step");
+}
+
+#[test]
+fn a_link_opens_the_tab_that_it_needs() {
+    let page = Page::open("#/quorum?at=14");
+    page.click("[data-test=stage] .node[data-target=n1]");
+    page.wait_for("[data-test=selected]");
+    assert_eq!(page.count(".drawer"), 0, "a click opens only the menu");
+    for (link, shown) in [
+        ("quorum?at=14&select=C", "inspector"),
+        ("quorum?at=14&select=event.9", "diagram-panel"),
+        ("quorum?off=count-once", "algorithm"),
+        ("quorum?at=14&select=A-B.1", "diagram-panel"),
+        ("federated-query?latency=constant&skip=all&do=14s.ask.M", "tree"),
+        ("vector-clock?clocks=1", "diagram-panel"),
+        ("vector-clock?servers=6&users=8", "inspector"),
+        ("quorum?goal=break.fresh&may=delay", "diagram-panel"),
+    ] {
+        page.visit(&format!("#/{link}"));
+        page.wait_for(&format!(".drawer [data-test={shown}]"));
+    }
+    page.visit("#/quorum?at=14");
+    page.wait_gone(".drawer");
+    page.set_viewport(390, 750);
+    page.visit("#/quorum?goal=break.fresh&may=delay");
+    page.wait_for(".exercise");
+    assert_eq!(page.count(".drawer"), 0, "a phone keeps the task in view");
+}
+
+#[test]
+fn a_printout_has_the_diagram_although_its_tab_is_closed() {
+    let page = Page::open("#/quorum?at=14");
+    page.wait_for("[data-test=stage] .node");
+    page.emulate_print();
+    page.wait_for("[data-test=printed-diagram] .event");
+}
+
+/// Uses the sizes at which the browser draws the texts, which the layout only estimates.
+#[test]
+fn a_label_covers_no_event_and_no_other_label() {
+    const COVERED: &str = "
+        const boxes = (css) => [...document.querySelectorAll(`[data-test=diagram] ${css}`)]
+            .map((it) => [it.textContent, it.getBoundingClientRect()]);
+        const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2
+            && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 4;
+        const labels = boxes('.arrow-label');
+        const all = [...labels, ...boxes('.event .mark')];
+        return labels.filter(([, a]) => all.some(([, b]) => a != b && overlap(a, b)))
+            .map(([text]) => text);";
+    let page = open("#/quorum");
+    for link in ["quorum?at=20.1", "quorum?at=9", "two-phase-commit?at=8", "lease?at=23"] {
+        page.visit(&format!("#/{link}"));
+        page.wait_for("[data-test=diagram] .arrow-label");
+        page.wait_still("[data-test=diagram] .arrow-label");
+        assert_eq!(page.exec(COVERED), serde_json::json!([]), "{link}");
+    }
 }

@@ -7,10 +7,11 @@ use crate::panels;
 
 const WRITE: &str = "#/quorum?skip=all&do=6ms.write.A.penicillin";
 
-/// Opens the page at desktop size.
+/// Opens the page at desktop size, with the diagram below the scene.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=stage] .node");
+    panels::open(&page, "diagram");
     page
 }
 
@@ -28,12 +29,11 @@ fn an_arrow_is_dragged_along_its_lane() {
     let before = arrival_time(&page);
     page.drag_from_to(from, (from.0 + 160.0, from.1));
     page.wait_until("the address", "location.hash.includes('.delay.A-B.1.')");
-    panels::open(&page, "settings");
+    panels::unfold(&page, "interventions");
     page.wait_text("[data-test=acts]", "is slow");
-    assert!(arrival_time(&page) > before + 1.0, "{} is not after {before}", arrival_time(&page));
-    // Beside the panel, the diagram is so narrow that another arrow covers this head.
-    page.click("[data-test=panel-settings]");
+    panels::open(&page, "diagram");
     page.wait_still(head);
+    assert!(arrival_time(&page) > before + 1.0, "{} is not after {before}", arrival_time(&page));
     let from = page.center(head);
     page.drag_from_to(from, (from.0 - 60.0, from.1));
     page.wait_until("one order", "location.hash.split('delay').length == 2");
@@ -45,8 +45,8 @@ fn an_arrow_is_dragged_along_its_lane() {
 
 #[test]
 fn a_message_is_held_from_the_diagram_too() {
-    let page = open(&format!("{WRITE}&at=2"));
-    panels::open(&page, "settings");
+    let page = open(&format!("{WRITE}&at=2&note=no-story"));
+    page.wait_for("[data-test=diagram] .letter[data-target=l2] .hit");
     page.exec(
         "document.querySelector('[data-test=diagram] .letter[data-target=l2] .hit')\
          .dispatchEvent(new MouseEvent('click', {bubbles: true}))",
@@ -81,7 +81,9 @@ fn a_line_across_the_stage_splits_the_network() {
     page.wait_until("the address", "location.hash.includes('.split.')");
     page.wait_for("[data-test=stage] [data-key^=cut-]");
     page.wait_text("[data-test=cuts]", "A, B | C, D, E");
+    panels::open(&page, "diagram");
     page.wait_for("[data-test=diagram] .split");
+    panels::open(&page, "settings");
     crate::undo(&page);
     page.wait_gone("[data-test=stage] [data-key^=cut-]");
     page.drag_from_to(line.0, line.1);
@@ -122,7 +124,7 @@ fn a_node_gets_a_command_and_a_clock_offset_from_its_menu() {
     page.exec("document.querySelector('[data-test=clock-typed] input').value = '+5ms'");
     page.click("[data-test=selected] [data-test=clock-typed] button");
     page.wait_until("the address", "location.hash.includes('.clock.C.5ms,100%')");
-    panels::open(&page, "settings");
+    panels::unfold(&page, "interventions");
     page.wait_text("[data-test=acts]", "clock");
     page.assert_no_console_errors();
 }
@@ -134,8 +136,9 @@ fn disk_speed_can_be_set_in_a_pattern_that_uses_fsync() {
     page.click("[data-test=selected] [data-test=more] summary");
     page.click("[data-test=selected] [data-test=disk] button");
     page.wait_until("the address", "location.hash.includes('.disk.N1.500ms')");
-    panels::open(&page, "settings");
+    panels::unfold(&page, "interventions");
     page.wait_text("[data-test=acts]", "disk changes speed");
+    panels::open(&page, "diagram");
     page.wait_for("[data-test=diagram] .lane-disk");
     page.click("[data-test=selected] [data-test=disk-normal]");
     page.wait_until("the address", "location.hash.includes('.disk.N1.normal')");
@@ -145,8 +148,8 @@ fn disk_speed_can_be_set_in_a_pattern_that_uses_fsync() {
 #[test]
 fn an_intervention_is_changed_in_the_past() {
     let page = open("#/quorum?do=2ms.pause.B~9ms.resume.B&at=20");
-    panels::open(&page, "settings");
-    let time = page.text(".where .clock");
+    panels::unfold(&page, "interventions");
+    let time = page.text(".caption .time");
     page.click(".act.own [data-test=edit-act]");
     page.wait_for("[data-test=act-editor]");
     page.exec("document.querySelector('.act-editor, [data-test=act-editor] .what').value = ''");
@@ -154,11 +157,13 @@ fn an_intervention_is_changed_in_the_past() {
     page.click("[data-test=act-save]");
     page.wait_until("the address", "location.hash.includes('2ms.pause.C')");
     page.wait_text("[data-test=differs]", "differs from the one before");
+    panels::open(&page, "diagram");
     page.wait_for("[data-test=diagram] .differs");
-    let now = milliseconds(&page.text(".where .clock"));
+    let now = milliseconds(&page.text(".caption .time"));
     assert!(now <= milliseconds(&time), "the moment is kept");
     page.click("[data-test=forward]");
-    assert!(milliseconds(&page.text(".where .clock")) > milliseconds(&time));
+    assert!(milliseconds(&page.text(".caption .time")) > milliseconds(&time));
+    page.click("[data-test=diagram-options]");
     page.click("[data-test=ghost]");
     page.wait_for("[data-test=diagram] .ghost");
     crate::undo(&page);
@@ -174,7 +179,7 @@ fn milliseconds(time: &str) -> f64 {
 #[test]
 fn a_mistyped_intervention_is_fixed_in_the_list() {
     let page = open("#/quorum?do=12ms.crash.Z");
-    panels::open(&page, "settings");
+    panels::unfold(&page, "interventions");
     page.wait_text("[data-test=acts]", "Not understood");
     page.click(".act.own [data-test=edit-act]");
     page.exec("document.querySelector('[data-test=act-editor] .what').value = 'crash.B'");

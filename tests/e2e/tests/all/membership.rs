@@ -5,7 +5,8 @@ use e2e::Page;
 #[test]
 fn membership_changes_have_a_heading_among_the_experiments() {
     let page = Page::open("#/state-machine-replication");
-    page.click_text("Experiments");
+    page.click("[data-test=free-play]");
+    page.click("[data-test=experiments]");
     page.wait_count("[data-test=topic]", 10);
     page.exec(
         "[...document.querySelectorAll('[data-test=topic]')]
@@ -34,7 +35,7 @@ fn a_small_stage_says_in_full_that_a_node_is_removed() {
 #[test]
 fn a_run_can_do_without_the_script() {
     let page = Page::open("#/raft?standby=1&do=900ms.add.C.E");
-    crate::panels::open(&page, "settings");
+    crate::panels::unfold(&page, "interventions");
     page.click("[data-test=skip-script]");
     page.wait_gone("[data-test=skip-script]");
     page.wait_until("its link", "/add.C.E.*skip=all/.test(location.hash)");

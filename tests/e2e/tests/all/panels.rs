@@ -14,6 +14,31 @@ pub fn open(page: &Page, name: &str) {
     page.wait_for(&format!("[data-test={name}-panel] > :not(.later)"));
 }
 
+/// Opens Settings with the group `network`, `broken-rules`, `faults` or `interventions` unfolded.
+pub fn unfold(page: &Page, group: &str) {
+    open(page, "settings");
+    let details = format!("details[data-test={group}]");
+    if page.attr(&details, "open").is_none() {
+        page.click(&format!("{details} > summary"));
+    }
+}
+
+/// Opens the model checks.
+pub fn proofs(page: &Page) {
+    open(page, "guarantees");
+    page.click("[data-test=proofs]");
+    page.wait_for("[data-test=check]");
+}
+
+/// Opens Diagram over the scene, where its options are not folded.
+pub fn enlarge_diagram(page: &Page) {
+    open(page, "diagram");
+    if page.count(".lab.enlarged") == 0 {
+        page.click("[data-test=drawer-size]");
+    }
+    page.wait_for(".enlarged [data-test=diagram] .event");
+}
+
 /// Closes the drawer. Measure hides the drawer's button on a wide screen, and has its own.
 pub fn close(page: &Page) {
     let is_measuring = page.count("[data-test=measure-panel]") > 0;

@@ -8,6 +8,7 @@ use crate::panels;
 /// Opens the page at desktop size, with the selected node's clock visible.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
+    panels::open(&page, "diagram");
     page.click("[data-test=selected] [data-test=more] summary");
     page.wait_for("[data-test=dial]");
     page
@@ -25,7 +26,6 @@ const RING: &str = "[data-test=dial-ring]";
 fn a_dial_is_turned_by_the_keyboard_and_is_one_intervention() {
     // Start at 2.5 s, where there is room for a label beside the lane.
     let page = open("#/lease?latency=constant&at=23&select=A");
-    page.click("[data-test=diagram-large]");
     assert_eq!(page.attr(HAND, "aria-valuetext").as_deref(), Some("0"));
     focus(&page, HAND);
     for _ in 0..5 {
@@ -39,15 +39,17 @@ fn a_dial_is_turned_by_the_keyboard_and_is_one_intervention() {
     page.wait_until("the rate", "location.hash.includes('clock.A.1s,119%')");
     let interventions = page.link().matches("clock.A").count();
     assert_eq!(interventions, 1, "set again at the same moment it is changed: {}", page.link());
-    panels::open(&page, "settings");
+    panels::unfold(&page, "interventions");
     page.wait_text("[data-test=acts]", "Node A's clock is set to +1 s and 119% speed");
+    panels::enlarge_diagram(&page);
     page.wait_for("[data-test=diagram] .local-time.jump");
+    page.click("[data-test=drawer-size]");
     // While the dial has the focus, keys affect only the dial.
     focus(&page, RING);
-    let position = page.text("[data-test=position]");
+    let position = page.prop("[data-test=scrub]", "value");
     page.press(Key::Home);
     page.wait_until("the true rate", "location.hash.includes('clock.A.1s,100%')");
-    assert_eq!(page.text("[data-test=position]"), position);
+    assert_eq!(page.prop("[data-test=scrub]", "value"), position);
     page.click("[data-test=clock-true]");
     page.wait_until("a true clock", "location.hash.includes('clock.A.0,100%')");
     page.assert_no_console_errors();
@@ -91,6 +93,7 @@ fn every_pattern_has_dials_and_a_set_clock_has_ticks() {
 fn ticks_and_windows_are_drawn_where_time_matters() {
     let slow = "#/lease?skew=-40%25&latency=constant&skip=all&do=1s.cut.A-L";
     let page = Page::open(&format!("{slow}&at=4"));
+    panels::enlarge_diagram(&page);
     page.wait_for("[data-test=diagram] .local-ticks");
     page.wait_for("[data-test=diagram] .bar-until");
     // The future is hidden while a question is open.
@@ -101,7 +104,6 @@ fn ticks_and_windows_are_drawn_where_time_matters() {
     page.wait_for("[data-test=diagram] .local-time");
     // The ticks are also drawn on a phone.
     page.set_viewport(390, 844);
-    page.click("[data-test=tab-diagram]");
     page.wait_for("[data-test=diagram] .local-ticks");
     page.assert_no_console_errors();
 }

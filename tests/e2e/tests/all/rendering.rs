@@ -1,9 +1,9 @@
 //! Tests how much the page renders per frame and per event. The tests count operations and never
 //! measure time.
 
-use e2e::Page;
+use e2e::{Key, Page};
 
-use crate::PLAYING;
+use crate::{PLAYING, panels};
 
 const BUSY: &str = "#/quorum?workload=busy&clients=5&note=no-story";
 
@@ -49,10 +49,11 @@ fn pausing_and_resuming_starts_no_further_animation_loops() {
 #[test]
 fn every_region_follows_while_the_run_plays() {
     let page = Page::open_animated(BUSY);
-    page.click("[data-test=panel-inspect]");
+    panels::open(&page, "algorithm");
+    page.wait_for("[data-test=diagram] .event");
     play_freely(&page);
     page.exec(
-        "window.regions = ['[data-test=diagram]', '.listing', '.top', '.right'];
+        "window.regions = ['[data-test=diagram]', '.listing', '.stage', '.caption'];
          window.first = regions.map((css) => document.querySelector(css).innerHTML);
          window.changed = new Set();",
     );
@@ -65,7 +66,8 @@ fn every_region_follows_while_the_run_plays() {
 fn an_event_touches_only_its_own_shapes_in_a_large_diagram() {
     let page = Page::open_animated(BUSY);
     // The diagram reveals only the events that the reader has reached.
-    page.click("[data-test=last]");
+    panels::open(&page, "diagram");
+    page.press(Key::End);
     page.press('0');
     jump(&page, 40);
     let elements = page.count("[data-test=diagram] .drawing *");
@@ -100,6 +102,7 @@ fn a_patched_diagram_equals_one_that_is_drawn_afresh() {
     const DRAWING: &str = "[data-test=diagram] .drawing";
     let link = "#/quorum?do=1ms.hold.A-B.1~12ms.crash.C";
     let page = Page::open_animated(&format!("{link}&at=9"));
+    panels::open(&page, "diagram");
     page.wait_for("[data-test=diagram] .event.now[data-target=e9]");
     page.press('0');
     page.wait_still(DRAWING);
@@ -117,6 +120,7 @@ fn a_patched_diagram_equals_one_that_is_drawn_afresh() {
 fn a_patched_scene_equals_one_that_is_drawn_afresh() {
     const ITEMS: &str = "svg.scene > g";
     let page = Page::open("#/quorum?do=1ms.hold.A-B.1~12ms.crash.C&at=9");
+    panels::open(&page, "diagram");
     page.wait_for("svg.scene [data-target=n0] > .halo");
     page.wait_still(ITEMS);
     let fresh = markup(&page, ITEMS);

@@ -1,4 +1,4 @@
-//! Tests the controls of settings, the place of the panels, and the ways between the modes.
+//! Tests the controls of settings, the place of the tabs, and the ways between the modes.
 
 use e2e::Page;
 
@@ -50,14 +50,14 @@ fn only_the_learners_changes_are_counted() {
     page.click("[data-test=free-play]");
     page.wait_for("[data-test=free]");
     panels::open(&page, "settings");
-    page.wait_text("#params-title", "Settings");
+    page.wait_text("[data-test=network] summary", "Message loss, delay and seed");
     assert_eq!(page.count("[data-test=params] .count"), 0);
     enter(&page, "#param-seed", "77");
     page.wait_text("[data-test=params] .count", "1 changed");
 }
 
 #[test]
-fn panels_open_below_their_buttons_and_cover_no_result() {
+fn an_open_tab_covers_no_result() {
     for (link, result) in [
         (STORY, ".telling h2"),
         (EXERCISE, "[data-test=solved]"),
@@ -65,39 +65,35 @@ fn panels_open_below_their_buttons_and_cover_no_result() {
         (FREE_PLAY, "[data-test=scoreboard]"),
     ] {
         let page = Page::open_sized(link, 1366, 650);
-        for name in ["settings", "guarantees", "inspect"] {
+        for name in ["settings", "guarantees", "state"] {
             panels::open(&page, name);
             wait_in_view(&page, result);
-            let (left, top, width, _) = page.rect(".opened");
-            assert_eq!(((left + width).round(), top.round()), (1366.0, 98.0), "{link}, {name}");
         }
     }
 }
 
 #[test]
-fn a_phone_shows_the_change_below_the_panel() {
+fn a_phone_shows_the_change_once_the_drawer_closes() {
     for link in [STORY, FREE_PLAY] {
         let page = Page::open_sized(link, 390, 750);
-        page.click("[data-test=tab-more]");
+        panels::open(&page, "settings");
         enter(&page, "#param-w", "2");
+        page.wait_text("#key-w", "2");
+        panels::close(&page);
         wait_in_view(&page, "[data-test=undo-change]");
     }
 }
 
 #[test]
-fn the_card_is_in_view_beside_a_question_and_covers_the_story_on_a_phone() {
+fn the_card_is_in_view_beside_a_question() {
     let page = Page::open_sized("#/quorum?seed=1&at=12", 1366, 650);
     page.click("[data-test=key-r-1]");
-    for part in [".predict h3", ".option:last-child", ".effect-head", "[data-test=open-values]"] {
+    for part in [".predict h3", ".option:last-child", ".effect-head", "[data-test=waiting]"] {
         wait_in_view(&page, part);
     }
-    page.wait_text("[data-test=price]", "Waits for the answer");
     assert_eq!(page.axe(), [""; 0]);
     page.set_viewport(390, 750);
-    wait_in_view(&page, "[data-test=open-values]");
     assert_eq!(page.axe(), [""; 0]);
-    page.click("[data-test=change] [aria-label=Dismiss]");
-    wait_in_view(&page, "[data-test=tab-story]");
 }
 
 #[test]
@@ -108,21 +104,28 @@ fn a_setting_survives_the_way_to_free_play_and_back_through_a_list() {
     page.click("[data-test=free-play]");
     page.wait_text("[data-test=free] #key-r", "2");
     page.click("[data-test='key-w+1']");
-    for list in ["experiments", "exercises"] {
-        page.click(&format!("[data-test=mode-{list}]"));
-        page.wait_for(".live-room.list [data-test=back-to-story]");
-        assert_eq!(page.count(".live-tabs, .live-foot"), 0);
-    }
-    page.click("[data-test=back-to-story]");
+    page.click("[data-test=experiments]");
+    page.wait_for("[data-test=topic]");
+    page.click("[data-test=mode-exercises]");
+    page.wait_gone("[data-test=topic]");
+    page.click("[data-test=mode-story]");
     page.wait_gone("[data-test=free]");
     assert_eq!([page.text("#key-w"), page.text("#key-r")], ["4", "2"]);
 }
 
 #[test]
-fn guarantees_is_not_green_beside_a_warning() {
-    let page = Page::open("#/lease?deadline=5s");
-    page.wait_text("[data-test=live-verdict]", "No safety margin");
-    let color = |css: &str| format!("getComputedStyle(document.querySelector('{css}')).color");
-    let (icon, gray) = (color("[data-test=panel-guarantees] > span"), color(".key-setting"));
-    page.wait_until("a gray check mark", &format!("{icon} == {gray}"));
+fn settings_explains_its_fields_and_takes_changes_back() {
+    let page = Page::open(STORY);
+    page.click("[data-test=more-settings]");
+    page.click("[data-test=explain]");
+    page.wait_text("[data-test=param-read_repair]", "Whether a read updates");
+    page.click("#param-read_repair");
+    let is_off = "location.hash.includes('read_repair=off')";
+    let is_on = format!("!{is_off}");
+    page.wait_until("the change", is_off);
+    for (button, result) in [("settings-undo", &*is_on), ("redo", is_off), ("reset", &*is_on)] {
+        page.click(&format!("[data-test={button}]:enabled"));
+        page.wait_until(button, result);
+    }
+    assert_eq!(page.axe(), [""; 0]);
 }

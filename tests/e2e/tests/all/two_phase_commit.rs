@@ -1,7 +1,7 @@
 //! Tests two-phase commit in the page: log strips, in-doubt periods, crashes within an event, and
 //! the comparison of protocols.
 
-use e2e::Page;
+use e2e::{Key, Page};
 
 use crate::panels;
 
@@ -36,12 +36,12 @@ fn a_record_in_a_log_leads_to_its_event_and_a_crash_is_put_there() {
     page.wait_text("[data-test=selected]", "Event 4");
     choose(&page, "[data-test=crash-here]", "in it, before it sends anything");
     page.wait_until("the address", "location.hash.includes('.crash.N1.0')");
-    panels::open(&page, "settings");
+    panels::unfold(&page, "interventions");
     page.wait_text("[data-test=acts]", "Node 1 will crash before its next message");
     // The record is on disk but the vote was never sent, so the coordinator aborts.
     page.exec("location.hash = location.hash.replace(/&at=\\d+/, '&at=5')");
     page.wait_text("[data-test=caption]", "crashes in the middle of it");
-    page.click("[data-test=last]");
+    page.press(Key::End);
     page.wait_for("[data-test=stage] .node.down");
     page.assert_no_console_errors();
 }
@@ -49,6 +49,7 @@ fn a_record_in_a_log_leads_to_its_event_and_a_crash_is_put_there() {
 #[test]
 fn doubt_is_drawn_and_lasts_as_long_as_the_coordinator_is_down() {
     let page = open("#/two-phase-commit?at=99999");
+    panels::open(&page, "diagram");
     page.wait_count("[data-test=diagram] .bar", 2); // both were in doubt for a while
     page.exec("location.hash = '#/two-phase-commit?at=99999&do=20ms.crash.C'");
     page.wait_for("[data-test=diagram] .bar.tone-warn");

@@ -1,7 +1,7 @@
 //! Tests vector clocks in the page: highlighted cells, clocks beside events and comparisons of two
 //! clocks. Also tests model checks that run in the page.
 
-use e2e::Page;
+use e2e::{Key, Page};
 
 use crate::panels;
 
@@ -54,6 +54,8 @@ fn a_clock_is_a_row_of_cells_that_light_up() {
 #[test]
 fn clocks_are_shown_beside_events_and_kept_in_the_link() {
     let page = open("#/vector-clock?at=4");
+    panels::open(&page, "diagram");
+    page.wait_for("[data-test=diagram] .event");
     assert_eq!(page.count("[data-test=diagram] .clocked"), 0);
     page.press('0');
     page.press('l');
@@ -69,7 +71,6 @@ fn clocks_are_shown_beside_events_and_kept_in_the_link() {
 #[test]
 fn two_servers_and_two_events_are_compared_cell_by_cell() {
     let page = open("#/vector-clock?at=2&select=S1&with=S2");
-    panels::open(&page, "state");
     page.wait_text(
         "[data-test=pair-words]",
         "neither is ahead: what Server 1 and Server 2 say is concurrent",
@@ -85,7 +86,7 @@ fn two_servers_and_two_events_are_compared_cell_by_cell() {
 #[test]
 fn model_checks_run_in_the_page_and_a_counterexample_opens() {
     let page = open("#/vector-clock");
-    panels::open(&page, "measure");
+    panels::proofs(&page);
     let checks = texts(&page, "[data-test=check] .row > span");
     let at = |text: &str| {
         let found = checks.iter().position(|title| title.contains(text));
@@ -101,7 +102,7 @@ fn model_checks_run_in_the_page_and_a_counterexample_opens() {
     page.wait_for(&format!("[data-test=check]:nth-child({lww_check}) [data-test=refuted]"));
     page.click(&format!("[data-test=check]:nth-child({lww_check}) [data-test=counterexample]"));
     page.wait_until("the address", "location.hash.includes('merge=last-writer-wins')");
-    page.click("[data-test=last]");
+    page.press(Key::End);
     panels::open(&page, "guarantees");
     page.wait_for("[data-test=guarantee] .broken, [data-test=guarantee].broken");
     page.assert_no_console_errors();

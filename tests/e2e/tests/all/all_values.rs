@@ -8,7 +8,7 @@ const FINAL: &str = "[data-test=all-values][data-state=final]";
 
 #[test]
 fn the_grid_sets_both_quorums_and_plays_a_counted_failure() {
-    let page = Page::open_sized("#/quorum?n=3&at=2", 1366, 650);
+    let page = Page::open_sized("#/quorum?n=3&at=0", 1366, 650);
     page.click("[data-test='key-w+1']");
     page.click("[data-test=open-values]");
     page.wait_for(FINAL);
@@ -58,7 +58,7 @@ fn measure_starts_with_rows_or_curves_that_the_keyboard_sets() {
 
 #[test]
 fn a_presentation_is_covered_until_escape_or_the_next_slide() {
-    let page = Page::open("#/quorum?n=3&at=2");
+    let page = Page::open("#/quorum?n=3&at=0");
     page.click("[data-test='key-w+1']");
     page.wait_for("[data-test=open-values]");
     page.click("[data-test=present]");
@@ -77,7 +77,7 @@ fn a_presentation_is_covered_until_escape_or_the_next_slide() {
 
 #[test]
 fn on_a_phone_the_card_follows_the_text_and_the_next_part_folds_it() {
-    let page = Page::open_sized("#/quorum?n=3&at=2", 390, 750);
+    let page = Page::open_sized("#/quorum?n=3&at=0", 390, 750);
     page.click("[data-test='key-w+1']");
     page.wait_for("[data-test=gain]");
     page.wait_for(".key-setting.changed #key-w");

@@ -10,7 +10,7 @@ const PRICE: &str = "#/quorum?w=5&at=13&with=price~w:3";
 
 #[test]
 fn every_way_back_returns_to_the_entry_of_the_run() {
-    let page = Page::open("#/quorum?w=4&at=13");
+    let page = Page::open("#/quorum?w=4&at=0");
     page.click("[data-test='key-w+1']");
     page.wait_until("the new setting", "location.hash.includes('w=5')");
     let (link, entries) = (page.link(), page.exec("return history.length").as_u64());

@@ -136,7 +136,7 @@ fn many_runs_are_measured_without_the_story_and_say_so() {
 /// Waits until Undo and Redo are enabled or disabled as given.
 #[track_caller]
 fn wait_undo_redo(page: &Page, (undo, redo): (bool, bool)) {
-    for (name, is_enabled) in [("undo", undo), ("redo", redo)] {
+    for (name, is_enabled) in [("settings-undo", undo), ("redo", redo)] {
         let state = if is_enabled { "enabled" } else { "disabled" };
         page.wait_count(&format!("[data-test={name}]:{state}"), 1);
     }
@@ -148,14 +148,13 @@ fn changes_to_a_run_can_be_undone_and_redone() {
     page.click("[data-test=entry-quorum]");
     page.wait_for("[data-test=stage] .node");
     let start = page.link();
+    panels::unfold(&page, "faults");
     wait_undo_redo(&page, (false, false)); // this pattern has no earlier change to undo
-    panels::open(&page, "settings");
     page.click("[data-test=crash]");
     page.wait_until("a crash", "location.hash.includes('crash.A')");
     wait_undo_redo(&page, (true, false));
-    page.click("[data-test=mode-experiments]");
-    page.click("[data-test=preset]");
-    page.wait_until("a preset", "!location.hash.includes('crash.A')");
+    page.exec("location.hash = '#/quorum?r=5&w=5&workload=probe&latency=exponential'");
+    page.wait_for("[data-test=what-if]");
     wait_undo_redo(&page, (false, false)); // an experiment has its own steps
     page.back();
     page.wait_until("the story", "location.hash.includes('crash.A')");
@@ -190,10 +189,11 @@ fn changes_to_a_run_can_be_undone_and_redone() {
 #[test]
 fn fields_and_frames_keep_their_own_history() {
     let page = open("#/quorum");
-    panels::open(&page, "settings");
+    panels::unfold(&page, "faults");
     page.click("[data-test=crash]");
     page.wait_until("a crash", "location.hash.includes('crash.A')");
-    page.exec("document.querySelector('input.text').focus()");
+    panels::unfold(&page, "network");
+    page.click("[data-test=network] input.text");
     page.press_with(Key::Control, 'z');
     page.press(Key::Escape);
     assert!(page.link().contains("crash.A"));

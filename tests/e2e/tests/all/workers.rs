@@ -15,9 +15,7 @@ fn open(link: &str, script: &str) -> Page {
 
 /// Runs jobs of each kind, two checks at the same time, and returns the results.
 fn run_jobs(page: &Page) -> [String; 3] {
-    panels::open(page, "guarantees");
-    page.click("[data-test=proofs]");
-    page.wait_for("[data-test=check-run]");
+    panels::proofs(page);
     // Click in a single script, because `Page::click` would wait for work that runs on the main
     // thread.
     page.exec(

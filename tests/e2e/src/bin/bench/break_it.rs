@@ -3,7 +3,7 @@
 
 use e2e::Page;
 
-use crate::page::{numbers, percent_missed, percentile_95, start};
+use crate::page::{numbers, open_tab, percent_missed, percentile_95, start};
 use crate::table::{Row, Table, catch_panic};
 
 const BUTTON: &str = "[data-test=risk] [data-test=break-it]";
@@ -47,8 +47,8 @@ fn time_to_failure(page: &Page) -> [Row; 2] {
 fn missed_frames(page: &Page) -> Row {
     page.visit("#/raft?at=20");
     page.click("[data-test='key-nodes+1']");
-    page.click("[data-test=panel-guarantees]");
-    page.click("[data-test=guarantees] > [data-test=search] [data-test=break-it]");
+    open_tab(page, "guarantees");
+    page.click(".beyond > [data-test=search] [data-test=break-it]");
     page.wait_text("[data-test=guarantees]", "with random faults:");
     let missed = percent_missed(&numbers(&page.exec("return watch.gaps(3000)")));
     Row::new("Break it, frames missed during a search", "%", vec![missed]).at_most(0.0)

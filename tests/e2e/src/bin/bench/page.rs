@@ -158,13 +158,21 @@ fn measure_slow_cpu(page: &Page) -> Row {
     Row::new("frames missed in a chapter, CPU slowed 4 times", "%", missed.collect()).at_most(1.0)
 }
 
+/// Opens the drawer at the tab with this name.
+pub fn open_tab(page: &Page, name: &str) {
+    if page.attr("[data-test=drawer]", "aria-expanded").as_deref() != Some("true") {
+        page.click("[data-test=drawer]");
+    }
+    page.click(&format!("[data-test=tab-{name}]"));
+}
+
 /// Time from a move of a slider until the new run is painted, with the Settings panel open. It
 /// includes up to 17 ms of waiting for the frame.
 pub fn measure_drag(page: &Page, (name, link, slider): (&str, &str, &str)) -> Row {
     eprintln!("the page, dragging {name}");
     page.visit(link);
     page.wait_until("the play button react", "watch.interactive");
-    page.click("[data-test=panel-settings]");
+    open_tab(page, "settings");
     page.wait_for(slider);
     let durations = numbers(&page.exec(&format!("return watch.drag('{slider}', {GESTURES})")));
     let what = format!("dragging {name}, until painted: p95");
@@ -177,13 +185,10 @@ fn measure_under_load(page: &Page) -> [Row; 2] {
     let (mut missed, mut longest) = (Vec::new(), Vec::new());
     for _ in 0..WINDOWS {
         page.visit("#/quorum");
-        if page.attr("[data-test=drawer]", "aria-expanded").as_deref() != Some("true") {
-            page.click("[data-test=drawer]");
-        }
-        page.click("[data-test=tab-measure]");
+        open_tab(page, "measure");
         page.wait_for("#chart");
         let mut gaps = numbers(&page.exec("return watch.sweepAll()"));
-        page.click("[data-test=tab-guarantees]");
+        open_tab(page, "guarantees");
         page.click("[data-test=proofs]");
         page.wait_for("[data-test=check-run]");
         gaps.extend(numbers(&page.exec("return watch.proveAll()")));

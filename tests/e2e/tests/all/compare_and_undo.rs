@@ -41,6 +41,7 @@ fn the_values_of_a_setting_are_compared_and_one_is_opened() {
     page.click("[data-test=variants-same]");
     let same = table_row(&page, "Reads answered");
     assert_eq!(same.len(), 1, "{constant}: one cell for all");
+    assert_eq!(page.axe(), [""; 0]);
     // The value in a column matches the value that the column's own run reports.
     page.click("[data-test=variant]:nth-child(5) a");
     page.wait_until("the address", "location.hash.startsWith('#/quorum?w=4')");

@@ -58,6 +58,7 @@ fn the_figures_are_a_keyboard_accessible_table() {
     page.press(Key::Enter);
     page.wait_text("[data-test=sweep-figures]", "theory");
     page.wait_text("[data-test=sweep-figures] table", "three-phase");
+    assert_eq!(page.axe(), [""; 0]);
     page.press(Key::Tab);
     page.wait_until("a row", &format!("{focused} == '2'"));
     page.press(Key::Enter);

@@ -154,6 +154,7 @@ fn changes_to_a_run_can_be_undone_and_redone() {
     page.click("[data-test=crash]");
     page.wait_until("a crash", "location.hash.includes('crash.A')");
     wait_undo_redo(&page, (true, false));
+    page.click("[data-test=faults] > summary"); // folding it brings Redo into view
     page.exec("location.hash = '#/quorum?r=5&w=5&workload=probe&latency=exponential'");
     page.wait_for("[data-test=what-if]");
     wait_undo_redo(&page, (false, false)); // an experiment has its own steps

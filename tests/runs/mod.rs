@@ -31,6 +31,7 @@ mod run_end;
 mod sentences;
 #[cfg(unix)]
 mod serve;
+mod shared_view;
 mod stories;
 mod sweeps;
 mod message_titles;

@@ -4,6 +4,7 @@ use std::{env, fs, process};
 
 use e2e::{Key, Page, StaticServer};
 
+use crate::share::choose_format;
 use crate::panels;
 use serde_json::{Value, json};
 
@@ -255,8 +256,10 @@ fn a_large_picture_is_scaled_and_a_long_text_announced() {
         HTMLAnchorElement.prototype.click = function () { window.saved = blobs.get(this.href) }",
     );
     page.click("[data-test=share]");
+    choose_format(&page, "mermaid");
     page.wait_text("[data-test=caution]", "Mermaid refuses more than 50,000");
-    page.click("[data-test=save-diagram-png]");
+    choose_format(&page, "diagram-png");
+    page.click("[data-test=save]");
     page.wait_text("[data-test=share-status]", "scaled down to");
     let size =
         page.exec("return createImageBitmap(saved).then(({ width, height }) => [width, height])");
@@ -266,7 +269,7 @@ fn a_large_picture_is_scaled_and_a_long_text_announced() {
     assert!(side(0) * side(1) <= 16_777_216 && side(0) * side(1) > 16_000_000, "{size}");
     page.visit("#/quorum");
     page.click("[data-test=share]");
-    page.wait_for("[data-test=save-mermaid]");
+    choose_format(&page, "mermaid");
     assert_eq!(page.count("[data-test=caution]"), 0, "a short run is not warned of");
 }
 

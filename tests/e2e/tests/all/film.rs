@@ -3,6 +3,8 @@
 
 use e2e::{Key, Page};
 
+use crate::share::choose_format;
+
 /// A script that captures saved files in `saved` instead of downloading them.
 const CAPTURE_DOWNLOADS: &str = r"
     window.saved = [];
@@ -23,7 +25,7 @@ fn open(link: &str) -> Page {
     page.wait_for("[data-test=stage] .node");
     page.exec(CAPTURE_DOWNLOADS);
     page.click("[data-test=share]");
-    page.click("[data-test=film]");
+    choose_format(&page, "gif");
     page.wait_for("[data-test=film-from]");
     page
 }
@@ -98,7 +100,7 @@ fn a_video_export_plays_in_the_browser() {
     let page = open("#/quorum?at=5");
     choose(&page, "film-from", 3);
     choose(&page, "film-to", 4);
-    page.click("[data-test=film-video]");
+    choose_format(&page, "video");
     page.click("[data-test=film-make]");
     page.wait_until("a film", "window.saved.length == 1");
     page.assert_no_console_errors();
@@ -135,7 +137,7 @@ fn a_failed_or_empty_recording_is_not_saved() {
     let page = open("#/quorum?at=5");
     choose(&page, "film-from", 3);
     choose(&page, "film-to", 4);
-    page.click("[data-test=film-video]");
+    choose_format(&page, "video");
     page.exec("window.Recorder = MediaRecorder");
     for (fault, methods) in BROKEN_RECORDERS {
         page.exec(&format!("window.MediaRecorder = class extends Recorder {{ {methods} }}"));
@@ -203,9 +205,10 @@ fn a_film_can_be_stopped() {
 #[test]
 fn the_current_scene_is_saved_as_a_slide_sized_png() {
     let page = open("#/quorum?at=12&select=D");
-    page.click("[data-test=save-slide]");
+    choose_format(&page, "slide");
+    page.click("[data-test=save]");
     page.wait_until("a picture", "window.saved.length == 1");
-    page.wait_text("[data-test=film-status]", "Saved as quorum.slide.png");
+    page.wait_text("[data-test=share-status]", "Saved as quorum.slide.png");
     let size = page.exec(
         "const view = new DataView(window.saved[0].bytes.buffer);
          return [view.getUint32(16), view.getUint32(20)]",

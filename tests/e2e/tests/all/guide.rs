@@ -18,6 +18,32 @@ fn the_home_page_needs_no_engine() {
     page.assert_no_console_errors();
 }
 
+#[test]
+fn for_teachers_is_reached_from_every_kind_of_page() {
+    let is_in_view = "document.querySelector('#for-teachers h2')?.getBoundingClientRect().bottom \
+        < innerHeight && !document.querySelector('[data-test=complaints]')";
+    for (link, ready) in [("#/", "#home"), ("quorum.html", ".document"), ("#/glossary", ".terms")] {
+        let page = Page::open(link);
+        page.wait_for(ready);
+        assert_eq!(page.count(".top nav a"), 4, "{link}");
+        page.click_text("For teachers");
+        page.wait_until("the section for teachers", is_in_view);
+        page.click("[data-test=for-teachers] [data-test=own-log]");
+        page.wait_text("h1", "Open your own log");
+        page.assert_no_console_errors();
+    }
+}
+
+#[test]
+fn a_document_shares_the_choice_of_colors_with_the_lab() {
+    let page = Page::open("quorum.html");
+    page.click("[data-test=theme]");
+    for link in ["glossary.html", "#/glossary"] {
+        page.visit(link);
+        page.wait_for("[data-theme=light] [data-test=theme][aria-label='Colors: light']");
+    }
+}
+
 /// Waits until the live scene has stopped moving, and checks that it shows `text` but not `gone`.
 #[track_caller]
 fn wait_live(page: &Page, text: &str, gone: &str) {
@@ -82,7 +108,7 @@ fn a_story_ends_with_a_summary_and_next_steps() {
     page.wait_text("[data-test=beat-next]", "Next chapter");
     page.click("[data-test=beat-next]");
     page.wait_text(".chapters [aria-current]", "3 Where it breaks");
-    page.click("[data-test=last]");
+    page.press(Key::End);
     page.wait_text("[data-test=beat-next]", "What you have seen");
     page.click("[data-test=beat-next]");
     page.wait_for("[data-test=closing]");
@@ -235,7 +261,7 @@ fn pages_are_read_in_the_lab_and_as_documents() {
     page.visit("quorum.html");
     page.wait_text("h1", "Quorum");
     page.wait_at_least(".see", 20);
-    assert_eq!(page.count("script:not([src$='search-button.js'])"), 0, "it is a document");
+    assert_eq!(page.count("script:not([src$='search-button.js'], [src$='theme.js'])"), 0, "it is a document");
     page.click("[data-test=answer] summary");
     page.click("[data-test=answer] .see");
     page.wait_for("[data-test=stage] .node");

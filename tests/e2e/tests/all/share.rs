@@ -2,6 +2,8 @@
 
 use e2e::{Key, Page};
 
+use crate::panels;
+
 /// A script that captures clipboard writes in `copied` and downloads in `saved`.
 const CAPTURE_OUTPUT: &str = r#"
     window.copied = [];
@@ -32,40 +34,49 @@ fn open(link: &str) -> Page {
     page
 }
 
+/// Clicks `button` and returns the text that it copies.
 fn copied(page: &Page, button: &str) -> String {
     page.exec("window.copied = []");
     page.click(&format!("[data-test={button}]"));
     page.wait_until("a copied text", "window.copied.length == 1");
-    page.wait_text("[data-test=share-status]", "is copied");
     let text = page.exec("return window.copied[0]");
     text.as_str().unwrap_or_default().to_owned()
 }
 
-/// Clicks `button` and checks the saved file. `condition` is a JavaScript expression about `file`.
-fn assert_saves(page: &Page, button: &str, name: &str, condition: &str) {
+/// Chooses a format under "Save as a file" in the open dialog.
+pub fn choose_format(page: &Page, format: &str) {
+    if page.count("[open] > [data-test=save-fold]") == 0 {
+        page.click("[data-test=save-fold]");
+    }
+    page.click(&format!("[data-test=format] option[value={format}]"));
+}
+
+/// Saves `format` and checks the file. `condition` is a JavaScript expression about `file`.
+fn assert_saves(page: &Page, format: &str, name: &str, condition: &str) {
     page.exec("window.saved = []");
-    page.click(&format!("[data-test={button}]"));
-    page.wait_until(&format!("a file from {button}"), "window.saved.length == 1");
+    choose_format(page, format);
+    page.click("[data-test=save]");
+    page.wait_until(&format!("a file as {format}"), "window.saved.length == 1");
     page.wait_text("[data-test=share-status]", &format!("Saved as {name}."));
     let script = format!("const file = window.saved[0]; return Boolean({condition})");
     let file = page.exec("const f = window.saved[0]; return f.name + ': ' + f.text.slice(0, 300)");
-    assert_eq!(page.exec(&script), true, "{button}: {condition}\n{file}");
+    assert_eq!(page.exec(&script), true, "{format}: {condition}\n{file}");
     assert!(file.as_str().is_some_and(|file| file.starts_with(name)), "{file}");
 }
 
 #[test]
-fn links_to_this_moment_and_to_the_start_are_copied() {
+fn share_copies_the_link_to_this_moment_at_once_and_to_the_start_on_request() {
     let page = open("#/quorum?n=4&at=6&select=B");
-    let moment = copied(&page, "copy-moment");
+    page.wait_text("[data-test=share-title]", "Link copied");
+    let moment = page.prop("[data-test=shared-link]", "value").expect("a link");
     for part in ["#/quorum?n=4&", "at=6", "select=B", "run="] {
         assert!(moment.contains(part), "{moment}");
     }
-    assert_eq!(page.prop("[data-test=shared-link]", "value"), Some(moment));
-    let start = copied(&page, "copy-start");
+    assert_eq!(page.exec("return window.copied"), serde_json::json!([moment]));
+    let start = copied(&page, "at-moment");
     assert!(start.contains("#/quorum?n=4&run="), "{start}");
     assert!(!start.contains("at=") && !start.contains("select="), "{start}");
     assert_eq!(page.prop("[data-test=shared-link]", "value"), Some(start.clone()));
-    page.wait_text("label[for=share-link]", "Link to the start");
     let (_, link) = start.split_once('#').expect("a link of this page");
     page.visit(&format!("#{link}"));
     page.wait_text("[data-test=reproduced]", "Reproduced");
@@ -74,9 +85,48 @@ fn links_to_this_moment_and_to_the_start_are_copied() {
 }
 
 #[test]
+fn a_shared_link_restores_the_chart_and_the_card_until_the_run_moves() {
+    let page = Page::open("#/quorum?r=1&w=4&at=2");
+    page.click("[data-test='key-w+1']");
+    page.click("[data-test=open-values]");
+    page.wait_for("[data-test=all-values]");
+    page.exec(CAPTURE_OUTPUT);
+    let address = copied(&page, "share");
+    let (_, link) = address.split_once('#').expect("a link of this page");
+    page.visit("#/quorum");
+    panels::open(&page, "state");
+    let assert_restored = || {
+        page.wait_count("[data-test=measure-panel] [data-test=value]", 25);
+        page.wait_text("[data-test=change]", "You changed W from 4 to 5");
+        assert_eq!(page.count("[data-test=complaints]"), 0);
+    };
+    page.exec(&format!("location.hash = {link:?}"));
+    assert_restored();
+    page.reload();
+    assert_restored();
+    panels::close(&page);
+    page.press(Key::Home);
+    page.wait_until("a plain address", "!/tab=|was=/.test(location.hash)");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_links_tab_opens_on_a_phone_and_a_bad_value_is_ignored() {
+    let page = Page::open_sized("#/quorum?select=event.3&tab=state", 390, 750);
+    page.wait_for("[data-test=state-panel]");
+    page.visit("#/quorum?tab=nothing&w=5&was=w:99&at=4");
+    page.wait_event(4);
+    page.wait_text("#key-w", "5");
+    assert_eq!(page.count(".drawer, [data-test=change], [data-test=complaints]"), 0);
+    page.assert_no_console_errors();
+}
+
+#[test]
 fn the_embed_code_is_a_frame_of_the_right_size() {
     let page = open("#/quorum?n=4&at=6");
+    page.click("[data-test=embed-fold]");
     let code = copied(&page, "copy-embed");
+    page.wait_text("[data-test=share-title]", "Embed code copied");
     assert_eq!(page.prop("[data-test=embed-code]", "value"), Some(code.clone()));
     let frame = format!(
         "const div = document.createElement('div'); div.innerHTML = {code:?};
@@ -92,7 +142,9 @@ fn the_embed_code_is_a_frame_of_the_right_size() {
     page.wait_for("[data-test=stage] .node");
     page.exec(CAPTURE_OUTPUT);
     page.click("[data-test=share]");
-    assert!(copied(&page, "copy-embed").contains("#/quorum?embed=1\""));
+    page.click("[data-test=embed-fold]");
+    page.click("[data-test=embed-story]");
+    assert!(copied(&page, "copy-embed").contains("#/quorum?embed=story\""));
 }
 
 #[test]
@@ -122,13 +174,13 @@ fn pictures_are_saved_as_svg_and_png() {
         );
         assert_saves(
             &page,
-            &format!("save-{picture}-png"),
+            &format!("{picture}-png"),
             &format!("quorum.{picture}.png"),
             &condition,
         );
     };
     for picture in ["diagram", "stage"] {
-        assert_saves(&page, &format!("save-{picture}-svg"), &format!("quorum.{picture}.svg"), svg);
+        assert_saves(&page, &format!("{picture}-svg"), &format!("quorum.{picture}.svg"), svg);
         png(picture);
     }
     // The picture is not blank.
@@ -152,11 +204,12 @@ fn pictures_are_saved_as_svg_and_png() {
 fn a_saved_diagram_depends_on_the_visible_range_and_not_on_the_playhead() {
     let diagram = |link: &str, zoom_key: char| {
         let page = Page::open(link);
+        panels::open(&page, "diagram");
         page.wait_for("[data-test=diagram] .lane");
         page.press(zoom_key);
         page.exec(CAPTURE_OUTPUT);
         page.click("[data-test=share]");
-        assert_saves(&page, "save-diagram-svg", "quorum.diagram.svg", "file.text.includes('<svg')");
+        assert_saves(&page, "diagram-svg", "quorum.diagram.svg", "file.text.includes('<svg')");
         page.exec("return window.saved[0].text")
     };
     let whole = diagram("#/quorum", '0');
@@ -169,9 +222,9 @@ fn the_run_is_saved_for_other_programs() {
     let page = open("#/quorum?loss=10%&seed=3&at=4");
     let json = "file.type == 'application/json' && JSON.parse(file.text).cast[0].name == \
                 'Clinic A' && JSON.parse(file.text).events.length > 10";
-    assert_saves(&page, "save-json", "quorum.json", json);
+    assert_saves(&page, "json", "quorum.json", json);
     let mermaid = "file.text.startsWith('sequenceDiagram\\n') && file.text.includes('A->>')";
-    assert_saves(&page, "save-mermaid", "quorum.mmd", mermaid);
+    assert_saves(&page, "mermaid", "quorum.mmd", mermaid);
     let shiviz = r"(() => {
         const [parser, blank] = file.text.split('\n');
         const log = [...file.text.matchAll(new RegExp(parser, 'gm'))].map(found => found.groups);
@@ -179,20 +232,25 @@ fn the_run_is_saved_for_other_programs() {
         return blank == '' && log.length > 10 && log.every(({ event, host, clock }) => {
             times[host] = (times[host] ?? 0) + 1;
             return event && JSON.parse(clock)[host] == times[host] }) })()";
-    assert_saves(&page, "save-shiviz", "quorum.shiviz.log", shiviz);
+    assert_saves(&page, "shiviz", "quorum.shiviz.log", shiviz);
     page.assert_no_console_errors();
 }
 
 #[test]
 fn a_refused_clipboard_write_selects_the_text_instead() {
-    let page = open("#/quorum?at=4");
+    let page = Page::open("#/quorum?at=4");
+    page.wait_event(4);
+    page.exec(CAPTURE_OUTPUT);
     page.exec("window.refusing = true");
     for (button, field, part) in [
-        ("copy-start", "shared-link", "#/quorum?run="),
+        ("share", "shared-link", "at=4"),
+        ("at-moment", "shared-link", "#/quorum?run="),
         ("copy-embed", "embed-code", "<iframe"),
-        ("copy-moment", "shared-link", "at=4"),
-        ("copy-moment", "shared-link", "at=4"),
+        ("copy-link", "shared-link", "#/quorum?run="),
     ] {
+        if button == "copy-embed" {
+            page.click("[data-test=embed-fold]");
+        }
         page.click(&format!("[data-test={button}]"));
         page.wait_until(
             &format!("{field} selected by {button}"),
@@ -203,7 +261,8 @@ fn a_refused_clipboard_write_selects_the_text_instead() {
                      && field.selectionEnd == field.value.length }})()"
             ),
         );
-        page.wait_text("[data-test=share-status]", "is selected");
+        page.wait_text("[data-test=share-title]", "not copied");
+        page.wait_text("[data-test=copy-status]", "is selected");
     }
 }
 
@@ -213,7 +272,7 @@ fn the_dialog_closes_by_keyboard_and_by_mouse() {
     let closed = "!document.querySelector('[data-test=shared]').open
         && document.activeElement.dataset.test == 'share'
         && document.activeElement.ariaExpanded == 'false'";
-    page.wait_until("the link in focus", "document.activeElement.id == 'share-link'");
+    page.wait_until("the link in focus", "document.activeElement.id == 'shared-link'");
     page.wait_until("it to be said", "document.querySelector('[aria-expanded=true]')");
     // The dialog captures keys: the run does not step behind it, and Escape only closes it.
     page.press(Key::Tab);
@@ -234,7 +293,7 @@ fn the_dialog_closes_by_keyboard_and_by_mouse() {
     page.wait_event(5);
     // The dialog still handles keys after the focused button is removed.
     page.click("[data-test=share]");
-    page.wait_until("the link in focus", "document.activeElement.id == 'share-link'");
+    page.wait_until("the link in focus", "document.activeElement.id == 'shared-link'");
     page.exec("document.activeElement.blur()");
     page.press(Key::Right);
     page.press(Key::Escape);
@@ -256,7 +315,8 @@ fn the_dialog_fits_small_screens() {
                  && box.bottom <= innerHeight
                  && document.documentElement.scrollWidth <= innerWidth })()",
         );
-        page.click("[data-test=save-shiviz]");
+        choose_format(&page, "shiviz");
+        page.click("[data-test=save]");
         page.wait_text("[data-test=share-status]", "Saved as");
     }
 }

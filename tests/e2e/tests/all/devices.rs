@@ -4,8 +4,8 @@ use std::{env, fs, process};
 
 use e2e::{Key, Page, StaticServer};
 
-use crate::share::choose_format;
 use crate::panels;
+use crate::share::choose_format;
 use serde_json::{Value, json};
 
 const PHONES: [(u32, u32); 3] = [(390, 844), (360, 640), (844, 390)];

@@ -261,7 +261,11 @@ fn pages_are_read_in_the_lab_and_as_documents() {
     page.visit("quorum.html");
     page.wait_text("h1", "Quorum");
     page.wait_at_least(".see", 20);
-    assert_eq!(page.count("script:not([src$='search-button.js'], [src$='theme.js'])"), 0, "it is a document");
+    assert_eq!(
+        page.count("script:not([src$='search-button.js'], [src$='theme.js'])"),
+        0,
+        "it is a document"
+    );
     page.click("[data-test=answer] summary");
     page.click("[data-test=answer] .see");
     page.wait_for("[data-test=stage] .node");

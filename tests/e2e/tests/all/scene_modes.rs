@@ -1,5 +1,5 @@
-//! Tests scenes outside the story: in experiments, the projector view, embedded frames and the
-//! Measure panel.
+//! Tests scenes outside the story: in experiments, the projector view, embedded frames and under
+//! the drawer.
 
 use e2e::{Key, Page};
 
@@ -8,7 +8,8 @@ use crate::{PLAYING, panels};
 #[test]
 fn three_experiments_are_suggested_and_one_opens_at_its_setup_and_states_its_result() {
     let page = Page::open("#/state-machine-replication");
-    page.click("[data-test=mode-experiments]");
+    page.click("[data-test=free-play]");
+    page.click("[data-test=experiments]");
     page.wait_count("[data-test=suggested] a", 3);
     let visible = "return [...document.querySelectorAll('[data-test=preset]')]
         .filter((link) => link.checkVisibility()).length";
@@ -16,7 +17,7 @@ fn three_experiments_are_suggested_and_one_opens_at_its_setup_and_states_its_res
     page.visit("#/raft?do=660ms.crash.C&at=setup");
     page.press(Key::Right);
     page.wait_text("[data-test=caption]", "Node C crashes");
-    page.click("[data-test=mode-experiments]");
+    page.click("[data-test=experiments]");
     let title = page.text("[data-test=suggested] a");
     page.click("[data-test=suggested] a");
     page.wait_text("[data-test=what-if] h2", &title);
@@ -49,6 +50,49 @@ fn a_clicker_leads_through_a_talk_and_space_does_what_the_button_says() {
 }
 
 #[test]
+fn a_presenter_changes_a_setting_and_goes_on_with_the_clicker() {
+    let page = Page::open_sized("#/quorum", 1280, 720);
+    page.wait_for("[data-test=stage] .node");
+    page.press('f');
+    page.wait_text("[data-test=lecture] [data-test=new-run]", "a new run starts here");
+    let (x, y) = page.center("[data-test='key-w+1']");
+    page.click("[data-test='key-w+1']");
+    page.wait_for("[data-test=lecture] [data-test=change]");
+    let under_pointer = page.exec(&format!("return document.elementFromPoint({x}, {y}).ariaLabel"));
+    assert_eq!(under_pointer, "Increase W");
+    let (left, top, width, height) = page.rect("[data-test=change]");
+    assert!(top + height <= page.rect(".speech").1, "the card is above the text");
+    assert!(left + width <= page.rect("[data-test=stage]").0, "the card is beside the scene");
+    for key in [' ', Key::PageDown.into()] {
+        let before = page.link();
+        page.press(key);
+        page.wait_until("the story to go on", &format!("location.hash != {before:?}"));
+    }
+    page.wait_text("#key-w", "4");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn the_closing_slide_fits_in_every_pattern() {
+    let page = Page::open_sized("#/quorum", 1280, 720);
+    page.wait_for("[data-test=stage] .node");
+    page.press('f');
+    let fits = "[...document.querySelectorAll('.lecture, .closing, .seen')]
+        .every((one) => one.scrollHeight <= one.clientHeight + 1)
+        && document.querySelector('.seen svg').clientHeight > innerHeight / 3";
+    for pattern in crate::patterns() {
+        let before = page.exec("return document.title");
+        page.exec(&format!("location.hash = '#/{pattern}?at=end'"));
+        page.wait_until(&pattern, &format!("document.title != {before}"));
+        page.wait_count("[data-test=lecture] [data-test=seen]", 3);
+        for (width, height) in [(1024, 768), (1920, 1080), (1280, 720)] {
+            page.set_viewport(width, height);
+            page.wait_until(&format!("a whole slide of {pattern} at {width}×{height}"), fits);
+        }
+    }
+}
+
+#[test]
 fn a_changed_chapter_offers_the_way_back() {
     let page = Page::open("#/quorum?at=10");
     page.click("[data-test=key-r-1]");
@@ -71,23 +115,30 @@ fn an_embedded_exercise_shows_its_task() {
 }
 
 #[test]
-fn the_measure_panel_replaces_the_scene_and_a_proof_names_its_settings() {
+fn an_embedded_story_says_when_a_new_run_starts() {
+    let page = Page::open_sized("#/quorum?embed=story", 600, 400);
+    page.wait_text("[data-test=new-run]", "A new run starts here");
+    page.click("[data-test=forward]");
+    page.wait_gone("[data-test=new-run]");
+}
+
+#[test]
+fn proofs_cover_the_scene_until_the_story_goes_on_and_name_their_settings() {
     let page = Page::open("#/quorum");
-    let (left, _, width, _) = page.rect("[data-test=stage]");
-    panels::open(&page, "measure");
-    let (panel_left, _, panel_width, _) = page.rect("[data-test=measure-panel]");
-    assert!((panel_left - left).abs() < 2.0 && (panel_width - width).abs() < 2.0);
+    panels::proofs(&page);
+    page.wait_for(".lab.enlarged");
     page.click("[data-test=check-run]");
     page.wait_text("[data-test=proved]", "It covers only these settings: N");
-    page.click("[data-test=panel-measure]");
     page.wait_during("playing", PLAYING, || page.click("[data-test=beat-next]"));
+    page.wait_gone(".lab.enlarged");
 }
 
 #[test]
 fn a_role_of_the_whole_algorithm_is_one_click_away() {
     let page = Page::open_sized("#/two-phase-commit", 1366, 650);
     page.click("[data-test=free-play]");
-    page.click("[data-test=free] [data-test=tab-code]");
+    page.wait_for("[data-test=free]");
+    panels::open(&page, "algorithm");
     page.click("[data-test=role]:last-child");
     page.wait_until(
         "the last role at the top of the listing",

@@ -14,7 +14,7 @@ mod stage;
 mod tasks;
 mod timeline;
 
-use crate::browser::{adopt_styles, href};
+use crate::browser::{adopt_styles, href, is_narrow};
 use crate::drawer::{DrawerButton, Place, use_drawer};
 use crate::frame::{Regions, frame};
 use crate::panel::Panel;
@@ -119,7 +119,7 @@ fn FreePlay(Props { run, top, list, presenter }: &Props) -> Html {
             </div>
         </>
     };
-    let is_feed_covered = place.is_some() || list.is_some();
+    let is_feed_covered = list.is_some() || place.is_some() && is_narrow();
     let playback = html! {
         <footer class="transport" aria-label="Playback">
             { timeline::controls(&panel, state, is_feed_covered.then(|| feed::latest(session))) }

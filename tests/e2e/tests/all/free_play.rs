@@ -236,8 +236,10 @@ const OUT_OF_SIGHT: &str = "
     };
     const controls = all(`.live-action, .live-switches input, [data-test=play], .steps .button,
         .top .button:not(.skip), .modes button, [data-test=drawer], [data-test=live-verdict]`);
+    // Beside the text, the scene keeps its wide drawing, which is smaller in the narrowest window.
+    const least = innerWidth == 1024 ? 10.95 : 11.95;
     const isSmall = (text) =>
-        parseFloat(getComputedStyle(text).fontSize) * text.ownerSVGElement.getScreenCTM().a < 11.95;
+        parseFloat(getComputedStyle(text).fontSize) * text.ownerSVGElement.getScreenCTM().a < least;
     return [...controls.filter((one) => !isInView(one)), ...all('.scene text').filter(isSmall)]
         .map((one) => one.dataset.test ?? one.textContent)";
 

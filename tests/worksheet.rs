@@ -360,6 +360,32 @@ fn a_variant_opens_near_its_action_unless_the_student_has_to_act_earlier() {
     assert_eq!(open("lease?exercise=amnesia.id.ada").task_times().len(), 2);
 }
 
+#[test]
+fn an_exercise_opens_before_its_action_unless_a_request_at_its_end_solves_it() {
+    let catalog = catalog_with_exercises();
+    let mut at_the_end = Vec::new();
+    for listed in catalog.listed() {
+        let pattern = listed.about.name;
+        for exercise in patternscope::exercise::declared(pattern, listed.exercises) {
+            for suffix in ["", ".1", ".id.ada"] {
+                let link = format!("{pattern}?exercise={}{suffix}", exercise.id);
+                let session = Session::open(&catalog, Link::parse(&link)).expect("a run");
+                if session.cursor > 0 && session.cursor == session.trace.last() {
+                    at_the_end.push(format!("{}{suffix}", exercise.id));
+                }
+            }
+        }
+    }
+    assert_eq!(at_the_end, ["stale-read", "stale-read.1", "two-clerks"]);
+
+    let link = "quorum?exercise=stale-read.id.ada";
+    let open = |text: &str| Session::open(&catalog, Link::parse(text)).expect("a run");
+    let variant = open(link);
+    assert_eq!([variant.trace.record(variant.cursor + 1).time], variant.task_times()[..]);
+    assert_eq!(open(&format!("{link}&at=20")).cursor, 20);
+    assert_eq!(open(&format!("{link}&do=1640ms.read.D")).cursor, 0);
+}
+
 const CUSTOM: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all&\
                    given=1ms.split.A.B,C~5ms.write.A.latex&goal=break.fresh&may=read.1";
 

@@ -12,7 +12,7 @@ impl Session {
     /// Returns the event that is shown first if the link does not name one with `at=`.
     ///
     /// A student's variant opens before its action. Otherwise, an unmodified exercise opens at the
-    /// end of its setup. The setup is not skipped for:
+    /// end of its setup, if that leaves something to do. The setup is not skipped for:
     ///
     /// - A hand-in, so that stored hand-ins open where they always did.
     /// - A link with notes, because a note may be within the setup.
@@ -20,7 +20,7 @@ impl Session {
         let exercise = self.exercise.as_deref().filter(|_| self.link.notes.is_empty());
         let untouched = exercise.filter(|it| self.link.same_experiment(&it.start));
         let action = exercise.and_then(|it| self.before_action(it));
-        let setup = action.or_else(|| untouched.map(|it| self.end_of_setup(it)));
+        let setup = action.or_else(|| untouched.map(|it| self.start_of(it)));
         setup.unwrap_or(0).max(if self.hides_story() { 0 } else { self.trace.opening })
     }
 
@@ -46,20 +46,46 @@ impl Session {
     /// Returns the last event before the first time that a variant's task names, if the student
     /// injects faults, has not acted earlier, and can still solve the variant from there.
     fn before_action(&self, exercise: &Exercise) -> Option<u32> {
-        let trace = &self.trace;
-        let first = self.task_times().into_iter().min().filter(|_| self.allows_faults(exercise))?;
-        let event = trace.event_at(Time(first.0.checked_sub(1)?));
-        let is_past = |text: &String| {
-            let time = match Act::parse(&self.declared.commands, &trace.cast, text) {
-                Ok((_, Act::Message(name, _))) => {
-                    trace.letters.iter().find(|it| it.name == name).map(|it| it.sent)
-                }
-                other => other.ok().map(|(time, _)| time),
-            };
-            time.is_some_and(|time| time < trace.record(event).time)
-        };
+        let event = self.before_task_times().filter(|_| self.allows_faults(exercise))?;
         let solution = reference_solution(exercise)?;
-        (!solution.acts.iter().chain(&self.link.acts).any(is_past)).then_some(event)
+        let is_late = self.is_past(&solution.acts, event) || self.is_past(&self.link.acts, event);
+        (!is_late).then_some(event)
+    }
+
+    fn before_task_times(&self) -> Option<u32> {
+        let first = self.task_times().into_iter().min()?;
+        Some(self.trace.event_at(Time(first.0.checked_sub(1)?)))
+    }
+
+    /// Whether `event` comes too late for one of the interventions `acts`.
+    fn is_past(&self, acts: &[String], event: u32) -> bool {
+        let trace = &self.trace;
+        let time = |text: &String| match Act::parse(&self.declared.commands, &trace.cast, text) {
+            Ok((_, Act::Message(name, _))) => {
+                trace.letters.iter().find(|it| it.name == name).map(|it| it.sent)
+            }
+            other => other.ok().map(|(time, _)| time),
+        };
+        acts.iter().filter_map(time).any(|time| time < trace.record(event).time)
+    }
+
+    /// Returns the event at which an untouched exercise opens. That is the end of its setup, unless
+    /// it is too late to act there, or the whole run is setup and only settings may change.
+    fn start_of(&self, exercise: &Exercise) -> u32 {
+        let setup = self.setup_events(exercise);
+        let is_command = |event: &u32| self.trace.record(*event).kind == RecordKind::Command;
+        let first_command = (0..=self.trace.last()).find(is_command).unwrap_or(u32::MAX);
+        let before_commands = setup.iter().copied().rfind(|event| *event < first_command);
+        // A fault must still be able to affect the first command.
+        let end =
+            if self.allows_faults(exercise) { before_commands } else { setup.last().copied() };
+
+        let solution = reference_solution(exercise).map_or_else(Vec::new, |it| it.acts);
+        let only_sets = exercise.may.iter().all(|allowed| allowed.verb == "set");
+        let is_over = |event: u32| only_sets && event == self.trace.last();
+        let is_early = |event: &u32| !is_over(*event) && !self.is_past(&solution, *event);
+        let earlier = [self.before_task_times(), before_commands].into_iter().flatten();
+        end.map_or(0, |end| [end].into_iter().chain(earlier).find(is_early).unwrap_or(0))
     }
 
     fn allows_faults(&self, exercise: &Exercise) -> bool {
@@ -69,12 +95,11 @@ impl Session {
         exercise.may.iter().any(is_fault)
     }
 
-    /// Returns the last event of the exercise's setup: its given interventions, and the messages
-    /// and disk writes that they cause. If the learner may inject faults, the setup ends before the
-    /// first command, so that a fault can still affect that command. It also ends before a delayed
-    /// message arrives, because the learner is meant to act during that delay.
-    fn end_of_setup(&self, exercise: &Exercise) -> u32 {
-        let (trace, may_interfere) = (&self.trace, self.allows_faults(exercise));
+    /// Returns the events of the exercise's setup: its given interventions, and the messages and
+    /// disk writes that they cause. The setup ends before a delayed message arrives, because the
+    /// learner is meant to act during that delay.
+    fn setup_events(&self, exercise: &Exercise) -> Vec<u32> {
+        let trace = &self.trace;
         let is_given = |index: u32| matches!(trace.acts[index as usize].source, Source::Given(_));
         let delayed = |text: &String| match Act::parse(&[], &trace.cast, text) {
             Ok((_, Act::Message(name, Delay(_)))) => Some(name),
@@ -85,7 +110,6 @@ impl Session {
         let mut setup: Vec<u32> = Vec::new();
         for (event, record) in (0..).zip(&trace.records) {
             let belongs = match record.kind {
-                RecordKind::Command if may_interfere => break,
                 RecordKind::Deliver if record.message.is_some_and(is_delayed) => break,
                 RecordKind::Deliver | RecordKind::Lost | RecordKind::Forced => {
                     record.cause.is_some_and(|cause| setup.binary_search(&cause).is_ok())
@@ -99,6 +123,6 @@ impl Session {
                 setup.push(event);
             }
         }
-        setup.last().copied().unwrap_or(0)
+        setup
     }
 }

@@ -86,7 +86,7 @@ fn share_copies_the_link_to_this_moment_at_once_and_to_the_start_on_request() {
 
 #[test]
 fn a_shared_link_restores_the_chart_and_the_card_until_the_run_moves() {
-    let page = Page::open("#/quorum?r=1&w=4&at=2");
+    let page = Page::open("#/quorum?r=1&w=4");
     page.click("[data-test='key-w+1']");
     page.click("[data-test=open-values]");
     page.wait_for("[data-test=all-values]");
@@ -105,7 +105,7 @@ fn a_shared_link_restores_the_chart_and_the_card_until_the_run_moves() {
     page.reload();
     assert_restored();
     panels::close(&page);
-    page.press(Key::Home);
+    page.press(Key::Right);
     page.wait_until("a plain address", "!/tab=|was=/.test(location.hash)");
     page.assert_no_console_errors();
 }
@@ -127,7 +127,7 @@ fn the_embed_code_is_a_frame_of_the_right_size() {
     page.click("[data-test=embed-fold]");
     let code = copied(&page, "copy-embed");
     page.wait_text("[data-test=share-title]", "Embed code copied");
-    assert_eq!(page.prop("[data-test=embed-code]", "value"), Some(code.clone()));
+    assert_eq!(page.prop("#embed-code", "value"), Some(code.clone()));
     let frame = format!(
         "const div = document.createElement('div'); div.innerHTML = {code:?};
          const frame = div.firstChild;

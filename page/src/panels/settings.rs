@@ -12,10 +12,8 @@ use crate::theme::ThemeButton;
 use crate::widgets::field::field;
 use crate::widgets::icon::icon;
 use crate::widgets::undo::History;
-use patternscope::lesson::text::capitalize;
 use patternscope::lesson::{Group, Kind, Param};
 use patternscope::link::Link;
-use patternscope::patterns::kit::words::listed;
 use patternscope::session::Action;
 use yew::prelude::*;
 
@@ -74,11 +72,10 @@ fn pattern_fields(panel: &Panel) -> Html {
 
 /// The network's settings, under a title that names the ones that a newcomer looks for.
 fn network(panel: &Panel) -> Html {
-    let known = [("loss", "message loss"), ("delay", "delay"), ("seed", "seed")].into_iter();
-    let known = known.filter(|(name, _)| panel.session.declared.params.get(name).is_some());
-    let names: Vec<&str> = known.map(|(_, words)| words).collect();
-    let title = if names.is_empty() { "Network".to_string() } else { capitalize(&listed(&names)) };
-    group(panel, Group::Network, "network", &title)
+    let params = &panel.session.declared.params;
+    let has_delay = params.get("delay").or(params.get("latency")).is_some();
+    let title = if has_delay { "Message loss, delay and seed" } else { "Message loss and seed" };
+    group(panel, Group::Network, "network", title)
 }
 
 fn broken_rules(panel: &Panel) -> Html {

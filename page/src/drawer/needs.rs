@@ -73,13 +73,16 @@ fn needed_place(session: &Session) -> Option<Place> {
     if needs_diagram(session) {
         return Some(Tab::Diagram.into());
     }
-    // A chapter's text is about the scene alone.
-    if is_narrow() || session.live.is_some() || session.chapter().is_some() {
+    if is_narrow() || session.live.is_some() {
         return None;
     }
     if let Some(exercise) = &session.exercise {
         let can_drag_arrows = exercise.may.iter().any(|allowed| allowed.verb == "delay");
         return can_drag_arrows.then(|| Tab::Diagram.into());
+    }
+    // A chapter's text is about the scene alone.
+    if session.chapter().is_some() {
+        return None;
     }
     if session.breaks_a_rule() {
         return Some(Tab::Algorithm.into());

@@ -34,11 +34,12 @@ fn a_field_shows_the_value_in_effect_and_says_why() {
     let page = Page::open("#/failure-detector");
     page.click("[data-test=free-play]");
     page.wait_for("[data-test=free] .scene [data-key]");
+    panels::open(&page, "settings");
     let stage = page.rect("[data-test=stage]");
     for (text, note) in [("100", "at most 16"), ("abc", "stays 16"), ("100", "at most 16")] {
-        enter(&page, "#key-phi", text);
+        enter(&page, "#param-phi", text);
         page.wait_text("[data-test=setting-note]", note);
-        assert_eq!(page.prop("#key-phi", "value").as_deref(), Some("16"));
+        assert_eq!(page.prop("#param-phi", "value").as_deref(), Some("16"));
     }
     assert_eq!(page.rect("[data-test=stage]"), stage);
     assert_eq!(page.count("[data-test=complaints]"), 0);
@@ -88,9 +89,10 @@ fn a_phone_shows_the_change_once_the_drawer_closes() {
 fn the_card_is_in_view_beside_a_question() {
     let page = Page::open_sized("#/quorum?seed=1&at=12", 1366, 650);
     page.click("[data-test=key-r-1]");
-    for part in [".predict h3", ".option:last-child", ".effect-head", "[data-test=waiting]"] {
+    for part in [".predict h3", ".option:last-child", ".effect-head"] {
         wait_in_view(&page, part);
     }
+    page.wait_for("[data-test=change] [data-test=waiting]");
     assert_eq!(page.axe(), [""; 0]);
     page.set_viewport(390, 750);
     assert_eq!(page.axe(), [""; 0]);

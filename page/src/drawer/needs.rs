@@ -1,8 +1,8 @@
 //! Opens the tab that a link, a key, an exercise or an experiment needs, such as Diagram for a link
-//! with a cut. On a narrow screen the drawer hides the text, so only a link or a key opens it there.
+//! with a cut. On a phone the drawer hides the text, so only a link or a key opens it there.
 
 use super::{Change, Drawer, LinkedPlace, PLAN, Place, Tab, use_drawer};
-use crate::browser::{is_narrow, is_present};
+use crate::browser::{is_phone, is_present};
 use crate::diagram::is_studied;
 use crate::diagram::shortcuts::Shortcut;
 use crate::shortcuts::use_keys;
@@ -73,7 +73,7 @@ fn needed_place(session: &Session) -> Option<Place> {
     if needs_diagram(session) {
         return Some(Tab::Diagram.into());
     }
-    if is_narrow() || session.live.is_some() {
+    if is_phone() || session.live.is_some() {
         return None;
     }
     if let Some(exercise) = &session.exercise {

@@ -6,10 +6,11 @@
 use js_sys::{Array, Reflect};
 use js_sys::{Promise, Uint8Array};
 use patternscope::link::Link;
+use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::CssStyleSheet;
+use web_sys::{CssStyleSheet, HtmlElement};
 use yew::Callback;
 
 /// Returns the global window. Panics in a worker.
@@ -111,7 +112,16 @@ pub fn read_file(file: &web_sys::File, notify: impl FnOnce(Result<Vec<u8>, Strin
 
 /// Adds a chunk's styles to the document as a constructed style sheet. A linked CSS file would be
 /// downloaded on every first visit, and the content security policy forbids a `<style>` element.
-pub fn adopt_styles(css: &str) {
+///
+/// Only the first call with a text has an effect.
+pub fn adopt_styles(css: &'static str) {
+    thread_local! {
+        static ADOPTED: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
+    }
+    if ADOPTED.with_borrow(|all| all.iter().any(|known| std::ptr::eq(*known, css))) {
+        return;
+    }
+    ADOPTED.with_borrow_mut(|all| all.push(css));
     let (Ok(sheet), Some(document)) = (CssStyleSheet::new(), window().document()) else { return };
     let name = "adoptedStyleSheets".into();
     if let (Ok(()), Ok(adopted)) = (sheet.replace_sync(css), Reflect::get(&document, &name)) {
@@ -136,6 +146,16 @@ pub fn is_narrow() -> bool {
 
 /// Whether any element matches the selector.
 pub fn is_present(css: &str) -> bool {
-    let document = window().document();
-    document.is_some_and(|it| it.query_selector(css).is_ok_and(|found| found.is_some()))
+    find(css).is_some()
+}
+
+/// Returns the first HTML element that matches the selector.
+pub fn find(css: &str) -> Option<HtmlElement> {
+    window().document()?.query_selector(css).ok()??.dyn_into().ok()
+}
+
+/// Focuses the first element that matches `css`, which also scrolls it into view. Returns whether
+/// there is one.
+pub fn focus(css: &str) -> bool {
+    find(css).is_some_and(|it| it.focus().is_ok())
 }

@@ -2,7 +2,7 @@
 //! removed or disabled, as an answer is once it has been chosen. The focus then moves to the next
 //! thing to press.
 
-use crate::browser::window;
+use crate::browser::{is_present, window};
 use js_sys::JSON;
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::prelude::*;
@@ -116,7 +116,7 @@ fn restore() {
         group.query_selector(":scope > button:enabled").ok()?
     };
     // An exercise that is still loading will take the focus with its task.
-    let awaits_task = || find(".column[data-task]:not(:has(.exercise))").is_some();
+    let awaits_task = || is_present(".column[data-task]:not(:has(.exercise))");
     let is_restored = neighbor().is_some_and(|button| focus(&button))
         || last.is_on_stage && focus_first(".stage")
         || !awaits_task() && advance();
@@ -143,10 +143,6 @@ fn focus_first(selector: &str) -> bool {
 fn focus(element: &Element) -> bool {
     element.unchecked_ref::<Focusable>().focus(&json(r#"{"preventScroll":true}"#));
     active().as_ref() == Some(element)
-}
-
-fn find(selector: &str) -> Option<Element> {
-    window().document()?.query_selector(selector).ok()?
 }
 
 fn active() -> Option<Element> {

@@ -3,7 +3,7 @@
 //! the theme. On a phone, the tabs are a menu below the title.
 
 use crate::app::navigate;
-use crate::browser::window;
+use crate::browser::focus;
 use crate::help::Help;
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
@@ -192,12 +192,7 @@ fn PresentButton(PresentProps { present }: &PresentProps) -> Html {
 /// Moves the focus past the story to the stage. The usual skip link (`href="#stage"`) would not
 /// work, because the page parses the URL fragment as the link to a run.
 fn focus_stage() {
-    const STAGE: &str = "[data-test=stage], .show-title";
-    let document = window().document();
-    let stage = document.and_then(|it| it.query_selector(STAGE).ok().flatten());
-    if let Some(stage) = stage.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
-        let _ = stage.focus();
-    }
+    focus("[data-test=stage], .show-title");
 }
 
 /// The button that opens the search. `static/search-button.js` handles its clicks.

@@ -15,7 +15,7 @@
 //! - `help.rs`: `?`
 //! - `static/search-button.js`: Ctrl+K
 
-use crate::browser::{is_present, window};
+use crate::browser::{focus, is_present, window};
 use gloo_timers::callback::Timeout;
 use patternscope::session::{Action, Kind};
 use wasm_bindgen::closure::Closure;
@@ -177,10 +177,7 @@ pub fn capture(handler: impl FnMut(KeyboardEvent) + 'static) -> Listener {
 fn focus_selected() {
     // The focus now comes from the keyboard, so Space should press the button that Tab reaches.
     let _ = root().map(|root| root.remove_attribute(POINTER_FOCUS));
-    let menu = window().document().and_then(|it| it.query_selector(".picked").ok()?);
-    if let Some(menu) = menu.and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok()) {
-        let _ = menu.focus();
-    }
+    focus(".picked");
 }
 
 /// Calls `handler` with each key press, unless the key belongs to the browser, a form field or a

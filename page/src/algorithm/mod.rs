@@ -17,7 +17,6 @@ use optional_rules::is_hidden;
 use patternscope::lesson::algorithm::{Line, Row};
 use rule_off::RuleOff;
 use scrolling::roles;
-use std::sync::Once;
 use yew::prelude::*;
 
 pub use optional_rules::disabled_lines;
@@ -31,8 +30,7 @@ pub fn Listing(panel: &Panel) -> Html {
 }
 
 fn add_styles() {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    adopt_styles(include_str!("style.css"));
 }
 
 enum Msg {

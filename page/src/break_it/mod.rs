@@ -11,7 +11,6 @@ use crate::lazy::{LazyView, lazy, trade_off};
 use crate::panel::Panel;
 use crate::trade_offs::Part;
 use patternscope::session::Session;
-use std::sync::Once;
 use yew::prelude::*;
 
 /// The line that offers **Break it** for settings that give up a guarantee or switch a rule off.
@@ -60,6 +59,5 @@ pub fn found_banner(panel: &Panel) -> Html {
 }
 
 fn add_styles() {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    adopt_styles(include_str!("style.css"));
 }

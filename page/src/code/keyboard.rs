@@ -1,7 +1,7 @@
 //! Finds the part of the window that an on-screen keyboard leaves. Most browsers lay the keyboard
 //! over the page, so the page has to shrink itself.
 
-use crate::browser::window;
+use crate::browser::{is_present, window};
 use js_sys::Reflect;
 use wasm_bindgen::prelude::*;
 use web_sys::EventTarget;
@@ -24,7 +24,7 @@ pub fn use_keyboard() -> Option<String> {
     use_effect_with((), move |()| {
         let listener = Closure::<dyn Fn(Event)>::new(move |event: Event| {
             // A press closes the keyboard, and its button must not move before the click.
-            if !exists(PRESSED) || event.type_() != "resize" {
+            if !is_present(PRESSED) || event.type_() != "resize" {
                 setter.set(visible_part());
             }
         });
@@ -51,10 +51,6 @@ pub fn use_keyboard() -> Option<String> {
     (*visible).clone()
 }
 
-fn exists(selector: &str) -> bool {
-    window().document().and_then(|it| it.query_selector(selector).ok()?).is_some()
-}
-
 fn viewport() -> Option<EventTarget> {
     Reflect::get(&window(), &"visualViewport".into()).ok()?.dyn_into().ok()
 }
@@ -66,6 +62,6 @@ fn visible_part() -> Option<String> {
     let whole = f64::from(window().document()?.document_element()?.client_height());
     // Zooming in also shrinks the viewport.
     let is_covered = read("scale")? < 1.05 && whole - height >= KEYBOARD_PX;
-    let is_open = is_covered || whole <= SHRUNK_PX && exists(TYPING);
+    let is_open = is_covered || whole <= SHRUNK_PX && is_present(TYPING);
     is_open.then(|| format!("--visible-top:{}px;--visible:{}px", top as i32, height as i32))
 }

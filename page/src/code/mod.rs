@@ -52,7 +52,6 @@ use patternscope::worksheet::Answer;
 use std::any::Any;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use std::sync::Once;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -182,12 +181,9 @@ fn dispatch(call: &Call<'_>) -> Html {
             handle.set(Some(class::start(links.to_vec(), (*notify).clone())));
         }
         Call::Draw(run) => {
-            static STYLES: Once = Once::new();
-            STYLES.call_once(|| {
-                // These styles override those of free play, so they must come later.
-                let _ = free_play::draw(&Part::Styles);
-                adopt_styles(include_str!("style.css"));
-            });
+            // These styles override those of free play, so they must come later.
+            let _ = free_play::draw(&Part::Styles);
+            adopt_styles(include_str!("style.css"));
             let key = challenge_of(&run.session.link).name();
             // A key takes effect only in a list.
             return html! { <><screen::Screen {key} ..(*run).clone() /></> };

@@ -2,12 +2,10 @@
 
 use super::icons::{SHIELD, outline};
 use super::{task_of, with_code_spans};
-use crate::browser::window;
+
 use crate::free_play::icons::glyph;
 use crate::widgets::icon::icon;
 use challenges::Challenge;
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 pub fn task(challenge: Challenge) -> Html {
@@ -16,8 +14,7 @@ pub fn task(challenge: Challenge) -> Html {
 
 /// Moves the focus to the task's title, so that a screen reader starts with the task.
 pub fn focus() {
-    let title = window().document().and_then(|it| it.query_selector(".write-task h2").ok()?);
-    let _ = title.map(|it| it.unchecked_into::<HtmlElement>().focus());
+    crate::browser::focus(".write-task h2");
 }
 
 #[derive(Properties, PartialEq)]

@@ -20,7 +20,6 @@ use patternscope::run::Trace;
 use patternscope::session::Time;
 use patternscope::view::SpacetimeOptions;
 use std::rc::Rc;
-use std::sync::Once;
 use yew::prelude::*;
 
 pub use viewport::{Viewport, is_studied};
@@ -39,8 +38,7 @@ struct Render {
 /// The run as a diagram.
 #[component]
 pub fn Diagram(props: &Props) -> Html {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    adopt_styles(include_str!("style.css"));
     let session = use_deferred(&props.session, Region::Diagram);
     html! { <Lanes {session} ..props.clone() /> }
 }

@@ -5,7 +5,7 @@
 
 use super::copy_links::HandIn;
 use super::solve::{attempt_key, failure_label, play_prompt, waiting};
-use crate::browser::{href, window};
+use crate::browser::{href, read_preference, window, write_preference};
 use crate::panel::Panel;
 use crate::text::{capitalize, prose};
 use patternscope::exercise::assignment::{assignment_id, normalize_id, student_of, variant_id};
@@ -19,14 +19,12 @@ const KEY: &str = "patternscope-student";
 
 /// Returns the student ID that was last entered in this browser.
 pub fn remembered_id() -> Option<String> {
-    window().local_storage().ok()??.get_item(KEY).ok()?
+    Some(read_preference(KEY)).filter(|id| !id.is_empty())
 }
 
 /// Saves a student ID, unless storage is blocked.
 pub fn remember_id(student: &str) {
-    if let Ok(Some(storage)) = window().local_storage() {
-        let _ = storage.set_item(KEY, student);
-    }
+    write_preference(KEY, student);
 }
 
 /// Returns the address of the exercise `id`, keeping the notes and the embed mode of `session`.

@@ -24,7 +24,6 @@ use crate::widgets::undo::UndoButton;
 use patternscope::split_point;
 use stage::LiveStage;
 use std::rc::Rc;
-use std::sync::Once;
 use yew::prelude::*;
 
 pub use clock::Clock;
@@ -68,8 +67,7 @@ pub enum Part<'p> {
 split_point!("free_play", pub fn draw(part: &Part<'_>) -> Html = render);
 
 fn render(part: &Part<'_>) -> Html {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    adopt_styles(include_str!("style.css"));
     match part {
         Part::Page(props) => {
             html! { <FreePlay key={props.run.session.trace.pattern} ..(*props).clone() /> }

@@ -6,7 +6,7 @@
 
 use super::clock::Clock;
 use super::stage::Framing;
-use crate::browser::window;
+use crate::browser::{is_present, window};
 use crate::deferred_redraw;
 use crate::stage::scene_patch::{Handle, Layers};
 use crate::widgets::player::reduced_motion;
@@ -183,8 +183,7 @@ impl Motion {
 /// a list of selectors would be matched against each element of the page.
 fn waits_for_user(Props { session, scene, .. }: &Props) -> bool {
     let Some(document) = window().document() else { return false };
-    let is_present = |css: &str| document.query_selector(css).is_ok_and(|found| found.is_some());
-    let is_typed_in = |it: Element| it.matches(".opened .text:focus").unwrap_or_default();
+    let is_typed_in = |it: Element| it.matches(".drawer .text:focus").unwrap_or_default();
     // The ring of cards has a menu for partitions, which needs no selection.
     let may_have_menu = session.selected.is_some() || scene.is_none();
     document.active_element().is_some_and(is_typed_in)

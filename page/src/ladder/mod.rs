@@ -11,12 +11,10 @@ use patternscope::guide::Page;
 use patternscope::guide::challenges::{Standing, Standings, groups, link};
 use patternscope::guide::home::entries;
 use patternscope::guide::write::UrlContext;
-use std::sync::Once;
 use yew::prelude::*;
 
 fn load_styles() {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    adopt_styles(include_str!("style.css"));
 }
 
 fn href(card: &Card) -> String {

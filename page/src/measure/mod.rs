@@ -11,7 +11,7 @@ mod kept;
 pub mod place;
 mod survey;
 
-use crate::browser::{adopt_styles, window};
+use crate::browser::{adopt_styles, focus};
 use crate::drawer::{Change, use_drawer};
 use crate::panel::Panel;
 use crate::shortcuts::{intercept, is_inside};
@@ -23,10 +23,8 @@ use compare::Compare;
 use gloo_timers::callback::Timeout;
 use kept::with_kept;
 use patternscope::session::Action;
-use std::sync::Once;
 use survey::SurveyChart;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlSelectElement};
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// The drawer's tab. Its section is the id of the chart.
@@ -106,8 +104,7 @@ pub fn Presented(panel: &Panel) -> Html {
 
 /// The list of `charts`, and the one that is `shown`.
 fn contents(panel: &Panel, charts: &[Chart], shown: &Chart, choose: &Callback<String>) -> Html {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    adopt_styles(include_str!("style.css"));
     let (panel, pattern) = (panel.clone(), panel.session.trace.pattern);
     let key = format!("{pattern} {}", shown.id());
     let chart = match shown.clone() {
@@ -153,15 +150,7 @@ fn use_escape(close: Option<Callback<()>>) {
 
 /// Moves the focus to a button that opens Measure, once Measure no longer covers it.
 fn return_focus() {
-    Timeout::new(0, || focus(find(".effect-all").or_else(|| find(".drawer-button")))).forget();
-}
-
-fn find(selector: &str) -> Option<HtmlElement> {
-    window().document()?.query_selector(selector).ok()??.dyn_into().ok()
-}
-
-fn focus(element: Option<HtmlElement>) {
-    let _ = element.map(|it| it.focus());
+    Timeout::new(0, || _ = focus(".effect-all") || focus(".drawer-button")).forget();
 }
 
 /// Returns the value of the `<select>` that fired the event.

@@ -12,6 +12,5 @@ pub mod settings;
 pub mod state;
 
 fn add_styles() {
-    static STYLES: std::sync::Once = std::sync::Once::new();
-    STYLES.call_once(|| crate::browser::adopt_styles(include_str!("style.css")));
+    crate::browser::adopt_styles(include_str!("style.css"));
 }

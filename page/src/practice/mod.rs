@@ -18,7 +18,6 @@ use patternscope::guide::write::{UrlContext, question, sentences};
 use patternscope::guide::{closing, designs};
 use patternscope::lesson::{Catalog, CatalogEntry};
 use std::cell::RefCell;
-use std::sync::Once;
 use web_sys::{HtmlElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -163,8 +162,7 @@ pub struct Props {
 /// The practice page, which shows one question at a time.
 #[component]
 pub fn Practice(props: &Props) -> Html {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    adopt_styles(include_str!("style.css"));
     let catalog = &props.context.catalog;
     let address = [props.topic.clone(), props.question.clone()];
     // Resume the earlier visit, unless the address asks for a different topic or question.

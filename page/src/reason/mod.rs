@@ -12,14 +12,12 @@ use patternscope::guide::Page;
 use patternscope::guide::reasons::{Explanation, explanation};
 use patternscope::guide::write::UrlContext;
 use patternscope::session::{Action, Session};
-use std::sync::Once;
 use yew::prelude::*;
 
 /// The banner and the list. Closing the banner brings the story back.
 #[component]
 pub fn Reason(panel: &Panel) -> Html {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    adopt_styles(include_str!("style.css"));
     let session = &panel.session;
     let (id, event) = session.guide_reason().map_or(("", 0), |reason| (reason.id, reason.event));
     let entry = use_memo(id.to_string(), |id| explanation(id));

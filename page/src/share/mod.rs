@@ -18,7 +18,6 @@ use embed::EmbedCode;
 use files::Files;
 use links::{Copied, Field, Shared};
 use patternscope::session::SharedView;
-use std::sync::Once;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlDialogElement};
@@ -42,9 +41,8 @@ pub fn Share(Props { panel, open_editor }: &Props) -> Html {
     let (dialog, drawer) = (use_node_ref(), use_drawer());
     use_block_shortcuts(open.is_some());
     use_effect_with((open.is_some(), dialog.clone()), |(is_open, dialog)| {
-        static STYLES: Once = Once::new();
         if let (true, Some(dialog)) = (is_open, dialog.cast::<HtmlDialogElement>()) {
-            STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+            adopt_styles(include_str!("style.css"));
             let _ = dialog.show_modal();
         }
     });

@@ -8,7 +8,7 @@ use super::clicks::{Acting, part_name};
 use super::scene::handles;
 use super::scene_patch::{Handle, Handled};
 use crate::app::derive;
-use crate::browser::window;
+use crate::browser::find;
 use crate::chunks::when_loaded;
 use crate::panel::Panel;
 use patternscope::draw::{Item, Scene, Subject};
@@ -20,8 +20,6 @@ use patternscope::session::{Action, Session};
 use patternscope::view::Target;
 use std::cell::Cell;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// A longer run gets no twin, so only its nodes and messages respond.
@@ -141,10 +139,7 @@ pub fn apply(panel: &Panel, effect: Effect, click: &Click) {
 
 /// Moves the focus to the slider of a setting above the scene, or else to its text field.
 fn focus_setting(name: &str) {
-    let shown = |css: String| {
-        let control = window().document()?.query_selector(&css).ok()??;
-        control.dyn_into::<HtmlElement>().ok().filter(|it| it.offset_width() > 0)
-    };
+    let shown = |css: String| find(&css).filter(|it| it.offset_width() > 0);
     let slider = shown(format!(".key-setting:has(#key-{name}) .slider"));
     if let Some(control) = slider.or_else(|| shown(format!("#key-{name}"))) {
         let _ = control.focus();

@@ -26,7 +26,6 @@ use patternscope::sim::fault::MessageFault;
 use patternscope::sim::time::TRUE_RATE_PPM;
 use patternscope::view::ring::overlay::Side;
 use patternscope::view::{Target, labels};
-use std::sync::Once;
 use yew::prelude::*;
 
 /// Number of commands that the menu shows before it is unfolded.
@@ -51,8 +50,7 @@ pub struct Props {
 
 /// The menu of `props.target`.
 pub fn selection_menu(props: &Props) -> Html {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("menu.css")));
+    adopt_styles(include_str!("menu.css"));
     html! { <Menu key={format!("{:?}", props.target)} ..props.clone() /> }
 }
 

@@ -14,7 +14,6 @@ use patternscope::session::showing::Subject;
 use patternscope::session::trade_offs::{Claim, OwnRun, Pair, Role};
 use patternscope::session::{Action, Session};
 use std::rc::Rc;
-use std::sync::Once;
 use yew::prelude::*;
 
 /// Time in ms that a text must rest before a screen reader is told.
@@ -62,8 +61,7 @@ impl Content {
 
 #[component]
 pub fn Card(panel: &Panel) -> Html {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("card.css")));
+    adopt_styles(include_str!("card.css"));
     let session = &panel.session;
     let same = SameChange(session.clone());
     let content = use_memo(same.clone(), |same| Content::of(&same.0));

@@ -1,6 +1,6 @@
 //! Scrolls an element into view within its scroll container.
 
-use crate::browser::window;
+use crate::browser::find;
 
 /// Scrolls the first element that matches `selector` into view, with margins in pixels above and
 /// below.
@@ -8,12 +8,7 @@ use crate::browser::window;
 /// This avoids `scrollIntoView`. In Chromium 148 and later, that method also moves the starting
 /// point of Tab navigation, so Tab would skip everything before the element.
 pub fn scroll_into_view(selector: &str, (above, below): (f64, f64)) {
-    let document = window().document();
-    let Some(element) =
-        document.and_then(|document| document.query_selector(selector).ok().flatten())
-    else {
-        return;
-    };
+    let Some(element) = find(selector) else { return };
     let mut container = element.parent_element();
     while let Some(one) = container.take_if(|one| one.scroll_height() <= one.client_height()) {
         container = one.parent_element();

@@ -4,8 +4,7 @@
 use crate::browser::window;
 use crate::owner::tab;
 use patternscope::lesson::text::capitalize;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// Turns an error message from the library into a sentence, with a capital letter and a period.
@@ -31,13 +30,6 @@ pub fn file_name(parts: &str) -> String {
     let name: String =
         parts.collect::<Vec<_>>().join("-").to_lowercase().chars().take(80).collect();
     format!("{name}.txt")
-}
-
-/// Focuses the first element that matches `css`, which also scrolls it into view. Returns whether
-/// there is one.
-pub fn focus(css: &str) -> bool {
-    let found = window().document().and_then(|document| document.query_selector(css).ok()?);
-    found.and_then(|it| it.dyn_into::<HtmlElement>().ok()).is_some_and(|it| it.focus().is_ok())
 }
 
 /// Turns a callback that takes text into an `oninput` handler for an `<input>`.

@@ -4,10 +4,10 @@
 //!
 //! A hand-in is a link that holds all answers.
 
-use super::controls::{file_name, focus, sentence, url};
+use super::controls::{file_name, sentence, url};
 use super::copy_link::CopyLink;
 use super::student::card_selector;
-use crate::browser::window;
+use crate::browser::{find, focus};
 use crate::save::save_text;
 use crate::storage_warning::STORAGE_WARNING;
 use patternscope::session::ownership::PracticeCode;
@@ -90,8 +90,7 @@ pub fn HandIn(Props { sheet, submission, practiced, clear }: &Props) -> Html {
 
 /// Scrolls "Delete my answers" into view.
 fn reveal_delete() {
-    let document = window().document();
-    if let Some(details) = document.and_then(|it| it.query_selector(".hand-in details").ok()?) {
+    if let Some(details) = find(".hand-in details") {
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Nearest);
         details.scroll_into_view_with_scroll_into_view_options(&options);

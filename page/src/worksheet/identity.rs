@@ -1,7 +1,8 @@
 //! The card "About you" of a student's worksheet. It asks for the ID before the worksheet shows or
 //! takes any answers, and then offers the name, a correction of the ID and a change of student.
 
-use super::controls::{focus, sentence, text_field};
+use super::controls::{sentence, text_field};
+use crate::browser::focus;
 use crate::owner::tab;
 use patternscope::worksheet::{Item, Sheet, Submission};
 use std::rc::Rc;

@@ -27,7 +27,7 @@ mod review;
 mod route;
 mod student;
 
-use crate::browser::adopt_styles;
+use crate::browser::{adopt_styles, find};
 use crate::context::AppContext;
 use crate::lazy::{Lazy, LazyView};
 use crate::owner::tab;
@@ -39,9 +39,6 @@ use patternscope::split_point;
 use patternscope::worksheet::NAME;
 use route::Route;
 use std::rc::Rc;
-use std::sync::Once;
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// A view in this chunk.
@@ -56,8 +53,7 @@ pub enum View {
 split_point!("worksheet", pub fn draw(context: &AppContext, view: &View) -> Html = render_view);
 
 fn render_view(context: &AppContext, view: &View) -> Html {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    adopt_styles(include_str!("style.css"));
     match view {
         View::Page(link) => html! { <Route context={context.clone()} link={link.clone()} /> },
         // A key takes effect only in a list.
@@ -79,11 +75,7 @@ pub fn add_to_draft(address: &str) {
 /// Within a worksheet, returns the button that takes the place of a Next button. It follows the
 /// bar's link to the next item.
 pub fn next_button(class: &'static str, test: &'static str) -> Option<Html> {
-    let onclick = |_: MouseEvent| {
-        let document = crate::browser::window().document();
-        let link = document.and_then(|it| it.query_selector(".worksheet-bar .onward").ok()?);
-        link.into_iter().for_each(|it| it.unchecked_into::<HtmlElement>().click());
-    };
+    let onclick = |_: MouseEvent| find(".worksheet-bar .onward").iter().for_each(|it| it.click());
     let label = if tab().is_last_item()? { "Hand in" } else { "Next item" };
     Some(html! { <button {class} data-test={test} {onclick}>{ label }{ icon("right") }</button> })
 }

@@ -4,11 +4,11 @@
 //!
 //! The "Hand in" section is in `hand_in.rs`, but its "Delete my answers" button is handled here.
 
-use super::controls::{focus, on_text_area, pluralize, sentence, storage_warning, user_text};
+use super::controls::{on_text_area, pluralize, sentence, storage_warning, user_text};
 use super::hand_in::HandIn;
 use super::identity::{ID_FORM, Identity};
 use crate::app::forget_work;
-use crate::browser::{Watcher, href, set_title, window};
+use crate::browser::{Watcher, focus, href, set_title, window};
 use crate::owner::tab;
 use crate::widgets::icon::icon;
 use patternscope::patterns::catalog_with_exercises;

@@ -2,10 +2,9 @@
 //! buttons and "Suggest from my run". If a click makes a button disappear, the button moves the
 //! keyboard focus to another element.
 
-use crate::browser::window;
+use crate::browser::focus;
 use crate::widgets::icon::icon;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlInputElement, HtmlSelectElement};
+use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// Returns the text of the input or text area that fired `event`.
@@ -19,18 +18,10 @@ pub(super) fn checked(event: &Event) -> bool {
     event.target_unchecked_into::<HtmlInputElement>().checked()
 }
 
-/// Moves the focus to the first element that matches `css`.
-pub(super) fn focus(css: &str) {
-    let found = window().document().and_then(|document| document.query_selector(css).ok()?);
-    if let Some(element) = found.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
-        let _ = element.focus();
-    }
-}
-
 /// A button that removes its own row. Because the button disappears too, it moves the focus to the
 /// element that matches the CSS selector `next`.
 pub(super) fn remove_button(label: String, next: &'static str, remove: Callback<()>) -> Html {
-    let onclick = remove.reform(move |_: MouseEvent| focus(next));
+    let onclick = remove.reform(move |_: MouseEvent| _ = focus(next));
     html! {
         <button class="button square small bare" aria-label={label.clone()} title={label}
             data-test="remove" {onclick}>{ icon("cross") }</button>
@@ -57,7 +48,7 @@ pub(super) fn suggestion(
         Some(reset) => html! {
             <p class="hint">
                 <button class="inline" data-test="suggest"
-                    onclick={reset.reform(move |_: MouseEvent| focus(next))}>
+                    onclick={reset.reform(move |_: MouseEvent| _ = focus(next))}>
                     { "Suggest from my run" }</button>
             </p>
         },

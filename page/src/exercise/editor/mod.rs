@@ -15,10 +15,10 @@ mod notes;
 mod settings;
 mod share_link;
 
-use crate::browser::{href, window};
+use crate::browser::{focus, href, window};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
-use controls::{checked, focus, value};
+use controls::{checked, value};
 use drafts::{Form, Store, use_drafts};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
@@ -71,7 +71,7 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
         |_| draft.review(session, &runs)
     });
     let form = Form { panel: panel.clone(), draft: draft.clone(), runs, store: store.clone() };
-    let close = close.reform(|()| focus("[data-test=share]"));
+    let close = close.reform(|()| _ = focus("[data-test=share]"));
     let onkeydown = {
         let close = close.clone();
         move |event: KeyboardEvent| {

@@ -2,8 +2,9 @@
 //! events. The tab has the checkboxes "Stop the run here" and "Hide the built-in story". Pressing
 //! Ctrl+Enter adds a note. The limit on notes is in `crates/session/src/notes.rs`.
 
-use super::controls::{checked, focus, problem, remove_button, value};
+use super::controls::{checked, problem, remove_button, value};
 use super::drafts::Form;
+use crate::browser::focus;
 use crate::text::time;
 use crate::widgets::icon::icon;
 use patternscope::session::Action;

@@ -1,8 +1,7 @@
 //! The link that the exercise editor produces, with "Copy link", "Preview" and "Add to my
 //! worksheet". Warns if the link is too long, or explains why there is none yet.
 
-use super::controls::focus;
-use crate::browser::{href, window};
+use crate::browser::{focus, href, window};
 use crate::clipboard::copy;
 use crate::worksheet::add_to_draft;
 use patternscope::lesson::text::pluralize;

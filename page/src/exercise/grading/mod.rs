@@ -39,7 +39,6 @@ use results::Listing;
 use std::any::Any;
 use std::ops::Range;
 use std::rc::Rc;
-use std::sync::Once;
 use storage::Browser;
 use uploads::Source;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
@@ -178,8 +177,7 @@ impl Component for Grading {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Grading {
-        static STYLES: Once = Once::new();
-        STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+        adopt_styles(include_str!("style.css"));
         let Props { context, exercise } = ctx.props().clone();
         let mut desk = storage::open();
         let tasks = &mut desk.marking.inputs.tasks;

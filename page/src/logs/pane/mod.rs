@@ -13,7 +13,7 @@ use super::event_list::EventList;
 use super::msg::Msg;
 use super::past_and_future::past_and_future;
 use super::save::SaveLogProps;
-use crate::browser::window;
+use crate::browser::find;
 use crate::lazy::{Lazy, LazyView};
 use crate::stage::{Props, TEXT_PX};
 use crate::widgets::player::Player;
@@ -112,8 +112,7 @@ impl Pane {
 
 /// Scrolls a pane's diagram into view.
 pub fn reveal(pane: usize) {
-    let diagram = format!("[data-test=side-{pane}] .frame");
-    let diagram = window().document().and_then(|it| it.query_selector(&diagram).ok().flatten());
+    let diagram = find(&format!("[data-test=side-{pane}] .frame"));
     diagram.into_iter().for_each(|it| it.scroll_into_view_with_bool(true));
 }
 

@@ -3,7 +3,7 @@
 
 use super::axes::{Area, Point, label_area, positions, text_width, ticks};
 use super::figures::{Figures, Shared, on_keys};
-use crate::measure::{find, focus};
+use crate::browser::focus;
 use crate::widgets::size::use_size;
 use patternscope::session::trade_offs::Unit;
 use patternscope::view::number;
@@ -56,7 +56,7 @@ pub fn Curves(Props { figures, label }: &Props) -> Html {
             let x = (f64::from(event.client_x()) - bounds.left()) * width / bounds.width();
             let nearest = (0..xs.len()).min_by_key(|cell| ((xs[*cell] - x).abs() * 10.0) as i64);
             figures.set(nearest.unwrap_or(0));
-            focus(find(".values-curves [role=slider]"));
+            focus(".values-curves [role=slider]");
         })
     };
     // The horizontal position at which the pointer went down, until it has moved enough to drag.

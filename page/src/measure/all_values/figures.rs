@@ -2,7 +2,7 @@
 //! description, the marks on it, setting it, and **Show me**.
 
 use super::measurements::with_results;
-use crate::measure::{find, focus};
+use crate::browser::focus;
 use crate::widgets::icon::icon;
 use patternscope::session::Action;
 use patternscope::session::showing::{Showing, Subject};
@@ -220,7 +220,7 @@ pub fn on_keys(figures: &Shared<Figures>, width: usize, up: isize) -> Callback<K
         };
         event.prevent_default();
         let Some(to) = to else { return };
-        focus(find(&format!(".values-body [data-cell='{to}']")));
+        focus(&format!(".values-body [data-cell='{to}']"));
         figures.set(to);
     })
 }

@@ -11,8 +11,8 @@ mod rows;
 
 use super::chart::Entry;
 use super::kept::with_kept;
-use super::{find, focus, select_value};
-use crate::browser::adopt_styles;
+use super::select_value;
+use crate::browser::{adopt_styles, focus, is_present};
 use crate::panel::Panel;
 use crate::widgets::field::Select;
 use figures::{Figures, Shared, badge};
@@ -21,7 +21,6 @@ use patternscope::patterns::trade_offs;
 use patternscope::session::Action;
 use patternscope::session::trade_offs::{Control, Offer, Probe, Sheet, Unit};
 use std::rc::Rc;
-use std::sync::Once;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -36,8 +35,7 @@ type Assume = Callback<(&'static str, String)>;
 /// Builds the sheet once for each change of settings, so that playback does not redraw it.
 #[component]
 pub fn AllValues(Props { panel, entry }: &Props) -> Html {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    adopt_styles(include_str!("style.css"));
     let (session, update) = (&panel.session, use_force_update());
     let pattern = session.trace.pattern;
     let assume = use_callback((), move |(name, value): (&'static str, String), ()| {
@@ -57,8 +55,8 @@ pub fn AllValues(Props { panel, entry }: &Props) -> Html {
     });
     // The card's button takes the focus along, to the learner's value.
     use_effect_with((), |()| {
-        if find(".effect-all:focus").is_some() {
-            focus(find(".values-body [tabindex='0']"));
+        if is_present(".effect-all:focus") {
+            focus(".values-body [tabindex='0']");
         }
     });
     let Some(sheet) = (*built).clone() else { return Html::default() };

@@ -19,7 +19,6 @@ use patternscope::session::trade_offs::Playback;
 use patternscope::session::{Action, Session};
 use player::Player;
 use std::rc::Rc;
-use std::sync::Once;
 use yew::prelude::*;
 
 /// A playback, which equals only itself.
@@ -34,8 +33,7 @@ impl PartialEq for Shared {
 
 #[component]
 pub fn ShowMe(panel: &Panel) -> Html {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    adopt_styles(include_str!("style.css"));
     let session = &panel.session;
     let recorded = use_memo(session.link.clone(), |_| {
         let playback = Playback::new(session.demonstration(super::declared(session))?);

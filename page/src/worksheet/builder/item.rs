@@ -2,9 +2,9 @@
 //! and a form for its texts, points, options, model answer and per-student variants.
 
 use super::{Builder, Msg};
-use crate::browser::href;
+use crate::browser::{focus, href};
 use crate::widgets::icon::icon;
-use crate::worksheet::controls::{focus, on_input, sentence, text_area, text_field};
+use crate::worksheet::controls::{on_input, sentence, text_area, text_field};
 use crate::worksheet::student::{card_selector, describe};
 use patternscope::exercise::assignment::{practice_reason, variant_count};
 use patternscope::lesson::{Catalog, CatalogEntry};

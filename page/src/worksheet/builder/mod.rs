@@ -7,8 +7,8 @@ mod hand_out;
 mod item;
 mod open;
 
-use super::controls::{focus, pluralize, storage_warning, text_area, text_field};
-use crate::browser::{Watcher, set_title, window};
+use super::controls::{pluralize, storage_warning, text_area, text_field};
+use crate::browser::{Watcher, focus, set_title, window};
 use crate::context::AppContext;
 use crate::owner::tab;
 use patternscope::guide::Page;

@@ -54,11 +54,9 @@ fn check_every_state(size: (u32, u32), scheme: ColorScheme, check: impl Fn(&Page
 
 /// Opens the full comparison, if it is offered.
 fn open_comparison(page: &Page) {
-    if page.exec("return document.querySelector('[data-test=variants-run]')?.checkVisibility()")
-        == true
-    {
-        page.click("[data-test=variants-run]");
-        page.wait_for("[data-test=variants-run][aria-expanded=true]");
+    if page.count("#chart") > 0 {
+        panels::chart(page, "each");
+        page.wait_for("[data-test=variants] table");
         page.exec("document.querySelector('[data-test=variants-same]')?.click()");
     }
 }

@@ -238,7 +238,7 @@ fn clicking_an_experiment_opens_it() {
     page.wait_at_least("[data-test=preset]", 13); // eleven claims and two mistakes at least
     page.click("[data-test=preset]");
     page.wait_for("[data-test=watch]");
-    page.click("[data-test=default-story]");
+    page.click("[data-test=mode-story]");
     page.wait_gone("[data-test=watch]");
 }
 
@@ -300,8 +300,10 @@ fn many_seeds_are_measured_beside_theory() {
     page.wait_text("[data-test=many-table]", "±");
     page.wait_text("[data-test=many-table]", "theory");
     page.wait_text("[data-test=many-run]", "Run");
+    panels::close(&page);
     page.click("[data-test=forward]");
     page.wait_event(1);
+    panels::open(&page, "measure");
     page.wait_for("[data-test=many-table]");
     page.click("[data-test=many-broken] a");
     page.wait_until("the seed", "location.hash.includes('seed=')");

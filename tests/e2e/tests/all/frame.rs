@@ -122,9 +122,9 @@ fn the_verdict_and_a_broken_guarantee_show_at_every_width() {
 #[test]
 fn undo_appears_once_there_is_something_to_undo() {
     let page = Page::open("#/quorum?at=5");
-    panels::open(&page, "settings");
+    panels::unfold(&page, "faults");
     assert_eq!(page.count("[data-test=undo]"), 0);
-    page.exec("document.querySelector('[data-test=faults] [data-test=crash]').click()");
+    page.click("[data-test=faults] [data-test=crash]");
     page.click("[data-test=undo]");
     page.wait_gone("[data-test=undo]");
     page.wait_until("the first run", "!location.hash.includes('crash')");

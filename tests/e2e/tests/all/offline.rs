@@ -136,7 +136,7 @@ fn the_second_visit_needs_no_network() {
     site.wait_event(5);
     site.page.click("[data-test=forward]");
     site.wait_event(6);
-    panels::open(&site.page, "measure");
+    panels::proofs(&site.page);
     site.page.click("[data-test=check-run]");
     site.page.wait_for("[data-test=check] .pinned");
     site.page.click("[data-test=brand]");

@@ -143,7 +143,7 @@ fn back_to_the_story_returns_to_the_part_that_was_left() {
     let part = page.text(".telling h2");
     page.click("[data-test=to-experiments]");
     page.click("[data-test=preset]");
-    page.click("[data-test=default-story]");
+    page.click("[data-test=mode-story]");
     page.wait_for("[data-test=chapter-3][aria-current]");
     page.wait_text(".telling h2", &part);
 }

@@ -103,7 +103,9 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
     page.wait_text(&by_test_id("task"), "Read stale data");
     save_run(&page, "40ms.read.B");
     page.wait_for(&by_test_id("recorded"));
-    assert_eq!(page.count("[data-test=explanation], [data-test=panel-measure]"), 0);
+    crate::panels::open(&page, "guarantees");
+    let withheld = "[data-test=explanation], [data-test=tab-measure], [data-test=proofs]";
+    assert_eq!(page.count(withheld), 0);
     click(&page, "next-exercise");
     page.type_keys(&item(3, "textarea"), "Ada knows");
     click(&page, "correct-id");

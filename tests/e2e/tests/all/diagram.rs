@@ -240,6 +240,7 @@ fn a_hint_matches_the_hovered_item_and_causes_no_layout_shift() {
     assert_eq!(page.rect("[data-test=diagram] .drawing"), bounds);
     page.visit("#/quorum?at=12");
     page.wait_for("[data-test=predict]");
+    page.click("[data-test=diagram-options]");
     page.hover("[data-test=stage] .node[data-target=n1]");
     page.wait_for("[data-test=stage] .node.hovered");
     page.wait_text("[data-test=hint]", "choose an answer");

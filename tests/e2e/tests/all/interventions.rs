@@ -124,6 +124,7 @@ fn a_node_gets_a_command_and_a_clock_offset_from_its_menu() {
     page.exec("document.querySelector('[data-test=clock-typed] input').value = '+5ms'");
     page.click("[data-test=selected] [data-test=clock-typed] button");
     page.wait_until("the address", "location.hash.includes('.clock.C.5ms,100%')");
+    page.click("[data-test=selected] > .close");
     panels::unfold(&page, "interventions");
     page.wait_text("[data-test=acts]", "clock");
     page.assert_no_console_errors();

@@ -3,9 +3,9 @@
 //!
 //! `app` owns the browser's address and the session (the open run and the user's position in it).
 //! Each region of the page has a folder, and `frame` arranges them: `story` or the feed of
-//! `free_play` on the left, then `stage`, and the `drawer` with `diagram`, `algorithm` and `panels`.
-//! All regions share `widgets` and `browser`, and those two modules import no region. `lazy` loads
-//! the views that a first visit does not need.
+//! `free_play` on the left, then `stage`, and the `drawer` with `diagram`, `algorithm` and
+//! `panels`. All regions share `widgets` and `browser`, and those two modules import no region.
+//! `lazy` loads the views that a first visit does not need.
 //!
 //! Data flows in a loop:
 //!

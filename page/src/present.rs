@@ -100,7 +100,8 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
                 { values_cover(&panel) }
             </main>
             { change_card(&panel) }
-            <aside ref={story_area} class={classes!("speech", title.is_none().then_some("untitled"))}
+            <aside ref={story_area}
+                class={classes!("speech", title.is_none().then_some("untitled"))}
                 aria-label="Story">
                 if let Some(title) = title {
                     <h2 class="talk-title" data-test="talk-title">{ title }</h2>

@@ -1,4 +1,5 @@
-//! Tests the parts of a shared address that only the page reads: the open tab and the latest change.
+//! Tests the parts of a shared address that only the page reads: the open tab and the latest
+//! change.
 
 use patternscope::lesson::{Kind, Value};
 use patternscope::link::Link;

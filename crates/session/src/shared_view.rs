@@ -1,5 +1,6 @@
 //! The parts of an address that only the page reads: the open tab, and the settings before the
-//! latest change. A `Link` has no field for them, so they are added to its text and taken off again.
+//! latest change. A `Link` has no field for them, so they are added to its text and taken off
+//! again.
 
 use super::Session;
 use crate::link::{Link, decode, encode, pasted};

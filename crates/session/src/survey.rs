@@ -1,6 +1,6 @@
 //! A survey measures a pattern over many seeds, for **Many runs** and for sweeps. This file limits
 //! the number of runs, picks the values of a varied setting, and splits the seeds among workers. It
-//! finds broken guarantees and typical runs in the results. `page/src/panels/survey/mod.rs` sets
+//! finds broken guarantees and typical runs in the results. `page/src/measure/survey/mod.rs` sets
 //! how many runs the page asks for.
 //!
 //! A survey is a Monte Carlo study, whose results are compared with the values that theory

@@ -30,7 +30,9 @@ pub enum State {
 /// The controls in a single row, for a challenge or a projector. `last` ends the row.
 pub fn compact(panel: &Panel, special: Option<State>, last: Html) -> Html {
     let class = classes!("live-timeline", (!panel.session.playing).then_some("paused"));
-    html! { <footer {class} aria-label="Playback">{ controls(panel, special, None) }{ last }</footer> }
+    html! {
+        <footer {class} aria-label="Playback">{ controls(panel, special, None) }{ last }</footer>
+    }
 }
 
 /// The controls. `news` takes the place of the sentence about the clock's pace.

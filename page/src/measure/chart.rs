@@ -7,6 +7,7 @@ use patternscope::patterns::{catalog, trade_offs};
 use patternscope::session::Session;
 use patternscope::session::change::setting_label;
 use patternscope::session::variants::Variants;
+use patternscope::sim::sorted::sort_by_key;
 
 #[derive(Clone)]
 pub enum Chart {
@@ -102,7 +103,7 @@ pub fn of_settings(session: &Session) -> Vec<Chart> {
         }
     }
     // A grid says the most, so it comes first.
-    all.sort_by_key(|entry| entry.names.len() == 1);
+    sort_by_key(&mut all, |entry| entry.names.len() == 1);
     all.into_iter().map(Chart::Values).collect()
 }
 

@@ -108,7 +108,8 @@ impl Component for Compare {
             <>
                 <div class="measure-tools">
                     { settings(ctx.props()) }
-                    <p id="chart-hint">{ "Every run has the same seed. Click a value to set it." }</p>
+                    <p id="chart-hint">
+                        { "Every run has the same seed. Click a value to set it." }</p>
                 </div>
                 <div class="measure-chart" data-test="variants">
                     if is_hidden {
@@ -205,7 +206,8 @@ impl Compare {
                     if !same.is_empty() && variants.done() == all {
                         <tbody class="same">
                             <tr><th colspan={width}>
-                                <button class="inline" aria-expanded={self.state.shows_same.to_string()}
+                                <button class="inline"
+                                    aria-expanded={self.state.shows_same.to_string()}
                                     data-test="variants-same" {onclick}>
                                     { format!("The same in all: {}", same.len()) }
                                 </button>

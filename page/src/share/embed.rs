@@ -56,7 +56,8 @@ pub(super) fn EmbedCode(Props { shared, on_copied }: &Props) -> Html {
             </div>
             { Field::Embed.view(code) }
             <div class="row">
-                <button class="button" data-test="copy-embed" {onclick}>{ "Copy embed code" }</button>
+                <button class="button" data-test="copy-embed" {onclick}>
+                    { "Copy embed code" }</button>
             </div>
         </>
     }

@@ -75,7 +75,8 @@ pub fn MenuBox(Props { place, side, label, class, children }: &Props) -> Html {
     let side = if place.is_some() { "near" } else { side.word() };
     html! {
         <div ref={root} class={classes!("picked", "action-menu", class.clone())}
-            data-test="selected" data-side={side} role="group" aria-label={label.clone()} tabindex="-1">
+            data-test="selected" data-side={side} role="group" aria-label={label.clone()}
+                tabindex="-1">
             { children.clone() }
         </div>
     }

@@ -103,7 +103,8 @@ pub fn Card(panel: &Panel) -> Html {
             <section class="effect" aria-label="Your change" data-test="change">
                 <div class={classes!("effect-head", own_run.is_some().then_some("has-run"))}>
                     { title(change, &is_folded) }
-                    <a class="quiet" href={href(&change.undo)} data-test="undo-change">{ "Undo" }</a>
+                    <a class="quiet" href={href(&change.undo)} data-test="undo-change">
+                        { "Undo" }</a>
                     if !*is_folded {
                         if !change.aside.is_empty() {
                             <p class="soft" data-test="aside">{ prose(&change.aside) }</p>

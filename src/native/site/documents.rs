@@ -89,7 +89,9 @@ fn top_bar() -> Markup {
             a.brand href=(LAB) { "patternscope" }
             span.space {}
             nav.modes aria-label="To read" {
-                @for (href, text) in header::links(UrlContext::Document) { a href=(href) { (text) } }
+                @for (href, text) in header::links(UrlContext::Document) {
+                            a href=(href) { (text) }
+                        }
             }
             (search::button("Search"))
             button.button.square.bare.theme aria-label="Colors" data-test="theme" {

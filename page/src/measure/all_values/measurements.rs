@@ -42,7 +42,8 @@ thread_local! {
 }
 
 impl Queue {
-    /// Plans after the present render, in which a picture may be replaced by one that shares probes.
+    /// Plans after the present render, in which a picture may be replaced by one that shares
+    /// probes.
     fn want(&mut self, probes: Rc<Vec<Probe>>, redraw: Callback<()>) {
         (self.probes, self.redraw) = (probes, redraw);
         self.waiting.clear();

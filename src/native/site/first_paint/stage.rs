@@ -104,11 +104,8 @@ fn setting(session: &Session, param: &Param, label: &str) -> Markup {
         }
         _ => amount(param, value, (least, most)),
     };
-    html! {
-        span.key-setting data-live={ "[data-setting=" (param.name) "] :is(input, select, output)" } {
-            label { (spelled_out(label, param)) } (field)
-        }
-    }
+    let live = format!("[data-setting={}] :is(input, select, output)", param.name);
+    html! { span.key-setting data-live=(live) { label { (spelled_out(label, param)) } (field) } }
 }
 
 /// Puts a word before a label that is only a symbol, as in "Read **R**".

@@ -1,4 +1,5 @@
-//! Tests **All values** under Measure, on a phone and in a presentation, and the card that opens it.
+//! Tests **All values** under Measure, on a phone and in a presentation, and the card that opens
+//! it.
 
 use e2e::{Key, Page};
 

@@ -99,7 +99,8 @@ fn a_sweep_is_stopped_and_resumed() {
     page.exec(
         "window.Worker = class extends Worker {
             set onmessage(hear) {
-                super.onmessage = (news) => document.querySelector('[data-test=sweep-dot]') || hear(news)
+                super.onmessage = (news) =>
+                    document.querySelector('[data-test=sweep-dot]') || hear(news)
             }
         }",
     );

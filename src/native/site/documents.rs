@@ -90,8 +90,8 @@ fn top_bar() -> Markup {
             span.space {}
             nav.modes aria-label="To read" {
                 @for (href, text) in header::links(UrlContext::Document) {
-                            a href=(href) { (text) }
-                        }
+                    a href=(href) { (text) }
+                }
             }
             (search::button("Search"))
             button.button.square.bare.theme aria-label="Colors" data-test="theme" {

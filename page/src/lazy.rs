@@ -10,7 +10,7 @@ use crate::context::AppContext;
 use crate::drawer::Tab;
 use crate::free_play;
 use crate::logs::save::SaveLogProps;
-use crate::panel::Panel;
+use crate::panel::{Panel, anchored};
 use crate::present;
 use crate::stage::partition_gesture::CutMenu;
 use crate::stage::{self, effects, selection_menu};
@@ -162,7 +162,7 @@ pub fn Lazy(Props { view }: &Props) -> Html {
     let floats =
         matches!(view, LazyView::SelectionMenu(..) | LazyView::CutMenu(_) | LazyView::Ring(_));
     let class = classes!("later", floats.then_some("coming"));
-    match (*state, view) {
+    anchored(match (*state, view) {
         (LoadState::Loaded, view) => RENDERER.get().expect("`mount` sets the renderer")(view),
         // These views are invisible on screen, so they need no placeholder.
         (_, LazyView::Print(_) | LazyView::Progress(_) | LazyView::Twin(_)) => html! {},
@@ -187,7 +187,7 @@ pub fn Lazy(Props { view }: &Props) -> Html {
                 </p>
             }
         }
-    }
+    })
 }
 
 /// Renders a lazily loaded view that takes a panel.

@@ -88,5 +88,13 @@ impl PartialEq for MemoProps {
 /// Renders a view only when the trace or the settings change, and not on every step of playback.
 #[component]
 pub fn Memo(props: &MemoProps) -> Html {
-    (props.view)(&props.panel)
+    anchored((props.view)(&props.panel))
+}
+
+/// Puts an empty text before the content of a component that may render nothing.
+///
+/// Yew inserts a node before the first node of the next component. If that has none, Yew uses the
+/// node that followed it in the previous render, and panics if this render has removed that node.
+pub fn anchored(content: Html) -> Html {
+    html! { <>{ "" }{ content }</> }
 }

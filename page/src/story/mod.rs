@@ -23,7 +23,7 @@ use crate::practice::back_link;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::scroll::scroll_into_view;
 use step_buttons::StepButtons;
-use try_it_yourself::ToExperiments;
+use try_it_yourself::ways_on;
 use yew::prelude::*;
 
 pub use current_part::current_part;
@@ -35,6 +35,8 @@ pub use try_it_yourself::end;
 /// Height of the story's progress bars on a phone, in pixels. They are above the current part's
 /// text.
 const PROGRESS_HEIGHT: f64 = 64.0;
+/// The largest padding at the top of the column, in pixels.
+const COLUMN_PADDING: f64 = 20.0;
 
 /// The story column.
 #[component]
@@ -57,7 +59,7 @@ fn Story(panel: &Panel) -> Html {
         if part > 1 || has_question {
             scroll_into_view(".column > .telling", (PROGRESS_HEIGHT, 0.0));
         }
-        scroll_into_view(".progress", (0.0, 0.0));
+        scroll_into_view(".progress", (COLUMN_PADDING, 0.0));
         if has_question {
             scroll_into_view(".column .predict", (0.0, 4.0));
         }
@@ -98,7 +100,7 @@ fn Story(panel: &Panel) -> Html {
                     { progress(panel, &page) }
                     { current_part(panel, &page) }
                     { risk_line(panel) }
-                    <ToExperiments ..panel.clone() />
+                    { ways_on(session) }
                     if session.cursor == session.trace.last() && session.chapter().is_none() {
                         { lazy(LazyView::End, panel) }
                     }

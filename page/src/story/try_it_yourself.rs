@@ -5,16 +5,24 @@ use super::{about, experiments};
 use crate::header::{Browse, ListKind};
 use crate::panel::{Memo, Panel};
 use crate::widgets::icon::icon;
-use patternscope::session::Action;
+use patternscope::session::{Action, Session};
 use yew::prelude::*;
 
-/// The way from the story's last chapter to the list of experiments.
-#[component]
-pub fn ToExperiments(panel: &Panel) -> Html {
-    let session = &panel.session;
+/// The ways on from a chapter's text: a hint that a phone has no other room for, and in the last
+/// chapter the list of experiments.
+pub fn ways_on(session: &Session) -> Html {
     let chapters = session.storyboard().map_or(0, |storyboard| storyboard.chapters.len());
-    let is_last = session.chapter().is_some_and(|(index, _)| index + 1 == chapters);
-    html! { if is_last && session.question().is_none() { <AllExperiments /> } }
+    let chapter = session.chapter().filter(|_| session.question().is_none());
+    html! {
+        if let Some((index, _)) = chapter {
+            if index + 1 == chapters {
+                <AllExperiments />
+            }
+            if session.page().number == 1 {
+                <p class="tap-hint">{ "Tap a node to act on it." }</p>
+            }
+        }
+    }
 }
 
 /// The button that opens the list of experiments.

@@ -56,7 +56,7 @@ fn check_every_state(size: (u32, u32), scheme: ColorScheme, check: impl Fn(&Page
 fn open_comparison(page: &Page) {
     if page.count("#chart") > 0 {
         panels::chart(page, "each");
-        page.wait_for("[data-test=variants] table");
+        page.wait_for("[data-test=variants] :is(table, p)");
         page.exec("document.querySelector('[data-test=variants-same]')?.click()");
     }
 }

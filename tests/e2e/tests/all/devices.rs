@@ -289,7 +289,7 @@ fn every_answer_is_judged_whatever_comes_next() {
     page.wait_text("[data-test=answer]", "your answer");
     // Jump to the end, past the events that reveal the next answers.
     page.press(Key::End);
-    page.wait_until("both", "document.querySelectorAll('[data-test=answer]').length == 2");
+    page.wait_text("[data-test=answer]", "How many likes");
     page.visit("#/two-phase-commit?seed=1&at=4");
     answer();
     page.press(Key::End);

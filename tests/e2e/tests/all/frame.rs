@@ -119,6 +119,20 @@ fn the_verdict_and_a_broken_guarantee_show_at_every_width() {
     }
 }
 
+/// The card is removed, and the line about the risk is inserted before it, in one render.
+#[test]
+fn a_crash_after_a_changed_setting_replaces_the_card() {
+    let page = Page::open("#/quorum?at=2");
+    panels::open(&page, "settings");
+    page.click("#param-read_repair");
+    page.wait_for("[data-test=change]");
+    page.click("[data-test=stage] .node[data-target=n1]");
+    page.click("[data-test=selected] .is-fault");
+    page.wait_gone("[data-test=change]");
+    page.wait_for("[data-test=stage] .node.down[data-target=n1]");
+    page.assert_no_console_errors();
+}
+
 #[test]
 fn undo_appears_once_there_is_something_to_undo() {
     let page = Page::open("#/quorum?at=5");

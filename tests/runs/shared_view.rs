@@ -2,7 +2,7 @@
 //! change.
 
 use patternscope::lesson::{Kind, Value};
-use patternscope::link::Link;
+use patternscope::link::{Link, TAB, WAS};
 use patternscope::patterns::catalog;
 use patternscope::session::{Action, Session, SharedView};
 
@@ -61,6 +61,24 @@ fn moved_settings_lists_of_rules_and_changes_in_free_play_are_shared() {
         ("quorum?live=on&skip=all&do=1s.crash.E~20s.write.A.latex&at=21s", "w", "5"),
     ] {
         assert_shares_its_change(&changed(&open(link), name, value));
+    }
+}
+
+#[test]
+fn other_programs_open_a_shared_address_as_the_same_run() {
+    let session = changed(&open("quorum?r=1&at=4"), "w", "5");
+    let view = SharedView::of(&session, Some("measure.values-w".to_string()));
+    let address = view.address(&session.share());
+    assert!(address.ends_with("&was=w:3&tab=measure.values-w"), "{address}");
+    assert_eq!(Link::parse(&address), session.share());
+    assert_eq!(open(&address).complaints().count(), 0);
+}
+
+#[test]
+fn no_setting_has_the_name_of_a_part_of_the_view() {
+    for listed in catalog().listed() {
+        let params = catalog().get(listed.about.name).expect("a pattern").params();
+        assert!(params.get(TAB).or(params.get(WAS)).is_none(), "{}", listed.about.name);
     }
 }
 

@@ -3,10 +3,7 @@
 //! again.
 
 use super::Session;
-use crate::link::{Link, decode, encode, pasted};
-
-const TAB: &str = "tab";
-const WAS: &str = "was";
+use crate::link::{Link, TAB, WAS, decode, encode, pasted};
 
 /// The state of the page around a shared run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

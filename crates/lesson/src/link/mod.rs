@@ -56,6 +56,14 @@ pub fn length(text: &str) -> usize {
 #[doc(hidden)]
 pub const TOO_LONG: &str = "…";
 
+/// The name of the part with the page's open tab. Only the page reads it, and parsing skips it.
+#[doc(hidden)]
+pub const TAB: &str = "tab";
+
+/// The name of the part with the settings before the latest change. It is skipped like [`TAB`].
+#[doc(hidden)]
+pub const WAS: &str = "was";
+
 /// The fragment of a URL: the whole input of a run, plus the state of the view.
 ///
 /// A field that is described as "as typed" holds the text from the link, which has not been

@@ -3,7 +3,7 @@
 //! limit is in `mod.rs`, and `params/resolve.rs` tells the user that the link was too long.
 
 use super::percent_encoding::{decode, decode_text};
-use super::{LENGTH_MAX, Link, TOO_LONG, length, pasted, split};
+use super::{LENGTH_MAX, Link, TAB, TOO_LONG, WAS, length, pasted, split};
 
 impl Link {
     /// Parses `text`: a link with or without `#/`, a whole URL, or a sentence that contains one.
@@ -38,6 +38,7 @@ impl Link {
                 Some("clocks") => link.clocks = decoded(),
                 Some("embed") => link.embed = decoded(),
                 Some("run") => link.run = decoded(),
+                _ if name == TAB || name == WAS => {}
                 _ => link.params.extend(decoded().map(|value| (name, value))),
             }
         }

@@ -49,7 +49,7 @@ pub fn SaveProgress(Props { session }: &Props) -> Html {
             tab().change_progress(|it| it.record_task(pattern, task.id));
         }
     });
-    use_effect_with((position, session.follows()), move |_| {
+    use_effect_with((position, session.follows(), session.playing), move |_| {
         tab().change_progress(|it| it.record_position(&session))
     });
     Html::default()

@@ -5,6 +5,7 @@ mod bad_links;
 mod changed_settings;
 mod checker;
 mod checks;
+mod coming_part;
 mod command;
 mod compat;
 mod controls;

@@ -63,6 +63,9 @@ impl Session {
     /// Returns the chapter's current part.
     pub fn part(&self) -> Option<&'static Part> {
         let (_, chapter) = self.chapter().filter(|_| self.follows())?;
+        if let Some(id) = self.coming_part() {
+            return chapter.parts.iter().find(|part| part.id == id);
+        }
         chapter.parts.get(self.parts_shown().checked_sub(1)?)
     }
 
@@ -107,7 +110,8 @@ impl Session {
     /// Returns the display options (cues and highlights) that the story gives the scene at this
     /// moment.
     pub fn direction(&self) -> Direction {
-        self.direction_at(self.cursor, self.part().map_or("", |part| part.id))
+        let at_rest = || self.direction_at(self.cursor, self.part().map_or("", |part| part.id));
+        self.coming_direction().unwrap_or_else(at_rest)
     }
 
     /// Returns the scene's display options at `event`. If several story parts share the event,

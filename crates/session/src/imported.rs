@@ -54,6 +54,7 @@ impl Session {
             is_held: false,
             awaits_result: false,
             is_presented: false,
+            is_paused_midway: false,
             stop: None,
             experiment: None,
             pending_parts: 0,

@@ -58,6 +58,7 @@ mod settings;
 #[doc(hidden)]
 pub mod showing;
 mod stale_ids;
+mod coming_part;
 mod story_panel;
 mod story_parts;
 pub mod target_text;
@@ -239,6 +240,8 @@ pub struct Session {
     is_presented: bool,
     /// The moment at which the running clock of a presented live run stops.
     stop: Option<consequence::Stop>,
+    /// Whether the reader has paused playback between two stops, and has not moved since.
+    is_paused_midway: bool,
     /// The prepared experiment that this run belongs to.
     experiment: Option<&'static Preset>,
     /// Number of story parts at the current event that have not been shown yet.
@@ -258,6 +261,7 @@ impl PartialEq for Session {
             && self.previous_cursor == other.previous_cursor
             && self.furthest_seen == other.furthest_seen
             && self.playing == other.playing
+            && self.is_paused_midway == other.is_paused_midway
             && self.awaits_result == other.awaits_result
             && (self.is_presented, self.stop) == (other.is_presented, other.stop)
             && self.speed == other.speed

@@ -88,6 +88,7 @@ impl Session {
             // their outcome is visible at once.
             furthest_seen: if link.acts.is_empty() || is_prepared { 0 } else { trace.last() },
             playing: false,
+            is_paused_midway: false,
             speed: if trace.live().is_some() { 100 } else { pace.speed(&trace) },
             selected: None,
             hovered: None,

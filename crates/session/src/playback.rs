@@ -15,6 +15,7 @@ impl Session {
 
     pub(super) fn with_cursor(mut self, cursor: u32) -> Session {
         (self.previous_cursor, self.pending_parts) = (self.cursor, 0);
+        self.is_paused_midway = false;
         self.cursor = cursor.min(self.trace.last());
         self.furthest_seen = self.furthest_seen.max(self.cursor);
         self.link.at = (self.cursor != self.opening()).then(|| self.cursor.to_string());
@@ -39,6 +40,7 @@ impl Session {
     }
 
     pub(super) fn toggle_play(mut self) -> Session {
+        self.is_paused_midway = self.playing && !self.stops_at(self.cursor);
         self.playing = !self.playing;
         if self.playing {
             // Resuming playback skips an open question.

@@ -188,6 +188,9 @@ impl Progress {
 
     /// Records the current part of `session`, if it shows a chapter or a pattern's default run.
     pub fn record_position(&mut self, session: &Session) {
+        if session.coming_stop().is_some() {
+            return;
+        }
         let (pattern, page) = (session.declared.about.name, session.page());
         let is_default = session.follows() && Link::of(pattern).same_experiment(&session.link);
         let position = session.place_in_story().filter(|_| !session.is_closed());

@@ -45,8 +45,20 @@ pub struct Page<'s> {
 }
 
 impl Session {
-    /// Returns the current content of the story panel.
+    /// Returns the current content of the story panel. During playback, it has the parts that come
+    /// next, unless they would give away an answer.
     pub fn page(&self) -> Page<'_> {
+        let mut page = self.page_at_rest();
+        if let Some(index) = self.coming_stop() {
+            page.number = index + 1;
+            page.parts = self.stops().swap_remove(index).parts;
+            page.earlier.append(&mut page.judged);
+            page.question.take_if(|question| question.guess.is_none());
+        }
+        page
+    }
+
+    fn page_at_rest(&self) -> Page<'_> {
         let stops = self.listed_stops();
         let reached = stops.iter().take_while(|stop| stop.at <= self.cursor).count();
         let number = self.further.map_or(reached - self.pending_parts, |run| run.part + 1);

@@ -1,0 +1,76 @@
+//! Checks what the story shows while **Next part** plays: the part that it leads to, unless that
+//! would give away an answer.
+
+use crate::scenes::Problems;
+use patternscope::draw::Room;
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::session::{Action, Guess, Session};
+
+fn open(link: Link) -> Session {
+    Session::open(&catalog(), link).unwrap()
+}
+
+fn texts(session: &Session) -> Vec<String> {
+    session.page().parts.iter().map(|part| part.text.clone()).collect()
+}
+
+/// Presses Next. Returns the session at each event of the playback, and then on arrival.
+fn play(start: &Session) -> (Vec<Session>, Session) {
+    let (catalog, mut frames) = (catalog(), Vec::new());
+    let mut session = start.update(&catalog, Action::Onward);
+    while session.playing {
+        let next = session.update(&catalog, Action::Tick);
+        frames.push(std::mem::replace(&mut session, next));
+    }
+    (frames, session)
+}
+
+#[test]
+fn a_part_is_shown_while_it_plays_unless_it_answers_a_question() {
+    let (catalog, mut layout) = (catalog(), Problems::default());
+    let (mut announced, mut held_back) = (0, 0);
+    for lesson in catalog.iter() {
+        for chapter in lesson.storyboard().unwrap().chapters {
+            let mut session = open(chapter.link(lesson.about().name));
+            while !session.ends_chapter() && !session.has_next_part_elsewhere() {
+                let asking = session.question().map(|(part, _)| part.name);
+                if let Some(name) = asking {
+                    session = session.update(&catalog, Action::Guess(name, Guess::Chose(0)));
+                }
+                let (frames, arrived) = play(&session);
+                for frame in &frames {
+                    let place = format!("{} at {}", frame.link, frame.cursor);
+                    let shown = if asking.is_some() { &session } else { &arrived };
+                    assert_eq!(texts(frame), texts(shown), "{place}");
+                    assert_eq!(frame.page().number, shown.page().number, "{place}");
+                    assert_eq!(frame.part().unwrap().id, shown.part().unwrap().id, "{place}");
+                    assert_eq!(frame.direction().focus, shown.direction().focus, "{place}");
+                    assert_eq!(frame.page().question.map(|it| it.told.name), asking, "{place}");
+                    for scene in Room::ALL.into_iter().filter_map(|room| frame.scene(room)) {
+                        layout.check(&scene, &frame.trace, &place);
+                    }
+                }
+                announced += usize::from(asking.is_none() && !frames.is_empty());
+                held_back += usize::from(asking.is_some() && !frames.is_empty());
+                session = arrived;
+            }
+        }
+    }
+    layout.assert_none();
+    assert!(announced >= 80 && held_back >= 20, "{announced} and {held_back} moves");
+}
+
+#[test]
+fn a_pause_keeps_the_coming_part_and_a_step_does_not() {
+    let catalog = catalog();
+    for link in ["quorum?r=1&w=1&read_repair=off&seed=2", "quorum?seed=1&at=12"] {
+        let start = open(Link::parse(link));
+        let (frames, arrived) = play(&start);
+        let paused = frames[1].update(&catalog, Action::TogglePlay);
+        assert!(!paused.playing, "{link}");
+        assert_eq!(texts(&paused), texts(&arrived), "{link}");
+        assert_ne!(texts(&start), texts(&arrived), "{link}");
+        assert_eq!(texts(&start.update(&catalog, Action::Step(1))), texts(&start), "{link}");
+    }
+}

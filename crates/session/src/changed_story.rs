@@ -6,7 +6,6 @@ use crate::draw::Color;
 use crate::lesson::setting_change::Applied;
 use crate::lesson::storyboard::{Part, Storyboard};
 use crate::link::Link;
-use crate::run::Trace;
 use crate::sim::time::NodeId;
 
 /// A piece of a story's text.
@@ -19,22 +18,6 @@ pub struct Passage<'t> {
     pub color: Option<Color>,
     /// The node that the text names, if any.
     pub node: Option<NodeId>,
-}
-
-/// Replaces the title and text of each part by those of a chapter's part that is still true.
-pub(super) fn keep_chapter_texts(storyboard: &Storyboard, trace: &mut Trace) {
-    let mut unused: Vec<&Part> = storyboard.chapters.iter().flat_map(|it| it.parts).collect();
-    for index in 0..trace.beats.len() {
-        let ids = trace.chapter_parts_for(&trace.beats[index]);
-        if let Some(at) = unused.iter().position(|part| ids.contains(&part.id)) {
-            let (kept, part) = (unused.remove(at), &mut trace.beats[index]);
-            (part.title, part.text) = (kept.title, plain_text(kept));
-        }
-    }
-}
-
-fn plain_text(part: &Part) -> String {
-    part.pieces().map(|(piece, _)| piece).collect()
 }
 
 impl Session {

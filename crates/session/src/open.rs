@@ -6,7 +6,7 @@ use super::exercise_progress::Authorship;
 use super::further_run::FurtherRun;
 use super::pace::Pace;
 use super::settings::Choices;
-use super::{Declarations, LiveClock, Session, canonical_link, changed_story, experiments, notes};
+use super::{Declarations, LiveClock, Session, canonical_link, experiments, notes};
 use crate::link::{Complaint, Link};
 use crate::page_names::is_page;
 use crate::run::digest;
@@ -64,9 +64,6 @@ impl Session {
         let experiment = experiments::find(lesson, &link).filter(|_| chapter.is_none());
         if experiment.is_some() && storyboard.is_some() {
             experiments::drop_repeats(&mut trace, &lesson.run(&Link::of(&link.pattern)));
-        }
-        if let Some(storyboard) = storyboard.filter(|_| chapter.is_none() && exercise.is_none()) {
-            changed_story::keep_chapter_texts(storyboard, &mut trace);
         }
         let promised = fault_search::promised_by(lesson, &Link::of(&link.pattern));
         let mut unpromised = trace.verdicts.iter().filter(|verdict| verdict.promised.is_err());

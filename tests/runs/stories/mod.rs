@@ -102,14 +102,8 @@ fn setting_an_option_back_leads_back_to_the_chapter() {
 }
 
 #[test]
-fn a_changed_story_keeps_the_true_texts_of_its_chapter_and_colors_its_names() {
+fn a_changed_story_colors_its_names() {
     let session = open(Link::parse("quorum?r=4"));
-    let chapter = &session.storyboard().unwrap().chapters[1];
-    let is_told = |id: &str| {
-        let title = chapter.parts.iter().find(|part| part.id == id).unwrap().title;
-        session.trace.beats.iter().any(|part| part.title == title)
-    };
-    assert!(is_told("to-every-clinic") && !is_told("three-of-five"));
     let passages = session.passages("Clinic C tells Doctor 2 about both. Clinic Cs does not.");
     let colored = passages.iter().filter(|it| it.color.is_some());
     let colored: Vec<_> = colored.map(|it| (it.text, it.node.is_some())).collect();

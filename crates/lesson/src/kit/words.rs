@@ -19,6 +19,23 @@ pub fn listed<S: AsRef<str>>(names: &[S]) -> String {
     }
 }
 
+/// Spells out a count up to twelve, as in `three`. Larger counts are written in digits.
+#[doc(hidden)]
+pub fn spelled(count: usize) -> String {
+    const WORDS: [&str; 13] = [
+        "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",
+        "eleven", "twelve",
+    ];
+    WORDS.get(count).map_or_else(|| count.to_string(), |word| word.to_string())
+}
+
+/// Spells out a count with a regular plural: `one row`, `two rows`.
+#[doc(hidden)]
+pub fn counted(count: usize, noun: &str) -> String {
+    let ending = if count == 1 { "" } else { "s" };
+    format!("{} {noun}{ending}", spelled(count))
+}
+
 /// Formats whole dollars: `$1,250`, `−$40`.
 pub fn dollars(amount: i64) -> String {
     let sign = if amount < 0 { "−" } else { "" };

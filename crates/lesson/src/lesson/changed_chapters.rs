@@ -30,10 +30,4 @@ impl Storyboard {
         };
         (0..self.chapters.len()).filter(is_behind).collect()
     }
-
-    /// Returns the ids of the parts of the [chapters behind](Self::chapters_behind) `link`.
-    pub(crate) fn parts_behind(&self, link: &Link, scripts: Scripts) -> Vec<&'static str> {
-        let chapters = self.chapters_behind(link, scripts).into_iter();
-        chapters.flat_map(|index| self.chapters[index].parts).map(|part| part.id).collect()
-    }
 }

@@ -9,6 +9,7 @@ use super::interface::Lesson;
 use super::metric::{Measured, Theory};
 use super::phrase::{Phrase, Phrases, find};
 use super::preset::Preset;
+use super::retelling::Retellings;
 use super::setting_change::Scope;
 use super::statement::Statements;
 use super::storyboard::Storyboard;
@@ -60,6 +61,11 @@ pub trait AnyLesson: Sync {
     #[doc(hidden)]
     fn chapter_script(&self, _chapter: usize, _values: &Values) -> Option<String> {
         None
+    }
+    /// Returns the [retellings of the chapters' parts](Lesson::retellings).
+    #[doc(hidden)]
+    fn retellings(&self) -> Retellings {
+        Retellings::NONE
     }
     /// Returns the nodes, commands and script lines that a link with these settings may name.
     #[doc(hidden)]
@@ -270,6 +276,10 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn chapter_script(&self, chapter: usize, values: &Values) -> Option<String> {
         L::chapter_script(chapter, values)
+    }
+
+    fn retellings(&self) -> Retellings {
+        L::retellings()
     }
 
     fn scope(&self, values: &Values) -> Option<Scope> {

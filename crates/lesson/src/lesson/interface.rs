@@ -10,6 +10,7 @@ use super::narration::Narration;
 use super::outline::Outline;
 use super::phrase::{Phrase, Phrases};
 use super::preset::Preset;
+use super::retelling::Retellings;
 use super::shot::Shot;
 use super::statement::Statements;
 use super::story::{Beat, Cue, Moment};
@@ -267,6 +268,12 @@ pub trait Lesson: Protocol {
     #[doc(hidden)]
     fn chapter_script(_chapter: usize, _values: &Values) -> Option<String> {
         None
+    }
+
+    /// Returns the declarations that keep the chapters' texts under other settings.
+    #[doc(hidden)]
+    fn retellings() -> Retellings {
+        Retellings::NONE
     }
 
     /// Explains why `verb` is not among the [commands](Self::commands), if other settings have it.

@@ -24,6 +24,8 @@ pub mod outline;
 pub mod phrase;
 mod preset;
 #[doc(hidden)]
+pub mod retelling;
+#[doc(hidden)]
 pub mod setting_change;
 mod shot;
 pub mod statement;

@@ -1,6 +1,6 @@
 //! Declares what keeps a pattern's story true under any settings: questions whose answers are
-//! conditions on the run, parts that are told again, the chapters' texts that still apply, and the
-//! ending. `run/recorder/story.rs` evaluates these declarations.
+//! conditions on the run, parts that are told again, and the ending. `run/recorder/story.rs`
+//! evaluates these declarations.
 
 use super::story::{Beat, Moment};
 use crate::sim::protocol::Protocol;
@@ -22,19 +22,12 @@ pub struct Narration<P: Protocol> {
     pub(crate) parts: Vec<Beat<P>>,
     pub(crate) questions: Vec<(&'static str, Ask<P>)>,
     pub(crate) retold: Vec<(&'static str, Query<P, Option<&'static str>>)>,
-    pub(crate) kept: Vec<(&'static str, &'static str, Query<P, bool>)>,
     pub(crate) ending: Option<fn(&Finished<'_, P>) -> Epilogue>,
 }
 
 impl<P: Protocol> Default for Narration<P> {
     fn default() -> Self {
-        Narration {
-            parts: Vec::new(),
-            questions: Vec::new(),
-            retold: Vec::new(),
-            kept: Vec::new(),
-            ending: None,
-        }
+        Narration { parts: Vec::new(), questions: Vec::new(), retold: Vec::new(), ending: None }
     }
 }
 
@@ -62,19 +55,6 @@ impl<P: Protocol> Narration<P> {
     /// `outcome` is called at every step, and the part's own trigger must hold too.
     pub fn retold(mut self, part: &'static str, outcome: Query<P, Option<&'static str>>) -> Self {
         self.retold.push((part, outcome));
-        self
-    }
-
-    /// Shows the title and text of a chapter's part in place of `part`, if `is_true` holds at the
-    /// moment when `part` is told. This applies only to runs that differ from that chapter in the
-    /// settings above the scene, so `is_true` may assume the chapter's script and other settings.
-    pub fn keeps(
-        mut self,
-        part: &'static str,
-        chapter_part: &'static str,
-        is_true: Query<P, bool>,
-    ) -> Self {
-        self.kept.push((part, chapter_part, is_true));
         self
     }
 }

@@ -74,6 +74,26 @@ impl<'s, P: Protocol> Shot<'s, P> {
         &self.notes[..self.notes.partition_point(|(event, ..)| *event <= self.event)]
     }
 
+    /// Returns the first result of `find` for a note of the current event and its node.
+    #[doc(hidden)]
+    pub fn note_now<T>(&self, find: impl Fn(NodeId, &'s P::Note) -> Option<T>) -> Option<T> {
+        let first = self.notes.partition_point(|(event, ..)| *event < self.event);
+        self.notes()[first..].iter().find_map(|(_, node, note)| find(*node, note))
+    }
+
+    /// Returns the latest result of `find` for a note so far and its node.
+    #[doc(hidden)]
+    pub fn latest_note<T>(&self, find: impl Fn(NodeId, &'s P::Note) -> Option<T>) -> Option<T> {
+        self.notes().iter().rev().find_map(|(_, node, note)| find(*node, note))
+    }
+
+    /// Returns the first result of `find` for a note after the current event. It is for checking
+    /// a text that looks ahead, and not for scenes.
+    #[doc(hidden)]
+    pub fn next_note<T>(&self, find: impl Fn(NodeId, &'s P::Note) -> Option<T>) -> Option<T> {
+        self.notes[self.notes().len()..].iter().find_map(|(_, node, note)| find(*node, note))
+    }
+
     /// Returns every message delivered so far, in order of arrival, with the event of its arrival.
     pub fn deliveries(&self) -> impl DoubleEndedIterator<Item = (u32, SentMessage<'s, P>)> + '_ {
         (0..=self.event).filter_map(|event| {

@@ -28,6 +28,7 @@ pub mod complaint;
 mod format;
 mod html_entities;
 pub mod intervention;
+mod origin;
 pub mod params;
 mod parse;
 #[doc(hidden)]

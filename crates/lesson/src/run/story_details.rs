@@ -1,5 +1,5 @@
 //! The facts about a run's story for which the released `NarratedPart` has no field: explanations,
-//! the chapters' texts that still apply, and whether a request failed.
+//! and whether a request failed.
 
 use super::trace::{NarratedPart, Trace};
 
@@ -7,8 +7,6 @@ use super::trace::{NarratedPart, Trace};
 pub(crate) struct StoryDetails {
     /// The explanation of each question's answer, by the id of the part that asks.
     pub(crate) explanations: Vec<(&'static str, String)>,
-    /// The id and event of a part, and the id of a chapter's part whose text is true there.
-    pub(crate) kept: Vec<(&'static str, u32, &'static str)>,
     /// Number of parts that are first tellings of `Lesson::beats`. They have the lowest places.
     pub(crate) declared: u32,
     pub(crate) has_failed_request: bool,
@@ -20,14 +18,6 @@ impl Trace {
     pub fn explanation(&self, part: &NarratedPart) -> Option<&str> {
         let (_, reason) = self.story.explanations.iter().find(|(id, _)| *id == part.name)?;
         Some(reason)
-    }
-
-    /// Returns the ids of the chapters' parts whose texts can replace that of `part`.
-    #[doc(hidden)]
-    pub fn chapter_parts_for(&self, part: &NarratedPart) -> Vec<&'static str> {
-        let kept = self.story.kept.iter();
-        let kept = kept.filter(|(id, at, _)| (*id, Some(*at)) == (part.name, part.at));
-        kept.map(|(.., chapter_part)| *chapter_part).collect()
     }
 
     /// Whether `part` is the first telling of one of `Lesson::beats`.

@@ -10,9 +10,7 @@ use super::monitor::Recovered;
 use super::service::Process;
 use super::text::StartReason;
 use super::watch::Watch;
-use super::{
-    FailureDetector, story_chapters, story_comparison, story_ending, story_questions, text,
-};
+use super::{FailureDetector, story_comparison, story_ending, story_questions, text};
 use crate::kit::faults::crashed;
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
@@ -42,7 +40,7 @@ pub(super) fn parts() -> Vec<Beat<FailureDetector>> {
 /// Returns the story's further parts, its questions and its ending. The response to a suspicion is
 /// told both for a false alarm and for a crash.
 pub(super) fn narration() -> Narration<FailureDetector> {
-    let narration = Narration::ending_with(story_ending::ending)
+    Narration::ending_with(story_ending::ending)
         .part(part("collects", collects))
         .part(part("in-time", in_time))
         .part(part("unlike", story_comparison::unlike))
@@ -54,8 +52,7 @@ pub(super) fn narration() -> Narration<FailureDetector> {
         .retold("suspected", |now| cause(now, suspect(now)?))
         .retold("failover", |now| cause(now, moved_to_standby(now)?))
         .retold("start", |now| cause(now, replaced(now)?))
-        .retold("restored", latest_cause);
-    story_chapters::keep_texts(narration)
+        .retold("restored", latest_cause)
 }
 
 // Helpers that inspect the current step.

@@ -85,8 +85,7 @@ pub(super) fn parts() -> Vec<Beat<Idempotency>> {
     ]
 }
 
-/// Returns the ending, the parts about the settings, and the chapters' texts that still apply.
-/// The first two chapters share their script, so only `keys` tells their texts apart.
+/// Returns the ending, and the parts about the settings.
 pub(super) fn narration() -> Narration<Idempotency> {
     Narration::ending_with(story_ending::ending)
         .part(part("attempts", attempts))
@@ -96,24 +95,6 @@ pub(super) fn narration() -> Narration<Idempotency> {
             let charges = story_ending::charges(now.world, confirmed_purchase(now)?);
             Some(if charges == 1 { "one charge" } else { "several charges" })
         })
-        .keeps("charge", "pays-forty", |now| !now.protocol.keys)
-        .keeps("retry", "tries-again", |now| !now.protocol.keys)
-        .keeps("twice", "charged-twice", |now| !now.protocol.keys)
-        .keeps("pay", "gets-key", |now| now.protocol.keys)
-        .keeps("charge", "one-transaction", |now| now.protocol.keys)
-        .keeps("lost-reply", "lost-again", |now| {
-            // The text lists three waits.
-            now.protocol.keys
-                && now.protocol.backoff == Backoff::Jitter
-                && now.protocol.attempts > 3
-        })
-        .keeps("replay", "same-answer", |_| true)
-        .keeps("confirmed", "one-charge", |now| {
-            now.protocol.keys
-                && confirmed_purchase(now).is_some_and(|it| attempt(now.world, it) == 2)
-        })
-        .keeps("crash", "crash-between", |now| now.protocol.keys && loses_order(now))
-        .keeps("replay", "never-shipped", |now| warehouse(now.world).shipped() == 0)
 }
 
 /// Tells the limit on attempts at Ana's first purchase, if it is unusual or outlasts the keys.

@@ -69,7 +69,6 @@ mod commands;
 mod script;
 mod settings;
 mod story;
-mod story_chapters;
 mod story_ending;
 mod tasks;
 #[cfg(test)]

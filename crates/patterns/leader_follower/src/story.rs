@@ -9,7 +9,7 @@ use super::note::Note;
 use super::protocol::{newest_leader, user};
 use super::settings::{Reads, Replication};
 use super::text::story as text;
-use super::{HOP, LeaderFollower, missed_save, story_chapters, story_ending};
+use super::{HOP, LeaderFollower, missed_save, story_ending};
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
 use crate::lesson::text::timer_fired;
@@ -45,7 +45,7 @@ pub(super) fn parts() -> Vec<Beat<LeaderFollower>> {
 
 /// Returns the further parts, the outcomes for which a part is told again, and the ending.
 pub(super) fn narration() -> Narration<LeaderFollower> {
-    let narration = Narration::ending_with(story_ending::ending)
+    Narration::ending_with(story_ending::ending)
         .part(part("leader-waits", leader_waits))
         .part(part("copy", copy))
         .part(part("unconfirmed", unconfirmed))
@@ -66,8 +66,7 @@ pub(super) fn narration() -> Narration<LeaderFollower> {
                 let missing = now.world.history().missing_from(*inherited).next();
                 Some(if missing.is_some() { "loss" } else { "no loss" })
             })
-        });
-    story_chapters::keep_texts(narration)
+        })
 }
 
 /// Returns the replication mode, unless the rule that it relies on is off.

@@ -10,9 +10,7 @@ use super::coordinator::LeaseRecord;
 use super::guarantees::holders;
 use super::message::{Loss, Message, Note, Tenure};
 use super::text::{self, ClockRates, DeadlineRule};
-use super::{
-    Lease, Line, story_chapters, story_ending, story_questions as questions, story_writers,
-};
+use super::{Lease, Line, story_ending, story_questions as questions, story_writers};
 use crate::kit::faults::{crashed, fault};
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
@@ -57,7 +55,7 @@ pub(super) fn narration() -> Narration<Lease> {
         .question("old-token", questions::old_token)
         .retold("step-down", reason_to_step_down)
         .retold("late-write", outcome_of_write);
-    story_chapters::keep_true_texts(story_writers::declare(narration))
+    story_writers::declare(narration)
 }
 
 fn reason_to_step_down(now: &Now) -> Option<&'static str> {

@@ -11,7 +11,7 @@ use super::history::{self, Entry, History};
 use super::message::{Message, Note, OpKind};
 use super::record::{Copy, INITIAL_VERSION, Version};
 use super::text::{self, CrashLoss, MissReason, Unconfirmed};
-use super::{Conflict, Line, Quorum, changed_chapters, story_adds, story_ending, story_questions};
+use super::{Conflict, Line, Quorum, story_adds, story_ending, story_questions};
 use crate::kit::faults::{crashed, restarted};
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
@@ -65,8 +65,7 @@ pub(super) fn narration(quorum: &Quorum) -> Narration<Quorum> {
             story_adds::kept_chart(now, &common).map(|_| "rivals")
         })
         .retold("answer", |now| Some(read_result(now)?.kind()));
-    let narration = story_adds::extend(narration);
-    if quorum.n == 5 { changed_chapters::keep_texts(narration) } else { narration }
+    story_adds::extend(narration)
 }
 
 fn record(now: &Now) -> Option<String> {

@@ -1,12 +1,7 @@
-//! Carries the chapters over to another placement, or to other numbers of nodes and virtual nodes.
-//! Adapts their scripts, and decides which of their texts are still true.
+//! Adapts the chapters' scripts to another placement, or other numbers of nodes and virtual nodes.
 
 use super::Sharding;
-use super::message::Note;
-use super::placement::{Key, letter};
-use super::story::Now;
-use crate::lesson::narration::Narration;
-use crate::sim::{NodeId, SortedSet};
+use super::placement::letter;
 
 /// Returns a chapter's script for these settings. The node that joins is the spare one, and the
 /// shopper's cart is one that gets a new owner. Returns `None` if the chapter's own script fits.
@@ -27,26 +22,4 @@ pub(super) fn script(store: &Sharding, chapter: usize) -> Option<String> {
         2 if spare != 'E' => Some(format!("do=1.1s.join.K.{spare}")),
         _ => None,
     }
-}
-
-/// Declares the chapters' texts that can replace general ones. Their other texts name carts, owners
-/// or counts that only the chapter's own settings produce.
-pub(super) fn keep_texts(narration: Narration<Sharding>) -> Narration<Sharding> {
-    const MIAS_CART: Key = 55;
-    narration
-        .keeps("handoff", "hand-off", hands_single_carts_to_d)
-        .keeps("held", "new-owner-waits", |now| {
-            now.notes().any(|(node, note)| matches!(note, Note::Held { .. }) && letter(node) == 'D')
-        })
-        .keeps("routed", "famous-cart", |now| {
-            now.protocol.settings.nodes == 4 && now.protocol.hashing.hot_cart == MIAS_CART
-        })
-}
-
-/// Whether all moving carts go to Node D, and no two of them have the same old owner.
-fn hands_single_carts_to_d(now: &Now<'_>) -> bool {
-    let (hashing, map) = (&now.protocol.hashing, now.protocol.grown_map());
-    let moves = || hashing.carts.iter().filter_map(|key| hashing.transfer(map, *key));
-    let senders: SortedSet<NodeId> = moves().map(|(from, _)| from).collect();
-    senders.len() == moves().count() && moves().all(|(_, to)| letter(to) == 'D')
 }

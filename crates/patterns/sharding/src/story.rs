@@ -8,7 +8,7 @@ use super::placement::{Key, Map, name};
 use super::protocol::{app, coordinator, misplaced_carts, moving_carts, shards};
 use super::settings::Placement;
 use super::text::story as text;
-use super::{Sharding, changed_chapters, story_ending};
+use super::{Sharding, story_ending};
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
 use crate::lesson::text::{message_delivered, timer_fired};
@@ -29,7 +29,7 @@ pub(super) fn parts() -> Vec<Beat<Sharding>> {
 }
 
 pub(super) fn narration() -> Narration<Sharding> {
-    let narration = Narration::ending_with(story_ending::ending)
+    Narration::ending_with(story_ending::ending)
         .part(part("placement", placement))
         .part(part("view", view))
         .retold("new-map", |now| Some(published(now)?.joined().map_or("leave", |_| "join")))
@@ -38,8 +38,7 @@ pub(super) fn narration() -> Narration<Sharding> {
         .retold("no-answer", |now| {
             let (_, [asked, owner]) = timed_out(now)?;
             Some(if asked == owner { "silent owner" } else { "stale map" })
-        });
-    changed_chapters::keep_texts(narration)
+        })
 }
 
 pub(super) type Now<'m> = Moment<'m, Sharding>;

@@ -266,7 +266,7 @@ impl Lesson for Raft {
     }
 
     fn narration(&self) -> Narration<Self> {
-        story::narration(self)
+        story::narration()
     }
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {

@@ -11,7 +11,6 @@
 
 mod alerts;
 mod captions;
-mod chapter_texts;
 pub(super) mod crashes;
 pub(super) mod elections;
 mod ending;
@@ -92,8 +91,8 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
 }
 
 /// Returns the story's questions, its further parts and its ending.
-pub(super) fn narration(raft: &Raft) -> Narration<Raft> {
-    let narration = Narration::ending_with(ending::ending)
+pub(super) fn narration() -> Narration<Raft> {
+    Narration::ending_with(ending::ending)
         .part(part("timeouts", elections::unusual_timeouts))
         .part(part("partition", network::partition))
         .part(part("stuck", network::stuck))
@@ -113,8 +112,7 @@ pub(super) fn narration(raft: &Raft) -> Narration<Raft> {
         .retold("crash", crashes::crash_outcome)
         .retold("leader-crash", crashes::crash_outcome)
         .retold("takes-over", crashes::takeover_outcome)
-        .retold("read", requests::read_outcome);
-    chapter_texts::keep(raft, narration)
+        .retold("read", requests::read_outcome)
 }
 
 /// The parts whose text says that their step sends a message.

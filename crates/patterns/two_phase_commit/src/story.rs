@@ -105,7 +105,7 @@ pub(super) fn narration(lesson: &TwoPhaseCommit) -> Narration<TwoPhaseCommit> {
         .retold("audit", transfer::audit_outcome)
         .retold("crash", |now| Some(role(now, crashed(now)?)))
         .retold("restart", |now| Some(role(now, restarted(now)?)));
-    changed_chapters::keep_true_texts(variants::parts(lesson).fold(narration, Narration::part))
+    variants::parts(lesson).fold(narration, Narration::part)
 }
 
 fn role(now: &Now, who: NodeId) -> &'static str {

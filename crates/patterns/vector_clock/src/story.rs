@@ -12,7 +12,7 @@ use super::settings::USERS;
 use super::slot::PostClock;
 use super::text::command_caption;
 use super::text::story::{self as text, NewerReason};
-use super::{Disk, VectorClocks, story_chapters, story_ending, story_questions};
+use super::{Disk, VectorClocks, story_ending, story_questions};
 use crate::kit::faults::fault;
 use crate::kit::story::part;
 use crate::kit::tables::when;
@@ -58,7 +58,7 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
 }
 
 pub(super) fn narration() -> Narration<VectorClocks> {
-    let narration = Narration::ending_with(story_ending::ending)
+    Narration::ending_with(story_ending::ending)
         .question("sends", story_questions::which_is_newer)
         .question("merge", story_questions::how_many_likes)
         .question("again", story_questions::what_changes)
@@ -69,8 +69,7 @@ pub(super) fn narration() -> Narration<VectorClocks> {
             let expected = expected_likes(now.protocol, now.world);
             let is_right = now.protocol.ids().all(|id| count(now, id) == expected);
             Some(if is_right { "right" } else { "wrong" })
-        });
-    story_chapters::keep_texts(narration)
+        })
 }
 
 fn merge_outcome(now: &Now) -> Option<&'static str> {

@@ -20,7 +20,7 @@ use super::text::command_caption;
 use super::text::story::{self as text, BlindWriteOutcome, LossCause, ReplaceReason, Resolution};
 use super::vectors::CausalOrder;
 use super::warehouse::{Node, Warehouse};
-use super::{Resolve, Scheme, VersionVectors, story_chapters, story_ending, story_questions};
+use super::{Resolve, Scheme, VersionVectors, story_ending, story_questions};
 use crate::kit::faults::fault;
 use crate::kit::story::part;
 use crate::kit::tables::when;
@@ -64,15 +64,14 @@ pub(super) fn parts() -> Vec<Beat<VersionVectors>> {
 }
 
 pub(super) fn narration() -> Narration<VersionVectors> {
-    let narration = Narration::ending_with(story_ending::ending)
+    Narration::ending_with(story_ending::ending)
         .question("apart", story_questions::comparison)
         .question("sends", story_questions::movements)
         .question("agree", story_questions::next_write)
         .question("two-clerks", story_questions::which_write)
         .retold("write", write_outcome)
         .retold("blind", blind_outcome)
-        .retold("agree", agreement_outcome);
-    story_chapters::keep_texts(narration)
+        .retold("agree", agreement_outcome)
 }
 
 fn write_outcome(now: &Now) -> Option<&'static str> {

@@ -79,7 +79,6 @@ async fn record_run<L: Lesson>(link: Link, events: u32, progress: SharedProgress
     let lesson = retry_until_complete(|| L::new(&values)).await;
     let mut recorder = Recorder::new(&lesson, &values);
     recorder.builder.complaints = complaints;
-    recorder.storyteller.limit_to_chapters_of(&link, &values);
     let mut simulation = new_simulation(&lesson, &values, events);
     recorder.plan_link(&link, &mut simulation);
     recorder.plan_script(&link, &mut simulation);

@@ -9,8 +9,6 @@ use crate::lesson::narration::{ENDING, Epilogue, Finished, Narration, Question};
 use crate::lesson::phrase::{Phrases, find};
 use crate::lesson::statement::Statements;
 use crate::lesson::story::{Beat, Moment};
-use crate::link::Link;
-use crate::link::params::Values;
 use crate::run::story_details::StoryDetails;
 use crate::run::trace::{self, NarratedPart, PropertyStatus, Verdict};
 use crate::sim::protocol::Role;
@@ -59,8 +57,6 @@ struct Telling {
     outcome: Option<&'static str>,
     /// Whether the part has a `Prediction` whose premise holds.
     predicts: bool,
-    /// The ids of the chapters' parts that are true here.
-    kept: Vec<&'static str>,
 }
 
 impl<L: Lesson> Storyteller<L> {
@@ -77,14 +73,6 @@ impl<L: Lesson> Storyteller<L> {
             story.declare(beat.title, beat.absent, prediction);
         }
         Storyteller { beats, narration, story, ..Storyteller::silent() }
-    }
-
-    /// Drops the chapters' texts, except for those of the chapters that `link` results from. The
-    /// conditions of the others may assume nodes and requests that this run lacks.
-    pub(super) fn limit_to_chapters_of(&mut self, link: &Link, values: &Values) {
-        let scripts = |index: usize| L::chapter_script(index, values);
-        let ids = L::storyboard().map(|it| it.parts_behind(link, &scripts)).unwrap_or_default();
-        self.narration.kept.retain(|(_, chapter_part, _)| ids.contains(chapter_part));
     }
 
     /// Returns a storyteller that tells nothing.
@@ -114,16 +102,13 @@ impl<L: Lesson> Storyteller<L> {
                 continue;
             }
             let Some(text) = (beat.when)(moment) else { continue };
-            let mut told = Telling { beat: index, text, outcome, predicts: false, kept: vec![] };
+            let mut told = Telling { beat: index, text, outcome, predicts: false };
             if L::sending_parts().contains(&beat.title)
                 && let Some(text) = details.interruption()
             {
                 all.told.push(Telling { text, ..told });
                 continue;
             }
-            let kept = self.narration.kept.iter();
-            let kept = kept.filter(|(id, _, is_true)| *id == beat.title && is_true(moment));
-            told.kept.extend(kept.map(|(_, chapter_part, _)| *chapter_part));
             if part.at.is_none() {
                 told.predicts = beat.predict.as_ref().is_some_and(|it| (it.premise)(moment));
                 let mut questions = self.narration.questions.iter().filter(|it| it.0 == beat.title);
@@ -189,10 +174,9 @@ impl Story {
                 question.answer = Some((*option, event));
             }
         }
-        for Telling { beat, text, outcome, predicts, kept } in told {
+        for Telling { beat, text, outcome, predicts } in told {
             self.outcomes.extend(outcome.map(|outcome| (beat, outcome)));
             let part = &mut self.parts[beat];
-            self.details.kept.extend(kept.into_iter().map(|id| (part.name, event, id)));
             if part.at.is_some() {
                 let again = NarratedPart { text, at: Some(event), predict: None, ..*part };
                 self.parts.push(again);

@@ -6,7 +6,6 @@
 //! story can narrate any run.
 
 mod bound;
-mod chapter_texts;
 mod ending;
 mod fallbacks;
 mod formats;
@@ -68,7 +67,7 @@ pub(super) fn parts(it: &Federation) -> Vec<Beat<Federation>> {
 /// Returns the questions, the further parts, the outcomes for which a part is told again, and the
 /// ending.
 pub(super) fn narration() -> Narration<Federation> {
-    let narration = Narration::ending_with(ending::ending)
+    Narration::ending_with(ending::ending)
         .part(part("bound", bound::applies))
         .part(part("over-bound", bound::exceeded))
         .part(part("within-bound", bound::too_loose))
@@ -109,8 +108,7 @@ pub(super) fn narration() -> Narration<Federation> {
                 Note::Sold { .. } => Some("no loss"),
                 _ => None,
             })
-        });
-    chapter_texts::keep(narration)
+        })
 }
 
 fn completeness(now: &Now) -> Option<&'static str> {

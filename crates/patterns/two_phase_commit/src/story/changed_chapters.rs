@@ -1,10 +1,5 @@
-//! Carries the chapters over to other values of the settings above the scene: adapts their scripts,
-//! and says which of their texts are still true.
+//! Adapts the chapters' scripts to other values of the settings above the scene.
 
-use super::{Now, in_doubt};
-use crate::lesson::narration::Narration;
-use crate::message::{Message, Note};
-use crate::sim::NodeId;
 use crate::{TwoPhaseCommit, Variant};
 
 // The indexes of the chapters that have a crash.
@@ -28,56 +23,6 @@ pub(crate) fn script(chapter: usize, lesson: &TwoPhaseCommit) -> Option<&'static
     }
 }
 
-/// Declares when each chapter text applies. The texts of "debit", "disappears" and "audit" are true
-/// only of their own run, and "commit" states both balances before either general part could.
-pub(super) fn keep_true_texts(narration: Narration<TwoPhaseCommit>) -> Narration<TwoPhaseCommit> {
-    narration
-        .keeps("accounts", "two-accounts", has_two_nodes)
-        .keeps("accounts", "start", |now| has_two_nodes(now) && has_two_phases(now))
-        .keeps("order", "ask-first", |now| {
-            is_usual_transfer(now) && now.protocol.has_voting_phase()
-        })
-        .keeps("prepare", "check-and-lock", |now| {
-            let is_payer =
-                |(who, note)| who == NodeId(1) && matches!(note, &Note::Preparing { .. });
-            now.notes().any(is_payer)
-        })
-        .keeps("yes", "promise", |now| can_pay(now.protocol) && has_two_phases(now))
-        .keeps("votes", "every-vote", |now| has_two_nodes(now) && has_two_phases(now))
-        .keeps("commit-point", "point-of-commit", has_two_phases)
-        .keeps("end", "both-or-neither", |now| {
-            has_two_nodes(now) && can_pay(now.protocol) && now.protocol.has_voting_phase()
-        })
-        .keeps("accounts", "once-more", |now| is_usual_transfer(now) && blocks(now))
-        .keeps("crash", "crash-after-votes", |now| {
-            let in_flight = now.flights.iter().filter(|it| it.journey.is_in_flight());
-            let votes = in_flight.filter(|it| matches!(it.message, Message::Yes { .. }));
-            has_two_nodes(now) && votes.count() == 2
-        })
-        .keeps("doubt", "blocking", |now| {
-            has_two_nodes(now) && blocks(now) && in_doubt(now).len() == 2
-        })
-        .keeps("abort", "abort", |now| has_two_nodes(now) && blocks(now) && can_pay(now.protocol))
-}
-
-fn can_pay(lesson: &TwoPhaseCommit) -> bool {
+pub(crate) fn can_pay(lesson: &TwoPhaseCommit) -> bool {
     lesson.amount <= lesson.balance
-}
-
-fn has_two_nodes(now: &Now) -> bool {
-    now.protocol.participants == 2
-}
-
-/// Whether the transfer is that of the chapters: $1,000 from A to B.
-fn is_usual_transfer(now: &Now) -> bool {
-    has_two_nodes(now) && now.protocol.amount == 1_000
-}
-
-fn has_two_phases(now: &Now) -> bool {
-    blocks(now) || now.protocol.variant == Variant::Cooperative
-}
-
-/// Whether only the coordinator can end a participant's doubt.
-fn blocks(now: &Now) -> bool {
-    matches!(now.protocol.variant, Variant::Basic | Variant::PresumedAbort)
 }

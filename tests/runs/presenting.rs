@@ -59,13 +59,16 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
                 assert!(next.act_time() > stop.act_time(), "{link}");
                 assert_eq!(after(&running, Action::Onward).act_time(), next.act_time(), "{link}");
 
-                let mut back = next;
-                while let Some(time) = back.previous_stop() {
-                    assert!(time < back.act_time(), "{link}");
+                let mut back = after(&next, Action::Beat(1));
+                let mut times = vec![start, stop.act_time(), next.act_time(), back.act_time()];
+                times.dedup();
+                for time in times.iter().rev().skip(1) {
+                    assert_eq!(back.previous_stop(), Some(*time), "{link}");
                     back = after(&back, Action::Beat(-1));
-                    assert_eq!(back.act_time(), time, "{link}");
+                    assert_eq!(back.act_time(), *time, "{link}");
                 }
-                assert_eq!(back.act_time(), start, "{link}");
+                assert_eq!(back.previous_stop(), None, "{link}");
+                assert_eq!(waited(&after(&back, Action::Onward)).act_time(), times[1], "{link}");
                 assert_eq!(after(&back, Action::BackToStory).link, slide.link, "{link}");
             }
         }
@@ -85,6 +88,18 @@ fn the_clock_runs_past_a_consequence_only_after_play_or_outside_a_presentation()
     }
     let left = after(&after(&stop, Action::Onward), Action::Present(false));
     assert!(waited(&left).playing);
+}
+
+#[test]
+fn a_clicker_passes_the_steps_of_the_protocol_that_the_feed_does_not_tell() {
+    let first = waited(&acted(&presented(Link::parse("raft?at=106")), "crash.C"));
+    let next = waited(&after(&first, Action::Onward));
+    let told = |session: &Session| format!("{:?}", session.feed(usize::MAX));
+    let skipped = first.cursor + 1..next.cursor;
+    assert!(skipped.filter(|at| !next.trace.record(*at).notes.is_empty()).count() > 1);
+    assert_ne!(told(&next), told(&first));
+    let last = (0..4).fold(next, |session, _| after(&session, Action::Beat(1)));
+    assert_eq!(last.news().as_deref(), Some("There is no further consequence so far."));
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! The stops of a live run that is presented. After an action, the clock runs to its consequence.
-//! From there, a clicker moves from one piece of news to the next.
+//! From there, a clicker moves from one piece of news in the feed to the next, and back over the
+//! same stops.
 //!
 //! The consequence is the first news that the run would lack without the action. Near news of any
 //! kind comes before later news, so that the scene still shows the action.
@@ -29,6 +30,14 @@ pub(super) struct Stop {
     pub(super) time: Time,
     /// The least speed on the way, in percent.
     speed: u16,
+}
+
+/// The reason for which the clock stops.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub(super) enum Cause {
+    News,
+    /// No further news was found.
+    Quiet,
 }
 
 /// Returns the sentence of one kind that an event adds, if any.
@@ -69,7 +78,7 @@ fn message_news(trace: &Trace, event: u32) -> Option<Rc<str>> {
 
 /// Whether a clicker stops at `event`.
 fn is_step(trace: &Trace, event: u32) -> bool {
-    !trace.record(event).notes.is_empty() || feed_news(trace, event).is_some()
+    feed_news(trace, event).is_some()
 }
 
 impl Session {
@@ -95,6 +104,9 @@ impl Session {
     #[doc(hidden)]
     pub fn news(&self) -> Option<Rc<str>> {
         let now = self.live.filter(|_| !self.playing)?.now;
+        if self.stops.get(&now) == Some(&Cause::Quiet) {
+            return Some("There is no further consequence so far.".into());
+        }
         let here = (1..=self.cursor).rev().take_while(|at| self.trace.record(*at).time == now);
         let feed = self.feed(ENTRIES);
         // A mere message says less than the outcome of the latest action.
@@ -117,9 +129,15 @@ impl Session {
         let feed = if self.is_branch() { self.feed(usize::MAX) } else { Vec::new() };
         let first = feed.iter().rfind(|item| item.is_own());
         let start = first.map_or(self.live_start(), |item| item.time);
-        let past = (1..=self.cursor).rev().skip_while(|at| time(*at) >= self.act_time());
-        let step = past.take_while(|at| time(*at) > start).find(|at| is_step(&self.trace, *at));
-        (start < self.act_time()).then(|| step.map_or(start, time))
+        let now = self.act_time();
+        let visited = self.stops.keys().copied().rfind(|it| *it < now);
+        let earliest = visited.unwrap_or(start).max(start);
+        // Between two stops, the clock has passed only news that was no consequence.
+        let is_retracing = visited.is_some() && self.stops.keys().any(|it| *it >= now);
+        let past = (1..=self.cursor).rev().skip_while(|at| time(*at) >= now);
+        let mut past = past.take_while(|at| !is_retracing && time(*at) > earliest);
+        let step = past.find(|at| is_step(&self.trace, *at));
+        (start < now).then(|| step.map_or(earliest, time))
     }
 
     /// Returns the presented live run after `action`, or `None` if presenting makes no difference.
@@ -154,6 +172,11 @@ impl Session {
             if let Action::Present(it) = action { *it } else { before.is_presented };
         if !self.is_presented || self.live.is_none() {
             return Session { stop: None, ..self };
+        }
+        if !self.link.same_experiment(&before.link) {
+            // An action keeps the past, but any other change replays it.
+            let (is_action, now) = (matches!(action, Action::AddAct(_)), self.act_time());
+            self.stops.retain(|time, _| is_action && *time < now);
         }
         // Free play that runs by itself goes on, as it does outside a presentation.
         let is_stepped = self.is_branch() || !before.runs_freely();
@@ -197,9 +220,14 @@ impl Session {
         self.running_to(time)
     }
 
-    /// Starts the clock towards the next news. Without any, it runs to the last message that is not
-    /// routine, or else as far as the trace reaches.
+    /// Starts the clock towards the next visited stop, or else the next news. Without any, it runs
+    /// to the last message that is not routine, or else as far as the trace reaches.
     fn running_to_next_stop(mut self) -> Session {
+        let now = self.act_time();
+        let visited = self.stops.keys().copied().find(|it| *it > now);
+        if let Some(time) = visited.filter(|_| self.stops.keys().any(|it| *it <= now)) {
+            return self.running_to(time);
+        }
         let link = Link { at: Some(time_text(self.act_time())), ..self.link.clone() };
         if let Some(trace) = self.trace.continued(&link) {
             self = self.with_trace(trace);
@@ -209,12 +237,13 @@ impl Session {
         };
         let trace = &self.trace;
         let message = || self.later_events(trace).rfind(|at| message_news(trace, *at).is_some());
-        let time = step(trace)
-            .or_else(|| step(&self.run_ahead(&link, FURTHER_S)?))
-            .or_else(|| Some(trace.record(message()?).time))
-            .or_else(|| Some(trace.live()?.horizon));
-        let time = time.unwrap_or(self.act_time());
-        self.running_to(time)
+        if let Some(time) = step(trace).or_else(|| step(&self.run_ahead(&link, FURTHER_S)?)) {
+            return self.running_to(time);
+        }
+        let end = message().map(|at| trace.record(at).time).or_else(|| Some(trace.live()?.horizon));
+        let end = end.unwrap_or(now);
+        self.stops.insert(end, Cause::Quiet);
+        self.running_to(end)
     }
 
     /// Returns the run of `link`, reaching `further_s` screen seconds further than it would now.
@@ -228,7 +257,10 @@ impl Session {
         trace.event_at(self.act_time()) + 1..=trace.last()
     }
 
-    fn running_to(self, time: Time) -> Session {
+    fn running_to(mut self, time: Time) -> Session {
+        for time in [self.act_time(), time] {
+            self.stops.entry(time).or_insert(Cause::News);
+        }
         let (Some(run), wait) = (self.trace.live(), time.since(self.act_time())) else {
             return self;
         };

@@ -55,6 +55,7 @@ impl Session {
             awaits_result: false,
             is_presented: false,
             is_paused_midway: false,
+            stops: Default::default(),
             stop: None,
             experiment: None,
             pending_parts: 0,

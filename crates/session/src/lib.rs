@@ -238,6 +238,8 @@ pub struct Session {
     awaits_result: bool,
     /// Whether the run is shown in presentation mode.
     is_presented: bool,
+    /// The times at which the clicker has stopped in this live run.
+    stops: SortedMap<Time, consequence::Cause>,
     /// The moment at which the running clock of a presented live run stops.
     stop: Option<consequence::Stop>,
     /// Whether the reader has paused playback between two stops, and has not moved since.

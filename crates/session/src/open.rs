@@ -124,6 +124,7 @@ impl Session {
             is_held: false,
             awaits_result: false,
             is_presented: false,
+            stops: Default::default(),
             stop: None,
             experiment,
             pending_parts: 0,

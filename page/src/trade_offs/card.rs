@@ -2,7 +2,6 @@
 //! learner's run. Without a change, it is one line about a guarantee at risk, with **Break it**.
 //! `break_it/mod.rs` decides when it is shown, and `card.css` places it.
 
-use super::measurements::{use_assumed, use_measuring, with_results};
 use crate::break_it::risk::Risk;
 use crate::break_it::search::button;
 use crate::browser::{adopt_styles, href};
@@ -19,8 +18,6 @@ use std::rc::Rc;
 use std::sync::Once;
 use yew::prelude::*;
 
-/// Time in ms that a setting must rest before its averages are measured.
-const MEASURE_AFTER_MS: u32 = 150;
 /// Time in ms that a text must rest before a screen reader is told.
 const ANNOUNCE_AFTER_MS: u32 = 600;
 const WAITING: &str = "Waits for the answer to the question.";
@@ -74,7 +71,8 @@ pub fn Card(panel: &Panel) -> Html {
     STYLES.call_once(|| adopt_styles(include_str!("card.css")));
     let session = &panel.session;
     let same = SameChange(session.clone());
-    let content = use_memo(same.clone(), |same| Content::of(&same.0));
+    let state = session.starting_state(super::declared(session));
+    let content = use_memo((same.clone(), state), |(same, _)| Content::of(&same.0));
     let own_run = content.own_run.as_ref().and_then(|run| run.sentence(session));
     use_effect_with((same, own_run.is_some()), |(same, _)| {
         if same.0.has_changed_setting() {
@@ -89,7 +87,7 @@ pub fn Card(panel: &Panel) -> Html {
         };
     };
     let mut spoken = change.title.clone();
-    let row = |(index, claim): (usize, &Claim)| {
+    let row = |claim: &Claim| {
         let (label, test, sign, subject) = match claim.role {
             Role::Gain => ("You gain", "gain", PLUS, Subject::Gain),
             Role::Price => ("You pay", "price", MINUS, Subject::Price),
@@ -105,13 +103,13 @@ pub fn Card(panel: &Panel) -> Html {
                 if waits {
                     <p class="soft">{ WAITING }</p>
                 } else {
-                    <Sentence content={content.clone()} {index} />
+                    { for content.pair.as_ref().map(|it| sentence(&it.sentence(claim, session))) }
                     if claim.shown.is_some() { { show_me(panel, subject, label) } }
                 }
             </div>
         }
     };
-    let rows: Html = content.claims.iter().enumerate().map(row).collect();
+    let rows: Html = content.claims.iter().map(row).collect();
     let is_own_shown = is_showing(session, &Subject::OwnRun).then_some("shown");
     let class = classes!("effect", (!content.claims.is_empty()).then_some("full"));
     html! {
@@ -220,41 +218,12 @@ fn at_risk(session: &Session, risk: &Risk) -> Html {
     html! { <><p>{ prose(&risk.text) }</p>{ button(session, risk.guarantees.clone()) }</> }
 }
 
-#[derive(Properties)]
-struct SentenceProps {
-    content: Rc<Content>,
-    /// The index of the claim.
-    index: usize,
-}
-
-impl PartialEq for SentenceProps {
-    fn eq(&self, other: &SentenceProps) -> bool {
-        Rc::ptr_eq(&self.content, &other.content) && self.index == other.index
-    }
-}
-
-/// The sentence of a claim, with the figures of **All values** once they are measured.
-#[component]
-fn Sentence(SentenceProps { content, index }: &SentenceProps) -> Html {
-    let (claim, pair, assumed) = (&content.claims[*index], content.pair.as_ref(), use_assumed());
-    let key = (SentenceProps { content: content.clone(), index: *index }, assumed.clone());
-    let probes = use_memo(key, |_| pair.map(|it| it.probes(claim, &assumed)).unwrap_or_default());
-    let results = use_measuring(probes.clone(), MEASURE_AFTER_MS);
-    let key = (SentenceProps { content: content.clone(), index: *index }, assumed.clone(), results);
-    let averaged = use_memo(key, |_| with_results(|all| pair?.averaged(claim, &assumed, all)));
-    // The style sheet reserves the height of both sentences, so that the card does not jump.
-    let template = claim.shown.as_ref().and_then(|(_, effect)| effect.averaged.as_ref());
-    let plain = |text: &str| text.replace("**", "");
+/// A sentence in which `**` encloses the words that matter most.
+fn sentence(text: &str) -> Html {
     let piece = |(at, text): (usize, &str)| {
         html! { if at % 2 == 1 { <b>{ prose(text) }</b> } else { { prose(text) } } }
     };
-    let text = averaged.as_deref().unwrap_or(&claim.text);
-    html! {
-        <p data-first={template.map(|_| plain(&claim.text))}
-            data-second={template.map(|(_, text)| plain(text))}>
-            <span>{ for text.split("**").enumerate().map(piece) }</span>
-        </p>
-    }
+    html! { <p><span>{ for text.split("**").enumerate().map(piece) }</span></p> }
 }
 
 #[derive(Properties, PartialEq)]

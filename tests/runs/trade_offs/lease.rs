@@ -7,9 +7,11 @@ fn each_change_has_its_gain_and_price() {
     let simplicity = "Only simplicity: the store accepts prices without checking tokens.";
     let unused = "Nothing: these nodes do not use a lease.";
     for (query, name, from, to, rows) in [
-        ("", "lease", "5s", "6s", &["outage", "takeover"][..]),
-        ("coordinator=replicated", "lease", "5s", "4s", &["takeover", "outage"]),
-        ("deadline=3s", "lease", "5s", "6s", &["margin", "takeover"]),
+        ("", "lease", "5s", "6s", &["renewals", "takeover"][..]),
+        ("", "lease", "5s", "500ms", &["takeover", "renewals"]),
+        ("renew=2s", "lease", "5s", "6s", &["outage", "takeover"]),
+        ("coordinator=replicated", "lease", "5s", "4s", &["takeover", "renewals"]),
+        ("deadline=3s&renew=2s", "lease", "5s", "6s", &["margin", "takeover"]),
         ("coordination=none", "lease", "5s", "6s", &[unused, unused]),
         ("", "deadline", "3.3s", "3.4s", &["outage", "margin"]),
         ("coordinator=durable", "deadline", "5s", "4.9s", &["margin", "outage"]),

@@ -1,5 +1,6 @@
 //! Runs every declared gain and price. Each pattern also has a file that says which effects to
-//! expect, and checks its pictures and needs. `meanings.rs` checks what counts as a gain.
+//! expect, and checks its pictures and needs. `meanings.rs` checks what counts as a gain, and
+//! `on_screen.rs` that the card fits the learner's own run.
 
 mod failure_detector;
 mod federated_query;
@@ -7,6 +8,7 @@ mod idempotency;
 mod leader_follower;
 mod lease;
 mod meanings;
+mod on_screen;
 mod quorum;
 mod sharding;
 mod state_machine_replication;

@@ -55,7 +55,15 @@ impl<L: Lesson> Action<L> {
                 all.iter().map(resolve).collect::<Result<_, String>>().map(Action::Repair)
             }
             _ => match with_roles(act, &|role| P::role(lesson, world, role)) {
-                Ok(act) => resolve(&act).map(Action::One),
+                Ok(fixed) => {
+                    let mut intervention = resolve(&fixed)?;
+                    if let Intervention::Command(_, command) = &mut intervention
+                        && let Some(own) = P::client_command(lesson, world, act)
+                    {
+                        *command = own;
+                    }
+                    Ok(Action::One(intervention))
+                }
                 Err(role) => Ok(Action::NoTarget(role)),
             },
         }

@@ -89,6 +89,13 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
         None
     }
 
+    /// Returns the command that `act` gives in `world`, if a client adds what it remembers to the
+    /// arguments in the link. `act` still has its roles.
+    #[doc(hidden)]
+    fn client_command(_lesson: &L, _world: &World<L>, _act: &Act) -> Option<L::Command> {
+        None
+    }
+
     /// Returns the commands that undo the pattern's own faults. **Repair everything** adds them to
     /// restarting, resuming and healing.
     fn repairs(_lesson: &L, _world: &World<L>) -> Vec<Act> {

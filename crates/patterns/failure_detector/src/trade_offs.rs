@@ -10,14 +10,15 @@ mod swim;
 use crate::algorithm::{Line, RULES};
 use crate::gaps::Gaps;
 use crate::kit::trade_offs::{
-    Change, Effect, Effects, Figure, Happening, Outcome, Played, Setting, TradeOffs, Unit, has_fact,
+    Change, Effect, Effects, Figure, Happening, Outcome, Played, Screen, Setting, TradeOffs, Unit,
+    has_fact,
 };
 use crate::lesson::algorithm::off;
-use crate::lesson::{Value, Values};
+use crate::lesson::{Lesson, Value, Values};
 use crate::run::Trace;
 use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, Time};
-use crate::{Model, phi};
+use crate::{FailureDetector, Model, phi, scene};
 
 pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
@@ -125,13 +126,12 @@ impl Silence {
         Silence::new(&Change { before: values, now: values }, "phi")
     }
 
-    /// Returns the title, the query and the subject of a sentence for a silence that ends between
-    /// the two limits.
-    fn between(&self) -> (String, String, String) {
+    /// Returns the title and the query of a silence that ends between the two limits.
+    fn between(&self) -> (String, String) {
         let Silence { low, high, beat, name, query, .. } = self;
         if low <= beat {
             let title = "No service crashes, and every heartbeat is on time.".to_string();
-            return (title, query.clone(), "A service with **punctual heartbeats**".to_string());
+            return (title, query.clone());
         }
         let (beyond, at) = (((high - low) / 2).min(beat / 2), time(self.fault));
         if *low > 3 * beat {
@@ -140,7 +140,6 @@ impl Silence {
             return (
                 format!("{name} pauses to free memory, and is silent for {silence}."),
                 format!("{query}&do={at}.gc.S1.{pause}"),
-                format!("A paused service that is **silent for {silence}**"),
             );
         }
         let late = round_near(low + beyond - beat, beyond / 2);
@@ -148,12 +147,7 @@ impl Silence {
         (
             format!("{name} is healthy, but its messages suddenly take {late} longer."),
             format!("{query}&slow={slow}&do={at}.slow.S1"),
-            format!("A steady service whose heartbeat is **{late} late**"),
         )
-    }
-
-    fn trend(&self) -> &'static str {
-        if self.is_raised { "down" } else { "up" }
     }
 }
 
@@ -190,8 +184,28 @@ fn last_fault(trace: &Trace) -> u32 {
     crash.or(trace.acts.iter().filter_map(|act| act.event).max()).unwrap_or(0)
 }
 
-const SOONER: &str = "The monitor **detects a crash sooner**.";
-const SLOWER: &str = "The monitor **takes longer to detect** a crash.";
+const SOONER: &str = "The monitor **detects a crash sooner**";
+const SLOWER: &str = "The monitor **detects a crash later**";
+const ALERTS_SOONER: &str = "The on-call team **is alerted sooner**";
+const ALERTS_LATER: &str = "The on-call team **is alerted later**";
+const AFTER_STEADY: &str = "once heartbeats have been steady";
+
+/// Completes the claim about a lower or a higher limit with the silences that the scene's service
+/// is allowed. Returns `None` if its gaps move the limit in another way than steady ones do.
+fn with_limits(screen: &Screen<'_>, threshold: &str, [lower, higher]: [&str; 2]) -> Option<String> {
+    let sides = [screen.change.before, screen.change.now];
+    let gaps = screen.read(|_: &FailureDetector, shot| scene::shown_gaps(shot))??;
+    let [before, now] = sides.map(|values| {
+        let detector = FailureDetector::new(values);
+        let alert = detector.alert_threshold().filter(|_| threshold == "alert");
+        detector.crossing(&gaps, alert.unwrap_or(detector.threshold()))
+    });
+    let is_raised = limit(sides[1], threshold) > limit(sides[0], threshold);
+    let claim = if is_raised { higher } else { lower };
+    let [was, is] = [before, now].map(scene::seconds);
+    (was != is && (now > before) == is_raised)
+        .then(|| format!("{claim}: here after {is} of silence, not {was}."))
+}
 
 fn crash(silence: &Silence) -> Effect {
     let title = format!("{} crashes between two heartbeats.", silence.name);
@@ -200,20 +214,21 @@ fn crash(silence: &Silence) -> Effect {
         let Some((at, ms)) = found(it.trace, &[]).zip(it.value()) else { return missed(it) };
         Outcome::new(at, "detected", format!("Detecting the crash takes {}.", precise(ms)))
     })
-    .better(SOONER)
-    .worse(SLOWER)
-    .averaged("detection", "On average, detecting a crash takes **{now}**, not {before}.")
+    .better(format!("{SOONER} {AFTER_STEADY}."))
+    .worse(format!("{SLOWER} {AFTER_STEADY}."))
+    .on_screen(|screen| with_limits(screen, "phi", [SOONER, SLOWER]))
     .answering(&["crash"])
 }
 
 fn false_alarm(change: &Change<'_>, silence: &Silence) -> Effect {
-    let (title, query, service) = silence.between();
+    let (title, query) = silence.between();
     let (metric, fate) = match change.now.get("action") {
         Value::Choice("alert") => ("false_alarms", "suspected"),
         _ => ("needless", "replaced"),
     };
-    let cause = if silence.low > silence.beat { "Jitter" } else { "One jittery service" };
-    let trend = silence.trend();
+    // Two models can rank uneven gaps the other way round.
+    let is_same_model = change.before.get("model") == change.now.get("model");
+    let kind = if is_same_model { "healthy" } else { "steady" };
     Effect::new("false-alarm", title, query, Figure::metric(metric, Unit::Number), |it| {
         match (it.first("starts"), it.first("suspects")) {
             (Some(at), _) => {
@@ -223,12 +238,10 @@ fn false_alarm(change: &Change<'_>, silence: &Silence) -> Effect {
             _ => Outcome::new(late_heartbeat(it), "in time", "The heartbeat arrives in time."),
         }
     })
-    .better(format!("{service} is no longer {fate}."))
-    .worse(format!("{service} is now {fate}."))
-    .averaged(
-        "false_alarms",
-        format!("{cause} causes **{{now}} false alarm{{s}}** a minute, {trend} from {{before}}."),
-    )
+    .better(format!(
+        "**Fewer false alarms**: a {kind} service can be silent for longer before it is {fate}."
+    ))
+    .worse(format!("**More false alarms**: a {kind} service is {fate} after a shorter silence."))
     .answering(LATE)
 }
 
@@ -237,11 +250,11 @@ fn patience(change: &Change<'_>) -> Effects {
     let silence = Silence::new(change, "phi");
     if silence.high > SILENCE_MAX * silence.beat {
         let [gain, price] = if silence.is_raised {
-            ["A service may be **silent for longer** before it is suspected.", SLOWER]
+            ["A service may be **silent for longer** before it is suspected", SLOWER]
         } else {
-            [SOONER, "A **shorter silence** gets a live service suspected."]
+            [SOONER, "A **shorter silence** gets a live service suspected"]
         };
-        return Effects::default().or_gain(gain).or_price(price);
+        return Effects::default().or_gain(format!("{gain}.")).or_price(format!("{price}."));
     }
     let differs = silence.high > silence.beat && silence.high > silence.low;
     Effects::of([crash(&silence)].into_iter().chain(differs.then(|| false_alarm(change, &silence))))
@@ -264,7 +277,7 @@ fn model(change: &Change<'_>) -> Effects {
     // The approximation is not a way to detect crashes sooner, so only its error counts.
     let (silence, is_exact) = (Silence::new(change, "phi"), is(change.now, "model", "normal"));
     let error = (silence.is_raised == is_exact).then(|| false_alarm(change, &silence));
-    let effects = Effects::of(error.map(|it| Effect { averaged: None, ..it })).spoiler_free();
+    let effects = Effects::of(error).spoiler_free();
     if is_exact {
         (effects.or_gain("Only precision: φ follows the bell curve exactly."))
             .or_price("Only complexity: the exact φ takes a longer formula.")
@@ -276,7 +289,7 @@ fn model(change: &Change<'_>) -> Effects {
 
 fn alert(change: &Change<'_>) -> Effects {
     let silence = Silence::new(change, "alert");
-    let ((title, query, service), trend) = (silence.between(), silence.trend());
+    let (title, query) = silence.between();
     let needless =
         Effect::new("alerts", title, query, Figure::metric("alerts", Unit::Number), |it| match it
             .first("alerts")
@@ -284,14 +297,10 @@ fn alert(change: &Change<'_>) -> Effects {
             Some(at) => Outcome::new(at, "alert", "The on-call team is alerted needlessly."),
             None => Outcome::new(late_heartbeat(it), "in time", "The heartbeat arrives in time."),
         })
-        .better(format!("{service} no longer causes an alert."))
-        .worse(format!("{service} now causes an alert."))
-        .averaged(
-            "alerts",
-            format!(
-                "Needless alerts from jitter go {trend} from {{before}} to **{{now}} a minute**."
-            ),
+        .better(
+            "**Fewer needless alerts**: a healthy service can be silent for longer without one.",
         )
+        .worse("**More needless alerts**: a healthy service causes one after a shorter silence.")
         .answering(LATE);
     let title = format!("{} crashes between two heartbeats.", silence.name);
     let figure = Figure { unit: Unit::Number, ..Figure::wait_for("alerts") };
@@ -300,9 +309,9 @@ fn alert(change: &Change<'_>) -> Effects {
             format!("Alerting the on-call team takes {}.", precise(it.value().unwrap_or(0.0)));
         Outcome::new(it.first("alerts").unwrap_or(it.end()), "alert", text)
     })
-    .better("The on-call team **hears of a crash sooner**.")
-    .worse("The on-call team **hears of a crash later**.")
-    .averaged("warning", "The on-call team hears of a crash after about **{now}**, not {before}.");
+    .better(format!("{ALERTS_SOONER} {AFTER_STEADY}."))
+    .worse(format!("{ALERTS_LATER} {AFTER_STEADY}."))
+    .on_screen(|screen| with_limits(screen, "alert", [ALERTS_SOONER, ALERTS_LATER]));
     Effects::of([needless, warning])
 }
 

@@ -116,17 +116,17 @@ fn copy_effects(change: &Change<'_>) -> Effects {
         .answering(&["primary-down"]);
     let age = Effect::new("age", title, LATE_QUERY, age(), tell_age).answering(&["market-drops"]);
     let wait = Effect::new("wait", ASKS, LATE_QUERY, wait(), tell_wait)
-        .either("The manager waits **{now}** for a result, not {before}.");
+        .either("In a test run, the manager waits **{now}** for a result, not {before}.");
     if change.now.is_on("centralised") {
         Effects::of([
             outage.better("The manager gets **a complete result** even while a source is down."),
-            age.worse("Between two copies, the manager's data ages to **{now}**, not {before}."),
+            age.worse("Data **ages between two copies**: to {now} in a test run, not {before}."),
             wait,
         ])
         .or_price("Every table is copied again every 10\u{a0}s, even if no query needs it.")
     } else {
         Effects::of([
-            age.better("The manager's data is **{now} old**, where the copy's was {before}."),
+            age.better("The manager's data is **fresher**: {now} old in a test run, not {before}."),
             outage.worse("While a source is down, the manager gets **only a partial result**."),
             wait,
         ])
@@ -161,16 +161,16 @@ fn execution_effects(change: &Change<'_>) -> Effects {
         return effects;
     }
     let wait = Effect::new("wait", ASKS, LATE_QUERY, wait(), tell_wait)
-        .either("The manager waits **{now}** for a result, not {before}.")
+        .either("In a test run, the manager waits **{now}** for a result, not {before}.")
         .answering(&["split", "rows-return"]);
     let rows = Effect::new("rows", ASKS, LATE_QUERY, Figure::metric("bytes", BYTES), tell_bytes);
     if change.words("execution")[1] == "sequential" {
-        let text = "Early rows narrow later sub-queries, so sources send **{now}**, not {before}.";
+        let text = "Early rows narrow later sub-queries: a test run sends **{now}**, not {before}.";
         Effects::of([wait, rows.better(text)])
             .or_gain("Only simplicity: the engine waits for one source at a time.")
             .spoiler_free()
     } else {
-        let text = "Sub-queries use fewer earlier rows, so sources send **{now}**, not {before}.";
+        let text = "Sub-queries use fewer earlier rows: a test run sends **{now}**, not {before}.";
         Effects::of([wait, rows.worse(text)])
             .or_price("Only complexity: the engine keeps track of several sources at once.")
             .spoiler_free()
@@ -204,8 +204,8 @@ fn format_effects(change: &Change<'_>) -> Effects {
         .worse("The engine takes one feed's cents for dollars, so **the result is wrong**.")
         .better("The engine reads every price in its true unit, so **the result is right**.");
     let rows = Effect::new("rows", ASKS, LATE_QUERY, Figure::metric("bytes", BYTES), tell_bytes)
-        .worse("A CSV file cannot filter, so the sources send **{now}**, not {before}.")
-        .better("A SQL database can filter, so the sources send **{now}**, not {before}.");
+        .worse("A CSV file cannot filter: a test run sends **{now}**, not {before}.")
+        .better("A SQL database can filter: a test run sends **{now}**, not {before}.");
     // A broken rule can make a result wrong under one plan only, whatever the unit.
     let wrong = change.involves("formats", "changed").then(|| wrong.answering(&["cents"]));
     Effects::of(wrong.into_iter().chain([rows.answering(&["file"])]))
@@ -296,7 +296,7 @@ fn freshness_effects(change: &Change<'_>) -> Effects {
                 "With a primary down, a replica over {bound} behind can **complete the result**."
             )),
             wait.better(
-                "Lagging replicas may answer, so the manager waits **{now}**, not {before}.",
+                "Lagging replicas may answer, so a test query waits **{now}**, not {before}.",
             ),
         ]
     } else {
@@ -305,7 +305,9 @@ fn freshness_effects(change: &Change<'_>) -> Effects {
             outage.worse(format!(
                 "If a primary is down and its replicas lag over {bound}, **results are partial**."
             )),
-            wait.worse("If replicas lag, the manager waits **{now}** for primaries, not {before}."),
+            wait.worse(
+                "If replicas lag, a test query waits **{now}** for primaries, not {before}.",
+            ),
         ]
     };
     let all = [age, outage, wait, marked(title, query)];

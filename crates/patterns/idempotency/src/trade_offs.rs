@@ -168,9 +168,6 @@ fn in_a_rush(values: &Values, backoff: &str) -> Vec<Effect> {
     let served = Effect::new("rush", &title, &query, paid(), tell_rush);
     let load = Effect::new("rush-load", title, query, requests(), tell_rush);
     let how = if backoff == "jitter" { "Retries spread out" } else { "Phones retry in waves" };
-    let figures =
-        format!("{how}, so **{{now}} of {customers} customers** get through, not {{before}}.");
-    let served = served.averaged("paid", figures);
     if backoff == "jitter" {
         vec![
             served.better(format!("{how}, so **more customers get through** a rush.")),

@@ -41,7 +41,6 @@ const LEADER_LOST: &str =
     "Ana saves, but the leader is cut off and crashes. A follower takes over.";
 const ANA_RELOADS: &str = "Ana saves, then reloads the page while a follower lags.";
 const BEN_RELOADS: &str = "Ana saves, then Ben reloads the page while a follower lags.";
-const MEAN_WAIT: &str = "On average, Ana waits **{now}** for “Saved”, not {before}.";
 
 /// The settings of one side, from which its scripts are built.
 #[derive(Copy, Clone)]
@@ -151,7 +150,6 @@ fn save_latency() -> Figure {
 
 fn save_wait(change: &Change<'_>) -> Effect {
     effect(("wait", SAVES), change, |_| save("", ""), save_latency(), tell_save)
-        .averaged("wait", MEAN_WAIT)
 }
 
 fn ben_reloads(change: &Change<'_>, title: &str) -> Effect {
@@ -191,8 +189,10 @@ fn replication(change: &Change<'_>) -> Effects {
         .worse("When Ana sees “Saved”, **some followers may still lack her address**.");
     let (title, figure) = (("blocked", FOLLOWER_CRASHES), share("timeouts"));
     let blocked = effect(title, change, Design::crashed_follower, figure, tell_save)
-        .better("Ana can still save while **a follower is down**.")
-        .worse("**One crashed follower** blocks every save.");
+        .better("Saves **wait for fewer followers**, so Ana can still save while one is down.")
+        .worse(
+            "Every save **waits for the slowest follower**, and one crashed follower blocks it.",
+        );
     let wait = save_wait(change)
         .better("Ana sees “Saved” **without waiting for a follower**.")
         .worse("Ana **waits for a follower** before she sees “Saved”.");

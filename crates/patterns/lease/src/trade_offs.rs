@@ -74,8 +74,6 @@ fn with_same_delay(change: &Change<'_>, effect: impl Fn(&Values) -> Effect) -> E
 
 /// The time for which a holder can work without a renewal.
 fn outage(change: &Change<'_>) -> Effect {
-    let text = "Cut off from the coordinator, the holder can set prices for **{now}**, not \
-                {before}.";
     let tell = |run: &Played<'_>| match run.first("stops") {
         Some(event) => {
             Outcome::new(event, "stops", format!("Node A may set prices for {}.", run.text()))
@@ -85,8 +83,10 @@ fn outage(change: &Change<'_>) -> Effect {
     let figure = || Figure::wait_for("stops").more_is_better();
     let query = |it: &Values| outage_query(it, &[change.before, change.now]);
     with_same_delay(change, |it| Effect::new("outage", CUT_OFF, query(it), figure(), tell))
-        .either(text)
-        .averaged("outage", text)
+        .better(
+            "Cut off right after a grant, the holder **keeps working for {now}**, not {before}.",
+        )
+        .worse("Cut off right after a grant, the holder **must stop after {now}**, not {before}.")
 }
 
 fn outage_column(values: &Values) -> Column {
@@ -96,7 +96,8 @@ fn outage_column(values: &Values) -> Column {
 }
 
 fn takeover(change: &Change<'_>) -> Effect {
-    let text = "After the holder crashes, prices resume after **{now}**, not {before}.";
+    let text =
+        "If the holder crashes right after a grant, prices resume after **{now}**, not {before}.";
     let tell = |run: &Played<'_>| match run.last("holds").filter(|_| run.value().is_some()) {
         Some(event) => {
             Outcome::new(event, "new holder", format!("The next holder takes {}.", run.text()))
@@ -107,8 +108,37 @@ fn takeover(change: &Change<'_>) -> Effect {
     let figure = || Figure::metric("unavailable_ms", Unit::Millis);
     with_same_delay(change, |it| Effect::new("takeover", title, crash_query(it), figure(), tell))
         .either(text)
-        .averaged("takeover", text)
         .answering(&["crash", "holder-crashes"])
+}
+
+/// Returns a run without faults. Its late repair keeps it going for two renewals.
+fn renewal_query(values: &Values) -> String {
+    let end = granted_us(values, values.span("delay")) + 5 * values.span("renew").0 / 2;
+    format!("{QUIET}&do={end}us.heal")
+}
+
+fn renewal_rate() -> Figure {
+    Figure::metric("renewals_per_min", Unit::Number)
+}
+
+fn renewals(change: &Change<'_>) -> Effect {
+    let title = "Node A gets the lease and keeps renewing it.";
+    let effect = Effect::new("renewals", title, "", renewal_rate(), |run| {
+        let Some(event) = run.first("is-renewed") else {
+            return Outcome::new(run.end(), "no renewal", "No renewal succeeds.");
+        };
+        Outcome::new(event, "renewed", format!("Node A renews {} times a minute.", run.text()))
+    });
+    let effect = effect.per_side([change.before, change.now].map(renewal_query));
+    match change.amounts("renew") {
+        [before, now] if now > before => {
+            effect.better("**Fewer renewals** load the coordinator: {now} a minute, not {before}.")
+        }
+        [before, now] if now < before => {
+            effect.worse("**More renewals** load the coordinator: {now} a minute, not {before}.")
+        }
+        _ => effect,
+    }
 }
 
 /// Returns the share of the lease that its holder uses. A clock at that rate is the slowest that is
@@ -177,7 +207,8 @@ fn lease_effects(change: &Change<'_>) -> Effects {
     // The margin changes only if the holder's time does not follow the lease.
     let is_proportional = (used_share(change.before) - used_share(change.now)).abs() < 0.001;
     let margin = margin(change).filter(|_| !is_proportional);
-    let effects = Effects::of([takeover(change), outage(change)].into_iter().chain(margin));
+    let effects =
+        Effects::of([takeover(change), renewals(change), outage(change)].into_iter().chain(margin));
     late_grants(change).unwrap_or_else(|| or_slight(effects, change, "lease"))
 }
 
@@ -185,9 +216,12 @@ fn lease_picture(_: &Values) -> Picture {
     let columns = |values: &Values| {
         let wait = Figure::metric("unavailable_ms", Unit::Millis);
         let label = "Wait for the next holder after a crash";
-        vec![outage_column(values), Column::new("takeover", label, crash_query(values), 1, wait)]
+        vec![
+            Column::new("renewals", "Renewals a minute", renewal_query(values), 1, renewal_rate()),
+            Column::new("takeover", label, crash_query(values), 1, wait),
+        ]
     };
-    Picture::new(columns, "constant delays. Node A fails right after it gets the lease.")
+    Picture::new(columns, "constant delays. A crash comes right after Node A gets the lease.")
         .values("500ms 1s 2s 5s 10s 20s 30s 45s 60s")
         .base("coordination=lease")
 }
@@ -227,8 +261,8 @@ fn drift_effects(change: &Change<'_>) -> Effects {
     let holders = with_same_delay(change, holders)
         .better("When it is cut off, Node A now **stops before the next holder starts**.")
         .worse("When it is cut off, Node A stops too late: **two nodes hold the lease**.");
-    let text = "When it is cut off, Node A's clock stops it after **{now}**, not {before}.";
-    let effects = Effects::of([holders, outage(change).either(text).averaged("outage", text)]);
+    let text = "Cut off right after a grant, Node A stops after **{now}**, not {before}.";
+    let effects = Effects::of([holders, outage(change).either(text)]);
     let (least_ppm, most_ppm) = change.range("skew");
     let slight = "Almost nothing: Node A's clock runs at nearly the same speed.";
     if most_ppm - least_ppm <= 50_000 { effects.or_gain(slight) } else { effects }

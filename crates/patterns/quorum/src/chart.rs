@@ -2,7 +2,8 @@
 //!
 //! Replicas and messages hold a value in serialized form. In a serialized chart, [`MARK`] precedes
 //! each entry. No command accepts that character, so no text can forge an entry. A `Command::Write`
-//! whose value is a chart is an add.
+//! whose value is a chart is an add, unless one more [`MARK`] precedes it. Then it is a *whole*
+//! chart, which a doctor sends from memory, and which is written without a read.
 
 use super::record::{Copy, INITIAL_VALUE};
 
@@ -62,6 +63,16 @@ pub(crate) fn is_chart(value: &str) -> bool {
     value.starts_with(MARK)
 }
 
+/// Whether the serialized `value` is a whole chart that a doctor has sent.
+pub(crate) fn is_whole(value: &str) -> bool {
+    value.strip_prefix(MARK).is_some_and(is_chart)
+}
+
+/// Whether a write of the serialized `value` reads the chart first.
+pub(crate) fn is_add(value: &str) -> bool {
+    is_chart(value) && !is_whole(value)
+}
+
 /// Whether an add has written one of the versions in `copy`.
 pub(crate) fn has_chart(copy: &Copy) -> bool {
     copy.items().iter().any(|item| is_chart(&item.value))
@@ -100,7 +111,15 @@ pub(crate) fn union(copy: &Copy) -> Vec<ChartEntry<'_>> {
 
 /// Returns the chart with the entries of `base` and then `entry`, unless that is too large.
 pub(crate) fn extended(base: &Copy, entry: ChartEntry<'_>) -> Option<String> {
-    let mut all = union(base);
+    with_entry(union(base), entry)
+}
+
+/// Returns the whole chart with the entries of `seen` and then `entry`, unless that is too large.
+pub(crate) fn whole(seen: &str, entry: ChartEntry<'_>) -> Option<String> {
+    Some(format!("{MARK}{}", with_entry(entries(seen).collect(), entry)?))
+}
+
+fn with_entry<'v>(mut all: Vec<ChartEntry<'v>>, entry: ChartEntry<'v>) -> Option<String> {
     all.retain(|it| *it != entry);
     all.push(entry);
     (all.len() <= ENTRIES_MAX).then(|| Value::Chart(all).encode())

@@ -34,6 +34,11 @@ impl<'h> Add<'h> {
         !chart::is_chart(&self.request.value)
     }
 
+    /// Whether its doctor sent the whole chart, without a read.
+    pub(crate) fn is_whole(&self) -> bool {
+        chart::is_whole(&self.request.value)
+    }
+
     pub(crate) fn clinic(&self) -> NodeId {
         NodeId(self.version.clinic - 1)
     }
@@ -54,7 +59,7 @@ impl<'h> Add<'h> {
 }
 
 impl History {
-    /// Whether an add has begun.
+    /// Whether an add, or the write of a whole chart, has begun.
     pub(crate) fn has_add(&self) -> bool {
         self.entries().any(|(_, request)| chart::is_chart(&request.value))
     }
@@ -67,7 +72,7 @@ impl History {
     /// that `copy` lacks. A plain write replaces the chart on purpose, so the entries that it has
     /// superseded do not count. Its own allergy counts only if an add has superseded it.
     pub(crate) fn missing(&self, copy: &Copy, position: u32, conflict: Conflict) -> Vec<Add<'_>> {
-        if self.read_by_adds.is_empty() {
+        if !self.has_add() {
             return Vec::new();
         }
         let replacement = self.last_replacement(copy, conflict);
@@ -105,8 +110,10 @@ impl History {
 
     /// Whether `read` has missed a confirmed write, or lacks an entry because an add has.
     pub(crate) fn is_outdated(&self, read: &Read<'_>, conflict: Conflict) -> bool {
-        let was_missed =
-            |lost: &Add| self.overwriter(lost, read.copy).is_some_and(|by| by.began_after(lost));
+        let was_missed = |lost: &Add| {
+            self.overwriter(lost, read.copy)
+                .is_some_and(|by| !by.is_whole() && by.began_after(lost))
+        };
         !self.missed_by(read, conflict).is_empty()
             || self.missing(read.copy, read.request.began, conflict).iter().any(was_missed)
     }

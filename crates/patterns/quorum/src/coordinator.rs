@@ -142,7 +142,7 @@ impl Quorum {
         io: &mut Context<'_, Self>,
     ) {
         let id = self.next_op_id(clinic, io.me());
-        let is_add = chart::is_chart(&value);
+        let is_add = chart::is_add(&value);
         io.line(if is_add { Line::SendRead } else { Line::OnWrite });
         if is_add || io.line(Line::AskFirst) {
             let needs = if is_add { self.replies_needed() } else { self.r };
@@ -150,10 +150,24 @@ impl Quorum {
             self.query(clinic, id, OpKind::Write, value, io);
             return;
         }
-        let base = clinic.copy.clone();
+        let base = self.superseded(&clinic.copy, &value);
         let mut op = self.new_op(OpKind::Write, value, io);
         self.write(clinic, id, &mut op, &base, io);
         self.await_replies(clinic, id, op, io);
+    }
+
+    /// Returns the part of the coordinator's `copy` that a write of `value` supersedes. If siblings
+    /// are kept, a whole chart supersedes only those whose entries its doctor has seen.
+    fn superseded(&self, copy: &Copy, value: &str) -> Copy {
+        if !self.keeps_siblings() || !chart::is_whole(value) {
+            return copy.clone();
+        }
+        let is_seen = |it: &&Item| chart::entries(&it.value).all(|it| chart::contains(value, it));
+        let mut seen = Copy::default();
+        for item in copy.items().iter().filter(is_seen) {
+            seen.merge(&Copy::of(item.clone()), self.conflict);
+        }
+        seen
     }
 
     /// Stores the operation and, unless it is already complete, starts its timeout.

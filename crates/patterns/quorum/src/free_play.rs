@@ -1,10 +1,11 @@
 //! Free play: the doctors' buttons and clicks, Traffic and Chaos, and the observer that writes the
 //! feed and the scoreboard. The sentences of the feed are in `text/free_play.rs`.
 
-use super::chart::{self, KINDS};
-use super::history::Read;
+use super::algorithm::Line;
+use super::chart::{self, ChartEntry, KINDS};
+use super::history::{self, Entry, Read};
 use super::message::{Command, Message, Note, OpKind};
-use super::record::{Copy, Version, clinic};
+use super::record::{Copy, INITIAL_VALUE, Version, clinic, letter};
 use super::text::{ENTRIES, adds, free_play as feed};
 use super::{Quorum, completeness};
 use crate::lesson::{Arg, Moment, Shot, Tone};
@@ -23,6 +24,8 @@ const ALLERGIES: [&str; 7] = ["penicillin", "latex", "aspirin", "pollen", "iodin
 /// The labels of the controls that add an entry, for each of `KINDS`.
 const ADD_LABELS: [&str; 4] =
     ["Record an allergy", "Add to the history", "Add a lab result", "Prescribe a drug"];
+/// The role of the writer's clinic for a `write` that keeps the entries that she has seen.
+const DOCTOR: &str = "doctor";
 const READ: Act = Act::Command(Target::role("reader"), "read", Vec::new());
 
 const TASK_TWO_DOWN: Task = Task {
@@ -89,6 +92,9 @@ impl Play<Quorum> for FreePlay {
     fn buttons(quorum: &Quorum, shot: &Shot<'_, Quorum>) -> Vec<Button> {
         let world = shot.world;
         let request = |button: Button, kind, action: Act| match workplace(quorum, world, kind) {
+            Some(node) if action != READ && (kind == OpKind::Read || asks_first(quorum)) => {
+                button.does(action, format!("reads first, at {}", letter(node.0)))
+            }
             Some(node) => button.does(action, format!("at {}", clinic(node))),
             None => button.unavailable("no clinic runs"),
         };
@@ -131,7 +137,7 @@ impl Play<Quorum> for FreePlay {
 
     fn role(quorum: &Quorum, world: &World<Quorum>, role: &str) -> Option<NodeId> {
         let running = match role {
-            "writer" => workplace(quorum, world, OpKind::Write),
+            "writer" | DOCTOR => workplace(quorum, world, OpKind::Write),
             "reader" => workplace(quorum, world, OpKind::Read),
             "next" => next_to_crash(quorum, world),
             _ => return None,
@@ -140,10 +146,25 @@ impl Play<Quorum> for FreePlay {
         running.or(Some(NodeId(0)))
     }
 
+    fn client_command(quorum: &Quorum, world: &World<Quorum>, act: &Act) -> Option<Command> {
+        let Act::Command(to, "write", args) = act else { return None };
+        let [Arg::Word(text)] = &args[..] else { return None };
+        if *to != Target::role(DOCTOR) {
+            return None;
+        }
+        let entry = ChartEntry { kind: KINDS[0], text };
+        // If every write reads first, so does this one. An add also rejects a full chart.
+        let whole = chart::whole(last_seen(world), entry).filter(|_| !asks_first(quorum));
+        Some(Command::Write(whole.unwrap_or_else(|| chart::Value::Chart(vec![entry]).encode())))
+    }
+
     fn title(_: &Quorum, _: &World<Quorum>, intervention: &Intervention<Quorum>) -> Option<String> {
         let Intervention::Command(node, command) = intervention else { return None };
         Some(match command {
             Command::Write(value) => match chart::added(value) {
+                Some(entry) if chart::is_whole(value) => {
+                    format!("recorded an allergy to {} at {}", entry.text, clinic(*node))
+                }
                 Some(entry) => format!("added “{entry}” at {}", clinic(*node)),
                 None => format!("recorded an allergy to {value}, replacing the chart"),
             },
@@ -411,21 +432,41 @@ fn next_to_crash(quorum: &Quorum, world: &World<Quorum>) -> Option<NodeId> {
     quorum.replicas().filter(|id| !homes.contains(id)).chain(homes).find(|id| world.is_up(*id))
 }
 
-/// Returns the index of a kind among `kinds`, and an add of such an entry. It is the first of the
-/// suggested entries that has been requested least often.
-fn next_add(world: &World<Quorum>, to: Target, kinds: Range<usize>) -> (usize, Act) {
+/// Returns the index of the first suggested entry of `kinds` that has been requested least often.
+fn next_entry(world: &World<Quorum>, kinds: Range<usize>) -> usize {
     let mut counts = [0_u32; ENTRIES.len()];
     for entry in world.history().entries().filter_map(|(_, it)| chart::added(&it.value)) {
         ENTRIES.iter().position(|it| *it == entry.text).into_iter().for_each(|at| counts[at] += 1);
     }
     let candidates = (0..ENTRIES.len()).filter(|at| kinds.contains(&(at % KINDS.len())));
-    let at = candidates.min_by_key(|at| counts[*at]).unwrap_or(0);
+    candidates.min_by_key(|at| counts[*at]).unwrap_or(0)
+}
+
+/// Returns the index of a kind among `kinds`, and an add of the next such entry.
+fn next_add(world: &World<Quorum>, to: Target, kinds: Range<usize>) -> (usize, Act) {
+    let at = next_entry(world, kinds);
     let words = [KINDS[at % KINDS.len()], ENTRIES[at]].map(|word| Arg::Word(word.to_string()));
     (at % KINDS.len(), Act::command(to, "add", words))
 }
 
 fn next_allergy(world: &World<Quorum>) -> Act {
-    next_add(world, Target::role("writer"), 0..1).1
+    let allergy = ENTRIES[next_entry(world, 0..1)];
+    Act::command(Target::role(DOCTOR), "write", [Arg::Word(allergy.to_string())])
+}
+
+fn asks_first(quorum: &Quorum) -> bool {
+    quorum.is_enabled(Line::AskFirst)
+}
+
+/// Returns the chart that the writing doctor saw last: in a confirmed write, or when she sent it.
+fn last_seen(world: &World<Quorum>) -> &str {
+    let seen_at = |write: &Entry| match write.ended {
+        _ if chart::is_whole(&write.value) => Some(write.began),
+        Some((position, _, history::Outcome::Saved)) => Some(position),
+        _ => None,
+    };
+    let seen = world.history().entries().filter_map(|(_, it)| Some((seen_at(it)?, &*it.value)));
+    seen.max().map_or(INITIAL_VALUE, |(_, value)| value)
 }
 
 fn next_write(world: &World<Quorum>) -> Act {

@@ -5,7 +5,7 @@
 //!
 //! An add is a read followed by a write, so every guarantee about reads covers that read too.
 
-use super::chart::is_chart;
+use super::chart::is_add;
 use super::record::Version;
 use super::text::{broken, unless};
 use super::{Conflict, Handoff, Quorum};
@@ -99,7 +99,7 @@ pub(super) fn excuse(quorum: &Quorum, world: &World<Quorum>, guarantee: &str) ->
     let skew = |version: Version| {
         let (time, write) = (i128::from(version.time?.0), history.write_of(version)?);
         // An add is stamped after its read, at some time before it ends.
-        let ended = write.ended.as_ref().filter(|_| is_chart(&write.value));
+        let ended = write.ended.as_ref().filter(|_| is_add(&write.value));
         let latest = ended.map_or(write.began_at, |(_, at, _)| *at);
         Some(time - time.clamp(write.began_at.0.into(), latest.0.into()))
     };

@@ -269,13 +269,9 @@ fn outdated(sides @ [before, now]: [Design; 2]) -> Option<Effect> {
     });
     let title = "A write is slow to reach some clinics. A doctor reads as soon as it is confirmed.";
     let figure = Figure::metric("stale_reads", Unit::Number);
-    let mut effect = Effect::new("outdated", title, "", figure, tell_chart)
+    let effect = Effect::new("outdated", title, "", figure, tell_chart)
         .per_side(queries)
         .answering(&["read", "another-clinic", "asks-every-clinic"]);
-    if !safe.overlaps() && before.n == now.n {
-        let text = "Right after a write, **{now} of reads are outdated**, not {before}.";
-        effect = effect.averaged("outdated", text);
-    }
     let sum = |sign| format!("{}\u{a0}+\u{a0}{}\u{a0}{sign}\u{a0}{}", now.r, now.w, now.n);
     Some(match (is_gain, safe.overlaps()) {
         (true, true) if now.is_strict() => effect
@@ -344,6 +340,10 @@ fn crashes(sides @ [before, now]: [Design; 2], request: &Request) -> Option<Effe
         let waits_less = (request.quorum)(&now) < (request.quorum)(&before) && before.n == now.n;
         let sooner = if waits_less { "waits for fewer clinics, and " } else { "" };
         effect.better(format!("A {noun} {sooner}can succeed with **{down} down**, up from {had}."))
+    } else if (request.quorum)(&now) > (request.quorum)(&before) && before.n == now.n {
+        let (clinics, other) = (count(CLINICS, (request.quorum)(&now)), (request.quorum)(&before));
+        let fails = format!("fails with {} down instead of {}", has + 1, had + 1);
+        effect.worse(format!("A {noun} **waits for {clinics}**, not {other}, and {fails}."))
     } else {
         let fatal = count(Unit::Count("crashed clinic** fails", "crashed clinics** fail"), has + 1);
         effect.worse(format!("**{fatal} every {noun}; it took {} before.", had + 1))

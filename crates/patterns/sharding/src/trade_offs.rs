@@ -2,7 +2,7 @@
 //! the pictures of **All values**.
 //!
 //! How evenly one ring spreads its carts is partly luck. So the direction of such an effect comes
-//! from the settings, its figures are means over many seeds, and its runs use a typical seed.
+//! from the settings, and its runs use a typical seed.
 
 use crate::kit::names::letter;
 use crate::kit::trade_offs::{
@@ -86,10 +86,12 @@ fn spread(seed: u32, better: Option<&str>, worse: Option<&str>) -> Effect {
     Effect { better: better.map(String::from), worse: worse.map(String::from), ..effect }
 }
 
-/// Returns the sentence with the means of [`fullest_column`].
-fn evenly(how: &str) -> String {
-    let figures = "the fullest node averages {now} of 1,000, not {before}";
-    format!("Carts spread **{how} evenly**: {figures}.")
+/// Says that carts spread more or less evenly, which the learner's one ring need not show.
+fn on_average(how: &str, values: &Values) -> String {
+    let carts = Unit::Count("cart", "carts").text(Some(values.count("carts").into()));
+    format!(
+        "On average, carts **spread {how} evenly**, but with your {carts}, chance can outweigh that."
+    )
 }
 
 fn fullest_column() -> Column {
@@ -114,12 +116,10 @@ fn vnodes(change: &Change<'_>) -> Effects {
         return if is_raised { all.or_gain(little("more")) } else { all.or_price(little("less")) };
     }
     let how = if is_raised { "more" } else { "less" };
-    let text = format!("On average, the carts **spread {how} evenly** over the nodes.");
+    let text = on_average(how, change.now);
     let text = Some(text.as_str());
     let (better, worse) = if is_raised { (text, None) } else { (None, text) };
-    all.extend(
-        seeds.iter().map(|seed| spread(*seed, better, worse).averaged("fullest", evenly(how))),
-    );
+    all.extend(seeds.iter().map(|seed| spread(*seed, better, worse)));
     Effects::of(all)
 }
 
@@ -168,12 +168,10 @@ fn placement(change: &Change<'_>) -> Effects {
         .better(format!("On average, a join moves **only 1 in {all} carts**, not {old} in {all}."))
         .worse(format!("On average, a join moves **{old} in {all} carts**, not 1 in {all}."))
         .answering(&["finds-her-cart"]);
-    let even = "Carts **spread almost evenly**, without a ring or virtual nodes.";
-    let uneven = "On average, the carts **spread less evenly** over the nodes.";
-    let (better, worse, how) =
-        if is_mod { (Some(even), None, "more") } else { (None, Some(uneven), "less") };
-    let spreads =
-        seeds.iter().map(|seed| spread(*seed, better, worse).averaged("fullest", evenly(how)));
+    let even = "Many carts **spread almost evenly**, without a ring or virtual nodes.";
+    let uneven = on_average("less", values);
+    let (better, worse) = if is_mod { (Some(even), None) } else { (None, Some(&*uneven)) };
+    let spreads = seeds.iter().map(|seed| spread(*seed, better, worse));
     Effects::of([moves].into_iter().chain(spreads))
 }
 
@@ -200,7 +198,6 @@ fn nodes(change: &Change<'_>) -> Effects {
     } else {
         (None, Some("On average, each node **holds more carts** and serves more shoppers."))
     };
-    let mean = "Of 1,000 carts, the fullest node holds **{now} on average**, not {before}.";
     let figure = Figure::of(awaited, Unit::Number);
     let waits = Effect::new("waits", "One more node joins.", "", figure, |run| {
         let event = run.first("new-map").unwrap_or(run.end());
@@ -208,7 +205,7 @@ fn nodes(change: &Change<'_>) -> Effects {
         Outcome::new(event, format!("{} nodes", run.text()), text)
     });
     Effects::of([
-        spread(SEED_FOR_NODES, better, worse).averaged("fullest", mean),
+        spread(SEED_FOR_NODES, better, worse),
         waits
             .per_side([change.before, change.now].map(|it| format!("{QUIET}&{}", join(it))))
             .either(

@@ -135,8 +135,7 @@ fn crash(values: &Values, title: &str, query: &str, at_us: u64) -> Effect {
         let query = format!("{query}~{}us.restart.A", at_us + 1_000);
         return effect(format!("{title} and restarts at once."), query);
     }
-    let text = "After the leader crashes, sensors wait about **{now}** for another, not {before}.";
-    effect(format!("{title}."), query).averaged("takeover", text)
+    effect(format!("{title}."), query)
 }
 
 /// Describes a change with a side whose votes outlast most timeouts. No run is tried, because it
@@ -390,13 +389,13 @@ fn replication_effects(change: &Change<'_>) -> Effects {
     let wait = Effect::new("wait", title, query, wait, tell_answer);
     let effects = Effects::of(if is_on {
         [
-            agreement.better("An alert stops the machine on **{now}**, not only on {before}."),
-            wait.worse("A sensor waits **{now}** for its answer, not {before}."),
+            agreement.better("A test alert stops the machine on **{now}**, not only on {before}."),
+            wait.worse("In a test run, a sensor waits **{now}** for its answer, not {before}."),
         ]
     } else {
         [
-            wait.better("A sensor gets its answer after **{now}**, not {before}."),
-            agreement.worse("**Nodes disagree**: an alert stops the machine on only {now}."),
+            wait.better("In a test run, a sensor gets its answer after **{now}**, not {before}."),
+            agreement.worse("**Nodes disagree**: a test alert stops the machine on only {now}."),
         ]
     });
     let alone = "Nothing: a single node has no other node to agree with.";

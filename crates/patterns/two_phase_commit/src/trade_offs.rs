@@ -5,6 +5,9 @@
 mod outcomes;
 mod pictures;
 
+use crate::TwoPhaseCommit;
+use crate::balances::bank_state;
+use crate::free_play::payments::PAYER;
 use crate::kit::trade_offs::{
     Change, Effect, Effects, Figure, Happening, Setting, Tell, TradeOffs, Unit, has_fact,
 };
@@ -17,7 +20,7 @@ pub(super) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
         Setting::new("protocol", protocol, pictures::protocol),
         Setting::new("participants", participants, pictures::participants),
-        Setting::new("amount", amount, pictures::amount).input(),
+        Setting::new("amount", amount, pictures::amount).input().starting_from(balance),
     ],
     happenings: &[
         // A guarantee reports this too, but only after the entries below.
@@ -297,6 +300,13 @@ fn participants(change: &Change<'_>) -> Effects {
     ])
 }
 
+/// Returns the query that gives account A its balance after `event`.
+fn balance(trace: &Trace, event: u32) -> Option<String> {
+    trace.with_shot(event, |lesson: &TwoPhaseCommit, shot| {
+        format!("balance={}", bank_state(lesson, shot.world, PAYER).balance)
+    })
+}
+
 fn amount(change: &Change<'_>) -> Effects {
     let ((low, high), balance) = (change.range("amount"), change.now.number("balance"));
     let queries = [change.before, change.now].map(|values| {
@@ -309,16 +319,17 @@ fn amount(change: &Change<'_>) -> Effects {
         Effect::new(id, title, "", figure.more_is_better(), outcomes::transfer).per_side(queries)
     };
     if low > balance {
-        let text = format!("Account A starts with {held}, which is **less than either amount**.");
+        let text = format!("With {held} in account A, a transfer of **either amount is aborted**.");
         return Effects::default().or_gain(text);
     }
     Effects::of([if high > balance {
         effect("rejected", Figure::metric("committed", Unit::Number))
-            .better(format!("Account A holds {held}, so **the transfer goes through**."))
-            .worse(format!("Account A holds only {held}, so **the whole transfer is aborted**."))
+            .better(format!("With {held} in account A, **a transfer goes through**."))
+            .worse(format!("With only {held} in account A, **the whole transfer is aborted**."))
             .answering(&["order", "yes"])
     } else {
-        effect("balance", Figure::metric("lowest", Unit::Dollars))
-            .either("One transfer takes account A down to **{now}**, not {before}.")
+        effect("balance", Figure::metric("lowest", Unit::Dollars)).either(format!(
+            "A transfer takes account A from {held} down to **{{now}}**, not {{before}}."
+        ))
     }])
 }

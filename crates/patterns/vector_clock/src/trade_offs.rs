@@ -138,8 +138,10 @@ fn merge(change: &Change<'_>) -> Effects {
         // Adding totals miscounts, so its smaller messages are no gain.
         let shown = Figure::metric("likes_most", Unit::Number);
         let twice = Effect::new("twice", AT_ONCE, two_likes(values), shown, tell_count)
-            .better("Syncs **no longer count a like again**; before, 2 likes showed as {before}.")
-            .worse("Syncs **count the same like again**, so 2 likes show as {now}.");
+            .better(
+                "Syncs **no longer count a like again**; before, 2 likes could show as {before}.",
+            )
+            .worse("Syncs **count the same like again**, so 2 likes can show as {now}.");
         all.push(twice.answering(&["two-more", "merge", "again"]));
     } else if change.involves("merge", "set-of-users") {
         let query = double_click(values);
@@ -160,12 +162,14 @@ fn merge(change: &Change<'_>) -> Effects {
         "set-of-users" => Some("the users’ names"),
         _ => None,
     });
+    let is_timed = change.involves("merge", "last-writer-wins");
+    let total = if is_timed { "one timestamped total" } else { "one total" };
     match kept {
         [Some(was), None] => Effects::of(all)
-            .or_gain(format!("Only simplicity: servers keep **one total**, not {was}."))
+            .or_gain(format!("Only simplicity: servers keep **{total}**, not {was}."))
             .spoiler_free(),
         [None, Some(is)] => Effects::of(all)
-            .or_price(format!("Only bookkeeping: servers keep **{is}**, not one total."))
+            .or_price(format!("Only bookkeeping: servers keep **{is}**, not {total}."))
             .spoiler_free(),
         _ => Effects::of(all),
     }
@@ -187,7 +191,8 @@ fn merge_picture(_: &Values) -> Picture {
         ]
     };
     let assumes = "your servers, with syncs instead of gossip. For the first two columns, two \
-                   users click at once on different servers.";
+                   users click at once on different servers. A total with its timestamp takes 28 \
+                   bytes, and a count per server takes 12 for each server.";
     Picture::new(columns, assumes)
         .need(
             "Count every click, cheaply",
@@ -217,6 +222,9 @@ fn servers(change: &Change<'_>) -> Effects {
         let (servers, sent) = (run.values.count("servers"), format!("{} messages", run.text()));
         Outcome::new(run.end(), &sent, format!("{servers} servers send {sent}."))
     });
+    let sizes = format!(
+        "{now} entries, not {before}. Syncing all servers takes {{now}} messages, not {{before}}."
+    );
     Effects::of([
         online
             .per_side(sides.map(|values| crashes(values, down as u32)))
@@ -225,7 +233,8 @@ fn servers(change: &Change<'_>) -> Effects {
             ))
             .worse(format!("The post goes offline once **{now} servers crash**, not {before}.")),
         sent.per_side(sides.map(|values| full_round(values, 2)))
-            .either("When each server syncs once, they send **{now} messages**, not {before}."),
+            .better(format!("**Shorter vectors**: {sizes}"))
+            .worse(format!("**Longer vectors**: {sizes}")),
     ])
 }
 

@@ -53,7 +53,7 @@ const GUARANTEES: &[Statement] = &[
     ),
     statement(
         "laws",
-        "merging in another order, or twice, gave another result",
+        "a check found that merging in another order, or twice, would change the result",
         "no merge has depended on order or repetition",
     ),
     statement(

@@ -266,6 +266,13 @@ fn warehouses(change: &Change<'_>) -> Effects {
     let messages = Effect::new("messages", title, crashes(change.now, 0), sent, |run| {
         Outcome::new(run.end(), run.text(), format!("The sync takes {}.", run.text()))
     });
+    let messages = if change.involves("scheme", "last-writer-wins") {
+        messages.either("Syncing a delivery to all warehouses takes **{now}**, not {before}.")
+    } else {
+        let sizes = format!("{now} entries, not {before}. A sync takes {{now}}, not {{before}}.");
+        (messages.better(format!("**Shorter vectors**: {sizes}")))
+            .worse(format!("**Longer vectors**: {sizes}"))
+    };
     Effects::of([
         online
             .better(format!(
@@ -274,7 +281,7 @@ fn warehouses(change: &Change<'_>) -> Effects {
             .worse(format!(
                 "The stock goes offline once **{now} warehouses crash**, not {before}."
             )),
-        messages.either("Syncing a delivery to all warehouses takes **{now}**, not {before}."),
+        messages,
     ])
 }
 
@@ -319,8 +326,8 @@ fn opening(change: &Change<'_>) -> Effects {
     let left = Figure::metric("stock_due", ITEMS).more_is_better();
     let all = ITEMS.text(Some((low + 1) as f64));
     Effects::of([Effect::new("oversold", title, query, left, tell_left)
-        .better(format!("Two warehouses can now ship {all} between them **without overselling**."))
-        .worse(format!("Two warehouses that ship {all} between them **now oversell**."))
+        .better(format!("From the opening stock, two warehouses can ship {all} between them **without overselling**."))
+        .worse(format!("From the opening stock, two warehouses that ship {all} between them **now oversell**."))
         .answering(&["first-sale"])])
 }
 

@@ -54,7 +54,7 @@ const GUARANTEES: &[Statement] = &[
     ),
     statement(
         "laws",
-        "syncing in another order, or twice, gave another result",
+        "a check found that syncing in another order, or twice, would change the result",
         "no sync has depended on order or repetition",
     ),
     statement(

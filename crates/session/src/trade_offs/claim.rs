@@ -1,11 +1,7 @@
 //! Finds the gain and the price of a change. An effect is claimed only if its run, with the
 //! learner's other settings, differs as its sentence says.
 
-use super::sheet::Extent;
-use super::{
-    Assumed, Change, Column, Effect, Effects, Figure, Measurements, Pair, Probe, Reading, Sheet,
-    Source, is_valid, with_query,
-};
+use super::{Change, Effect, Effects, Figure, Pair, Screen, Source, is_valid, with_query};
 use crate::Session;
 use crate::change::{setting_label, value_name};
 use crate::lesson::Param;
@@ -85,7 +81,7 @@ impl Pair {
 
     /// Returns what the pattern declares about the change, for each changed setting.
     pub fn effects(&self) -> impl Iterator<Item = (&'static str, Effects)> {
-        let change = Change { before: &self.values[0], now: &self.values[1] };
+        let change = self.change();
         let settings = self.names.iter().filter_map(|name| self.declared.setting(name));
         settings.map(move |setting| (setting.name, (setting.effects)(&change)))
     }
@@ -178,43 +174,21 @@ impl Pair {
         Some(Claim::without_runs(role, text, Basis::Canceled))
     }
 
-    /// Returns the cells of the values before and now, and the column that `claim` quotes.
-    fn quoted(
-        &self,
-        claim: &Claim,
-        assumed: &Assumed,
-    ) -> Option<(Sheet, [usize; 2], &'static str)> {
-        let (name, effect) = claim.shown.as_ref()?;
-        let (column, links) = (effect.averaged.as_ref()?.0, self.links.each_ref().map(Some));
-        let setting = self.declared.setting(name)?;
-        let sheet =
-            Sheet::of(Extent::Marked, self.lesson, setting, (&self.wanted, links), assumed)?;
-        let cells = [sheet.before?, sheet.now?];
-        Some((sheet, cells, column))
+    /// Returns the sentence of `claim`, with the figures of the scene that `session` shows if the
+    /// pattern can quote them.
+    pub fn sentence(&self, claim: &Claim, session: &Session) -> String {
+        let quoted = claim.shown.as_ref().and_then(|(_, effect)| {
+            let quote = effect.on_screen?;
+            let mut direction = session.direction();
+            direction.cues.extend(session.cue);
+            let (trace, event) = (&*session.trace, session.cursor);
+            quote(&Screen { change: self.change(), trace, event, direction: &direction })
+        });
+        quoted.unwrap_or_else(|| claim.text.clone())
     }
 
-    /// Returns the runs that [`averaged`](Self::averaged) waits for.
-    pub fn probes(&self, claim: &Claim, assumed: &Assumed) -> Vec<Probe> {
-        let Some((sheet, cells, column)) = self.quoted(claim, assumed) else { return Vec::new() };
-        cells.iter().flat_map(|cell| sheet.probes_of(*cell, column)).collect()
-    }
-
-    /// Returns the sentence of `claim` with the figures of **All values**, once they are final.
-    pub fn averaged(&self, claim: &Claim, assumed: &Assumed, all: &Measurements) -> Option<String> {
-        let (sheet, cells, id) = self.quoted(claim, assumed)?;
-        let [before, now] = cells.map(|cell| sheet.reading(cell, id, all).filter(|it| it.is_final));
-        let (before, now, effect) = (before?, now?, &claim.shown.as_ref()?.1);
-        let Column { figure, .. } = sheet.column(cells[1], id)?;
-        let is_zero = |it: &Reading| it.value.is_some_and(|value| it.unit.rounds_to_zero(value));
-        if before.text == now.text || (is_zero(&before) && is_zero(&now)) {
-            return None;
-        }
-        let role = judge(figure, [before.value, now.value])?;
-        let template =
-            &effect.averaged.as_ref().filter(|it| can_fill(&it.1, [before.value, now.value]))?.1;
-        [role, Role::Effect]
-            .contains(&claim.role)
-            .then(|| filled(template, [before.text, now.text]))
+    fn change(&self) -> Change<'_> {
+        Change { before: &self.values[0], now: &self.values[1] }
     }
 }
 
@@ -238,6 +212,5 @@ fn can_fill(template: &str, figures: [Option<f64>; 2]) -> bool {
 }
 
 fn filled(template: &str, [before, now]: [String; 2]) -> String {
-    let plural = if now == "1" { "" } else { "s" };
-    template.replace("{before}", &before).replace("{now}", &now).replace("{s}", plural)
+    template.replace("{before}", &before).replace("{now}", &now)
 }

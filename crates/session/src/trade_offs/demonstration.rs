@@ -20,7 +20,7 @@ pub struct Demonstration {
     pub stop: Time,
     /// Whether both sides get the same requests and faults at the same times.
     pub is_same_script: bool,
-    /// Whether the card quotes the average of many runs, and not the figures of these two.
+    /// Whether the card quotes the figures of the learner's run, and not those of these two.
     pub is_example: bool,
 }
 
@@ -62,7 +62,7 @@ impl Pair {
             title: effect.title.clone(),
             stop: if effect.stops_early { before.min(now) } else { before.max(now) },
             is_same_script: has_same_script(&traces),
-            is_example: effect.averaged.is_some(),
+            is_example: effect.on_screen.is_some(),
             sides: sides.into(),
         })
     }

@@ -1,5 +1,5 @@
-//! The results of the runs behind **All values**. The card quotes the same results. Each link is a
-//! survey with one row, which holds only the figures that are drawn.
+//! The results of the runs behind **All values**. Each link is a survey with one row, which holds
+//! only the figures that are drawn.
 
 use super::{Column, Source, Statistic, Unit};
 use crate::jobs::Request;

@@ -42,8 +42,6 @@ pub struct Pair {
     names: Vec<&'static str>,
     links: [Link; 2],
     values: [Values; 2],
-    /// The settings as the learner asked for them, before any of them had to move.
-    wanted: Link,
 }
 
 impl Pair {
@@ -57,7 +55,7 @@ impl Pair {
         let params = lesson.params();
         let links = links.map(|link| design(&params, link));
         let values = links.each_ref().map(|link| params.resolve(&link.params).0);
-        Pair { lesson, declared, params, names, wanted: links[1].clone(), links, values }
+        Pair { lesson, declared, params, names, links, values }
     }
 
     /// Names the changed settings on one side: "W = 3", or "Saga" for an option.
@@ -72,8 +70,17 @@ impl Session {
     pub fn changed_pair(&self, declared: TradeOffs) -> Option<Pair> {
         let (before, lesson) = (self.before()?, self.lesson?);
         let names = self.changed_settings(before).0.iter().map(|param| param.name).collect();
-        let pair = Pair::new(lesson, declared, names, [&before.link, &self.link]);
-        Some(Pair { wanted: self.wanted_link().clone(), ..pair })
+        let state = self.starting_state(declared).unwrap_or_default();
+        let links = [&before.link, &self.link].map(|link| with_query(link, &state));
+        Some(Pair::new(lesson, declared, names, links.each_ref()))
+    }
+
+    /// Returns the [state](Setting::state) of free play from which the effects of the latest change
+    /// start. The card is computed again when it changes.
+    pub fn starting_state(&self, declared: TradeOffs) -> Option<String> {
+        let before = self.before().filter(|_| self.live.is_some())?;
+        let changed = self.changed_settings(before).0;
+        changed.iter().find_map(|it| declared.setting(it.name)?.state?(&self.trace, self.cursor))
     }
 
     /// Returns the picture of the setting `name` around the learner's other settings.
@@ -91,13 +98,7 @@ impl Session {
     ) -> Option<Sheet> {
         let before = self.before().map(|before| &before.link);
         let links = (self.wanted_link(), [before, Some(&self.link)]);
-        Sheet::of(
-            sheet::Extent::Whole(earlier),
-            self.lesson?,
-            declared.setting(name)?,
-            links,
-            assumed,
-        )
+        Sheet::of(earlier, self.lesson?, declared.setting(name)?, links, assumed)
     }
 }
 

@@ -5,6 +5,7 @@ use super::{Demonstration, Outcome, Side, TradeOffs};
 use crate::Session;
 use crate::lesson::text::capitalize;
 use crate::link::Link;
+use crate::live::FeedItem;
 use crate::run::Trace;
 use crate::run::trace::{PropertyStatus, RecordKind, Source};
 use crate::sim::time::Time;
@@ -125,6 +126,25 @@ impl Session {
         Some(OwnRun::new(declared, [before.trace.clone(), self.trace.clone()], until))
     }
 
+    /// Says that the latest change has replayed free play, unless there was nothing to replay.
+    pub fn replay_notice(&self, declared: TradeOffs) -> Option<String> {
+        let before = self.before().filter(|_| self.live.is_some())?;
+        let settings = self.changed_pair(declared)?.label(1);
+        let (subject, results) =
+            match self.link.acts.len().saturating_sub(self.inherited.unwrap_or(0)) {
+                0 if before.changed_at <= self.live_start() => return None,
+                0 => ("This run was".to_string(), None),
+                1 => ("Your action was".to_string(), Some("result")),
+                count => (format!("Your {count} actions were"), Some("results")),
+            };
+        let is_same =
+            feed(&before.trace, before.changed_at) == feed(&self.trace, before.changed_at);
+        Some(match results.filter(|_| is_same) {
+            Some(results) => format!("{subject} replayed, with the same {results}."),
+            None => format!("{subject} replayed with {settings}."),
+        })
+    }
+
     /// Returns the time up to which the learner has seen this run. Its end stands for the end of
     /// the other run too.
     fn compared_time(&self) -> Time {
@@ -166,6 +186,13 @@ impl Session {
             is_example: false,
         })
     }
+}
+
+/// Returns the feed of a live run at `time`, without the greeting, which names the settings.
+fn feed(trace: &Trace, time: Time) -> Option<Vec<FeedItem>> {
+    let mut items = trace.live()?.journal.feed_at(trace.event_at(time), time, usize::MAX);
+    items.retain(|item| item.id > 0);
+    Some(items)
 }
 
 /// Returns the requests and faults up to `stop`. Those of Traffic and Chaos depend on the run.

@@ -86,15 +86,6 @@ pub struct Sheet {
     pub assumed: Assumed,
 }
 
-/// The cells to list. Listing and checking the runs of all of them takes longer than a frame.
-#[derive(Copy, Clone)]
-pub(super) enum Extent<'s> {
-    /// All values. Unchanged cells are taken from this earlier sheet.
-    Whole(Option<&'s Sheet>),
-    /// Only the values before and now.
-    Marked,
-}
-
 impl Sheet {
     /// Lists the values of `setting` around the other settings of `wanted`. `marked` has the links
     /// before the latest change and now. Returns `None` if the setting does not apply.
@@ -104,12 +95,13 @@ impl Sheet {
         links: (&Link, [Option<&Link>; 2]),
         assumed: &Assumed,
     ) -> Option<Sheet> {
-        Sheet::of(Extent::Whole(None), lesson, setting, links, assumed)
+        Sheet::of(None, lesson, setting, links, assumed)
     }
 
-    /// Like [`new`](Self::new), for the cells of `extent`.
+    /// Like [`new`](Self::new), but takes unchanged cells from an `earlier` sheet. Listing and
+    /// checking the runs of all of them takes longer than a frame.
     pub(super) fn of(
-        extent: Extent<'_>,
+        earlier: Option<&Sheet>,
         lesson: &dyn AnyLesson,
         setting: &Setting,
         (wanted, marked): (&Link, [Option<&Link>; 2]),
@@ -119,8 +111,7 @@ impl Sheet {
         let marked = marked.map(|link| link.map(|link| params.resolve(&link.params).0));
         let own = marked[1].as_ref()?;
         let first = params.get(setting.name).filter(|param| param.applies(own))?;
-        let mut picture = (setting.picture)(own);
-        picture.needs.retain(|_| matches!(extent, Extent::Whole(_)));
+        let picture = (setting.picture)(own);
         let names = picture.grid.map_or(vec![setting.name], Vec::from);
         let first = params.get(names[0]).unwrap_or(first);
         let start = designs(&params, own, link, wanted).map(|it| with_query(&it, &picture.base));
@@ -142,26 +133,16 @@ impl Sheet {
         let mut all: Vec<Vec<(String, String)>> = vec![Vec::new()];
         for name in &names {
             let param = params.get(name)?;
-            let mut texts = match extent {
-                Extent::Whole(_) => listed_values(&params, param, &picture, &around, &marked),
-                Extent::Marked => {
-                    marked.iter().flatten().map(|it| param.text(it.get(name))).collect()
-                }
-            };
+            let mut texts = listed_values(&params, param, &picture, &around, &marked);
             texts.dedup();
             let with = |text: &String, known: &Vec<(String, String)>| {
                 [known.clone(), vec![(name.to_string(), text.clone())]].concat()
             };
             all = texts.iter().flat_map(|text| all.iter().map(|known| with(text, known))).collect();
         }
-        let known = match extent {
-            Extent::Whole(Some(it))
-                if std::ptr::fn_addr_eq(it.picture.columns, picture.columns) =>
-            {
-                &it.cells[..]
-            }
-            _ => &[],
-        };
+        let earlier =
+            earlier.filter(|it| std::ptr::fn_addr_eq(it.picture.columns, picture.columns));
+        let known = earlier.map_or(&[][..], |it| &it.cells);
         let cell = |settings: Vec<(String, String)>| {
             let (link, values) = changed(&settings)?;
             let label = value_name(lesson.storyboard(), first, values.get(first.name));
@@ -237,11 +218,6 @@ impl Sheet {
             }
         }
         all
-    }
-
-    pub(super) fn probes_of(&self, cell: usize, id: &str) -> Vec<Probe> {
-        let probes = |(cell, column): (usize, usize)| self.cells[cell].probes[column].clone();
-        self.owner(cell, id).map(probes).unwrap_or_default()
     }
 
     /// Returns the figure in the column `id` of the cell with this index, once it has a first one.

@@ -175,7 +175,7 @@ impl Component for Player {
             <>
                 if shown.is_example {
                     <p class="show-same" data-test="show-same">
-                        { "This is one run. The card gives the average." }</p>
+                        { "This is a test run. The card gives the figures of yours." }</p>
                 } else if shown.is_same_script {
                     <p class="show-same" data-test="show-same">
                         { "Both sides get the same requests and faults." }</p>

@@ -3,7 +3,7 @@
 
 use super::figure::wait_until;
 use super::{Figure, Source, Unit, has_fact};
-use crate::lesson::{Value, Values};
+use crate::lesson::{Direction, Lesson, Shot, Value, Values};
 use crate::run::trace::{PropertyStatus, Trace};
 
 /// The settings before and after a change. Pairs are in that order.
@@ -49,6 +49,22 @@ impl Change<'_> {
     }
 }
 
+/// The moment of the learner's run that the scene shows after a change.
+#[derive(Copy, Clone)]
+pub struct Screen<'s> {
+    pub change: Change<'s>,
+    pub trace: &'s Trace,
+    pub event: u32,
+    pub direction: &'s Direction,
+}
+
+impl Screen<'_> {
+    /// Calls `read` with the input of the scene. Returns `None` if the run is not one of `L`.
+    pub fn read<L: Lesson, T>(&self, read: impl FnOnce(&L, &Shot<'_, L>) -> T) -> Option<T> {
+        self.trace.with_directed_shot(self.event, self.direction, read)
+    }
+}
+
 /// The effects of a change, and what the card says if none of them is a gain, or none a price.
 #[derive(Clone, Debug, Default)]
 pub struct Effects {
@@ -87,8 +103,8 @@ pub type Tell = fn(&Played<'_>) -> Outcome;
 
 /// One thing that a change may improve or worsen.
 ///
-/// In its sentences, `{before}` and `{now}` stand for the two figures, `{s}` is the plural's "s"
-/// unless the figure is now 1, and `**` encloses the words that matter most.
+/// In its sentences, `{before}` and `{now}` stand for the two figures, and `**` encloses the words
+/// that matter most. If the learner's run can show other figures, a sentence names its own run.
 #[derive(Clone, Debug)]
 pub struct Effect {
     /// A stable id, for tests.
@@ -104,9 +120,8 @@ pub struct Effect {
     pub better: Option<String>,
     /// The sentence if the figure is worse now.
     pub worse: Option<String>,
-    /// The id of a column of the setting's picture, and a sentence with that column's figures. It
-    /// replaces the other sentence once they are measured, if they move the same way.
-    pub averaged: Option<(&'static str, String)>,
+    /// Returns the same claim with the figures of the learner's scene, if that scene has them.
+    pub on_screen: Option<fn(&Screen<'_>) -> Option<String>>,
     /// Whether the scenes stop at the earlier of the two outcomes, and not at the later one.
     pub stops_early: bool,
     /// The story parts whose question the sentences would answer. They wait while it is open.
@@ -123,9 +138,9 @@ impl Effect {
         tell: Tell,
     ) -> Effect {
         let (title, query) = (title.into(), query.into());
-        let (queries, better, worse, averaged) = ([query.clone(), query], None, None, None);
+        let (queries, better, worse, on_screen) = ([query.clone(), query], None, None, None);
         let (stops_early, answers) = (false, &[][..]);
-        Effect { id, title, queries, figure, tell, better, worse, averaged, stops_early, answers }
+        Effect { id, title, queries, figure, tell, better, worse, on_screen, stops_early, answers }
     }
 
     pub fn better(self, text: impl Into<String>) -> Effect {
@@ -142,9 +157,9 @@ impl Effect {
         self.better(text.clone()).worse(text)
     }
 
-    /// Sets [`Effect::averaged`](#structfield.averaged).
-    pub fn averaged(self, column: &'static str, text: impl Into<String>) -> Effect {
-        Effect { averaged: Some((column, text.into())), ..self }
+    /// Sets [`Effect::on_screen`](#structfield.on_screen).
+    pub fn on_screen(self, sentence: fn(&Screen<'_>) -> Option<String>) -> Effect {
+        Effect { on_screen: Some(sentence), ..self }
     }
 
     /// Gives each side its own query, for settings under which the nodes have other names.

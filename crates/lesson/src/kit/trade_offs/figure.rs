@@ -101,15 +101,6 @@ impl Unit {
         self.format(value, ["<0.1", ">99%"])
     }
 
-    /// Whether `value` is 0 at the precision with which it is written.
-    pub fn rounds_to_zero(self, value: f64) -> bool {
-        match self {
-            Unit::Number | Unit::Count(..) | Unit::Millis => round(value) == 0.0,
-            Unit::Dollars => value.round() == 0.0,
-            Unit::Share => round(value * 100.0) == 0.0,
-        }
-    }
-
     /// A value that is not 0 never reads as 0, and a share below 1 never as 100%.
     fn format(self, value: Option<f64>, [almost_zero, almost_all]: [&str; 2]) -> String {
         let Some(value) = value else { return "never".to_string() };
@@ -219,14 +210,5 @@ mod tests {
         }
         assert_eq!(Unit::Share.short_text(Some(0.000_2)), "<0.1%");
         assert_eq!(Unit::Share.short_text(Some(0.998)), ">99%");
-    }
-
-    #[test]
-    fn the_unit_decides_what_rounds_to_zero() {
-        for (unit, zero, more) in
-            [(Unit::Millis, 0.04, 0.06), (Unit::Share, 0.000_4, 0.000_6), (Unit::Dollars, 0.4, 0.6)]
-        {
-            assert!(unit.rounds_to_zero(zero) && !unit.rounds_to_zero(more), "{unit:?}");
-        }
     }
 }

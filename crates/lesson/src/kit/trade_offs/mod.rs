@@ -10,7 +10,7 @@ mod effect;
 mod figure;
 mod picture;
 
-pub use effect::{Change, Effect, Effects, Outcome, Played, Tell};
+pub use effect::{Change, Effect, Effects, Outcome, Played, Screen, Tell};
 pub use figure::{Figure, Source, Unit};
 pub use picture::{Assumption, Column, Failure, Need, Picture, Statistic};
 
@@ -48,6 +48,9 @@ pub struct Setting {
     /// Whether the setting is a condition, such as a lag, and not a choice of the designer. The
     /// card then says what changes, and speaks of neither gain nor price.
     pub is_input: bool,
+    /// For a setting that affects only the next action of free play: returns the link query with
+    /// which its effects start from the state after an event of the learner's run.
+    pub state: Option<fn(&Trace, u32) -> Option<String>>,
 }
 
 impl Setting {
@@ -57,12 +60,17 @@ impl Setting {
         effects: fn(&Change<'_>) -> Effects,
         picture: fn(&Values) -> Picture,
     ) -> Setting {
-        Setting { name, effects, picture, is_input: false }
+        Setting { name, effects, picture, is_input: false, state: None }
     }
 
     /// Marks the setting as [an input](Setting::is_input).
     pub const fn input(self) -> Setting {
         Setting { is_input: true, ..self }
+    }
+
+    /// Sets [`Setting::state`](#structfield.state).
+    pub const fn starting_from(self, state: fn(&Trace, u32) -> Option<String>) -> Setting {
+        Setting { state: Some(state), ..self }
     }
 }
 

@@ -190,9 +190,19 @@ impl Trace {
         event: u32,
         read: impl FnOnce(&L, &Shot<'_, L>) -> T,
     ) -> Option<T> {
+        self.with_directed_shot(event, &Direction::default(), read)
+    }
+
+    /// Like [`with_shot`](Self::with_shot), with the cues and the focus of `direction`.
+    pub(crate) fn with_directed_shot<L: Lesson, T>(
+        &self,
+        event: u32,
+        direction: &Direction,
+        read: impl FnOnce(&L, &Shot<'_, L>) -> T,
+    ) -> Option<T> {
         let replay = self.stage().as_any()?.downcast_ref::<Replay<L>>()?;
-        let (event, direction) = (event.min(self.last()), Direction::default());
-        Some(replay.with_shot(self, event, &direction, |shot| read(&replay.lesson, shot)))
+        let event = event.min(self.last());
+        Some(replay.with_shot(self, event, direction, |shot| read(&replay.lesson, shot)))
     }
 }
 

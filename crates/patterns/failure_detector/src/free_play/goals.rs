@@ -26,8 +26,8 @@ pub(super) const RESTART: Task = Task {
 pub(super) const RIDE_OUT: Task = Task {
     id: "ride-out",
     title: "Ride out a pause without a false alarm",
-    hint: "Press “Pause a service”. Then raise the threshold, timeout or margin, or choose another \
-        model, until the monitor waits. An alert is allowed.",
+    hint: "Press “Pause a service”. Then raise both thresholds, the timeout or the margin, until \
+        the monitor neither alerts the on-call team nor suspects the service.",
 };
 
 pub(super) const MONITOR_SCORES: &[ScoreName] =

@@ -223,10 +223,11 @@ impl Services {
                 let is_over = |stage| matches!(stage, Stage::Paused(last) if last < newest);
                 for entry in self.close(service, is_over) {
                     let text = match was {
-                        Level::Trusted | Level::Alerted => {
+                        Level::Trusted => {
                             self.done.push(goals::RIDE_OUT);
                             "Its next heartbeat came before the monitor suspected it."
                         }
+                        Level::Alerted => "Its next heartbeat came, so the alert was needless.",
                         Level::Suspected => "The monitor hears it again.",
                     };
                     journal.tell(entry, text);

@@ -9,8 +9,9 @@ use super::{
     DetectorShot, close_up, cue, inset, latest_outage, machines, messages, monitor, traffic,
 };
 use crate::draw::{Room, Scene};
+use crate::gaps::Gaps;
 use crate::message::{FIRST, GATEWAY, Level, MONITOR, Message, Note, ORCHESTRATOR, STANDBY};
-use crate::sim::NodeId;
+use crate::sim::{NodeId, Status};
 use crate::{FailureDetector, text};
 
 /// The drawing context for the services and their monitor: one moment of the run, with its layout.
@@ -82,33 +83,42 @@ fn affected_service(node: NodeId, note: &Note) -> Option<NodeId> {
     }
 }
 
+/// Returns the service that the inset panel shows. In order of preference:
+///
+/// 1. The service that the story or the learner asks for with `cue::service`.
+/// 2. A service that the story's text names. Rule 3 breaks ties.
+/// 3. The service with the latest crash, pause or non-routine note.
+/// 4. The service that the monitor heard first.
+/// 5. Service 1.
+fn subject(shot: &DetectorShot<'_>) -> NodeId {
+    let notes = shot.notes();
+    let noted =
+        notes.iter().rev().find_map(|(at, node, note)| Some((*at, affected_service(*node, note)?)));
+    let latest = noted.max(latest_outage(shot, FIRST)).map(|(_, id)| id);
+    let first_heard = || {
+        notes.iter().find_map(|(.., note)| match note {
+            Note::Heard { service, .. } => Some(*service),
+            _ => None,
+        })
+    };
+    let is_cued = |id: &NodeId| cue::service(*id).is_some_and(|cue| shot.has_cue(cue));
+    let cued = shot.world.nodes().map(|(id, _)| id).find(is_cued);
+    let named = || shot.named().filter(|id| id.0 >= FIRST);
+    let mentioned = named().find(|id| Some(*id) == latest).or_else(|| named().next());
+    cued.or(mentioned).or(latest).or_else(first_heard).unwrap_or(NodeId(FIRST))
+}
+
+/// Returns the gaps from which the scene computes the silence that it shows as the limit.
+pub(crate) fn shown_gaps(shot: &DetectorShot<'_>) -> Option<Gaps> {
+    let monitor =
+        shot.world.node(MONITOR).monitor().filter(|_| shot.status(MONITOR) != Status::Down)?;
+    Some(monitor.watches.get(&subject(shot))?.gaps.clone())
+}
+
 impl<'s> Fleet<'s> {
-    /// Returns the service that the inset panel shows. In order of preference:
-    ///
-    /// 1. The service that the story or the learner asks for with `cue::service`.
-    /// 2. A service that the story's text names. Rule 3 breaks ties.
-    /// 3. The service with the latest crash, pause or non-routine note.
-    /// 4. The service that the monitor heard first.
-    /// 5. Service 1.
     fn subject(&self) -> &Row<'s> {
-        let notes = self.shot.notes();
-        let noted = notes
-            .iter()
-            .rev()
-            .find_map(|(at, node, note)| Some((*at, affected_service(*node, note)?)));
-        let latest = noted.max(latest_outage(self.shot, FIRST)).map(|(_, id)| id);
-        let first_heard = || {
-            notes.iter().find_map(|(.., note)| match note {
-                Note::Heard { service, .. } => Some(*service),
-                _ => None,
-            })
-        };
-        let is_cued = |id: &NodeId| cue::service(*id).is_some_and(|cue| self.shot.has_cue(cue));
-        let cued = self.rows.iter().map(|row| row.id).find(is_cued);
-        let named = || self.shot.named().filter(|id| id.0 >= FIRST);
-        let mentioned = named().find(|id| Some(*id) == latest).or_else(|| named().next());
-        let id = cued.or(mentioned).or(latest).or_else(first_heard);
-        self.rows.iter().find(|row| Some(row.id) == id).unwrap_or(&self.rows[0])
+        let id = subject(self.shot);
+        self.rows.iter().find(|row| row.id == id).unwrap_or(&self.rows[0])
     }
 
     /// Returns the label for what happens when a service reaches the failover threshold.

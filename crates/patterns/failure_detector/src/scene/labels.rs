@@ -17,7 +17,7 @@ pub(super) fn caption(at: Point, text: impl Into<String>) -> Shape {
 
 /// Formats a duration with at most three digits, so that the width of the text is bounded. Long
 /// durations switch from seconds to larger units.
-pub(super) fn seconds(span: Span) -> String {
+pub(crate) fn seconds(span: Span) -> String {
     let rounded = |unit: u64| span.0.saturating_add(unit / 2) / unit;
     match (rounded(10_000), rounded(100_000), rounded(1_000_000)) {
         (hundredths @ ..1_000, ..) => {

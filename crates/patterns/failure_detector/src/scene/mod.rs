@@ -24,6 +24,8 @@ use crate::lesson::Shot;
 use crate::run::trace::StretchKind;
 use crate::sim::NodeId;
 
+pub(super) use fleet::shown_gaps;
+pub(super) use labels::seconds;
 pub(super) use monitor::phi_at;
 pub(super) use poster::poster;
 

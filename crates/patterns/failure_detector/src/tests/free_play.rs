@@ -73,11 +73,13 @@ fn indirect_pings_cost_nothing_until_they_bridge_a_cut() {
 }
 
 #[test]
-fn a_pause_with_only_an_alert_is_ridden_out() {
+fn a_pause_is_ridden_out_only_without_an_alert() {
     let mut game = Game::open(lesson(), "");
     game.press("pause").wait(15.0).set("phi", "100");
     assert_eq!(game.link.param("phi"), Some("16"));
     assert_eq!([game.score("alerts"), game.score("false-alarms")], ["1", "0"]);
+    assert_eq!(game.tasks(), [false; 3]);
+    assert_eq!(game.set("alert", "16").score("alerts"), "0");
     assert_eq!(game.tasks(), [false, true, false]);
 }
 

@@ -65,7 +65,6 @@ pub(super) fn detector(change: &Change<'_>) -> Effects {
         .per_side(sides(|it| one_crash(it).0))
         .better("A crashed node **counts as dead sooner**.")
         .worse("It **takes longer** until a crashed node counts as dead.")
-        .averaged("detection", "On average, detecting a crash takes **{now}**, not {before}.")
         .answering(&["crash"]);
     let figure = Figure::metric("messages", Unit::Number);
     let load = Effect::new("load", "No node crashes.", "", figure, |it| {

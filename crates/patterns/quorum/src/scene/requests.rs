@@ -8,7 +8,7 @@
 use super::cue::TWO_WRITERS;
 use crate::Quorum;
 use crate::algorithm::Line;
-use crate::chart::is_chart;
+use crate::chart::{is_add, is_chart};
 use crate::lesson::Shot;
 use crate::message::{Message, Note, OpKind};
 use crate::record::{Copy, Version};
@@ -71,7 +71,7 @@ impl Requests {
         let mut writes = newest_first().filter_map(|note| match note {
             Note::Asking { op, .. } => Some(*op),
             Note::Writing { op, value, .. }
-                if !lesson.is_enabled(Line::AskFirst) && !is_chart(value) =>
+                if !lesson.is_enabled(Line::AskFirst) && !is_add(value) =>
             {
                 Some(*op)
             }

@@ -162,3 +162,27 @@ fn the_feed_counts_the_clinics_that_a_doctor_reaches_from_where_she_is() {
     assert!(feed.contains("From Clinic E, Doctor 1 reaches 2 clinics"), "{feed}");
     assert!(feed.contains("From Clinic D, Doctor 2 reaches 3 clinics"), "{feed}");
 }
+
+#[test]
+fn recording_an_allergy_needs_only_w_clinics_and_keeps_the_chart() {
+    let mut game = Game::open(lesson(), "r=5&w=1");
+    game.press("add").wait(11.0);
+    for _ in 0..4 {
+        game.press("crash").press("write").wait(11.0);
+    }
+    assert_eq!([game.score("failed"), game.score("lost")], ["0", "0"], "{:#?}", game.feed());
+    let reads_first = |game: &Game| game.buttons()[0].detail.contains("reads first");
+    assert!(!reads_first(&game) && game.buttons()[1].detail.contains("reads first"));
+    assert!(reads_first(game.set("write_back", "on")) && game.score("failed") == "4");
+}
+
+#[test]
+fn a_chart_sent_from_memory_loses_an_unseen_entry_unless_siblings_keep_it() {
+    // The add is stored at Clinic A, but not yet confirmed, when the allergy is recorded.
+    let mut game = Game::open(lesson(), "latency=constant");
+    game.press("add").wait(3.5).press("write").wait(11.0).press("read").wait(11.0);
+    assert_eq!([game.score("lost"), game.score("outdated")], ["1", "0%"]);
+    assert!(game.feed().join(" ").contains("as she last saw it"), "{:#?}", game.feed());
+    assert_eq!(game.set("conflict", "siblings").score("lost"), "0");
+    assert_eq!(testing::support::violated_guarantee(&game.trace), None);
+}

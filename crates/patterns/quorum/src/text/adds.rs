@@ -202,12 +202,15 @@ pub(crate) fn replaces(node: NodeId, value: &str) -> String {
 /// Says how the add `by` came to leave out the entry of `lost`.
 pub(crate) fn why_lost(lost: &Add<'_>, by: &Add<'_>) -> String {
     let node = clinic(by.clinic());
-    if by.began_after(lost) {
+    if by.is_whole() {
+        format!("The doctor at {node} sent the chart as she last saw it, without that entry.")
+    } else if by.began_after(lost) {
         format!("{node} read an outdated chart without that entry, then overwrote it.")
     } else if by.request.ended.as_ref().map_or(by.request.began, |it| it.0) < lost.request.began {
         format!("An earlier add at {node} wrote a chart without it, which has the higher version.")
     } else {
-        let both = if lost.is_plain_write() { "A write and an add" } else { "Two adds" };
+        let is_write = lost.is_plain_write() || lost.is_whole();
+        let both = if is_write { "A write and an add" } else { "Two adds" };
         format!("{both} overlapped: {node} read the chart without that entry, then overwrote it.")
     }
 }

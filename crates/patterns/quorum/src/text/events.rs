@@ -5,7 +5,7 @@
 use super::adds::{change_text, chart_is_full, value_text};
 use super::names::{contents, copy_label, read_result, version_label};
 use super::story::timeout_clause;
-use crate::chart::{added, is_chart};
+use crate::chart::{added, is_add, is_chart};
 use crate::kit::names::letter;
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::text::{capitalize, in_sentence};
@@ -97,10 +97,12 @@ pub(crate) fn slow_write(to: NodeId, delay: impl fmt::Display) -> String {
 
 pub(crate) fn command_caption(node: NodeId, command: &Command) -> String {
     match command {
-        Command::Write(value) if is_chart(value) => {
+        Command::Write(value) if is_add(value) => {
             format!("A doctor at {} adds “{}”.", clinic(node), change_text(value))
         }
-        Command::Write(value) => format!("A doctor at {} records “{value}”.", clinic(node)),
+        Command::Write(value) => {
+            format!("A doctor at {} records “{}”.", clinic(node), change_text(value))
+        }
         Command::Read => format!("A doctor opens the record at {}.", clinic(node)),
     }
 }
@@ -207,9 +209,9 @@ impl fmt::Display for Timer {
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Command::Write(value) => match added(value) {
+            Command::Write(value) => match added(value).filter(|_| is_add(value)) {
                 Some(entry) => write!(f, "add “{entry}”"),
-                None => write!(f, "write “{value}”"),
+                None => write!(f, "write “{}”", value_text(value)),
             },
             Command::Read => f.write_str("read the record"),
         }

@@ -9,7 +9,7 @@ use crate::record::{account, money};
 use crate::sim::NodeId;
 
 /// The bank of account A, from which the customer pays.
-pub(super) const PAYER: NodeId = NodeId(1);
+pub(crate) const PAYER: NodeId = NodeId(1);
 
 pub(super) fn transfer(from: NodeId, to: NodeId, amount: i64) -> Act {
     Act::command(COORDINATOR, "transfer", [Arg::Node(from), Arg::Node(to), Arg::Number(amount)])

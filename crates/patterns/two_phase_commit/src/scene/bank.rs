@@ -9,7 +9,7 @@ use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, tex
 use crate::live;
 use crate::nodes::COORDINATOR;
 use crate::participant::{Bank, Stage};
-use crate::record::{account, money, node, signed};
+use crate::record::{Task, account, money, node, signed};
 use crate::sim::{NodeId, Status};
 
 /// Number of banknote icons that together stand for the initial total of all accounts.
@@ -59,6 +59,9 @@ pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
     if let Some((tx, _)) = bank.held.iter().find(|(_, prepared_tx)| prepared_tx.is_in_doubt()) {
         let mut wordings = plain(&["in doubt", "doubt"]);
         let tx_history = ctx.shot.world.history().transactions().find(|(of, _)| of == tx);
+        if tx_history.is_some_and(|(_, it)| it.task == Task::Audit) && !ctx.has_numbers {
+            wordings = plain(&["audit in doubt", "audit"]);
+        }
         if let Some(time_in_doubt) = tx_history
             .and_then(|(_, tx_history)| tx_history.doubt.get(&id))
             .filter(|_| ctx.has_asked(id, *tx))

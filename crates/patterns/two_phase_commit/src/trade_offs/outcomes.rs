@@ -93,8 +93,9 @@ pub(super) fn audit(run: &Played<'_>) -> Outcome {
     let (sum, total) = (metric(run, "audit"), initial_total(run.values));
     let found = dollars(sum);
     if has_locks(run.values) && run.first("waits-for-lock").is_some() {
-        let text = format!("The audit waits for the locks. It will find {found}.");
-        return Outcome::new(event, found, text);
+        // Until the nodes have its decision, the audit's own locks look like the transfer's.
+        let text = format!("The audit has to wait for the transfer, and then finds {found}.");
+        return Outcome::new(last_of(run, &["adds-up", "commits"]), found, text);
     }
     let event = run.last("reads").unwrap_or(event).min(event);
     let seen: Vec<String> = accounts(run.trace, event).into_iter().map(|it| it.0).collect();

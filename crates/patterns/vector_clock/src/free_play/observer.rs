@@ -85,6 +85,7 @@ impl Observer {
                 self.report_concurrent(id, found, journal);
             }
         }
+        journal.task(say::MAKE_CONCURRENT, self.has_made_concurrent(now));
         self.score_error(now, journal);
         self.close_finished(now, journal);
         self.score_counts(now, journal);
@@ -161,9 +162,20 @@ impl Observer {
             {
                 open.has_met_concurrent = true;
                 open.tell(&say::concurrent(id, found), journal);
-                journal.task(say::MAKE_CONCURRENT, open.is_own_click());
             }
         }
+    }
+
+    /// Whether a copy with a click by the learner is concurrent with one that lacks that click.
+    fn has_made_concurrent(&self, now: &Now<'_>) -> bool {
+        let copies = copies(now);
+        let feeds = || copies.iter().map(|(_, feed)| *feed);
+        self.open.iter().filter(|open| open.is_own_click()).any(|Open { change, .. }| {
+            feeds().filter(|own| change.is_in(own)).any(|own| {
+                let is_ahead = |it: &Feed| !own.post.clock.counts().covers(it.post.clock.counts());
+                feeds().any(|other| !change.is_in(other) && is_ahead(other))
+            })
+        })
     }
 
     fn close_finished(&mut self, now: &Now<'_>, journal: &mut Journal) {

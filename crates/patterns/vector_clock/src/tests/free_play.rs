@@ -107,3 +107,12 @@ fn the_likes_of_removed_servers_and_users_go_to_the_remaining_ones() {
     game.press("split").press("like-1").press("like-2").set("servers", "5").set("users", "2");
     assert_eq!(game.link.acts, ["0.split.S5", "0.like.S1.B", "0.like.S5.B"]);
 }
+
+#[test]
+fn copies_are_concurrent_before_they_are_compared() {
+    let mut game = Game::open(lesson(), "");
+    assert!(!game.press("split").press("like-1").wait(3.0).press("like-1").tasks()[0]);
+    assert!(game.press("like-2").tasks()[0]);
+    let feed = game.set("merge", "add").feed().join(" ");
+    assert!(feed.contains("A check found") && feed.contains("would show"), "{feed}");
+}

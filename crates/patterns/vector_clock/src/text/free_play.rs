@@ -19,7 +19,7 @@ pub const TIME_TO_AGREE: ScoreName = ScoreName { id: "agree", label: "Time to ag
 pub const MAKE_CONCURRENT: Task = Task {
     id: "concurrent",
     title: "Make two copies concurrent",
-    hint: "Press both Like buttons in quick succession, and wait until the servers compare their \
+    hint: "Press both Like buttons in quick succession, before the servers exchange their \
         copies.",
 };
 pub const AGREE_AFTER_SPLIT: Task = Task {

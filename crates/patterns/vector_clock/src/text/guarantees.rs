@@ -193,7 +193,7 @@ pub mod broken {
     pub fn not_commutative(a: &Post, b: &Post, ab: &Post, ba: &Post) -> String {
         let describe = |post: &Post| format!("{} with {}", post.clock, post.likes.describe());
         format!(
-            "merging {} into {} gives {}, but the other way round it gives {}",
+            "merging {} into {} would give {}, but the other way round it would give {}",
             b.clock,
             a.clock,
             describe(ab),
@@ -204,7 +204,7 @@ pub mod broken {
     /// Describes a violation of idempotence.
     pub fn not_idempotent(a: &Post, b: &Post, once: i128, again: &Post, twice: i128) -> String {
         format!(
-            "{} merged with {} shows {}, but after merging {} once more it shows {twice}",
+            "{} merged with {} would show {}, but after merging {} once more it would show {twice}",
             a.clock,
             b.clock,
             likes(once),
@@ -213,7 +213,7 @@ pub mod broken {
     }
 
     pub fn not_associative([a, b, c]: [&PostClock; 3]) -> String {
-        format!("it matters which of {a}, {b} and {c} are merged first")
+        format!("it would matter which of {a}, {b} and {c} are merged first")
     }
 }
 

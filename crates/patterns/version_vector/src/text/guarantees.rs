@@ -203,7 +203,7 @@ pub mod broken {
     /// with `a` gives `ba`.
     pub fn not_commutative([a, b]: [&Record; 2], ab: &Record, ba: &Record) -> String {
         format!(
-            "{} synced with {} gives {}, but the other way round it gives {}",
+            "{} synced with {} would give {}, but the other way round it would give {}",
             describe_record(a),
             describe_record(b),
             describe_record(ab),
@@ -213,7 +213,7 @@ pub mod broken {
 
     pub fn not_idempotent([a, b]: [&Record; 2]) -> String {
         format!(
-            "{} and {} give something else when they are synced once more",
+            "{} and {} would give something else if they were synced once more",
             describe_record(a),
             describe_record(b)
         )
@@ -221,7 +221,7 @@ pub mod broken {
 
     pub fn not_associative([a, b, c]: [&Record; 3]) -> String {
         format!(
-            "it matters which of {}; {}; {} are synced first",
+            "it would matter which of {}; {}; {} are synced first",
             describe_record(a),
             describe_record(b),
             describe_record(c)

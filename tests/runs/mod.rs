@@ -15,6 +15,7 @@ mod exports;
 mod logs;
 mod fault_search;
 mod mid_step_crashes;
+mod narrator;
 mod nemesis;
 mod declared_symmetry;
 mod replay;
@@ -33,6 +34,7 @@ mod sentences;
 #[cfg(unix)]
 mod serve;
 mod stories;
+mod story_wording;
 mod sweeps;
 mod message_titles;
 mod trade_offs;

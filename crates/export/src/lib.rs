@@ -1,5 +1,5 @@
 //! Text formats of a run: JSON, CSV, Mermaid, ShiViz and a plain transcript. SVG is in
-//! `view`.
+//! `view`. Also has the narrator that adds to every story, in these formats and on the page.
 
 mod compat;
 
@@ -14,6 +14,8 @@ pub mod host_clocks;
 pub mod json;
 mod key_order;
 pub mod mermaid;
+#[doc(hidden)]
+pub mod narrator;
 mod questions;
 mod seed_line;
 pub mod shiviz;

@@ -1,17 +1,28 @@
-//! Appends the story's questions to the JSON document of a run. The released `Document` cannot gain
-//! a field.
+//! Appends the story's questions and the shared narrator's parts to the JSON document of a run. The
+//! released `Document` cannot gain a field.
 
 use super::json::Document;
+use super::narrator;
 use crate::link::Link;
 use crate::run::trace::{NarratedPart, Trace};
 use serde::Serialize;
 
-/// The output of `--json`: the fields of a [`Document`], and then `questions`.
+/// The output of `--json`: the fields of a [`Document`], and then `questions` and `faults`.
 #[derive(Serialize)]
 pub struct WithQuestions<'t> {
     #[serde(flatten)]
     document: Document<'t>,
     questions: Vec<QuestionLine<'t>>,
+    faults: Vec<AddedPart>,
+}
+
+/// A part that the shared narrator adds to the story.
+#[derive(Serialize)]
+struct AddedPart {
+    id: &'static str,
+    title: &'static str,
+    text: String,
+    event: Option<u32>,
 }
 
 #[derive(Serialize)]
@@ -42,6 +53,13 @@ impl<'t> WithQuestions<'t> {
             })
         };
         let questions = trace.beats.iter().filter_map(line).collect();
-        WithQuestions { document: Document::new(link, trace), questions }
+        let added = |NarratedPart { name, title, text, at, .. }| AddedPart {
+            id: name,
+            title,
+            text,
+            event: at,
+        };
+        let faults = narrator::parts(trace).into_iter().map(added).collect();
+        WithQuestions { document: Document::new(link, trace), questions, faults }
     }
 }

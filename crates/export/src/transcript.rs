@@ -2,6 +2,7 @@
 //! of the golden files.
 
 use super::json::{end_word, standing_word};
+use super::narrator;
 use crate::lesson::metric::Costs;
 use crate::link::Link;
 use crate::run::digest::digest;
@@ -16,8 +17,9 @@ pub fn transcript(link: &Link, trace: &Trace) -> String {
     for complaint in &trace.complaints {
         let _ = writeln!(out, "  ! {complaint}");
     }
+    let added = narrator::parts(trace);
     for (index, record) in (0..).zip(&trace.records) {
-        for beat in trace.beats.iter().filter(|beat| beat.at == Some(index)) {
+        for beat in trace.beats.iter().chain(&added).filter(|beat| beat.at == Some(index)) {
             let _ = writeln!(out, "\n## {}\n   {}\n", beat.title, beat.text);
         }
         let _ =
@@ -34,7 +36,7 @@ pub fn transcript(link: &Link, trace: &Trace) -> String {
     }
     let _ = writeln!(out, "\nThe run ends: {}.", end_word(trace.end));
     for beat in trace.beats.iter().filter(|beat| beat.at.is_none()) {
-        let _ = writeln!(out, "  – {}", beat.text);
+        let _ = writeln!(out, "  – Not in this run: “{}”. {}", beat.title, beat.text);
     }
     for verdict in &trace.verdicts {
         let (word, event) = standing_word(&verdict.standing);

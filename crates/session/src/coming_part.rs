@@ -31,12 +31,13 @@ impl Session {
         Some(self.stops()[index].parts.first()?.name)
     }
 
-    /// Returns the scene's display options on the way to a part: its highlights, and those of its
-    /// cues that are set already.
+    /// Returns the scene's display options on the way to a part: its highlights, its layout, and
+    /// those of its other cues that are set already.
     pub(super) fn coming_direction(&self) -> Option<Direction> {
         let mut direction = self.direction_at(self.next_stop(), self.coming_part()?);
         let present = self.direction_at(self.cursor, self.beat_now().map_or("", |part| part.name));
-        direction.cues.retain(|cue| present.cues.contains(cue));
+        let layouts = self.lesson?.retellings().layout_cues;
+        direction.cues.retain(|cue| layouts.contains(cue) || present.cues.contains(cue));
         Some(direction)
     }
 }

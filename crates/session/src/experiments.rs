@@ -8,6 +8,7 @@ use crate::lesson::{AnyLesson, Preset};
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::{NarratedPart, PropertyStatus, RecordKind, Source};
+use export::narrator::is_about_faults;
 
 /// Returns the experiment that has the same run as `link`, if any.
 pub(super) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Preset> {
@@ -28,6 +29,13 @@ fn first_own_event(trace: &Trace) -> Option<u32> {
     let is_visible = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
     let first = own.filter_map(|planned| planned.event).filter(is_visible).min()?;
     Some(first_violation(trace).map_or(first, |broken| broken.min(first)))
+}
+
+/// Returns the first event that an experiment plays.
+pub(super) fn first_told_event(trace: &Trace) -> u32 {
+    let parts = trace.beats.iter().filter(|part| part.name != ENDING && !is_about_faults(part));
+    let first_part = parts.filter_map(|part| part.at).chain(first_violation(trace));
+    first_own_event(trace).or(first_part.min()).unwrap_or(0)
 }
 
 fn first_violation(trace: &Trace) -> Option<u32> {
@@ -97,11 +105,7 @@ impl Session {
     /// command or fault. If the link has neither, the experiment opens just before the first story
     /// part. It never opens past a violation.
     pub(super) fn setup(&self) -> u32 {
-        let trace = &self.trace;
-        let parts = trace.beats.iter().filter(|part| part.name != ENDING);
-        let first_part = parts.filter_map(|part| part.at).chain(first_violation(trace));
-        let first = first_own_event(trace).or(first_part.min());
-        first.unwrap_or(0).saturating_sub(1).max(self.opening())
+        first_told_event(&self.trace).saturating_sub(1).max(self.opening())
     }
 }
 

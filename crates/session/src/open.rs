@@ -12,6 +12,7 @@ use crate::page_names::is_page;
 use crate::run::digest;
 use crate::sim::sorted::SortedMap;
 use course::catalog::Catalog;
+use export::narrator;
 use std::rc::Rc;
 
 /// The route that a link resolves to.
@@ -62,8 +63,17 @@ impl Session {
             trace.beats = further.map_or_else(|| chapter.narrated(), |run| run.narrated(chapter));
         }
         let experiment = experiments::find(lesson, &link).filter(|_| chapter.is_none());
-        if experiment.is_some() && storyboard.is_some() {
-            experiments::drop_repeats(&mut trace, &lesson.run(&Link::of(&link.pattern)));
+        if chapter.is_none() {
+            let outcomes = narrator::outcomes(&trace);
+            narrator::insert(&mut trace.beats, outcomes);
+            if experiment.is_some() && storyboard.is_some() {
+                experiments::drop_repeats(&mut trace, &lesson.run(&Link::of(&link.pattern)));
+            }
+            // An experiment opens with its instructions, which an earlier part would replace.
+            let first = experiment.map_or(0, |_| experiments::first_told_event(&trace));
+            let mut faults = narrator::faults(&trace, &trace.beats);
+            faults.retain(|part| part.at >= Some(first));
+            narrator::insert(&mut trace.beats, faults);
         }
         let promised = fault_search::promised_by(lesson, &Link::of(&link.pattern));
         let mut unpromised = trace.verdicts.iter().filter(|verdict| verdict.promised.is_err());

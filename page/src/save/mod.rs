@@ -79,9 +79,9 @@ pub fn save(session: &Session, format: Format, notify: Callback<String>) {
             return save_drawing(name, &scene(session, sheet), sheet, notify);
         }
         Format::Json => {
-            // A chapter's trace has the chapter attached. Run the link again without it, so that
+            // The session's trace has the story as the page tells it. Run the link again, so that
             // the JSON equals the command line's output.
-            let plain = session.chapter().and_then(|_| catalog().run(link));
+            let plain = if trace.live().is_none() { catalog().run(link) } else { None };
             let text =
                 serde_json::to_string(&WithQuestions::new(link, plain.as_ref().unwrap_or(trace)));
             ("application/json", text.unwrap_or_default())

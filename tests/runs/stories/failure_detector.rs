@@ -65,17 +65,11 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     let next = |fact| next(trace, event, fact, node);
     let when = |fact| time(trace, next(fact));
     let is_first = |fact, others: [&'static str; 2]| others.iter().all(|it| when(fact) < when(it));
-    let sent = || trace.letters.iter().filter(|it| it.sent_by > event);
     let periods = |from, to| (time(trace, to) - time(trace, from)).div_ceil(PERIOD);
     let silence = || {
         let heartbeats = trace.letters.iter().filter(|it| it.label.starts_with('♥'));
         let (arrivals, end) = (heartbeats.filter(|it| it.name.from == node), next("suspects"));
         periods(arrivals.map(arrival).filter(|at| *at < end).max().unwrap(), end)
-    };
-    let first_ping = || {
-        let ping =
-            sent().find(|it| it.name.to == node && it.label.split(' ').next() == Some("PING"));
-        periods(event, ping.unwrap().sent_by)
     };
     let resumes = || end_of(trace, StretchKind::Paused(node));
     match (asked.part, option) {
@@ -98,9 +92,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
             let (is_faster, is_wrong_less) = against_timeout(trace, node, crash);
             option.starts_with("Faster") == is_faster && option.contains("less") == is_wrong_less
         }
-        ("member-crash", "Within one period") => first_ping() <= 1,
-        ("member-crash", "In the second period") => first_ping() == 2,
-        ("member-crash", "Later") => first_ping() > 2,
+        ("member-crash", _) => option == "No" && trace.cast.len() > 2,
         ("ask-others", "Yes" | "No") => has_indirect_ack(trace, event) == (option == "Yes"),
         ("suspect", "It is declared dead") => next("declares-dead") < next("refutes"),
         ("suspect", "It proves that it is alive") => next("refutes") < next("declares-dead"),
@@ -224,7 +216,7 @@ fn the_suspicion_of_a_paused_member_is_explained() {
     let trace = &open("detector=swim").trace;
     let pause = told(trace, "pause")[0];
     assert_eq!(answer(pause), "Suspect it first");
-    assert!(trace.explanation(pause).unwrap().contains("got no answer from Member 2"));
+    assert!(trace.explanation(pause).unwrap().contains("A paused member answers nothing"));
 }
 
 #[test]

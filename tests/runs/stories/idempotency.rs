@@ -1,13 +1,13 @@
 //! The story oracle of retries and idempotency, and tests of particular stories.
 
-use super::oracle::Oracle;
+use super::oracle::{Asked, Oracle};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
 use patternscope::session::Session;
 
 pub const ORACLE: Oracle = Oracle {
-    is_true: |asked, _| panic!("unknown question: {}", asked.question),
+    is_true,
     failures,
     harms: &[
         ("once", "for a purchase of $40"),
@@ -17,6 +17,17 @@ pub const ORACLE: Oracle = Oracle {
     ],
     turns,
 };
+
+fn is_true(&Asked { trace, event, .. }: &Asked, option: &str) -> bool {
+    let later = trace.records[event as usize..].iter().flat_map(|record| &record.notes);
+    let first = later.map(|note| note.fact).find(|fact| ["charged", "replays"].contains(fact));
+    match option {
+        "Charge the card again" => first == Some("charged"),
+        "Repeat its first reply" => first == Some("replays"),
+        "Cancel the purchase" => false,
+        _ => panic!("unknown: {option}"),
+    }
+}
 
 fn count(trace: &Trace, name: &str) -> u32 {
     let metric = trace.metrics.iter().find(|metric| metric.name == name);

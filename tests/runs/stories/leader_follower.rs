@@ -1,13 +1,13 @@
 //! The story oracle of leader-follower replication, and tests of particular stories.
 
-use super::oracle::Oracle;
+use super::oracle::{Asked, Oracle};
 use super::walk::faults;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
 
 pub const ORACLE: Oracle = Oracle {
-    is_true: |asked, _| panic!("the story has no questions, but asks “{}”", asked.question),
+    is_true,
     failures,
     harms: &[
         ("durable", "is lost"),
@@ -24,12 +24,31 @@ fn events(trace: &Trace, fact: &str) -> Vec<u32> {
     (0..=trace.last()).filter(has_fact).collect()
 }
 
+fn is_true(&Asked { trace, part, event, .. }: &Asked, option: &str) -> bool {
+    let next = |fact| events(trace, fact).into_iter().find(|at| *at > event);
+    let copies = events(trace, "applies").into_iter().filter(|at| *at < event).count();
+    let is_everywhere =
+        copies + 1 == trace.cast.iter().filter(|it| it.name.starts_with("Node")).count();
+    let own_writes = trace.verdicts.iter().find(|it| it.name == "own_writes").unwrap();
+    let is_guaranteed = own_writes.promised.is_ok() || next("holds-read").is_some();
+    match (part, option) {
+        ("saved", "Yes, every node shows it already") => is_everywhere,
+        ("saved", "Yes, although a node does not show it yet") => !is_everywhere && is_guaranteed,
+        ("saved", "No") => !is_everywhere && !is_guaranteed,
+        ("promotion", "The one of the newer epoch") => {
+            next("fences").or(next("discards")).is_some()
+        }
+        ("promotion", "The one of the old leader" | "Both, because they are merged") => false,
+        _ => panic!("unknown: {part} {option}"),
+    }
+}
+
 fn failures(trace: &Trace) -> Vec<String> {
     let count = |fact| events(trace, fact).len();
     let is_page = |at: &u32| trace.record(*at).text.contains("Value(");
     let pages = count("shown") + events(trace, "keeps-newer").into_iter().filter(is_page).count();
     let saves = (count("saves") > count("confirmed")).then_some("not confirmed");
-    let reloads = (count("reloads") > pages).then_some("loaded no page");
+    let reloads = (count("reloads") > pages).then_some("got no answer");
     saves.into_iter().chain(reloads).map(str::to_string).collect()
 }
 

@@ -73,6 +73,10 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
     let was_down =
         |it: &&Message| trace.stage().statuses(event)[it.name.from.index()] == Status::Down;
     let seen = end(trace, event, "answered").map(|at| (result(trace, at), at));
+    let is_up = |id: &NodeId| trace.stage().statuses(event)[id.index()] == Status::Up;
+    let lacking = clinics().filter(is_up).filter(|id| copy(*id, event) < newest).count();
+    let may_miss = seen.is_some_and(|(_, at)| lacking >= replies(trace, at, "HAS").len());
+    let sure = seen.filter(|_| !may_miss);
     let caught_up_by = || {
         let id = clinics().find(|id| question.starts_with(trace.name(*id))).expect("a name");
         let read = events(trace, "reads").find(|at| *at > event).unwrap_or(trace.last());
@@ -102,13 +106,13 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
             matches!(caught_up_by(), Some("SYNC" | "REPLAY"))
         }
         ("restart", "Yes, the original message arrives late") => caught_up_by() == Some("WRITE"),
-        ("read", "The latest confirmed write") => {
-            seen.is_some_and(|(it, at)| writes(trace, "confirmed", at).last() == Some(&it))
+        ("read", "For sure, the latest confirmed write") => {
+            sure.is_some_and(|(it, at)| writes(trace, "confirmed", at).last() == Some(&it))
         }
-        ("read", "An old version") => seen.is_some_and(|(it, _)| it < newest),
+        ("read", "Possibly an old version") => may_miss || seen.is_some_and(|(it, _)| it < newest),
         ("read", "An error") => end(trace, event, "read-fails").is_some(),
-        ("read", "A write that was never confirmed") => {
-            seen.is_some_and(|(it, at)| writes(trace, "write-fails", at).contains(&it))
+        ("read", "For sure, a write that was never confirmed") => {
+            sure.is_some_and(|(it, at)| writes(trace, "write-fails", at).contains(&it))
         }
         _ => panic!("unknown: {question} {option}"),
     }
@@ -168,7 +172,7 @@ fn read_answer(link: &str) -> Option<&'static str> {
 
 #[test]
 fn a_read_of_a_failed_write_is_not_the_latest_confirmed_write() {
-    assert_eq!(read_answer("quorum?w=5"), Some("A write that was never confirmed"));
+    assert_eq!(read_answer("quorum?w=5"), Some("For sure, a write that was never confirmed"));
     let session = open("quorum?w=5");
     assert!(told(&session, "answer")[0].text.contains("never confirmed"));
     assert!(told(&session, "ending")[0].text.contains("“penicillin” failed"));
@@ -178,7 +182,7 @@ fn a_read_of_a_failed_write_is_not_the_latest_confirmed_write() {
 fn a_read_without_a_confirmed_write_is_not_the_latest_confirmed_write() {
     assert_eq!(read_answer("quorum?skip=all&do=5ms.read.B"), None);
     let missed = "quorum?r=1&latency=constant&skip=all&do=0.split.A~5ms.write.A.latex~200ms.read.B";
-    assert_eq!(read_answer(missed), Some("An old version"));
+    assert_eq!(read_answer(missed), Some("Possibly an old version"));
 }
 
 #[test]

@@ -1,14 +1,13 @@
-//! The story oracle of sharding, and tests of particular stories. The general story asks no
-//! questions.
+//! The story oracle of sharding, and tests of particular stories.
 
-use super::oracle::Oracle;
+use super::oracle::{Asked, Oracle};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
 use patternscope::session::{Action, Session};
 
 pub const ORACLE: Oracle = Oracle {
-    is_true: |asked, _| panic!("unknown: {}", asked.question),
+    is_true,
     failures,
     harms: &[
         ("kept", "on no disk"),
@@ -19,6 +18,16 @@ pub const ORACLE: Oracle = Oracle {
     ],
     turns,
 };
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let minimal = asked.trace.verdicts.iter().find(|it| it.name == "minimal").unwrap();
+    match option {
+        "Only carts that this node gains or gives up" => minimal.promised.is_ok(),
+        "Any cart" => minimal.promised.is_err(),
+        "Only carts that are created later" => false,
+        _ => panic!("unknown: {option}"),
+    }
+}
 
 fn count(trace: &Trace, fact: &str) -> usize {
     trace.records.iter().flat_map(|record| &record.notes).filter(|it| it.fact == fact).count()

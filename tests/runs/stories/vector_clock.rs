@@ -123,13 +123,9 @@ fn a_question_about_a_lost_copy_is_not_settled_by_a_later_one() {
 }
 
 #[test]
-fn only_one_list_is_called_the_vector_clock() {
-    assert!(says("users=4", "also carries a vector clock"));
-    for (query, is_kept) in [("users=4", false), ("merge=set-of-users", true)] {
-        let trace = run(query);
-        let part = trace.beats.iter().find(|part| part.name == "post").unwrap();
-        assert_eq!(trace.chapter_parts_for(part).contains(&"counters"), is_kept, "{query}");
-    }
+fn the_clock_of_the_post_is_told_apart_from_the_classic_one() {
+    assert!(says("users=4", "The vector clock of the post"));
+    assert!(says("users=4", "carries a classic vector clock"));
 }
 
 #[test]

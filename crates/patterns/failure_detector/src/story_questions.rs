@@ -63,10 +63,10 @@ pub(super) fn first_event(now: &Now) -> Option<Question<FailureDetector>> {
     let question = Question::new(text::first_event_question(service))
         .answer(heartbeat, arrives)
         .answer(alert, move |now| {
-            (is_alerted(now) && !has_one_threshold).then(|| story::alert(now))?
+            (is_alerted(now) && !has_one_threshold).then(|| text::ALERT_FIRST.to_string())
         })
         .answer(suspicion, move |now| {
-            (is_suspected(now) && !has_one_threshold).then(|| story::suspected(now))?
+            (is_suspected(now) && !has_one_threshold).then(|| text::SUSPICION_FIRST.to_string())
         })
         .answer(both, move |now| {
             (is_suspected(now) && has_one_threshold).then(|| text::both_at_once(now.protocol))
@@ -120,7 +120,7 @@ pub(super) fn recovery(now: &Now) -> Option<Question<FailureDetector>> {
     let question = Question::new(text::recovery_question(service))
         .answer(standby, move |now| {
             let has_moved = story::moved_to_standby(now) == Some(service);
-            (has_moved && is_served(now)).then(|| story::failover(now))?
+            (has_moved && is_served(now)).then(|| text::STANDBY_FIRST.to_string())
         })
         .answer(restart, move |now| {
             let has_started = reports(now, |note| matches!(note, Note::Started { .. }));

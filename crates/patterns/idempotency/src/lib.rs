@@ -42,6 +42,7 @@ mod service;
 mod settings;
 mod story;
 mod story_ending;
+mod story_questions;
 #[cfg(test)]
 mod tests;
 mod text;

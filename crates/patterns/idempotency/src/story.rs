@@ -6,14 +6,14 @@ use super::message::{Answer, Message, Note};
 use super::protocol::{ANA, SERVICE, phone, service, warehouse};
 use super::settings::{Backoff, DEFAULT_ATTEMPTS};
 use super::text::story as text;
-use super::{Idempotency, story_ending};
+use super::{Idempotency, story_ending, story_questions};
 use crate::kit::faults::crashed;
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
 use crate::lesson::{Beat, Moment};
 use crate::sim::{DeliveryStatus, Event, Fault, OpId, Span, World};
 
-type Now<'m> = Moment<'m, Idempotency>;
+pub(super) type Now<'m> = Moment<'m, Idempotency>;
 
 /// Returns `text` if a note of this step matches `predicate`.
 fn text_if_noted(now: &Now<'_>, predicate: impl Fn(&Note) -> bool, text: &str) -> Option<String> {
@@ -91,6 +91,7 @@ pub(super) fn narration() -> Narration<Idempotency> {
         .part(part("attempts", attempts))
         .part(part("lost-reply", lost_reply))
         .part(part("backoff", backoff))
+        .question("retry", story_questions::repeated_request)
         .retold("confirmed", |now| {
             let charges = story_ending::charges(now.world, confirmed_purchase(now)?);
             Some(if charges == 1 { "one charge" } else { "several charges" })

@@ -88,7 +88,7 @@ fn keys(change: &Change<'_>) -> Effects {
     let copy = charges(change, "copy", "her request arrives twice", "~100ms.dup.Ana-S.1");
     let texts = ["If a reply is lost", "If the network repeats a request"]
         .map(|cause| format!("{cause}, Ana is **charged {{now}}**, not {{before}}."));
-    let all = [lost.answering(&["lost-again"]), copy].into_iter().zip(texts);
+    let all = [lost.answering(&["lost-again", "retry"]), copy].into_iter().zip(texts);
     if change.now.is_on("keys") {
         Effects::of(all.map(|(effect, text)| effect.better(text)))
             .or_price("Only storage: the service has to save a key with each charge.")

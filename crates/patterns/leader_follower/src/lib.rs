@@ -70,6 +70,7 @@ mod script;
 mod settings;
 mod story;
 mod story_ending;
+mod story_questions;
 mod tasks;
 #[cfg(test)]
 mod tests;

@@ -9,7 +9,7 @@ use super::note::Note;
 use super::protocol::{newest_leader, user};
 use super::settings::{Reads, Replication};
 use super::text::story as text;
-use super::{HOP, LeaderFollower, missed_save, story_ending};
+use super::{HOP, LeaderFollower, missed_save, story_ending, story_questions};
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
 use crate::lesson::text::timer_fired;
@@ -53,6 +53,8 @@ pub(super) fn narration() -> Narration<LeaderFollower> {
         .part(part("ignored", ignored))
         .part(part("no-page", no_page))
         .part(part("who-leads", who_leads))
+        .question("saved", story_questions::own_reload)
+        .question("promotion", story_questions::old_leader)
         .retold("saved", |now| Some(if is_saved_in_vain(now)? { "lost" } else { "kept" }))
         .retold("read-waits", |now| Some(if now.arrived()?.0 == ANA { "Ana" } else { "Ben" }))
         .retold("stale", |now| Some(if lacks_lost_save(loaded(now)?.1) { "lost" } else { "late" }))
@@ -70,13 +72,13 @@ pub(super) fn narration() -> Narration<LeaderFollower> {
 }
 
 /// Returns the replication mode, unless the rule that it relies on is off.
-fn replication(config: &LeaderFollower) -> Option<Replication> {
+pub(super) fn replication(config: &LeaderFollower) -> Option<Replication> {
     let is_broken = config.acks_needed() > 0 && config.off.meets(Line::WaitForAcks.into());
     (!is_broken).then_some(config.replication)
 }
 
 /// Returns the read mode, unless a rule that it relies on is off.
-fn reads(config: &LeaderFollower) -> Option<Reads> {
+pub(super) fn reads(config: &LeaderFollower) -> Option<Reads> {
     let rules = [Line::RememberWrite, Line::RememberRead, Line::WaitForPosition];
     let is_broken = rules.into_iter().any(|line| switched_off(config).meets(line.into()));
     (config.reads != Reads::Session || !is_broken).then_some(config.reads)

@@ -1,13 +1,16 @@
-//! The story's last part: the requests without an answer, the harm of each broken guarantee, and
-//! the address that the nodes end with. The wording is in `text/ending.rs`.
+//! The story's last part: the requests without an answer, the harm of each broken guarantee, the
+//! address that the nodes end with, and what keeps them from saving another. The wording is in `text/ending.rs`.
 
 use super::LeaderFollower;
 use super::guarantees::{DURABLE, FRESH, MONOTONIC, OWN_WRITES};
+use super::manager::Phase;
 use super::note::Note;
-use super::protocol::{Cluster, newest_leader, replicas};
+use super::protocol::{Cluster, Node, can_communicate, newest_leader, replicas};
+use super::story::replication;
 use super::text::ending as text;
 use crate::lesson::Milestone;
 use crate::lesson::narration::{Epilogue, Finished};
+use crate::sim::{NodeId, Status};
 
 pub(super) fn ending(run: &Finished<'_, LeaderFollower>) -> Epilogue {
     let mut epilogue = Epilogue::default();
@@ -18,7 +21,33 @@ pub(super) fn ending(run: &Finished<'_, LeaderFollower>) -> Epilogue {
         Some((other, _)) => text::different_logs(id, leader.newest(), other),
         None => text::same_logs(leader.newest()),
     });
+    if let Some(sentence) = obstacle_to_saves(run) {
+        epilogue.state(sentence);
+    }
     epilogue
+}
+
+/// Says why no save could be confirmed now, if that is so.
+fn obstacle_to_saves(run: &Finished<'_, LeaderFollower>) -> Option<String> {
+    let (config, world) = (run.protocol, run.world);
+    let running = replicas(world).filter(|(id, _)| world.slot(*id).status != Status::Down);
+    let leaders: Vec<NodeId> = running.filter(|(_, it)| it.is_leader).map(|(id, _)| id).collect();
+    let (newest, replica) = newest_leader(world);
+    let is_failing_over = world.nodes().any(|(_, node)| match node {
+        Node::Manager(manager) => manager.phase != Phase::Idle && manager.epoch > replica.end.epoch,
+        Node::User(_) | Node::Replica(_) => false,
+    });
+    match leaders[..] {
+        [] if is_failing_over => Some(text::FAILOVER_UNFINISHED.to_string()),
+        [] if replica.is_leader => Some(text::leader_is_down(newest)),
+        [] => Some(text::NO_LEADER.to_string()),
+        [leader] if replication(config).is_some() && world.is_up(leader) => {
+            let followers = config.replicas().filter(|id| *id != leader);
+            let reached = followers.filter(|id| can_communicate(world, leader, *id)).count();
+            (reached < usize::from(config.acks_needed())).then(|| text::too_few_followers(leader))
+        }
+        _ => None,
+    }
 }
 
 fn add_failures(run: &Finished<'_, LeaderFollower>, epilogue: &mut Epilogue) {

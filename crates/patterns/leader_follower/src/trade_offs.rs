@@ -212,7 +212,7 @@ fn reads(change: &Change<'_>) -> Effects {
         effect(("own-change", ANA_RELOADS), change, ana, Figure::broken(OWN_WRITES), tell_page)
             .better("After Ana saves, a lagging follower **cannot show her the old address**.")
             .worse("Ana can save a new address, reload, and **see the old one**.")
-            .answering(&["ana-moves"]);
+            .answering(&["ana-moves", "saved"]);
     let outdated = ben_reloads(change, BEN_RELOADS)
         .better("Ben **sees a saved address at once**, however far the followers lag.");
     let twice = "Ana saves. Ben reloads the page twice, while a follower lags.";

@@ -8,7 +8,7 @@ use super::coordinator::LeaseRecord;
 use super::guarantees::holders;
 use super::message::{Message, Note, Timer, Why};
 use super::roles::B;
-use super::story::{Now, has_valid_lease, late_write, new_holder, outdated_write, two_holders};
+use super::story::{Now, has_valid_lease, new_holder, outdated_write, two_holders};
 use super::text::questions as text;
 use super::{Lease, Line};
 use crate::kit::faults::crashed;
@@ -74,7 +74,10 @@ pub(super) fn second_request(now: &Now) -> Option<Question<Lease>> {
         .answer(text::IS_REJECTED, move |now| {
             is_denied(now).then(|| text::is_reserved(holder, now.protocol.keeping))
         })
-        .answer(text::GETS_IT_TOO, move |now| acquires(now).then(|| two_holders(now))?)
+        .answer(text::GETS_IT_TOO, move |now| {
+            two_holders(now)?;
+            acquires(now).then(|| text::NOT_RESERVED.to_string())
+        })
         .until(move |now| is_denied(now) || acquires(now) || !still_holds(now));
     Some(question)
 }
@@ -184,11 +187,11 @@ pub(super) fn old_token(now: &Now) -> Option<Question<Lease>> {
     let question = Question::new(text::old_token(sender, token))
         .answer(text::REJECT, move |now| {
             let rejects = |note: &Note| matches!(note, Note::Rejected { op, .. } if *op == own);
-            now.notes().any(|(_, note)| rejects(note)).then(|| late_write(now))?
+            now.notes().any(|(_, note)| rejects(note)).then(|| text::TOKEN_TOO_OLD.to_string())
         })
         .answer(text::ACCEPT, move |now| {
             let accepts = |note: &Note| matches!(note, Note::Accepted { op, .. } if *op == own);
-            now.notes().any(|(_, note)| accepts(note)).then(|| late_write(now))?
+            now.notes().any(|(_, note)| accepts(note)).then(|| text::STORE_CANNOT_TELL.to_string())
         })
         .until(move |now| now.arrived().is_some_and(|it| it.0 == sender && *it.2 == write));
     Some(question)

@@ -76,7 +76,7 @@ fn question(now: &Now) -> Option<Question<Quorum>> {
             if chart::contains(&later.request.value, earlier.entry) {
                 Some(text::built_on(later.clinic(), earlier.entry))
             } else {
-                story::answer(now)
+                Some(text::BOTH_KEPT.to_string())
             }
         })
         .answer(not_both, move |now| {
@@ -84,7 +84,7 @@ fn question(now: &Now) -> Option<Question<Quorum>> {
             // The entries that a plain write has replaced are not missing.
             let (read, copy) = story::completed_read(now)?;
             now.world.history().missing(copy, read.began, now.protocol.conflict).first()?;
-            story::answer(now)
+            Some(text::ONE_LOST.to_string())
         });
     Some(question.until(move |now| result(now, ops).is_some()))
 }

@@ -6,7 +6,7 @@ use super::history::{Entry, Outcome};
 use super::story::{common_copy, copy_at, newer_result_before};
 use super::text::adds::{change_text, chart_is_full, lost_entries};
 use super::text::ending as text;
-use super::{Quorum, completeness};
+use super::{Handoff, Quorum, completeness};
 use crate::lesson::narration::{Epilogue, Finished};
 use crate::sim::NodeId;
 
@@ -45,7 +45,19 @@ pub(super) fn ending(run: &End) -> Epilogue {
         ending.harm(&[CONVERGED], &sentence);
         ending.state(sentence);
     }
+    if let Some(sentence) = unavailability(run) {
+        ending.state(sentence);
+    }
     ending
+}
+
+/// Names the requests for which too few clinics are running. Stand-ins could make up for them.
+fn unavailability(run: &End) -> Option<String> {
+    let quorum = Some(run.protocol).filter(|it| it.handoff != Handoff::Sloppy)?;
+    let running = quorum.replicas().filter(|id| run.world.is_up(*id)).count();
+    let kinds = [("reads", quorum.replies_needed()), ("writes", quorum.acks_needed())];
+    let blocked = kinds.into_iter().filter(|(_, needs)| running < usize::from(*needs));
+    text::unavailable(&blocked.map(|(kind, _)| kind).collect::<Vec<_>>())
 }
 
 fn failures(run: &End) -> Vec<String> {

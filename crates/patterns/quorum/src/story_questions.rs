@@ -48,17 +48,21 @@ pub(super) fn write(now: &Now) -> Option<Question<Quorum>> {
     let is_down = |id: &NodeId| now.world.slot(*id).status == Status::Down;
     let down: Vec<NodeId> = now.protocol.replicas().filter(is_down).collect();
     let [enough, waits, fails] = text::WRITE_ANSWERS;
+    let [by_others, by_all, by_too_few] = text::WRITE_REASONS;
+    let is_confirmed = move |now: &Now| ends(now, op).is_some() && story::confirmed(now).is_some();
     let question = Question::<Quorum>::new(text::write(&down, op.at)?)
         .answer(enough, move |now| {
-            ends(now, op)?;
-            story::confirmed(now).filter(|_| !down.iter().any(|id| has_acked(now, op, *id)))
+            let is_true = is_confirmed(now) && !down.iter().any(|id| has_acked(now, op, *id));
+            is_true.then(|| by_others.to_string())
         })
         .answer(waits, move |now| {
-            ends(now, op)?;
-            story::confirmed(now)
-                .filter(|_| now.protocol.replicas().all(|id| has_acked(now, op, id)))
+            let has_all = || now.protocol.replicas().all(|id| has_acked(now, op, id));
+            (is_confirmed(now) && has_all()).then(|| by_all.to_string())
         })
-        .answer(fails, move |now| ends(now, op).and_then(|()| story::write_fails(now)));
+        .answer(fails, move |now| {
+            ends(now, op)?;
+            story::write_fails(now).map(|_| by_too_few.to_string())
+        });
     Some(question.until(move |now| ends(now, op).is_some()))
 }
 
@@ -113,6 +117,9 @@ fn newest_version(now: &Now) -> Option<Version> {
 
 /// Asks what a read returns that begins while the copies differ. A result that is the latest
 /// confirmed write, but older than an unconfirmed one, makes two answers true.
+///
+/// If a whole quorum lacks the newest version, the order of the replies decides. The answer is then
+/// that the result may be old, whatever this run returns.
 pub(super) fn read(now: &Now) -> Option<Question<Quorum>> {
     let op = find_note(now, |_, note| match note {
         Note::Reading { op, .. } => Some(*op),
@@ -122,24 +129,38 @@ pub(super) fn read(now: &Now) -> Option<Question<Quorum>> {
         return None;
     }
     let newest = newest_version(now)?;
+    let can_answer = |id: &NodeId| now.world.is_up(*id) && now.world.reaches(*id, op.at);
+    let reachable = now.protocol.replicas().filter(can_answer);
+    let lacking = reachable.filter(|id| !has_version(now, *id, newest)).count();
+    let needs = now.protocol.replies_needed();
+    let may_miss = lacking >= usize::from(needs);
+    let is_sure = !may_miss && now.protocol.overlap_rules_enabled();
+    let has_newest = move |now: &Now| {
+        ends(now, op)?;
+        Some(story::completed_read(now)?.1.covers(newest, now.protocol.conflict))
+    };
     let [latest, old, error, unconfirmed] = text::READ_ANSWERS;
     let question = Question::<Quorum>::new(text::read(op.at))
         .answer(latest, move |now| {
-            ends(now, op)?;
-            let is_fresh = story::missed(now).is_none();
-            story::answer(now).filter(|_| is_fresh && returns_write(now, &Outcome::Saved))
+            let is_luck = has_newest(now)? && !is_sure;
+            let is_fresh = story::missed(now).is_none() && returns_write(now, &Outcome::Saved);
+            (is_fresh && !is_luck).then(|| text::TOO_FEW_LACK.to_string())
         })
         .answer(old, move |now| {
-            ends(now, op)?;
-            let (_, copy) = story::completed_read(now)?;
-            let is_old =
-                story::missed(now).is_some() || !copy.covers(newest, now.protocol.conflict);
-            story::answer(now).filter(|_| is_old)
+            let is_old = !has_newest(now)? || story::missed(now).is_some();
+            if may_miss {
+                return Some(text::may_miss(lacking, needs));
+            }
+            is_old.then(|| text::LACKS_NEWEST.to_string())
         })
-        .answer(error, move |now| ends(now, op).and_then(|()| story::read_fails(now)))
+        .answer(error, move |now| {
+            ends(now, op)?;
+            story::read_fails(now).map(|_| text::TOO_FEW_ANSWER.to_string())
+        })
         .answer(unconfirmed, move |now| {
             ends(now, op)?;
-            story::answer(now).filter(|_| returns_write(now, &Outcome::Refused))
+            let is_true = is_sure && returns_write(now, &Outcome::Refused);
+            is_true.then(|| text::TOO_FEW_LACK.to_string())
         });
     Some(question.until(move |now| ends(now, op).is_some()))
 }

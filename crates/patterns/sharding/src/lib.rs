@@ -48,6 +48,7 @@ mod settings;
 mod shard;
 mod story;
 mod story_ending;
+mod story_questions;
 #[cfg(test)]
 mod tests;
 mod text;

@@ -8,7 +8,7 @@ use super::placement::{Key, Map, name};
 use super::protocol::{app, coordinator, misplaced_carts, moving_carts, shards};
 use super::settings::Placement;
 use super::text::story as text;
-use super::{Sharding, story_ending};
+use super::{Sharding, story_ending, story_questions};
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
 use crate::lesson::text::{message_delivered, timer_fired};
@@ -32,6 +32,8 @@ pub(super) fn narration() -> Narration<Sharding> {
     Narration::ending_with(story_ending::ending)
         .part(part("placement", placement))
         .part(part("view", view))
+        .question("routed", story_questions::after_traffic)
+        .question("view", story_questions::moving_carts)
         .retold("new-map", |now| Some(published(now)?.joined().map_or("leave", |_| "join")))
         .retold("view", view_outcome)
         .retold("queue", |now| Some(long_queue(now)?.2.map_or("ordinary", |_| "hot")))
@@ -113,7 +115,7 @@ fn routed(now: &Now<'_>) -> Option<String> {
     })
 }
 
-fn published(now: &Now<'_>) -> Option<Map> {
+pub(super) fn published(now: &Now<'_>) -> Option<Map> {
     find_note(now, |_, note| match note {
         Note::Published(map) => Some(*map),
         _ => None,

@@ -8,7 +8,7 @@ use super::message::{Note, Request};
 use super::protocol::{coordinator, is_open, misplaced_carts, shards};
 use super::text::ending as text;
 use crate::lesson::narration::{Epilogue, Finished};
-use crate::sim::SortedMap;
+use crate::sim::{NodeId, SortedMap, Status};
 
 type End<'r> = Finished<'r, Sharding>;
 
@@ -38,10 +38,18 @@ pub(super) fn ending(run: &End<'_>) -> Epilogue {
         let sizes: Vec<usize> = members.map(|(_, shard)| shard.carts.len()).collect();
         ending.state(text::sizes(&sizes));
     }
+    let is_down = |id: &NodeId| world.slot(*id).status == Status::Down;
+    if coordinator.map.nodes.iter().filter(is_down).any(|id| owns_carts(run, id)) {
+        ending.state(text::CARTS_UNAVAILABLE.to_string());
+    }
     if let Some(slowest) = world.history().slowest.filter(|_| store.settings.traffic > 0) {
         ending.state(text::slowest(slowest));
     }
     ending
+}
+
+fn owns_carts(run: &End<'_>, node: NodeId) -> bool {
+    run.protocol.hashing.owned(coordinator(run.world).map.nodes, node).next().is_some()
 }
 
 /// Returns the requests that got no answer. In a run that was cut short, open ones do not count.

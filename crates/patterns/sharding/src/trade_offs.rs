@@ -167,7 +167,7 @@ fn placement(change: &Change<'_>) -> Effects {
     let moves = Effect::new("moves", title, query, moved(), tell_moved)
         .better(format!("On average, a join moves **only 1 in {all} carts**, not {old} in {all}."))
         .worse(format!("On average, a join moves **{old} in {all} carts**, not 1 in {all}."))
-        .answering(&["finds-her-cart"]);
+        .answering(&["finds-her-cart", "view", "routed"]);
     let even = "Many carts **spread almost evenly**, without a ring or virtual nodes.";
     let uneven = on_average("less", values);
     let (better, worse) = if is_mod { (Some(even), None) } else { (None, Some(&*uneven)) };

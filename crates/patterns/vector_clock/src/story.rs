@@ -182,11 +182,7 @@ fn clock(now: &Now) -> Option<String> {
     let entries =
         |clock: &VectorClock| -> Vec<u64> { now.protocol.ids().map(|id| clock.get(id)).collect() };
     let own = &now.world.node(to).events;
-    let have_counted = |comparison: &&Comparison| {
-        !comparison.mine.counts().is_empty() && !comparison.theirs.counts().is_empty()
-    };
-    let comparison = compared(now).map(|(_, comparison)| comparison).filter(have_counted);
-    Some(text::clock(&entries(&message.stamp.0), to, &entries(own), comparison))
+    Some(text::clock(&entries(&message.stamp.0), to, &entries(own)))
 }
 
 fn merge(now: &Now) -> Option<String> {
@@ -245,7 +241,8 @@ pub(super) fn knowing_receiver<'m>(now: &Now<'m>) -> Option<(NodeId, NodeId, &'m
 }
 
 fn resends_known_copy(now: &Now) -> Option<String> {
-    knowing_receiver(now).map(|(from, to, sent)| text::resends_known_copy(from, sent, to))
+    let (from, to, sent) = knowing_receiver(now)?;
+    Some(text::resends_known_copy(from, sent, to, version(now, to)))
 }
 
 fn nothing_new(now: &Now) -> Option<String> {

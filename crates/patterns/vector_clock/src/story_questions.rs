@@ -8,7 +8,7 @@ use super::slot::PostClock;
 use super::story::{
     Now, compared, count_error, expected_likes_at, knowing_receiver, pushed, reply_ahead, version,
 };
-use super::text::{questions as text, story};
+use super::text::questions as text;
 use crate::lesson::narration::Question;
 use crate::sim::NodeId;
 use std::cmp::Ordering;
@@ -87,7 +87,7 @@ pub(super) fn what_changes(now: &Now) -> Asked {
         move |now: &Now| {
             let it = copy.arrival(now).filter(|it| it.mine.counts().covers(it.theirs.counts()))?;
             (it.count.cmp(&it.had) == change).then(|| match change {
-                Ordering::Equal => story::nothing_new(to, it),
+                Ordering::Equal => text::NOTHING_NEW.to_string(),
                 _ => text::changed(to, it),
             })
         }
@@ -111,7 +111,7 @@ pub(super) fn early_reply(now: &Now) -> Asked {
                     if (node, comment.dot, *early) == (server, dot, wanted) =>
                 {
                     Some(match early {
-                        Early::Yes => story::too_early(node, comment),
+                        Early::Yes => text::UNCHECKED.to_string(),
                         Early::No => text::in_order(node, comment),
                     })
                 }
@@ -121,8 +121,8 @@ pub(super) fn early_reply(now: &Now) -> Asked {
     };
     let is_held = move |now: &Now| {
         now.notes().find_map(|(node, note)| match note {
-            Note::HeldBack { comment, lacks } if (node, comment.dot) == (server, dot) => {
-                Some(story::waits(node, comment, lacks))
+            Note::HeldBack { comment, .. } if (node, comment.dot) == (server, dot) => {
+                Some(text::CHECKED.to_string())
             }
             _ => None,
         })

@@ -13,14 +13,11 @@ use crate::lesson::narration::Question;
 use crate::protocol::Node;
 use crate::sim::{Event, Fault, NodeId, Status};
 use crate::{FailureDetector, message};
-use std::ops::RangeInclusive;
 
 /// Alternative runs in which a question has a different answer than in the default story. Each
 /// entry gives the story part that asks the question, the index of the correct answer, and a link
 /// that opens the run at the question.
 pub(crate) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
-    when("member-crash", 1, "detector=swim&seed=2&at=49"),
-    when("member-crash", 2, "detector=swim&seed=3&at=48"),
     when(
         "ask-others",
         0,
@@ -43,29 +40,28 @@ fn pinger(now: &Now, target: NodeId) -> Option<NodeId> {
     now.sent().find(|it| it.name.to == target && is_ping(&it.message)).map(|it| it.name.from)
 }
 
-/// Narrates this step if a member declares `about` dead in it.
-fn death(now: &Now, about: NodeId) -> Option<String> {
-    find(now, |who, note| {
+/// Whether a member declares `about` dead in this step.
+fn is_declared_dead(now: &Now, about: NodeId) -> bool {
+    let declares = |who, note: &Note| {
         (marked_dead(note) == Some(about)).then(|| story::declaration(now, who, note))?
-    })
+    };
+    find(now, declares).is_some()
 }
 
-/// Asks how long a crashed member goes without a ping.
+/// Asks whether a crashed member is sure to be pinged soon. How soon it is in this run is luck.
 pub(super) fn first_ping(now: &Now) -> Option<Question<FailureDetector>> {
     let target = crashed(now).filter(|_| now.protocol.swim.probe != Order::Everybody)?;
     let (crashed_at, period) = (now.step.time, now.protocol.swim.period);
-    let during = |periods: RangeInclusive<u64>| {
-        move |now: &Now| {
-            let (who, after) = (pinger(now, target)?, now.step.time.since(crashed_at));
-            let is_due = periods.contains(&after.0.div_ceil(period.0));
-            is_due.then(|| text::first_ping(who, target, after, period))
-        }
-    };
-    let [first, second, later] = text::FIRST_PINGS;
+    // A member with no other target is sure to pick this one.
+    members(now.world).nth(1)?;
+    let [in_turn, by_neighbor, no] = text::FIRST_PINGS;
     let question = Question::new(text::first_ping_question(target))
-        .answer(first, during(0..=1))
-        .answer(second, during(2..=2))
-        .answer(later, during(3..=u64::MAX));
+        .answer(in_turn, |_| None)
+        .answer(by_neighbor, |_| None)
+        .answer(no, move |now| {
+            let (who, after) = (pinger(now, target)?, now.step.time.since(crashed_at));
+            Some(text::first_ping(who, target, after, period))
+        });
     Some(question.until(move |now| pinger(now, target).is_some() || restarted(now) == Some(target)))
 }
 
@@ -107,9 +103,9 @@ pub(super) fn suspicion_outcome(now: &Now) -> Option<Question<FailureDetector>> 
     };
     let [dead, alive] = text::SUSPICION_OUTCOMES;
     let question = Question::new(text::suspicion_outcome_question(who, about))
-        .answer(dead, move |now| death(now, about))
+        .answer(dead, move |now| is_declared_dead(now, about).then(|| text::UNREFUTED.to_string()))
         .answer(alive, move |now| {
-            (story::refutation(now)?.0 == about).then(|| story::refutes(now))?
+            (story::refutation(now)?.0 == about).then(|| text::REFUTED.to_string())
         });
     (!is_over(now)).then(|| question.until(is_over))
 }
@@ -126,9 +122,11 @@ pub(super) fn reaction_to_pause(now: &Now) -> Option<Question<FailureDetector>> 
     let [suspect, dead, nothing] = text::REACTIONS_TO_PAUSE;
     let question = Question::new(text::reaction_to_pause_question(paused))
         .answer(suspect, move |now| {
-            (story::suspicion(now)?.1 == paused).then(|| story::suspect(now))?
+            (story::suspicion(now)?.1 == paused).then(|| text::LOOKS_CRASHED.to_string())
         })
-        .answer(dead, move |now| death(now, paused))
+        .answer(dead, move |now| {
+            is_declared_dead(now, paused).then(|| text::LOOKS_CRASHED.to_string())
+        })
         .answer(nothing, move |now| {
             (fault(now) == Some(&Fault::Resume(paused))).then(|| text::resumes_unnoticed(paused))
         });

@@ -12,11 +12,12 @@ pub(super) fn services(all: &[NodeId]) -> String {
     }
 }
 
+/// The outages of several services may overlap, so their times are not added.
 pub(crate) fn downtime(all: &[(NodeId, Span)]) -> String {
     let ids: Vec<NodeId> = all.iter().map(|(service, _)| *service).collect();
-    let total = Span(all.iter().map(|(_, span)| span.0).sum());
-    let in_all = if all.len() > 1 { " in all" } else { "" };
-    format!("The clients of {} got no answers for {total}{in_all}.", services(&ids))
+    let longest = all.iter().map(|(_, span)| *span).max().unwrap_or(Span(0));
+    let up_to = if all.len() > 1 { "up to " } else { "" };
+    format!("The clients of {} got no answers for {up_to}{longest}.", services(&ids))
 }
 
 /// `suspects` has one entry for each false alarm.

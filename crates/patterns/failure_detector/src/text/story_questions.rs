@@ -24,6 +24,12 @@ pub(crate) fn arrives_first(service: NodeId) -> String {
     )
 }
 
+pub(crate) const ALERT_FIRST: &str =
+    "φ grows with the silence, so it reaches the lower of its two thresholds first.";
+
+pub(crate) const SUSPICION_FIRST: &str =
+    "The monitor sees only silence, so a heartbeat that is late enough looks like a crash.";
+
 pub(crate) fn both_at_once(detector: &FailureDetector) -> String {
     format!(
         "Both thresholds are at φ = {}, so the monitor alerts the on-call team and suspects a \
@@ -58,6 +64,9 @@ pub(crate) fn recovery_question(service: NodeId) -> String {
 
 pub(crate) const RECOVERIES: [&str; 3] =
     ["The standby takes over", "The service is restarted", "The service recovers by itself"];
+
+pub(crate) const STANDBY_FIRST: &str =
+    "The standby is running already, so the clients only have to be sent there.";
 
 pub(crate) fn served_by_new_instance(service: NodeId) -> String {
     format!(

@@ -1,7 +1,6 @@
 //! The story's prediction questions. Each is about one query, sub-query, replica or order, and each
 //! answer is a condition on what happens to it. The wording is in `text/questions.rs`.
 
-use super::market::pays;
 use super::planning::planned;
 use super::results::{compares_orders, wait_times};
 use super::{Now, computed_result, note, received_result};
@@ -125,19 +124,19 @@ pub(super) fn proceeds(now: &Now) -> Option<Question<Federation>> {
         Message::Sell { number, expected, .. } => Some((number, expected)),
         _ => None,
     })?;
-    let paid = move |ordering: Ordering| {
+    let paid = move |ordering: Ordering, reason: &'static str| {
         move |now: &Now| match now.arrived()?.2 {
             Message::Sold { number, paid }
                 if (*number, paid.cmp(&expected)) == (order, ordering) =>
             {
-                pays(now)
+                Some(reason.to_string())
             }
             _ => None,
         }
     };
     let question = Question::new(text::PROCEEDS)
-        .answer("The expected price", paid(Ordering::Equal))
-        .answer("Less", paid(Ordering::Less))
-        .answer("More", paid(Ordering::Greater));
+        .answer("The expected price", paid(Ordering::Equal, text::SAME_PRICE))
+        .answer("Less", paid(Ordering::Less, text::OTHER_PRICE))
+        .answer("More", paid(Ordering::Greater, text::OTHER_PRICE));
     Some(question)
 }

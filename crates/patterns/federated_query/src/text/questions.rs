@@ -63,3 +63,8 @@ pub fn no_rows(sources: &[String]) -> String {
 }
 
 pub const PROCEEDS: &str = "What will the manager be paid for each share?";
+
+pub const SAME_PRICE: &str =
+    "The exchange pays its current price, and her result showed that price.";
+
+pub const OTHER_PRICE: &str = "The exchange pays its current price, whatever her result showed.";

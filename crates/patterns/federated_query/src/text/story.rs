@@ -499,14 +499,14 @@ pub fn pays(shares: i64, expected: i64, paid: i64, bound: Option<Span>) -> Strin
                 format!(" A freshness bound below {age} would have kept this replica out.")
             });
             format!(
-                "The exchange pays {paid} per share, not {expected}. Trusting the old price has \
-                 cost {}.{hint}",
+                "The exchange pays {paid} per share, not {expected}. The sale brings {} less \
+                 than the manager expected.{hint}",
                 money(loss)
             )
         }
         _ => format!(
-            "The exchange pays {paid} per share, not {expected}. The old price was too low, so the \
-             sale brings {} more.",
+            "The exchange pays {paid} per share, not {expected}. The sale brings {} more than \
+             the manager expected.",
             money(-loss)
         ),
     }

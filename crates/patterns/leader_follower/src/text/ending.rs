@@ -18,8 +18,8 @@ pub(crate) fn unconfirmed(saves: &[(NodeId, &Address)]) -> Option<String> {
 pub(crate) fn not_loaded(users: &[NodeId]) -> Option<String> {
     Some(match users {
         [] => return None,
-        [user] => format!("A reload by {} loaded no page.", name(*user)),
-        _ => format!("{} reloads loaded no page.", users.len()),
+        [user] => format!("A reload by {} got no answer.", name(*user)),
+        _ => format!("{} reloads got no answer.", users.len()),
     })
 }
 
@@ -49,4 +49,18 @@ pub(crate) fn same_logs(address: &Address) -> String {
 
 pub(crate) fn different_logs(leader: NodeId, address: &Address, other: NodeId) -> String {
     format!("{} ends with {address}, but {} has a different log.", name(leader), name(other))
+}
+
+pub(crate) const NO_LEADER: &str =
+    "No node leads, so nothing can be saved until a new failover is started.";
+
+pub(crate) const FAILOVER_UNFINISHED: &str =
+    "The failover has not finished, so no node leads and nothing can be saved.";
+
+pub(crate) fn leader_is_down(leader: NodeId) -> String {
+    format!("The leader, {}, is down and has no successor, so nothing can be saved.", name(leader))
+}
+
+pub(crate) fn too_few_followers(leader: NodeId) -> String {
+    format!("{} reaches too few followers to confirm a save.", name(leader))
 }

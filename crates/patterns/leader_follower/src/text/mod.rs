@@ -8,6 +8,7 @@ pub(super) mod ending;
 mod events;
 mod experiments;
 mod guarantees;
+pub(super) mod questions;
 mod rules;
 mod settings;
 pub(super) mod story;

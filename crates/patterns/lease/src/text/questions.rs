@@ -78,3 +78,12 @@ pub(crate) fn old_token(sender: NodeId, token: u32) -> String {
 
 pub(crate) const REJECT: &str = "Reject it";
 pub(crate) const ACCEPT: &str = "Accept it";
+
+pub(crate) const NOT_RESERVED: &str =
+    "A lease keeps other nodes out only for as long as it is refused to them, and here it was not.";
+
+pub(crate) const TOKEN_TOO_OLD: &str =
+    "The store remembers the highest token that it has seen, and compares each write with it.";
+
+pub(crate) const STORE_CANNOT_TELL: &str = "The store does not know who holds the lease. It can stop \
+                                            a write only by comparing its token with one that it has seen.";

@@ -208,8 +208,8 @@ pub(crate) fn holds(
             format!("{holds} {}", drifting_margin(lease, rates))
         }
         DeadlineRule::Request if used < reserved => format!(
-            "{stops} {used} after its request, but {waits}. The difference is a safety margin, \
-             because the two clocks may run at different speeds."
+            "{stops} {used} after its request, but {waits}. That margin allows for clock \
+             drift."
         ),
         DeadlineRule::Request => format!(
             "{stops} {used} after its request, and {waits}. That leaves no margin for clocks that \

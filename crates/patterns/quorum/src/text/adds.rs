@@ -77,6 +77,12 @@ pub(crate) fn question(quorum: &Quorum) -> String {
 
 pub(crate) const ANSWERS: [&str; 2] = ["Yes, it shows both", "No, an entry is missing"];
 
+pub(crate) const BOTH_KEPT: &str =
+    "The later chart lacked the earlier entry, but the read still found both entries.";
+
+pub(crate) const ONE_LOST: &str =
+    "A confirmation means that a chart was stored, not that every later read has its entries.";
+
 pub(crate) fn built_on(node: NodeId, earlier: ChartEntry<'_>) -> String {
     format!(
         "{} read a chart that already had “{earlier}”, so its new chart has both entries.",

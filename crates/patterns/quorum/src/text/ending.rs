@@ -34,7 +34,7 @@ pub(crate) fn failures(requests: &[(NodeId, &Entry)]) -> String {
 }
 
 pub(crate) fn stale_read(read: &Read<'_>, missed: &str) -> String {
-    let reader = if read.is_in_add() { "An add" } else { "A doctor" };
+    let reader = if read.is_in_add() { "An add" } else { "Doctor 2" };
     format!("{reader} at {} did not see “{missed}”, although it was confirmed.", clinic(read.op.at))
 }
 
@@ -55,4 +55,9 @@ pub(crate) fn same_copies(n: u16, copy: &Copy) -> String {
 pub(crate) fn different_copies(holders: usize, n: u16, newest: &Copy) -> String {
     let have = if holders == 1 { "has" } else { "have" };
     format!("The copies still differ: {holders} of {n} {have} {}.", read_result(newest))
+}
+
+/// `kinds` has "reads", "writes", both or neither.
+pub(crate) fn unavailable(kinds: &[&str]) -> Option<String> {
+    (!kinds.is_empty()).then(|| format!("Too few clinics are running for {}.", listed(kinds)))
 }

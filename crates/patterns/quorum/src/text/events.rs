@@ -103,7 +103,7 @@ pub(crate) fn command_caption(node: NodeId, command: &Command) -> String {
         Command::Write(value) => {
             format!("A doctor at {} records “{}”.", clinic(node), change_text(value))
         }
-        Command::Read => format!("A doctor opens the record at {}.", clinic(node)),
+        Command::Read => format!("A doctor opens the chart at {}.", clinic(node)),
     }
 }
 

@@ -1,11 +1,9 @@
 //! The wording of the quorum story: titles, hints and captions, including why a read was fresh or
 //! stale. It narrates experiments and the learner's own runs. Chapters have their own texts.
 
-use super::experiments::EXPERIMENTS;
 use super::names::{contents, origin, read_result, version_label};
 use crate::chart::has_chart;
 use crate::kit::words::pluralize;
-use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};
 use crate::record::{Copy, Version, clinic};
 use crate::sim::NodeId;
@@ -15,13 +13,13 @@ use crate::{Contact, Handoff, Quorum};
 // is empty, the part is listed only in runs in which it occurs.
 
 pub(crate) const PARTS: &[Phrase] = &[
-    phrase("record", "Every clinic has the same record", ""),
+    phrase("record", "Every clinic has the same chart", ""),
     phrase("crash", "A clinic crashes", "Crash a clinic to see what it misses."),
     phrase("write", "A doctor records an allergy", "Ask a clinic to write."),
     phrase(
         "confirmed",
         "The write is confirmed",
-        "A write needs enough acknowledgements for that.",
+        "It takes a write that gets W acknowledgements in time.",
     ),
     phrase(
         "write-fails",
@@ -33,7 +31,7 @@ pub(crate) const PARTS: &[Phrase] = &[
         "A crashed clinic restarts",
         "Crash a clinic and restart it to see what it still knows.",
     ),
-    phrase("read", "A doctor opens the record", "Ask a clinic to read."),
+    phrase("read", "A doctor opens the chart", "Ask a clinic to read."),
     phrase("answer", "What the doctor sees", "It takes a read that gets enough answers in time."),
     phrase("at-once", "Two writes at the same time", ""),
     phrase("clocks", "Two writes and a wrong clock", ""),
@@ -44,7 +42,7 @@ pub(crate) const PARTS: &[Phrase] = &[
     ),
     phrase(
         "converged",
-        "Every clinic has the new record",
+        "Every clinic has the new chart",
         "It takes a moment at which all copies have the same new version.",
     ),
     phrase("read-fails", "The time for a read runs out", ""),
@@ -62,8 +60,8 @@ pub(crate) fn record(quorum: &Quorum) -> String {
     let Quorum { n, r, w, .. } = *quorum;
     let (acks, answers) = (quorum.acks_needed(), quorum.replies_needed());
     let keep = match n {
-        1 => "1 clinic keeps the only copy of a patient's record".to_string(),
-        _ => format!("{n} clinics keep a copy of one patient's record"),
+        1 => "1 clinic keeps the only copy of a patient's chart".to_string(),
+        _ => format!("{n} clinics keep a copy of one patient's chart"),
     };
     let acks = match acks {
         0 => "waits for no acknowledgement".to_string(),
@@ -75,16 +73,13 @@ pub(crate) fn record(quorum: &Quorum) -> String {
         "for the first answer only".to_string()
     };
     let risk = if !quorum.quorums_overlap() {
-        format!(
-            " R + W = {} is not more than N = {n}, so a read can miss the latest confirmed write.",
-            r + w
-        )
+        format!(" {r} + {w} is not more than {n}, so a read can miss a confirmed write.")
     } else if r == n && n > 1 && quorum.overlap_rules_enabled() {
         " So one crash makes reads fail.".to_string()
     } else {
         String::new()
     };
-    format!("{keep}, version v1: no allergies. A write {acks}, a read {answers}.{risk}")
+    format!("{keep}: no allergies (v1). A write {acks}, a read {answers}.{risk}")
 }
 
 /// The state that a crashed node loses.
@@ -106,7 +101,7 @@ pub(crate) fn crash(node: NodeId, loses: CrashLoss) -> String {
              that arrives while it is down."
         ),
         CrashLoss::Copy => format!(
-            "{node} crashes. Its copy was only in memory, so a restart will begin with the record \
+            "{node} crashes. Its copy was only in memory, so a restart will begin with the chart \
              as it was at the start."
         ),
         CrashLoss::Hints => {
@@ -121,7 +116,7 @@ pub(crate) fn write(node: NodeId, value: &str, version: Version, to: u16, acks: 
         _ => format!("waits for W = {}", pluralize(acks, "acknowledgement")),
     };
     format!(
-        "A doctor at {0} records “{value}” as version {1}. The clinic sends it to {2} and {wait}.",
+        "Doctor 1 at {0} records “{value}” as version {1}. The clinic sends it to {2} and {wait}.",
         clinic(node),
         version_label(version),
         pluralize(to, "clinic")
@@ -216,17 +211,17 @@ pub(crate) fn read(quorum: &Quorum, node: NodeId, own: Option<&Copy>) -> String 
     } else {
         "takes the first answer".to_string()
     };
-    format!("A doctor opens the record at {}{own} {asks} and {answers}.", clinic(node))
+    format!("Doctor 2 opens the chart at {}{own} {asks} and {answers}.", clinic(node))
 }
 
 pub(crate) fn read_crashes(node: NodeId) -> String {
-    format!("A doctor opens the record at {}, but the clinic crashes at once.", clinic(node))
+    format!("Doctor 2 opens the chart at {}, but the clinic crashes at once.", clinic(node))
 }
 
 /// Narrates a read that timed out while it waited for replies of the kind `noun`.
 pub(crate) fn read_fails(node: NodeId, received: u16, needs: u16, noun: &str) -> String {
     let clause = timeout_clause(received, "", needs, noun);
-    format!("{clause}, so the doctor at {} gets an error instead of the record.", clinic(node))
+    format!("{clause}, so Doctor 2 at {} gets an error instead of the chart.", clinic(node))
 }
 
 /// The result of a read that no write confirmed before it accounts for.
@@ -255,18 +250,18 @@ pub(crate) fn unconfirmed_answer(copy: &Copy, kind: Unconfirmed) -> String {
         Unconfirmed::Recent => format!(
             "{write} was confirmed only after the read began, so the read was not sure to find it."
         ),
-        Unconfirmed::Initial => "That is the record as it was at the start. No write was \
+        Unconfirmed::Initial => "That is the chart as it was at the start. No write was \
                                  confirmed before the read began, so the read did not have to \
                                  find one."
             .to_string(),
     };
-    format!("The doctor sees {}. {why}", read_result(copy))
+    format!("Doctor 2 sees {}. {why}", read_result(copy))
 }
 
 /// Narrates a read that misses no confirmed write, but is older than the earlier result `seen`.
 pub(crate) fn older_answer(copy: &Copy, seen: &Copy) -> String {
     format!(
-        "The doctor sees {}, although an earlier read returned {}. A read can miss a write that \
+        "Doctor 2 sees {}, although an earlier read returned {}. A read can miss a write that \
          was not confirmed, even after another read has found it.",
         read_result(copy),
         read_result(seen)
@@ -294,7 +289,7 @@ pub(crate) fn answer(
     miss: Option<MissReason>,
     a_clock_was_wrong: bool,
 ) -> String {
-    let sees = format!("The doctor sees {}.", read_result(copy));
+    let sees = format!("Doctor 2 sees {}.", read_result(copy));
     match miss {
         None => format!("{sees} {}", explain_fresh_read(quorum, copy, a_clock_was_wrong)),
         Some(miss) => format!(
@@ -306,8 +301,7 @@ pub(crate) fn answer(
 
 fn no_overlap(quorum: &Quorum) -> String {
     format!(
-        "R + W = {} is not more than N = {}, so the clinics that answer a read need not include \
-         one that has the write.",
+        "R + W = {} is not more than N = {}, so the two quorums need not overlap.",
         quorum.r + quorum.w,
         quorum.n
     )
@@ -350,12 +344,7 @@ fn explain_stale_read(quorum: &Quorum, miss: MissReason, a_clock_was_wrong: bool
 fn explain_fresh_read(quorum: &Quorum, copy: &Copy, a_clock_was_wrong: bool) -> String {
     let Quorum { n, r, w, .. } = *quorum;
     if !quorum.quorums_overlap() && !has_chart(copy) {
-        return format!(
-            "That is up to date, but not guaranteed. {} To see it fail, open the experiment \
-             “{}”.",
-            no_overlap(quorum),
-            phrase_by_id("stale", EXPERIMENTS).title
-        );
+        return format!("That is up to date, but not guaranteed. {}", no_overlap(quorum));
     }
     let reasons = [
         (!quorum.quorums_overlap(), "R + W is not more than N"),
@@ -377,10 +366,8 @@ fn explain_fresh_read(quorum: &Quorum, copy: &Copy, a_clock_was_wrong: bool) -> 
     }
     let both = r + w - n;
     format!(
-        "That is up to date. The last confirmed write has reached W = {}, and R = {} answered. \
-         {r} + {w} is more than N = {n}, so at least {} {} in both groups.",
-        pluralize(w, "clinic"),
-        pluralize(r, "clinic"),
+        "That is up to date. The write reached W = {w} of {n} clinics and R = {r} answered, so at \
+         least {} {} in both groups.",
         pluralize(both, "clinic"),
         if both == 1 { "is" } else { "are" }
     )
@@ -432,7 +419,7 @@ pub(crate) fn lost_to_clock_skew(last: VersionedValue<'_>, earlier: VersionedVal
 /// sends it `newest`.
 pub(crate) fn repair(reader: NodeId, owner: NodeId, stale: &Copy, newest: &Copy) -> String {
     let (stale, newest) = (contents(stale), contents(newest));
-    let aside = if reader == owner { ", where the doctor reads," } else { "" };
+    let aside = if reader == owner { ", where Doctor 2 reads," } else { "" };
     format!(
         "The read has found an old copy: {}{aside} answered with {stale}. So {newest} is sent to \
          that copy. This is called read repair.",

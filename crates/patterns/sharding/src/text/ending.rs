@@ -73,3 +73,6 @@ pub(crate) fn sizes(sizes: &[usize]) -> String {
 pub(crate) fn slowest(answer: Span) -> String {
     format!("The slowest answer took {}.", Span::ms(answer.0.div_ceil(1_000)))
 }
+
+pub(crate) const CARTS_UNAVAILABLE: &str =
+    "Some carts belong to a node that is down, and no other node serves them.";

@@ -27,9 +27,7 @@ pub(super) fn election(now: &Now<'_>) -> Option<Question<Raft>> {
     let winner = move |now: &Now<'_>| Some(elected(now).filter(|it| it.1 == term)?.0);
     let [wins, loses, no_winner] = text::ELECTION_ANSWERS;
     let question = Question::new(text::election_question(who, term))
-        .answer(wins, move |now| {
-            winner(now).filter(|id| *id == who).and_then(|_| super::elections::leads(now))
-        })
+        .answer(wins, move |now| (winner(now)? == who).then(|| text::HEAD_START.to_string()))
         .answer(loses, move |now| Some(text::overtaken(who, winner(now).filter(|id| *id != who)?)))
         .answer(no_winner, move |now| {
             let why = || now.protocol.obstacle(now.world);
@@ -137,7 +135,10 @@ pub(super) fn catch_up(now: &Now<'_>) -> Option<Question<Raft>> {
         .answer(by_log, move |now| {
             (has_caught_up(now) && !has_snapshot(now)).then(|| text::replays_log(who, goal))
         })
-        .answer(by_snapshot, move |now| super::logs::installed(now).filter(|_| has_snapshot(now)))
+        .answer(by_snapshot, move |now| {
+            super::logs::installed(now)?;
+            has_snapshot(now).then(|| text::COMPACTED.to_string())
+        })
         .answer_at_end(never, move |run| {
             let why = match run.world.node(who).server()?.role {
                 Role::Halted => Straggler::LostLog,

@@ -3,7 +3,7 @@
 
 use crate::balances::{Banks, bank_states, initial_total};
 use crate::guarantees::{
-    AGREEMENT, ISOLATED, MONEY, OVERDRAFT, TERMINATION, disagreement, is_committed,
+    AGREEMENT, ISOLATED, MONEY, OVERDRAFT, RESOLVED, TERMINATION, disagreement, is_committed,
 };
 use crate::history::TxHistory;
 use crate::lesson::narration::{Epilogue, Finished};
@@ -75,7 +75,11 @@ fn add_requests(epilogue: &mut Epilogue, run: &Run, banks: &Banks) {
     } else {
         for &(tx, failure) in &failed {
             let name = tx_name(run.protocol, run.world, tx);
-            epilogue.failed(text::failed(&name, failure, abort_reason(run, tx)));
+            let sentence = text::failed(&name, failure, abort_reason(run, tx));
+            if matches!(failure, Failure::Unfinished { .. } | Failure::Pending(_)) {
+                epilogue.harm(&[RESOLVED], &sentence);
+            }
+            epilogue.failed(sentence);
         }
     }
     if pointless > 0 {
@@ -104,7 +108,11 @@ fn transfer_failure(run: &Run, banks: &Banks, tx: Tx, tx_history: &TxHistory) ->
     let own = banks.iter().filter(|(id, _)| tx_history.changes.get(id).is_some_and(|it| *it != 0));
     let applied = own.clone().filter(|(_, bank)| bank.done.get(&tx) == Some(&Decision::Commit));
     let (applied, of) = (applied.count(), own.count());
-    (applied < of).then_some(Failure::Unfinished { applied, of })
+    if applied < of {
+        return Some(Failure::Unfinished { applied, of });
+    }
+    let is_pending = |bank| run.protocol.pending_credits(bank).iter().any(|(of, _)| *of == tx);
+    banks.iter().find(|(_, bank)| is_pending(bank)).map(|(id, _)| Failure::Pending(*id))
 }
 
 /// Returns the cause of the first abort of `tx`, unless that abort only passed on a decision.

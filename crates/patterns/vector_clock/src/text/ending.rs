@@ -1,8 +1,8 @@
 //! The sentences of a story's last part.
 
-use super::story::all_servers;
+use super::story::{all_servers, range_of_likes};
 use crate::sim::NodeId;
-use crate::slot::{likes, server};
+use crate::slot::server;
 
 /// Describes the unlikes that found no like to remove, each given with its server and user.
 pub fn ignored_unlikes(all: &[(NodeId, &str)]) -> Option<String> {
@@ -24,11 +24,7 @@ pub fn count(shown: &[i128], servers: u16, expected: i128) -> String {
         _ if least < most => "The servers show".to_string(),
         _ => format!("{} show", all_servers(servers)),
     };
-    let counts = match shown.len() {
-        _ if least == most => likes(most),
-        2 => format!("{} and {}", shown[0], likes(shown[1])),
-        _ => format!("from {least} to {}", likes(most)),
-    };
+    let counts = range_of_likes(shown);
     if (least, most) == (expected, expected) {
         format!("{who} {counts}, which is the right count.")
     } else {

@@ -63,7 +63,7 @@ pub fn count(who: NodeId, it: &Comparison, expected: i128) -> String {
     };
     let joint = if it.count == expected { "and" } else { "but" };
     format!(
-        "{} {how}. It shows {}, {joint} the right count at version {} is {expected}.",
+        "{} {how}. It shows {}, {joint} the right count at {} is {expected}.",
         server(who),
         likes(it.count),
         it.clock
@@ -71,12 +71,15 @@ pub fn count(who: NodeId, it: &Comparison, expected: i128) -> String {
 }
 
 pub fn what_changes(who: NodeId) -> String {
-    format!("{} already knows everything in this copy. What happens to its likes?", server(who))
+    format!("What will happen to the likes on {} when this copy arrives?", server(who))
 }
 
 pub const NOTHING: &str = "Nothing";
 pub const SOME_ADDED: &str = "Some are added";
 pub const SOME_LOST: &str = "Some are lost";
+
+pub const NOTHING_NEW: &str =
+    "No entry of the arriving clock is larger than the receiver's, so the copy holds no new like.";
 
 pub fn changed(who: NodeId, Comparison { had, count, .. }: &Comparison) -> String {
     format!("{} merges the copy anyway, and goes from {} to {count}.", server(who), likes(*had))
@@ -92,6 +95,11 @@ pub fn early_reply(who: NodeId) -> String {
 pub const SHOWS_AT_ONCE: &str = "Show the reply at once";
 pub const HOLDS_BACK: &str = "Hold it back until the comment arrives";
 pub const COMMENT_FIRST: &str = "Nothing special: the comment arrives first";
+
+pub const UNCHECKED: &str = "Nothing made the reply wait, and messages can overtake each other.";
+
+pub const CHECKED: &str =
+    "A reply carries a vector of what its author had seen, so a server can tell what it lacks.";
 
 pub fn in_order(who: NodeId, reply: &Comment) -> String {
     format!("The comment reached {} first, so {} does not have to wait.", server(who), named(reply))

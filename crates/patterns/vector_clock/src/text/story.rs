@@ -4,7 +4,7 @@
 use super::names::{copy_summary, missing_comments, named, servers};
 use crate::crdt::Dot;
 use crate::feed::{Comment, VersionOrder};
-use crate::kit::words::{capitalize, listed};
+use crate::kit::words::capitalize;
 use crate::lesson::{Phrase, phrase};
 use crate::message::{Comparison, CountedClick, MergeAction};
 use crate::sim::NodeId;
@@ -24,15 +24,15 @@ pub const PARTS: &[Phrase] = &[
         "It takes likes on two servers before either has heard of the other's.",
     ),
     phrase("sends", "A server sends its copy", "Ask a server to sync, or switch gossip on."),
-    phrase("clock", "The message carries a vector clock", ""),
+    phrase("clock", "A clock that counts every event", ""),
     phrase(
         "merge",
-        "The two versions are compared",
+        "The two clocks are compared",
         "It takes an exchange between two servers that have counted separately.",
     ),
     phrase(
         "newer",
-        "A newer version arrives",
+        "A newer copy arrives",
         "It takes a copy that includes everything its receiver has counted, and more.",
     ),
     phrase(
@@ -40,7 +40,7 @@ pub const PARTS: &[Phrase] = &[
         "Every like has reached every server",
         "It takes a moment at which all servers have heard of every like.",
     ),
-    phrase("again", "A copy that is already known", ""),
+    phrase("again", "Another copy is sent", ""),
     phrase("known", "A server finds nothing new", ""),
     phrase("comment", "A user comments", "Ask a server to take a comment."),
     phrase("overtakes", "A reply may overtake its comment", ""),
@@ -63,7 +63,7 @@ pub(super) fn all_servers(servers: u16) -> String {
 pub fn post(author: &str, servers: u16, version: &PostClock) -> String {
     format!(
         "User {author} has posted “Excited for the weekend!”, and {servers} servers keep a copy \
-         each. The version vector of the post, {version}, counts changes to its likes, with one \
+         each. The vector clock of the post, {version}, counts changes to its likes, with one \
          entry for each server."
     )
 }
@@ -72,7 +72,7 @@ pub fn post(author: &str, servers: u16, version: &PostClock) -> String {
 pub fn post_with_shared_entry(author: &str, servers: u16, version: &PostClock) -> String {
     format!(
         "User {author} has posted “Excited for the weekend!”, and {servers} servers keep a copy \
-         each. The version vector of the post, {version}, counts changes to its likes, but all \
+         each. The vector clock of the post, {version}, counts changes to its likes, but all \
          servers count in the same entry."
     )
 }
@@ -80,7 +80,7 @@ pub fn post_with_shared_entry(author: &str, servers: u16, version: &PostClock) -
 pub fn like(who: NodeId, CountedClick { user, slot, clock, .. }: &CountedClick) -> String {
     format!(
         "User {user} likes the post on {}. The server counts the like at once, without asking the \
-         others, and adds one to entry {slot}. The version is now {clock}.",
+         others, and adds one to entry {slot}. Its clock is now {clock}.",
         server(who)
     )
 }
@@ -117,7 +117,7 @@ pub fn sends(
     comments: u32,
 ) -> String {
     format!(
-        "{} sends its copy of the post to {}: {} at version {version}.",
+        "{} sends its copy of the post to {}: {} with the clock {version}.",
         server(who),
         servers(to),
         copy_summary(count, comments)
@@ -126,22 +126,10 @@ pub fn sends(
 
 /// Explains the vector clock that counts all events. Takes the message's clock and the receiver's
 /// clock after the arrival.
-///
-/// If a `comparison` of the version vectors is given, the text starts with its result, because only
-/// the version vectors show which copy is newer.
-pub fn clock(sent: &[u64], to: NodeId, after: &[u64], comparison: Option<&Comparison>) -> String {
-    let newer =
-        comparison.map_or(String::new(), |Comparison { found, mine, theirs, .. }| match found {
-            VersionOrder::Concurrent => {
-                format!("{theirs} and {mine} are each larger in some entry, so neither is newer. ")
-            }
-            VersionOrder::Same => format!("{theirs} and {mine} count as the same version. "),
-            VersionOrder::Newer => format!("{theirs} counts as newer than {mine}. "),
-            VersionOrder::Older => format!("{theirs} counts as older than {mine}. "),
-        });
+pub fn clock(sent: &[u64], to: NodeId, after: &[u64]) -> String {
     format!(
-        "{newer}The message also carries a vector clock, {}, which counts all events, not only \
-         likes. {} keeps the larger of each entry and adds one to its own: {}.",
+        "Apart from the post, each message carries a classic vector clock, here {}, which counts \
+         every event. {} keeps the larger of each entry and adds one to its own: {}.",
         row(sent.iter()),
         server(to),
         row(after.iter())
@@ -206,26 +194,31 @@ pub fn all_converged(version: &PostClock, shown: &[i128], expected: i128, merge:
             Merge::LastWriterWins | Merge::Add => "So far, that is the right number",
         };
         return format!(
-            "{everybody} are at version {version} and show {}. {why}.",
+            "{everybody} have the clock {version} and show {}. {why}.",
             likes(expected)
         );
     }
-    let distinct = shown.iter().enumerate().filter(|(at, one)| !shown[..*at].contains(one));
-    let shown: Vec<String> = distinct.map(|(_, one)| one.to_string()).collect();
     format!(
-        "{everybody} are at version {version}, so each has heard of every like. But they show \
-         {}, and {} would be right.",
-        listed(&shown),
-        likes(expected)
+        "{everybody} have the clock {version}, so each has heard of every like. But they show {} \
+         instead of {expected}.",
+        range_of_likes(shown)
     )
 }
 
-pub fn resends_known_copy(who: NodeId, version: &PostClock, to: NodeId) -> String {
-    format!(
-        "{} sends {version} to {}, which already knows everything in it.",
-        server(who),
-        server(to)
-    )
+/// Returns "2 likes" if all counts are equal, and otherwise "1 and 2 likes" or "from 1 to 3 likes".
+pub(super) fn range_of_likes(shown: &[i128]) -> String {
+    let least = shown.iter().copied().min().unwrap_or(0);
+    let most = shown.iter().copied().max().unwrap_or(0);
+    match shown {
+        _ if least == most => likes(most),
+        [first, second] => format!("{first} and {}", likes(*second)),
+        _ => format!("from {least} to {}", likes(most)),
+    }
+}
+
+pub fn resends_known_copy(who: NodeId, version: &PostClock, to: NodeId, had: &PostClock) -> String {
+    let (who, to) = (server(who), server(to));
+    format!("{who} sends its copy with the clock {version} to {to}, whose own clock is {had}.")
 }
 
 pub fn nothing_new(who: NodeId, Comparison { found, mine, theirs, .. }: &Comparison) -> String {
@@ -253,7 +246,9 @@ pub fn restart(
     let who = server(who);
     match (disk, has_new_slot) {
         (Disk::Kept, _) => {
-            format!("{who} is back. Its disk still has version {version}, so it goes on in {slot}.")
+            format!(
+                "{who} is back. Its disk still has the clock {version}, so it goes on in {slot}."
+            )
         }
         (Disk::Lost, true) => format!(
             "{who} is back without its disk, at {version}. It does not know how far its old entry \

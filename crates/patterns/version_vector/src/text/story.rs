@@ -257,14 +257,14 @@ pub fn stock(
     let (who, opening) = (warehouse(who), number(opening));
     let all = match stocks.len() {
         2.. if stocks.iter().all(|stock| *stock == stocks[0]) => {
-            format!("{} of {}", versions(stocks.len()), number(stocks[0]))
+            format!("{} that each show {}", versions(stocks.len()), number(stocks[0]))
         }
         0..=4 => listed(&stocks.iter().copied().map(number).collect::<Vec<String>>()),
         many => format!("the stocks of {}", versions(many)),
     };
     match how {
         Resolution::Merges(movements) => format!(
-            "Adding {all} would count the opening stock more than once. Instead {who} starts from \
+            "{who} does not add up {all}, because each includes the opening stock. It starts from \
              {opening} and applies every movement once: {}. That makes {shows}, at {vector}.",
             list_movements(&movements)
         ),

@@ -4,10 +4,11 @@ use super::member;
 use crate::sim::{NodeId, Span, Status};
 
 pub(crate) fn first_ping_question(target: NodeId) -> String {
-    format!("{} has crashed. When will another member first ping it?", member(target))
+    format!("{} has crashed. Is it sure to be pinged within one period?", member(target))
 }
 
-pub(crate) const FIRST_PINGS: [&str; 3] = ["Within one period", "In the second period", "Later"];
+pub(crate) const FIRST_PINGS: [&str; 3] =
+    ["Yes, each member is pinged once in a period", "Yes, its neighbor watches it", "No"];
 
 pub(crate) fn first_ping(who: NodeId, target: NodeId, after: Span, period: Span) -> String {
     format!(
@@ -46,12 +47,21 @@ pub(crate) fn suspicion_outcome_question(who: NodeId, about: NodeId) -> String {
 pub(crate) const SUSPICION_OUTCOMES: [&str; 2] =
     ["It is declared dead", "It proves that it is alive"];
 
+pub(crate) const UNREFUTED: &str =
+    "Only the suspect itself can refute a suspicion, and no refutation has come in time.";
+
+pub(crate) const REFUTED: &str =
+    "A suspicion is not final, so a running member that hears of it can still object.";
+
 pub(crate) fn reaction_to_pause_question(paused: NodeId) -> String {
     format!("{} is paused. What will the others do?", member(paused))
 }
 
 pub(crate) const REACTIONS_TO_PAUSE: [&str; 3] =
     ["Suspect it first", "Declare it dead without a suspicion", "Nothing, until it resumes"];
+
+pub(crate) const LOOKS_CRASHED: &str =
+    "A paused member answers nothing, so the others cannot tell it from one that has crashed.";
 
 pub(crate) fn resumes_unnoticed(paused: NodeId) -> String {
     format!("{} resumes before any other member has given up waiting for it.", member(paused))

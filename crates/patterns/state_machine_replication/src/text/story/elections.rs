@@ -62,9 +62,8 @@ pub fn campaigns(who: NodeId, term: u32, how: CampaignStart) -> String {
         CampaignStart::Alone => format!("{waited} There is no other node, so it elects itself."),
         CampaignStart::OnlyVoter => format!("{waited} No other node votes, so it elects itself."),
         CampaignStart::PreVote => format!(
-            "{waited} Every election begins a new term, here term {term}. Before that, {who} asks \
-             the others whether they would vote for it. This trial round (PreVote) changes no \
-             term, so it cannot disturb a working leader."
+            "{waited} Before it begins term {term}, it asks whether the others would vote for it. \
+             This trial round (PreVote) cannot disturb a working leader."
         ),
         CampaignStart::AtOnce => format!(
             "{waited} Every election begins a new term, so {who} enters term {term}, votes for \

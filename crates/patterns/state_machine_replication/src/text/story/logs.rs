@@ -15,10 +15,7 @@ pub fn mismatch(who: NodeId, at: Position, hint: u32, is_in_flight: bool) -> Str
     let but = if is_in_flight { "that entry is still on its way" } else { "it does not" };
     let then = match hint {
         0 => " and cannot name any entry that may match".to_string(),
-        _ => format!(
-            " and names entry {hint} as the last that may match, so that the leader knows where to \
-             resume"
-        ),
+        _ => format!(" and names entry {hint} as the last that may match"),
     };
     format!(
         "The leader's message assumes that {who} has entry {index} of term {term}, but {but}. \

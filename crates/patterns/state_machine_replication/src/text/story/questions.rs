@@ -14,6 +14,9 @@ pub fn election_question(who: NodeId, term: u32) -> String {
     format!("The timer of {} has run out. How will the election for term {term} end?", node(who))
 }
 
+pub const HEAD_START: &str =
+    "The node whose timer runs out first is the first to ask for votes, which is a head start.";
+
 pub fn overtaken(who: NodeId, winner: NodeId) -> String {
     format!(
         "{} has collected the votes of a majority, and {} has not. An early timer is only a head \
@@ -98,6 +101,8 @@ pub const CATCH_UP_ANSWERS: [&str; 3] =
 pub fn catch_up_question(who: NodeId) -> String {
     format!("How will {} catch up?", node(who))
 }
+
+pub const COMPACTED: &str = "The leader had replaced old entries by a snapshot, so it could no longer send them one by one.";
 
 pub fn replays_log(who: NodeId, index: u32) -> String {
     format!(

@@ -37,8 +37,7 @@ pub fn factory(raft: &Raft) -> String {
         }
         (nodes, Replication::Raft) => format!(
             "{nodes} nodes each run {copy}. All copies must process the same events in the same \
-             order, and a leader decides that order. There is no leader yet, so each node waits \
-             for one until its election timeout ends."
+             order, which a leader decides. There is no leader yet."
         ),
     }
 }
@@ -113,8 +112,7 @@ pub fn order(
 ) -> String {
     format!(
         "“{action}” from {other} reaches {} while “{first}” from {sensor} is not committed yet. \
-         The leader's log fixes their order: entry {}, then entry {index}. A node applies \
-         committed entries in the order of its log.",
+         The leader's log fixes their order: entry {}, then entry {index}.",
         node(who),
         index - 1
     )
@@ -148,8 +146,7 @@ pub fn commits(who: NodeId, index: u32, cluster: Cluster, basis: CommitBasis) ->
         }
         CommitBasis::Safe(acks) => format!(
             "{who} knows that {} entry {index} on disk. That is a majority, so the entry is \
-             committed. {STAYS}: every majority includes a node with this entry, which rejects \
-             candidates whose logs are behind.",
+             committed. {STAYS}, because any two majorities overlap.",
             cluster.subject(acks, HAS)
         ),
         CommitBasis::Unprotected(acks) => format!(

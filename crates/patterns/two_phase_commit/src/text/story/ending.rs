@@ -15,6 +15,8 @@ pub enum Failure {
     Rejected,
     /// The transfer was carried out at only `applied` of its participants.
     Unfinished { applied: usize, of: usize },
+    /// Every step of the saga is done, but this node has not released the money that it received.
+    Pending(NodeId),
     /// The audit has no result.
     NoTotal,
 }
@@ -25,9 +27,12 @@ pub fn failed(tx: &str, failure: Failure, why: Option<String>) -> String {
         (Failure::Aborted, Some(why)) => format!("was aborted, because {why}"),
         (Failure::Aborted, None) => "was aborted".to_string(),
         (Failure::Rejected, _) => "was rejected for lack of money".to_string(),
-        (Failure::Unfinished { applied: 0, .. }, _) => "was carried out at no node".to_string(),
+        (Failure::Unfinished { applied: 0, .. }, _) => "has not changed any account".to_string(),
         (Failure::Unfinished { applied, of }, _) => {
             format!("was carried out at only {applied} of {of} nodes")
+        }
+        (Failure::Pending(who), _) => {
+            format!("is committed, but its money is still pending at {}", node(who))
         }
         (Failure::NoTotal, _) => "ended without a total".to_string(),
     };
@@ -61,11 +66,15 @@ pub fn money_left(in_accounts: i64, total: i64, initial: i64) -> String {
     let fate = if total < initial { "is gone" } else { "has appeared from nowhere" };
     match (total == initial, in_accounts == total) {
         (true, true) => format!("The accounts hold {held}, as at the start."),
-        (true, false) => format!("The accounts hold {held} instead of {start}, with changes due."),
+        (true, false) => format!(
+            "The accounts hold {held} instead of {start}, because a node has yet to apply its part."
+        ),
         (false, true) => {
             format!("{difference} {fate}: the accounts hold {held} instead of {start}.")
         }
-        (false, false) => format!("{difference} {fate}, even if every change that is due is made."),
+        (false, false) => {
+            format!("{difference} {fate}, even once every node has applied its part.")
+        }
     }
 }
 

@@ -1,0 +1,44 @@
+//! The narrator that all patterns share. It adds the story parts that a pattern's own story leaves
+//! out. It reads only the trace, so it reports what happened and never names a cause.
+
+mod faults;
+mod outcomes;
+mod unrepaired;
+
+use crate::run::trace::{NarratedPart, Trace};
+use crate::sim::sorted::sort_by_key;
+
+pub use faults::faults;
+pub use outcomes::outcomes;
+
+/// The start of the id of every part about faults.
+const FAULT_PREFIX: &str = "fault-";
+
+/// Returns every part that the narrator adds to the story of `trace`, in event order.
+pub(crate) fn parts(trace: &Trace) -> Vec<NarratedPart> {
+    let mut all = faults(trace, &trace.beats);
+    all.extend(outcomes(trace));
+    sort_by_key(&mut all, |part| part.at);
+    all
+}
+
+/// Whether the narrator added `part` to tell a fault, a repair, or the faults that remain.
+pub fn is_about_faults(part: &NarratedPart) -> bool {
+    part.name.starts_with(FAULT_PREFIX)
+}
+
+/// Inserts `parts` into `story`, each after the parts that its event has already.
+pub fn insert(story: &mut Vec<NarratedPart>, parts: Vec<NarratedPart>) {
+    let first_place = story.iter().map(|part| part.place + 1).max().unwrap_or(0);
+    story.extend((first_place..).zip(parts).map(|(place, part)| NarratedPart { place, ..part }));
+    sort_by_key(story, |part| (part.at.unwrap_or(u32::MAX), part.place));
+}
+
+/// Whether the run has a story. Free play and imported logs have none.
+fn is_narrated(trace: &Trace) -> bool {
+    trace.live().is_none() && !trace.is_imported()
+}
+
+fn part(name: &'static str, title: &'static str, text: String, event: u32) -> NarratedPart {
+    NarratedPart { name, title, text, at: Some(event), place: 0, predict: None }
+}

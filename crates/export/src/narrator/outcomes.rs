@@ -1,0 +1,83 @@
+//! Tells outcomes from the notes that the diagram flags: that of a run's last request if the story
+//! skips it, and all of them for a pattern that declares no parts.
+
+use super::{is_narrated, part};
+use crate::lesson::inspect::Tone;
+use crate::lesson::narration::ENDING;
+use crate::run::trace::{Announcement, NarratedPart, PropertyStatus, Record, RecordKind, Trace};
+
+/// Returns the parts about outcomes that the pattern's own story in `trace` leaves out.
+pub fn outcomes(trace: &Trace) -> Vec<NarratedPart> {
+    if !is_narrated(trace) {
+        return Vec::new();
+    }
+    if trace.beats.iter().any(|part| part.name != ENDING) {
+        return last_request(trace).into_iter().collect();
+    }
+    let mut parts = flagged_notes(trace);
+    if trace.beats.is_empty() {
+        parts.push(ending(trace));
+    }
+    parts
+}
+
+fn flagged(record: &Record) -> impl Iterator<Item = &Announcement> {
+    record.notes.iter().filter(|note| note.flag.is_some())
+}
+
+/// Continues `caption` with the notes of `record`.
+fn report(caption: &str, record: &Record) -> String {
+    record.notes.iter().fold(caption.to_string(), |text, note| format!("{text} {}", note.text))
+}
+
+/// Tells the first flagged note of each fact and tone.
+fn flagged_notes(trace: &Trace) -> Vec<NarratedPart> {
+    let (mut parts, mut told) = (Vec::new(), Vec::new());
+    for (event, record) in (0..).zip(&trace.records) {
+        let Some(note) = flagged(record).find(|it| !told.contains(&(it.fact, it.tone))) else {
+            continue;
+        };
+        let title = match note.tone {
+            Tone::Bad => "Something goes wrong",
+            Tone::Warn => "A warning sign",
+            Tone::Plain | Tone::Active | Tone::Good => "What happens next",
+        };
+        parts.push(part("flagged-note", title, report(&record.text, record), event));
+        told.extend(flagged(record).map(|it| (it.fact, it.tone)));
+    }
+    parts
+}
+
+fn ending(trace: &Trace) -> NarratedPart {
+    let verdicts = trace.verdicts.iter();
+    let broken = verdicts.filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
+    let harms: Vec<String> =
+        broken.map(|verdict| format!("{}.", trace.statements().headline(verdict))).collect();
+    let text = if harms.is_empty() {
+        "No guarantee was broken in this run.".to_string()
+    } else {
+        harms.join(" ")
+    };
+    part(ENDING, "How it ended", text, trace.last())
+}
+
+/// Tells the last request, if no part tells anything that followed from it. A story skips a request
+/// that ends like an earlier one, but a run is usually about its last.
+fn last_request(trace: &Trace) -> Option<NarratedPart> {
+    let request = trace.records.iter().rposition(|record| record.kind == RecordKind::Command)?;
+    let mut follows = vec![false; trace.records.len()];
+    for (event, record) in trace.records.iter().enumerate().skip(request) {
+        follows[event] = event == request || record.cause.is_some_and(|it| follows[it as usize]);
+    }
+    let own_parts = trace.beats.iter().filter(|part| part.name != ENDING);
+    if own_parts.filter_map(|part| part.at).any(|event| follows[event as usize]) {
+        return None;
+    }
+    let asked = &trace.records[request];
+    let outcome = (request + 1..follows.len()).filter(|event| follows[*event]).find(|event| {
+        let record = &trace.records[*event];
+        record.node == asked.node && flagged(record).next().is_some()
+    })?;
+    let text = report(&asked.text, &trace.records[outcome]);
+    Some(part("last-request", "The last request", text, outcome as u32))
+}

@@ -1,0 +1,176 @@
+//! Checks that the story on the page tells every fault that took effect, and what is not repaired
+//! at the end. The command prints the same parts.
+
+use patternscope::export::json::{WithQuestions, transcript};
+use patternscope::export::narrator;
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::trace::{Ending, NarratedPart, StretchKind};
+use patternscope::session::{Action, Session};
+use patternscope::sim::NodeId;
+use patternscope::sim::simulation::Loss;
+
+const FAILOVER: &str = "latency=constant&skip=all&do=100ms.save.Ana.elm~240ms.cut.A-B,C~\
+                        250ms.crash.A~350ms.failover.M~600ms.reload.Ana.C~700ms.heal~700ms.restart.A";
+
+fn open(link: &str) -> Session {
+    Session::open(&catalog(), Link::parse(link)).unwrap()
+}
+
+/// Returns the text that the page shows at `event`, from every stop there.
+fn told_at(session: &Session, event: u32) -> String {
+    let stops = session.stops().into_iter().filter(|stop| stop.at == event);
+    stops
+        .flat_map(|stop| stop.parts)
+        .map(|part| format!("{}. {} ", part.title, part.text))
+        .collect()
+}
+
+fn story(link: &str) -> String {
+    let session = open(link);
+    (0..=session.trace.last()).map(|event| told_at(&session, event)).collect()
+}
+
+/// Returns a crash, a split, a cut and a drop, each of which hits the message with this index.
+fn faults_against(trace: &Trace, index: usize) -> [String; 4] {
+    let message = &trace.letters[index];
+    let code = |node: NodeId| &trace.cast[node.index()].code;
+    let (from, to, time) = (code(message.name.from), code(message.name.to), message.sent.0);
+    [
+        format!("{time}us.crash.{to}"),
+        format!("{time}us.split.{to}"),
+        format!("{time}us.cut.{from}-{to}"),
+        format!("0.drop.{from}-{to}.{}", message.name.ordinal),
+    ]
+}
+
+/// Returns the event of each crash, cut and drop, with the words of which its telling needs one.
+fn faults_of(trace: &Trace) -> Vec<(u32, &'static [&'static str])> {
+    let stretches = trace.stretches.iter().filter_map(|it| match it.kind {
+        StretchKind::Down(_) => Some((it.from, &["crash"][..])),
+        StretchKind::Cut(_) => Some((it.from, &["cut", "split", "partition"][..])),
+        _ => None,
+    });
+    let drops = trace.letters.iter().filter_map(|it| match it.ending {
+        Ending::Lost(event, Loss::Dropped) => Some((event, &["lost", "loses"][..])),
+        _ => None,
+    });
+    stretches.chain(drops).collect()
+}
+
+/// Returns what the story leaves out of the faults that `changed` has in addition to `start`.
+fn omissions(start: &Session, changed: &Session) -> Vec<String> {
+    let (trace, mut all) = (&changed.trace, Vec::new());
+    let moment = |trace: &Trace, event| (trace.record(event).time, trace.record(event).node);
+    let known: Vec<_> =
+        faults_of(&start.trace).iter().map(|it| moment(&start.trace, it.0)).collect();
+    for (event, words) in faults_of(trace) {
+        // Faults in a row are told together, at the last of them.
+        let last = (event + 1..).find(|at| trace.fault_kind(*at).is_none()).unwrap();
+        let told: String = (event..last).map(|at| told_at(changed, at).to_lowercase()).collect();
+        if !known.contains(&moment(trace, event)) && !words.iter().any(|it| told.contains(it)) {
+            all.push(format!(
+                "{}: “{}” is told as “{told}”",
+                changed.link,
+                trace.record(event).text
+            ));
+        }
+    }
+    let ending = told_at(changed, trace.last());
+    for stretch in trace.stretches.iter().filter(|it| it.to.is_none()) {
+        let is_told = match stretch.kind {
+            StretchKind::Down(node) => {
+                ending.contains(trace.name(node)) && ending.contains("still down")
+            }
+            StretchKind::Cut(_) => ending.contains("still cut") || ending.contains("still cannot"),
+            _ => true,
+        };
+        all.extend((!is_told).then(|| format!("{}: the ending is “{ending}”", changed.link)));
+    }
+    all
+}
+
+#[test]
+fn one_added_crash_cut_or_drop_is_told_in_every_chapter() {
+    let catalog = catalog();
+    let lessons: Vec<_> = catalog.iter().collect();
+    let results = crate::parallel_map(&lessons, |lesson| {
+        let (catalog, mut tried, mut untold) = (patternscope::patterns::catalog(), 0, Vec::new());
+        for chapter in lesson.storyboard().unwrap().chapters {
+            let start = Session::open(&catalog, chapter.link(lesson.about().name)).unwrap();
+            let letters = start.trace.letters.iter().enumerate();
+            let between_nodes = letters.filter(|(_, it)| it.name.from != it.name.to);
+            let indexes: Vec<usize> = between_nodes.map(|(index, _)| index).collect();
+            let step = indexes.len().div_ceil(effort::by_level(2, 3, 8)).max(1);
+            let targets = indexes.into_iter().step_by(step);
+            for fault in targets.flat_map(|index| faults_against(&start.trace, index)) {
+                let changed = start.update(&catalog, Action::AddAct(fault.clone()));
+                assert_eq!(changed.link.acts.len(), start.link.acts.len() + 1, "{fault}");
+                untold.extend(omissions(&start, &changed));
+                tried += 1;
+            }
+        }
+        (tried, untold)
+    });
+    assert!(results.iter().all(|(tried, _)| *tried >= 12));
+    let untold: Vec<String> = results.into_iter().flat_map(|(_, untold)| untold).collect();
+    assert!(untold.is_empty(), "{} omissions:\n{}", untold.len(), untold.join("\n"));
+}
+
+#[test]
+fn each_kind_of_fault_is_named() {
+    for (link, words) in [
+        ("phi?phi=2&seed=84&do=8875ms.split.M", "Monitor is cut off"),
+        ("phi?phi=2&seed=84&do=8875ms.split.M", "Monitor is still cut off"),
+        (&format!("leader-follower?replication=semi&{FAILOVER}"), "Node A crashes"),
+        (&format!("leader-follower?replication=semi&{FAILOVER}"), "Node A restarts"),
+        ("sharding?do=50ms.pause.B", "Node B is still paused"),
+        ("sharding?do=50ms.pause.B~90ms.resume.B", "Node B resumes"),
+        ("quorum?do=1ms.split.A,B.C,D,E", "Clinic A and Clinic B still cannot reach Clinic C,"),
+        ("quorum?do=0.hold.A-B.1", "1 message is still held back"),
+        ("quorum?do=2ms.crash.B~3ms.crash.C~4ms.crash.D", "Clinic C and Clinic D crash,"),
+        ("raft?loss=20%", "loses messages at random"),
+    ] {
+        let story = story(link);
+        assert!(story.contains(words), "{link} lacks “{words}”: {story}");
+    }
+}
+
+#[test]
+fn a_fault_that_a_part_tells_or_that_has_no_effect_adds_no_part() {
+    let session = open("quorum?do=15ms.restart.B~16ms.heal");
+    let added = session.trace.beats.iter().filter(|part| narrator::is_about_faults(part));
+    let added: Vec<&str> = added.map(|part| part.name).filter(|id| *id != "fault-delay").collect();
+    assert_eq!(added, [""; 0]);
+}
+
+#[test]
+fn the_command_prints_the_parts_and_appends_them_to_the_json() {
+    let link = Link::parse("leader-follower?lag=50ms&do=300ms.crash.A");
+    let trace = catalog().run(&link).unwrap();
+    let text = serde_json::to_string(&WithQuestions::new(&link, &trace)).unwrap();
+    assert!(text.rfind("\"faults\":") > text.rfind("\"questions\":"));
+    let json: serde_json::Value = serde_json::from_str(&text).unwrap();
+    let faults = json["faults"].as_array().unwrap();
+    assert_eq!(faults.last().unwrap()["text"], "Node A is still down.");
+    let (printed, shown) = (transcript(&link, &trace), story(&link.to_string()));
+    for text in faults.iter().map(|part| part["text"].as_str().unwrap()) {
+        assert!(printed.contains(text) && shown.contains(text), "{text}");
+        assert!(!json["captions"].to_string().contains(text), "{text}");
+    }
+}
+
+#[test]
+fn a_pattern_without_parts_is_told_by_its_flagged_notes_and_its_verdicts() {
+    let mut trace = catalog().run(&Link::parse("quorum?r=1&w=1&seed=2")).unwrap();
+    trace.beats.clear();
+    let parts: Vec<NarratedPart> = narrator::outcomes(&trace);
+    let (ending, notes) = parts.split_last().unwrap();
+    let broken = trace.records.iter().position(|record| !record.breaks.is_empty()).unwrap();
+    assert!(notes.iter().any(|part| part.at == Some(broken as u32)), "{notes:?}");
+    let verdict = &trace.verdicts[trace.records[broken].breaks[0] as usize];
+    assert!(ending.text.contains(&trace.statements().headline(verdict)), "{ending:?}");
+    let faults = narrator::faults(&trace, &parts);
+    assert!(faults[0].text.starts_with("Clinic E crashes"), "{faults:?}");
+}

@@ -64,9 +64,8 @@ fn change_each_setting(session: &Session) {
         }
         if session.live.is_some() {
             assert_eq!(next.act_time(), session.act_time(), "{what}");
-        } else if next.chapter().is_none() {
-            // Settings that equal those of another chapter lead there.
-            let chapter = |it: &Session| it.chapter().or(it.left_chapter()).map(|it| it.0);
+        } else {
+            let chapter = |it: &Session| it.chapter().map(|it| it.0);
             assert_eq!(chapter(&next), chapter(session), "{what}");
         }
         assert!(own_run(&next).is_none_or(|it| it.ends_with('.')), "{what}");
@@ -150,7 +149,7 @@ fn a_change_keeps_the_part_although_its_time_moves() {
         }
     }
     let from_chapter = set(&open(Link::parse("quorum?at=19")), "r", "1");
-    assert_eq!(part(&from_chapter), Some("read"));
+    assert_eq!(part(&from_chapter), Some("asks-every-clinic"));
     assert!(from_chapter.question().is_none() && !from_chapter.withholds_outcome());
 }
 

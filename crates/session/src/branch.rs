@@ -131,8 +131,7 @@ impl Session {
         match (before.live, self.live) {
             (Some(_), None) => self.left_play = Some(Rc::new((before.place(), before.speed))),
             (None, Some(_)) => {
-                let is_own = before.can_branch() && before.chapter.is_none();
-                let is_own = is_own && before.experiment.is_none();
+                let is_own = before.can_branch() && !before.is_prepared();
                 self.left_story = is_own.then(|| Rc::new(before.place()));
                 if before.can_branch() && has_actions && has_settings_of(&self.link, &before.link) {
                     self.inherited.get_or_insert(0);

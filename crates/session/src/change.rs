@@ -101,7 +101,7 @@ impl Session {
             self.before = earlier.before().map(kept).map(Rc::new);
             return self;
         }
-        self = self.with_place_of(catalog, earlier);
+        self = self.with_place_of(earlier);
         let is_interrupted = earlier.is_asking() || earlier.withholds_outcome();
         let interrupted_at = is_interrupted.then_some(self.cursor);
         let first = earlier.before().filter(|before| {
@@ -191,7 +191,7 @@ impl Session {
     /// Returns this newly opened session with the latest change of `earlier`, so that Redo or Back
     /// shows it again. A prepared run explains itself.
     pub(super) fn with_change_of(mut self, earlier: &Session) -> Session {
-        let is_prepared = self.chapter.is_some() || self.experiment.is_some();
+        let is_prepared = self.is_prepared();
         let is_hidden = |it: &Rc<Before>| is_prepared && it.after.same_experiment(&self.link);
         let kept = earlier.before.clone().filter(|it| self.exercise.is_none() && !is_hidden(it));
         self.before = self.before.or(kept);

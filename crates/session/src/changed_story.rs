@@ -1,10 +1,12 @@
-//! Carries a chapter over to other values of the settings above the scene. Adapts its script, keeps
-//! those of its texts that are still true, and colors the names in the other texts.
+//! Adapts a chapter's script to other values of the settings above the scene, and colors the names
+//! in the story's texts.
 
 use super::Session;
+use super::placement::intern;
 use crate::draw::Color;
 use crate::lesson::setting_change::Applied;
 use crate::lesson::storyboard::{Part, Storyboard};
+use crate::lesson::{AnyLesson, Direction, Values};
 use crate::link::Link;
 use crate::sim::time::NodeId;
 
@@ -20,6 +22,16 @@ pub struct Passage<'t> {
     pub node: Option<NodeId>,
 }
 
+/// Returns the link of the chapter with this index, with the script that it needs under `values`.
+pub(super) fn scripted(lesson: &dyn AnyLesson, index: usize, values: &Values) -> Option<Link> {
+    let scripts = |index: usize| lesson.chapter_script(index, values);
+    let mut link = lesson.storyboard()?.scripted_link(lesson.about().name, index, &scripts);
+    if let Some(scope) = lesson.scope(values) {
+        scope.retain_valid(&mut link);
+    }
+    Some(link)
+}
+
 impl Session {
     /// Gives `applied`, which resulted from the story `old`, the script that its chapter needs
     /// under the new settings. A script that the reader has edited stays as it is.
@@ -29,22 +41,16 @@ impl Session {
         chapter: Option<usize>,
         applied: &mut Applied,
     ) {
-        let Some((lesson, storyboard)) = self.lesson.zip(self.storyboard) else { return };
-        let scripted = |index: usize, link: &Link| {
+        let script = |index: usize, link: &Link| {
             let values = self.declared.params.resolve(&link.params).0;
-            let scripts = |index: usize| lesson.chapter_script(index, &values);
-            let mut script = storyboard.scripted_link(&link.pattern, index, &scripts);
-            if let Some(scope) = lesson.scope(&values) {
-                scope.retain_valid(&mut script);
-            }
-            (script.acts, script.skips)
+            scripted(self.lesson?, index, &values).map(|it| (it.acts, it.skips))
         };
         let has_script = |index: &usize| {
-            let (acts, skips) = scripted(*index, old);
-            acts == old.acts && skips == old.skips
+            script(*index, old).is_some_and(|(acts, skips)| acts == old.acts && skips == old.skips)
         };
-        if let Some(index) = chapter.filter(has_script).or_else(|| self.chapter_behind(old)) {
-            (applied.link.acts, applied.link.skips) = scripted(index, &applied.link);
+        let index = chapter.filter(has_script).or_else(|| self.chapter_behind(old));
+        if let Some(script) = index.and_then(|index| script(index, &applied.link)) {
+            (applied.link.acts, applied.link.skips) = script;
             (applied.removed, applied.adapted) = (Vec::new(), 0);
         }
     }
@@ -59,16 +65,36 @@ impl Session {
     #[doc(hidden)]
     pub fn passages<'t>(&self, text: &'t str) -> Vec<Passage<'t>> {
         let Some(storyboard) = self.storyboard else { return vec![plain(text)] };
-        let mut parts = storyboard.chapters.iter().flat_map(|chapter| chapter.parts);
+        let chapters = self.placed.iter().map(|it| it.chapter).chain(storyboard.chapters);
+        let is_written = |part: &&Part| self.placed.is_none() || part.text.contains("[[");
+        let mut parts = chapters.flat_map(|chapter| chapter.parts).filter(is_written);
         let Some(part) = parts.find(|part| has_text(part, text)) else {
             return with_names(text, &self.names(storyboard));
         };
+        let words = storyboard.words.iter().chain(self.placed.iter().flat_map(|it| &it.words));
         let passage = |(text, is_marked): (&'static str, bool)| {
-            let word = storyboard.word(text).filter(|_| is_marked);
-            let node = word.and_then(|word| self.trace.node(word.node));
-            Passage { text, color: word.map(|word| word.color), node }
+            if !is_marked {
+                return plain(text);
+            }
+            let word = words.clone().find(|word| word.text == text);
+            let named = (0..).map(NodeId).zip(&self.trace.cast).find(|(_, it)| it.name == text);
+            let node = word.and_then(|it| self.trace.node(it.node)).or(named.map(|(id, _)| id));
+            Passage { text, color: Some(word.map_or(Color::Ink, |word| word.color)), node }
         };
         part.pieces().map(passage).collect()
+    }
+
+    /// Adds the nodes that a text of the adaptive story names at `event`, since it marks no words.
+    pub(super) fn with_named_nodes(&self, mut direction: Direction, event: u32) -> Direction {
+        let parts = self.placed.as_ref().map_or(&[][..], |placed| placed.chapter.parts);
+        let part = parts.iter().rfind(|part| part.event <= event);
+        if let Some(part) = part.filter(|_| direction.named.is_empty()) {
+            let nodes = self.passages(part.text).into_iter().filter_map(|it| it.node);
+            direction
+                .named
+                .extend(nodes.map(|it| intern::text(&*self.trace.cast[it.index()].code)));
+        }
+        direction
     }
 
     /// Returns the names of the nodes and people in the scene. The chapters' other colored words,

@@ -6,6 +6,7 @@
 //! an event of the run. Several parts can share an event, and are then shown one after another. In
 //! a link, `at=4.1` is the first part at event 4, and `at=4` is the last.
 
+use super::tour::Page;
 use super::{END, Guess, Session};
 use crate::lesson::Direction;
 use crate::lesson::storyboard::{Chapter, Part, Storyboard};
@@ -18,16 +19,61 @@ impl Session {
         self.storyboard
     }
 
-    /// Returns the chapter that this run belongs to, with its index.
+    /// Returns the chapter that this run belongs to, with its index. After a change, it has the
+    /// parts, texts and events of the changed run.
     pub fn chapter(&self) -> Option<(usize, &'static Chapter)> {
-        let index = self.chapter?;
-        Some((index, &self.storyboard?.chapters[index]))
+        let placed = self.placed.as_ref().map(|placed| placed.chapter);
+        self.chapter.zip(placed.or(self.written_chapter()))
     }
 
-    /// Returns the chapter that the reader edited to get this run, with its index.
-    pub fn left_chapter(&self) -> Option<(usize, &'static Chapter)> {
-        let index = self.left_chapter?;
-        Some((index, &self.storyboard?.chapters[index]))
+    pub(super) fn written_chapter(&self) -> Option<&'static Chapter> {
+        Some(&self.storyboard?.chapters[self.chapter?])
+    }
+
+    /// Returns the index of the written part that the chapter's part with this index stands for.
+    #[doc(hidden)]
+    pub fn origin_of(&self, index: usize) -> Option<usize> {
+        self.placed.as_ref().map_or(Some(index), |placed| *placed.origins.get(index)?)
+    }
+
+    /// Returns the index of the latest written part that the reader has reached.
+    pub(super) fn written_part(&self) -> usize {
+        match self.written_chapter().filter(|_| self.ends_chapter()) {
+            Some(chapter) => chapter.parts.len() - 1,
+            None => (0..self.parts_shown()).rev().find_map(|it| self.origin_of(it)).unwrap_or(0),
+        }
+    }
+
+    /// Returns, for each written part that a changed run lacks, the number of listed stops before
+    /// its place.
+    #[doc(hidden)]
+    pub fn missing_parts(&self) -> &[usize] {
+        self.placed.as_ref().map_or(&[], |placed| &placed.missing)
+    }
+
+    /// Returns the number of the part on `page` and the number of parts. Both count the parts that
+    /// a changed run lacks, so that the others keep their numbers.
+    #[doc(hidden)]
+    pub fn part_count(&self, page: &Page) -> (usize, usize) {
+        let passed = self.missing_parts().iter().filter(|place| **place < page.number).count();
+        (page.number + passed, page.of + self.missing_parts().len())
+    }
+
+    /// Says that the reader's changes do not apply here, or will not apply after **Next**.
+    #[doc(hidden)]
+    pub fn own_settings_note(&self) -> Option<&'static str> {
+        let is_changed = self.is_changed && !self.playing;
+        if is_changed && self.next_chapter().is_some() {
+            Some("The next chapter opens with its own settings.")
+        } else if is_changed && self.has_next_part_elsewhere() {
+            Some("The next part is another run, with its own settings.")
+        } else if self.has_left_changes && self.further.is_some() {
+            Some("This part is another run, with its own settings.")
+        } else if self.has_left_changes && self.part().is_some() && self.parts_shown() == 1 {
+            Some("This chapter opens with its own settings.")
+        } else {
+            None
+        }
     }
 
     /// Returns the link back to the story: to the part that the reader saw last, or to the default
@@ -120,8 +166,8 @@ impl Session {
     pub fn direction_at(&self, event: u32, part: &str) -> Direction {
         match (self.storyboard, self.chapter().filter(|_| self.follows())) {
             (Some(storyboard), Some((_, chapter))) => match self.further {
-                Some(run) => run.direction(storyboard, event),
-                None => storyboard.direction(chapter, event, part),
+                Some(run) => run.direction(storyboard, chapter, event),
+                None => self.with_named_nodes(storyboard.direction(chapter, event, part), event),
             },
             _ => Direction::default(),
         }
@@ -132,7 +178,7 @@ impl Session {
     pub fn place_in_story(&self) -> Option<(usize, usize)> {
         let (index, _) = self.chapter().filter(|_| self.follows())?;
         let counts = self.storyboard?.chapters.iter().map(|chapter| chapter.parts.len());
-        Some((counts.clone().take(index).sum::<usize>() + self.parts_shown(), counts.sum()))
+        Some((counts.clone().take(index).sum::<usize>() + self.written_part() + 1, counts.sum()))
     }
 
     /// Returns, for each question that the reader has answered in any chapter, whether the answer

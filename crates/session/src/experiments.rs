@@ -205,12 +205,12 @@ mod tests {
     }
 
     #[test]
-    fn a_changed_chapter_is_remembered_until_another_run_is_opened() {
+    fn a_changed_chapter_is_remembered_until_the_run_is_reset() {
         let catalog = catalog();
         let crash = |session: &Session| session.update(&catalog, Action::AddAct("crash.B".into()));
         let changed = crash(&open(Link::parse("quorum?at=10")));
-        assert_eq!(changed.left_chapter().map(|(index, _)| index), Some(1));
-        assert_eq!(crash(&changed).left_chapter().map(|(index, _)| index), Some(1));
-        assert!(changed.update(&catalog, Action::Reset).left_chapter().is_none());
+        assert_eq!(changed.chapter().map(|(index, _)| index), Some(1));
+        assert_eq!(crash(&changed).link.origin(), Some("chapter.2"));
+        assert!(!changed.update(&catalog, Action::Reset).is_changed());
     }
 }

@@ -11,6 +11,7 @@ use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::NarratedPart;
 use course::catalog::Catalog;
+use std::rc::Rc;
 
 /// The largest number of events that are played before the part's picture.
 const PLAYED_EVENTS_MAX: u32 = 32;
@@ -18,8 +19,6 @@ const PLAYED_EVENTS_MAX: u32 = 32;
 /// The place of a further run in its story.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) struct FurtherRun {
-    /// The index of the chapter.
-    pub chapter: usize,
     /// The index of the part in the chapter.
     pub part: usize,
     /// The event at which playback starts.
@@ -29,19 +28,26 @@ pub(super) struct FurtherRun {
 }
 
 impl FurtherRun {
-    /// Finds the part whose further run is `link`. `trace` is the run of `link`.
-    pub fn find(lesson: &dyn AnyLesson, link: &Link, trace: &Trace) -> Option<FurtherRun> {
+    /// Returns the indexes of the chapter and the part whose further run is `link`.
+    pub fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<(usize, usize)> {
+        let has_run = |part: &Part| {
+            part.further_run(&link.pattern).is_some_and(|(own, _)| own.same_run_in_any_order(link))
+        };
         let mut chapters = lesson.storyboard()?.chapters.iter().enumerate();
-        chapters.find_map(|(index, chapter)| {
-            let (part, event) = chapter.parts.iter().enumerate().find_map(|(place, part)| {
-                let (own, event) = part.further_run(&link.pattern)?;
-                own.same_run_in_any_order(link).then_some((place, event))
-            })?;
-            let differs = first_difference(&lesson.run(&chapter.link(&link.pattern)), trace);
-            let shared = differs.filter(|first| *first <= event).unwrap_or(0).saturating_sub(1);
-            let start = shared.max(event.saturating_sub(PLAYED_EVENTS_MAX)).max(trace.opening);
-            Some(FurtherRun { chapter: index, part, start, event })
-        })
+        chapters.find_map(|(index, it)| Some((index, it.parts.iter().position(has_run)?)))
+    }
+
+    /// Places the run `trace`, which shows a part of `chapter` at `event`.
+    pub fn new(
+        lesson: &dyn AnyLesson,
+        chapter: &Chapter,
+        (part, event): (usize, u32),
+        trace: &Trace,
+    ) -> FurtherRun {
+        let differs = first_difference(&lesson.run(&chapter.link(trace.pattern)), trace);
+        let shared = differs.filter(|first| *first <= event).unwrap_or(0).saturating_sub(1);
+        let start = shared.max(event.saturating_sub(PLAYED_EVENTS_MAX)).max(trace.opening);
+        FurtherRun { part, start, event }
     }
 
     /// Returns the chapter's parts. Only the run's own part has an event.
@@ -54,8 +60,7 @@ impl FurtherRun {
     }
 
     /// Returns the scene's display options at `event`.
-    pub fn direction(self, storyboard: &Storyboard, event: u32) -> Direction {
-        let chapter = &storyboard.chapters[self.chapter];
+    pub fn direction(self, storyboard: &Storyboard, chapter: &Chapter, event: u32) -> Direction {
         let part = &chapter.parts[self.part];
         let own = storyboard.direction(chapter, part.event, part.id);
         let has_cues = event == self.event || part.is_lasting;
@@ -96,12 +101,36 @@ impl Session {
     /// Returns the link to the chapter's part with this index, if it is shown in another run.
     pub(super) fn link_to_other_run(&self, index: usize) -> Option<Link> {
         let (chapter, pattern) = (self.chapter()?.1, &self.link.pattern);
-        let link = match (chapter.parts.get(index)?.further_run(pattern), self.further) {
+        let further = chapter.parts.get(index)?.further_run(pattern);
+        let link = match (further, self.further) {
             (Some((link, _)), _) => link,
-            (None, Some(_)) => chapter.part_link(pattern, index),
+            (None, Some(run)) if run.part == index => return None,
+            (None, Some(_)) => match self.placed.as_ref().filter(|_| !self.is_changed) {
+                Some(placed) => {
+                    Link { at: chapter.part_link(pattern, index).at, ..placed.link.clone() }
+                }
+                None => self.written_chapter()?.part_link(pattern, index),
+            },
             (None, None) => return None,
         };
         Some(Link { embed: self.link.embed.clone(), ..link })
+    }
+
+    /// Returns this newly opened session. If it is a further run that follows a changed run of its
+    /// chapter, it lists the parts of that run, and Back returns there.
+    pub(super) fn with_parts_of(mut self, earlier: &Session) -> Session {
+        let is_own = earlier.further.is_none() || !earlier.is_changed;
+        let is_next = is_own && self.chapter == earlier.chapter && !self.is_changed;
+        let (Some(run), Some(placed)) = (self.further.filter(|_| is_next), &earlier.placed) else {
+            return self;
+        };
+        let part = placed.origins.iter().position(|origin| *origin == Some(run.part));
+        if let Some((part, trace)) = part.zip(Rc::get_mut(&mut self.trace)) {
+            let run = FurtherRun { part, ..run };
+            trace.beats = run.narrated(placed.chapter);
+            (self.further, self.placed) = (Some(run), Some(placed.clone()));
+        }
+        self
     }
 
     /// Applies `action` if it opens another run of this chapter. **Next part** and the part's own

@@ -47,6 +47,8 @@ pub mod code_grading;
 pub mod jobs;
 mod mode;
 mod open;
+mod origin;
+mod placement;
 #[doc(hidden)]
 pub mod ownership;
 mod playback;
@@ -220,9 +222,18 @@ pub struct Session {
     chapter: Option<usize>,
     /// Set if this run is the further run of one of the chapter's parts.
     further: Option<FurtherRun>,
-    /// The index of the chapter that the reader left by changing its run, such as by adding a
-    /// fault.
-    left_chapter: Option<usize>,
+    /// The chapter or experiment that this run is, or that the reader has changed into this run.
+    origin: Option<origin::Origin>,
+    /// Whether this is not the own run of its origin.
+    is_changed: bool,
+    /// The chapter as the reader's changed run tells it. An unchanged further run keeps that of
+    /// the run before it.
+    placed: Option<Rc<placement::Placed>>,
+    /// The index of the written part at which the reader was until a change removed it, and the
+    /// event that they were taken to.
+    awaited_part: Option<(usize, u32)>,
+    /// Whether the reader came here from a run of the story with settings of their own.
+    has_left_changes: bool,
     /// The link to the chapter and part that the reader saw last, while another run is open.
     left_part: Option<Rc<Link>>,
     /// The link and the speed at which the learner left free play.

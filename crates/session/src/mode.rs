@@ -1,7 +1,8 @@
 //! The modes of a pattern: its story, an experiment, an exercise and free play. Each visit to a
 //! mode is one entry of the browser's history, and each mode has its own undo steps.
 
-use super::{END, Session, experiments};
+use super::origin::Origin;
+use super::{END, Session};
 use crate::link::Link;
 use crate::live::is_live;
 use challenges::PATTERN as CHALLENGES;
@@ -19,8 +20,8 @@ impl Mode {
 }
 
 impl Session {
-    /// Returns the mode of `link`, which belongs to this pattern. A changed story or experiment
-    /// does not show where it came from, so it stays in `current`.
+    /// Returns the mode of `link`, which belongs to this pattern. A changed run that does not
+    /// name its origin stays in `current`.
     pub(super) fn mode_of(&self, link: &Link, current: &Mode) -> Mode {
         let Link { pattern, exercise, given, task, .. } = link;
         let name = if is_live(link) {
@@ -31,10 +32,11 @@ impl Session {
         } else if link.goal.is_some() {
             let (given, task) = (given.clone(), task.clone());
             format!("exercise {}", Link { given, task, ..Link::of(pattern) })
-        } else if self.storyboard.is_some_and(|it| it.chapter_of(link).is_some()) {
-            "story".to_string()
-        } else if let Some(preset) = self.lesson.and_then(|it| experiments::find(it, link)) {
-            format!("experiment {}", preset.opening(pattern))
+        } else if let Some(origin) = self.lesson.and_then(|it| Origin::of(it, link)) {
+            match origin {
+                Origin::Chapter(..) => "story".to_string(),
+                Origin::Experiment(preset) => format!("experiment {}", preset.opening(pattern)),
+            }
         } else if current.is_told(pattern) {
             return current.clone();
         } else {
@@ -48,7 +50,8 @@ impl Session {
     #[doc(hidden)]
     pub fn is_changed_by(&self, link: &Link, mode: &Mode) -> bool {
         let is_closing = self.is_closed() || link.at.as_deref() == Some(END);
-        let has_own_text = !link.notes.is_empty() && link.notes != self.link.notes;
+        let notes = link.narrating_notes();
+        let has_own_text = !notes.is_empty() && notes != self.link.narrating_notes();
         let is_jump = self.live.is_none() && link.same_experiment(&self.link);
         // A challenge's links differ in their code, and a visit keeps each version within reach.
         link.pattern == self.link.pattern

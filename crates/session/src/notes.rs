@@ -6,7 +6,8 @@
 //!
 //! Playback stops at a note's event, unless a `-` follows the event number: `note=17-.…`. The value
 //! `note=no-story` is reserved and is not a note. It hides the pattern's built-in story, so that
-//! the notes are the only narration. `reason.rs` and `found_run.rs` read the other reserved values.
+//! the notes are the only narration. `reason.rs`, `found_run.rs` and `origin.rs` read the other
+//! reserved values.
 
 use super::{Reason, Session};
 use crate::link::Complaint;
@@ -120,9 +121,10 @@ impl Session {
 
     /// Replaces the session's notes, and drops its reason.
     pub(super) fn with_notes(mut self, notes: &[Note]) -> Session {
-        self.link.notes.retain(|text| text == NO_STORY);
+        let origin = self.link.origin().map(String::from);
+        self.link.notes.retain(|text| text == NO_STORY || Some(text) == origin.as_ref());
         self.link.notes.extend(notes.iter().take(NOTES_MAX).map(Note::typed));
-        self.notes = parse(&self.link.notes, self.trace.last()).0;
+        self.notes = parse(&self.link.narrating_notes(), self.trace.last()).0;
         self
     }
 }

@@ -4,11 +4,15 @@
 
 use super::exercise_progress::Authorship;
 use super::further_run::FurtherRun;
+use super::origin::Origin;
 use super::pace::Pace;
+use super::placement::{Placed, place};
 use super::settings::Choices;
 use super::{Declarations, LiveClock, Session, canonical_link, experiments, notes};
+use crate::lesson::AnyLesson;
 use crate::link::{Complaint, Link};
 use crate::page_names::is_page;
+use crate::run::Trace;
 use crate::run::digest;
 use crate::sim::sorted::SortedMap;
 use course::catalog::Catalog;
@@ -55,31 +59,25 @@ impl Session {
         let commands = lesson.commands(&values);
         let link = canonical_link(&params, &commands, &trace, link);
         let (storyboard, exercise) = (lesson.storyboard(), catalog.exercise(&link).map(Rc::new));
-        let chapter = storyboard.and_then(|storyboard| storyboard.chapter_of(&link));
-        let further = FurtherRun::find(lesson, &link, &trace);
-        let chapter = chapter.or(further.map(|run| run.chapter));
-        if let Some((storyboard, index)) = storyboard.zip(chapter) {
-            let chapter = &storyboard.chapters[index];
-            trace.beats = further.map_or_else(|| chapter.narrated(), |run| run.narrated(chapter));
-        }
-        let experiment = experiments::find(lesson, &link).filter(|_| chapter.is_none());
-        if chapter.is_none() {
-            let outcomes = narrator::outcomes(&trace);
-            narrator::insert(&mut trace.beats, outcomes);
-            if experiment.is_some() && storyboard.is_some() {
-                experiments::drop_repeats(&mut trace, &lesson.run(&Link::of(&link.pattern)));
+        let origin = Origin::of(lesson, &link);
+        let is_changed = origin.is_some_and(|origin| origin.is_changed_in(lesson, &link));
+        let (mut chapter, mut further, mut placed, mut experiment) = (None, None, None, None);
+        match origin {
+            Some(Origin::Chapter(index, part)) => {
+                chapter = Some(index);
+                (placed, further) = tell_chapter(lesson, (index, part), &link, &mut trace)?;
             }
-            // An experiment opens with its instructions, which an earlier part would replace.
-            let first = experiment.map_or(0, |_| experiments::first_told_event(&trace));
-            let mut faults = narrator::faults(&trace, &trace.beats);
-            faults.retain(|part| part.at >= Some(first));
-            narrator::insert(&mut trace.beats, faults);
+            Some(Origin::Experiment(preset)) => {
+                experiment = Some(preset).filter(|_| !is_changed);
+                tell_experiment(lesson, &mut trace);
+            }
+            None => add_narrator(&mut trace),
         }
         let promised = fault_search::promised_by(lesson, &Link::of(&link.pattern));
         let mut unpromised = trace.verdicts.iter().filter(|verdict| verdict.promised.is_err());
         let lacks_promise = unpromised.any(|verdict| promised.contains(&verdict.name));
         let hides_story = link.notes.iter().any(|text| notes::is_reserved(text));
-        let is_prepared = chapter.is_some() || experiment.is_some() || hides_story;
+        let is_prepared = origin.is_some() || hides_story;
         let session = Session {
             declared: Rc::new(Declarations {
                 about: lesson.about(),
@@ -125,7 +123,11 @@ impl Session {
             cue: None,
             shown_values: None,
             shown_operator: None,
-            left_chapter: None,
+            origin,
+            is_changed,
+            placed,
+            awaited_part: None,
+            has_left_changes: false,
             left_part: None,
             left_play: None,
             left_story: None,
@@ -144,4 +146,54 @@ impl Session {
         let session = Session { inherited: session.count_inherited(), ..session };
         Some(Session { choices: session.choices_in_link(), ..session }.with_view_state())
     }
+}
+
+/// Replaces the adaptive story of `trace`, the run of `link`, by the chapter with this index. `part`
+/// is given for a further run.
+fn tell_chapter(
+    lesson: &dyn AnyLesson,
+    (index, part): (usize, Option<usize>),
+    link: &Link,
+    trace: &mut Trace,
+) -> Option<(Option<Rc<Placed>>, Option<FurtherRun>)> {
+    let is_changed = Origin::Chapter(index, part).is_changed_in(lesson, link);
+    let mut placed = None;
+    if is_changed {
+        add_narrator(trace);
+        placed = place(lesson, (index, part), link, trace);
+    }
+    let written = &lesson.storyboard()?.chapters[index];
+    let further = part.and_then(|part| {
+        let (_, own_event) = written.parts[part].further_run(&link.pattern)?;
+        let event = placed.as_ref().map_or(own_event, |it| it.chapter.parts[part].event);
+        Some(FurtherRun::new(lesson, written, (part, event), trace))
+    });
+    trace.beats = match (&placed, further) {
+        (Some(placed), _) => placed.narrated.clone(),
+        (None, Some(run)) => run.narrated(written),
+        (None, None) => written.narrated(),
+    };
+    Some((placed.map(Rc::new), further))
+}
+
+/// Adds the shared narrator's parts to the adaptive story of `trace`.
+pub(super) fn add_narrator(trace: &mut Trace) {
+    let outcomes = narrator::outcomes(trace);
+    narrator::insert(&mut trace.beats, outcomes);
+    let faults = narrator::faults(trace, &trace.beats);
+    narrator::insert(&mut trace.beats, faults);
+}
+
+/// Like [`add_narrator`], but leaves out what an experiment does not need.
+fn tell_experiment(lesson: &dyn AnyLesson, trace: &mut Trace) {
+    let outcomes = narrator::outcomes(trace);
+    narrator::insert(&mut trace.beats, outcomes);
+    if lesson.storyboard().is_some() {
+        experiments::drop_repeats(trace, &lesson.run(&Link::of(trace.pattern)));
+    }
+    // An experiment opens with its instructions, which an earlier part would replace.
+    let first = experiments::first_told_event(trace);
+    let mut faults = narrator::faults(trace, &trace.beats);
+    faults.retain(|part| part.at >= Some(first));
+    narrator::insert(&mut trace.beats, faults);
 }

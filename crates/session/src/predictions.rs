@@ -96,12 +96,15 @@ impl Session {
 
     /// Returns the indexes of a question's options in the order in which they are shown.
     ///
-    /// Questions outside chapters tend to declare the usual answer first. To avoid giving it away,
+    /// The adaptive story's questions tend to declare the usual answer first. To avoid giving it away,
     /// their options are rotated by an amount that depends only on the question's text.
     pub fn option_order(&self, question: &trace::Question) -> Vec<usize> {
         let count = question.options.len();
         let checksum: usize = question.question.bytes().map(usize::from).sum();
-        let shift = if self.chapter.is_some() { 0 } else { checksum };
+        let parts = self.chapter().map_or(&[][..], |(_, chapter)| chapter.parts);
+        let is_quiz =
+            parts.iter().filter_map(|it| it.quiz).any(|it| it.question == question.question);
+        let shift = if is_quiz { 0 } else { checksum };
         (0..count).map(|index| (index + shift) % count).collect()
     }
 

@@ -198,10 +198,13 @@ impl Progress {
             let known = self.bookmark(pattern).map_or(0, |bookmark| bookmark.part as usize);
             // Advance the bookmark only to the next unread part or to the first part of a chapter.
             // Following a link into the middle of a chapter does not count as reading up to there.
-            if part > known && (part == known + 1 || page.number == 1) {
+            // A changed run may lack the parts in between.
+            let is_next = part <= known + 1 || session.placed.is_some();
+            if part > known && (is_next || page.number == 1) {
                 // The home page knows a chapter only by the link of its own run.
-                let link = match session.further.zip(session.chapter()) {
-                    Some((run, (_, chapter))) => chapter.part_link(pattern, run.part),
+                let is_own = session.further.is_none() && session.placed.is_none();
+                let link = match session.written_chapter().filter(|_| !is_own) {
+                    Some(chapter) => chapter.part_link(pattern, session.written_part()),
                     None => Link { at: session.link.at.clone(), ..session.link.experiment() },
                 };
                 self.bookmarks.retain(|bookmark| bookmark.pattern != pattern);
@@ -209,7 +212,7 @@ impl Progress {
                 self.bookmarks.push(Bookmark { pattern, part: part as u32, of: of as u32, link });
             }
             if let Some((index, _)) = session.chapter().filter(|_| session.ends_chapter())
-                && part <= known + 1
+                && is_next
                 && !self.chapters.contains(&(pattern.to_string(), index))
             {
                 self.chapters.push((pattern.to_string(), index));

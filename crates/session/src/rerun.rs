@@ -61,8 +61,13 @@ impl Session {
         })
     }
 
-    /// Runs `link`, keeping the current moment and selection.
+    /// Runs `link`, an edit of this run that stays in its chapter or experiment.
     pub(super) fn rerun(&self, catalog: &Catalog, link: Link) -> Session {
+        self.rerun_as_is(catalog, self.with_own_origin(link))
+    }
+
+    /// Runs `link`, keeping the current moment and selection.
+    pub(super) fn rerun_as_is(&self, catalog: &Catalog, link: Link) -> Session {
         let link = Link { run: None, ..link };
         let (select, keeps_time) = (self.link.select.clone(), link.at.is_some());
         let Some(fresh) = Session::open(catalog, link) else {
@@ -72,9 +77,8 @@ impl Session {
         if let Some(why) = self.refusal(&fresh) {
             return Session { refused: Some(why), ..self.clone() };
         }
-        let left_chapter = self.chapter.or(self.left_chapter).filter(|_| fresh.chapter.is_none());
         let authorship = self.authorship_of(&fresh);
-        let next = Session { authorship, left_chapter, ..self.carry_over(fresh) };
+        let next = Session { authorship, ..self.carry_over(fresh) };
         if next.live.is_some() {
             return if keeps_time { next.with_clock_of(self) } else { next };
         }
@@ -149,7 +153,8 @@ impl Session {
 
     /// Opens another link of this pattern, after the address was edited or Back was pressed.
     pub(super) fn opened(&self, catalog: &Catalog, link: Link) -> Session {
-        if link.same_experiment(&self.link) && link.run == self.link.run {
+        let is_same_story = link.same_experiment(&self.link) && link.origin() == self.link.origin();
+        if is_same_story && link.run == self.link.run {
             let exercise = catalog.exercise(&link).map(Rc::new);
             let is_same = exercise == self.exercise;
             let authorship = if is_same { self.authorship } else { Authorship::Opened };
@@ -160,7 +165,8 @@ impl Session {
             }
             return next.with_view_state();
         }
-        let fresh = Session::open(catalog, link).map(|fresh| fresh.with_change_of(self));
+        let fresh =
+            Session::open(catalog, link).map(|it| it.with_change_of(self).with_parts_of(self));
         fresh.map_or_else(
             || self.clone(),
             |fresh| {
@@ -171,6 +177,7 @@ impl Session {
                     Session {
                         previous: None,
                         furthest_seen: fresh.furthest_seen,
+                        has_left_changes: self.placed.is_some() && !fresh.is_changed,
                         ..self.carry_over(fresh)
                     }
                 } else if fresh.exercise != self.exercise {

@@ -42,7 +42,7 @@ impl Session {
     pub fn own_settings(&self) -> Vec<&'static str> {
         let base = match &self.exercise {
             Some(exercise) => exercise.start.clone(),
-            None => self.base_of(&self.link, self.left_chapter),
+            None => self.base_of(&self.link, self.chapter),
         };
         let theirs = self.declared.params.resolve(&base.params).0;
         let Declarations { params, values, .. } = &*self.declared;
@@ -134,8 +134,7 @@ impl Session {
                 applied.link = applied.link.with_param(name, Some(&text));
             }
         } else if self.live.is_none() {
-            let chapter = self.chapter.or(self.left_chapter);
-            self.adapt_chapter_script(&self.link, chapter, &mut applied);
+            self.adapt_chapter_script(&self.link, self.chapter, &mut applied);
         }
         Some(applied)
     }
@@ -194,7 +193,7 @@ impl Session {
         }
         let (params, own) = (&self.declared.params, &self.declared.values);
         let theirs = params.resolve(&link.params).0;
-        let own_base = self.base_of(&self.link, self.chapter.or(self.left_chapter));
+        let own_base = self.base_of(&self.link, self.chapter);
         let their_base = self.base_of(link, None);
         let change = |param @ Param { name, .. }: &Param| {
             if self.is_branch() || self.link.param(name) != own_base.param(name) {
@@ -214,12 +213,15 @@ impl Session {
     /// Returns the choices of this newly opened session: the settings in which its link differs
     /// from the chapter or the opening that it is based on. Prepared runs have none.
     pub(super) fn choices_in_link(&self) -> Choices {
-        let is_prepared = self.chapter.is_some() || self.experiment.is_some() || self.is_branch();
-        if is_prepared || self.lesson.is_none() || self.exercise.is_some() {
+        if self.is_prepared()
+            || self.is_branch()
+            || self.lesson.is_none()
+            || self.exercise.is_some()
+        {
             return Choices::default();
         }
         let (params, own) = (&self.declared.params, &self.declared.values);
-        let base = self.base_of(&self.link, None);
+        let base = self.base_of(&self.link, self.chapter);
         let theirs = params.resolve(&base.params).0;
         let is_own =
             |name: &&str| self.link.param(name).is_some() && theirs.get(name) != own.get(name);
@@ -231,7 +233,7 @@ impl Session {
     pub(super) fn choices_for(&self, fresh: &Session) -> Choices {
         let mut choices = Choices { note: None, ..self.choices.clone() };
         if fresh.live.is_some() == self.live.is_some() {
-            if fresh.chapter.is_some() && fresh.chapter != self.chapter.or(self.left_chapter) {
+            if fresh.chapter.is_some() && fresh.chapter != self.chapter {
                 return Choices::default();
             }
             let is_same = |it: &&'static str| fresh.link.param(it) == self.link.param(it);

@@ -7,6 +7,7 @@
 //! reader has answered, playback also stops at the event that decides the question. The page then
 //! shows whether the answer was right and why.
 
+use super::placement::ELSEWHERE;
 use super::{Guess, Session};
 use crate::run::trace::NarratedPart;
 use crate::sim::sorted::sort_by_key;
@@ -59,12 +60,16 @@ impl Session {
         stops
     }
 
-    /// Returns the stops that the story's progress bar shows. In a further run, these include the
-    /// chapter's other parts, which [`Session::link_to_part`] leads to.
+    /// Returns the stops that the story's progress bar shows. These include the chapter's parts
+    /// that are shown in other runs, which [`Session::link_to_part`] leads to.
     #[doc(hidden)]
     pub fn listed_stops(&self) -> Vec<Stop<'_>> {
-        let Some(run) = self.further else { return self.stops() };
-        self.trace.beats.iter().map(|part| Stop { at: run.event, parts: vec![part] }).collect()
+        if self.chapter.is_none() {
+            return self.stops();
+        }
+        let at = |part: &NarratedPart| self.further.map(|run| run.event).or(part.at);
+        let stop = |part| Stop { at: at(part).unwrap_or(ELSEWHERE), parts: vec![part] };
+        self.trace.beats.iter().map(stop).collect()
     }
 
     /// Whether playback stops at this event, for a note, a story part or a graded answer.

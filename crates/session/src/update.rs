@@ -125,6 +125,7 @@ impl Session {
             | Action::Unskip(_)
             | Action::SkipScript
             | Action::Reset => match self.leads_to(&action) {
+                Some(link) if matches!(action, Action::Reset) => self.rerun_as_is(catalog, link),
                 Some(link) => self.rerun(catalog, link),
                 None => self.clone(),
             },

@@ -51,10 +51,10 @@ pub struct Violation {
 
 impl Session {
     /// Returns the most important guarantee that is broken at the cursor, preferring one that
-    /// `blame` attributes to a switched-off line. Returns `None` in chapters and exercises, which
-    /// report violations in their own words.
+    /// `blame` attributes to a switched-off line. Returns `None` in unchanged chapters and in
+    /// exercises, which report violations in their own words.
     pub fn violation(&self, blame: &Blame) -> Option<Violation> {
-        if self.part().is_some() || self.exercise.is_some() {
+        if (self.part().is_some() && !self.is_changed) || self.exercise.is_some() {
             return None;
         }
         let statements = self.trace.statements();

@@ -6,6 +6,7 @@
 //! selection, and `playback.rs` moves the cursor.
 
 use super::canonical_link::canonical_view;
+use super::origin::Origin;
 use super::{END, Session, notes, target_text};
 use crate::lesson::SETUP;
 use crate::link::{Complaint, Link};
@@ -28,9 +29,14 @@ impl Session {
             let why = bad_id.as_deref().unwrap_or("this pattern has no exercise of this name");
             self.complaints.push(Complaint::new(&format!("exercise={id}"), why));
         }
-        let (notes, complaints) = notes::parse(&self.link.notes, last);
+        let (notes, complaints) = notes::parse(&self.link.narrating_notes(), last);
         self.notes = notes;
         self.complaints.extend(complaints);
+        let is_named = self.lesson.and_then(|it| Origin::named(it, &self.link)).is_some();
+        if let Some(note) = self.link.origin().filter(|_| !is_named) {
+            let why = "this run has no such chapter or experiment, so the note is ignored";
+            self.complaints.push(Complaint::new(&format!("note={note}"), why));
+        }
         if self.link.at.as_deref() == Some(SETUP) {
             // Replace `at=setup` with the event number that it stands for, so that a link shared
             // from here always opens at that event. Omit `at` if the run opens there anyway.

@@ -32,12 +32,18 @@ impl Session {
             Kind::Chapter(link) | Kind::Run(link) => {
                 // If the item's link has notes, they identify its run even after the student has
                 // changed the settings or interventions.
-                let is_identified_by_notes =
-                    !link.notes.is_empty() && link.notes == self.link.notes;
+                let notes = link.narrating_notes();
+                let has_notes = notes == self.link.narrating_notes();
+                let is_identified_by_notes = has_notes && !notes.is_empty();
+                let chapter = self.storyboard.and_then(|it| it.chapter_of(link));
+                let is_chapter = matches!(item.kind, Kind::Chapter(_))
+                    && self.is_changed
+                    && chapter.is_some()
+                    && chapter == self.chapter;
                 let (params, commands) = (&self.declared.params, &self.declared.commands);
                 let link = canonical_link(params, commands, &self.trace, link.clone());
-                let is_same = link.notes == self.link.notes && link.same_experiment(&self.link);
-                self.exercise.is_none() && (is_identified_by_notes || is_same)
+                let is_same = has_notes && link.same_experiment(&self.link);
+                self.exercise.is_none() && (is_identified_by_notes || is_chapter || is_same)
             }
             Kind::Choice { .. } | Kind::Text { .. } => false,
         }

@@ -12,16 +12,10 @@ use yew::prelude::*;
 /// chapter, with one segment per part, and is shown below its link.
 pub fn chapters(session: &Session, bars: &Html) -> Html {
     let all = session.storyboard().map_or(&[][..], |storyboard| storyboard.chapters);
-    let current = session.chapter().or(session.left_chapter()).map(|(index, _)| index);
-    // After a change, the chapter's link leads back to the part that the reader left.
-    let is_changed = session.chapter().is_none();
+    let current = session.chapter().map(|(index, _)| index);
     let chapter = |(index, chapter): (usize, &Chapter)| {
         let is_current = current == Some(index);
-        let link = if is_current && is_changed {
-            session.story_link()
-        } else {
-            chapter.link(&session.link.pattern)
-        };
+        let link = chapter.link(&session.link.pattern);
         html! {
             <div>
                 <a href={href(&link)}

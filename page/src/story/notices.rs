@@ -2,7 +2,6 @@
 //! whether a shared run was reproduced. They also show where a changed run differs from the
 //! previous one, and why a run ended early, such as at a limit.
 
-use crate::browser::href;
 use crate::panel::{Panel, event_button};
 use crate::widgets::icon::icon;
 use patternscope::link::Link;
@@ -107,15 +106,7 @@ fn divergence(panel: &Panel) -> Option<Html> {
         Some(_) => html! { "This run ends sooner than the one before." },
         None => html! { "The run is the same as before the change." },
     };
-    let left = panel.session.left_chapter().filter(|_| panel.session.follows());
-    let way_back = left.map(|(index, _)| {
-        html! { <>
-            { " The story now follows your run. " }
-            <a href={href(&panel.session.story_link())} data-test="back-to-chapter">
-                { format!("Back to chapter {}", index + 1) }</a>
-        </> }
-    });
-    Some(notice(panel, "info", "differs", html! { <>{ body }{ for way_back }</> }))
+    Some(notice(panel, "info", "differs", body))
 }
 
 /// A notice that says why the run ended, unless it simply ran to completion.

@@ -30,7 +30,7 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
                 onpointerleave={leave} onclick={panel.on(go_to_stop(panel, stop))}></i>
         }
     };
-    let has_chapter = session.chapter().or(session.left_chapter()).is_some();
+    let has_chapter = session.chapter().is_some();
     // Hidden from screen readers, because the list of parts has the same links.
     let bars =
         html! { <div class="bars" aria-hidden="true">{ for (1..).zip(&stops).map(bar) }</div> };

@@ -1,12 +1,15 @@
-//! Checks that every story stays true when a setting above the scene changes. `walk.rs` has the
-//! shared checks, and each pattern has a file with its oracle.
+//! Checks that every story stays true when a setting above the scene changes. `walk.rs` checks
+//! the adaptive story, `placed.rs` the chapter that the page shows, and each pattern has a file
+//! with its oracle.
 
 mod failure_detector;
 mod federated_query;
 mod idempotency;
+mod kept_place;
 mod leader_follower;
 mod lease;
 mod oracle;
+mod placed;
 mod quorum;
 mod sharding;
 mod state_machine_replication;
@@ -19,7 +22,7 @@ use super::sentences::false_sentences;
 use crate::scenes::Problems;
 use oracle::Oracle;
 use patternscope::draw::Room;
-use patternscope::lesson::{AnyLesson, Direction};
+use patternscope::lesson::AnyLesson;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::{Action, Session};
@@ -49,11 +52,14 @@ fn walk(lesson: &dyn AnyLesson, oracle: &Oracle) -> Vec<String> {
         let mut faults = walk::faults(oracle, &trace);
         faults.extend(walk::page_faults(oracle, &link));
         faults.extend(false_sentences(&trace));
+        let session = open(link.clone());
+        faults.extend(placed::faults(lesson, oracle, &session));
         all.extend(faults.iter().map(|fault| format!("{link}\n    {fault}")));
-        for event in trace.beats.iter().filter_map(|part| part.at) {
-            let scene = |room| stage::scene(&trace, event, room, &Direction::default());
+        for stop in session.stops() {
+            let direction = session.direction_at(stop.at, stop.parts[0].name);
+            let scene = |room| stage::scene(&session.trace, stop.at, room, &direction);
             for scene in Room::ALL.into_iter().filter_map(scene) {
-                layout.check(&scene, &trace, &format!("{link} at {event}"));
+                layout.check(&scene, &trace, &format!("{link} at {}", stop.at));
             }
         }
     }

@@ -21,7 +21,7 @@ fn values_to_try(param: &Param, values: &Values) -> Vec<String> {
     all
 }
 
-fn set(session: &Session, name: &'static str, text: &str) -> Session {
+pub fn set(session: &Session, name: &'static str, text: &str) -> Session {
     session.update(&catalog(), Action::SetParam(name, Some(text.to_string())))
 }
 
@@ -68,7 +68,7 @@ pub fn faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
     all
 }
 
-fn question_faults(oracle: &Oracle, trace: &Trace, part: &NarratedPart) -> Option<String> {
+pub fn question_faults(oracle: &Oracle, trace: &Trace, part: &NarratedPart) -> Option<String> {
     let (question, event) = (part.predict.as_ref()?, part.at?);
     let marked = question.options[question.answer?.0];
     let asked = Asked { trace, part: part.name, event, question: question.question };
@@ -111,7 +111,7 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
     let catalog = catalog();
     let session = Session::open(&catalog, link.clone()).unwrap();
     let (trace, mut all) = (&session.trace, Vec::new());
-    for part in trace.beats.iter().filter(|_| session.chapter().is_none()) {
+    for part in trace.beats.iter().filter(|part| !is_quiz(&session, part)) {
         let Some((_, event)) = part.predict.as_ref().and_then(|it| it.answer) else { continue };
         let answered = session
             .update(&catalog, Action::Go(part.at.unwrap()))
@@ -131,4 +131,9 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
         all.push("the story is wrong about whether a request failed".to_string());
     }
     all
+}
+
+/// Whether the question of `part` is written in its chapter, with its reason.
+pub fn is_quiz(session: &Session, part: &NarratedPart) -> bool {
+    session.chapter().is_some_and(|(_, it)| it.parts[part.place as usize].quiz.is_some())
 }

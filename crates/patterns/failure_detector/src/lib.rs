@@ -90,6 +90,7 @@ pub mod phi;
 #[doc(hidden)]
 pub mod protocol;
 mod pseudocode;
+mod retellings;
 mod scene;
 #[doc(hidden)]
 pub mod service;
@@ -116,6 +117,7 @@ pub use settings::{Action, Detector, FailureDetector, Latency, Mistake, Model, W
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
+use crate::lesson::retelling::Retellings;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -168,6 +170,10 @@ impl Lesson for FailureDetector {
 
     fn topics() -> &'static [Phrase] {
         text::TOPICS
+    }
+
+    fn retellings() -> Retellings {
+        retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

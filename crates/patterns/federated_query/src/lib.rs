@@ -113,6 +113,7 @@ mod prices;
 pub mod queries;
 pub mod relation;
 mod relevance;
+mod retellings;
 mod scene;
 #[doc(hidden)]
 pub mod protocol;
@@ -143,6 +144,7 @@ pub use settings::{
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::inspect::Lasting;
 use crate::lesson::narration::Narration;
+use crate::lesson::retelling::Retellings;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -191,6 +193,10 @@ impl Lesson for Federation {
 
     fn topics() -> &'static [Phrase] {
         text::TOPICS
+    }
+
+    fn retellings() -> Retellings {
+        retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

@@ -37,6 +37,7 @@ mod script;
 mod message;
 mod phone;
 mod protocol;
+mod retellings;
 mod scene;
 mod service;
 mod settings;
@@ -53,6 +54,7 @@ pub use settings::Idempotency;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
+use crate::lesson::retelling::Retellings;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -158,6 +160,10 @@ impl Lesson for Idempotency {
 
     fn topics() -> &'static [Phrase] {
         text::TOPICS
+    }
+
+    fn retellings() -> Retellings {
+        retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

@@ -33,7 +33,7 @@
 //! | Engine | `protocol`, a file for each role (`user`, `replica`, `manager`), `algorithm` |
 //! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
 //! | Gains and prices | `trade_offs` |
-//! | Teaching | `about`, `chapters`, `script`, `story*`, `experiments`, `text` |
+//! | Teaching | `about`, `chapters`, `retellings`, `script`, `story*`, `experiments`, `text` |
 //! | Free play | `free_play`, `feed`, `tasks` |
 //! | Display | `scene`, `cards`, `pseudocode`, `guide` |
 
@@ -60,6 +60,7 @@ mod note;
 mod position;
 mod protocol;
 mod replica;
+mod retellings;
 mod scene;
 mod pseudocode;
 mod missed_save;
@@ -82,6 +83,7 @@ pub use settings::LeaderFollower;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
+use crate::lesson::retelling::Retellings;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -146,6 +148,10 @@ impl Lesson for LeaderFollower {
     }
 
     // Teaching
+
+    fn retellings() -> Retellings {
+        retellings::RETELLINGS
+    }
 
     fn storyboard() -> Option<&'static Storyboard> {
         Some(&chapters::STORYBOARD)

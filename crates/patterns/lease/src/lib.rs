@@ -47,7 +47,7 @@
 //! | Vocabulary | `settings`, `roles`, `message`, `commands`, `note`, `safety_margin` |
 //! | Engine | `protocol`, `client`, `price`, `coordinator`, `store`, `trader`, `algorithm` |
 //! | Judging a run | `history`, `ledger`, `guarantees`, `model_checks`, `measures`, `verdicts` |
-//! | Teaching | `about`, `chapters`, `script`, `story`, `story_*`, `experiments` |
+//! | Teaching | `about`, `chapters`, `retellings`, `script`, `story`, `story_*`, `experiments` |
 //! | Display | `scene`, `cards`, `pseudocode`, `text`, `guide` |
 //! | Free play | `free_play` |
 //! | Gains and prices of settings | `trade_offs` |
@@ -84,6 +84,7 @@ mod price;
 mod pseudocode;
 #[doc(hidden)]
 pub mod roles;
+mod retellings;
 mod scene;
 mod script;
 #[doc(hidden)]
@@ -113,6 +114,7 @@ pub use settings::{Coordination, Keeping, Lease, Mistake, Workload};
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
+use crate::lesson::retelling::Retellings;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -331,6 +333,10 @@ impl Lesson for Lease {
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
         cards::card(self, world, node)
+    }
+
+    fn retellings() -> Retellings {
+        retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

@@ -41,7 +41,7 @@
 //! | Summing up a run | `measures`, `verdicts` |
 //! | Gains and prices | `trade_offs` |
 //! | Judging all runs | `model_checks`, `symmetry`, `predictions` |
-//! | Teaching | `about`, `chapters`, `changed_chapters`, `script`, `experiments` |
+//! | Teaching | `about`, `chapters`, `retellings`, `changed_chapters`, `script`, `experiments` |
 //! | Narration | `story`, `story_adds`, `story_questions`, `story_ending` |
 //! | Free play | `free_play` |
 //! | Display | `scene`, `cards`, `pseudocode`, `text`, `guide` |
@@ -77,6 +77,7 @@ mod pseudocode;
 mod read_repair;
 pub mod record;
 pub mod replica;
+mod retellings;
 mod scene;
 mod script;
 #[doc(hidden)]
@@ -100,6 +101,7 @@ pub use compat::*;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
+use crate::lesson::retelling::Retellings;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -205,6 +207,10 @@ impl Lesson for Quorum {
         pseudocode::PART_LINES
     }
 
+    fn retellings() -> Retellings {
+        retellings::RETELLINGS
+    }
+
     fn storyboard() -> Option<&'static Storyboard> {
         Some(&chapters::STORYBOARD)
     }
@@ -226,7 +232,7 @@ impl Lesson for Quorum {
     }
 
     fn narration(&self) -> Narration<Self> {
-        story::narration(self)
+        story::narration()
     }
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {

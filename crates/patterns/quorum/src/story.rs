@@ -53,7 +53,7 @@ pub(super) fn parts(quorum: &Quorum) -> Vec<Beat<Quorum>> {
     all
 }
 
-pub(super) fn narration(quorum: &Quorum) -> Narration<Quorum> {
+pub(super) fn narration() -> Narration<Quorum> {
     let narration = Narration::ending_with(story_ending::ending)
         .part(part("read-fails", read_fails))
         .question("write", story_questions::write)

@@ -43,6 +43,7 @@ mod script;
 mod message;
 mod placement;
 mod protocol;
+mod retellings;
 mod scene;
 mod settings;
 mod shard;
@@ -57,6 +58,7 @@ mod verdicts;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
+use crate::lesson::retelling::Retellings;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -239,6 +241,10 @@ impl Lesson for Sharding {
 
     fn checks() -> &'static [Check] {
         model_checks::CHECKS
+    }
+
+    fn retellings() -> Retellings {
+        retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

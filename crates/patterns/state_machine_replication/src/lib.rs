@@ -105,6 +105,7 @@ mod recovery;
 #[doc(hidden)]
 pub mod rules;
 mod run_end;
+mod retellings;
 mod scene;
 mod script;
 mod server;
@@ -130,6 +131,7 @@ pub use compat::*;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
+use crate::lesson::retelling::Retellings;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -243,6 +245,10 @@ impl Lesson for Raft {
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
         pseudocode::PART_LINES
+    }
+
+    fn retellings() -> Retellings {
+        retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

@@ -48,7 +48,7 @@
 //! | Other protocols | `no_protocol`, `saga`, `replicas` |
 //! | Recording a run | `history`, `balances`, `transit`, `lock_waits` |
 //! | Judging | `guarantees`, `abort_reasons`, `model_checks`, `symmetry`, `measures`, `verdicts` |
-//! | Story | `script`, `chapters`, `story` |
+//! | Story | `script`, `chapters`, `retellings`, `story` |
 //! | Teaching | `about`, `experiments`, `trade_offs`, `cards`, `scene`, `text`, `guide` |
 //! | Free play | `free_play` |
 //! | Old links | `fingerprint`, `corrections` |
@@ -96,6 +96,7 @@ mod recovery;
 #[doc(hidden)]
 pub mod replicas;
 mod saga;
+mod retellings;
 mod scene;
 mod script;
 mod settings;
@@ -116,6 +117,7 @@ pub use compat::*;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
+use crate::lesson::retelling::Retellings;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -213,6 +215,10 @@ impl Lesson for TwoPhaseCommit {
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
         pseudocode::PART_LINES
+    }
+
+    fn retellings() -> Retellings {
+        retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

@@ -53,6 +53,7 @@ mod model_checks;
 #[doc(hidden)]
 pub mod protocol;
 mod pseudocode;
+mod retellings;
 mod scene;
 mod script;
 #[doc(hidden)]
@@ -78,6 +79,7 @@ pub use settings::{Delivery, Disk, Merge, Mistake, Topology, VectorClocks};
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
+use crate::lesson::retelling::Retellings;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -168,6 +170,10 @@ impl Lesson for VectorClocks {
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
         pseudocode::PART_LINES
+    }
+
+    fn retellings() -> Retellings {
+        retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

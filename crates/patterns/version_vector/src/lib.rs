@@ -65,6 +65,7 @@ mod pseudocode;
 pub mod record;
 #[doc(hidden)]
 pub mod resolve;
+mod retellings;
 mod scene;
 mod script;
 mod settings;
@@ -95,6 +96,7 @@ pub use settings::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Work
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
+use crate::lesson::retelling::Retellings;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -286,6 +288,10 @@ impl Lesson for VersionVectors {
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
         cards::card(self, world, node)
+    }
+
+    fn retellings() -> Retellings {
+        retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

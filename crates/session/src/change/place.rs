@@ -2,23 +2,23 @@
 //! if that part now happens at another time. A question that was pending stays undecided, and no
 //! new one opens.
 
-use crate::run::trace::NarratedPart;
 use crate::{Guess, Session};
-use course::catalog::Catalog;
 
 impl Session {
     /// Returns this session, which has the time of `earlier`, at the place that `earlier` had in
     /// the story.
-    pub(super) fn with_place_of(mut self, catalog: &Catalog, earlier: &Session) -> Session {
+    pub(super) fn with_place_of(mut self, earlier: &Session) -> Session {
         if !earlier.follows() || !self.follows() {
             return self;
         }
-        if let Some(event) = self.matching_event(catalog, earlier).filter(|it| *it != self.cursor) {
-            self = self.with_cursor(event);
+        if self.chapter.is_some() && self.chapter == earlier.chapter {
+            self = self.with_written_part_of(earlier);
+        } else if let Some(index) = self.namesake(earlier) {
+            self = self.within_part(index, earlier);
         }
         if earlier.is_asking() {
             self.furthest_seen = self.cursor;
-        } else if self.chapter.is_none() {
+        } else {
             while let Some(name) = self.question().map(|(part, _)| part.name) {
                 self.guesses.insert(name, Guess::Skipped);
             }
@@ -31,33 +31,65 @@ impl Session {
         self.follows() && self.page().question.is_some()
     }
 
-    /// Returns the event nearest to the cursor that is in the same part as the cursor of `earlier`.
-    /// Returns `None` if this run lacks that part, or if `earlier` was at its end.
-    fn matching_event(&self, catalog: &Catalog, earlier: &Session) -> Option<u32> {
-        let (_, differs) = self.previous.as_ref()?;
-        differs
-            .filter(|first| *first <= earlier.cursor && earlier.cursor < earlier.trace.last())?;
-        let (old, new) = (earlier.general_parts(catalog), self.general_parts(catalog));
-        let old_start =
-            old.iter().filter_map(|it| it.at).filter(|at| *at <= earlier.cursor).max()?;
-        let mut current = old.iter().filter(|part| part.at == Some(old_start));
-        let start = current.find_map(|part| new.iter().find(|it| it.name == part.name)?.at)?;
-        if old_start == earlier.cursor {
-            return Some(start);
+    /// Goes to the chapter's part that `earlier` shows. While the run lacks that part, goes to the
+    /// one before, and remembers to return.
+    fn with_written_part_of(self, earlier: &Session) -> Session {
+        if let Some(run) = self.further {
+            return self.with_cursor(run.event);
         }
-        let answers = new.iter().filter_map(|part| Some(part.predict.as_ref()?.answer?.1));
-        let stops =
-            new.iter().filter_map(|it| it.at).chain(answers.filter(|_| earlier.is_asking()));
-        let end = stops.filter(|at| *at > start).min().map_or(u32::MAX, |next| next - 1);
-        Some(self.cursor.clamp(start, end))
+        let awaited = earlier.awaited_part.filter(|(_, cursor)| *cursor == earlier.cursor);
+        let shown = earlier.parts_shown().checked_sub(1).and_then(|it| earlier.origin_of(it));
+        let wanted = awaited.map(|(part, _)| part).or(shown);
+        let mut indexes = 0..self.trace.beats.len();
+        if let Some(index) = indexes.find(|it| wanted.is_some() && self.origin_of(*it) == wanted) {
+            return self.within_part(index, earlier);
+        }
+        let wanted = wanted.unwrap_or(earlier.written_part());
+        let is_before = |index: &usize| self.origin_of(*index).is_some_and(|it| it <= wanted);
+        let before = (0..self.stops().len()).rfind(is_before).unwrap_or(0);
+        let next = match self.namesake(earlier) {
+            Some(index) => self.within_part(index, earlier),
+            None => self.at_part(before),
+        };
+        let is_awaited = awaited.is_some() || shown.is_some();
+        Session { awaited_part: is_awaited.then_some((wanted, next.cursor)), ..next }
     }
 
-    /// Returns the parts that narrate this run without a chapter. Unlike a chapter's, their names
-    /// are the same for all settings.
-    fn general_parts(&self, catalog: &Catalog) -> Vec<NarratedPart> {
-        match catalog.get(&self.link.pattern).filter(|_| self.chapter.is_some()) {
-            Some(lesson) => lesson.run(&self.link).beats.clone(),
-            None => self.trace.beats.clone(),
+    /// Returns the index of the part that has the name of one that is current in `earlier`.
+    fn namesake(&self, earlier: &Session) -> Option<usize> {
+        let current = earlier.trace.beats.iter().filter(|part| earlier.is_current_part(part));
+        earlier.beat_now().into_iter().chain(current).find_map(|part| {
+            self.trace.beats.iter().position(|it| it.name == part.name && it.at.is_some())
+        })
+    }
+
+    /// Goes to the event of the part with this index.
+    fn at_part(self, index: usize) -> Session {
+        let Some(event) = self.trace.beats[index].at else { return self };
+        let later = self.trace.beats[index + 1..].iter().filter(|it| it.at == Some(event)).count();
+        let pending_parts = if self.chapter.is_some() { later } else { 0 };
+        self.with_cursor(event).with_pending_parts(pending_parts)
+    }
+
+    /// Goes to the part with this index. If `earlier` has moved on from its part's event, stays as
+    /// near to the current time as that part lasts.
+    fn within_part(self, index: usize, earlier: &Session) -> Session {
+        let parts = &self.trace.beats;
+        let Some(start) = parts[index].at else { return self };
+        let is_at_part = earlier.beat_now().and_then(|part| part.at) == Some(earlier.cursor);
+        if self.chapter.is_none() && earlier.cursor == earlier.trace.last() {
+            let last = self.trace.last();
+            return self.with_cursor(last);
         }
+        let answers = parts.iter().filter_map(|part| Some(part.predict.as_ref()?.answer?.1));
+        let answers = answers.filter(|at| *at > start && earlier.is_asking());
+        let later = parts[index + 1..].iter().filter_map(|part| part.at);
+        let later = later.filter(|at| *at > start || self.chapter.is_some());
+        let end = later.chain(answers).min().unwrap_or(u32::MAX);
+        if is_at_part || end == start {
+            return self.at_part(index);
+        }
+        let event = self.cursor.clamp(start, end - 1);
+        self.with_cursor(event)
     }
 }

@@ -82,6 +82,10 @@ impl Draft {
 /// Returns the link of `session` reduced to its run, exercise and notes, without view state such as
 /// the cursor and the selection.
 fn run_of(session: &Session) -> Link {
-    let Link { exercise, notes, .. } = &session.link;
-    Link { exercise: exercise.clone(), notes: notes.clone(), ..session.link.experiment() }
+    let Link { exercise, .. } = &session.link;
+    Link {
+        exercise: exercise.clone(),
+        notes: session.link.narrating_notes(),
+        ..session.link.experiment()
+    }
 }

@@ -67,7 +67,7 @@ impl Drafts {
     /// notes counts as unrelated.
     pub fn resume(&mut self, session: &Session) {
         let run = &self.current.run;
-        let has_lost_notes = !run.notes.is_empty() && session.link.notes.is_empty();
+        let has_lost_notes = !run.notes.is_empty() && session.link.narrating_notes().is_empty();
         if has_lost_notes && !run.same_experiment(&session.link) {
             self.replace(Draft::new(session));
         }

@@ -85,8 +85,8 @@ fn affected_service(node: NodeId, note: &Note) -> Option<NodeId> {
 
 /// Returns the service that the inset panel shows. In order of preference:
 ///
-/// 1. The service that the story or the learner asks for with `cue::service`.
-/// 2. A service that the story's text names. Rule 3 breaks ties.
+/// 1. A service that the story's text names. Rule 3 breaks ties.
+/// 2. The service that the story or the learner asks for with `cue::service`.
 /// 3. The service with the latest crash, pause or non-routine note.
 /// 4. The service that the monitor heard first.
 /// 5. Service 1.
@@ -105,7 +105,7 @@ fn subject(shot: &DetectorShot<'_>) -> NodeId {
     let cued = shot.world.nodes().map(|(id, _)| id).find(is_cued);
     let named = || shot.named().filter(|id| id.0 >= FIRST);
     let mentioned = named().find(|id| Some(*id) == latest).or_else(|| named().next());
-    cued.or(mentioned).or(latest).or_else(first_heard).unwrap_or(NodeId(FIRST))
+    mentioned.or(cued).or(latest).or_else(first_heard).unwrap_or(NodeId(FIRST))
 }
 
 /// Returns the gaps from which the scene computes the silence that it shows as the limit.

@@ -35,7 +35,8 @@ fn assert_own_ids(session: &Session) {
 fn story(session: &Session) {
     let _ = (session.page(), session.beats_now(), session.notes_now(), session.next_stop());
     let _ = (session.part(), session.place_in_story(), session.chapter_answers());
-    let _ = (session.before_chapter(), session.left_chapter(), session.has_next_part_elsewhere());
+    let _ =
+        (session.before_chapter(), session.own_settings_note(), session.has_next_part_elsewhere());
     let _ = (session.change(), session.moved_settings(), session.own_settings());
     let _ = (session.experiment_result(), session.attempt(), session.hint(), session.gap_ms());
     let _ = (session.shown_handler(), session.handler_heading(), session.share());

@@ -93,7 +93,7 @@ pub(super) fn monitor(fleet: &Fleet<'_>, subject: &Row<'_>, followed: &[&Row<'_>
     let canvas = Canvas { area, size };
     let board = if has(cue::ROLES) {
         Some(roles(fleet, canvas))
-    } else if has(cue::TIMELINE) {
+    } else if has(cue::TIMELINE) || !fleet.detector.model.is_graded() {
         Some(silence::board(fleet, followed, canvas))
     } else {
         bell::board(fleet, subject, canvas)

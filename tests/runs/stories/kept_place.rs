@@ -1,0 +1,178 @@
+//! Checks that the reader stays in the chapter and at the part when a setting changes.
+
+use super::open;
+use super::walk::set;
+use patternscope::lesson::storyboard::Part;
+use patternscope::lesson::{AnyLesson, Kind, Param, Value, Values};
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::session::{Action, Session, Undo};
+
+/// Returns the values one step down and up: 1 for a count or a threshold, ten points of drift, and
+/// a fifth for an amount or a duration.
+fn steps(param: &Param, values: &Values) -> Vec<String> {
+    let (least, most) = param.range_for(values);
+    let value = match (param.kind, values.get(param.name)) {
+        (Kind::Choice(_), _) => return Vec::new(),
+        (_, Value::Number(number)) => number,
+        (_, Value::Span(span)) => span.0 as i64,
+        _ => return Vec::new(),
+    };
+    let step = match param.name {
+        "phi" | "alert" => 10,
+        "skew" => 100_000,
+        _ if most > 300 => (value / 5).max(1),
+        _ => 1,
+    };
+    let near = [value - step, value + step].into_iter().filter(|it| (least..=most).contains(it));
+    near.map(|it| param.text(param.of(it))).collect()
+}
+
+/// Returns the words of a part's title and text, without its numbers, its nodes' letters, and the
+/// endings and conjunctions that depend on them.
+fn words(part: &Part) -> Vec<String> {
+    const NUMBERS: &str = "one two three four five six seven eight nine second third fourth both \
+                           all and or ms";
+    let text = format!("{} {}", part.title, part.text).to_lowercase().replace("replies", "reply");
+    let is_number = |word: &&str| {
+        word.len() < 2
+            || word.contains(|it: char| it.is_ascii_digit())
+            || NUMBERS.split(' ').any(|number| number == *word)
+    };
+    let words = text.split(|it: char| !it.is_alphanumeric()).filter(|word| !is_number(word));
+    words.map(|word| word.trim_end_matches('s').to_string()).collect()
+}
+
+/// Returns a session at each part of the chapter with this index.
+fn at_each_part(lesson: &dyn AnyLesson, index: usize) -> Vec<Session> {
+    let (pattern, chapter) = (lesson.about().name, lesson.storyboard().unwrap().chapters[index]);
+    let link = |(index, part): (usize, &Part)| match part.further_run(pattern) {
+        Some((link, _)) => link,
+        None => chapter.part_link(pattern, index),
+    };
+    chapter.parts.iter().enumerate().map(link).map(open).collect()
+}
+
+/// Returns, for each step of a setting at each part, whether it keeps the part with its layout, and
+/// whether it also keeps its wording.
+fn step_at_each_part(lesson: &dyn AnyLesson) -> Vec<(bool, bool)> {
+    let (storyboard, mut all) = (lesson.storyboard().unwrap(), Vec::new());
+    let layout = |session: &Session| {
+        let mut cues = session.direction().cues;
+        cues.retain(|cue| lesson.retellings().layout_cues.contains(cue));
+        cues
+    };
+    for (index, chapter) in storyboard.chapters.iter().enumerate() {
+        let shown =
+            storyboard.settings.iter().filter(|it| !chapter.hidden_settings.contains(&it.0));
+        for (position, start) in at_each_part(lesson, index).iter().enumerate() {
+            let (params, values) = (&start.declared.params, &start.declared.values);
+            let params = shown.clone().filter_map(|(name, _)| params.get(name));
+            for param in params.filter(|param| param.applies(values)) {
+                for text in steps(param, values) {
+                    let next = set(start, param.name, &text);
+                    assert_eq!(next.chapter().map(|it| it.0), Some(index), "{}", next.link);
+                    let (written, part) = (start.part().unwrap(), next.part().unwrap());
+                    let is_kept = next.origin_of(next.page().number - 1) == Some(position)
+                        && layout(&next) == layout(start);
+                    all.push((is_kept, is_kept && words(part) == words(written)));
+                }
+            }
+        }
+    }
+    all
+}
+
+#[test]
+fn one_step_of_a_setting_keeps_the_chapter_and_mostly_the_part_and_its_wording() {
+    let catalog = catalog();
+    let lessons: Vec<_> = catalog.iter().collect();
+    let cases = crate::parallel_map(&lessons, |lesson| step_at_each_part(*lesson));
+    let percentages = |cases: &[(bool, bool)]| {
+        let share = |count: usize| 100 * count / cases.len();
+        let (parts, wordings) = (cases.iter().filter(|it| it.0), cases.iter().filter(|it| it.1));
+        (share(parts.count()), share(wordings.count()))
+    };
+    for (lesson, cases) in lessons.iter().zip(&cases) {
+        println!("{}: {:?}% of {}", lesson.about().name, percentages(cases), cases.len());
+    }
+    let (parts, wordings) = percentages(&cases.concat());
+    println!("{parts}% keep the part, {wordings}% its wording, of {}", cases.concat().len());
+    assert!(parts >= 90 && wordings >= 80);
+}
+
+fn id(session: &Session) -> &'static str {
+    session.part().unwrap().id
+}
+
+#[test]
+fn a_shared_link_opens_the_same_chapter_and_part() {
+    let changed = set(&open(Link::parse("quorum?at=20.1")), "r", "4");
+    let opened = open(Link::parse(&changed.share().address()));
+    assert_eq!((id(&changed), id(&opened)), ("newest-wins", "newest-wins"));
+    assert_eq!(opened.part_count(&opened.page()), (6, 9));
+    assert_eq!(opened.complaints().count(), 0);
+    assert!(set(&changed, "r", "3").link.notes.is_empty(), "the chapter's own run needs no note");
+    assert!(open(Link::parse("quorum?r=4")).chapter().is_none(), "a stored link keeps its story");
+    assert_eq!(open(Link::parse("quorum?r=4&note=chapter.9")).complaints().count(), 1);
+}
+
+#[test]
+fn a_missing_part_keeps_its_number_and_the_reader_returns_to_it() {
+    let without = set(&open(Link::parse("quorum?at=19")), "r", "1");
+    assert_eq!(id(&without), "asks-every-clinic");
+    assert_eq!(without.missing_parts().first(), Some(&4));
+    assert_eq!(id(&set(&without, "r", "4")), "replies-disagree");
+}
+
+#[test]
+fn a_changed_chapter_leads_on_to_the_next_which_has_its_own_settings() {
+    let catalog = catalog();
+    for lesson in catalog.iter() {
+        let start = open(Link::of(lesson.about().name));
+        let (params, values) = (&start.declared.params, &start.declared.values);
+        let params = start.storyboard().unwrap().settings.iter().filter_map(|it| params.get(it.0));
+        let mut changes = params.filter_map(|it| Some((it.name, steps(it, values).pop()?)));
+        let (name, text) = changes.next().unwrap_or(("seed", "2".to_string()));
+        let mut session = set(&start, name, &text);
+        for _ in 0..80 {
+            if session.chapter().unwrap().0 == 1 {
+                session = session.update(&catalog, Action::Onward);
+            }
+        }
+        assert!(
+            session.link.same_experiment(
+                &start.storyboard().unwrap().chapters[2].link(&start.link.pattern)
+            )
+        );
+        assert!(session.is_prepared() && session.own_settings_note().is_some(), "{}", session.link);
+    }
+}
+
+#[test]
+fn back_from_a_further_run_returns_to_the_readers_run() {
+    let changed = set(&open(Link::parse("quorum?at=24")), "r", "4");
+    let further = changed.update(&catalog(), Action::Beat(1));
+    assert_eq!((id(&further), further.link.param("r")), ("choose-quorums", Some("1")));
+    let back = further.update(&catalog(), Action::Beat(-1));
+    assert_eq!((id(&back), back.link.param("r")), ("read-repairs", Some("4")));
+}
+
+#[test]
+fn a_change_stays_in_its_mode_although_it_matches_another_run() {
+    let mode = |session: &Session| {
+        let mut undo = Undo::default();
+        undo.visit(None, &open(session.share()), None);
+        undo.mode().clone()
+    };
+    let story = open(Link::of("vector-clock"));
+    let added = set(&story, "merge", "add");
+    assert!(added.experiment().is_none() && mode(&added) == mode(&story));
+    let without_keys = set(&open(Link::of("idempotency")), "keys", "off");
+    assert_eq!(without_keys.chapter().map(|it| it.0), Some(1));
+
+    let experiment = open(Link::parse("vector-clock?merge=add"));
+    let plain = set(&experiment, "merge", "per-slot-max");
+    assert!(plain.chapter().is_none() && plain.original_experiment().is_some());
+    assert_eq!(mode(&plain), mode(&experiment));
+}

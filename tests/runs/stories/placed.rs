@@ -1,0 +1,154 @@
+//! Checks a changed chapter as the page shows it, and the patterns' retellings.
+
+use super::oracle::Oracle;
+use super::{open, walk};
+use crate::runs::sentences::false_sentences;
+use patternscope::lesson::AnyLesson;
+use patternscope::lesson::storyboard::Part;
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::trace::PropertyStatus;
+use patternscope::session::{Action, Session};
+
+/// Returns all that a reader can read of `part`.
+fn wording(part: &Part) -> String {
+    let quiz = part.quiz.iter().flat_map(|it| [&[it.question, it.reason][..], it.options].concat());
+    let texts: Vec<&str> = [part.title, part.text, part.detail].into_iter().chain(quiz).collect();
+    texts.join(" ").replace('\u{a0}', " ")
+}
+
+/// Returns the parts that keep a written part's text, each with that written part.
+fn retold_parts(session: &Session) -> Vec<(&'static Part, &'static Part)> {
+    let (index, chapter) = session.chapter().unwrap();
+    let written = session.storyboard().unwrap().chapters[index].parts;
+    let shown = chapter.parts.iter().filter(|part| part.event <= session.trace.last());
+    shown.filter_map(|part| Some((part, written.iter().find(|it| it.id == part.id)?))).collect()
+}
+
+/// Returns what is false or missing in the chapter that `session` shows.
+pub fn faults(lesson: &dyn AnyLesson, oracle: &Oracle, session: &Session) -> Vec<String> {
+    let (trace, (index, chapter)) = (&session.trace, session.chapter().unwrap());
+    let own = open(lesson.storyboard().unwrap().chapters[index].link(trace.pattern));
+    let mut all = false_sentences(trace);
+    for part in trace.beats.iter().filter(|part| !walk::is_quiz(session, part)) {
+        all.extend(walk::question_faults(oracle, trace, part));
+    }
+    // A written text may tell a turn at a later event, but only those that its own run has.
+    let untold = |trace: &Trace| -> Vec<u32> {
+        let is_told = |event: &u32| trace.beats.iter().any(|part| part.at == Some(*event));
+        (oracle.turns)(trace).into_iter().filter(|event| !is_told(event)).collect()
+    };
+    if untold(trace).len() > untold(&own.trace).len() {
+        all.push(format!("the chapter does not tell the events {:?}", untold(trace)));
+    }
+    let has_ending = trace.beats.iter().any(|part| part.name == "ending");
+    if !has_ending && outcome(trace) != outcome(&own.trace) {
+        all.push("the run ends differently, and the chapter does not say how".to_string());
+    }
+    if !chapter.parts.is_sorted_by_key(|part| part.event) || chapter.parts[0].event != trace.opening
+    {
+        all.push("the parts are out of order".to_string());
+    }
+    for (part, written) in retold_parts(session) {
+        all.extend(unknown_figures(session, part, written));
+        all.extend(unused_swaps(lesson, trace, part));
+    }
+    all
+}
+
+fn outcome(trace: &Trace) -> (Vec<&str>, bool) {
+    let broken =
+        trace.verdicts.iter().filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
+    (broken.map(|it| it.name).collect(), trace.has_failed_request())
+}
+
+/// Returns each node that `part` names and the run lacks, and each vector in its text that the
+/// run's captions do not have.
+fn unknown_figures(session: &Session, part: &Part, written: &Part) -> Vec<String> {
+    let (trace, storyboard) = (&session.trace, session.storyboard().unwrap());
+    let marked = part.pieces().filter(|(_, is_marked)| *is_marked);
+    let nodes = marked.filter_map(|(text, _)| storyboard.word(text)).map(|word| word.node);
+    let absent = nodes.filter(|code| !code.is_empty() && trace.node(code).is_none());
+    let notes = trace.records.iter().flat_map(|record| &record.notes);
+    let captions: String = notes.map(|note| note.text.replace('\u{a0}', " ")).collect();
+    let text: String = part.pieces().map(|(piece, _)| piece.replace('\u{a0}', " ")).collect();
+    let vectors = text.split('[').skip(1).filter_map(|rest| Some(rest.split_once(']')?.0));
+    let unknown = vectors.filter(|vector| !captions.contains(&format!("[{vector}]")));
+    absent.chain(unknown).map(|it| format!("“{}” names {it}: {text}", written.id)).collect()
+}
+
+/// Returns each swap for `part` whose words no chapter has, as after rewording.
+fn unused_swaps(lesson: &dyn AnyLesson, trace: &Trace, part: &Part) -> Vec<String> {
+    let parts = lesson.storyboard().unwrap().chapters.iter().flat_map(|chapter| chapter.parts);
+    let texts: String = parts.map(|part| wording(part) + &part.focus.join(" ")).collect();
+    let retold = (lesson.retellings().retell)(part.id, trace, part.event).unwrap();
+    let unused = retold.swaps.iter().filter(|(words, _)| !texts.contains(words));
+    unused.map(|(words, _)| format!("no text has “{words}”, which “{}” swaps", part.id)).collect()
+}
+
+/// `loss=0` changes the link but not its run, so each part must be found again as it is.
+#[test]
+fn in_its_own_run_every_part_is_retold_word_for_word() {
+    let mut faults = Vec::new();
+    for lesson in catalog().iter() {
+        let (pattern, self_placed) = (lesson.about().name, lesson.retellings().self_placed);
+        for (number, chapter) in (1..).zip(lesson.storyboard().unwrap().chapters) {
+            let open_as = |link: Link, origin: String| {
+                open(link.with_param("loss", Some("0")).with_origin(Some(origin)))
+            };
+            let own = open_as(chapter.link(pattern), format!("chapter.{number}"));
+            assert_eq!(own.chapter().unwrap().1.parts.len(), chapter.parts.len(), "{}", own.link);
+            for (position, written) in (1..).zip(chapter.parts) {
+                let (session, event) = match written.further_run(pattern) {
+                    Some((link, at)) => (open_as(link, format!("chapter.{number}.{position}")), at),
+                    None => (own.clone(), written.event),
+                };
+                let part = &session.chapter().unwrap().1.parts[position - 1];
+                let is_same = wording(part) == wording(written)
+                    && (part.cues, part.focus) == (written.cues, written.focus)
+                    && (part.event == event || self_placed.contains(&part.id));
+                faults.extend((!is_same).then(|| format!("{pattern} {}: {part:?}", written.id)));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+fn part_of(link: &str, id: &str) -> Option<&'static Part> {
+    let session = open(Link::parse(link));
+    retold_parts(&session).into_iter().map(|(part, _)| part).find(|part| part.id == id)
+}
+
+#[test]
+fn a_retold_figure_is_that_of_the_run() {
+    for phi in ["4", "7.5", "12"] {
+        let link = format!("failure-detector?phi={phi}&note=chapter.2");
+        let (part, trace) =
+            (part_of(&link, "sure-enough").unwrap(), open(Link::parse(&link)).trace);
+        let silence = part.text.split_whitespace().nth(1).unwrap();
+        assert!(trace.record(part.event).notes[0].text.contains(silence), "{}", part.text);
+        assert!(part.text.contains(&format!("[[{phi}]]")), "{}", part.text);
+    }
+}
+
+#[test]
+fn a_reason_is_kept_only_if_it_is_the_reason() {
+    let storyboard = catalog().get("quorum").unwrap().storyboard().unwrap();
+    let link = |w: u8| format!("quorum?{}&w={w}&note=chapter.3", storyboard.chapters[2].query);
+    assert!(part_of(&link(4), "disappears-again").is_some(), "the write fails");
+    assert!(part_of(&link(1), "disappears-again").is_none(), "the write is confirmed");
+    assert!(part_of("quorum?r=4&note=chapter.2", "quorums-overlap").is_some());
+    assert!(part_of("quorum?r=2&note=chapter.2", "quorums-overlap").is_none());
+    assert!(part_of("quorum?r=2&note=chapter.2", "asks-every-clinic").unwrap().quiz.is_none());
+}
+
+#[test]
+fn no_written_text_follows_a_fault_of_the_reader() {
+    let story = open(Link::parse("quorum?at=10"));
+    let crashed = story.update(&catalog(), Action::AddAct("crash.B".into()));
+    let fault = crashed.trace.acts[0].event.unwrap();
+    let events: Vec<u32> = retold_parts(&crashed).iter().map(|(part, _)| part.event).collect();
+    assert_eq!(events, [0, 2, 10]);
+    assert!(crashed.stops().iter().any(|stop| stop.at == fault));
+}

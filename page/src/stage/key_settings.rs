@@ -1,20 +1,22 @@
-//! The row above the scene with the pattern's most important settings, and a live verdict that sums
-//! up their effect. A number gets − and + buttons, a slider or a text field, depending on its
-//! range. An exercise hides the settings, and a narrow window shortens the verdict.
+//! The row above the scene with the pattern's most important settings, a live verdict that sums up
+//! their effect, and **More settings**. A number gets − and + buttons, a slider or a text field,
+//! depending on its range. An exercise hides the settings, and a phone shortens the verdict.
 
 use crate::break_it::{Warning, warning};
+use crate::drawer::{Tab, on_show, use_drawer};
 use crate::panel::Panel;
 use crate::widgets::field::{Editor, STOPS_MAX, choice, off_switch, slider, switch};
 use crate::widgets::icon::icon;
 use crate::widgets::typed_setting::TypedSetting;
 use patternscope::draw::Color;
-use patternscope::lesson::{Choice, Kind, Param, Switch, Value};
+use patternscope::lesson::text::capitalize;
+use patternscope::lesson::{Choice, Kind, Param, Switch, Value, Values};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Maximum range of a number setting that gets − and + buttons. A wider range gets a text field and
-/// possibly a slider.
+/// Maximum range of a number setting that gets − and + buttons. A wider range gets a slider or a
+/// text field.
 const STEPS_MAX: i64 = 20;
 
 pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
@@ -34,12 +36,13 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
         }
         _ => (text.clone(), *color),
     });
-    // The style sheet takes the color from the check mark of Guarantees beside such a verdict.
-    let is_alarming = matches!(verdict, Some((_, Color::Warn | Color::Bad)));
-    let alarming = (is_alarming && session.chapter().is_none()).then_some("alarming");
+    let declared = &session.declared;
+    let params = shown.iter().filter_map(|(name, _)| declared.params.get(name));
+    let mut params = params.filter(|param| param.applies(&declared.values));
+    let fields = params.any(|param| !has_stepper(param, &declared.values)).then_some("fields");
     html! {
-        <div class={classes!("key-settings", alarming)} data-test="key-settings">
-            <Settings panel={panel.clone()} {shown} moved={session.moved_settings()} />
+        <div class={classes!("key-settings", fields)} data-test="key-settings">
+            <Settings panel={panel.clone()} {shown} />
             if let Some((text, color)) = verdict {
                 <strong data-test="live-verdict" style={format!("color:var({})", color.variable())}>
                     { match color {
@@ -50,8 +53,24 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
                     { clauses(&text) }
                 </strong>
             }
+            <MoreSettings />
         </div>
     }
+}
+
+#[component]
+fn MoreSettings() -> Html {
+    let Some(drawer) = use_drawer() else { return html! {} };
+    html! {
+        <button class="more-settings" data-test="more-settings"
+            onclick={on_show(&drawer, Tab::Settings)}>{ "More settings" }</button>
+    }
+}
+
+fn has_stepper(param: &Param, values: &Values) -> bool {
+    let (least, most) = param.range_for(values);
+    let is_integer = matches!(param.kind, Kind::Number { decimals: 0, .. });
+    is_integer && most - least <= STEPS_MAX && !param.can_be_off
 }
 
 #[derive(Properties)]
@@ -59,25 +78,27 @@ struct Props {
     panel: Panel,
     /// The name and the label of each setting.
     shown: Vec<(&'static str, &'static str)>,
-    /// The names of the settings that moved with the latest change.
-    moved: Vec<&'static str>,
 }
 
 /// Compares the session only by its settings, so that playback does not render the controls again.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        Rc::ptr_eq(&self.panel.session.declared, &other.panel.session.declared)
+        self.panel.session.has_same_change(&other.panel.session)
             && self.panel.session.setting_note() == other.panel.session.setting_note()
-            && (&self.shown, &self.moved) == (&other.shown, &other.moved)
+            && self.shown == other.shown
     }
 }
 
 #[component]
-fn Settings(Props { panel, shown, moved }: &Props) -> Html {
+fn Settings(Props { panel, shown }: &Props) -> Html {
     let declared = &panel.session.declared;
     let params = shown.iter().filter_map(|(name, label)| Some((declared.params.get(name)?, label)));
     let params = params.filter(|(param, _)| param.applies(&declared.values));
-    params.map(|(param, label)| setting(panel, param, label, moved)).collect()
+    let mut changed = Vec::new();
+    if let Some(change) = panel.session.change() {
+        changed.extend(change.settings.iter().map(|it| it.name).chain(change.moved));
+    }
+    params.map(|(param, label)| setting(panel, param, label, &changed)).collect()
 }
 
 /// Splits a verdict at its colon, so that a narrow window can show only the first clause.
@@ -86,7 +107,7 @@ fn clauses(verdict: &str) -> Html {
     html! { <span>{ first }<span class="rest">{ rest }</span></span> }
 }
 
-fn setting(panel: &Panel, param: &Param, label: &'static str, moved: &[&str]) -> Html {
+fn setting(panel: &Panel, param: &Param, label: &'static str, changed: &[&str]) -> Html {
     let (declared, name) = (&panel.session.declared, param.name);
     let editor = Editor { panel: panel.clone(), param: param.clone() };
     let (id, value) = (format!("key-{name}"), declared.values.get(name));
@@ -97,9 +118,7 @@ fn setting(panel: &Panel, param: &Param, label: &'static str, moved: &[&str]) ->
             let names = panel.session.storyboard().map_or(&[][..], |it| it.value_names);
             choice(editor, words, value, &id, names)
         }
-        (Kind::Number { decimals: 0, .. }, Value::Number(number))
-            if most - least <= STEPS_MAX && !param.can_be_off =>
-        {
+        (_, Value::Number(number)) if has_stepper(param, &declared.values) => {
             // Clicks add up while the run of an earlier one is still being computed.
             let wanted = Rc::new(Cell::new(number));
             let step = |by: i64, verb: &str, sign: &'static str| {
@@ -124,18 +143,30 @@ fn setting(panel: &Panel, param: &Param, label: &'static str, moved: &[&str]) ->
         }
         _ => amount(editor, value, &id),
     };
-    let class = classes!("key-setting", moved.contains(&name).then_some("moved"));
+    let class = classes!("key-setting", changed.contains(&name).then_some("changed"));
     html! {
-        <span {class} key={name} title={param.about}>
-            <label for={id.clone()}>{ label }</label>
+        <span {class} key={name} data-setting={name} title={param.about}>
+            <label for={id.clone()}>{ spelled_out(label, param) }</label>
             { control }
             <span class="hidden" id={format!("{id}-hint")}>{ param.about }</span>
         </span>
     }
 }
 
-/// The editor of a number or duration: a text field, a slider if the range is small enough, and a
-/// switch if the setting can be turned off.
+/// Puts a word before a label that is only a symbol, as in "Read **R**". The parameter's own label
+/// has it after the symbol.
+fn spelled_out(label: &'static str, param: &Param) -> Html {
+    let mut words = param.label.split(' ');
+    match (words.next(), words.next()) {
+        (Some(symbol), Some(word)) if symbol == label && label.len() == 1 => {
+            html! { <><span class="rest">{ capitalize(word) }{ " " }</span><b>{ label }</b></> }
+        }
+        _ => html! { label },
+    }
+}
+
+/// The editor of a number or duration: a slider if the range is small enough, or else a text field.
+/// A setting that can be turned off also has a switch.
 fn amount(editor: Editor, value: Value, id: &str) -> Html {
     let param = &editor.param;
     let (least, most) = param.range_for(editor.values());
@@ -144,10 +175,10 @@ fn amount(editor: Editor, value: Value, id: &str) -> Html {
             if param.can_be_off {
                 { off_switch(editor.clone(), value, id) }
             }
-            if most.saturating_sub(least) <= STOPS_MAX {
+            if value != Value::Off && most.saturating_sub(least) <= STOPS_MAX {
                 { slider(editor.clone(), value, (least, most)) }
-            }
-            if value != Value::Off {
+                <output id={id.to_string()}>{ param.text(value) }</output>
+            } else if value != Value::Off {
                 <TypedSetting editor={editor.clone()} id={id.to_string()} class="text" />
             }
         </span>

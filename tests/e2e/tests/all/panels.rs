@@ -1,13 +1,37 @@
-//! Opens the panels beside the run.
+//! Opens and closes the drawer's tabs.
 
 use e2e::Page;
 
-/// Opens the `settings`, `guarantees`, `inspect` or `measure` panel, unless it is already open.
+pub const TABS: [&str; 6] = ["diagram", "algorithm", "settings", "state", "guarantees", "measure"];
+const BUTTON: &str = "[data-test=drawer]";
+
+/// Opens one of the `TABS`.
 pub fn open(page: &Page, name: &str) {
-    let button = format!("[data-test=panel-{name}]");
-    page.wait_for(&button);
-    if page.attr(&button, "aria-expanded").as_deref() != Some("true") {
-        page.click(&button);
+    if page.attr(BUTTON, "aria-expanded").as_deref() != Some("true") {
+        page.click(BUTTON);
     }
-    page.wait_for(&format!("{button}[aria-expanded=true]"));
+    page.click(&format!("[data-test=tab-{name}]"));
+    page.wait_for(&format!("[data-test={name}-panel] > :not(.later)"));
+}
+
+/// Closes the drawer. Measure hides the drawer's button on a wide screen, and has its own.
+pub fn close(page: &Page) {
+    let is_measuring = page.count("[data-test=measure-panel]") > 0;
+    page.click(if is_measuring { "[data-test=drawer-size]" } else { BUTTON });
+    page.wait_gone(".drawer");
+}
+
+/// Opens Measure at the first chart whose id starts with `id`: `values-NAME`, `sweep-NAME`, `seeds`
+/// or `each`.
+pub fn chart(page: &Page, id: &str) {
+    if page.count("#chart") == 0 {
+        open(page, "measure");
+    }
+    let option = format!("#chart option[value^='{id}']");
+    page.wait_for(&option);
+    page.exec(&format!(
+        "const list = document.querySelector('#chart');
+         list.value = document.querySelector({option:?}).value;
+         list.dispatchEvent(new Event('change', {{ bubbles: true }}))"
+    ));
 }

@@ -17,6 +17,8 @@ const MARKS_MAX: usize = 24;
 const MARK_PX: f64 = 21.0;
 /// Number of positions on the timeline.
 const STEPS: u64 = 1_000;
+const REPLAY_RULE: &str =
+    "Times are simulated. Changing a setting replays your actions from the start.";
 
 /// A state of the clock other than "Live" and "Paused", with its label and its CSS class.
 #[derive(Copy, Clone)]
@@ -33,11 +35,11 @@ pub fn compact(panel: &Panel, special: Option<State>, last: Html) -> Html {
     html! { <footer {class} aria-label="Playback">{ controls(panel, special, None) }{ last }</footer> }
 }
 
-/// The controls. `news` takes the place of the sentence about the clock's pace.
+/// The controls. `news` takes the place of the rule about replays.
 pub fn controls(panel: &Panel, special: Option<State>, news: Option<Html>) -> Html {
     let session = &panel.session;
     let (Some(run), Some(clock)) = (session.trace.live(), session.live) else { return html! {} };
-    let pace = html! { <span data-test="pace">{ pace(run, session.speed) }</span> };
+    let rule = html! { <span data-test="replay-rule">{ REPLAY_RULE }</span> };
     html! {
         <>
             <div class="buttons">{ play_button(panel) }</div>
@@ -45,7 +47,7 @@ pub fn controls(panel: &Panel, special: Option<State>, news: Option<Html>) -> Ht
                 <p class="time" data-test="time" data-us={clock.now.0.to_string()}>
                     { duration(Span(clock.now.0)) }</p>
                 { state(panel, clock, special) }
-                <p class="sentence">{ news.unwrap_or(pace) }</p>
+                <p class="sentence">{ news.unwrap_or(rule) }</p>
             </div>
             { speed(panel, "speed") }
             { scrubber(panel, run, clock) }
@@ -76,17 +78,6 @@ fn state(panel: &Panel, clock: LiveClock, special: Option<State>) -> Html {
             <span class={classes!("live-state", color)} data-test="state">{ label }</span>
         }
     }
-}
-
-/// Says how the times in the feed relate to the time on the screen.
-fn pace(run: &LiveRun, speed: u16) -> String {
-    let slowdown = run.setup.slowdown_tenths as f64 * 10.0 / f64::from(speed);
-    let pace = match slowdown {
-        ..0.95 => format!("{}× faster than", number(1.0 / slowdown)),
-        ..1.05 => "in".to_string(),
-        _ => format!("{}× slower than", number(slowdown)),
-    };
-    format!("Times are simulated, and play {pace} real time.")
 }
 
 /// The list of speeds. `test` is its test id.

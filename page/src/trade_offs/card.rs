@@ -40,6 +40,8 @@ struct Content {
     change: Option<Change>,
     pair: Option<Pair>,
     claims: Vec<Claim>,
+    /// In free play, the sentence that says what was replayed.
+    replayed: Option<String>,
     own_run: Option<OwnRun>,
     risk: Option<Risk>,
     /// The changed setting that has a picture.
@@ -54,6 +56,7 @@ impl Content {
         Content {
             pictured: names.find(|name| declared.setting(name).is_some()),
             claims: pair.as_ref().map(Pair::claims).unwrap_or_default(),
+            replayed: session.replay_notice(declared),
             own_run: session.own_run(declared),
             risk: Risk::of(session, change.as_ref().map(|it| &it.undo)),
             pair,
@@ -82,6 +85,8 @@ pub fn Card(panel: &Panel) -> Html {
     let is_asking = session.has_open_question();
     let waits = content.claims.iter().any(|it| is_asking || it.answers_question_of(session));
     let mut spoken = change.title.clone();
+    spoken.extend(content.replayed.iter().map(|it| format!(" {it}")));
+    let has_run = own_run.is_some() || content.replayed.is_some();
     let row = |claim: &Claim| {
         let (label, test, sign, subject) = match claim.role {
             Role::Gain => ("You gain", "gain", PLUS, Subject::Gain),
@@ -106,10 +111,13 @@ pub fn Card(panel: &Panel) -> Html {
     html! {
         <>
             <section class="effect" aria-label="Your change" data-test="change">
-                <div class={classes!("effect-head", own_run.is_some().then_some("has-run"))}>
+                <div class={classes!("effect-head", has_run.then_some("has-run"))}>
                     { title(change, &is_folded) }
                     <a class="quiet" href={href(&change.undo)} data-test="undo-change">{ "Undo" }</a>
                     if !*is_folded {
+                        if let Some(text) = &content.replayed {
+                            <p data-test="replayed"><b>{ prose(text) }</b></p>
+                        }
                         if !change.aside.is_empty() {
                             <p class="soft" data-test="aside">{ prose(&change.aside) }</p>
                         }

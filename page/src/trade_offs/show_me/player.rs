@@ -175,7 +175,7 @@ impl Component for Player {
             <>
                 if shown.is_example {
                     <p class="show-same" data-test="show-same">
-                        { "This is a test run. The card gives the figures of yours." }</p>
+                        { "This is a test run, whose figures can differ from yours." }</p>
                 } else if shown.is_same_script {
                     <p class="show-same" data-test="show-same">
                         { "Both sides get the same requests and faults." }</p>

@@ -26,7 +26,7 @@ fn choose(page: &Page, css: &str, option: &str) {
 #[test]
 fn a_record_in_a_log_leads_to_its_event_and_a_crash_is_put_there() {
     let page = open("#/two-phase-commit?at=6&select=N1");
-    panels::open(&page, "inspect");
+    panels::open(&page, "state");
     page.wait_text("[data-test=card] [data-test=cells]", "PREPARED");
     page.click("[data-test=card] [data-test=cell]");
     page.wait_until("the address", "location.hash.includes('select=event.2')");
@@ -58,9 +58,8 @@ fn doubt_is_drawn_and_lasts_as_long_as_the_coordinator_is_down() {
 #[test]
 fn the_protocols_are_compared_with_the_same_seed() {
     let page = open("#/two-phase-commit?at=99999");
-    panels::open(&page, "measure");
-    page.wait_text("[data-test=variants-param]", "Protocol");
-    page.click("[data-test=variants-run]");
+    panels::chart(&page, "each");
+    page.wait_text("[data-test=variants-param] option:checked", "Protocol");
     page.wait_for("[data-test=variants-table][aria-busy=false]");
     page.wait_count("[data-test=variant]", 6);
     let figures = page.exec(

@@ -1,0 +1,67 @@
+//! The guarantees that broke in a survey, each with its number of runs and a link to an example.
+//! The summary shows only the most frequent ones.
+
+use crate::browser::href;
+use patternscope::lesson::statement::violation_by_title;
+use patternscope::lesson::{AnyLesson, pluralize};
+use patternscope::patterns::catalog;
+use patternscope::session::survey::{Finding, Survey, SurveyRow};
+use yew::prelude::*;
+
+/// Maximum number of broken guarantees in the summary.
+const FINDINGS_SHOWN: usize = 2;
+
+/// The most frequent violations in plain words, each with a run that shows it.
+pub fn verdict(survey: &Survey) -> Html {
+    let done: u32 = survey.rows().map(|row| row.done).sum();
+    let Some(lesson) = catalog().get(&survey.link.pattern).filter(|_| done > 0) else {
+        return html! {};
+    };
+    let (findings, runs) = (survey.findings(lesson), pluralize(done, "run"));
+    let line = |Finding { statement, count, example, .. }: &Finding| {
+        html! {
+            <p data-test="many-broken">
+                <b>{ format!("In {count} of {runs}, {statement}. ") }</b>
+                <a href={href(example)}>{ "Open one" }</a>
+            </p>
+        }
+    };
+    html! {
+        <div class={classes!("notice", if findings.is_empty() { "good" } else { "bad" })}
+            data-test="many-verdict">
+            if findings.is_empty() {
+                <p><b>{ format!("No guarantee was broken in {runs}.") }</b></p>
+            }
+            { for findings.iter().take(FINDINGS_SHOWN).map(line) }
+        </div>
+    }
+}
+
+/// Lists the violations for each value of the varied setting. If no setting is varied, lists them
+/// only if the summary cannot show them all.
+pub fn broken(lesson: &dyn AnyLesson, survey: &Survey) -> Html {
+    if survey.over.is_none() && survey.rows().all(|row| row.broken.len() <= FINDINGS_SHOWN) {
+        return html! {};
+    }
+    let rows = survey.lines.iter().flat_map(|line| line.rows.iter().map(|row| (line.name, row)));
+    let row_html = |(name, row): (&str, &SurveyRow)| {
+        let name = if name.is_empty() { String::new() } else { format!(" ({name})") };
+        let prefix = survey.over.map(|over| format!("{} = {}{name}: in", over.label, row.value));
+        broken_in(lesson, row, prefix.as_deref().unwrap_or("In"))
+    };
+    rows.map(row_html).collect()
+}
+
+fn broken_in(lesson: &dyn AnyLesson, row: &SurveyRow, prefix: &str) -> Html {
+    let line = |(title, (count, seed)): (&&'static str, &(u32, u32))| {
+        let href = href(&row.link(*seed));
+        let (runs, statement) = (pluralize(row.done, "run"), violation_by_title(lesson, title));
+        html! {
+            <p class="hint" data-test="many-broken-row">
+                { format!("{prefix} {count} of {runs}, {statement}. ") }
+                <a {href}>{ format!("See it: seed {seed}") }</a>
+            </p>
+        }
+    };
+    html! { { for row.broken.iter().map(line) } }
+}

@@ -3,9 +3,7 @@
 //! `embed=` parameter are in `crates/session/src/embed.rs`. `share/embed.rs` writes the iframe
 //! code.
 
-use crate::algorithm::Listing;
-use crate::diagram::Diagram;
-use crate::lazy::{LazyView, lazy, trade_off};
+use crate::lazy::{Lazy, LazyView, lazy, trade_off};
 use crate::playback_controls::embedded_bar;
 use crate::stage::caption::caption;
 use crate::stage::{Props, Stage, lanes_style};
@@ -21,8 +19,7 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
     if session.showing().is_some() {
         return html! { <div class="show-alone">{ trade_off(Part::ShowMe, &panel) }</div> };
     }
-    let scenic = session.storyboard().map(|_| "has-scene");
-    let class = classes!("embedded", format!("part-{}", part.word()), scenic);
+    let class = classes!("embedded", format!("part-{}", part.word()));
     let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
     let is_assigned = is_assignment(id) || student_of(id).is_some();
     // Show the exercise's task above the stage. This is not needed with `Embed::Story`, which shows
@@ -50,13 +47,19 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
                     Embed::Run | Embed::Chart => html! {
                         <>
                             { story::announcement(&panel) }{ story::notes(&panel) }
-                            <Diagram ..props.clone() />
+                            <Lazy view={LazyView::Diagram(props.clone())} />
                         </>
                     },
                     Embed::Story => html! {
-                        <div class="column">{ story::current_part(&panel, &session.page()) }</div>
+                        <div class="column">
+                            if session.starts_over() {
+                                <p class="part-count" data-test="new-run">
+                                    { "A new run starts here" }</p>
+                            }
+                            { story::current_part(&panel, &session.page()) }
+                        </div>
                     },
-                    Embed::Code => html! { <Listing panel={panel.clone()} shown={true} /> },
+                    Embed::Code => lazy(LazyView::Listing, &panel),
                 } }
             </main>
             { embedded_bar(&panel) }

@@ -16,7 +16,7 @@ use super::story::Column;
 use super::story::question::use_answer_keys;
 use super::widgets::experiment::use_experiment;
 use crate::chunks::when_loaded;
-use crate::drawer::{Change, Drawer, Tab, use_needed_tab, use_new_drawer};
+use crate::drawer::{Change, Drawer, Tab, use_linked_place, use_needed_tab, use_new_drawer};
 use crate::lazy::{CHUNK, Lazy, LazyView, lazy};
 use crate::measure::place::{uncovering, use_requested_values};
 use crate::shortcuts::intercept;
@@ -43,6 +43,8 @@ pub fn Page(props: &Props) -> Html {
     use_move_on(session, *aside, &drawer);
     use_needed_tab(session, &drawer);
     use_requested_values(&panel, &drawer);
+    // Last, because a link's tab outranks the others.
+    use_linked_place(&drawer);
     let inspect = use_callback(drawer.dispatcher(), |(), drawer| {
         drawer.dispatch(Change::Show(Tab::State.into()));
     });
@@ -78,13 +80,14 @@ pub fn Page(props: &Props) -> Html {
     let presenter = Presenter { leave, shows_diagram, hides_scene };
     let is_showing = session.showing().is_some();
     let is_live = session.live.is_some() && !(*presenting && is_showing);
+    let send = if *presenting { uncovering(&panel) } else { props.send.clone() };
     if *presenting && !is_live {
-        let run = Props { send: uncovering(&panel), ..props.clone() };
+        let run = Props { send, ..props.clone() };
         let view = LazyView::Present(Rc::new(present::Props { run, presenter }));
         // Keyed, so that it does not inherit the loading state of free play's chunk.
         return html! { <><Lazy key="present" {view} /></> };
     }
-    let run = Props { inspect, ..props.clone() };
+    let run = Props { inspect, send, ..props.clone() };
     if *presenting {
         let props = free_play::Props { run, top, list: None, presenter: Some(presenter) };
         return html! { <Lazy view={LazyView::FreePlay(Rc::new(props))} /> };

@@ -7,9 +7,9 @@ use super::playback::is_case;
 use super::result::banner;
 use super::screen::{Command, Tab, View};
 use crate::by_address::ByAddress;
-use crate::diagram::Diagram;
 use crate::free_play::icons::glyph;
 use crate::free_play::{Clock, Framing, HELD, Part, StageProps, State, draw};
+use crate::lazy::{Lazy, LazyView};
 use crate::stage::Props as Run;
 use crate::stage::scene::Fitted;
 use crate::widgets::icon::icon;
@@ -119,9 +119,9 @@ pub fn RunColumn(Props { view, run, clock }: &Props) -> Html {
             <div class="write-banner">if has_verdict { { banner(view) } }</div>
             <>{ draw(&Part::Stage(stage)) }</>
             { draw(&Part::ActionBar(&view.panel)) }
-            if is_shown { <Diagram fitted={view.end} ..run /> }
+            if is_shown { <Lazy view={LazyView::Diagram(Run { fitted: Some(view.end), ..run })} /> }
             { strip(view) }
-            { draw(&Part::Timeline(&view.panel, state, diagram_button(&shows_diagram))) }
+            { draw(&Part::Timeline(&view.panel, state)) }
         </section>
     }
 }
@@ -219,14 +219,5 @@ fn describe(view: &View, call: &HandlerStep) -> Html {
                 _ => html! {},
             } }</p>
         </>
-    }
-}
-
-fn diagram_button(is_shown: &UseStateHandle<bool>) -> Html {
-    let (toggle, is_shown) = (is_shown.setter(), **is_shown);
-    html! {
-        <button class="button small live-diagram" data-test="diagram-shown"
-            onclick={move |_: MouseEvent| toggle.set(!is_shown)}>
-            { if is_shown { "Hide diagram" } else { "Show diagram" } }</button>
     }
 }

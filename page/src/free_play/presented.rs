@@ -3,7 +3,8 @@
 
 use super::{State, feed, scoreboard, timeline};
 use crate::break_it::change_card;
-use crate::diagram::Diagram;
+use crate::lazy::{Lazy, LazyView};
+use crate::measure::place::values_cover;
 use crate::panel::{Memo, Panel};
 use crate::presenter::{Clicker, Presenter};
 use crate::stage::{Props as Run, lanes_style};
@@ -22,11 +23,12 @@ pub fn presented(run: &Run, presenter: &Presenter, scene: Html, state: Option<St
             <main class="live-run">
                 { scene }
                 if *presenter.shows_diagram {
-                    <Diagram ..run.clone() />
+                    <Lazy view={LazyView::Diagram(run.clone())} />
                 } else {
                     { scoreboard::scoreboard(session, "scoreboard") }
                 }
                 { timeline::compact(&panel, state, view_button(presenter)) }
+                { values_cover(&panel) }
             </main>
             <aside class="live-card" aria-label="Free play">{ change_card(&panel) }</aside>
             <Memo panel={panel.clone()} view={node_lists as fn(&Panel) -> Html} />

@@ -80,7 +80,7 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
         Some(ListKind::Experiments) => Mode::FreePlay,
         None if session.live.is_some() => Mode::FreePlay,
         None if session.exercise.is_some() => Mode::Exercises,
-        None if session.experiment().is_some() => Mode::FreePlay,
+        None if session.original_experiment().is_some() => Mode::FreePlay,
         None => Mode::Story,
     };
     let close = {
@@ -99,7 +99,7 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
             close.emit(());
             show.emit((mode == Mode::Exercises).then_some(ListKind::Exercises));
             match mode {
-                Mode::Story if !free && panel.session.experiment().is_some() => {
+                Mode::Story if !free && panel.session.original_experiment().is_some() => {
                     navigate(&panel.session.story_link());
                 }
                 Mode::Story => panel.send.emit(Action::BackToStory),

@@ -104,7 +104,7 @@ impl Session {
         let further = chapter.parts.get(index)?.further_run(pattern);
         let link = match (further, self.further) {
             (Some((link, _)), _) => link,
-            (None, Some(run)) if run.part == index => return None,
+
             (None, Some(_)) => match self.placed.as_ref().filter(|_| !self.is_changed) {
                 Some(placed) => {
                     Link { at: chapter.part_link(pattern, index).at, ..placed.link.clone() }

@@ -50,11 +50,17 @@ pub struct Violation {
 }
 
 impl Session {
+    /// Whether the story reports violations in its own words, as an unchanged chapter does.
+    #[doc(hidden)]
+    pub fn tells_violations(&self) -> bool {
+        self.part().is_some() && !self.is_changed
+    }
+
     /// Returns the most important guarantee that is broken at the cursor, preferring one that
     /// `blame` attributes to a switched-off line. Returns `None` in unchanged chapters and in
     /// exercises, which report violations in their own words.
     pub fn violation(&self, blame: &Blame) -> Option<Violation> {
-        if (self.part().is_some() && !self.is_changed) || self.exercise.is_some() {
+        if self.tells_violations() || self.exercise.is_some() {
             return None;
         }
         let statements = self.trace.statements();

@@ -44,7 +44,8 @@ pub enum Warning {
 /// agree. A chapter explains its own settings, and an experiment those that switch a rule off.
 pub fn warning(session: &Session) -> Option<Warning> {
     let is_own = session.has_changed_setting();
-    if session.exercise.is_some() || session.embedded() || session.chapter().is_some() && !is_own {
+    let is_explained = session.chapter().is_some() && !session.is_changed() && !is_own;
+    if session.exercise.is_some() || session.embedded() || is_explained {
         return None;
     }
     if session.lacks_promise() {

@@ -89,7 +89,7 @@ impl VerdictBanner {
             return;
         }
         *self = VerdictBanner::default();
-        if session.embedded() || session.exercise.is_some() || session.part().is_some() {
+        if session.embedded() || session.exercise.is_some() || session.tells_violations() {
             return;
         }
         self.blamed = Some(session.link.experiment());

@@ -23,7 +23,7 @@ pub fn caption(panel: &Panel) -> Html {
     let broken = trace.statements().most_important(broken);
     // In a chapter the caption omits the violation, because the chapter's own text reveals it,
     // possibly after a question.
-    let broken = broken.filter(|_| panel.session.part().is_none());
+    let broken = broken.filter(|_| !panel.session.tells_violations());
     let notes = notes(&panel.session);
     let notes_length = notes.iter().map(|note| note.text.len()).sum::<usize>();
     let is_long = notes_length + record.text.len() > LONG_CAPTION;

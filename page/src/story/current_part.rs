@@ -67,6 +67,9 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
                     <b>{ "Result: " }</b>{ result }</p>
             }
             { notes(panel) }
+            if let Some(note) = panel.session.own_settings_note() {
+                <p class="soft" data-test="own-settings">{ note }</p>
+            }
             if let Some(open_question) = &page.question {
                 { question::question(panel, open_question) }
             }

@@ -54,7 +54,7 @@ pub fn ExperimentsFold(&FoldProps { count, is_open }: &FoldProps) -> Html {
 }
 
 fn is_current(panel: &Panel, preset: &Preset) -> bool {
-    panel.session.experiment().is_some_and(|own| std::ptr::eq(own, preset))
+    panel.session.original_experiment().is_some_and(|own| std::ptr::eq(own, preset))
 }
 
 #[derive(Properties, PartialEq)]
@@ -74,7 +74,9 @@ fn SweepButton(SweepProps { name }: &SweepProps) -> Html {
 
 /// The title of the current experiment and its hint about what to watch for, shown above the story.
 pub fn current_experiment(panel: &Panel) -> Html {
-    let Some(preset) = panel.session.experiment() else { return html! {} };
+    let Some(preset) = panel.session.original_experiment() else { return html! {} };
+    // The title and the hint may be false of a changed run.
+    let is_changed = panel.session.is_changed();
     let free_play = panel.session.free_play_link().map(|link| href(&link));
     let lesson = catalog().get(panel.session.declared.about.name);
     let sweeps = lesson.map_or(&[][..], |lesson| lesson.sweeps());
@@ -83,9 +85,15 @@ pub fn current_experiment(panel: &Panel) -> Html {
         <section class="what-if" aria-label="Experiment" data-test="what-if">
             <p class="kind">{ "Experiment" }
                 <a href={free_play} data-test="to-free-play">{ "Play freely" }</a></p>
-            <h2>{ preset.title }</h2>
-            <p data-test="watch">{ preset.watch }</p>
-            if let Some(sweep) = named {
+            if is_changed {
+                <p data-test="changed-experiment">{ "You have changed “" }
+                    <a href={href(&preset.opening(panel.session.declared.about.name))}>
+                        { preset.title }</a>{ "”." }</p>
+            } else {
+                <h2>{ preset.title }</h2>
+                <p data-test="watch">{ preset.watch }</p>
+            }
+            if let Some(sweep) = named.filter(|_| !is_changed) {
                 <SweepButton name={sweep.name} />
             }
         </section>

@@ -71,7 +71,7 @@ fn Story(panel: &Panel) -> Html {
     // selector skips the notice for teachers below an exercise, which is always there.
     let experiment = use_experiment(&session.link);
     use_effect_with(experiment, |_| scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0)));
-    let is_experiment = session.experiment().is_some() && session.exercise.is_none();
+    let is_experiment = session.original_experiment().is_some() && session.exercise.is_none();
     html! {
         <>
             <div class={classes!("column", is_experiment.then_some("with-fold"))} data-test="story"

@@ -27,13 +27,19 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
                 onpointerleave={leave} {title} onclick={panel.on(go_to_stop(panel, stop))}></i>
         }
     };
+    let mut segments: Vec<Html> = (1..).zip(&stops).map(bar).collect();
+    // A part that a changed run lacks keeps its place. Dimming it early would be a spoiler.
+    for place in session.missing_parts().iter().rev() {
+        let is_passed = *place < page.number || session.ends_chapter();
+        let class = classes!("bar", is_passed.then_some("missing"));
+        segments.insert(*place, html! { <i {class}></i> });
+    }
     let has_chapter = session.chapter().is_some();
     // Hidden from screen readers, because Back and Next lead to the same parts.
-    let bars =
-        html! { <div class="bars" aria-hidden="true">{ for (1..).zip(&stops).map(bar) }</div> };
+    let bars = html! { <div class="bars" aria-hidden="true">{ for segments }</div> };
     html! {
         <div class="progress">
-            if session.storyboard().is_some() && (session.experiment().is_none() || has_chapter) {
+            if session.storyboard().is_some() && session.original_experiment().is_none() {
                 { chapters::chapters(session, &bars) }
             }
             if !has_chapter {
@@ -56,9 +62,9 @@ fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
 }
 
 fn count(panel: &Panel, page: &Page) -> Html {
-    let text = match page.number {
-        0 => pluralize(page.of as u64, "part"),
-        number => format!("Part {number} of {}", page.of),
+    let text = match panel.session.part_count(page) {
+        (0, all) => pluralize(all as u64, "part"),
+        (number, all) => format!("Part {number} of {all}"),
     };
     html! {
         <>

@@ -115,7 +115,7 @@ impl Item {
         if item.title.is_empty() {
             let what = match &item.kind {
                 Kind::Exercise(_) => "an exercise",
-                Kind::Run(link) if !link.notes.is_empty() => "a run with notes",
+                Kind::Run(link) if !link.narrating_notes().is_empty() => "a run with notes",
                 _ => "a run",
             };
             item.title = format!("{}: {what}", lesson.about().title);

@@ -239,13 +239,15 @@ impl Placer<'_> {
         let words = retold
             .flat_map(|it| self.storyboard.words.iter().filter_map(|word| swaps::word(word, it)))
             .collect();
-        Placed { link: link.clone(), chapter, origins, missing, words, narrated }
+        let link = Link { notes: link.notes.clone(), ..link.experiment() };
+        Placed { link, chapter, origins, missing, words, narrated }
     }
 }
 
-/// Drops each quiz that its written successor does not answer, and each question that would also
-/// show under another part at its event.
+/// Drops each quiz that its written successor does not answer. Also drops each question that would
+/// show under another part at its event, or that is decided only after the chapter's end.
 fn drop_unanswered_questions(tellings: &mut [Telling]) {
+    let end = tellings.iter().map(|it| it.part.event).rfind(|event| *event != ELSEWHERE);
     for index in 0..tellings.len() {
         let (event, origin) = (tellings[index].part.event, tellings[index].origin);
         let is_alone = tellings.iter().filter(|it| it.part.event == event).count() == 1;
@@ -253,6 +255,7 @@ fn drop_unanswered_questions(tellings: &mut [Telling]) {
         let is_answered = next.is_some_and(|next| next.origin == origin.map(|it| it + 1));
         let is_last_here = tellings.get(index + 1).is_none_or(|next| next.part.event > event);
         tellings[index].part.quiz.take_if(|_| !(is_alone && is_answered));
-        tellings[index].question.take_if(|_| !is_last_here);
+        let is_left_open = |it: &Question| it.answer.is_none_or(|(_, decided)| Some(decided) > end);
+        tellings[index].question.take_if(|it| !is_last_here || is_left_open(it));
     }
 }

@@ -44,6 +44,12 @@ impl Session {
         }
     }
 
+    /// Returns the link to the reader's place in the chapter's own run.
+    #[doc(hidden)]
+    pub fn written_part_link(&self) -> Option<Link> {
+        Some(self.written_chapter()?.part_link(&self.link.pattern, self.written_part()))
+    }
+
     /// Returns, for each written part that a changed run lacks, the number of listed stops before
     /// its place.
     #[doc(hidden)]

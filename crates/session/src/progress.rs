@@ -203,8 +203,8 @@ impl Progress {
             if part > known && (is_next || page.number == 1) {
                 // The home page knows a chapter only by the link of its own run.
                 let is_own = session.further.is_none() && session.placed.is_none();
-                let link = match session.written_chapter().filter(|_| !is_own) {
-                    Some(chapter) => chapter.part_link(pattern, session.written_part()),
+                let link = match session.written_part_link().filter(|_| !is_own) {
+                    Some(link) => link,
                     None => Link { at: session.link.at.clone(), ..session.link.experiment() },
                 };
                 self.bookmarks.retain(|bookmark| bookmark.pattern != pattern);

@@ -153,9 +153,9 @@ fn an_intervention_at_a_script_line_comes_after_it() {
 #[test]
 fn script_lines_are_left_out_and_put_back() {
     let session = after("quorum", &[Action::Skip(2), Action::Skip(1)]);
-    assert_eq!(session.link.to_string(), "/quorum?skip=2~1");
+    assert_eq!(session.link.to_string(), "/quorum?skip=2~1&note=chapter.2");
     let session = session.update(&catalog(), Action::Unskip(2));
-    assert_eq!(session.link.to_string(), "/quorum?skip=1");
+    assert_eq!(session.link.to_string(), "/quorum?skip=1&note=chapter.2");
     let none = open("quorum?skip=all");
     assert_eq!(none.trace.acts.iter().filter(|intervention| intervention.skipped).count(), 5);
     let one = none.update(&catalog(), Action::Unskip(3));

@@ -184,7 +184,7 @@ mod tests {
     #[test]
     fn the_run_is_hidden_beyond_what_the_reader_has_seen() {
         let catalog = catalog();
-        let first = open("quorum");
+        let first = open("quorum?seed=1");
         assert_eq!(first.until(), Some(0));
         let later = first.update(&catalog, Action::Go(9));
         let back = later.update(&catalog, Action::Go(3));

@@ -15,7 +15,9 @@ pub fn chapters(session: &Session, bars: &Html) -> Html {
     let current = session.chapter().map(|(index, _)| index);
     let chapter = |(index, chapter): (usize, &Chapter)| {
         let is_current = current == Some(index);
-        let link = chapter.link(&session.link.pattern);
+        // After a change, the chapter's link leads back to this part of its own run.
+        let way_back = session.written_part_link().filter(|_| is_current && session.is_changed());
+        let link = way_back.unwrap_or_else(|| chapter.link(&session.link.pattern));
         html! {
             <div>
                 <a href={href(&link)}

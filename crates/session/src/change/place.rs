@@ -16,9 +16,11 @@ impl Session {
         } else if let Some(index) = self.namesake(earlier) {
             self = self.within_part(index, earlier);
         }
-        if earlier.is_asking() {
+        // The rest of a chapter is still to be told, and may answer its questions.
+        if earlier.is_asking() || self.chapter.is_some() {
             self.furthest_seen = self.cursor;
-        } else {
+        }
+        if !earlier.is_asking() {
             while let Some(name) = self.question().map(|(part, _)| part.name) {
                 self.guesses.insert(name, Guess::Skipped);
             }

@@ -97,14 +97,15 @@ impl Drafts {
     /// Returns the link of `session` with the draft's notes, or `None` if it already has them.
     pub fn annotate(&mut self, session: &Session) -> Option<Link> {
         let notes = self.current.note_parts(&session.trace);
-        if notes == session.link.notes {
+        if notes == session.link.narrating_notes() {
             return None;
         }
         self.current.sent.insert(&notes);
         // Pin the current event in the link, because adding notes can change the event at which a
         // link opens.
         let at = session.link.at.clone().or_else(|| Some(session.cursor.to_string()));
-        Some(Link { notes, at, ..session.link.clone() })
+        let origin = session.link.origin().filter(|_| !self.current.hides_story);
+        Some(Link { notes, at, ..session.link.clone() }.with_origin(origin.map(String::from)))
     }
 
     /// Starts a draft from the exercise of `session`. Returns the link in which to edit it: the
@@ -132,7 +133,7 @@ impl Drafts {
         // The session keeps the outgoing draft's notes until the returned link is opened. Mark the
         // notes of both drafts as known. Otherwise `follow` would treat them as the notes of an
         // unrelated link, and start a new draft.
-        earlier.left.insert(&session.link.notes);
+        earlier.left.insert(&session.link.narrating_notes());
         earlier.left.insert(&earlier.run.notes);
         let link = earlier.run.clone();
         self.replace(earlier);

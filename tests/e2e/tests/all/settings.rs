@@ -129,3 +129,15 @@ fn settings_explains_its_fields_and_takes_changes_back() {
     }
     assert_eq!(page.axe(), [""; 0]);
 }
+
+#[test]
+fn a_changed_chapter_keeps_its_part_after_a_reload_and_leads_on() {
+    let page = Page::open("#/quorum?at=24");
+    page.click("[data-test=key-r-1]");
+    page.wait_until("the address", "location.hash.includes('note=chapter.2')");
+    page.reload();
+    page.wait_text("[data-test=beat-count]", "Part 8 of 9");
+    page.wait_text(".telling h2", "The read repairs old copies");
+    page.wait_for(".bars .missing");
+    page.wait_text("[data-test=own-settings]", "its own settings");
+}

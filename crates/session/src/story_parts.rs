@@ -4,6 +4,7 @@
 use super::Session;
 use crate::run::trace::NarratedPart;
 use crate::sim::sorted::sort_by_key;
+use export::narrator::is_about_faults;
 
 impl Session {
     /// Returns the current story part.
@@ -14,9 +15,11 @@ impl Session {
 
     /// Returns the story parts in an order that does not give away what happens next. Parts that
     /// have occurred come first, in event order. Those that may still occur follow in the pattern's
-    /// declared order. Parts that are already known not to occur come last.
+    /// declared order. Parts that are already known not to occur come last. A part about a fault
+    /// is listed only once it has occurred.
     pub fn beats_now(&self) -> Vec<&NarratedPart> {
         let mut beats: Vec<&NarratedPart> = self.trace.beats.iter().collect();
+        beats.retain(|part| !is_about_faults(part) || part.at <= Some(self.cursor));
         sort_by_key(&mut beats, |part| match part.at {
             Some(at) if at <= self.cursor => (0, at, part.place),
             _ if self.missed(part) => (2, 0, part.place),
@@ -39,9 +42,12 @@ impl Session {
     }
 
     /// Whether `part` is current: the cursor has reached its event, but no later event that has a
-    /// part. Parts that share an event are all current.
+    /// part. Parts that share an event are all current. A part about a fault does not count, so a
+    /// reader can crash a node and then answer the question.
     pub(super) fn is_current_part(&self, part: &NarratedPart) -> bool {
         let now = self.beat_now().and_then(|now| now.at);
-        part.at.is_some_and(|at| at <= self.cursor && Some(at) >= now)
+        let mut others = self.trace.beats.iter().filter(|other| !is_about_faults(other));
+        let is_over = others.any(|other| part.at < other.at && other.at <= now);
+        part.at.is_some_and(|at| at <= self.cursor) && !is_over
     }
 }

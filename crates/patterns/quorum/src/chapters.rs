@@ -58,9 +58,9 @@ const PROBLEM: Chapter = Chapter {
             "another-clinic",
             12,
             "The patient visits another clinic",
-            "[[Clinic E]] is back. At [[Clinic D]], [[Doctor 2]] wants to prescribe penicillin \
-             and opens the chart. Her coordinator asks all five clinics and will trust the first \
-             reply.",
+            "[[Clinic E]] is back after a crash. At [[Clinic D]], [[Doctor 2]] wants to prescribe \
+             penicillin and opens the chart. Her coordinator asks all five clinics and will trust \
+             the first reply.",
         )
         .with_focus(&["reader"])
         .with_quiz(Quiz {

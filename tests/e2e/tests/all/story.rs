@@ -112,7 +112,7 @@ fn a_wrong_answer_leads_to_a_run_where_it_is_right() {
     page.wait_for("[data-test=said]");
     page.click("[data-test=beat-next]");
     page.wait_text("[data-test=answer]", "Possibly an old version (your answer)");
-    page.wait_text("[data-test=answer]", "at least 1 clinic is in both groups");
+    page.wait_text("[data-test=answer]", "make up a read quorum");
     page.click("[data-test=elsewhere]");
     page.wait_until("that run", "location.hash.includes('r=2')");
     page.wait_for("[data-test=stage] .node");

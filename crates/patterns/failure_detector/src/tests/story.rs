@@ -93,7 +93,7 @@ fn members_have_a_story_of_their_own() {
     let asked = trace.beats.iter().filter_map(|part| part.predict.as_ref());
     let answers: Vec<Option<usize>> =
         asked.map(|question| question.answer.map(|(option, _)| option)).collect();
-    assert_eq!(answers, [Some(0), Some(1), Some(0), Some(0)]);
+    assert_eq!(answers, [Some(2), Some(1), Some(0), Some(0)]);
     assert_eq!(trace.end, End::Settled);
     assert_no_violations(&trace);
 }

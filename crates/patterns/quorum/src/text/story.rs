@@ -366,8 +366,9 @@ fn explain_fresh_read(quorum: &Quorum, copy: &Copy, a_clock_was_wrong: bool) -> 
     }
     let both = r + w - n;
     format!(
-        "That is up to date. The write reached W = {w} of {n} clinics and R = {r} answered, so at \
-         least {} {} in both groups.",
+        "That is up to date. The write reached W = {w} of {} and R = {r} answered, so at least \
+         {} {} in both groups.",
+        pluralize(n, "clinic"),
         pluralize(both, "clinic"),
         if both == 1 { "is" } else { "are" }
     )

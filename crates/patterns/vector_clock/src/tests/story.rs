@@ -116,8 +116,7 @@ fn experiments_settle_every_question_they_ask() {
 }
 
 /// A message carries both a version vector and an event clock. The narration must distinguish the
-/// two. It must also state the result of comparing the version vectors, because a learner's answer
-/// may be graded on that result.
+/// two, so each part shows only one kind.
 #[test]
 fn the_narration_distinguishes_version_vectors_from_event_clocks() {
     let narrated = |query: &str| {
@@ -126,8 +125,10 @@ fn the_narration_distinguishes_version_vectors_from_event_clocks() {
         part.map(|part| part.text.clone()).unwrap_or_else(|| panic!("{query}: not narrated"))
     };
     let text = narrated("");
-    for vector in ["[1, 0]", "[0, 1]", "[2, 0]", "[2, 2]"] {
-        assert!(text.contains(vector), "{vector}: {text}");
+    for (vector, is_told) in
+        [("[1, 0]", false), ("[0, 1]", false), ("[2, 0]", true), ("[2, 2]", true)]
+    {
+        assert_eq!(text.contains(vector), is_told, "{vector}: {text}");
     }
     for servers in 2..=6 {
         let text = narrated(&format!(

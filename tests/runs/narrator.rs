@@ -12,7 +12,8 @@ use patternscope::sim::NodeId;
 use patternscope::sim::simulation::Loss;
 
 const FAILOVER: &str = "latency=constant&skip=all&do=100ms.save.Ana.elm~240ms.cut.A-B,C~\
-                        250ms.crash.A~350ms.failover.M~600ms.reload.Ana.C~700ms.heal~700ms.restart.A";
+                        250ms.crash.A~350ms.failover.M~600ms.reload.Ana.C~700ms.heal~\
+                        700ms.restart.A";
 
 fn open(link: &str) -> Session {
     Session::open(&catalog(), Link::parse(link)).unwrap()

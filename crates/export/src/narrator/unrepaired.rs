@@ -34,8 +34,8 @@ pub(super) fn unrepaired(trace: &Trace) -> Option<NarratedPart> {
     Some(part("fault-unrepaired", "What is not repaired", text, trace.last()))
 }
 
-/// Returns the nodes that `cut` separates from all others, in both directions. Of two nodes, neither
-/// counts as the one that is cut off.
+/// Returns the nodes that `cut` separates from all others, in both directions. Of two nodes,
+/// neither counts as the one that is cut off.
 pub(super) fn isolated_nodes(trace: &Trace, cut: &[Connection]) -> Vec<NodeId> {
     let cut: SortedSet<Connection> = cut.iter().copied().collect();
     let nodes = (0..).map(NodeId).take(trace.cast.len());

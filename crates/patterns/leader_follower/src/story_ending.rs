@@ -1,5 +1,6 @@
 //! The story's last part: the requests without an answer, the harm of each broken guarantee, the
-//! address that the nodes end with, and what keeps them from saving another. The wording is in `text/ending.rs`.
+//! address that the nodes end with, and what keeps them from saving another. The wording is in
+//! `text/ending.rs`.
 
 use super::LeaderFollower;
 use super::guarantees::{DURABLE, FRESH, MONOTONIC, OWN_WRITES};

@@ -85,5 +85,6 @@ pub(crate) const NOT_RESERVED: &str =
 pub(crate) const TOKEN_TOO_OLD: &str =
     "The store remembers the highest token that it has seen, and compares each write with it.";
 
-pub(crate) const STORE_CANNOT_TELL: &str = "The store does not know who holds the lease. It can stop \
-                                            a write only by comparing its token with one that it has seen.";
+pub(crate) const STORE_CANNOT_TELL: &str = "\
+The store does not know who holds the lease. It can stop a write only by comparing its token \
+with one that it has seen.";

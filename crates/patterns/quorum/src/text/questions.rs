@@ -68,8 +68,9 @@ pub(crate) const READ_ANSWERS: [&str; 4] = [
     "For sure, a write that was never confirmed",
 ];
 
-pub(crate) const TOO_FEW_LACK: &str = "Too few of the clinics that she can reach lack that write to \
-                                       make up a read quorum by themselves.";
+pub(crate) const TOO_FEW_LACK: &str = "\
+Too few of the clinics that she can reach lack that write to make up a read quorum by \
+themselves.";
 
 pub(crate) const TOO_FEW_ANSWER: &str =
     "A read that too few clinics answer fails, instead of returning a chart that may be stale.";

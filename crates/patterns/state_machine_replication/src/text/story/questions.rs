@@ -102,7 +102,8 @@ pub fn catch_up_question(who: NodeId) -> String {
     format!("How will {} catch up?", node(who))
 }
 
-pub const COMPACTED: &str = "The leader had replaced old entries by a snapshot, so it could no longer send them one by one.";
+pub const COMPACTED: &str = "\
+The leader had replaced old entries by a snapshot, so it could no longer send them one by one.";
 
 pub fn replays_log(who: NodeId, index: u32) -> String {
     format!(

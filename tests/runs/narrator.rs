@@ -106,7 +106,8 @@ fn one_added_crash_cut_or_drop_is_told_in_every_chapter() {
             let step = indexes.len().div_ceil(effort::by_level(2, 3, 8)).max(1);
             let targets = indexes.into_iter().step_by(step);
             for fault in targets.flat_map(|index| faults_against(&start.trace, index)) {
-                let changed = start.update(&catalog, Action::AddAct(fault.clone()));
+                let changed = start.update(&catalog, Action::Insert(fault.clone()));
+                assert_eq!(changed.trace.complaints, [], "{fault}");
                 assert_eq!(changed.link.acts.len(), start.link.acts.len() + 1, "{fault}");
                 untold.extend(omissions(&start, &changed));
                 tried += 1;

@@ -148,8 +148,8 @@ impl Session {
     }
 }
 
-/// Replaces the adaptive story of `trace`, the run of `link`, by the chapter with this index. `part`
-/// is given for a further run.
+/// Replaces the adaptive story of `trace`, the run of `link`, by the chapter with this index.
+/// `part` is given for a further run.
 fn tell_chapter(
     lesson: &dyn AnyLesson,
     (index, part): (usize, Option<usize>),

@@ -96,8 +96,8 @@ impl Session {
 
     /// Returns the indexes of a question's options in the order in which they are shown.
     ///
-    /// The adaptive story's questions tend to declare the usual answer first. To avoid giving it away,
-    /// their options are rotated by an amount that depends only on the question's text.
+    /// The adaptive story's questions tend to declare the usual answer first. To avoid giving it
+    /// away, their options are rotated by an amount that depends only on the question's text.
     pub fn option_order(&self, question: &trace::Question) -> Vec<usize> {
         let count = question.options.len();
         let checksum: usize = question.question.bytes().map(usize::from).sum();

@@ -167,7 +167,7 @@ fn the_pause_outlasts_any_lease() {
                    6.5s.read.T2.B~8s.resume.A~8.5s.read.T1.A~8.7s.read.T2.B";
     for (name, value) in [("lease", "500ms"), ("lease", "60s"), ("deadline", "100ms")] {
         let change = Action::SetParam(name, Some(value.to_string()));
-        let session = open(chapter).update(&catalog(), change);
+        let session = super::without_chapter(open(chapter).update(&catalog(), change));
         assert!(told(&session, "late-write").contains("rejects"), "{}", session.link);
     }
 }

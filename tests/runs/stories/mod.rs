@@ -83,6 +83,11 @@ fn open(link: Link) -> Session {
     Session::open(&catalog(), link).unwrap()
 }
 
+/// Returns the run of `session` with its adaptive story, as the command line tells it.
+fn without_chapter(session: Session) -> Session {
+    open(session.link.with_origin(None))
+}
+
 #[test]
 fn setting_an_option_back_leads_back_to_the_chapter() {
     let catalog = catalog();

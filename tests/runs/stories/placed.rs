@@ -29,6 +29,9 @@ fn retold_parts(session: &Session) -> Vec<(&'static Part, &'static Part)> {
 /// Returns what is false or missing in the chapter that `session` shows.
 pub fn faults(lesson: &dyn AnyLesson, oracle: &Oracle, session: &Session) -> Vec<String> {
     let (trace, (index, chapter)) = (&session.trace, session.chapter().unwrap());
+    if !session.is_changed() {
+        return Vec::new();
+    }
     let own = open(lesson.storyboard().unwrap().chapters[index].link(trace.pattern));
     let mut all = false_sentences(trace);
     for part in trace.beats.iter().filter(|part| !walk::is_quiz(session, part)) {

@@ -187,7 +187,7 @@ fn a_read_without_a_confirmed_write_is_not_the_latest_confirmed_write() {
 
 #[test]
 fn a_second_read_that_loses_the_allergy_is_told_with_both_broken_guarantees() {
-    let session = last_chapter_with("r", 2);
+    let session = super::without_chapter(last_chapter_with("r", 2));
     assert!(session.trace.records.iter().any(|record| !record.breaks.is_empty()));
     let [first, second] = told(&session, "answer")[..] else { panic!("two reads") };
     assert!(first.text.contains("sees “penicillin”") && second.text.contains("sees no allergies"));

@@ -184,7 +184,7 @@ fn timeout(told: Retold, it: &Raft, now: &Now) -> Option<Retold> {
         .swap("237 ms", whole_ms(timer.due.since(timer.start)))
         .swap_if(!has_lost_request(now), " and a reading is lost", "")
         .swap("150 to 300 ms", format!("{} to {} ms", shortest.as_ms(), longest.as_ms()))
-        .swap("50 ms", it.heartbeat)
+        .swap("50 ms", whole_ms(Span(it.heartbeat.0 + 500)))
         .detail_if(shortest > it.heartbeat.times(2))
         .when(*event == now.event)
 }

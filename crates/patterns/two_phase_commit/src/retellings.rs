@@ -32,7 +32,7 @@ fn retell(it: &TwoPhaseCommit, part: &str, now: &Now) -> Option<Retold> {
         count(now, |note| matches!(note, Note::Applied { decision, .. } if *decision == wanted))
     };
     let is_debited = is_unprotected
-        && count(now, |note| matches!(note, Note::Moved { change: ..0 | 1.., .. })) == 1;
+        && count(now, |note| matches!(note, Note::Moved { change, .. } if *change != 0)) == 1;
     match part {
         "two-accounts" => {
             let rest = ", account B on [[Node 2]], and so on";

@@ -60,7 +60,8 @@ impl Session {
     /// Returns the index of the part that has the name of one that is current in `earlier`.
     fn namesake(&self, earlier: &Session) -> Option<usize> {
         let current = earlier.trace.beats.iter().filter(|part| earlier.is_current_part(part));
-        earlier.beat_now().into_iter().chain(current).find_map(|part| {
+        let shown = earlier.beat_now().filter(|_| earlier.chapter.is_some());
+        shown.into_iter().chain(current).find_map(|part| {
             self.trace.beats.iter().position(|it| it.name == part.name && it.at.is_some())
         })
     }

@@ -81,12 +81,15 @@ impl Placer<'_> {
             return true;
         }
         // A script delays messages only to stage what its chapter tells.
-        let is_told = told.iter().any(|it| it.part.event == event && it.retold.is_some());
-        if is_told || part.name == DELAY || event < trace.opening {
+        if part.name == DELAY || event < trace.opening {
             return false;
         }
         let so_far = occurred(trace).filter(|it| it.name == part.name && it.at <= part.at).count();
         let usual = occurred(self.runs.own).filter(|it| it.name == part.name).count();
+        // A retelling has the reader's numbers, but does not introduce another option.
+        if told.iter().any(|it| it.part.event == event && it.retold.is_some()) {
+            return self.has_other_option && so_far > usual;
+        }
         let (earlier, later) = told.split_at(told.partition_point(|it| it.part.event < event));
         let next = later.first();
         let expected = earlier.last().and_then(|it| it.origin).map_or(0, |index| index + 1);

@@ -12,7 +12,7 @@ mod swaps;
 use crate::first_difference;
 use crate::lesson::retelling::{Retellings, Retold};
 use crate::lesson::storyboard::{Chapter, Part, Storyboard, Word};
-use crate::lesson::{About, AnyLesson, Group, setting_change};
+use crate::lesson::{About, AnyLesson, Group, Kind, setting_change};
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::{NarratedPart, Question};
@@ -57,6 +57,8 @@ struct Placer<'t> {
     runs: Runs<'t>,
     /// The first event at which the run differs by more than the settings above the scene.
     departure: u32,
+    /// Whether the reader has chosen another option, and not only other numbers.
+    has_other_option: bool,
 }
 
 /// Tells the chapter with this index in `trace`, the run of `link`, which has its adaptive story.
@@ -79,6 +81,12 @@ pub(super) fn place(
             (chapter.link(pattern), crate::changed_story::scripted(lesson, index, &values)?)
         }
     };
+    let params = lesson.params();
+    let [theirs, ours] = [&own, link].map(|it| params.resolve(&it.params).0);
+    let mut options = params.iter().filter(|param| matches!(param.kind, Kind::Choice(_)));
+    let is_shown = |name: &str| storyboard.settings.iter().any(|(other, _)| *other == name);
+    let has_other_option =
+        options.any(|it| is_shown(it.name) && theirs.get(it.name) != ours.get(it.name));
     let mut own = lesson.run(&own);
     crate::open::add_narrator(&mut own);
     let placer = Placer {
@@ -87,6 +95,7 @@ pub(super) fn place(
         about: lesson.about(),
         retellings: lesson.retellings(),
         runs: Runs { own: &own, changed: trace },
+        has_other_option,
         departure: departure(lesson, storyboard, scripted, (link, trace)),
     };
     let tellings = match further {

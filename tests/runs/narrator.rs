@@ -6,7 +6,7 @@ use patternscope::export::narrator;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
-use patternscope::run::trace::{Ending, NarratedPart, StretchKind};
+use patternscope::run::trace::{Ending, Message, NarratedPart, StretchKind};
 use patternscope::session::{Action, Session};
 use patternscope::sim::NodeId;
 use patternscope::sim::simulation::Loss;
@@ -33,16 +33,15 @@ fn story(link: &str) -> String {
     (0..=session.trace.last()).map(|event| told_at(&session, event)).collect()
 }
 
-/// Returns a crash, a split, a cut and a drop, each of which hits the message with this index.
-fn faults_against(trace: &Trace, index: usize) -> [String; 4] {
-    let message = &trace.letters[index];
+/// Returns a crash, a split, a cut and a drop, each of which hits `message` while it is in flight.
+fn faults_against(trace: &Trace, message: &Message) -> [String; 4] {
     let code = |node: NodeId| &trace.cast[node.index()].code;
-    let (from, to, time) = (code(message.name.from), code(message.name.to), message.sent.0);
+    let (from, to) = (code(message.name.from), code(message.name.to));
     [
-        format!("{time}us.crash.{to}"),
-        format!("{time}us.split.{to}"),
-        format!("{time}us.cut.{from}-{to}"),
-        format!("0.drop.{from}-{to}.{}", message.name.ordinal),
+        format!("crash.{to}"),
+        format!("split.{to}"),
+        format!("cut.{from}-{to}"),
+        format!("drop.{from}-{to}.{}", message.name.ordinal),
     ]
 }
 
@@ -60,22 +59,23 @@ fn faults_of(trace: &Trace) -> Vec<(u32, &'static [&'static str])> {
     stretches.chain(drops).collect()
 }
 
-/// Returns what the story leaves out of the faults that `changed` has in addition to `start`.
-fn omissions(start: &Session, changed: &Session) -> Vec<String> {
+/// Returns what the story leaves out of the faults that `changed` has in addition to `start`, or
+/// `None` if it has no others.
+fn omissions(start: &Session, changed: &Session) -> Option<Vec<String>> {
     let (trace, mut all) = (&changed.trace, Vec::new());
     let moment = |trace: &Trace, event| (trace.record(event).time, trace.record(event).node);
     let known: Vec<_> =
         faults_of(&start.trace).iter().map(|it| moment(&start.trace, it.0)).collect();
-    for (event, words) in faults_of(trace) {
+    let mut added = faults_of(trace);
+    added.retain(|(event, _)| !known.contains(&moment(trace, *event)));
+    added.first()?;
+    for (event, words) in added {
         // Faults in a row are told together, at the last of them.
         let last = (event + 1..).find(|at| trace.fault_kind(*at).is_none()).unwrap();
         let told: String = (event..last).map(|at| told_at(changed, at).to_lowercase()).collect();
-        if !known.contains(&moment(trace, event)) && !words.iter().any(|it| told.contains(it)) {
-            all.push(format!(
-                "{}: “{}” is told as “{told}”",
-                changed.link,
-                trace.record(event).text
-            ));
+        if !words.iter().any(|it| told.contains(it)) {
+            let caption = &trace.record(event).text;
+            all.push(format!("{}: “{caption}” is told as “{told}”", changed.link));
         }
     }
     let ending = told_at(changed, trace.last());
@@ -89,7 +89,7 @@ fn omissions(start: &Session, changed: &Session) -> Vec<String> {
         };
         all.extend((!is_told).then(|| format!("{}: the ending is “{ending}”", changed.link)));
     }
-    all
+    Some(all)
 }
 
 #[test]
@@ -100,21 +100,23 @@ fn one_added_crash_cut_or_drop_is_told_in_every_chapter() {
         let (catalog, mut tried, mut untold) = (patternscope::patterns::catalog(), 0, Vec::new());
         for chapter in lesson.storyboard().unwrap().chapters {
             let start = Session::open(&catalog, chapter.link(lesson.about().name)).unwrap();
-            let letters = start.trace.letters.iter().enumerate();
-            let between_nodes = letters.filter(|(_, it)| it.name.from != it.name.to);
-            let indexes: Vec<usize> = between_nodes.map(|(index, _)| index).collect();
-            let step = indexes.len().div_ceil(effort::by_level(2, 3, 8)).max(1);
-            let targets = indexes.into_iter().step_by(step);
-            for fault in targets.flat_map(|index| faults_against(&start.trace, index)) {
-                let changed = start.update(&catalog, Action::AddAct(fault.clone()));
-                assert_eq!(changed.link.acts.len(), start.link.acts.len() + 1, "{fault}");
-                untold.extend(omissions(&start, &changed));
-                tried += 1;
+            let letters = start.trace.letters.iter();
+            let sent: Vec<&Message> = letters.filter(|it| it.name.from != it.name.to).collect();
+            let step = sent.len().div_ceil(effort::by_level(3, 4, 10)).max(1);
+            for message in sent.into_iter().step_by(step) {
+                let at_sending = start.update(&catalog, Action::Go(message.sent_by));
+                for fault in faults_against(&start.trace, message) {
+                    let changed = at_sending.update(&catalog, Action::AddAct(fault));
+                    assert_eq!(changed.trace.complaints, [], "{}", changed.link);
+                    let Some(omitted) = omissions(&start, &changed) else { continue };
+                    untold.extend(omitted);
+                    tried += 1;
+                }
             }
         }
         (tried, untold)
     });
-    assert!(results.iter().all(|(tried, _)| *tried >= 12));
+    assert!(results.iter().all(|(tried, _)| *tried >= 16), "too few faults took effect");
     let untold: Vec<String> = results.into_iter().flat_map(|(_, untold)| untold).collect();
     assert!(untold.is_empty(), "{} omissions:\n{}", untold.len(), untold.join("\n"));
 }

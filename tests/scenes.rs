@@ -68,6 +68,10 @@ impl Problems {
         }
     }
 
+    pub fn examples(&self) -> impl Iterator<Item = String> {
+        self.0.values().cloned()
+    }
+
     #[track_caller]
     pub fn assert_none(self) {
         let all: Vec<&str> = self.0.values().map(String::as_str).take(40).collect();

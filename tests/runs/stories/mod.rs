@@ -63,7 +63,7 @@ fn walk(lesson: &dyn AnyLesson, oracle: &Oracle) -> Vec<String> {
             }
         }
     }
-    layout.assert_none();
+    all.extend(layout.examples());
     all
 }
 

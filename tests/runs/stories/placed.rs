@@ -49,7 +49,7 @@ pub fn faults(lesson: &dyn AnyLesson, oracle: &Oracle, session: &Session) -> Vec
     if !has_ending && outcome(trace) != outcome(&own.trace) {
         all.push("the run ends differently, and the chapter does not say how".to_string());
     }
-    if !chapter.parts.is_sorted_by_key(|part| part.event) || chapter.parts[0].event != trace.opening
+    if !chapter.parts.is_sorted_by_key(|part| part.event) || chapter.parts[0].event > trace.opening
     {
         all.push("the parts are out of order".to_string());
     }

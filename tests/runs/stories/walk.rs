@@ -1,14 +1,15 @@
 //! Changes the settings above the scene in each chapter, as a reader would, and checks the stories.
 
 use super::oracle::{Asked, Oracle};
-use patternscope::lesson::{AnyLesson, Kind, Param, Values};
+use patternscope::lesson::{AnyLesson, Kind, Param, Value, Values};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
 use patternscope::run::trace::{NarratedPart, PropertyStatus, RecordKind};
 use patternscope::session::{Action, Guess, Session};
 
-/// Returns every option of a choice, or the ends and the middle of a number's range.
+/// Returns every option of a choice, or the ends and the middle of a number's range. For a count of
+/// nodes, also returns the two next values.
 fn values_to_try(param: &Param, values: &Values) -> Vec<String> {
     let (least, most) = param.range_for(values);
     let mut all: Vec<String> = match param.kind {
@@ -17,6 +18,9 @@ fn values_to_try(param: &Param, values: &Values) -> Vec<String> {
         }
         _ => [least, least + (most - least) / 2, most].map(|it| param.text(param.of(it))).to_vec(),
     };
+    if let (Value::Number(count), ..10) = (values.get(param.name), most) {
+        all.extend([count - 1, count + 1].map(|it| it.clamp(least, most).to_string()));
+    }
     all.extend(param.can_be_off.then(|| "off".to_string()));
     all
 }

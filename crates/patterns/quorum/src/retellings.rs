@@ -12,6 +12,9 @@ use crate::sim::NodeId;
 
 type Now<'s> = Shot<'s, Quorum>;
 
+/// Maximum number of clinics between which the cues' labels fit.
+const LABELED_MAX: usize = 5;
+
 pub(super) const RETELLINGS: Retellings = Retellings {
     retell: |part, trace, event| {
         trace.with_shot(event, |it: &Quorum, now| retell(it, part, now))?
@@ -29,7 +32,7 @@ fn retell(it: &Quorum, part: &str, now: &Now) -> Option<Retold> {
     match part {
         "five-charts" => {
             let told = told.swap("five", spelled(n)).swap("Five", capitalize(&spelled(n)));
-            told.cues_if(r == 1 && w == 1).when(r < n && w < n)
+            told.cues_if(r == 1 && w == 1 && n <= LABELED_MAX).when(r < n && w < n)
         }
         "records-allergy" => {
             let old = clinics(it, |id| !has_write(now, id));
@@ -64,7 +67,7 @@ fn retell(it: &Quorum, part: &str, now: &Now) -> Option<Retold> {
             let told = told.swap("three", spelled(r)).swap("five", spelled(n));
             told.when(r + w > n && is_saved(now) && answer(now)?.1)
         }
-        "read-repairs" => repair(told, now),
+        "read-repairs" => repair(told.cues_if(n <= LABELED_MAX), now),
         "choose-quorums" => {
             let is_end = |_, note: &Note| {
                 matches!(note, Note::Saved { .. } | Note::Refused { ask: OpKind::Write, .. })

@@ -2,7 +2,7 @@
 //! in place of a text that is no longer true, for what is new, and for a different ending.
 
 use super::anchors::code;
-use super::{Anchor, Placer, Telling, intern};
+use super::{Anchor, Placer, Telling, intern, swaps};
 use crate::lesson::narration::ENDING;
 use crate::lesson::storyboard::Part;
 use crate::run::Trace;
@@ -112,7 +112,7 @@ impl Placer<'_> {
 
     /// Returns a part that the written chapter does not have.
     fn added(&self, adaptive: &NarratedPart) -> Telling {
-        let event = adaptive.at.unwrap_or(0).max(self.runs.changed.opening);
+        let event = adaptive.at.unwrap_or(0);
         let part = Part::new(adaptive.name, event, adaptive.title, intern::text(&*adaptive.text));
         Telling { part, origin: None, retold: None, question: adaptive.predict.clone() }
     }
@@ -128,7 +128,7 @@ impl Placer<'_> {
             }
             _ => key,
         };
-        telling.part.focus = intern::list(written.focus.iter().copied().map(moved));
+        telling.part.focus = swaps::focus(written.focus.iter().copied().map(moved));
         telling.part.cues = self.layout_cues(written.cues);
         telling.part.is_lasting = written.is_lasting;
         Telling { origin: Some(index), ..telling }

@@ -226,8 +226,8 @@ impl Placer<'_> {
     fn finish(&self, link: &Link, mut tellings: Vec<Telling>) -> Placed {
         drop_unanswered_questions(&mut tellings);
         let origins: Vec<Option<usize>> = tellings.iter().map(|it| it.origin).collect();
-        let is_adaptive = origins.first() == Some(&None);
-        let opening = tellings.iter().find(|it| it.part.event != ELSEWHERE);
+        let is_adaptive = !origins.contains(&Some(0));
+        let opening = tellings.iter().find(|it| it.origin.is_some() && it.part.event != ELSEWHERE);
         let cues = match opening {
             _ if is_adaptive => &[][..],
             Some(Telling { retold: Some(retold), .. }) if !retold.drops_cues => self.chapter.cues,

@@ -17,10 +17,21 @@ pub(super) fn retell(part: &Part, retold: &Retold) -> Part {
         title: swap(part.title),
         text: swap(part.text),
         detail: if retold.drops_detail { "" } else { swap(part.detail) },
-        focus: intern::list(part.focus.iter().copied().map(swap)),
+        focus: focus(part.focus.iter().copied().map(swap)),
         quiz,
         ..*part
     }
+}
+
+/// Returns the focus with these keys, of which two may have become the same.
+pub(super) fn focus(keys: impl Iterator<Item = &'static str>) -> &'static [&'static str] {
+    let mut distinct = Vec::new();
+    for key in keys {
+        if !distinct.contains(&key) {
+            distinct.push(key);
+        }
+    }
+    intern::list(distinct)
 }
 
 /// Returns the colored word that `word` becomes, if `retold` changes it.

@@ -2,7 +2,6 @@
 
 use super::oracle::Oracle;
 use super::{open, walk};
-use crate::runs::sentences::false_sentences;
 use patternscope::lesson::AnyLesson;
 use patternscope::lesson::storyboard::Part;
 use patternscope::link::Link;
@@ -33,7 +32,7 @@ pub fn faults(lesson: &dyn AnyLesson, oracle: &Oracle, session: &Session) -> Vec
         return Vec::new();
     }
     let own = open(lesson.storyboard().unwrap().chapters[index].link(trace.pattern));
-    let mut all = false_sentences(trace);
+    let mut all = Vec::new();
     for part in trace.beats.iter().filter(|part| !walk::is_quiz(session, part)) {
         all.extend(walk::question_faults(oracle, trace, part));
     }

@@ -55,7 +55,8 @@ fn retell(it: &FailureDetector, part: &str, now: &Now) -> Option<Retold> {
         "no-fixed-timeout" => told.when(is_graded),
         "learn-normal" => told.when(has_bell && is_untroubled(now, S2)),
         "suspicion-number" => {
-            told.swap("1.20 s", seconds(it.crossing(gaps(now.world, S2)?, 1.0))).when(is_graded)
+            let told = told.swap("1.20 s", seconds(it.crossing(gaps(now.world, S2)?, 1.0)));
+            told.cues_if(has_bell).when(is_graded)
         }
         "slow-again" => slow_again(it, now).filter(|_| is_slowed()),
         "suspicious" => alert(it, now),
@@ -85,7 +86,7 @@ fn retell(it: &FailureDetector, part: &str, now: &Now) -> Option<Retold> {
             let (_, learning, _) = now.latest_note(|_, note| heartbeat(note, S3))?;
             let has_crashed = !history(now, S3)?.failures.is_empty();
             let is_back = moves_now(now, Site::Own) && learning == GapHandling::Outage;
-            told.when(is_graded && has_crashed && is_back)
+            told.cues_if(has_bell).when(is_graded && has_crashed && is_back)
         }
         "same-monitor" => {
             let is_same = it.model == Model::Normal && it.phi == 80;

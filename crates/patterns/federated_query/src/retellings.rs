@@ -16,7 +16,7 @@ type Now<'s> = Shot<'s, Federation>;
 /// The total in cents with the initial prices, at which SAGE costs $180.00.
 const COPIED_TOTAL: i64 = 15_638_500;
 /// The age that a replica's data reaches between two updates, with some room.
-const USUAL_AGE_MAX: Span = Span::ms(2_400);
+pub(super) const USUAL_AGE_MAX: Span = Span::ms(2_400);
 
 pub(super) const RETELLINGS: Retellings = Retellings {
     retell: |part, trace, event| {
@@ -58,7 +58,7 @@ fn retell(it: &Federation, part: &str, now: &Now) -> Option<Retold> {
         "from-primary" => {
             let read = received(now)?.reads.iter().find(|read| read.source == it.last_feed())?;
             let ticks = now.world.history().version(read.source, read.version);
-            told.when(
+            told.cues_if(is_usual).when(
                 it.replica_of(read.from) == 0
                     && it.price(read.source, "SAGE", &ticks) == Some(16_536),
             )

@@ -40,7 +40,7 @@ fn retell(it: &Sharding, part: &str, now: &Now) -> Option<Retold> {
         "hash-ring" => {
             let owner = hashing.owner(it.first_map().nodes, hashing.ana_cart);
             let told = told.swap("63", hashing.ana_cart).swap("C", letter(owner));
-            told.swap_if(!is_picked, " 0 to 99", "").when(is_ring)
+            told.swap_if(!is_picked, " 0 to 99", "").cues_if(is_picked).when(is_ring)
         }
         "virtual-nodes" => {
             let single = Hashing::new(&Settings { vnodes: 1, ..*settings }, 0);

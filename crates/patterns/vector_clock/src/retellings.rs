@@ -14,8 +14,6 @@ type Now<'s> = Shot<'s, VectorClocks>;
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
-/// Maximum number of servers that have room for the time of their count.
-const TIMED_SERVERS_MAX: u16 = 3;
 /// Maximum number of users that fit into the inset that announces their likes.
 const SETUP_USERS_MAX: u16 = 5;
 
@@ -39,10 +37,7 @@ fn retell(it: &VectorClocks, part: &str, now: &Now) -> Option<Retold> {
         "two-servers" => {
             let all: Vec<String> = it.ids().map(|id| format!("[[{}]]", server(id))).collect();
             let told = told.swap("[[Server 1]] and [[Server 2]]", listed(&all));
-            Some(
-                told.swap("two", spelled(all.len()))
-                    .cues_if(keeps_last && it.servers <= TIMED_SERVERS_MAX),
-            )
+            Some(told.swap("two", spelled(all.len())).cues_if(keeps_last))
         }
         "two-likes" => {
             let told = told.swap_if(!is_pair, "Each server counts", "Each of the two counts");

@@ -12,7 +12,7 @@ use crate::draw::{Room, Scene};
 use crate::gaps::Gaps;
 use crate::message::{FIRST, GATEWAY, Level, MONITOR, Message, Note, ORCHESTRATOR, STANDBY};
 use crate::sim::{NodeId, Status};
-use crate::{FailureDetector, text};
+use crate::{FailureDetector, Model, text};
 
 /// The drawing context for the services and their monitor: one moment of the run, with its layout.
 pub(super) struct Fleet<'s> {
@@ -27,7 +27,9 @@ pub(super) fn draw(
     shot: &DetectorShot<'_>,
     room: Room,
 ) -> Option<Scene> {
-    let framing = match (shot.has_cue(cue::CLOSE_UP), shot.has_cue(cue::TRAFFIC)) {
+    // A timeout that ends before the next heartbeat hits all services, which takes the overview.
+    let suspects_all = detector.model == Model::Timeout && detector.timeout <= detector.heartbeat;
+    let framing = match (shot.has_cue(cue::CLOSE_UP) && !suspects_all, shot.has_cue(cue::TRAFFIC)) {
         (true, false) => Framing::Board,
         (true, true) if room != Room::Narrow => Framing::Traffic,
         _ => Framing::Overview,

@@ -4,7 +4,7 @@
 
 use super::factory_state::Condition;
 use super::layout::SMALL;
-use super::{BACKGROUND, SceneContext, TIMER, footer_lines, remarks, term_color};
+use super::{BACKGROUND, SceneContext, TIMER, cue, footer_lines, remarks, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::lease::lease_duration;
@@ -186,7 +186,10 @@ pub(super) fn timer_label(ctx: &SceneContext<'_>) -> Option<Item> {
     let center = |id: NodeId| ctx.layout.nodes[id.index()];
     let lowest =
         ctx.raft.servers().reduce(|low, id| if center(id).y > center(low).y { id } else { low });
-    let id = lowest.filter(|_| ctx.shot.has_cue(TIMER))?;
+    // A neighbor, or its tag "timed out", can take the label's place.
+    let has_room =
+        ctx.raft.nodes <= 5 && !(ctx.layout.is_narrow() && ctx.shot.has_cue(cue::SILENCE));
+    let id = lowest.filter(|_| ctx.shot.has_cue(TIMER) && has_room)?;
     let arc = 360.0 * ctx.shot.trace.countdown(id, ctx.shot.event)?.left(ctx.shot.now());
     let on_arc = |angle: f64| center(id).polar(ctx.layout.radius + 6.0, angle);
     let end = on_arc(110.0).offset(if ctx.layout.is_narrow() { 10.0 } else { 22.0 }, 18.0);

@@ -159,7 +159,9 @@ impl<'s> SceneContext<'s> {
     }
 
     fn shows_clocks(&self) -> bool {
-        !self.shot.has_cue(cue::NO_CLOCKS)
+        // The time that replaces a clock does not fit on a narrow server.
+        let has_room = self.layout.pick(true, self.lesson.servers == 2);
+        !(self.shot.has_cue(cue::NO_CLOCKS) && has_room)
     }
 
     fn accuracy(&self, id: NodeId) -> Accuracy {

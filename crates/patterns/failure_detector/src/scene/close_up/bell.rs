@@ -152,11 +152,14 @@ impl Chart<'_> {
         let item = self.item("earlier").shape(outline);
         let text = format!("{when} {}", seconds(old));
         let (anchor, side) = if from < to { (Anchor::End, -6.0) } else { (Anchor::Start, 6.0) };
-        let fits = from + text::width(&text, self.canvas.size) + 6.0 <= self.frame.right();
-        let text = if from < to || fits { text.as_str() } else { when };
+        let fits = |text: &&str| {
+            from < to || from + text::width(text, self.canvas.size) + 6.0 <= self.frame.right()
+        };
+        let at = Point::new(from + side, y);
+        let text = [text.as_str(), when].into_iter().find(fits);
         item.shape(self.post(old, self.label_y(1.0), Color::Soft))
             .shapes(arrow(Point::new(from, y), Point::new(to, y), Color::Bad))
-            .shape(self.canvas.anchored(Point::new(from + side, y), text, Color::Soft, anchor))
+            .shapes(text.map(|text| self.canvas.anchored(at, text, Color::Soft, anchor)))
     }
 
     fn footer(&self, text: &str) -> Item {

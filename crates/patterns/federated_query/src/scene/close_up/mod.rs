@@ -16,6 +16,7 @@ use super::{SceneContext, cue, messages};
 use crate::cast::{ENGINE, MANAGER};
 use crate::draw::{CapsuleContent, Color, Point, Scene};
 use crate::message::{Message, Why};
+use crate::retellings::USUAL_AGE_MAX;
 use crate::text;
 use seats::Seats;
 
@@ -28,7 +29,9 @@ struct CloseUp<'c, 's> {
 
 /// Returns whether the story asks for the close-up, and the canvas has room for it.
 pub(super) fn is_wanted(ctx: &SceneContext<'_>) -> bool {
-    ctx.shot.has_cue(cue::CLOSE_UP) && !ctx.layout.is_narrow()
+    // Under a lower bound every replica may reject its sub-query, and there is room for only one.
+    let is_strict = ctx.lesson.freshness.is_some_and(|bound| bound < USUAL_AGE_MAX);
+    ctx.shot.has_cue(cue::CLOSE_UP) && !ctx.layout.is_narrow() && !is_strict
 }
 
 pub(super) fn add<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>, scene: &mut Scene) {

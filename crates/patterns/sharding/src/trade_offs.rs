@@ -90,7 +90,7 @@ fn spread(seed: u32, better: Option<&str>, worse: Option<&str>) -> Effect {
 fn on_average(how: &str, values: &Values) -> String {
     let carts = Unit::Count("cart", "carts").text(Some(values.count("carts").into()));
     format!(
-        "On average, carts **spread {how} evenly**, but with your {carts}, chance can outweigh that."
+        "On average, carts **spread {how} evenly**, but with {carts}, chance can outweigh that."
     )
 }
 

@@ -326,8 +326,10 @@ fn opening(change: &Change<'_>) -> Effects {
     let left = Figure::metric("stock_due", ITEMS).more_is_better();
     let all = ITEMS.text(Some((low + 1) as f64));
     Effects::of([Effect::new("oversold", title, query, left, tell_left)
-        .better(format!("From the opening stock, two warehouses can ship {all} between them **without overselling**."))
-        .worse(format!("From the opening stock, two warehouses that ship {all} between them **now oversell**."))
+        .better(format!(
+            "At the start, two warehouses can ship {all} in all **without overselling**."
+        ))
+        .worse(format!("At the start, two warehouses that ship {all} in all **now oversell**."))
         .answering(&["first-sale"])])
 }
 

@@ -151,6 +151,16 @@ fn acting_after_a_rewind_discards_later_actions_and_undo_restores_them() {
 }
 
 #[test]
+fn a_changed_setting_announces_its_replay() {
+    let page = open("quorum");
+    page.wait_text("[data-test=replay-rule]", "replays your actions");
+    for step in ["press write", "wait 5", "press read", "wait 5", "set r 2"] {
+        play(&page, step);
+    }
+    page.wait_text("[data-test=replayed]", "Your 2 actions were replayed");
+}
+
+#[test]
 fn with_reduced_motion_the_clock_waits_for_play() {
     let page = open("lease");
     page.wait_text("[data-test=state]", "Paused");

@@ -63,8 +63,8 @@ fn detection(values: &Values) -> Column {
 
 fn with_jitter(columns: fn(&Values) -> Vec<Column>, values: &Values) -> Picture {
     let assumes = format!(
-        "one service with your {} heartbeat. It either crashes after {WARM_UP} heartbeats, or stays \
-         healthy and has jitter. Times count from the crash, and alarms restart nothing.",
+        "one service with your {} heartbeat. It either crashes after {WARM_UP} heartbeats, or \
+         stays healthy and has jitter. Times count from the crash, and alarms restart nothing.",
         values.span("heartbeat")
     );
     Picture::new(columns, assumes)

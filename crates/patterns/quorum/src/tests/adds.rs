@@ -183,8 +183,8 @@ fn free_play_tells_a_lost_entry_unless_siblings_keep_it() {
     let mut game = Game::open(lesson(), "latency=constant");
     game.play("press write\nwait 11\npress write\nwait 11\npress read\nwait 11");
     assert!(game.feed().join(" ").contains("“allergy: penicillin, allergy: latex”"));
-    assert_eq!(game.play("press write\npress add\nwait 11").score("lost"), "1");
-    assert!(game.feed().join(" ").contains("A write and an add overlapped"), "{:#?}", game.feed());
+    assert_eq!(game.play("press add\nwait 1.5\npress write\nwait 11").score("lost"), "1");
+    assert!(game.feed().join(" ").contains("An earlier add at Clinic D"), "{:#?}", game.feed());
     let scene = game.play("press read\nwait 11").scene(Room::Wide).expect("a scene");
     let shapes = &scene.item("reader-speech").expect("a bubble").shapes;
     let struck = shapes.iter().filter(|it| it.as_text().is_some() && it.fill == Some(Color::Bad));

@@ -186,3 +186,19 @@ fn a_chart_sent_from_memory_loses_an_unseen_entry_unless_siblings_keep_it() {
     assert_eq!(game.set("conflict", "siblings").score("lost"), "0");
     assert_eq!(testing::support::violated_guarantee(&game.trace), None);
 }
+
+#[test]
+fn charts_sent_from_memory_break_no_promise_under_chaos() {
+    for settings in ["", "conflict=siblings", "conflict=siblings&contact=quorum", "write_back=on"] {
+        for seed in 1..=effort::by_level(3, 10, 40) {
+            let mut game = Game::open(lesson(), &format!("{settings}&seed={seed}"));
+            game.act("chaos.on");
+            for turn in 0..24 {
+                let button = ["write", "add", "write", "read"][turn % 4];
+                game.press(button).wait([0.5, 3.0, 6.0][turn % 3]);
+            }
+            assert_eq!(testing::support::violated_guarantee(&game.trace), None, "{}", game.link);
+            game.scene(Room::Wide).expect("a scene");
+        }
+    }
+}

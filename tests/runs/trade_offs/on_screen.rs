@@ -80,6 +80,14 @@ fn a_larger_quorum_costs_a_wait_and_a_large_ring_admits_chance() {
 }
 
 #[test]
+fn a_better_outcome_does_not_hide_a_worse_one() {
+    let split = played("quorum", &["split.D,E", "write.@doctor.latex", "read.D"]);
+    let session = set(&split, "r", "2");
+    let told = session.own_run(trade_offs("quorum")).and_then(|it| it.sentence(&session));
+    assert_eq!(told.as_deref(), Some("now no read fails, but a doctor saw an outdated chart."));
+}
+
+#[test]
 fn only_free_play_with_a_past_announces_a_replay() {
     let split = played("quorum", &["split.D,E", "write.@doctor.latex", "read.D"]);
     let replayed = notice(&set(&split, "r", "2"));

@@ -59,11 +59,15 @@ impl OwnRun {
         OwnRun { traces, findings, until }
     }
 
-    /// Returns the first finding whose numbers differ up to `time`, and those numbers. In a story,
-    /// they must also differ at the end, or one run has merely got there sooner.
     fn difference(&self, time: Time) -> Option<(&Finding, [usize; 2])> {
+        self.differences(time).next()
+    }
+
+    /// Returns the findings whose numbers differ up to `time`, with those numbers. In a story, they
+    /// must also differ at the end, or one run has merely got there sooner.
+    fn differences(&self, time: Time) -> impl Iterator<Item = (&Finding, [usize; 2])> {
         let time = self.until.map_or(time, |until| until.min(time));
-        let counts = |finding: &Finding| {
+        let counts = move |finding: &Finding| {
             let count = |side: usize| {
                 let is_past = |at: &&u32| self.traces[side].record(**at).time <= time;
                 finding.events[side].iter().filter(is_past).count()
@@ -72,7 +76,7 @@ impl OwnRun {
             let is_lasting = before.cmp(&now) == all_before.len().cmp(&all_now.len());
             (before != now && (is_lasting || self.until.is_some())).then_some([before, now])
         };
-        self.findings.iter().find_map(|finding| Some((finding, counts(finding)?)))
+        self.findings.iter().filter_map(move |finding| Some((finding, counts(finding)?)))
     }
 
     /// Returns the words after "Your run:" at the moment that `session` shows, if the outcome has
@@ -80,9 +84,12 @@ impl OwnRun {
     pub fn sentence(&self, session: &Session) -> Option<String> {
         let (finding, counts) =
             self.difference(session.compared_time()).filter(|_| !session.withholds_outcome())?;
+        // An improvement alone would hide what it has cost.
+        let worse = self.differences(session.compared_time()).find(|(_, [before, _])| *before == 0);
+        let but = worse.map(|(it, _)| format!(", but {}", it.happens)).unwrap_or_default();
         Some(match counts {
             [0, _] => format!("{} {}.", finding.lead, finding.happens),
-            [_, 0] => format!("{} {}.", finding.lead, finding.absent),
+            [_, 0] => format!("{} {}{but}.", finding.lead, finding.absent),
             [before, now] => format!("{} {}, not {}.", finding.happens, times(now), times(before)),
         })
     }

@@ -321,13 +321,13 @@ fn a_question_hides_the_future_and_is_judged_in_the_next_part() {
 }
 
 #[test]
-fn changing_a_setting_leaves_the_chapter_and_changing_it_back_returns() {
+fn changing_a_setting_keeps_the_chapter_and_changing_it_back_restores_its_run() {
     let catalog = catalog();
     let chapter = open(Link::of("two-phase-commit"));
     let changed = chapter.update(&catalog, Action::SetParam("amount", Some("7".to_string())));
-    assert!(changed.chapter().is_none() && !changed.stops().is_empty());
+    assert!(changed.is_changed() && changed.chapter().map(|(index, _)| index) == Some(1));
     let back = changed.update(&catalog, Action::SetParam("amount", None));
-    assert_eq!(back.chapter().map(|(index, _)| index), Some(1));
+    assert_eq!(back.link, chapter.link);
 }
 
 #[test]

@@ -69,7 +69,7 @@ fn retell(it: &Federation, part: &str, now: &Now) -> Option<Retold> {
         }
         "partial-result" => {
             let result = received(now)?;
-            told.when(
+            told.cues_if(is_parallel).when(
                 result.missing == [it.last_feed()]
                     && result.stale.is_empty()
                     && result.rows.rows().len() == 4,

@@ -240,6 +240,8 @@ impl Chart<'_> {
         });
         let ignored = gap.map(|gap| {
             let (at, line) = (self.at(gap).offset(0.0, -12.0), self.canvas.line());
+            // The outage may be longer than the axis.
+            let at = Point::new(at.x.min(self.frame.right() - 10.0), at.y);
             let text = |up: f64, text: &str| {
                 self.canvas.anchored(at.offset(8.0, -up * line), text, Color::Warn, Anchor::End)
             };

@@ -184,13 +184,14 @@ mod tests {
     #[test]
     fn the_run_is_hidden_beyond_what_the_reader_has_seen() {
         let catalog = catalog();
-        let first = open("quorum?seed=1");
+        let first = open("quorum");
         assert_eq!(first.until(), Some(0));
         let later = first.update(&catalog, Action::Go(9));
         let back = later.update(&catalog, Action::Go(3));
         assert_eq!(back.until(), Some(9), "what was seen is known");
         assert_eq!(back.update(&catalog, Action::Explore).until(), None, "free play");
-        let changed = back.update(&catalog, Action::AddAct("crash.C".to_string()));
+        let adaptive = open("quorum?seed=1&at=3");
+        let changed = adaptive.update(&catalog, Action::AddAct("crash.C".to_string()));
         let (asking, _) = changed.question().expect("the changed run asks a question");
         assert_eq!(changed.until(), Some(changed.cursor), "nothing ahead of an open question");
         let skipped = changed.update(&catalog, Action::Guess(asking.name, Guess::Skipped));

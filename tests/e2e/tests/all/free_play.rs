@@ -154,9 +154,10 @@ fn acting_after_a_rewind_discards_later_actions_and_undo_restores_them() {
 fn a_changed_setting_announces_its_replay() {
     let page = open("quorum");
     page.wait_text("[data-test=replay-rule]", "replays your actions");
-    for step in ["press write", "wait 5", "press read", "wait 5", "set r 2"] {
+    for step in ["press write", "wait 5", "press read", "wait 5"] {
         play(&page, step);
     }
+    page.click("[data-test=key-r-1]");
     page.wait_text("[data-test=replayed]", "Your 2 actions were replayed");
 }
 

@@ -33,6 +33,7 @@ mod run_end;
 mod sentences;
 #[cfg(unix)]
 mod serve;
+mod shared_view;
 mod stories;
 mod story_wording;
 mod sweeps;

@@ -14,7 +14,7 @@ mod stage;
 mod tasks;
 mod timeline;
 
-use crate::browser::{adopt_styles, href};
+use crate::browser::{adopt_styles, href, is_narrow};
 use crate::drawer::{DrawerButton, Place, use_drawer};
 use crate::frame::{Regions, frame};
 use crate::panel::Panel;
@@ -24,7 +24,6 @@ use crate::widgets::undo::UndoButton;
 use patternscope::split_point;
 use stage::LiveStage;
 use std::rc::Rc;
-use std::sync::Once;
 use yew::prelude::*;
 
 pub use clock::Clock;
@@ -68,8 +67,7 @@ pub enum Part<'p> {
 split_point!("free_play", pub fn draw(part: &Part<'_>) -> Html = render);
 
 fn render(part: &Part<'_>) -> Html {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
+    adopt_styles(include_str!("style.css"));
     match part {
         Part::Page(props) => {
             html! { <FreePlay key={props.run.session.trace.pattern} ..(*props).clone() /> }
@@ -119,7 +117,7 @@ fn FreePlay(Props { run, top, list, presenter }: &Props) -> Html {
             </div>
         </>
     };
-    let is_feed_covered = place.is_some() || list.is_some();
+    let is_feed_covered = list.is_some() || place.is_some() && is_narrow();
     let playback = html! {
         <footer class="transport" aria-label="Playback">
             { timeline::controls(&panel, state, is_feed_covered.then(|| feed::latest(session))) }

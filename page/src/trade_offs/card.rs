@@ -14,7 +14,6 @@ use patternscope::session::showing::Subject;
 use patternscope::session::trade_offs::{Claim, OwnRun, Pair, Role};
 use patternscope::session::{Action, Session};
 use std::rc::Rc;
-use std::sync::Once;
 use yew::prelude::*;
 
 /// Time in ms that a text must rest before a screen reader is told.
@@ -67,8 +66,7 @@ impl Content {
 
 #[component]
 pub fn Card(panel: &Panel) -> Html {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| adopt_styles(include_str!("card.css")));
+    adopt_styles(include_str!("card.css"));
     let session = &panel.session;
     let same = SameChange(session.clone());
     let state = session.starting_state(super::declared(session));
@@ -113,7 +111,8 @@ pub fn Card(panel: &Panel) -> Html {
             <section class="effect" aria-label="Your change" data-test="change">
                 <div class={classes!("effect-head", has_run.then_some("has-run"))}>
                     { title(change, &is_folded) }
-                    <a class="quiet" href={href(&change.undo)} data-test="undo-change">{ "Undo" }</a>
+                    <a class="quiet" href={href(&change.undo)} data-test="undo-change">
+                        { "Undo" }</a>
                     if !*is_folded {
                         if let Some(text) = &content.replayed {
                             <p data-test="replayed"><b>{ prose(text) }</b></p>

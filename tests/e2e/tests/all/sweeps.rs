@@ -58,6 +58,7 @@ fn the_figures_are_a_keyboard_accessible_table() {
     page.press(Key::Enter);
     page.wait_text("[data-test=sweep-figures]", "theory");
     page.wait_text("[data-test=sweep-figures] table", "three-phase");
+    assert_eq!(page.axe(), [""; 0]);
     page.press(Key::Tab);
     page.wait_until("a row", &format!("{focused} == '2'"));
     page.press(Key::Enter);
@@ -98,7 +99,8 @@ fn a_sweep_is_stopped_and_resumed() {
     page.exec(
         "window.Worker = class extends Worker {
             set onmessage(hear) {
-                super.onmessage = (news) => document.querySelector('[data-test=sweep-dot]') || hear(news)
+                super.onmessage = (news) =>
+                    document.querySelector('[data-test=sweep-dot]') || hear(news)
             }
         }",
     );

@@ -47,6 +47,8 @@ pub mod code_grading;
 pub mod jobs;
 mod mode;
 mod open;
+mod origin;
+mod placement;
 #[doc(hidden)]
 pub mod ownership;
 mod playback;
@@ -59,6 +61,7 @@ mod shared_view;
 #[doc(hidden)]
 pub mod showing;
 mod stale_ids;
+mod coming_part;
 mod story_panel;
 mod story_parts;
 pub mod target_text;
@@ -222,9 +225,18 @@ pub struct Session {
     chapter: Option<usize>,
     /// Set if this run is the further run of one of the chapter's parts.
     further: Option<FurtherRun>,
-    /// The index of the chapter that the reader left by changing its run, such as by adding a
-    /// fault.
-    left_chapter: Option<usize>,
+    /// The chapter or experiment that this run is, or that the reader has changed into this run.
+    origin: Option<origin::Origin>,
+    /// Whether this is not the own run of its origin.
+    is_changed: bool,
+    /// The chapter as the reader's changed run tells it. An unchanged further run keeps that of
+    /// the run before it.
+    placed: Option<Rc<placement::Placed>>,
+    /// The index of the written part at which the reader was until a change removed it, and the
+    /// event that they were taken to.
+    awaited_part: Option<(usize, u32)>,
+    /// Whether the reader came here from a run of the story with settings of their own.
+    has_left_changes: bool,
     /// The link to the chapter and part that the reader saw last, while another run is open.
     left_part: Option<Rc<Link>>,
     /// The link and the speed at which the learner left free play.
@@ -240,8 +252,12 @@ pub struct Session {
     awaits_result: bool,
     /// Whether the run is shown in presentation mode.
     is_presented: bool,
+    /// The times at which the clicker has stopped in this live run.
+    stops: SortedMap<Time, consequence::Cause>,
     /// The moment at which the running clock of a presented live run stops.
     stop: Option<consequence::Stop>,
+    /// Whether the reader has paused playback between two stops, and has not moved since.
+    is_paused_midway: bool,
     /// The prepared experiment that this run belongs to.
     experiment: Option<&'static Preset>,
     /// Number of story parts at the current event that have not been shown yet.
@@ -261,6 +277,7 @@ impl PartialEq for Session {
             && self.previous_cursor == other.previous_cursor
             && self.furthest_seen == other.furthest_seen
             && self.playing == other.playing
+            && self.is_paused_midway == other.is_paused_midway
             && self.awaits_result == other.awaits_result
             && (self.is_presented, self.stop) == (other.is_presented, other.stop)
             && self.speed == other.speed

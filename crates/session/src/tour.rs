@@ -7,6 +7,7 @@
 //! reader has answered, playback also stops at the event that decides the question. The page then
 //! shows whether the answer was right and why.
 
+use super::placement::ELSEWHERE;
 use super::{Guess, Session};
 use crate::run::trace::NarratedPart;
 use crate::sim::sorted::sort_by_key;
@@ -59,12 +60,16 @@ impl Session {
         stops
     }
 
-    /// Returns the stops that the story's progress bar shows. In a further run, these include the
-    /// chapter's other parts, which [`Session::link_to_part`] leads to.
+    /// Returns the stops that the story's progress bar shows. These include the chapter's parts
+    /// that are shown in other runs, which [`Session::link_to_part`] leads to.
     #[doc(hidden)]
     pub fn listed_stops(&self) -> Vec<Stop<'_>> {
-        let Some(run) = self.further else { return self.stops() };
-        self.trace.beats.iter().map(|part| Stop { at: run.event, parts: vec![part] }).collect()
+        if self.chapter.is_none() {
+            return self.stops();
+        }
+        let at = |part: &NarratedPart| self.further.map(|run| run.event).or(part.at);
+        let stop = |part| Stop { at: at(part).unwrap_or(ELSEWHERE), parts: vec![part] };
+        self.trace.beats.iter().map(stop).collect()
     }
 
     /// Whether playback stops at this event, for a note, a story part or a graded answer.
@@ -185,7 +190,8 @@ mod tests {
         let back = later.update(&catalog, Action::Go(3));
         assert_eq!(back.until(), Some(9), "what was seen is known");
         assert_eq!(back.update(&catalog, Action::Explore).until(), None, "free play");
-        let changed = back.update(&catalog, Action::AddAct("crash.C".to_string()));
+        let adaptive = open("quorum?seed=1&at=3");
+        let changed = adaptive.update(&catalog, Action::AddAct("crash.C".to_string()));
         let (asking, _) = changed.question().expect("the changed run asks a question");
         assert_eq!(changed.until(), Some(changed.cursor), "nothing ahead of an open question");
         let skipped = changed.update(&catalog, Action::Guess(asking.name, Guess::Skipped));

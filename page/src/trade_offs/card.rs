@@ -37,7 +37,10 @@ impl PartialEq for SameChange {
 /// The content of the card that does not depend on the moment.
 struct Content {
     change: Option<Change>,
+    pair: Option<Pair>,
     claims: Vec<Claim>,
+    /// In free play, the sentence that says what was replayed.
+    replayed: Option<String>,
     own_run: Option<OwnRun>,
     risk: Option<Risk>,
     /// The changed setting that has a picture.
@@ -52,8 +55,10 @@ impl Content {
         Content {
             pictured: names.find(|name| declared.setting(name).is_some()),
             claims: pair.as_ref().map(Pair::claims).unwrap_or_default(),
+            replayed: session.replay_notice(declared),
             own_run: session.own_run(declared),
             risk: Risk::of(session, change.as_ref().map(|it| &it.undo)),
+            pair,
             change,
         }
     }
@@ -64,7 +69,8 @@ pub fn Card(panel: &Panel) -> Html {
     adopt_styles(include_str!("card.css"));
     let session = &panel.session;
     let same = SameChange(session.clone());
-    let content = use_memo(same.clone(), |same| Content::of(&same.0));
+    let state = session.starting_state(super::declared(session));
+    let content = use_memo((same.clone(), state), |(same, _)| Content::of(&same.0));
     let own_run = content.own_run.as_ref().and_then(|run| run.sentence(session));
     let is_folded = use_folding(same, session);
     let Some(change) = &content.change else {
@@ -77,19 +83,21 @@ pub fn Card(panel: &Panel) -> Html {
     let is_asking = session.has_open_question();
     let waits = content.claims.iter().any(|it| is_asking || it.answers_question_of(session));
     let mut spoken = change.title.clone();
+    spoken.extend(content.replayed.iter().map(|it| format!(" {it}")));
+    let has_run = own_run.is_some() || content.replayed.is_some();
     let row = |claim: &Claim| {
         let (label, test, sign, subject) = match claim.role {
             Role::Gain => ("You gain", "gain", PLUS, Subject::Gain),
             Role::Price => ("You pay", "price", MINUS, Subject::Price),
             Role::Effect => ("What changes", "effect", ARROW, Subject::Effect),
         };
-        let text = &claim.text;
+        let text = content.pair.as_ref().map(|it| it.sentence(claim, session)).unwrap_or_default();
         spoken += &format!(" {label}: {}", text.replace("**", ""));
         let is_shown = is_showing(session, &subject).then_some("shown");
         html! {
             <div class={classes!("effect-row", format!("is-{test}"), is_shown)} data-test={test}>
                 <h3>{ glyph(sign) }{ label }</h3>
-                { sentence(text) }
+                { sentence(&text) }
                 if claim.shown.is_some() { { show_me(panel, subject, label) } }
             </div>
         }
@@ -101,11 +109,14 @@ pub fn Card(panel: &Panel) -> Html {
     html! {
         <>
             <section class="effect" aria-label="Your change" data-test="change">
-                <div class={classes!("effect-head", own_run.is_some().then_some("has-run"))}>
+                <div class={classes!("effect-head", has_run.then_some("has-run"))}>
                     { title(change, &is_folded) }
                     <a class="quiet" href={href(&change.undo)} data-test="undo-change">
                         { "Undo" }</a>
                     if !*is_folded {
+                        if let Some(text) = &content.replayed {
+                            <p data-test="replayed"><b>{ prose(text) }</b></p>
+                        }
                         if !change.aside.is_empty() {
                             <p class="soft" data-test="aside">{ prose(&change.aside) }</p>
                         }

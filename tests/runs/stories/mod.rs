@@ -1,12 +1,15 @@
-//! Checks that every story stays true when a setting above the scene changes. `walk.rs` has the
-//! shared checks, and each pattern has a file with its oracle.
+//! Checks that every story stays true when a setting above the scene changes. `walk.rs` checks
+//! the adaptive story, `placed.rs` the chapter that the page shows, and each pattern has a file
+//! with its oracle.
 
 mod failure_detector;
 mod federated_query;
 mod idempotency;
+mod kept_place;
 mod leader_follower;
 mod lease;
 mod oracle;
+mod placed;
 mod quorum;
 mod sharding;
 mod state_machine_replication;
@@ -19,7 +22,7 @@ use super::sentences::false_sentences;
 use crate::scenes::Problems;
 use oracle::Oracle;
 use patternscope::draw::Room;
-use patternscope::lesson::{AnyLesson, Direction};
+use patternscope::lesson::AnyLesson;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::{Action, Session};
@@ -49,15 +52,18 @@ fn walk(lesson: &dyn AnyLesson, oracle: &Oracle) -> Vec<String> {
         let mut faults = walk::faults(oracle, &trace);
         faults.extend(walk::page_faults(oracle, &link));
         faults.extend(false_sentences(&trace));
+        let session = open(link.clone());
+        faults.extend(placed::faults(lesson, oracle, &session));
         all.extend(faults.iter().map(|fault| format!("{link}\n    {fault}")));
-        for event in trace.beats.iter().filter_map(|part| part.at) {
-            let scene = |room| stage::scene(&trace, event, room, &Direction::default());
+        for stop in session.stops() {
+            let direction = session.direction_at(stop.at, stop.parts[0].name);
+            let scene = |room| stage::scene(&session.trace, stop.at, room, &direction);
             for scene in Room::ALL.into_iter().filter_map(scene) {
-                layout.check(&scene, &trace, &format!("{link} at {event}"));
+                layout.check(&scene, &trace, &format!("{link} at {}", stop.at));
             }
         }
     }
-    layout.assert_none();
+    all.extend(layout.examples());
     all
 }
 
@@ -75,6 +81,11 @@ fn every_story_is_true_after_any_change_of_a_setting_above_the_scene() {
 
 fn open(link: Link) -> Session {
     Session::open(&catalog(), link).unwrap()
+}
+
+/// Returns the run of `session` with its adaptive story, as the command line tells it.
+fn without_chapter(session: Session) -> Session {
+    open(session.link.with_origin(None))
 }
 
 #[test]
@@ -102,14 +113,8 @@ fn setting_an_option_back_leads_back_to_the_chapter() {
 }
 
 #[test]
-fn a_changed_story_keeps_the_true_texts_of_its_chapter_and_colors_its_names() {
+fn a_changed_story_colors_its_names() {
     let session = open(Link::parse("quorum?r=4"));
-    let chapter = &session.storyboard().unwrap().chapters[1];
-    let is_told = |id: &str| {
-        let title = chapter.parts.iter().find(|part| part.id == id).unwrap().title;
-        session.trace.beats.iter().any(|part| part.title == title)
-    };
-    assert!(is_told("to-every-clinic") && !is_told("three-of-five"));
     let passages = session.passages("Clinic C tells Doctor 2 about both. Clinic Cs does not.");
     let colored = passages.iter().filter(|it| it.color.is_some());
     let colored: Vec<_> = colored.map(|it| (it.text, it.node.is_some())).collect();

@@ -1,14 +1,15 @@
 //! Changes the settings above the scene in each chapter, as a reader would, and checks the stories.
 
 use super::oracle::{Asked, Oracle};
-use patternscope::lesson::{AnyLesson, Kind, Param, Values};
+use patternscope::lesson::{AnyLesson, Kind, Param, Value, Values};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
 use patternscope::run::trace::{NarratedPart, PropertyStatus, RecordKind};
 use patternscope::session::{Action, Guess, Session};
 
-/// Returns every option of a choice, or the ends and the middle of a number's range.
+/// Returns every option of a choice, or the ends and the middle of a number's range. For a count of
+/// nodes, also returns the two next values.
 fn values_to_try(param: &Param, values: &Values) -> Vec<String> {
     let (least, most) = param.range_for(values);
     let mut all: Vec<String> = match param.kind {
@@ -17,11 +18,14 @@ fn values_to_try(param: &Param, values: &Values) -> Vec<String> {
         }
         _ => [least, least + (most - least) / 2, most].map(|it| param.text(param.of(it))).to_vec(),
     };
+    if let (Value::Number(count), ..10) = (values.get(param.name), most) {
+        all.extend([count - 1, count + 1].map(|it| it.clamp(least, most).to_string()));
+    }
     all.extend(param.can_be_off.then(|| "off".to_string()));
     all
 }
 
-fn set(session: &Session, name: &'static str, text: &str) -> Session {
+pub fn set(session: &Session, name: &'static str, text: &str) -> Session {
     session.update(&catalog(), Action::SetParam(name, Some(text.to_string())))
 }
 
@@ -68,7 +72,7 @@ pub fn faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
     all
 }
 
-fn question_faults(oracle: &Oracle, trace: &Trace, part: &NarratedPart) -> Option<String> {
+pub fn question_faults(oracle: &Oracle, trace: &Trace, part: &NarratedPart) -> Option<String> {
     let (question, event) = (part.predict.as_ref()?, part.at?);
     let marked = question.options[question.answer?.0];
     let asked = Asked { trace, part: part.name, event, question: question.question };
@@ -111,7 +115,7 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
     let catalog = catalog();
     let session = Session::open(&catalog, link.clone()).unwrap();
     let (trace, mut all) = (&session.trace, Vec::new());
-    for part in trace.beats.iter().filter(|_| session.chapter().is_none()) {
+    for part in trace.beats.iter().filter(|part| !is_quiz(&session, part)) {
         let Some((_, event)) = part.predict.as_ref().and_then(|it| it.answer) else { continue };
         let answered = session
             .update(&catalog, Action::Go(part.at.unwrap()))
@@ -131,4 +135,9 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
         all.push("the story is wrong about whether a request failed".to_string());
     }
     all
+}
+
+/// Whether the question of `part` is written in its chapter, with its reason.
+pub fn is_quiz(session: &Session, part: &NarratedPart) -> bool {
+    session.chapter().is_some_and(|(_, it)| it.parts[part.place as usize].quiz.is_some())
 }

@@ -6,14 +6,14 @@ use super::message::{Answer, Message, Note};
 use super::protocol::{ANA, SERVICE, phone, service, warehouse};
 use super::settings::{Backoff, DEFAULT_ATTEMPTS};
 use super::text::story as text;
-use super::{Idempotency, story_ending};
+use super::{Idempotency, story_ending, story_questions};
 use crate::kit::faults::crashed;
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
 use crate::lesson::{Beat, Moment};
 use crate::sim::{DeliveryStatus, Event, Fault, OpId, Span, World};
 
-type Now<'m> = Moment<'m, Idempotency>;
+pub(super) type Now<'m> = Moment<'m, Idempotency>;
 
 /// Returns `text` if a note of this step matches `predicate`.
 fn text_if_noted(now: &Now<'_>, predicate: impl Fn(&Note) -> bool, text: &str) -> Option<String> {
@@ -85,35 +85,17 @@ pub(super) fn parts() -> Vec<Beat<Idempotency>> {
     ]
 }
 
-/// Returns the ending, the parts about the settings, and the chapters' texts that still apply.
-/// The first two chapters share their script, so only `keys` tells their texts apart.
+/// Returns the ending, and the parts about the settings.
 pub(super) fn narration() -> Narration<Idempotency> {
     Narration::ending_with(story_ending::ending)
         .part(part("attempts", attempts))
         .part(part("lost-reply", lost_reply))
         .part(part("backoff", backoff))
+        .question("retry", story_questions::repeated_request)
         .retold("confirmed", |now| {
             let charges = story_ending::charges(now.world, confirmed_purchase(now)?);
             Some(if charges == 1 { "one charge" } else { "several charges" })
         })
-        .keeps("charge", "pays-forty", |now| !now.protocol.keys)
-        .keeps("retry", "tries-again", |now| !now.protocol.keys)
-        .keeps("twice", "charged-twice", |now| !now.protocol.keys)
-        .keeps("pay", "gets-key", |now| now.protocol.keys)
-        .keeps("charge", "one-transaction", |now| now.protocol.keys)
-        .keeps("lost-reply", "lost-again", |now| {
-            // The text lists three waits.
-            now.protocol.keys
-                && now.protocol.backoff == Backoff::Jitter
-                && now.protocol.attempts > 3
-        })
-        .keeps("replay", "same-answer", |_| true)
-        .keeps("confirmed", "one-charge", |now| {
-            now.protocol.keys
-                && confirmed_purchase(now).is_some_and(|it| attempt(now.world, it) == 2)
-        })
-        .keeps("crash", "crash-between", |now| now.protocol.keys && loses_order(now))
-        .keeps("replay", "never-shipped", |now| warehouse(now.world).shipped() == 0)
 }
 
 /// Tells the limit on attempts at Ana's first purchase, if it is unusual or outlasts the keys.

@@ -88,7 +88,7 @@ fn keys(change: &Change<'_>) -> Effects {
     let copy = charges(change, "copy", "her request arrives twice", "~100ms.dup.Ana-S.1");
     let texts = ["If a reply is lost", "If the network repeats a request"]
         .map(|cause| format!("{cause}, Ana is **charged {{now}}**, not {{before}}."));
-    let all = [lost.answering(&["lost-again"]), copy].into_iter().zip(texts);
+    let all = [lost.answering(&["lost-again", "retry"]), copy].into_iter().zip(texts);
     if change.now.is_on("keys") {
         Effects::of(all.map(|(effect, text)| effect.better(text)))
             .or_price("Only storage: the service has to save a key with each charge.")
@@ -168,9 +168,6 @@ fn in_a_rush(values: &Values, backoff: &str) -> Vec<Effect> {
     let served = Effect::new("rush", &title, &query, paid(), tell_rush);
     let load = Effect::new("rush-load", title, query, requests(), tell_rush);
     let how = if backoff == "jitter" { "Retries spread out" } else { "Phones retry in waves" };
-    let figures =
-        format!("{how}, so **{{now}} of {customers} customers** get through, not {{before}}.");
-    let served = served.averaged("paid", figures);
     if backoff == "jitter" {
         vec![
             served.better(format!("{how}, so **more customers get through** a rush.")),

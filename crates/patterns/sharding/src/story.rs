@@ -8,7 +8,7 @@ use super::placement::{Key, Map, name};
 use super::protocol::{app, coordinator, misplaced_carts, moving_carts, shards};
 use super::settings::Placement;
 use super::text::story as text;
-use super::{Sharding, changed_chapters, story_ending};
+use super::{Sharding, story_ending, story_questions};
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
 use crate::lesson::text::{message_delivered, timer_fired};
@@ -29,17 +29,18 @@ pub(super) fn parts() -> Vec<Beat<Sharding>> {
 }
 
 pub(super) fn narration() -> Narration<Sharding> {
-    let narration = Narration::ending_with(story_ending::ending)
+    Narration::ending_with(story_ending::ending)
         .part(part("placement", placement))
         .part(part("view", view))
+        .question("routed", story_questions::after_traffic)
+        .question("view", story_questions::moving_carts)
         .retold("new-map", |now| Some(published(now)?.joined().map_or("leave", |_| "join")))
         .retold("view", view_outcome)
         .retold("queue", |now| Some(long_queue(now)?.2.map_or("ordinary", |_| "hot")))
         .retold("no-answer", |now| {
             let (_, [asked, owner]) = timed_out(now)?;
             Some(if asked == owner { "silent owner" } else { "stale map" })
-        });
-    changed_chapters::keep_texts(narration)
+        })
 }
 
 pub(super) type Now<'m> = Moment<'m, Sharding>;
@@ -114,7 +115,7 @@ fn routed(now: &Now<'_>) -> Option<String> {
     })
 }
 
-fn published(now: &Now<'_>) -> Option<Map> {
+pub(super) fn published(now: &Now<'_>) -> Option<Map> {
     find_note(now, |_, note| match note {
         Note::Published(map) => Some(*map),
         _ => None,

@@ -105,6 +105,7 @@ mod recovery;
 #[doc(hidden)]
 pub mod rules;
 mod run_end;
+mod retellings;
 mod scene;
 mod script;
 mod server;
@@ -130,6 +131,7 @@ pub use compat::*;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
+use crate::lesson::retelling::Retellings;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
@@ -245,6 +247,10 @@ impl Lesson for Raft {
         pseudocode::PART_LINES
     }
 
+    fn retellings() -> Retellings {
+        retellings::RETELLINGS
+    }
+
     fn storyboard() -> Option<&'static Storyboard> {
         Some(&chapters::STORYBOARD)
     }
@@ -266,7 +272,7 @@ impl Lesson for Raft {
     }
 
     fn narration(&self) -> Narration<Self> {
-        story::narration(self)
+        story::narration()
     }
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {

@@ -12,7 +12,7 @@ use super::settings::USERS;
 use super::slot::PostClock;
 use super::text::command_caption;
 use super::text::story::{self as text, NewerReason};
-use super::{Disk, VectorClocks, story_chapters, story_ending, story_questions};
+use super::{Disk, VectorClocks, story_ending, story_questions};
 use crate::kit::faults::fault;
 use crate::kit::story::part;
 use crate::kit::tables::when;
@@ -58,7 +58,7 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
 }
 
 pub(super) fn narration() -> Narration<VectorClocks> {
-    let narration = Narration::ending_with(story_ending::ending)
+    Narration::ending_with(story_ending::ending)
         .question("sends", story_questions::which_is_newer)
         .question("merge", story_questions::how_many_likes)
         .question("again", story_questions::what_changes)
@@ -69,8 +69,7 @@ pub(super) fn narration() -> Narration<VectorClocks> {
             let expected = expected_likes(now.protocol, now.world);
             let is_right = now.protocol.ids().all(|id| count(now, id) == expected);
             Some(if is_right { "right" } else { "wrong" })
-        });
-    story_chapters::keep_texts(narration)
+        })
 }
 
 fn merge_outcome(now: &Now) -> Option<&'static str> {
@@ -183,11 +182,7 @@ fn clock(now: &Now) -> Option<String> {
     let entries =
         |clock: &VectorClock| -> Vec<u64> { now.protocol.ids().map(|id| clock.get(id)).collect() };
     let own = &now.world.node(to).events;
-    let have_counted = |comparison: &&Comparison| {
-        !comparison.mine.counts().is_empty() && !comparison.theirs.counts().is_empty()
-    };
-    let comparison = compared(now).map(|(_, comparison)| comparison).filter(have_counted);
-    Some(text::clock(&entries(&message.stamp.0), to, &entries(own), comparison))
+    Some(text::clock(&entries(&message.stamp.0), to, &entries(own)))
 }
 
 fn merge(now: &Now) -> Option<String> {
@@ -246,7 +241,8 @@ pub(super) fn knowing_receiver<'m>(now: &Now<'m>) -> Option<(NodeId, NodeId, &'m
 }
 
 fn resends_known_copy(now: &Now) -> Option<String> {
-    knowing_receiver(now).map(|(from, to, sent)| text::resends_known_copy(from, sent, to))
+    let (from, to, sent) = knowing_receiver(now)?;
+    Some(text::resends_known_copy(from, sent, to, version(now, to)))
 }
 
 fn nothing_new(now: &Now) -> Option<String> {

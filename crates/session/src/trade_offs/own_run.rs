@@ -5,6 +5,7 @@ use super::{Demonstration, Outcome, Side, TradeOffs};
 use crate::Session;
 use crate::lesson::text::capitalize;
 use crate::link::Link;
+use crate::live::FeedItem;
 use crate::run::Trace;
 use crate::run::trace::{PropertyStatus, RecordKind, Source};
 use crate::sim::time::Time;
@@ -58,11 +59,15 @@ impl OwnRun {
         OwnRun { traces, findings, until }
     }
 
-    /// Returns the first finding whose numbers differ up to `time`, and those numbers. In a story,
-    /// they must also differ at the end, or one run has merely got there sooner.
     fn difference(&self, time: Time) -> Option<(&Finding, [usize; 2])> {
+        self.differences(time).next()
+    }
+
+    /// Returns the findings whose numbers differ up to `time`, with those numbers. In a story, they
+    /// must also differ at the end, or one run has merely got there sooner.
+    fn differences(&self, time: Time) -> impl Iterator<Item = (&Finding, [usize; 2])> {
         let time = self.until.map_or(time, |until| until.min(time));
-        let counts = |finding: &Finding| {
+        let counts = move |finding: &Finding| {
             let count = |side: usize| {
                 let is_past = |at: &&u32| self.traces[side].record(**at).time <= time;
                 finding.events[side].iter().filter(is_past).count()
@@ -71,7 +76,7 @@ impl OwnRun {
             let is_lasting = before.cmp(&now) == all_before.len().cmp(&all_now.len());
             (before != now && (is_lasting || self.until.is_some())).then_some([before, now])
         };
-        self.findings.iter().find_map(|finding| Some((finding, counts(finding)?)))
+        self.findings.iter().filter_map(move |finding| Some((finding, counts(finding)?)))
     }
 
     /// Returns the words after "Your run:" at the moment that `session` shows, if the outcome has
@@ -79,9 +84,12 @@ impl OwnRun {
     pub fn sentence(&self, session: &Session) -> Option<String> {
         let (finding, counts) =
             self.difference(session.compared_time()).filter(|_| !session.withholds_outcome())?;
+        // An improvement alone would hide what it has cost.
+        let worse = self.differences(session.compared_time()).find(|(_, [before, _])| *before == 0);
+        let but = worse.map(|(it, _)| format!(", but {}", it.happens)).unwrap_or_default();
         Some(match counts {
             [0, _] => format!("{} {}.", finding.lead, finding.happens),
-            [_, 0] => format!("{} {}.", finding.lead, finding.absent),
+            [_, 0] => format!("{} {}{but}.", finding.lead, finding.absent),
             [before, now] => format!("{} {}, not {}.", finding.happens, times(now), times(before)),
         })
     }
@@ -125,6 +133,25 @@ impl Session {
         Some(OwnRun::new(declared, [before.trace.clone(), self.trace.clone()], until))
     }
 
+    /// Says that the latest change has replayed free play, unless there was nothing to replay.
+    pub fn replay_notice(&self, declared: TradeOffs) -> Option<String> {
+        let before = self.before().filter(|_| self.live.is_some())?;
+        let settings = self.changed_pair(declared)?.label(1);
+        let (subject, results) =
+            match self.link.acts.len().saturating_sub(self.inherited.unwrap_or(0)) {
+                0 if before.changed_at <= self.live_start() => return None,
+                0 => ("This run was".to_string(), None),
+                1 => ("Your action was".to_string(), Some("result")),
+                count => (format!("Your {count} actions were"), Some("results")),
+            };
+        let is_same =
+            feed(&before.trace, before.changed_at) == feed(&self.trace, before.changed_at);
+        Some(match results.filter(|_| is_same) {
+            Some(results) => format!("{subject} replayed, with the same {results}."),
+            None => format!("{subject} replayed with {settings}."),
+        })
+    }
+
     /// Returns the time up to which the learner has seen this run. Its end stands for the end of
     /// the other run too.
     fn compared_time(&self) -> Time {
@@ -166,6 +193,13 @@ impl Session {
             is_example: false,
         })
     }
+}
+
+/// Returns the feed of a live run at `time`, without the greeting, which names the settings.
+fn feed(trace: &Trace, time: Time) -> Option<Vec<FeedItem>> {
+    let mut items = trace.live()?.journal.feed_at(trace.event_at(time), time, usize::MAX);
+    items.retain(|item| item.id > 0);
+    Some(items)
 }
 
 /// Returns the requests and faults up to `stop`. Those of Traffic and Chaos depend on the run.

@@ -1,4 +1,4 @@
-//! Bounded model checks of a pattern's guarantees (**All orderings** in the lab).
+//! Bounded model checks of a pattern's guarantees (**Proofs** in the lab).
 //!
 //! A check specifies the settings, the client commands and the maximum number of faults. The model
 //! checker then explores every interleaving of message deliveries, timers and faults. A violation

@@ -25,8 +25,8 @@ pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "in-place",
         "A query moves only the rows that it needs",
-        "Nothing was copied before the query at 14\u{a0}s. Open Plan to see how few bytes \
-         each source sends.",
+        "Nothing was copied before the query at 14\u{a0}s. Open Plan, under Algorithm, to see how \
+         few bytes each source sends.",
     ),
     phrase(
         "central-copy",
@@ -37,8 +37,8 @@ pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "at-once",
         "Queried at once, four sources take as long as the slowest",
-        "Look at the time of a result under Measure. On average the slowest of four sources takes \
-         about twice their mean time, not four times.",
+        "Look at the time of a result under Measure, with other seeds. On average the slowest of \
+         four sources takes about twice their mean time, not four times.",
     ),
     phrase(
         "in-turn",
@@ -98,7 +98,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "tail",
         "If 1 sub-query in 50 is slow, 1 result in 13 is slow",
         "A result needs four sub-queries and waits for the slowest. Look at the slowest results \
-         under Measure.",
+         under Measure, with other seeds.",
     ),
     phrase(
         "hedged",
@@ -110,7 +110,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "one-worker",
         "With one worker, queries wait while sources work",
         "40 queries are sent at once, and a worker takes one at a time. Look at the results per \
-         second under Measure.",
+         second under Measure, with other seeds.",
     ),
     phrase(
         "four-workers",
@@ -140,7 +140,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "apart",
         "The prices in a result come from different moments",
         "Feed A had new prices at 4.8\u{a0}s and Feed B at 5.2\u{a0}s. Look at the rows of the \
-         result under Plan: the column as_of has both times.",
+         result in Plan, under Algorithm: the column as_of has both times.",
     ),
     phrase(
         "common-moment",

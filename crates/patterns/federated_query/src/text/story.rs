@@ -188,7 +188,7 @@ pub fn split(
         let pruned = listed(pruned);
         text += &format!(" The catalog lists none of the rows at {pruned}, so {is} skipped.");
     }
-    text + " The Plan tab shows the SQL of each."
+    text + " Plan, under Algorithm, shows the SQL of each."
 }
 
 pub const FROM_COPY: &str = "\

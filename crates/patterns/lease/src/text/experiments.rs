@@ -80,8 +80,8 @@ pub(crate) const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "long",
         "A long lease is renewed rarely, but the others wait long",
-        "After the crash more than 12 s pass before another node holds the lease. Open Many runs \
-         and vary the lease to see both effects.",
+        "After the crash more than 12 s pass before another node holds the lease. Under Measure, \
+         choose With other seeds and vary the lease to see both effects.",
     ),
     phrase(
         "coordinator-down",

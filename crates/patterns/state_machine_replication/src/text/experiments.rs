@@ -69,7 +69,8 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "narrow",
         "With similar timeouts, an election may have no winner",
         "The first leader crashes, and the others time out within a few milliseconds of each \
-         other. Many runs shows how often no node wins when “Max. timeout” changes.",
+         other. Measure, with other seeds, shows how often no node wins when “Max. timeout” \
+         changes.",
     ),
     phrase(
         "no-prevote",
@@ -99,7 +100,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "cost",
         "A commit costs a round trip and a write to disk",
         "It takes 21 ms from the leader's log to the commit: 8 ms there, 5 ms for the disk and 8 \
-         ms back. In Many runs, set Workload to steady and change the number of nodes.",
+         ms back. Set Workload to steady, and vary the nodes under Measure, with other seeds.",
     ),
     phrase(
         "cost-nine",
@@ -190,8 +191,8 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "undisturbed",
         "With PreVote and CheckQuorum, a removed node is harmless",
         "Node E asks whether it could win. Watch the answers: the others hear a leader, so they \
-         would not vote for it, and their terms stay as they are. All orderings, under Measure, \
-         tries this in every order.",
+         would not vote for it, and their terms stay as they are. Proofs, under Guarantees, \
+         try this in every order.",
     ),
     phrase(
         "removed-stands",

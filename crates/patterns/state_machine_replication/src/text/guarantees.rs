@@ -351,7 +351,7 @@ pub mod broken {
     }
 }
 
-// The titles of the model checks under **All orderings**.
+// The titles of the model checks under **Proofs**.
 
 pub const CHECKS: &[Phrase] = &[
     phrase("one-vote", "No node votes twice, with a crash at any moment", ""),

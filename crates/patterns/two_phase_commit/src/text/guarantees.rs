@@ -280,7 +280,7 @@ pub mod broken {
     pub const PROGRESS: &str = "no transfer has been committed";
 }
 
-// The titles of the model checks under **All orderings**.
+// The titles of the model checks under **Proofs**.
 
 pub(super) const CHECKS: &[Phrase] = &[
     phrase("basic-agrees", "Basic: all nodes agree, with a crash and a restart", ""),

@@ -1,4 +1,4 @@
-//! The text on a server's card in **Inspect**: its rows, and the description of each vector entry.
+//! The text on a server's card in **State**: its rows, and the description of each vector entry.
 //! The label of the diagram's bar for a held-back comment is here too.
 
 use super::names::{dotted, named};

@@ -103,7 +103,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "six-servers",
         "With six servers, every message carries longer vectors",
-        "Inspect shows the bytes of vectors in a message: 12 for every entry. Set the number of \
+        "State shows the bytes of vectors in a message: 12 for every entry. Set the number of \
          servers to 2 and compare.",
     ),
     phrase(

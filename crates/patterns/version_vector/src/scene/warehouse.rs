@@ -97,7 +97,7 @@ fn version(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
         None if ctx.layout.is_large() => "none yet".to_string(),
         None => "no writes".to_string(),
     };
-    let wordings = [label.as_str(), "see Inspect"];
+    let wordings = [label.as_str(), "see State"];
     let label = first_fitting(&wordings, MIN_SIZE, frame.width);
     let text = Shape::label(frame.center(), label, frame.height * 0.66).fit(frame.width);
     Item::of_text("written", text)

@@ -1,4 +1,4 @@
-//! The text on the card of a warehouse or a clerk in **Inspect**: labels, values and the summary
+//! The text on the card of a warehouse or a clerk in **State**: labels, values and the summary
 //! line. Includes how siblings (conflicting versions) are written in a badge, as in "130 | 60", and
 //! on a warehouse's lane in the diagram.
 

@@ -118,7 +118,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "seven-warehouses",
         "With seven warehouses, a vector has seven entries",
-        "Inspect shows the bytes of vectors in a record: 12 for each warehouse. Set the number of \
+        "State shows the bytes of vectors in a record: 12 for each warehouse. Set the number of \
          warehouses to 2 and compare.",
     ),
     phrase(
@@ -130,7 +130,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "often",
         "Six warehouses that sync every 100 ms send many messages",
-        "Inspect shows the messages and bytes that syncs take. Set Sync to 1s, or the number of \
+        "State shows the messages and bytes that syncs take. Set Sync to 1s, or the number of \
          warehouses to 2, and compare.",
     ),
     phrase(

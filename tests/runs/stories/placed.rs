@@ -146,6 +146,22 @@ fn a_reason_is_kept_only_if_it_is_the_reason() {
 }
 
 #[test]
+fn a_server_that_adds_totals_is_not_said_to_take_the_newer_copy() {
+    assert!(part_of("vector-clock?users=4&note=chapter.2", "catch-up").is_some());
+    assert!(part_of("vector-clock?merge=add&note=chapter.2", "catch-up").is_none());
+}
+
+#[test]
+fn a_result_without_rows_is_not_said_to_include_new_prices() {
+    let tells_prices = |link: &str| {
+        let trace = open(Link::parse(link)).trace;
+        trace.beats.iter().any(|part| part.name == "new-prices" && part.at.is_some())
+    };
+    assert!(tells_prices("federated-query?replicas=1&seed=66"));
+    assert!(!tells_prices("federated-query?replicas=1&seed=66&do=1.6s.crash.P1"));
+}
+
+#[test]
 fn no_written_text_follows_a_fault_of_the_reader() {
     let story = open(Link::parse("quorum?at=10"));
     let crashed = story.update(&catalog(), Action::AddAct("crash.B".into()));

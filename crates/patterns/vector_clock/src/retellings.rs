@@ -68,7 +68,7 @@ fn retell(it: &VectorClocks, part: &str, now: &Now) -> Option<Retold> {
             let newer = compared(now, S1, VersionOrder::Newer)?;
             let more = (newer.theirs.sum() - newer.mine.sum()) as usize;
             let told = told.swap("[1, 0]", &newer.mine).swap("[1, 1]", &newer.theirs);
-            Some(told.swap("one more like", counted(more, "more like")))
+            told.swap("one more like", counted(more, "more like")).when(!adds)
         }
         "repeat" => {
             let same = compared(now, S2, VersionOrder::Same)?;

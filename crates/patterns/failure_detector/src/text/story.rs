@@ -318,9 +318,7 @@ pub fn failover(service: NodeId, waited: Span, is_served: bool) -> String {
             "The clients of {service} are sent to the standby. But the standby does not answer \
              them, so they still have to wait."
         ),
-        (true, Span(0)) => format!(
-            "The standby now answers the clients of {service}. They have not had to wait at all."
-        ),
+        (true, Span(0)) => format!("The standby now answers the clients of {service}."),
         (true, _) => format!(
             "The standby now answers the clients of {service}. They have had no answers for \
              {waited} in all."

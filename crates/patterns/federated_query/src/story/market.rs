@@ -146,7 +146,9 @@ pub(super) fn result_after_sale(now: &Now) -> Option<String> {
 /// Returns the read through which this step's result includes a price jump, if it misses none.
 pub(super) fn read_after_jump<'m>(now: &Now<'m>) -> Option<&'m Read> {
     let result = computed_result(now).filter(|result| outdated_feed(now, result).is_none())?;
-    result.reads.iter().find(|read| {
+    let is_used =
+        |read: &&Read| result.origins.iter().any(|mask| mask & (1 << read.sub_query) != 0);
+    result.reads.iter().filter(is_used).find(|read| {
         now.world.history().version(read.source, read.version).iter().any(|tick| tick.jump != 0)
     })
 }

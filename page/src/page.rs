@@ -176,9 +176,8 @@ fn recorded(run: Props, drawer: &Drawer, aside: Option<Aside>, (top, left): (Htm
             <Stage ..run.clone() />
             if has_bar {
                 { lazy(LazyView::ExerciseBar, &panel) }
-            } else {
-                <p class="stage-hint" data-test="tip">{ session.gestures().join(" ") }</p>
             }
+            <p class="stage-hint" data-test="tip">{ session.gestures().join(" ") }</p>
         </>
     };
     let label = if is_preparing { "Prepare" } else { "Story" };

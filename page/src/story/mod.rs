@@ -22,6 +22,7 @@ use crate::panel::{Memo, Panel};
 use crate::practice::back_link;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::scroll::scroll_into_view;
+use crate::widgets::size::use_size;
 use step_buttons::StepButtons;
 use try_it_yourself::ways_on;
 use yew::prelude::*;
@@ -52,8 +53,12 @@ fn Story(panel: &Panel) -> Html {
     // In a chapter, do not scroll to the graded answers. That could hide the explanation above
     // them.
     let graded_count = if session.part().is_some() { 0 } else { page.judged.len() };
-    let shown = (page.number, graded_count, page.question.is_some());
-    use_effect_with(shown, move |&(part, graded_count, has_question)| {
+    // An open question stays in view when the window is resized or turned.
+    let column = use_node_ref();
+    let size = use_size(&column);
+    let shown = (page.number, graded_count, page.question.is_some().then_some(size));
+    use_effect_with(shown, move |&(part, graded_count, question)| {
+        let has_question = question.is_some();
         // Scroll the story text and the graded answer into view, since a short screen can hide
         // them.
         if part > 1 || has_question {
@@ -77,6 +82,7 @@ fn Story(panel: &Panel) -> Html {
     html! {
         <>
             <div class={classes!("column", is_experiment.then_some("with-fold"))} data-test="story"
+                ref={column}
                 data-task={session.exercise.is_some().then_some("")}>
                 if is_experiment {
                     <experiments::ExperimentsFold count={session.declared.presets.len()} />

@@ -108,13 +108,13 @@ fn the_print_layout_has_the_story_and_both_drawings() {
     page.click("[data-test=theme]");
     page.wait_for("[data-test=stage] .node");
     page.emulate_print();
-    page.wait_for("[data-test=diagram] .lane");
-    let lanes = "return document.querySelector('[data-test=diagram] svg').getAttribute('height')";
+    page.wait_for("[data-test=printed-diagram] .lane");
+    let lanes = "return document.querySelector('.printed-diagram svg').getAttribute('viewBox')";
     let at_first = page.exec(lanes);
     // The width of a desktop, and of an A4 sheet with margins.
     for width in [1440, 718] {
         page.set_viewport(width, 1000);
-        for part in ["stage", "caption", "diagram", "printed", "card"] {
+        for part in ["stage", "caption", "printed-diagram", "printed", "card"] {
             page.wait_until(
                 &format!("`{part}` on paper"),
                 &format!("document.querySelector('[data-test={part}]').offsetHeight > 10"),
@@ -133,7 +133,7 @@ fn the_print_layout_has_the_story_and_both_drawings() {
             Height::Unlimited,
             &format!("paper {width} wide"),
         ));
-        let tops = "return ['stage', 'caption', 'diagram', 'printed', 'guarantees']
+        let tops = "return ['stage', 'caption', 'printed-diagram', 'printed', 'guarantees']
             .map((part) => document.querySelector(`[data-test=${part}]`))
             .map((part) => part.getBoundingClientRect().y)";
         let tops = page.exec(tops);

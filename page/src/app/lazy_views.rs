@@ -46,7 +46,7 @@ pub fn render(lazy_view: &LazyView) -> Html {
     match lazy_view {
         LazyView::Log(context) => logs::draw(context),
         LazyView::Worksheet(context, view) => worksheet::draw(context, view),
-        LazyView::Marking(context, exercise) => grading::draw(context, exercise),
+        LazyView::Marking(context, exercise) => grading::draw(context, &exercise.as_str()),
         LazyView::Ring(notify) => html! { <ring::Loaded notify={notify.clone()} /> },
         LazyView::FreePlay(props) => free_play::draw(&free_play::Part::Page(props)),
         LazyView::ExerciseBar(panel) => free_play::draw(&free_play::Part::ExerciseBar(panel)),

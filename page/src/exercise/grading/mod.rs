@@ -44,7 +44,7 @@ use uploads::Source;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-split_point!("marking", pub fn draw(context: &AppContext, exercise: &str) -> Html = render);
+split_point!("marking", pub fn draw(context: &AppContext, exercise: &&str) -> Html = render);
 
 fn render(context: &AppContext, exercise: &str) -> Html {
     html! { <Grading context={context.clone()} exercise={exercise.to_string()} /> }

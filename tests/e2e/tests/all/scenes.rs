@@ -65,6 +65,7 @@ fn one_button_leads_from_the_home_page_through_all_chapters() {
             "the next part",
             &format!("![undefined, {last_title:?}].includes({title})"),
         );
+        page.wait_gone("[data-test=play][title=Pause]");
     }
     assert_eq!(titles.len(), 17, "{titles:?}");
     assert!(key_presses > 0, "the button never had the label that selects the keyboard");

@@ -26,14 +26,21 @@ pub fn playback_bar(panel: &Panel) -> Html {
             { scrubber(panel) }
             { buttons(panel) }
             { caption(panel) }
-            // After a changed setting, the card has the button.
-            if !panel.session.has_changed_setting() {
+            if offers_undo(&panel.session) {
                 <UndoButton />
             }
             { speed(panel, "speed") }
             <DrawerButton />
         </footer>
     }
+}
+
+/// Whether the bar has Undo. After a changed setting the card has it, and in a chapter as it is
+/// written, the last step was only the move to that chapter.
+fn offers_undo(session: &Session) -> bool {
+    let is_written =
+        session.written_part_link().is_some_and(|it| it.same_experiment(&session.link));
+    !session.has_changed_setting() && !is_written
 }
 
 /// The playback bar of an embedded run.

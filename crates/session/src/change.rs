@@ -253,13 +253,6 @@ impl Session {
         })
     }
 
-    /// Returns the names of the settings that moved with the latest change.
-    #[doc(hidden)]
-    pub fn moved_settings(&self) -> Vec<&'static str> {
-        let moved = self.before().map(|before| self.changed_settings(before).1);
-        moved.iter().flatten().map(|param| param.name).collect()
-    }
-
     /// Returns the figures on the scoreboard of the run before, if they differed at the time of
     /// the change. The others are `None`.
     pub fn scores_before(&self) -> Vec<Option<String>> {

@@ -101,7 +101,7 @@ impl Component for Code {
         let explain = ctx.link().callback(Msg::Explain);
         let row = |(at, row): (usize, &Row)| match row {
             Row::Role(role, nodes) => html! {
-                <li class="role"><h3>{ role }</h3><span class="soft">{ nodes }</span></li>
+                <li class="role"><h2>{ role }</h2><span class="soft">{ nodes }</span></li>
             },
             Row::Line(line) => html! {
                 <ListingLine panel={panel.clone()} row={at}

@@ -5,11 +5,12 @@ pub mod found;
 pub mod risk;
 pub mod search;
 
-use crate::algorithm::optional_rules::rules_off;
+use crate::algorithm::optional_rules::{off_setting, rules_off};
 use crate::browser::adopt_styles;
 use crate::lazy::{LazyView, lazy, trade_off};
 use crate::panel::Panel;
 use crate::trade_offs::Part;
+use patternscope::lesson::algorithm::Line;
 use patternscope::session::Session;
 use yew::prelude::*;
 
@@ -51,7 +52,12 @@ pub fn warning(session: &Session) -> Option<Warning> {
         return Some(Warning::LacksPromise);
     }
     let counts = is_own || session.experiment().is_none() || session.link.param("off").is_some();
-    (counts && !rules_off(session).is_empty()).then_some(Warning::RuleOff)
+    let chapter = session.chapter().map(|(_, chapter)| chapter.link(&session.link.pattern));
+    let is_readers = |line: &Line| {
+        let name = off_setting(session, line).unwrap_or("off");
+        chapter.as_ref().is_none_or(|it| it.param(name) != session.link.param(name))
+    };
+    (counts && rules_off(session).into_iter().any(is_readers)).then_some(Warning::RuleOff)
 }
 
 /// The explanation of a run that the search found.

@@ -34,7 +34,7 @@ pub fn caption(panel: &Panel) -> Html {
         <section class="caption" aria-label="What happened">
             <p class="time" aria-hidden="true">{ text::time(record.time) }</p>
             <p class={classes!("sentence", is_long.then_some("long"))} data-test="caption"
-                tabindex={is_long.then_some("0")}>
+                tabindex={if is_long { "0" } else { "-1" }}>
                 if !cuts.is_empty() {
                     <strong class="cuts" data-test="cuts">{ format!("Cut: {cuts}") }</strong>
                 }

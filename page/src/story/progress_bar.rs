@@ -66,10 +66,16 @@ fn count(panel: &Panel, page: &Page) -> Html {
         (0, all) => pluralize(all as u64, "part"),
         (number, all) => format!("Part {number} of {all}"),
     };
+    let session = &panel.session;
+    let parts = session.chapter().map_or(0, |(_, chapter)| chapter.parts.len());
+    let added = (0..parts).filter(|index| session.origin_of(*index).is_none()).count();
     html! {
         <>
             <span class="number">{ text }</span>
-            if panel.session.starts_over() {
+            if added > 0 {
+                <span class="added" data-test="added-parts">
+                    { format!("{added} added for your run") }</span>
+            } else if panel.session.starts_over() {
                 <span class="new-run" data-test="new-run">{ "a new run starts here" }</span>
             }
         </>

@@ -95,7 +95,7 @@ fn on_a_phone_the_card_follows_the_text_and_the_next_part_folds_it() {
 fn gain_and_price_follow_the_answer_to_a_question() {
     let page = Page::open("#/quorum?at=12");
     page.wait_for("[data-test=option]");
-    page.click("[data-test='key-w+1']");
+    page.click("[data-test='key-r+1']");
     page.wait_for("[data-test=waiting]");
     assert_eq!(page.count("[data-test=gain], [data-test=price], [data-test=open-values]"), 0);
 }

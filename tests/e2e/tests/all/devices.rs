@@ -35,7 +35,7 @@ const COVERED: &str = "
         const out = () => {
             const { left, right, top, bottom } = box(room);
             return getComputedStyle(room).overflow !== 'visible'
-                && (x < left || x > right || y < top || y > bottom);
+                && (x < left || x > right || y < top || y > bottom - 1);
         };
         while (room && !out()) room = room.parentElement;
         if (room) continue;

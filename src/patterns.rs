@@ -28,7 +28,7 @@ macro_rules! with_patterns {
 #[doc(inline)]
 pub use ::lesson::kit;
 
-use crate::lesson::{Catalog, CatalogEntry, Lesson, sort_by_key};
+use crate::lesson::{Catalog, CatalogEntry, Lesson, Shows, sort_by_key};
 use ::lesson::kit::trade_offs::TradeOffs;
 use ::lesson::registry::Profile;
 
@@ -115,4 +115,21 @@ pub fn builtin_worksheets() -> impl Iterator<Item = &'static str> {
 pub fn trade_offs(pattern: &str) -> TradeOffs {
     let found = TRADE_OFFS.iter().find(|(name, _)| *name == pattern);
     found.map_or(TradeOffs::NONE, |(_, declared)| declared())
+}
+
+/// Returns the drawer's tab with the evidence for an experiment, if its scene does not show it. The
+/// text is that of a link's `tab=`.
+#[doc(hidden)]
+pub fn evidence_tab(pattern: &str, shows: Shows) -> Option<&'static str> {
+    match (pattern, shows) {
+        // The bytes that each source sends, and the rows of the result.
+        ("federated-query", Shows::Claim(2 | 11)) => Some("algorithm.plan"),
+        // The formats of the sources.
+        ("federated-query", Shows::Claim(12)) => Some("settings"),
+        // The bytes that vectors and syncs take.
+        ("vector-clock", Shows::Claim(9)) | ("version-vector", Shows::Claim(9 | 10)) => {
+            Some("state")
+        }
+        _ => None,
+    }
 }

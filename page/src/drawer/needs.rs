@@ -1,12 +1,12 @@
 //! Opens the tab that a link, a key, an exercise or an experiment needs, such as Diagram for a link
 //! with a cut. On a phone the drawer hides the text, so only a link or a key opens it there.
 
-use super::{Change, Drawer, LinkedPlace, PLAN, Place, Tab, use_drawer};
+use super::{Change, Drawer, LinkedPlace, Place, Tab, use_drawer};
 use crate::browser::{is_phone, is_present};
 use crate::diagram::is_studied;
 use crate::diagram::shortcuts::Shortcut;
 use crate::shortcuts::use_keys;
-use patternscope::lesson::Shows;
+use patternscope::patterns::evidence_tab;
 use patternscope::session::Session;
 use patternscope::view::Target;
 use yew::prelude::*;
@@ -87,20 +87,5 @@ fn needed_place(session: &Session) -> Option<Place> {
     if session.breaks_a_rule() {
         return Some(Tab::Algorithm.into());
     }
-    place_of_experiment(session.trace.pattern, session.experiment()?.shows)
-}
-
-/// Returns the place with the evidence for a claim, if the scene does not show it.
-fn place_of_experiment(pattern: &str, shows: Shows) -> Option<Place> {
-    match (pattern, shows) {
-        // The bytes that each source sends, and the rows of the result.
-        ("federated-query", Shows::Claim(2 | 11)) => Some(Place::section(Tab::Algorithm, PLAN)),
-        // The formats of the sources.
-        ("federated-query", Shows::Claim(12)) => Some(Tab::Settings.into()),
-        // The bytes that vectors and syncs take.
-        ("vector-clock", Shows::Claim(9)) | ("version-vector", Shows::Claim(9 | 10)) => {
-            Some(Tab::State.into())
-        }
-        _ => None,
-    }
+    Place::parse(evidence_tab(session.trace.pattern, session.experiment()?.shows)?)
 }

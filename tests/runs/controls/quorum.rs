@@ -23,9 +23,9 @@ pub(super) fn check(board: &Board<'_>) {
     }
     assert_eq!(board.figure("read-wait") == Some(Figure::None), reads == 0, "{at:?}");
 
-    // Only a confirmed add or write can be lost, and only to another add.
+    // Only a confirmed add or write can be lost, and only to another whole chart.
     let Some(Figure::Count(lost)) = board.figure("lost") else { panic!("{at:?}") };
-    let others = count("adds").checked_sub(1).map_or(0, |adds| adds + count("writes"));
+    let others = count("writes-chart").checked_sub(1).map_or(0, |charts| charts + count("writes"));
     assert!(lost as usize <= count("confirmed").min(others), "{at:?}");
 
     // Each request has succeeded, has failed, or is still open.

@@ -153,7 +153,7 @@ fn a_slow_clock_is_told_as_exceeding_the_margin() {
     let session = open("lease?skew=-50%");
     let text = told(&session, "holds").replace('\u{a0}', " ");
     assert!(text.contains("50%") && text.contains("6.6 s"), "{text}");
-    assert!(text.contains("exceeds the margin") && !text.contains("safety margin"), "{text}");
+    assert!(text.contains("exceeds the margin") && !text.contains("allows for"), "{text}");
 }
 
 #[test]

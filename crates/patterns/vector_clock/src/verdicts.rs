@@ -53,7 +53,7 @@ const GUARANTEES: &[Statement] = &[
     ),
     statement(
         "laws",
-        "a check found that merging in another order, or twice, would change the result",
+        "a check found that another order, or a repeat, would change a merge",
         "no merge has depended on order or repetition",
     ),
     statement(

@@ -54,7 +54,7 @@ const GUARANTEES: &[Statement] = &[
     ),
     statement(
         "laws",
-        "a check found that syncing in another order, or twice, would change the result",
+        "a check found that another order, or a repeat, would change a sync",
         "no sync has depended on order or repetition",
     ),
     statement(

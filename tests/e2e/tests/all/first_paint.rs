@@ -224,6 +224,7 @@ fn a_bookmark_in_a_later_part_shows_no_opening() {
     site.page.click(NEXT);
     site.release();
     site.page.wait_text("[data-test=beat-count]", "Part 2 of");
+    site.page.wait_gone("[data-test=play][title=Pause]");
     site.page.click("[data-test=brand]");
     site.page.wait_text("[data-test=entry-quorum]", "Continue");
     site.visit(&site.page.attr("[data-test=entry-quorum]", "href").expect("a link"));

@@ -133,7 +133,7 @@ fn the_print_layout_has_the_story_and_both_drawings() {
             Height::Unlimited,
             &format!("paper {width} wide"),
         ));
-        let tops = "return ['stage', 'caption', 'printed-diagram', 'printed', 'guarantees']
+        let tops = "return ['stage', 'caption', 'printed-diagram', 'printed', 'guarantee']
             .map((part) => document.querySelector(`[data-test=${part}]`))
             .map((part) => part.getBoundingClientRect().y)";
         let tops = page.exec(tops);

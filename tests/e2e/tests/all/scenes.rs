@@ -195,6 +195,8 @@ fn the_menu_of_a_node_covers_no_node_if_there_is_room_elsewhere() {
     for (node, name) in [("Ana", "Ana"), ("A", "Node A"), ("Ben", "Ben"), ("B", "Node B")] {
         page.visit(&format!("#/leader-follower?at=12&select={node}"));
         page.wait_text("[data-test=selected] strong", name);
+        page.wait_for("[data-test=state-panel]");
+        panels::close(&page);
         page.wait_still("[data-test=selected]");
         let covered = page.exec(
             "const menu = document.querySelector('[data-test=selected]').getBoundingClientRect();

@@ -124,7 +124,7 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
 }
 
 /// Picks the largest scale at which the story's text fits. If none fits, sets `data-tall`, which
-/// lets the text's area grow.
+/// lets the text's area grow around a readable scale.
 fn fit_text(story_area: &NodeRef) {
     let Some(story_area) = story_area.cast::<Element>() else { return };
     let Ok(Some(current_part)) = story_area.query_selector(".telling") else { return };
@@ -135,5 +135,6 @@ fn fit_text(story_area: &NodeRef) {
             return;
         }
     }
+    let _ = story_area.set_attribute("style", &format!("--words:{}", TEXT_SCALES[1]));
     let _ = story_area.set_attribute("data-tall", "");
 }

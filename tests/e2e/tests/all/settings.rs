@@ -87,8 +87,8 @@ fn a_phone_shows_the_change_once_the_drawer_closes() {
 
 #[test]
 fn the_card_is_in_view_beside_a_question() {
-    let page = Page::open_sized("#/quorum?seed=1&at=12", 1366, 650);
-    page.click("[data-test=key-r-1]");
+    let page = Page::open_sized("#/quorum?at=12", 1366, 650);
+    page.click("[data-test='key-r+1']");
     for part in [".predict h3", ".option:last-child", ".effect-head"] {
         wait_in_view(&page, part);
     }

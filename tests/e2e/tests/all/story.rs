@@ -219,7 +219,6 @@ fn the_bars_and_back_return_to_a_part_with_its_answer() {
     let page = Page::open("#/quorum?at=12");
     page.click("[data-test=option]");
     page.press_with(Key::Shift, Key::Right);
-    page.press_with(Key::Shift, Key::Right);
     page.wait_for("[data-test=answer]");
     let title = page.text(".telling h2");
     page.press_with(Key::Shift, Key::Right);

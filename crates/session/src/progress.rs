@@ -188,7 +188,9 @@ impl Progress {
 
     /// Records the current part of `session`, if it shows a chapter or a pattern's default run.
     pub fn record_position(&mut self, session: &Session) {
-        if session.coming_stop().is_some() {
+        // While a part plays, the page already shows it. Only a chapter also knows the last part
+        // that was reached.
+        if session.coming_stop().is_some() && session.chapter().is_none() {
             return;
         }
         let (pattern, page) = (session.declared.about.name, session.page());
@@ -200,7 +202,7 @@ impl Progress {
             // Following a link into the middle of a chapter does not count as reading up to there.
             // A changed run may lack the parts in between.
             let is_next = part <= known + 1 || session.placed.is_some();
-            if part > known && (is_next || page.number == 1) {
+            if part > known && (is_next || session.parts_shown() == 1) {
                 // The home page knows a chapter only by the link of its own run.
                 let is_own = session.further.is_none() && session.placed.is_none();
                 let link = match session.written_part_link().filter(|_| !is_own) {

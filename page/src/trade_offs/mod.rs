@@ -1,5 +1,5 @@
-//! What a setting buys and costs: the card and **Show me**. They are one chunk, together with
-//! Measure and every pattern's declarations.
+//! The trade-offs of a setting: the card and **Show me**. They are one chunk, together with Measure
+//! and every pattern's declarations.
 
 mod card;
 mod show_me;

@@ -142,6 +142,15 @@ impl Progress {
         serde_json::from_str(text).ok().filter(|read: &Progress| read.version <= VERSION)
     }
 
+    /// Whether `text` is progress that a newer version of the format has saved.
+    pub(crate) fn is_newer(text: &str) -> bool {
+        #[derive(Deserialize)]
+        struct Header {
+            version: u8,
+        }
+        serde_json::from_str(text).is_ok_and(|header: Header| header.version > VERSION)
+    }
+
     /// Serializes the progress for storage.
     pub fn text(&self) -> String {
         serde_json::to_string(self).unwrap_or_default()

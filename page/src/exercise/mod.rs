@@ -8,7 +8,7 @@ pub mod grading;
 pub mod list;
 mod minimality;
 pub mod offers;
-mod progress_file;
+pub mod progress_file;
 mod solution_search;
 pub mod solve;
 pub mod student_id;

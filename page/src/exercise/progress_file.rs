@@ -1,13 +1,21 @@
 //! The "Your progress" card on the page that lists all exercises. One button exports the reader's
-//! progress to a file. Another button imports such a file, which replaces the current progress
-//! but loses no draft, interview answer or completed task.
+//! progress to a file. Another button imports such a file (`session::ownership`).
 
 use crate::browser::read_file;
 use crate::owner::tab;
 use crate::saved_progress::save_file;
-use patternscope::session::progress::Progress;
+use patternscope::guide::Page;
+use patternscope::link::Link;
+use patternscope::session::ownership::Import;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+
+const CARD_ID: &str = "your-progress";
+
+/// Returns the link that scrolls to the card.
+pub fn link() -> Link {
+    Link::of(Page::Exercises.name()).with_param("entry", Some(CARD_ID))
+}
 
 #[derive(Properties, PartialEq)]
 pub(super) struct ProgressFileProps {
@@ -41,23 +49,13 @@ pub(super) fn ProgressFile(ProgressFileProps { on_import }: &ProgressFileProps) 
                     Ok(bytes) => String::from_utf8_lossy(bytes),
                     Err(why) => return status.set(format!("{why} Nothing was changed.")),
                 };
-                status.set(match Progress::read(text.trim()) {
-                    Some(mut progress) => {
-                        progress.keep_drafts_of(tab().progress());
-                        tab().replace_progress(&progress);
-                        on_import.emit(());
-                        "Your progress is as it was in the file. Your code and answers were kept."
-                            .to_string()
-                    }
-                    None => "This file holds no progress that this version can read. Nothing was \
-                             changed."
-                        .to_string(),
-                });
+                status.set(describe(tab().import_progress(&text)).to_string());
+                on_import.emit(());
             });
         }
     };
     html! {
-        <section class="card keep">
+        <section class="card keep" id={CARD_ID}>
             <h2>{ "Your progress" }</h2>
             <p>{ "It is kept in this browser only. Save it to a file to take it along." }</p>
             <p class="row">
@@ -70,6 +68,26 @@ pub(super) fn ProgressFile(ProgressFileProps { on_import }: &ProgressFileProps) 
             </p>
             <p role="status" data-test="progress-news">{ &*status }</p>
         </section>
+    }
+}
+
+fn describe(import: Import) -> &'static str {
+    match import {
+        Import::Merged => {
+            "Your progress is as it was in the file. Your code and answers were kept."
+        }
+        Import::ReplacedDamaged => {
+            "Your progress is as it was in the file. The progress in this browser was damaged, \
+             and has been replaced."
+        }
+        Import::UnreadableFile => {
+            "This file holds no progress that this version can read. Nothing was changed."
+        }
+        Import::NewerSaved => {
+            "A newer version of the lab saved the progress in this browser. Nothing was changed. \
+             Reload the page, and try again."
+        }
+        Import::Refused => "This browser's storage is full or blocked. Nothing was changed.",
     }
 }
 

@@ -1,6 +1,7 @@
 //! Shows the seven-day plan (`src/guide/plan.rs`) beside a question whose answer is still hidden.
 
 use crate::browser::href;
+use crate::exercise::progress_file;
 use crate::widgets::icon::icon;
 use patternscope::guide::plan::{Task, days};
 use patternscope::patterns::catalog_with_exercises;
@@ -36,6 +37,9 @@ pub(super) fn Plan(Props { progress }: &Props) -> Html {
             <p class="week-columns" aria-hidden="true">
                 <span>{ "Story" }</span><span>{ "Exercise" }</span><span>{ "Interview" }</span></p>
             <ol>{ for days.iter().enumerate().map(day) }</ol>
+            <p class="soft">{ "Your progress and answers stay in this browser. " }
+                <a href={href(&progress_file::link())} data-test="to-progress-file">
+                    { "Save them to a file" }</a></p>
         </section>
     }
 }

@@ -7,6 +7,7 @@
 mod answers;
 mod drafts;
 mod history;
+mod import;
 mod replies;
 mod storage;
 mod students;
@@ -15,6 +16,7 @@ mod tests;
 
 pub use answers::{Recorded, lab_link};
 pub use drafts::{Change, Draft, is_too_long};
+pub use import::Import;
 pub use replies::{OpenReply, Unsaved};
 pub use storage::{Area, Slot, Storage};
 pub use students::PracticeCode;

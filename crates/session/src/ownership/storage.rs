@@ -191,12 +191,8 @@ impl Tab {
         }
     }
 
-    /// Overwrites the progress of the owner on the screen.
-    pub fn replace_progress(&self, progress: &Progress) {
-        self.write_progress(&self.suffix(), progress);
-    }
-
-    fn write_progress(&self, suffix: &str, progress: &Progress) {
-        self.storage.set(Area::Browser, &format!("{PROGRESS_KEY}{suffix}"), &progress.text());
+    /// Returns whether the storage accepted it.
+    pub(super) fn write_progress(&self, suffix: &str, progress: &Progress) -> bool {
+        self.storage.set(Area::Browser, &format!("{PROGRESS_KEY}{suffix}"), &progress.text())
     }
 }

@@ -131,3 +131,14 @@ fn blocked_storage_is_reported_and_the_interview_goes_on() {
     assert_eq!(page.prop(FIELD, "value").as_deref(), Some("Mine"));
     page.assert_no_console_errors();
 }
+
+#[test]
+fn the_plan_leads_to_the_progress_file() {
+    let page = Page::open("#/interview");
+    page.click("[data-test=to-progress-file]");
+    page.wait_until(
+        "the card in view",
+        "document.querySelector('[data-test=save-progress]')?.getBoundingClientRect().bottom \
+         <= innerHeight",
+    );
+}

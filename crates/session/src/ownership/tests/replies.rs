@@ -2,7 +2,7 @@
 
 use super::browser::{Memory, Window, sheet};
 use super::{start, work_as};
-use crate::ownership::{Area, Storage, Unsaved};
+use crate::ownership::{Area, Import, Storage, Unsaved};
 use crate::progress::{Point, Reply};
 
 const KEY: &str = "patternscope-progress";
@@ -81,4 +81,27 @@ fn a_students_reply_is_practice_and_leaves_their_work_alone() {
     window.go(-1);
     assert_eq!(window.tab.progress(), work);
     assert_eq!(shown(&open(&memory), "q"), "mine");
+}
+
+#[test]
+fn an_import_reports_what_became_of_the_saved_replies() {
+    let file = r#"{"version":1,"replies":[{"question":"q","text":"file"}]}"#;
+    let memory = Memory::default();
+    let window = open(&memory);
+    write(&window, "q", "here");
+    assert_eq!(window.tab.import_progress(r#"{"version":2}"#), Import::UnreadableFile);
+    memory.is_full.set(true);
+    assert_eq!(window.tab.import_progress(file), Import::Refused);
+    assert_eq!(shown(&window, "q"), "here");
+    memory.is_full.set(false);
+    assert_eq!(window.tab.import_progress(file), Import::Merged);
+    assert_eq!(shown(&window, "q"), "file\n\nhere");
+
+    let newer = r#"{"version":2,"replies":7}"#;
+    memory.set(Area::Browser, KEY, newer);
+    assert_eq!(window.tab.import_progress(file), Import::NewerSaved);
+    assert_eq!(memory.get(Area::Browser, KEY).as_deref(), Some(newer));
+    memory.set(Area::Browser, KEY, r#"{"version":1,"rep"#);
+    assert_eq!(window.tab.import_progress(file), Import::ReplacedDamaged);
+    assert_eq!(shown(&window, "q"), "file");
 }

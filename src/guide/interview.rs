@@ -5,7 +5,7 @@ use super::read::{Item, Section};
 use super::{Page, closing, designs, text_lessons};
 use crate::lesson::Catalog;
 use crate::link::Link;
-use session::progress::Point;
+use session::progress::{Point, Progress};
 
 /// A question with its model answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,6 +79,19 @@ pub fn questions(topic: &str) -> Vec<Question> {
     let rounds = lists.iter().map(Vec::len).max().unwrap_or(0);
     let round = |at: usize| lists.iter().filter_map(move |list| list.get(at).cloned());
     (0..rounds).flat_map(round).collect()
+}
+
+/// Returns the [`questions`] of `topic`, and those of their follow-ups that went badly.
+pub fn questions_to_ask(topic: &str, progress: &Progress) -> Vec<Question> {
+    let mut all = questions(topic);
+    let failed = progress.answers.iter().filter(|answer| !answer.well);
+    for question in failed.filter_map(|answer| Question::named(&answer.question)) {
+        let leads_there = |first: &Question| first.follow_ups().contains(&question);
+        if question.section.kind == "senior" && all.iter().any(leads_there) {
+            all.push(question);
+        }
+    }
+    all
 }
 
 /// The state of the page. It is all in the address, so that Back and a reload restore it.

@@ -6,10 +6,10 @@
 //! - `page | NAME`: a page of the guide
 //! - `questions | TOPIC | COUNT`: that many of a topic's questions
 
-use super::Page;
 use super::home::entries;
 use super::interview::{Place, questions_of, title};
 use super::read::{Item, sections};
+use super::{Page, text_lessons};
 use crate::exercise::declared;
 use crate::lesson::Catalog;
 use crate::link::Link;
@@ -49,9 +49,15 @@ fn story(catalog: &Catalog, progress: &Progress, name: &str) -> Option<Task> {
     let is_done = progress.story(name).is_some_and(|story| story.done);
     let entry = entries().into_iter().find(|entry| entry.pattern == name);
     let start = entry.map(|entry| entry.start()).or_else(|| Some(page(name)?.link))?;
-    let bookmark = progress.bookmark(name).filter(|_| !is_done);
-    let link = bookmark.map_or(start, |bookmark| Link::parse(&bookmark.link));
+    let link = furthest_part(progress, name).filter(|_| !is_done).unwrap_or(start);
     Some(Task { kind: "story", title: title(catalog, name).into(), link, is_done: Some(is_done) })
+}
+
+fn furthest_part(progress: &Progress, name: &str) -> Option<Link> {
+    match text_lessons::named(name) {
+        Some(lesson) => Some(lesson.link(lesson.part(progress.story(name)?.part as usize)?.number)),
+        None => Some(Link::parse(&progress.bookmark(name)?.link)),
+    }
 }
 
 fn page(name: &str) -> Option<Task> {

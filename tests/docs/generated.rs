@@ -5,7 +5,7 @@ use crate::docs::manual::{read, root};
 use crate::docs::reference::{self, code_list, table};
 use patternscope::exercise::declared;
 use patternscope::guide::home::entries;
-use patternscope::guide::{Page, interview};
+use patternscope::guide::{interview, text_lessons};
 use patternscope::patterns::catalog;
 use std::{env, fs};
 
@@ -65,7 +65,10 @@ fn the_course_outline_and_the_figures_on_copying_are_current() {
     let catalog = catalog();
     let title = |name: &&str| match entries().iter().find(|entry| entry.pattern == *name) {
         Some(entry) => format!("{} ({} min)", interview::title(&catalog, name), entry.minutes),
-        None => Page::named(name).expect("a lesson").title().to_owned(),
+        None => {
+            let lesson = text_lessons::named(name).expect("a lesson");
+            format!("{} ({} min)", lesson.title, lesson.card("minutes"))
+        }
     };
     let row = |(at, (names, gaps)): (usize, (&[&str], &str))| {
         let patterns = names.iter().filter_map(|name| catalog.get(name));

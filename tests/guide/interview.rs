@@ -1,6 +1,8 @@
 //! Checks the interview's questions, its addresses and the seven-day plan.
 
-use patternscope::guide::interview::{Place, Question, questions, questions_of, topics};
+use patternscope::guide::interview::{
+    Place, Question, questions, questions_of, questions_to_ask, topics,
+};
 use patternscope::guide::plan::{self, Task};
 use patternscope::guide::read::sections;
 use patternscope::link::Link;
@@ -41,6 +43,24 @@ fn follow_ups_are_the_senior_questions_of_the_answers_patterns() {
     assert_eq!(follow_ups("quorum.choose"), ["quorum.unknown"]);
     assert_eq!(follow_ups("quorum.unknown"), [""; 0]);
     assert!(follow_ups("designs.checkout").contains(&"idempotency.storm".to_string()));
+}
+
+#[test]
+fn a_follow_up_that_went_badly_is_asked_again_with_its_topics() {
+    let mut progress = Progress::default();
+    let added = |topic, progress: &Progress| {
+        let all = questions_to_ask(topic, progress);
+        all[questions(topic).len()..].iter().map(Question::id).collect::<Vec<_>>()
+    };
+    for id in ["idempotency.storm", "quorum.choose", "gone.question"] {
+        progress.answered(id, false);
+    }
+    for topic in ["", "idempotency", "designs"] {
+        assert_eq!(added(topic, &progress), ["idempotency.storm"], "{topic}");
+    }
+    assert_eq!(added("quorum", &progress), [""; 0]);
+    progress.answered("idempotency.storm", true);
+    assert_eq!(added("", &progress), [""; 0]);
 }
 
 #[test]
@@ -87,4 +107,12 @@ fn the_plan_shows_what_is_done() {
     let done: Vec<_> = done.map(|task| (task.kind, task.link.pattern)).collect();
     let expected = [("story", "quorum"), ("exercise", "lease"), ("questions", "interview")];
     assert_eq!(done, expected.map(|(kind, name)| (kind, name.to_string())));
+}
+
+#[test]
+fn the_plan_resumes_a_text_lesson() {
+    let mut progress = Progress::default();
+    (1..=3).for_each(|part| progress.record_part("consistency", (part, 14), false));
+    let task = tasks(&progress).into_iter().find(|task| task.link.pattern == "consistency");
+    assert_eq!(task.expect("the lesson").link, Link::parse("consistency?part=3"));
 }

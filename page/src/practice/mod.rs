@@ -14,7 +14,7 @@ use crate::owner::tab;
 use crate::widgets::icon::icon;
 use crate::widgets::size::use_size;
 use answer::Answer;
-use patternscope::guide::interview::{Place, Question, questions};
+use patternscope::guide::interview::{Place, Question, questions_to_ask};
 use patternscope::link::Link;
 use reply::{ReplyHandle, use_reply};
 use std::cell::RefCell;
@@ -28,9 +28,10 @@ thread_local! {
 
 /// Returns the question of `topic` that is due, other than the one with the id `current`.
 fn due_question(topic: &str, current: &str) -> Question {
-    let mut all = questions(topic);
+    let progress = tab().progress();
+    let mut all = questions_to_ask(topic, &progress);
     let ids: Vec<String> = all.iter().map(Question::id).collect();
-    let at = SKIPPED.with_borrow_mut(|skipped| tab().progress().next_after(&ids, current, skipped));
+    let at = SKIPPED.with_borrow_mut(|skipped| progress.next_after(&ids, current, skipped));
     all.swap_remove(at)
 }
 

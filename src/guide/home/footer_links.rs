@@ -37,7 +37,7 @@ fn features(catalog: &Catalog) -> [Feature; 4] {
         Feature {
             link: Link::of(Page::Interview.name()),
             title: "Interview",
-            text: format!("Answer {questions} questions aloud, then watch each answer run."),
+            text: format!("Follow a seven-day plan, and watch {questions} answers run."),
             icon: "M-9-7H9V4H0l-5 4V4h-4zM-5-3H5M-5 0H1",
             test_id: "interview",
         },

@@ -155,12 +155,16 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
         things::chip("state", center, label, color, Some(sign))
     });
     let taken = chip.as_ref().map_or(0.0, |chip| chip.bounds.width + 4.0);
-    item.shapes([title.fill(Color::Soft), balance.counting()])
+    item.shapes([title.fill(Color::Soft), balance.fill(balance_color(bank)).counting()])
         .children(change)
         .children(bank.lock.map(|_| things::padlock("lock", hall.at(hall.width - 24.0, 28.0), 1.7)))
         .children(banknotes(ctx, bank, hall.part(12.0, 74.0, hall.width - 20.0, 22.0)))
         .children(log::tail(ctx, id, base.part(10.0, 0.0, base.width - 18.0 - taken, base.height)))
         .children(chip)
+}
+
+fn balance_color(bank: &Bank) -> Color {
+    if bank.balance < 0 { Color::Bad } else { Color::Ink }
 }
 
 /// Returns the banknotes of an account. Those that a prepared transfer would take away are amber,
@@ -210,7 +214,7 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
         Item::of_text("state", Shape::label(center, label, MIN_SIZE).fill(color).counting())
     });
     let margin = if base.width < 100.0 { 0.5 } else { 4.0 };
-    item.shapes([title, balance])
+    item.shapes([title, balance.fill(balance_color(bank))])
         .children(change)
         .children(bank.lock.map(|_| things::padlock("lock", hall.at(max_width - 7.0, 10.0), 0.85)))
         .children(log::tail(ctx, id, base.part(margin, 3.0, base.width - 2.0 * margin, 26.0)))

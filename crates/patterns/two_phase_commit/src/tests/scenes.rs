@@ -1,7 +1,7 @@
-//! Tests what the scene shows of an audit.
+//! Tests what the scene shows of an audit and an overdraft.
 
 use super::run;
-use crate::draw::Room;
+use crate::draw::{Color, Geometry, Room, Shape};
 use crate::lesson::Direction;
 
 /// Returns the successive texts of the narrow inset, after checking its layout in every room.
@@ -36,5 +36,25 @@ fn an_audit_without_a_result_gives_way_to_the_total() {
     for fault in ["25ms.crash.C~90ms.restart.C", "25ms.crash.N2"] {
         let all = insets(&format!("skip=all&do=20ms.audit.C~{fault}"));
         assert_eq!(all, ["All money $5,000", "The audit runs", "All money $5,000"], "{fault}");
+    }
+}
+
+#[test]
+fn only_an_overdrawn_balance_is_red() {
+    let trace = run("protocol=saga&off=pending&participants=3&latency=constant\
+        &do=60ms.crash.N3~100ms.transfer.C.N2.N1.2900~1s.restart.N3");
+    let red_amount = |shape: &Shape| match &shape.geometry {
+        Geometry::Text(text) if text.counts && shape.fill == Some(Color::Bad) => {
+            Some(text.content.clone())
+        }
+        _ => None,
+    };
+    for room in Room::ALL {
+        let red = [28, 29].map(|event| {
+            let scene = trace.stage().scene(&trace, event, room, &Direction::default()).unwrap();
+            let shapes = scene.items.iter().flat_map(|item| &item.shapes);
+            shapes.filter_map(red_amount).collect::<Vec<_>>()
+        });
+        assert_eq!(red, [vec![], vec!["−$400"]], "{room:?}");
     }
 }

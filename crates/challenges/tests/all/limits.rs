@@ -23,6 +23,11 @@ fn a_syntax_error_needs_no_request() {
 #[test]
 fn floods_and_busy_timers_stop_the_code_early() {
     install_engine();
+    check_floods_and_busy_timers();
+}
+
+/// Runs them with the installed engine.
+pub fn check_floods_and_busy_timers() {
     for source in [
         "on('start', () => send(nodes, 'x')); on('x', () => send(nodes, 'x'));",
         "every(1, () => { for (let i = 0; i < 20000; i++); });",

@@ -114,9 +114,8 @@
     const embedded = /[?&]embed=(1|story|code|chart)(&|$)/.test(location.hash);
     const warmChallenge = () => !embedded && chunkOf(location.hash) === 'write' && challengeFiles();
     addEventListener('hashchange', warmChallenge);
-    const there = Promise.all([bring(pattern), warmChallenge()]);
-    // Told below, should the program itself be missing.
-    there.catch(() => {});
+    // The engine reports a failure if its own request fails too.
+    const there = Promise.all([bring(pattern), warmChallenge()]).catch(() => {});
     const [module, { default: init }] = await Promise.all([engine(), program()]);
     run(await init({ module_or_path: module }));
     await there;

@@ -1,5 +1,5 @@
 //! Views whose code is downloaded on demand. Until the code arrives, "Loading…" takes the view's
-//! place. A failed download shows "This part of the page did not arrive" and "Try again".
+//! place. `retry.rs` reports a failed download.
 //!
 //! A release build moves these views into separate wasm files, or chunks (see xtask/split). Each is
 //! loaded when first needed, unless `static/boot.js` has prefetched it while the browser was idle.
@@ -11,14 +11,15 @@ use crate::free_play;
 use crate::logs::save::SaveLogProps;
 use crate::panel::{Panel, anchored};
 use crate::present;
+use crate::retry::{self, Failure, Place};
 use crate::stage::partition_gesture::CutMenu;
-use crate::stage::{self, effects, selection_menu};
+use crate::stage::{self, blame, effects, selection_menu};
 use crate::trade_offs::{self, Part};
 use crate::worksheet::View;
 use patternscope::link::Link;
 use patternscope::run::imported;
 use patternscope::session::Session;
-use std::cell::{Cell, RefCell};
+use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -26,8 +27,6 @@ type Renderer = fn(&LazyView) -> Html;
 
 thread_local! {
     static RENDERER: Cell<Option<Renderer>> = const { Cell::new(None) };
-    /// The states of the views whose chunks did not arrive.
-    static FAILED: RefCell<Vec<UseStateSetter<Option<&'static str>>>> = RefCell::default();
 }
 
 /// Sets the function that renders loaded views. It is injected at startup, because this module
@@ -72,6 +71,8 @@ pub enum LazyView {
     SelectionMenu(selection_menu::Props),
     /// Computes the effects of clicks on a recorded run's scene.
     Twin(effects::Props),
+    /// Finds the rule that is to blame for a broken guarantee.
+    Blame(blame::Props),
     /// The space-time diagram.
     Diagram(stage::Props),
     /// The section below the story at the last event.
@@ -162,6 +163,22 @@ impl LazyView {
             LazyView::Print(_) | LazyView::Progress(_) | LazyView::Share(..) | LazyView::Shortcuts
         )
     }
+
+    /// Returns the place of the view's placeholder, which floats if the view has no room for it.
+    fn place(&self) -> Place {
+        match self {
+            LazyView::SelectionMenu(..)
+            | LazyView::CutMenu(_)
+            | LazyView::Ring(_)
+            | LazyView::Progress(_)
+            | LazyView::Print(_)
+            | LazyView::Twin(_)
+            | LazyView::Blame(_)
+            | LazyView::ExerciseBar(_)
+            | LazyView::Share(..) => Place::Floating,
+            _ => Place::InView,
+        }
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -190,12 +207,12 @@ fn use_chunk(view: &LazyView) -> LoadState {
         LoadState::Loading
     };
     let can_wait = view.can_wait();
+    let place = view.place();
     use_effect_with((name, state), move |_| {
-        let failed = failed.setter();
+        let [failed, retried] = [failed.setter(), failed.setter()];
         let notify = move |has_arrived: bool| {
             if !has_arrived {
                 failed.set(Some(name));
-                FAILED.with_borrow_mut(|all| all.push(failed));
             }
             redraw.force_update();
         };
@@ -204,48 +221,38 @@ fn use_chunk(view: &LazyView) -> LoadState {
             LoadState::Loading => when_loaded(name, notify),
             LoadState::Loaded | LoadState::Failed => {}
         }
+        let failure = (state == LoadState::Failed)
+            .then(|| Failure::new(place, Callback::from(move |()| retried.set(None))));
+        move || drop(failure)
     });
     state
-}
-
-/// Asks again for every chunk that did not arrive.
-fn retry(_: MouseEvent) {
-    FAILED.take().iter().for_each(|failed| failed.set(None));
 }
 
 /// Renders a view once its chunk is loaded, and a placeholder until then.
 #[component]
 pub fn Lazy(Props { view }: &Props) -> Html {
     let state = use_chunk(view);
-    // These views have no space for a placeholder, so it floats above the page.
-    let floats = matches!(
-        view,
-        LazyView::SelectionMenu(..)
-            | LazyView::CutMenu(_)
-            | LazyView::Ring(_)
-            | LazyView::Progress(_)
-    );
-    let class = classes!("later", floats.then_some("coming"));
+    let floats = view.place() == Place::Floating;
     anchored(match (state, view) {
         (LoadState::Loaded, view) => RENDERER.get().expect("`mount` sets the renderer")(view),
-        // These views are invisible on screen. `Progress` reports a failure for its whole chunk.
-        (_, LazyView::Print(_) | LazyView::Twin(_)) => html! {},
-        (LoadState::Loading, LazyView::Progress(_) | LazyView::Shortcuts) => html! {},
-        // The scene offers the same actions.
-        (_, LazyView::ExerciseBar(_)) => html! {},
-        (LoadState::Loading, LazyView::TradeOffs(Part::Card, _)) => html! {},
-        (LoadState::Loading, LazyView::Worksheet(_, View::Bar(..))) => html! {},
+        (_, LazyView::Print(_)) => html! {
+            <p class="on-paper">{ "The story and the diagram have not loaded yet." }</p>
+        },
         (_, LazyView::Share(..)) => html! {
             <button class="button share-button" disabled=true>{ "Share" }</button>
         },
+        (LoadState::Failed, _) if floats => html! {},
+        (LoadState::Failed, _) => retry::notice("later"),
+        // These views are invisible.
+        (_, LazyView::Progress(_) | LazyView::Twin(_) | LazyView::Blame(_)) => html! {},
+        // The scene offers the same actions.
+        (_, LazyView::ExerciseBar(_)) => html! {},
+        (_, LazyView::TradeOffs(Part::Card, _) | LazyView::Worksheet(_, View::Bar(..))) => html! {},
+        // Its dialog is usually closed, so this is no news for a screen reader.
+        (_, LazyView::Shortcuts) => html! { <p class="soft">{ "Loading…" }</p> },
         (LoadState::Loading, _) => html! {
-            <p class={classes!(class, "soft")} role="status">{ "Loading…" }</p>
-        },
-        (LoadState::Failed, _) => html! {
-            <p {class} role="alert">
-                { "This part of the page did not arrive. " }
-                <button class="button small" onclick={retry}>{ "Try again" }</button>
-            </p>
+            <p class={classes!("later", floats.then_some("coming"), "soft")} role="status">
+                { "Loading…" }</p>
         },
     })
 }

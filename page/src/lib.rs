@@ -52,6 +52,7 @@ mod present;
 mod presenter;
 mod reason;
 mod replay;
+mod retry;
 mod save;
 mod saved_progress;
 #[cfg(not(feature = "chunks"))]

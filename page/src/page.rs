@@ -52,9 +52,10 @@ pub fn Page(props: &Props) -> Html {
     let open_editor = use_callback(aside.setter(), |(), aside| aside.set(Some(Aside::Editor)));
     let close_editor = use_callback(aside.setter(), |(), aside| aside.set(None));
     let present = use_callback(presenting.setter(), |(), presenting| {
-        // The page stays until the mode's code is there. `Lazy` reports a failed download.
+        // The page stays until the mode's code is there, because that code has the way back. After
+        // a failure, the view that saves progress offers to try again.
         let presenting = presenting.clone();
-        when_loaded(LATER, move |_| presenting.set(true));
+        when_loaded(LATER, move |has_arrived| presenting.set(has_arrived));
     });
     let browsing = match *aside {
         Some(Aside::List(list)) => Some(list),

@@ -49,6 +49,11 @@ fn on(names: &[&str], listener: Box<dyn FnMut(Event)>) {
     closure.forget();
 }
 
+/// Renders the root component again.
+pub fn redraw() {
+    SEND.with_borrow(Clone::clone).emit(Msg::Redraw);
+}
+
 /// Opens `link` as a click on it would.
 pub fn navigate(link: &Link) {
     if open_in_place(link) {

@@ -30,6 +30,7 @@ use crate::reason::Reason;
 use crate::saved_progress::SaveProgress;
 use crate::share::Share;
 use crate::share::files::Files;
+use crate::stage::blame::BlameSearch;
 use crate::stage::effects::Twin;
 use crate::stage::partition_gesture::cut_menu;
 use crate::stage::ring;
@@ -121,6 +122,7 @@ fn later(view: &LazyView) -> Html {
     match view {
         LazyView::SelectionMenu(props) => selection_menu(props),
         LazyView::Twin(props) => html! { <Twin ..props.clone() /> },
+        LazyView::Blame(props) => html! { <BlameSearch ..props.clone() /> },
         LazyView::End(panel) => end(panel),
         LazyView::Experiments(panel) => html! {
             <Memo panel={panel.clone()} view={experiments as fn(&Panel) -> Html} />

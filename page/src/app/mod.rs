@@ -18,7 +18,7 @@ use crate::lazy::{self, Lazy, LazyView};
 use crate::owner::tab;
 use crate::widgets::player::Player;
 use crate::widgets::undo::History;
-use crate::{code, guide_pages, home, page, shortcuts};
+use crate::{code, guide_pages, home, page, retry, saved_progress, shortcuts};
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::run::Trace;
@@ -28,7 +28,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 pub use background_run::derive;
-pub use events::{navigate, reopen};
+pub use events::{navigate, redraw, reopen};
 
 pub use history::forget_work;
 
@@ -65,6 +65,8 @@ pub enum Msg {
     Loaded(String, bool),
     /// Retry loading the pattern.
     Retry,
+    /// Render again, because a download has failed or is no longer needed.
+    Redraw,
 }
 
 /// The root component.
@@ -88,6 +90,21 @@ pub struct App {
     /// The link to open next, while its pattern is loading or its run is being computed.
     loading: Option<navigation::Loading>,
     _keys: shortcuts::Listener,
+}
+
+impl App {
+    /// Sends `action` again once its code has loaded, unless the user has moved on by then. After a
+    /// failure, the view that saves progress offers to try again.
+    fn postpone(&self, action: Action) {
+        let moment = || address::shown().map(|(it, _)| (Rc::as_ptr(&it.trace), it.cursor));
+        let asked_at = moment();
+        let send = self.send.clone();
+        when_loaded(LATER, move |has_arrived| {
+            if has_arrived && moment() == asked_at {
+                send.emit(action);
+            }
+        });
+    }
 }
 
 impl Component for App {
@@ -132,13 +149,7 @@ impl Component for App {
             // Free play's clock waits while a changed run is computed.
             Msg::Do(Action::Advance(_)) if self.pending.is_some() || self.is_clock_stale => false,
             Msg::Do(action) if action.needs_later_code() && !is_loaded(LATER) => {
-                // After a failure, the view that saves progress offers to try again.
-                let send = self.send.clone();
-                when_loaded(LATER, move |has_arrived| {
-                    if has_arrived {
-                        send.emit(action);
-                    }
-                });
+                self.postpone(action);
                 false
             }
             Msg::Do(action) => !self.is_ready(ctx, &action) || self.apply(action),
@@ -146,6 +157,7 @@ impl Component for App {
             Msg::Computed(link, trace) => self.on_computed(link, *trace),
             Msg::Loaded(pattern, loaded) => self.on_loaded(ctx, &pattern, loaded),
             Msg::Retry => self.retry(ctx),
+            Msg::Redraw => true,
             Msg::Address => self.follow_address(ctx),
             Msg::Open(link) => {
                 self.go_to(ctx, *link);
@@ -185,7 +197,7 @@ impl Component for App {
                 </ContextProvider<AppContext>>
             },
         };
-        html! { <>{ self.loading_status(ctx) }{ page }</> }
+        html! { <>{ self.loading_status(ctx) }{ retry::floating_notice() }{ page }</> }
     }
 
     fn rendered(&mut self, _: &Context<Self>, _first: bool) {
@@ -198,6 +210,7 @@ impl Component for App {
             }
             Route::Lesson(session) => {
                 self.player.show(session);
+                saved_progress::keep_early_position(session);
                 let title = session.declared.about.title;
                 set_title(&format!("{title} · patternscope"));
             }

@@ -35,7 +35,6 @@ pub enum Msg {
 pub struct BreakIt {
     job: Option<Job>,
     searched: Option<Searched>,
-    has_failed: bool,
 }
 
 impl Component for BreakIt {
@@ -53,10 +52,8 @@ impl Component for BreakIt {
             Msg::Start => {
                 let request = Request::Break(link.clone(), guarantees.clone(), RUNS);
                 let notify = ctx.link().callback(|(report, _)| Msg::Progress(report));
-                *self =
-                    BreakIt { job: Some(workers::start(request, notify)), ..BreakIt::default() };
+                *self = BreakIt { job: Some(workers::start(request, notify)), searched: None };
             }
-            Msg::Stop => *self = BreakIt::default(),
             Msg::Progress(Report::Searched(searched)) => {
                 self.job.take_if(|_| searched.is_over);
                 if let Some(found) = searched.found.as_ref().filter(|_| searched.is_over) {
@@ -64,7 +61,7 @@ impl Component for BreakIt {
                 }
                 self.searched = Some(*searched);
             }
-            Msg::Progress(_) => *self = BreakIt { has_failed: true, ..BreakIt::default() },
+            Msg::Stop | Msg::Progress(_) => *self = BreakIt::default(),
         }
         true
     }
@@ -80,9 +77,6 @@ impl Component for BreakIt {
                         Some(finding) => found(props, finding),
                         None => none_found(props, searched),
                     }) }
-                    if self.has_failed {
-                        <p>{ "The test could not be loaded. Check your connection." }</p>
-                    }
                 </div>
             </div>
         }

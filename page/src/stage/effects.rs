@@ -9,8 +9,8 @@ use super::scene::handles;
 use super::scene_patch::{Handle, Handled};
 use crate::app::derive;
 use crate::browser::find;
-use crate::chunks::when_loaded;
 use crate::panel::Panel;
+use crate::retry::Wait;
 use patternscope::draw::{Item, Scene, Subject};
 use patternscope::live::{Act, Click, Target as Aim};
 use patternscope::patterns::catalog;
@@ -42,16 +42,23 @@ pub fn Twin(Props { session, notify }: &Props) -> Html {
     use_effect_with(Rc::as_ptr(&session.trace), move |_| {
         let is_wanted = Rc::new(Cell::new(session.trace.last() <= EVENTS_MAX));
         let (wanted, link) = (is_wanted.clone(), session.live_until(session.trace.last()));
-        when_loaded(&format!("{}-live", link.pattern), move |is_loaded| {
-            let lesson = catalog().get(&link.pattern).filter(|_| is_loaded && wanted.get());
-            let Some(lesson) = lesson else { return };
+        let chunks = vec![format!("{}-live", link.pattern)];
+        let compute = move |()| {
+            let Some(lesson) = catalog().get(&link.pattern).filter(|_| wanted.get()) else {
+                return;
+            };
+            let (wanted, notify, trace) = (wanted.clone(), notify.clone(), session.trace.clone());
             derive(lesson.derive(&link), move |twin| {
                 if wanted.get() {
-                    notify.emit((session.trace.clone(), effects(twin)));
+                    notify.emit((trace, effects(twin)));
                 }
             });
-        });
-        move || is_wanted.set(false)
+        };
+        let wait = Wait::new(chunks, compute.into());
+        move || {
+            is_wanted.set(false);
+            drop(wait);
+        }
     });
     html! {}
 }

@@ -6,6 +6,7 @@
 
 pub mod animation;
 mod announcer;
+pub mod blame;
 mod broken_guarantee;
 pub mod caption;
 pub mod choices;

@@ -8,19 +8,19 @@
 //! progress. The pool exchanges requests and reports with its workers as JSON text.
 //!
 //! In a release build, the code of the pool and of the workers is in a separate wasm file (a
-//! chunk), which is loaded on demand.
+//! chunk), which is loaded on demand. If a download fails, the job waits for **Try again**.
 
 mod limit;
 mod pool;
 mod worker;
 
-use crate::chunks::{is_loaded, when_loaded};
+use crate::chunks::is_loaded;
+use crate::retry::Wait;
 use js_sys::Function;
 use patternscope::link::Link;
 use patternscope::session::jobs::{Report, Request};
 use patternscope::session::variants::{Outcome, Variants};
 use patternscope::split_point;
-use std::rc::Rc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use wasm_bindgen::prelude::*;
 use yew::Callback;
@@ -48,12 +48,15 @@ extern "C" {
 type OnProgress = Callback<(Report, bool)>;
 
 /// A handle to a running job. Dropping it cancels the job.
-pub struct Job(Rc<u32>);
+pub struct Job {
+    number: u32,
+    _wait: Wait,
+}
 
 impl Drop for Job {
     fn drop(&mut self) {
         if is_loaded(CHUNK) {
-            call(&Call::Cancel(*self.0));
+            call(&Call::Cancel(self.number));
         }
     }
 }
@@ -66,14 +69,9 @@ pub fn start(request: Request, notify: OnProgress) -> Job {
 /// Starts a job on the workers that `screen` allows.
 pub fn start_behind(screen: Screen, request: Request, notify: OnProgress) -> Job {
     static NEXT: AtomicU32 = AtomicU32::new(1);
-    let job = Job(Rc::new(NEXT.fetch_add(1, Ordering::Relaxed)));
-    let weak_id = Rc::downgrade(&job.0);
-    when_loaded(CHUNK, move |loaded| match weak_id.upgrade() {
-        Some(number) if loaded => call(&Call::Start(*number, &request, screen, &notify)),
-        Some(_) => notify.emit((Report::Unknown, true)),
-        None => {}
-    });
-    job
+    let number = NEXT.fetch_add(1, Ordering::Relaxed);
+    let start = move |()| call(&Call::Start(number, &request, screen, &notify));
+    Job { number, _wait: Wait::new(vec![CHUNK.to_string()], start.into()) }
 }
 
 /// Starts the runs of a comparison that have no result yet. `notify` gets the index and the

@@ -3,7 +3,7 @@
 
 use super::{OnProgress, Screen, hire};
 use crate::browser::window;
-use crate::chunks::when_loaded;
+use crate::retry::Wait;
 use gloo_timers::callback::Timeout;
 use js_sys::Function;
 use patternscope::lesson::Catalog;
@@ -23,7 +23,7 @@ pub fn max_workers(screen: Screen) -> usize {
 pub fn start(number: u32, request: Request, screen: Screen, notify: OnProgress) {
     POOL.with_borrow_mut(|pool| {
         let worker = pool.least_busy(max_workers(screen));
-        pool.tasks.push(Task { number, request, notify, worker });
+        pool.tasks.push(Task { number, request, notify, worker, wait: None });
         pool.dispatch(number);
     });
 }
@@ -41,6 +41,8 @@ struct Task {
     notify: OnProgress,
     /// Index of the worker, or `None` for the main thread.
     worker: Option<usize>,
+    /// The download of the pattern's code, for a job on the main thread.
+    wait: Option<Wait>,
 }
 
 struct Pool {
@@ -95,24 +97,16 @@ impl Pool {
 
     /// Sends job `number` to its worker, or schedules it on the main thread.
     fn dispatch(&mut self, number: u32) {
-        let Some(task) = self.tasks.iter().find(|task| task.number == number) else { return };
-        match task.worker {
-            Some(at) => self.send(at, task.request.pattern(), &(number, Some(&task.request))),
-            None => {
-                // Load the job's code from a timeout, to avoid borrowing the pool twice.
-                // `when_loaded` calls back at once if the code is already loaded.
-                let pattern = task.request.pattern();
-                let (checks, live) = (format!("{pattern}-checks"), format!("{pattern}-live"));
-                let load = move || {
-                    when_loaded(&checks, move |has_checks| {
-                        when_loaded(&live, move |has_live| {
-                            start_on_main_thread(number, has_checks && has_live);
-                        });
-                    });
-                };
-                Timeout::new(0, load).forget();
-            }
+        let Some(at) = self.tasks.iter().position(|task| task.number == number) else { return };
+        let task = &self.tasks[at];
+        let pattern = task.request.pattern();
+        if let Some(worker) = task.worker {
+            return self.send(worker, pattern, &(number, Some(&task.request)));
         }
+        let chunks = vec![format!("{pattern}-checks"), format!("{pattern}-live")];
+        // Start from a timeout, to avoid borrowing the pool twice if the code is already loaded.
+        let start = move |()| _ = Timeout::new(0, move || start_on_main_thread(number)).forget();
+        self.tasks[at].wait = Some(Wait::new(chunks, start.into()));
     }
 
     /// Sends (job number, request) to a worker. A request of `None` cancels the job.
@@ -171,12 +165,7 @@ fn on_worker_failure() {
     });
 }
 
-/// Starts a job on the main thread. If the chunk with the job's code failed to load, the job ends
-/// with `Report::Unknown`.
-fn start_on_main_thread(number: u32, is_loaded: bool) {
-    if !is_loaded {
-        return deliver_report((number, Report::Unknown, true));
-    }
+fn start_on_main_thread(number: u32) {
     POOL.with_borrow_mut(|pool| {
         if let Some(task) = pool.tasks.iter().find(|task| task.number == number) {
             pool.scheduler.begin(number, task.request.clone(), &pool.catalog);

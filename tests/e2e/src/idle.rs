@@ -40,8 +40,7 @@ impl Page {
         self.wait_quiet(FRAMES, Some(css));
     }
 
-    /// Waits until a newly opened document accepts input. A story that was opened from the static
-    /// home page saves progress only from then on.
+    /// Waits until a newly opened document accepts input.
     #[track_caller]
     pub fn wait_loaded(&self) {
         self.wait_until("the page loaded", LOADED);

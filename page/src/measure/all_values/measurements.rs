@@ -30,8 +30,6 @@ struct Queue {
     /// The round and the index of the probe of each batch that has yet to start.
     waiting: VecDeque<(usize, usize)>,
     running: Vec<(Batch, Job)>,
-    /// Whether the workers' code could not be downloaded.
-    has_failed: bool,
     plan_timer: Option<Timeout>,
     redraw_timer: Option<Timeout>,
 }
@@ -56,7 +54,6 @@ impl Queue {
         ALL.with_borrow_mut(|all| all.make_room(|probe| self.probes.contains(probe)));
         let of_round = |round| (0..self.probes.len()).map(move |index| (round, index));
         self.waiting = (0..Measurements::ROUNDS).flat_map(of_round).collect();
-        self.has_failed = false;
         self.start_jobs();
     }
 
@@ -79,8 +76,6 @@ impl Queue {
     fn receive(&mut self, batch: &Batch, (report, is_done): (Report, bool)) {
         if let Report::Measured(tally) = report {
             ALL.with_borrow_mut(|all| all.merge(&batch.probe, tally));
-        } else {
-            (self.waiting, self.running, self.has_failed) = (VecDeque::new(), Vec::new(), true);
         }
         if is_done {
             self.running.retain(|(other, _)| other != batch);
@@ -102,8 +97,8 @@ fn redraw() {
     redraw.emit(());
 }
 
-/// Starts measuring, or resumes it after a failed download.
-pub fn plan() {
+/// Starts measuring.
+fn plan() {
     QUEUE.with_borrow_mut(Queue::plan);
     redraw();
 }
@@ -111,11 +106,6 @@ pub fn plan() {
 /// Calls `read` with the results so far.
 pub fn with_results<T>(read: impl FnOnce(&Measurements) -> T) -> T {
     ALL.with_borrow(read)
-}
-
-/// Whether measuring has stopped because a download failed.
-pub fn has_failed() -> bool {
-    QUEUE.with_borrow(|queue| queue.has_failed)
 }
 
 /// Measures `probes`. Redraws the component as results arrive, and returns a number that then

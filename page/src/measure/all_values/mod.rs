@@ -16,7 +16,7 @@ use crate::browser::{adopt_styles, focus, is_present};
 use crate::panel::Panel;
 use crate::widgets::field::Select;
 use figures::{Figures, Shared, badge};
-use measurements::{has_failed, plan, use_measuring, with_results};
+use measurements::{use_measuring, with_results};
 use patternscope::patterns::trade_offs;
 use patternscope::session::Action;
 use patternscope::session::trade_offs::{Control, Offer, Probe, Sheet, Unit};
@@ -86,24 +86,17 @@ fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
     } else {
         ("dot", "Click or drag to set it.", html! { <curves::Curves {figures} {label} /> })
     };
-    let (is_final, has_failed) = (state == "final", state != "final" && has_failed());
+    let is_final = state == "final";
     let progress = with_results(|all| all.progress(&probes));
     let assumes = format!("Assumes {} {}", sheet.picture.assumes, runs(&probes, sheet, noun));
     html! {
         <>
             <div class="measure-tools values-hint">
-                <p id="chart-hint">{ if is_final || has_failed { hint } else { "Measuring…" } }</p>
+                <p id="chart-hint">{ if is_final { hint } else { "Measuring…" } }</p>
                 <i hidden={is_final} style={format!("scale:{progress:.2} 1")}></i>
             </div>
             <section class="measure-chart values" data-test="all-values" data-state={state}
                 aria-label={entry.title()}>
-                if has_failed {
-                    <p class="notice bad" role="alert">
-                        <span>{ "The code that measures these runs did not arrive." }</span>
-                        <button class="button small" onclick={|_: MouseEvent| plan()}>
-                            { "Try again" }</button>
-                    </p>
-                }
                 <div class="values-body" aria-busy={(!is_final).to_string()}>{ picture }</div>
                 if sheet.controls.is_empty() {
                     <p class="values-foot" data-test="assumes">{ assumes }</p>

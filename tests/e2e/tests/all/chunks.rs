@@ -212,19 +212,19 @@ fn a_failed_pattern_load_at_startup_is_reported() {
 /// The size of a first visit to each story, in KB with gzip. Lower a figure when you can. A
 /// pattern without a row may be as large as the largest.
 const FIRST_VISIT_KB: &[(&str, u64)] = &[
-    ("caching", 572),
-    ("failure-detector", 718),
-    ("federated-query", 811),
-    ("idempotency", 599),
-    ("leader-follower", 616),
-    ("lease", 656),
-    ("message-queue", 593),
-    ("quorum", 677),
-    ("sharding", 625),
-    ("state-machine-replication", 742),
-    ("two-phase-commit", 669),
-    ("vector-clock", 643),
-    ("version-vector", 670),
+    ("caching", 569),
+    ("failure-detector", 715),
+    ("federated-query", 808),
+    ("idempotency", 596),
+    ("leader-follower", 613),
+    ("lease", 653),
+    ("message-queue", 590),
+    ("quorum", 674),
+    ("sharding", 622),
+    ("state-machine-replication", 739),
+    ("two-phase-commit", 666),
+    ("vector-clock", 640),
+    ("version-vector", 667),
 ];
 
 #[test]
@@ -309,4 +309,75 @@ fn a_failed_prefetch_is_reported_and_retried() {
     site.page.click(".later[role=alert] button");
     site.page.wait_for("[data-test=share]");
     site.page.wait_gone(".later[role=alert]");
+}
+
+#[test]
+fn parts_read_before_the_prefetch_count_as_progress() {
+    for leaves_first in [false, true] {
+        let site = Site::start("early");
+        site.visit("#/quorum");
+        site.page.wait_gone(".arrival");
+        for count in ["2 of", "3 of", "4 of"] {
+            site.page.press_with(Key::Shift, Key::Right);
+            site.page.wait_text("[data-test=beat-count]", count);
+        }
+        let reached = site.page.exec("return document.querySelector('.telling h2').textContent");
+        if !leaves_first {
+            site.page.exec("goIdle()");
+            site.page.wait_until("saving", "localStorage.getItem('patternscope-progress')");
+        }
+        site.page.click("[data-test=brand]");
+        site.page.wait_text("[data-test=entry-quorum]", "Continue");
+        site.page.click("[data-test=entry-quorum]");
+        site.page.wait_text(".telling h2", reached.as_str().expect("a title"));
+    }
+}
+
+#[test]
+fn a_job_waits_for_its_code_until_a_retry_succeeds() {
+    // Without a pattern's checks, the worker fails and the job moves to the main thread.
+    for name in ["search", "quorum-checks"] {
+        let site = Site::start("job");
+        let chunk = site.chunk_path(name);
+        fs::rename(&chunk, hidden_path(&chunk)).expect("a file to move");
+        site.visit("#/quorum?tab=guarantees.proofs");
+        site.page.click("[data-test=check-run]");
+        site.page.wait_text(".coming[role=alert]", "did not arrive");
+        // Stopping the job withdraws the notice.
+        site.page.click("[data-test=check-run]");
+        site.page.wait_gone(".coming[role=alert]");
+        site.page.click("[data-test=check-run]");
+        site.page.wait_for(".coming[role=alert]");
+        fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
+        site.page.click(".coming[role=alert] button");
+        site.page.wait_for("[data-test=check] [role=status] p");
+        site.page.wait_gone(".coming[role=alert]");
+    }
+}
+
+#[test]
+fn a_failed_load_of_an_exercises_buttons_is_reported_and_retried() {
+    let site = Site::start("buttons");
+    let chunk = site.chunk_path("quorum-live");
+    fs::rename(&chunk, hidden_path(&chunk)).expect("a file to move");
+    site.visit("#/quorum?exercise=stale-read");
+    site.page.wait_text(".coming[role=alert]", "did not arrive");
+    fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
+    site.page.click(".coming[role=alert] button");
+    site.page.wait_until("the buttons", "patternscope.has('quorum-live')");
+    site.page.wait_gone(".coming[role=alert]");
+}
+
+#[test]
+fn the_story_stays_if_present_cannot_load() {
+    let site = Site::start("present");
+    let chunk = site.chunk_path("later");
+    fs::rename(&chunk, hidden_path(&chunk)).expect("a file to move");
+    site.visit("#/quorum");
+    site.page.wait_until("the start", "window.goIdle && !document.querySelector('.arrival')");
+    site.page.click("[data-test=present]");
+    site.page.exec("goIdle()");
+    site.page.wait_text(".coming[role=alert]", "did not arrive");
+    site.page.press_with(Key::Shift, Key::Right);
+    site.page.wait_text("[data-test=beat-count]", "2 of");
 }

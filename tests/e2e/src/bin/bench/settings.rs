@@ -119,7 +119,7 @@ fn click_through(page: &Page, times: &mut Times) {
     }
 }
 
-/// The pointer moves on as soon as the line has arrived.
+/// The pointer moves on once the line has arrived and `MOVE` has passed.
 fn drag(page: &Page, times: &mut Times) {
     page.visit("#/failure-detector?detector=phi&at=80");
     sleep(READING);

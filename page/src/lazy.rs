@@ -242,7 +242,7 @@ pub fn Lazy(Props { view }: &Props) -> Html {
             <button class="button share-button" disabled=true>{ "Share" }</button>
         },
         (LoadState::Failed, _) if floats => html! {},
-        (LoadState::Failed, _) => retry::notice("later"),
+        (LoadState::Failed, _) => retry::notice("later missing"),
         // These views are invisible.
         (_, LazyView::Progress(_) | LazyView::Twin(_) | LazyView::Blame(_)) => html! {},
         // The scene offers the same actions.

@@ -1,4 +1,5 @@
-//! Reports failed downloads of chunks, and asks for them again when the user presses **Try again**.
+//! Reports failed downloads of chunks, and asks for them again when the user presses **Try again**
+//! or the browser is back online.
 //!
 //! A view with room for it shows the [`notice`] in its place. All other failures share one notice,
 //! which floats above the page for as long as something still needs a missing chunk.
@@ -41,7 +42,8 @@ impl Drop for Failure {
     }
 }
 
-fn retry_all(_: MouseEvent) {
+/// Asks again for every chunk that did not arrive.
+pub fn retry_all() {
     for retry in FAILURES.take().iter().filter_map(|(_, retry)| retry.upgrade()) {
         retry.emit(());
     }
@@ -52,8 +54,8 @@ fn retry_all(_: MouseEvent) {
 pub fn notice(class: &'static str) -> Html {
     html! {
         <p {class} role="alert">
-            { "This part of the page did not arrive. " }
-            <button class="button small" onclick={retry_all}>{ "Try again" }</button>
+            { "Part of the page did not arrive. Check your connection. " }
+            <button class="button small" onclick={|_| retry_all()}>{ "Try again" }</button>
         </p>
     }
 }

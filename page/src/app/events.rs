@@ -1,5 +1,5 @@
 //! Listens to the whole window: for a changed address, a followed link, the start and the end of a
-//! drag, and the user turning away.
+//! drag, a restored connection, and the user turning away.
 
 use super::history::Memory;
 use super::{Msg, address};
@@ -21,6 +21,8 @@ thread_local! {
 /// message, because the page may be gone by then.
 pub fn listen(send: Callback<Msg>, memory: &Rc<RefCell<Memory>>) {
     SEND.set(send.clone());
+    let retry = send.clone();
+    on(&["online"], Box::new(move |_| retry.emit(Msg::Retry)));
     on(&["hashchange", "popstate"], Box::new(move |_| send.emit(Msg::Address)));
     // Another tab may have deleted the work that this one shows.
     let leave_work = |_| tab().shown_way_out().iter().for_each(|it| reopen(it));

@@ -63,8 +63,10 @@ pub enum Msg {
     Computed(Link, Box<Trace>),
     /// The pattern with this name has loaded, or failed to load.
     Loaded(String, bool),
-    /// Retry loading the pattern.
+    /// Retry the downloads that failed.
     Retry,
+    /// Give up loading the pattern.
+    GiveUp,
     /// Render again, because a download has failed or is no longer needed.
     Redraw,
 }
@@ -156,7 +158,11 @@ impl Component for App {
             Msg::NextSlice => self.next_slice(ctx),
             Msg::Computed(link, trace) => self.on_computed(link, *trace),
             Msg::Loaded(pattern, loaded) => self.on_loaded(ctx, &pattern, loaded),
-            Msg::Retry => self.retry(ctx),
+            Msg::Retry => {
+                retry::retry_all();
+                self.retry(ctx)
+            }
+            Msg::GiveUp => self.give_up(),
             Msg::Redraw => true,
             Msg::Address => self.follow_address(ctx),
             Msg::Open(link) => {
@@ -197,7 +203,7 @@ impl Component for App {
                 </ContextProvider<AppContext>>
             },
         };
-        html! { <>{ self.loading_status(ctx) }{ retry::floating_notice() }{ page }</> }
+        html! { <>{ self.loading_status(ctx) }{ page }</> }
     }
 
     fn rendered(&mut self, _: &Context<Self>, _first: bool) {

@@ -1,13 +1,13 @@
 //! Opens a link: downloads its pattern if necessary, computes its run in time slices, and shows the
 //! result. Meanwhile, the old view stays on screen with "Loading the pattern…". A failed download
-//! shows an error with "Try again".
+//! shows an error with "Try again" and "Go back".
 
 use crate::app::background_run::derive;
 use crate::app::{App, Msg, address};
-use crate::browser::hash;
+use crate::browser::{hash, window};
 use crate::chunks::{missing_chunk, when_loaded};
 use crate::owner::tab;
-use crate::{code, lazy};
+use crate::{code, lazy, retry};
 use patternscope::guide::text_lessons;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
@@ -130,17 +130,28 @@ impl App {
         true
     }
 
-    /// Retries loading the pattern.
+    /// Retries loading the pattern, if that has failed.
     pub(super) fn retry(&mut self, ctx: &Context<App>) -> bool {
-        let Some(loading) = self.loading.take() else { return false };
+        let Some(loading) = self.loading.take_if(|it| it.has_failed) else { return false };
         self.open(ctx, loading.link);
         true
     }
 
-    /// The loading indicator, or the error with a retry button.
+    /// Gives up loading the pattern, so that the shown view responds again.
+    pub(super) fn give_up(&mut self) -> bool {
+        // Without an arrival, the address is still that of the shown view.
+        if self.arrival.is_some() {
+            let _ = window().history().and_then(|history| history.back());
+        } else {
+            self.loading = None;
+        }
+        true
+    }
+
+    /// The loading indicator, or the error of a download. They float in the same place.
     pub(super) fn loading_status(&self, ctx: &Context<App>) -> Html {
         match &self.loading {
-            None => Html::default(),
+            None => retry::floating_notice(),
             Some(Loading { has_failed: false, .. }) => html! {
                 <div class="coming" role="status" data-test="arriving">
                     <span>{ "Loading the pattern…" }</span>
@@ -149,10 +160,13 @@ impl App {
             },
             Some(Loading { has_failed: true, .. }) => html! {
                 <div class="coming" role="alert" data-test="lost">
-                    <span>{ "The pattern did not arrive. Nothing is wrong with your link." }</span>
+                    <span>{ "The lesson did not arrive. Check your connection." }</span>
                     <button class="button primary" data-test="try-again"
                         onclick={ctx.link().callback(|_: MouseEvent| Msg::Retry)}>
                         { "Try again" }</button>
+                    <button class="button" data-test="give-up"
+                        onclick={ctx.link().callback(|_: MouseEvent| Msg::GiveUp)}>
+                        { "Go back" }</button>
                 </div>
             },
         }

@@ -1,6 +1,7 @@
 //! Renders a text lesson's closing sections, and the picture on its card.
 
 use super::{TextLesson, lines};
+use crate::guide::interview::Place;
 use crate::guide::read::Section;
 use crate::guide::write::UrlContext;
 use maud::{Markup, html};
@@ -19,6 +20,10 @@ pub fn closing(lesson: &TextLesson, context: UrlContext) -> Markup {
                     }
                 }
             }
+        }
+        @if lesson.of_kind("ask").next().is_some() {
+            @let place = Place { topic: lesson.name.to_string(), ..Place::default() };
+            p { a href=(context.run(&place.link().to_string())) { "Practice these questions" } }
         }
         details.sources {
             summary { "Sources" }

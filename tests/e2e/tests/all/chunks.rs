@@ -381,3 +381,32 @@ fn the_story_stays_if_present_cannot_load() {
     site.page.press_with(Key::Shift, Key::Right);
     site.page.wait_text("[data-test=beat-count]", "2 of");
 }
+
+#[test]
+fn the_story_goes_on_if_free_play_cannot_load() {
+    let site = Site::start("give-up");
+    let chunk = site.chunk_path("free-play");
+    fs::rename(&chunk, hidden_path(&chunk)).expect("a file to move");
+    site.visit("#/quorum");
+    site.page.click("[data-test=free-play]");
+    site.page.click("[data-test=give-up]");
+    site.page.wait_gone("[data-test=lost]");
+    site.page.press_with(Key::Shift, Key::Right);
+    site.page.wait_text("[data-test=beat-count]", "2 of");
+}
+
+#[test]
+fn failed_loads_are_retried_when_the_connection_returns() {
+    let site = Site::start("online");
+    let chunks = ["drawer", "lease"].map(|name| site.chunk_path(name));
+    chunks.iter().for_each(|it| fs::rename(it, hidden_path(it)).expect("a file to move"));
+    site.visit("#/quorum");
+    site.page.click("[data-test=more-settings]");
+    site.page.wait_text("[data-test=settings-panel]", "did not arrive");
+    site.visit("#/lease?at=4");
+    site.page.wait_for("[data-test=lost]");
+    chunks.iter().for_each(|it| fs::rename(hidden_path(it), it).expect("a file to move"));
+    site.page.exec("dispatchEvent(new Event('online'))");
+    site.page.wait_event(4);
+    site.page.wait_for("[data-test=settings-panel] input");
+}

@@ -67,7 +67,7 @@ fn a_worksheet_keeps_its_test_in_every_stored_form() {
 }
 
 #[test]
-fn a_worksheet_is_graded_with_its_own_test() {
+fn a_worksheet_is_graded_with_its_own_test_in_quickjs() {
     assert_eq!(points("old-sheet", &[OLD_LINK], &format!("ada #{OLD_HAND_IN}")).0, ["1"]);
     let new = Worksheet::from_file(&OLD_FILE.replace("-numbers", "-numbers&test=2")).unwrap();
     let work =
@@ -77,7 +77,7 @@ fn a_worksheet_is_graded_with_its_own_test() {
 }
 
 #[test]
-fn only_the_lecturers_link_chooses_the_test() {
+fn only_the_lecturers_link_chooses_the_test_in_quickjs() {
     let code = link("order-numbers", "on('take', (m) => reply(m, { number: m.id }));");
     let list = format!("Ada #{}", code.with_param("test", Some("1")).address());
     let tasks = ["write?challenge=order-numbers", "write?challenge=order-numbers&test=2"];
@@ -89,7 +89,7 @@ fn only_the_lecturers_link_chooses_the_test() {
 }
 
 #[test]
-fn the_command_plays_and_exports_a_failing_link() {
+fn the_command_plays_and_exports_a_failing_link_in_quickjs() {
     let (_, text) = command(&["--challenge", "order-numbers", &format!("{SOLUTIONS}/wrong-3.js")]);
     let link = text.lines().nth(1).expect("a link");
     for flags in [&[][..], &["--json"], &["--scene"], &["--mermaid"], &["--seeds", "1..3"]] {
@@ -101,7 +101,7 @@ fn the_command_plays_and_exports_a_failing_link() {
 }
 
 #[test]
-fn a_code_file_may_have_any_encoding_of_a_log() {
+fn a_code_file_may_have_any_encoding_of_a_log_in_quickjs() {
     let source = "throw new Error('café');";
     let utf16 = format!("\u{feff}{source}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let windows: Vec<u8> = source.chars().map(|c| c as u8).collect();
@@ -169,7 +169,7 @@ fn a_worksheet_drops_the_teachers_code_and_has_each_program_tested_once() {
 }
 
 #[test]
-fn the_grader_and_the_command_give_the_same_verdict_and_link() {
+fn the_grader_and_the_command_give_the_same_verdict_and_link_in_quickjs() {
     let file = format!("{SOLUTIONS}/wrong-3.js");
     let (output, text) = command(&["--challenge", "order-numbers", &file]);
     assert_eq!(output.status.code(), Some(1));
@@ -194,7 +194,7 @@ fn the_grader_and_the_command_give_the_same_verdict_and_link() {
 }
 
 #[test]
-fn a_passing_file_exits_with_status_0_and_gets_a_link_to_hand_in() {
+fn a_passing_file_exits_with_status_0_and_gets_a_link_to_hand_in_in_quickjs() {
     let file = format!("{SOLUTIONS}/reference.js");
     let (output, text) = command(&["--challenge", "order-numbers", &file]);
     assert!(output.status.success() && text.starts_with("Passed 1,000 runs"), "{text}");
@@ -216,7 +216,7 @@ fn a_passing_file_exits_with_status_0_and_gets_a_link_to_hand_in() {
 }
 
 #[test]
-fn the_engine_of_a_site_comes_before_that_of_the_sources() {
+fn the_engine_of_a_site_comes_before_that_of_the_sources_in_quickjs() {
     let site = [("dist/index.html", "<title>patternscope"), ("dist/code-engine-1f.wasm", "bad")];
     let folder = folder("engine", &site);
     let file = format!("{}/{SOLUTIONS}/wrong-3.js", env!("CARGO_MANIFEST_DIR"));

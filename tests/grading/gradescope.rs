@@ -76,7 +76,7 @@ fn engine() -> Vec<u8> {
 }
 
 #[test]
-fn a_challenge_is_graded_from_a_hand_in_or_a_code_file() {
+fn a_challenge_is_graded_from_a_hand_in_or_a_code_file_in_quickjs() {
     let (sheet, link) = challenge_sheet(opening_link(Challenge::OrderNumbers, CODE));
     let source = [("worksheet.txt", sheet.as_bytes()), ("code-engine.wasm", &engine())];
     for (name, text, score) in [("hand-in.txt", link.as_str(), 4.0), ("server.js", CODE, 3.0)] {
@@ -87,7 +87,7 @@ fn a_challenge_is_graded_from_a_hand_in_or_a_code_file() {
 
 /// The missing engine also shows that the program does not fall back on its checkout.
 #[test]
-fn a_challenge_that_cannot_be_tested_gets_no_score_and_costs_nothing_else() {
+fn a_challenge_that_cannot_be_tested_gets_no_score_and_costs_nothing_else_in_quickjs() {
     let (good, engine) = (opening_link(Challenge::OrderNumbers, CODE), engine());
     // The engine still loads without the names in its JavaScript.
     let mut damaged = engine.clone();
@@ -141,7 +141,7 @@ fn a_groups_hand_in_may_be_made_for_any_member() {
 }
 
 #[test]
-fn code_that_outlasts_the_time_limit_is_ungraded_and_the_other_items_count() {
+fn code_that_outlasts_the_time_limit_is_ungraded_and_the_other_items_count_in_quickjs() {
     let (sheet, link) = challenge_sheet(opening_link(Challenge::OrderNumbers, CODE));
     let folder = folder("time-limit", &[("sheet.txt", &sheet), ("a.txt", &link)]);
     fs::write(folder.join("engine.wasm"), engine()).expect("a file");

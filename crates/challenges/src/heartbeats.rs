@@ -60,7 +60,7 @@ mod tests {
     use crate::{Challenge, handled, lesson, opening_link};
 
     #[test]
-    fn of_a_detectors_run_only_the_faults_and_the_suspicions_are_notable() {
+    fn of_a_detectors_run_only_the_faults_and_the_suspicions_are_notable_in_quickjs() {
         script::native::install_from_checkout().unwrap();
         let source = include_str!("../tests/solutions/failure-detector/reference.js");
         let link = opening_link(Challenge::FailureDetector, source);

@@ -28,6 +28,9 @@ const SOURCES: [&str; 5] = [
     "xtask/src/engine.rs",
 ];
 
+/// The variable that `xtask/src/native_tests.rs` sets for the tests that must not need the engine.
+const WITHHELD: &str = "PATTERNSCOPE_TEST_WITHOUT_ENGINE";
+
 /// The engine that all threads use.
 static LOADED: OnceLock<Loaded> = OnceLock::new();
 
@@ -54,6 +57,9 @@ pub fn install_file(file: &Path) -> Result<(), String> {
 /// `cargo xtask engine` if that engine is missing or older than its sources.
 pub fn install_from_checkout() -> Result<(), String> {
     static OUTCOME: OnceLock<Result<(), String>> = OnceLock::new();
+    if std::env::var_os(WITHHELD).is_some() {
+        return Err("a test that runs JavaScript needs `quickjs` in its path".to_owned());
+    }
     let install = || {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
         let file = root.join("target/code").join(FILE_NAME);

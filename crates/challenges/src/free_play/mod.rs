@@ -3,7 +3,7 @@
 
 mod buttons;
 #[cfg(test)]
-pub(crate) mod tests;
+pub(crate) mod quickjs_tests;
 
 use crate::challenge::{Challenge, Feature, Kind};
 use crate::lesson::{Moment, Shot};

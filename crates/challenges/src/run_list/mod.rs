@@ -3,7 +3,7 @@
 
 mod rows;
 #[cfg(test)]
-mod tests;
+mod quickjs_tests;
 
 use crate::heartbeats::notable_events;
 use crate::history::Violation;

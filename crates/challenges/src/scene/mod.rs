@@ -10,7 +10,7 @@ mod network;
 mod server;
 mod store;
 #[cfg(test)]
-mod tests;
+mod quickjs_tests;
 pub(crate) mod values;
 
 use crate::challenge::Challenge;

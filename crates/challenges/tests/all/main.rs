@@ -1,14 +1,16 @@
 //! Tests the challenges with real code, which runs in the native engine.
 
-mod browser;
-mod diagnosis;
-#[cfg(feature = "wasmtime")]
-mod engines;
-mod limits;
-mod rules;
-mod scheduling;
-mod solutions;
-mod versions;
+mod quickjs {
+    mod browser;
+    mod diagnosis;
+    #[cfg(feature = "wasmtime")]
+    mod engines;
+    mod limits;
+    mod rules;
+    mod scheduling;
+    mod solutions;
+    mod versions;
+}
 
 use challenges::check::{Failed, Test};
 use challenges::{Challenge, texts};

@@ -1,9 +1,11 @@
 //! Tests that run programs in the engine.
 
-mod advice;
-mod api;
-mod limits;
-mod warnings;
+mod quickjs {
+    mod advice;
+    mod api;
+    mod limits;
+    mod warnings;
+}
 
 use std::rc::Rc;
 

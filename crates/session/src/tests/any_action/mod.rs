@@ -124,7 +124,7 @@ fn in_free_play() {
 }
 
 #[test]
-fn in_a_challenge() {
+fn in_a_challenge_in_quickjs() {
     script::native::install_from_checkout().expect("an engine");
     let open = |challenge: &Challenge| {
         let starter = challenges::texts::task(challenge.name()).expect("a task").starter;

@@ -2,7 +2,7 @@
 
 use super::RunList;
 use crate::challenge::Challenge;
-use crate::free_play::tests::Game;
+use crate::free_play::quickjs_tests::Game;
 use crate::handled;
 
 fn assert_in_order(lines: &[String], expected: &[&str]) {

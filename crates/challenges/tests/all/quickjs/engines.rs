@@ -131,5 +131,5 @@ fn both_engines_agree_at_every_limit_wherever_they_switch() {
 #[test]
 fn both_engines_agree_on_floods_and_busy_timers() {
     Lockstep::install(0);
-    crate::limits::check_floods_and_busy_timers();
+    crate::quickjs::limits::check_floods_and_busy_timers();
 }

@@ -1,7 +1,7 @@
 //! Version 1 of the test keeps the runs of 0.4.0, on which the marks of its worksheets rest.
 //! Version 2 has random ids and requires more requests to succeed. Both forgive bad luck.
 
-use crate::solutions::assert_replays;
+use crate::quickjs::solutions::assert_replays;
 use crate::{failure_of, install_engine, solution};
 use challenges::Challenge::{self, ChargeOnce, Election, OrderNumbers, OwnWrites, Transfer};
 use challenges::check::{Failed, Task, Test, Verdict, Version};

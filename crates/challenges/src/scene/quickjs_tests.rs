@@ -3,7 +3,7 @@
 use super::{frame, node_labels, show_server};
 use crate::challenge::Challenge;
 use crate::draw::{Color, Item, Room, Scene};
-use crate::free_play::tests::Game;
+use crate::free_play::quickjs_tests::Game;
 use crate::sim::{NodeId, Time};
 
 fn scene(game: &Game, room: Room) -> Scene {

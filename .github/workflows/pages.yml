@@ -7,6 +7,11 @@ on:
     branches: [main]
   pull_request:
   workflow_dispatch:
+    inputs:
+      skip_tests:
+        description: Publish without running the tests
+        type: boolean
+        default: true
 
 permissions:
   contents: read
@@ -25,6 +30,7 @@ env:
 
 jobs:
   test:
+    if: ${{ !inputs.skip_tests }}
     strategy:
       fail-fast: false
       matrix:
@@ -40,6 +46,7 @@ jobs:
 
   # Newcomers have the latest Rust. A failure here does not hold up the deployment.
   test-stable:
+    if: ${{ !inputs.skip_tests }}
     runs-on: ubuntu-latest
     timeout-minutes: 45
     env:
@@ -52,6 +59,7 @@ jobs:
       - run: cargo xtask test
 
   test-full:
+    if: ${{ !inputs.skip_tests }}
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
@@ -74,7 +82,10 @@ jobs:
 
   build:
     needs: [test, test-full]
-    if: github.event_name != 'pull_request'
+    # Without a status function such as cancelled(), a skipped job also skips all jobs after it.
+    if: >-
+      !cancelled() && github.event_name != 'pull_request' &&
+      (inputs.skip_tests || (needs.test.result == 'success' && needs.test-full.result == 'success'))
     runs-on: ubuntu-latest
     timeout-minutes: 60
     permissions:
@@ -104,6 +115,7 @@ jobs:
 
   deploy:
     needs: build
+    if: ${{ !cancelled() && needs.build.result == 'success' }}
     runs-on: ubuntu-latest
     permissions:
       pages: write

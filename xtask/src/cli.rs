@@ -21,6 +21,7 @@ Environment:
   PATTERNSCOPE_SITE_URL  The default for `--site-url`
   PATTERNSCOPE_WITHOUT_CHALLENGES
                          If 1, the same as `--without-challenges`; also works with trunk
+  CI                     If true, `test` fails without the challenges' engine, as with --full
   XDG_CACHE_HOME         Parent of the tool cache folder patternscope (default ~/.cache)
 ";
 

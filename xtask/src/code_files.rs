@@ -11,6 +11,7 @@ use std::hash::{DefaultHasher, Hasher};
 use std::io;
 use std::path::{Path, PathBuf};
 
+use serde_json::{Map, Value};
 use walkdir::WalkDir;
 
 use crate::editor::EDITOR;
@@ -28,6 +29,10 @@ pub const PREFIX: &str = "code-";
 /// `--without-challenges` sets it.
 pub const OPT_OUT: &str = "PATTERNSCOPE_WITHOUT_CHALLENGES";
 
+/// Environment variable with the errors at the start of `cargo xtask serve`, as a JSON object by
+/// product name. Rebuilds repeat the error, because a download can take minutes to fail again.
+const FAILURES: &str = "PATTERNSCOPE_FAILED_CODE_FILES";
+
 const CACHE: &str = "target/code";
 /// `page/src/code/drawer.rs` links to this name.
 const LICENSES: &str = "licenses.txt";
@@ -36,6 +41,10 @@ const LICENSES: &str = "licenses.txt";
 pub struct Product {
     /// The name in the cache. In the page, a hash precedes the extension.
     pub name: &'static str,
+    /// A sentence that says what the lab is like without the file.
+    pub loss: &'static str,
+    /// The tools that build the file, for the advice after a failure.
+    pub tools: &'static str,
     /// The files and folders that it depends on, relative to the repository's root.
     pub sources: &'static [&'static str],
     /// Returns what the user must install before `build` can work, if anything.
@@ -47,8 +56,17 @@ pub struct Product {
 impl Product {
     /// Returns what the user must install to get this file. A cached file needs nothing.
     pub fn prerequisite(&self, toolbox: &Toolbox) -> Option<&'static str> {
-        let is_cached = is_up_to_date(toolbox.shell.root(), self.name, self.sources);
-        if is_cached { None } else { (self.missing_tool)(toolbox) }
+        if self.is_cached(toolbox) { None } else { (self.missing_tool)(toolbox) }
+    }
+
+    pub fn is_cached(&self, toolbox: &Toolbox) -> bool {
+        is_up_to_date(toolbox.shell.root(), self.name, self.sources)
+    }
+
+    /// Returns why the running `cargo xtask serve` could not build this file at its start.
+    fn earlier_failure(&self) -> Option<String> {
+        let failures: Value = serde_json::from_str(&env::var(FAILURES).ok()?).ok()?;
+        failures[self.name].as_str().map(str::to_owned)
     }
 }
 
@@ -80,12 +98,36 @@ pub fn prepare(toolbox: &mut Toolbox) -> Result {
     crate_notices(toolbox).map(drop)
 }
 
-/// Builds `product` unless it is up to date, and returns its path.
+/// Like [`prepare`], but goes on after a failure, and passes it on to the server's builds.
+pub fn prepare_for_server(toolbox: &mut Toolbox) {
+    let mut failures = Map::new();
+    for product in wanted(toolbox) {
+        if let Err(why) = provide(toolbox, product) {
+            eprintln!("warning: {why}\nThe rest of the lab is built anyway.");
+            failures.insert(product.name.to_owned(), why.into());
+        }
+    }
+    toolbox.shell.set(FAILURES, Value::Object(failures).to_string());
+    // The server's first build reports an error.
+    let _ = crate_notices(toolbox);
+}
+
+/// Builds `product` unless it is up to date, and returns its path. The error says what to install.
 pub fn provide(toolbox: &mut Toolbox, product: &Product) -> Result<PathBuf> {
+    let Product { loss, tools, .. } = product;
+    if let Some(why) = product.earlier_failure().filter(|_| !product.is_cached(toolbox)) {
+        return Err(why);
+    }
+    if let Some(tool) = product.prerequisite(toolbox) {
+        return Err(format!("{loss} Install {tool}, and run this command again."));
+    }
     let root = toolbox.shell.root().to_owned();
     cached(&root, product.name, product.sources, |work, output| {
         let notices = (product.build)(toolbox, work, output)?;
         fs::write(work.with_extension("txt"), notices).map_err(io_error(work))
+    })
+    .map_err(|why| {
+        format!("{loss} {why}\nFix that or install {tools}, and run this command again.")
     })
 }
 
@@ -133,12 +175,11 @@ pub fn add_to_page(toolbox: &mut Toolbox, folder: &Path, profile: Profile) -> Re
     let mut notices = profile.tolerate(crate_notices(toolbox))?.unwrap_or_default();
     let mut tags = String::new();
     for product in wanted(toolbox) {
-        let provided = match product.prerequisite(toolbox) {
-            Some(tool) => Err(format!("Install {tool}.")),
-            None => provide(toolbox, product),
-        };
-        let failed = |why| format!("The challenges lack {}. {why}\n{}", product.name, way_out());
-        let Some(file) = profile.tolerate(provided.map_err(failed))? else { continue };
+        let mut provided = provide(toolbox, product);
+        if profile == Profile::Release {
+            provided = provided.map_err(|why| format!("{why}\n{}", way_out()));
+        }
+        let Some(file) = profile.tolerate(provided)? else { continue };
         tags += &publish(&file, folder)?;
         notices += &fs::read_to_string(file.with_extension("txt")).map_err(io_error(&file))?;
     }

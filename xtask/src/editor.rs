@@ -15,6 +15,8 @@ use crate::tools::{Tool, Toolbox, report};
 
 pub const EDITOR: Product = Product {
     name: "code-editor.js",
+    loss: "The challenges lack their editor, and have a plain text field instead.",
+    tools: "a current Node.js with npm",
     sources: &[SOURCES, "xtask/src/editor.rs"],
     missing_tool: |toolbox| toolbox.shell.which("npm").is_none().then_some("npm"),
     build,
@@ -26,7 +28,7 @@ const LOCK: &str = "package-lock.json";
 fn build(toolbox: &mut Toolbox, _work: &Path, output: &Path) -> Result<String> {
     toolbox.need(&[Tool::Esbuild])?;
     if !toolbox.has_esbuild {
-        return Err("CodeMirror needs npm and esbuild.".to_owned());
+        return Err("npm could not provide esbuild.".to_owned());
     }
     let sources = toolbox.shell.root().join(SOURCES);
     let lock = fs::read_to_string(sources.join(LOCK)).map_err(io_error(&sources))?;

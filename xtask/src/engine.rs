@@ -20,6 +20,8 @@ use compiler::Compiler;
 /// `crates/script/src/native.rs` has the same name and sources.
 pub const ENGINE: Product = Product {
     name: "code-engine.wasm",
+    loss: "The challenges lack their JavaScript engine, and cannot run code.",
+    tools: "clang for WebAssembly (on macOS: `brew install llvm`)",
     sources: &[GUEST, "xtask/meter", "xtask/quickjs", "xtask/src/engine", "xtask/src/engine.rs"],
     missing_tool: compiler::missing_tool,
     build,

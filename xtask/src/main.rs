@@ -14,6 +14,7 @@ mod install;
 mod licenses;
 mod lints;
 mod map;
+mod native_tests;
 mod package;
 mod screenshots;
 mod seal;

@@ -1,4 +1,4 @@
-//! `cargo xtask serve`: checks the port and the prerequisites, and announces how long the first
+//! `cargo xtask serve`: checks the port and the wasm32 target, and announces how long the first
 //! start takes. It compiles the page and the server in `xtask/serve` side by side, and then hands
 //! over to that server. The default port is in `cli.rs`.
 
@@ -18,7 +18,6 @@ const PAGE: &str = "--profile serve --target wasm32-unknown-unknown --package pa
 
 pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
     check_port_free(options.port)?;
-    code_files::check_prerequisites(toolbox)?;
     toolbox.need(&[Tool::WasmTarget])?;
     let target = chunks::target_folder(&toolbox.shell)?;
     if !target.join("wasm32-unknown-unknown/serve/page.wasm").is_file() {
@@ -38,14 +37,15 @@ pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
 fn compile(toolbox: &mut Toolbox) -> Result {
     let mut page = toolbox.shell.cargo(&format!("build {PAGE}"));
     let mut page = page.spawn().map_err(|error| format!("Cannot start cargo: {error}."))?;
-    let tools = code_files::prepare(toolbox).and_then(|()| compile_server(&toolbox.shell));
-    if tools.is_err() {
+    code_files::prepare_for_server(toolbox);
+    let server = compile_server(&toolbox.shell);
+    if server.is_err() {
         let _ = page.kill();
     }
     // The server builds the page again, reusing the artifacts. It shows any compile error, and
     // waits for the edit that fixes it.
     let _ = page.wait();
-    tools
+    server
 }
 
 /// Compiles the server at a low priority, so that it fills the cores that the page leaves idle.

@@ -6,8 +6,11 @@ use std::time::{Duration, Instant};
 
 use crate::build::BackgroundBuild;
 use crate::cli::TestOptions;
+use crate::code_files;
+use crate::engine::ENGINE;
+use crate::native_tests::{NEEDS_ENGINE, reuse_native_command};
 use crate::shell::Result;
-use crate::test_steps::{NATIVE, PAGE, STEPS, Step, WASMTIME, reuse_native_command};
+use crate::test_steps::{NATIVE, PAGE, STEPS, Step, WASMTIME};
 use crate::tools::{Tool, Toolbox, report};
 
 /// The variable that `crates/effort` reads.
@@ -34,6 +37,12 @@ impl TestOptions {
             (_, false) => "full".to_owned(),
             _ => std::env::var(EFFORT).unwrap_or_else(|_| QUICK.to_owned()),
         }
+    }
+
+    /// Whether a missing engine fails the native tests. Only a quick run outside CI goes on.
+    fn requires_engine(&self) -> bool {
+        let ci = std::env::var("CI").unwrap_or_default();
+        !matches!(ci.as_str(), "" | "0" | "false") || !matches!(self.effort().as_str(), "" | QUICK)
     }
 
     fn includes(&self, step: &Step) -> bool {
@@ -83,12 +92,9 @@ pub fn run(toolbox: &mut Toolbox, options: &TestOptions) -> Result {
         toolbox.shell.set(INCREMENTAL, "0");
     }
     let (start, mut times) = (Instant::now(), Times::new());
-    let tools: Vec<Tool> = steps.iter().flat_map(|step| step.tools).copied().collect();
-    if !tools.is_empty() {
-        println!("== tools: find or install the tools of all steps");
-        toolbox.need(&tools)?;
-        times.push(("tools", start.elapsed()));
-    }
+    println!("== tools: find or install the tools of all steps");
+    provide_tools(toolbox, &steps, options)?;
+    times.push(("tools", start.elapsed()));
     if options.rest {
         reuse_native_command(toolbox)?;
     }
@@ -102,6 +108,26 @@ pub fn run(toolbox: &mut Toolbox, options: &TestOptions) -> Result {
     println!("\nPassed, at {} effort.", options.effort());
     toolbox.warnings.iter().for_each(|message| report(message));
     print!("{}", options.left_out());
+    Ok(())
+}
+
+/// Provides the tools of `steps`, and builds the engine for the native tests.
+fn provide_tools(toolbox: &mut Toolbox, steps: &[&Step], options: &TestOptions) -> Result {
+    let mut tools: Vec<Tool> = steps.iter().flat_map(|step| step.tools).copied().collect();
+    let uses_engine = steps.iter().any(|step| step.name == NATIVE);
+    if uses_engine && options.requires_engine() {
+        tools.push(Tool::EngineCompiler);
+    }
+    toolbox.need(&tools)?;
+    if uses_engine && let Err(why) = code_files::provide(toolbox, &ENGINE) {
+        if options.requires_engine() {
+            return Err(why);
+        }
+        toolbox.warn(format!(
+            "The tests that run JavaScript are left out: those of the sandbox, the challenges and \
+             their grading, which have `{NEEDS_ENGINE}` in their names.\n{why}"
+        ));
+    }
     Ok(())
 }
 

@@ -1,13 +1,11 @@
 //! The steps of `cargo xtask test`, with the tools that each needs. The test commands and the wasm
 //! tests' timeouts are here, as is the list of end-to-end tests that also run in Firefox. The lint
-//! commands are in `lints.rs`.
-
-use std::env;
+//! commands are in `lints.rs`, and the native tests' in `native_tests.rs`.
 
 use crate::browser::{Browser, CHROMIUM, FIREFOX};
 use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox};
-use crate::{build, chunks, lints, seal};
+use crate::{build, lints, native_tests};
 
 pub struct Step {
     pub name: &'static str,
@@ -31,9 +29,6 @@ pub const WASMTIME: &str = "wasmtime";
 // Cargo unifies features over the selected packages, so any other selection than these would
 // compile dependencies again.
 
-/// The product and xtask.
-const MAIN: &str = "--workspace --exclude e2e --exclude compress --exclude devserver \
-                    --exclude meter --exclude split";
 /// The programs that xtask runs to build a page. They are tested in the profile that they run in.
 const TOOLS: [&str; 4] = ["compress", "devserver", "meter", "split"];
 /// The browser tests and their harness, whose WebDriver client is slow to compile.
@@ -68,8 +63,9 @@ pub static STEPS: [Step; 12] = [
     Step {
         name: NATIVE,
         description: "run the unit, integration and doc tests natively",
-        tools: &[Tool::EngineCompiler],
-        run: native_tests,
+        // `test_run.rs` provides the engine, which only some runs require.
+        tools: &[],
+        run: native_tests::run,
     },
     Step {
         name: "build-tools",
@@ -114,22 +110,6 @@ pub static STEPS: [Step; 12] = [
         run: wasmtime_tests,
     },
 ];
-
-fn native_tests(toolbox: &mut Toolbox) -> Result {
-    shell::run(&mut toolbox.shell.cargo(&format!("test --no-fail-fast {MAIN}")))?;
-    reuse_native_command(toolbox)
-}
-
-/// Lets the `page` step use the native command that is compiled with the native tests.
-pub fn reuse_native_command(toolbox: &mut Toolbox) -> Result {
-    shell::run(&mut toolbox.shell.cargo(&format!("test --quiet --no-run {MAIN}")))?;
-    let command = format!("debug/patternscope{}", env::consts::EXE_SUFFIX);
-    let command = chunks::target_folder(&toolbox.shell)?.join(command);
-    if command.is_file() {
-        toolbox.shell.set(seal::COMMAND, command);
-    }
-    Ok(())
-}
 
 fn wasmtime_tests(toolbox: &mut Toolbox) -> Result {
     let selection = "--package challenges --features wasmtime";

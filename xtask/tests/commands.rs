@@ -3,6 +3,8 @@
 
 #[path = "commands/code_files.rs"]
 mod code_files;
+#[path = "commands/first_command.rs"]
+mod first_command;
 
 use std::fs;
 use std::path::PathBuf;
@@ -38,6 +40,7 @@ impl Project {
     }
 
     fn add_program(&self, name: &str, script: &str) {
+        fs::create_dir_all(self.0.join(name).parent().unwrap()).unwrap();
         // Write the script from a child process. If this process opened the file, a concurrent
         // fork could inherit the descriptor and keep the script busy.
         let write = "printf '#!/bin/sh\\n%s\\n' \"$1\" >$0 && chmod +x $0";
@@ -103,11 +106,13 @@ fn the_short_test_needs_only_cargo_and_says_what_it_left_out() {
 #[test]
 fn more_effort_changes_only_the_environment() {
     let project = Project::new("effort", CI_RUST, "");
+    code_files::fill_cache(&project, &["code-engine.wasm"]);
     project.run("test");
     let quick = project.take_calls().join("\n");
     for effort in ["full", "deep"] {
         project.run(&format!("test --{effort} native"));
-        assert_eq!(project.take_calls().join("\n"), quick.replace("quick", effort));
+        let expected = quick.replace("quick test", &format!("{effort} test"));
+        assert_eq!(project.take_calls().join("\n"), expected);
     }
 }
 

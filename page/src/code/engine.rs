@@ -11,8 +11,9 @@ const UNREACHABLE: &str =
     "The JavaScript engine could not be loaded. Check your connection, and reload the page.";
 const MISSING: &str = "The JavaScript engine for this version of the lab is missing from the \
                        server. Switch to the new version if one is offered, or reload the page.";
-const NOT_BUILT: &str = "This copy of the lab was built without its JavaScript engine. Install \
-                         Python with pip, or clang, and build the lab again with its challenges.";
+pub(crate) const NOT_BUILT: &str = "This copy of the lab was built without its JavaScript engine, \
+    so the challenges cannot run code. Install Python with pip, and start or build the lab again. \
+    If that fails, install clang (on macOS, Homebrew's llvm).";
 
 #[wasm_bindgen]
 extern "C" {

@@ -3,7 +3,8 @@
 
 pub mod invitation;
 
-use crate::browser::{adopt_styles, window};
+use crate::browser::{adopt_styles, is_present, window};
+use crate::code::engine::NOT_BUILT;
 use crate::owner::tab;
 use crate::text::raw;
 use patternscope::challenges::texts::{CARDS, Card};
@@ -12,6 +13,9 @@ use patternscope::guide::challenges::{Standing, Standings, groups, link};
 use patternscope::guide::home::entries;
 use patternscope::guide::write::UrlContext;
 use yew::prelude::*;
+
+const NO_EDITOR: &str = "This copy of the lab was built without its code editor, so you write in a \
+    plain text field. Install Node.js with npm, and start or build the lab again.";
 
 fn load_styles() {
     adopt_styles(include_str!("style.css"));
@@ -59,8 +63,19 @@ pub fn Ladder() -> Html {
                 </div>
                 { for button }
             </div>
+            { notice_if_missing("code-engine", NOT_BUILT) }
+            { notice_if_missing("code-editor", NO_EDITOR) }
             { for groups().map(group) }
         </main>
+    }
+}
+
+/// Shows `advice` if the build lacks `file`. `xtask/src/code_files.rs` adds a tag for each file.
+fn notice_if_missing(file: &str, advice: &'static str) -> Html {
+    html! {
+        if !is_present(&format!("meta[name={file}]")) {
+            <p class="notice warn" data-test={format!("no-{file}")}>{ advice }</p>
+        }
     }
 }
 

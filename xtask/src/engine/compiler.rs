@@ -13,7 +13,8 @@ use crate::tools::{Toolbox, report};
 const ZIG: &str = "0.17.1";
 
 pub(super) enum Compiler {
-    Clang,
+    /// The name or the path of the program.
+    Clang(String),
     /// The folder of the Python package `ziglang`.
     Zig(PathBuf),
 }
@@ -24,19 +25,17 @@ impl Compiler {
             Ok(package) => return Ok(Self::Zig(package)),
             Err(why) => why,
         };
-        if !has_clang(&toolbox.shell) {
-            return Err(format!("{why}\nInstall clang with its WebAssembly target instead."));
-        }
+        let Some(clang) = find_clang(&toolbox.shell) else { return Err(why) };
         toolbox.warn(format!(
             "{why}\nThe engine is compiled with the system's clang instead. Near a limit, its \
              verdicts may differ from those of other builds."
         ));
-        Ok(Self::Clang)
+        Ok(Self::Clang(clang))
     }
 
     pub(super) fn command(&self, shell: &Shell) -> Command {
         match self {
-            Self::Clang => shell.command("clang", [""; 0]),
+            Self::Clang(clang) => shell.command(clang, [""; 0]),
             Self::Zig(package) => {
                 let mut command = shell.command(&zig(package).to_string_lossy(), ["clang"]);
                 command.arg("-idirafter").arg(package.join("lib/include"));
@@ -49,18 +48,25 @@ impl Compiler {
 /// Returns what the user must install to get a compiler, if anything.
 pub(super) fn missing_tool(toolbox: &Toolbox) -> Option<&'static str> {
     let (shell, package) = (&toolbox.shell, zig_package(toolbox));
-    if zig_runs(shell, &package) || has_clang(shell) {
+    if zig_runs(shell, &package) || find_clang(shell).is_some() {
         None
     } else if zig(&package).is_file() {
-        Some("clang (Zig does not run on this system)")
+        Some("clang (on macOS: `brew install llvm`), because Zig does not run on this system")
     } else {
         python_with_pip(shell).is_none().then_some("Python with pip or clang for WebAssembly")
     }
 }
 
-/// Apple's clang has no WebAssembly target.
-fn has_clang(shell: &Shell) -> bool {
-    shell.try_output("clang", &["--print-targets"]).is_some_and(|it| it.contains("wasm32"))
+/// Returns a clang with the WebAssembly target. Apple's lacks it, and Homebrew does not put its own
+/// on the PATH.
+fn find_clang(shell: &Shell) -> Option<String> {
+    let has_target = |clang: &String| {
+        shell.try_output(clang, &["--print-targets"]).is_some_and(|it| it.contains("wasm32"))
+    };
+    Some("clang".to_owned()).filter(has_target).or_else(|| {
+        let prefix = shell.try_output("brew", &["--prefix", "llvm"])?;
+        Some(format!("{}/bin/clang", prefix.trim())).filter(has_target)
+    })
 }
 
 fn python_with_pip(shell: &Shell) -> Option<&'static str> {
@@ -76,9 +82,10 @@ fn zig(package: &Path) -> PathBuf {
     package.join(format!("zig{EXE_SUFFIX}"))
 }
 
-/// pip may install a Zig that needs a newer operating system.
+/// Compiles an empty file. pip may install a Zig that needs a newer operating system.
 fn zig_runs(shell: &Shell, package: &Path) -> bool {
-    shell.try_output(&zig(package).to_string_lossy(), &["version"]).is_some()
+    let args = ["clang", "--target=wasm32-unknown-unknown", "-xc", "-S", "-o", "-", "-"];
+    shell.try_output(&zig(package).to_string_lossy(), &args).is_some()
 }
 
 /// Returns a command that installs wheels into `folder` and nowhere else. It overrides the user's

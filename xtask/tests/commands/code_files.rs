@@ -7,17 +7,17 @@ use std::process::{Command, Output};
 use super::{CI_RUST, Project, error};
 
 const OPT_OUT: &str = "PATTERNSCOPE_WITHOUT_CHALLENGES";
-const ZIG: &str = "patternscope/tools/ziglang-0.17.1/ziglang/zig";
+pub const ZIG: &str = "patternscope/tools/ziglang-0.17.1/ziglang/zig";
 
 /// Returns a project with neither a C compiler nor npm.
-fn without_tools(name: &str) -> Project {
+pub fn without_tools(name: &str) -> Project {
     let project = Project::new(name, CI_RUST, "");
     project.add_program("clang", "echo arm64");
     project
 }
 
 /// Gives the project the sources of all cached files, and then these files as up to date.
-fn fill_cache(project: &Project, names: &[&str]) {
+pub fn fill_cache(project: &Project, names: &[&str]) {
     let sources = "Cargo.toml LICENSE crates/script/guest page/editor xtask/quickjs \
         xtask/src/editor.rs xtask/src/engine xtask/src/engine.rs xtask/src/licenses.rs \
         xtask/meter static/development-worker.js";
@@ -35,7 +35,7 @@ fn hook(project: &Project, command: &str, profile: &str, opt_out: &str) -> Outpu
     xtask.env("TRUNK_PROFILE", profile).env(OPT_OUT, opt_out).output().unwrap()
 }
 
-fn read(project: &Project, name: &str) -> String {
+pub fn read(project: &Project, name: &str) -> String {
     fs::read_to_string(project.0.join("dist").join(name)).unwrap()
 }
 
@@ -102,7 +102,6 @@ fn clang_is_used_only_if_zig_cannot_be_installed_or_does_not_run() {
     project.add_program("python3", "echo \"$*\" >>log");
     assert!(falls_back());
     assert!(project.take_calls().iter().any(|call| call.contains("ziglang==")));
-    project.write(ZIG, "");
     project.add_program(ZIG, "exit 1");
     assert!(falls_back());
     project.add_program(ZIG, "");
@@ -110,13 +109,18 @@ fn clang_is_used_only_if_zig_cannot_be_installed_or_does_not_run() {
     assert_eq!(project.take_calls(), [""; 0], "Zig is downloaded only once");
 }
 
-/// Runs the real pip on a wheel whose Zig does nothing. Passes at once on a machine without pip.
+/// Runs the real pip on a wheel whose Zig does nothing. Passes at once without a working pip.
 #[test]
 fn pip_keeps_the_source_of_its_settings_but_not_their_destination() {
     let find =
         Command::new("python3").args(["-c", "import pip, sys; print(sys.executable)"]).output();
     let Some(found) = find.ok().filter(|it| it.status.success()) else { return };
     let python = String::from_utf8(found.stdout).unwrap();
+    let help =
+        Command::new(python.trim()).args(["-m", "pip", "install", "--help"]).env_clear().output();
+    if !help.is_ok_and(|it| it.status.success()) {
+        return;
+    }
     let project = Project::new("pip", CI_RUST, "");
     project.add_program("python3", &format!("exec '{}' \"$@\"", python.trim()));
     let info = "ziglang-0.17.1.dist-info";
@@ -124,7 +128,6 @@ fn pip_keeps_the_source_of_its_settings_but_not_their_destination() {
     project.write(&format!("{info}/METADATA"), metadata);
     project.write(&format!("{info}/WHEEL"), "Wheel-Version: 1.0\nRoot-Is-Purelib: true");
     project.write(&format!("{info}/RECORD"), "");
-    project.write("ziglang/zig", "");
     project.add_program("ziglang/zig", "");
     let zip = ["-m", "zipfile", "-c", "ziglang-0.17.1-py3-none-any.whl", "ziglang", info];
     assert!(

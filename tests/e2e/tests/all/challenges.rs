@@ -415,3 +415,15 @@ fn a_challenge_passes_axe_in_both_themes() {
     page.set_viewport(390, 750);
     assert_eq!(page.axe(), [""; 0]);
 }
+
+#[test]
+fn the_ladder_says_what_to_install_for_a_file_that_the_build_lacks() {
+    for (file, tool) in [("code-engine", "pip"), ("code-editor", "npm")] {
+        let page = Page::open("#/exercises");
+        page.wait_for("[data-test=all-exercises]");
+        page.exec(&format!("document.querySelector('meta[name={file}]').remove()"));
+        page.click("[data-test=to-challenges] a");
+        page.wait_text(&format!("[data-test=no-{file}]"), tool);
+        assert_eq!(page.count(".ladder .notice"), 1);
+    }
+}

@@ -1,0 +1,122 @@
+//! Tests `serve` and `test` on machines where pip, npm or Zig is missing or fails.
+
+use std::process::Output;
+
+use super::code_files::{ZIG, fill_cache, read, without_tools};
+use super::{Project, error};
+
+const FAILING_NPM: &str = "echo npm >>log; echo npm error ENOSPC >&2; exit 1";
+
+/// Each way to have no C compiler: a program, its script, and the words that name the cause.
+const NO_COMPILER: [(&str, &str, &str); 5] = [
+    ("python3", "exit 1", "Python with pip"),
+    ("python3", "[ $3 = --version ] && exit; echo pip >>log; echo offline >&2; exit 1", "offline"),
+    ("python3", "", "does not run"),
+    (ZIG, "exit 1", "does not run"),
+    (ZIG, "[ $1 = version ]", "does not run"),
+];
+
+/// Returns a project with one more program, whose server builds the page twice and then exits.
+fn project_with(name: &str, program: &str, script: &str) -> Project {
+    let project = without_tools(name);
+    fill_cache(&project, &[]);
+    let seal = format!(
+        "echo '<title>' >dist/index.html && TRUNK_STAGING_DIR=dist TRUNK_SOURCE_DIR=. '{}' seal",
+        env!("CARGO_BIN_EXE_xtask")
+    );
+    project.add_program("target/tool/devserver", &format!("{seal} && {seal}"));
+    project.add_program(program, script);
+    project
+}
+
+/// Returns everything that a successful command has printed.
+fn printed(output: Output) -> String {
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
+}
+
+/// Runs `serve`, and returns its last warning.
+fn last_warning(project: &Project) -> String {
+    let text = printed(project.run("serve --port 0"));
+    text.rsplit_once("warning: ").unwrap_or_default().1.to_owned()
+}
+
+#[test]
+fn serve_goes_on_without_the_engine_and_says_what_to_install() {
+    for (program, script, cause) in NO_COMPILER {
+        let project = project_with("serve-engine", program, script);
+        fill_cache(&project, &["code-editor.js"]);
+        let warning = last_warning(&project);
+        assert!(warning.contains(cause) && warning.contains("clang"), "{warning}");
+        assert!(!read(&project, "index.html").contains("code-engine"));
+        assert!(project.take_calls().iter().filter(|call| *call == "pip").count() <= 1);
+    }
+}
+
+#[test]
+fn serve_goes_on_without_the_editor_and_tries_again_at_the_next_start() {
+    let project = project_with("serve-editor", "python3", "");
+    fill_cache(&project, &["code-engine.wasm"]);
+    assert!(last_warning(&project).contains("npm"));
+    project.add_program("npm", FAILING_NPM);
+    for _ in 0..2 {
+        assert!(last_warning(&project).contains("npm"));
+        assert_eq!(project.take_calls().iter().filter(|call| *call == "npm").count(), 1);
+    }
+    let page = read(&project, "index.html");
+    assert!(page.contains("code-engine") && !page.contains("code-editor"), "{page}");
+}
+
+#[test]
+fn only_the_quick_test_goes_on_without_the_engine() {
+    for (program, script, cause) in NO_COMPILER {
+        let project = project_with("test-engine", program, script);
+        let text = printed(project.run("test"));
+        let (_, summary) = text.split_once("\nPassed").unwrap();
+        assert!(["quickjs", "clang", cause].iter().all(|it| summary.contains(it)), "{summary}");
+        let calls = project.take_calls().join("\n");
+        assert!(calls.contains("--skip quickjs") && !calls.contains("--tests quickjs"), "{calls}");
+
+        for line in ["test --full native", "test --deep native", "engine"] {
+            assert!(error(&project.run(line)).contains(cause), "{line}");
+        }
+        for (name, value) in [("CI", "true"), ("PATTERNSCOPE_EFFORT", "full")] {
+            let output = project.xtask("test").env(name, value).output().unwrap();
+            assert!(error(&output).contains(cause), "{name}");
+        }
+    }
+}
+
+#[test]
+fn a_release_build_fails_with_a_failing_tool() {
+    for (program, script, cause) in NO_COMPILER.into_iter().chain([("npm", FAILING_NPM, "npm")]) {
+        let project = project_with("release", program, script);
+        let other_file = if program == "npm" { "code-engine.wasm" } else { "code-editor.js" };
+        fill_cache(&project, &[other_file]);
+        project.add_program("trunk", "echo trunk 0.21.14");
+        for name in ["wasm-bindgen", "wasm-bindgen-test-runner"] {
+            project.add_program(name, &format!("echo {name} 0.2.0"));
+        }
+        let why = error(&project.run("build"));
+        assert!(why.contains(cause) && why.contains("--without-challenges"), "{why}");
+    }
+}
+
+#[test]
+fn with_the_engine_both_groups_of_tests_run_and_either_can_fail() {
+    for group in ["--skip", "--tests"] {
+        let cargo = format!("case \"$*\" in *{group}*) exit 1;; esac");
+        let project = Project::new("groups", super::CI_RUST, &cargo);
+        fill_cache(&project, &["code-engine.wasm"]);
+        assert!(error(&project.run("test")).contains(group));
+        assert_eq!(project.take_calls().len(), 2);
+    }
+}
+
+#[test]
+fn the_clang_of_homebrew_need_not_be_on_the_path() {
+    let project = project_with("homebrew", "brew", "echo llvm");
+    assert!(error(&project.run("engine")).contains("C compiler"));
+    project.add_program("llvm/bin/clang", "echo wasm32");
+    assert!(String::from_utf8(project.run("engine").stdout).unwrap().contains("system's clang"));
+}

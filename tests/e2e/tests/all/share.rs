@@ -237,6 +237,22 @@ fn the_run_is_saved_for_other_programs() {
 }
 
 #[test]
+fn a_link_is_copied_without_the_clipboard_api() {
+    let page = open("#/quorum?at=4");
+    page.exec(
+        "Object.defineProperty(navigator, 'clipboard', { value: undefined });
+         document.addEventListener('copy', () => {
+             const { value, selectionStart, selectionEnd } = document.activeElement;
+             window.copied.push(value.slice(selectionStart, selectionEnd));
+         });",
+    );
+    let link = copied(&page, "copy-link");
+    assert!(link.starts_with("http") && link.contains("at=4"), "{link}");
+    page.wait_until("the button in focus", "document.activeElement.dataset.test == 'copy-link'");
+    page.assert_no_console_errors();
+}
+
+#[test]
 fn a_refused_clipboard_write_selects_the_text_instead() {
     let page = Page::open("#/quorum?at=4");
     page.wait_event(4);

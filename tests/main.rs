@@ -9,6 +9,7 @@ mod further_runs;
 mod golden;
 mod grading;
 mod guide;
+mod offered_links;
 mod prepare;
 mod runs;
 mod scenes;

@@ -8,8 +8,8 @@ use crate::panel::Panel;
 use crate::stage::caption::caption;
 use crate::widgets::icon::icon;
 use crate::widgets::undo::UndoButton;
+use patternscope::guide::offered_links::full_page;
 use patternscope::lesson::SortedSet;
-use patternscope::link::Link;
 use patternscope::run::trace::RecordKind;
 use patternscope::session::{Action, SPEEDS, Session};
 use patternscope::view::number;
@@ -50,7 +50,7 @@ pub fn embedded_bar(panel: &Panel) -> Html {
             { buttons(panel) }
             { speed(panel, "speed") }
             { scrubber(panel) }
-            <a class="button small" href={full_page_href(&panel.session)} target="_blank"
+            <a class="button small" href={href(&full_page(&panel.session))} target="_blank"
                 rel="noopener" data-test="whole-page">{ "Open in patternscope" }</a>
         </footer>
     }
@@ -78,11 +78,6 @@ fn buttons(panel: &Panel) -> Html {
                 <span>{ "Step" }</span>{ icon("next") }</button>
         </div>
     }
-}
-
-/// Returns the link to the full page at the current moment.
-fn full_page_href(session: &Session) -> String {
-    href(&Link { embed: None, ..session.link.clone() })
 }
 
 /// The list of speeds. `test` is its test id.

@@ -23,6 +23,8 @@ pub mod header;
 pub mod home;
 #[doc(hidden)]
 pub mod interview;
+#[doc(hidden)]
+pub mod offered_links;
 mod page_list;
 pub mod pages;
 pub mod pictures;

@@ -2,6 +2,7 @@
 //! punctuation. Names and titles may be singular or plural. An unknown name gets an error with "did
 //! you mean …?".
 
+use crate::exercise::assignment::{base_name, is_assignment};
 use crate::exercise::{self, Exercise};
 use crate::lesson::{About, AnyLesson, Entry, Lesson, Preset};
 use crate::link::Link;
@@ -153,7 +154,10 @@ impl Catalog {
         match &link.exercise {
             Some(id) => {
                 let entry = self.entries.iter().find(|it| it.about.name == link.pattern)?;
-                exercise::named(entry.about.name, (entry.lesson)().exercises(), id)
+                let named =
+                    |id| exercise::named(entry.about.name, (entry.lesson)().exercises(), id);
+                // Without variants, an assignment is the plain exercise.
+                named(id).or_else(|| named(base_name(id)).filter(|_| is_assignment(id)))
             }
             None => Some(Exercise::from_link(link)),
         }

@@ -10,6 +10,7 @@ use crate::panel::{Panel, event_button};
 use crate::text::{capitalize, prose};
 use crate::widgets::scroll::scroll_into_view;
 use crate::workers::{self, Job};
+use patternscope::guide::offered_links;
 use patternscope::lesson::algorithm::{Line, Rule};
 use patternscope::lesson::{CheckResult, Checked, Counterexample, pluralize};
 use patternscope::link::Link;
@@ -151,8 +152,7 @@ impl RuleOff {
         let shown = blamed.map(|(verdict, _)| verdict);
         let cause_text = blamed.map(|(_, cause)| cause.words(line)).unwrap_or_default();
         let is_blamed = blamed.is_some_and(|(_, cause)| cause == Cause::ThisRule);
-        let example =
-            Link::parse(&format!("{}?{}&off={}", session.trace.pattern, rule.run, rule.line));
+        let example = offered_links::without_rule(session.trace.pattern, rule);
         let is_example = example.same_experiment(&session.link.experiment());
         // During an exercise, hide the buttons that lead to a failing run, because finding such a
         // run is the student's task.

@@ -7,7 +7,7 @@
 
 use super::solution_search::Solver;
 use crate::browser::{href, window};
-use patternscope::link::Link;
+use patternscope::guide::offered_links;
 use patternscope::session::jobs::SolveResult;
 use std::cell::RefCell;
 use yew::prelude::*;
@@ -38,9 +38,8 @@ pub fn AnotherVariant(Props { pattern, id }: &Props) -> Html {
     // The number of the variant being tried.
     let candidate = use_state(|| None::<u32>);
     let has_given_up = use_state(|| false);
-    let (name, solved_number) = id.split_once('.').unwrap_or((id, ""));
+    let (_, solved_number) = id.split_once('.').unwrap_or_default();
     let solved_number: u32 = solved_number.parse().unwrap_or(0);
-    let variant = |number: u32| format!("{name}.{number}");
     let toggle = {
         let (candidate, has_given_up) = (candidate.clone(), has_given_up.setter());
         move |_: MouseEvent| {
@@ -49,8 +48,9 @@ pub fn AnotherVariant(Props { pattern, id }: &Props) -> Html {
         }
     };
     let search = (*candidate).map(|number| {
-        let (candidate, exercise) = (candidate.setter(), variant(number));
-        let link = Link { exercise: Some(exercise.clone()), ..Link::of(pattern) };
+        let candidate = candidate.setter();
+        let link = offered_links::practice_variant(pattern, id, number);
+        let exercise = link.exercise.clone().unwrap_or_default();
         let (address, has_given_up) = (href(&link), has_given_up.setter());
         let notify = Callback::from(move |result| match result {
             SolveResult::With(count) => {

@@ -5,10 +5,14 @@
 use crate::browser::{href, window};
 use crate::clipboard::copy;
 use crate::panel::Panel;
-use patternscope::exercise::assignment::{assignment_id, practice_reason};
+use patternscope::exercise::assignment::{practice_reason, variant_count};
+use patternscope::guide::offered_links;
 use patternscope::link::Link;
 use std::rc::Rc;
 use yew::prelude::*;
+
+const NO_VARIANTS: &str = "This exercise has no variants, so everyone gets the same task, and \
+    students can share a solution.";
 
 /// The state of a button that copies a link.
 struct CopyState {
@@ -92,16 +96,21 @@ pub struct AssignProps {
     pub id: String,
 }
 
-/// Copies the assignment link, which gives each student a variant of the exercise. Warns if
-/// students could still copy each other's solutions.
+/// Copies the link for a class, and says whether each student gets a variant. Warns if students
+/// could still copy each other's solutions.
 #[component]
 pub fn Assign(AssignProps { pattern, exercises, id }: &AssignProps) -> Html {
-    let copy_state = use_copy(&Link { exercise: Some(assignment_id(id)), ..Link::of(pattern) });
+    let copy_state = use_copy(&offered_links::for_class(pattern, exercises, id));
+    let hint = if variant_count(exercises, id) > 0 {
+        "An assignment link asks each student for their ID and gives them a variant of this \
+         exercise."
+    } else {
+        NO_VARIANTS
+    };
     html! {
         <section class="assign" aria-label="For a course">
             <h3>{ "For a course" }</h3>
-            <p class="hint">{ "An assignment link asks each student for their ID and gives them \
-                a variant of this exercise." }</p>
+            <p class="hint" data-test="assignment-hint">{ hint }</p>
             if let Some(why) = practice_reason(exercises, id) {
                 <p class="notice warn" data-test="practice-only">
                     <span><b>{ "Practice only. " }</b>{ why }

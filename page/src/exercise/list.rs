@@ -7,18 +7,18 @@ use crate::browser::href;
 use crate::owner::tab;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
-use patternscope::exercise::assignment::{assignment_id, base_name, is_practice_only, student_of};
+use patternscope::exercise::assignment::{base_name, is_practice_only};
 use patternscope::exercise::{Exercise, declared};
-use patternscope::guide::Page;
 use patternscope::guide::home::entries;
+use patternscope::guide::{Page, offered_links};
 use patternscope::lesson::{Catalog, CatalogEntry};
-use patternscope::link::Link;
 use patternscope::patterns::catalog_with_exercises;
 use yew::prelude::*;
 
 /// The hint below the lists, which explains assignment links and the "practice only" tag.
-const ASSIGNMENT_HINT: &str = "To give each student a variant, open an exercise and choose Copy \
-    assignment link. In an exercise marked “practice only”, one solution fits many variants.";
+const ASSIGNMENT_HINT: &str = "To assign an exercise, open it and choose Copy assignment link. If \
+    it has variants, each student gets one. In an exercise marked “practice only”, one solution \
+    fits many variants.";
 
 /// The pattern's exercises, shown in the story column.
 pub fn of_pattern(panel: &Panel) -> Html {
@@ -37,7 +37,7 @@ pub fn of_pattern(panel: &Panel) -> Html {
             <h3>{ "For a course" }</h3>
             <ul class="links">
                 <li>{ page_link(Page::WORKSHEET) }</li>
-                <li><a href={href(&grading_link(panel))} data-test="to-marking">
+                <li><a href={href(&offered_links::grading(&panel.session))} data-test="to-marking">
                     { Page::Mark.title() }
                 </a></li>
                 <li><a href={format!("#/{}", Page::Exercises.name())}>{ "All exercises" }</a></li>
@@ -59,19 +59,6 @@ fn page_link(page: Page) -> Html {
     html! { <a href={format!("#/{}", page.name())}>{ page.title() }</a> }
 }
 
-/// Returns the link to the grading page for the current exercise. If a student's variant is open,
-/// the link is for the whole assignment, so that every student's variant can be graded.
-fn grading_link(panel: &Panel) -> Link {
-    let exercise = panel.session.exercise.as_ref().map(|exercise| {
-        let mut link = Link { acts: Vec::new(), ..panel.session.hand_in() };
-        if student_of(&exercise.id).is_some() {
-            link = Link { exercise: Some(assignment_id(&exercise.id)), ..Link::of(&link.pattern) };
-        }
-        link.to_string().trim_start_matches('/').to_string()
-    });
-    Link::of(Page::Mark.name()).with_param("of", exercise.as_deref())
-}
-
 /// A card for the pattern's first unsolved exercise, or for its first exercise if all are solved.
 pub fn next_exercise(pattern: &str) -> Html {
     let (catalog, saved) = (catalog_with_exercises(), tab().progress());
@@ -80,7 +67,7 @@ pub fn next_exercise(pattern: &str) -> Html {
     let is_unsolved =
         |exercise: &&Exercise| saved.exercise(&format!("{pattern}.{}", exercise.id)).is_none();
     let Some(exercise) = all.iter().find(is_unsolved).or(all.first()) else { return html! {} };
-    let link = Link { exercise: Some(exercise.id.clone()), ..Link::of(pattern) };
+    let link = offered_links::exercise(pattern, &exercise.id);
     html! {
         <section class="card next-exercise">
             <p class="eyebrow">{ "Exercise" }</p>
@@ -95,7 +82,7 @@ fn items(listed: &CatalogEntry, current_id: Option<&str>) -> Html {
     let pattern = listed.about.name;
     let (saved, all) = (tab().progress(), declared(pattern, listed.exercises));
     let item = |exercise: Exercise| {
-        let link = Link { exercise: Some(exercise.id.clone()), ..Link::of(pattern) };
+        let link = offered_links::exercise(pattern, &exercise.id);
         let solved = saved.exercise(&format!("{pattern}.{}", exercise.id));
         let is_practice = is_practice_only(listed.exercises, &exercise.id);
         html! {

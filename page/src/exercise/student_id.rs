@@ -8,8 +8,8 @@ use super::solve::{attempt_key, failure_label, play_prompt, waiting};
 use crate::browser::{href, read_preference, window, write_preference};
 use crate::panel::Panel;
 use crate::text::{capitalize, prose};
-use patternscope::exercise::assignment::{assignment_id, normalize_id, student_of, variant_id};
-use patternscope::link::Link;
+use patternscope::exercise::assignment::{normalize_id, student_of};
+use patternscope::guide::offered_links;
 use patternscope::session::Session;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -27,12 +27,6 @@ pub fn remember_id(student: &str) {
     write_preference(KEY, student);
 }
 
-/// Returns the address of the exercise `id`, keeping the notes and the embed mode of `session`.
-fn address(session: &Session, id: String) -> String {
-    let Link { pattern, notes, embed, .. } = session.link.clone();
-    href(&Link { pattern, notes, embed, exercise: Some(id), ..Link::default() })
-}
-
 /// Asks for the student ID and opens that student's variant. It is not a `<form>`, because a
 /// sandboxed frame may not submit one.
 #[component]
@@ -43,18 +37,14 @@ pub fn AskForId(panel: &Panel) -> Html {
     let open = {
         let (session, error, field) = (panel.session.clone(), error.setter(), field.clone());
         Callback::from(move |()| {
-            let Some((field, exercise)) =
-                field.cast::<HtmlInputElement>().zip(session.exercise.as_ref())
-            else {
-                return;
-            };
+            let Some(field) = field.cast::<HtmlInputElement>() else { return };
             match normalize_id(&field.value()) {
                 Ok(student) => {
                     // An embedded run stores nothing in the reader's browser.
                     if !session.embedded() {
                         remember_id(&student);
                     }
-                    let variant = address(&session, variant_id(&exercise.id, &student));
+                    let variant = href(&offered_links::student_variant(&session, &student));
                     let _ = window().location().set_hash(&variant);
                 }
                 Err(why) => {
@@ -104,7 +94,8 @@ pub fn identity(session: &Session) -> Html {
     html! {
         <p class="student" data-test="student">
             { "Variant for " }<b>{ student }</b>{ " " }
-            <a href={address(session, assignment_id(id))} data-test="change-id">{ "Change ID" }</a>
+            <a href={href(&offered_links::change_id(session))} data-test="change-id">
+                { "Change ID" }</a>
         </p>
     }
 }

@@ -6,9 +6,9 @@ use super::{announcement, notes, question};
 use crate::browser::href;
 use crate::lazy::{LazyView, lazy};
 use crate::panel::Panel;
+use patternscope::guide::offered_links;
 use patternscope::lesson::narration::ENDING;
 use patternscope::lesson::storyboard::Part;
-use patternscope::link::Link;
 use patternscope::run::trace::NarratedPart;
 use patternscope::session::tour::Page;
 use yew::prelude::*;
@@ -80,7 +80,7 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
 /// The extras below `part`: its "More detail" text and its links to other runs.
 fn extras(panel: &Panel, part: &Part) -> Html {
     let run = |(label, query): &(&'static str, &'static str)| {
-        let link = Link::parse(&format!("{}?{query}", panel.session.link.pattern));
+        let link = offered_links::run(&panel.session.link.pattern, query);
         html! { <a class="button" data-test="offered-run" href={href(&link)}>{ *label }</a> }
     };
     let runs = panel.session.offered_runs(part);

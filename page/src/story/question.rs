@@ -5,7 +5,7 @@ use crate::browser::href;
 use crate::panel::{Panel, event_button};
 use crate::shortcuts::use_keys;
 use crate::widgets::icon::icon;
-use patternscope::link::Link;
+use patternscope::guide::offered_links;
 use patternscope::session::predictions::Question;
 use patternscope::session::tour::GradedAnswer;
 use patternscope::session::{Action, Guess, Session};
@@ -62,7 +62,7 @@ pub fn graded_answer(panel: &Panel, judged: &GradedAnswer) -> Html {
     let Some((right, event)) = answer else { return html! {} };
     let chosen = chosen(guess);
     let run = judged.elsewhere().zip(chosen).map(|(run, chosen)| {
-        let link = Link::parse(&format!("{}?{run}", panel.session.trace.pattern));
+        let link = offered_links::run(panel.session.trace.pattern, run);
         html! {
             <a class="button" data-test="elsewhere" href={href(&link)}>
                 { format!("See a run with “{}”", puzzle.options[chosen]) }</a>

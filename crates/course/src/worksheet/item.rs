@@ -108,7 +108,12 @@ impl Item {
             (Kind::Exercise(link), _) => {
                 let id = excerpt(link.exercise.as_deref().unwrap_or_default());
                 let unknown = || format!("{} has no exercise {id}", lesson.about().title);
-                Item::new(&catalog.exercise(&link).ok_or_else(unknown)?.title, Kind::Exercise(link))
+                let exercise = catalog.exercise(&link).ok_or_else(unknown)?;
+                let mut item = Item::new(&exercise.title, Kind::Exercise(link));
+                if item.is_per_student() && !is_assignment(&exercise.id) {
+                    item.assign_to_all();
+                }
+                item
             }
             (kind, _) => Item::new("", kind),
         };

@@ -13,6 +13,7 @@ use crate::text::{capitalize, prose};
 use patternscope::exercise;
 use patternscope::exercise::assignment::base_name;
 use patternscope::exercise::{Exercise, Par};
+use patternscope::guide::offered_links;
 use patternscope::link::Link;
 use patternscope::session::Action;
 use yew::prelude::*;
@@ -91,7 +92,7 @@ fn violations(panel: &Panel) -> Html {
 pub(super) fn next_link(pattern: &'static str, solved: &Exercise) -> Option<Html> {
     let all = siblings(pattern);
     let next = all.iter().skip_while(|it| it.id != base_name(&solved.id)).nth(1)?;
-    let link = Link { exercise: Some(next.id.clone()), ..Link::of(pattern) };
+    let link = offered_links::exercise(pattern, &next.id);
     let label = format!("Next: {}", next.title);
     Some(html! {
         <a class="button to-next" data-test="next-exercise" href={href(&link)}

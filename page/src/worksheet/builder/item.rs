@@ -13,6 +13,8 @@ use patternscope::worksheet::{Item, Kind, Problem};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+const SAME_TASK: &str = "Everyone gets the same task, so students can share a solution.";
+
 /// Returns the CSS selector of the control whose `data-test` is `name`, in the item at index `at`.
 pub fn selector(at: usize, name: &str) -> String {
     format!("{} [data-test={name}]", card_selector(at))
@@ -87,6 +89,8 @@ pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<M
                             if let Some(listed) = listed { { " · " }{ listed.about.title } }
                             if item.is_per_student() {
                                 <span data-test="has-variants">{ " · A variant per student" }</span>
+                            } else if matches!(item.kind, Kind::Exercise(_)) {
+                                <span data-test="same-task">{ " · Same task for everyone" }</span>
                             }
                         </span>
                         <bdi>{ if item.title.is_empty() { "Untitled" } else { &item.title } }</bdi>
@@ -161,7 +165,7 @@ fn variants(editor: &Editor<'_>, listed: Option<&CatalogEntry>) -> Html {
     let id = editor.item.link().and_then(|link| link.exercise.as_deref());
     let Some((id, text)) = id.zip(listed.map(|it| it.exercises)) else {
         return html! {
-            <p class="hint">{ "All students get this same exercise, so they can share a solution." }
+            <p class="hint">{ SAME_TASK }
                 if editor.item.has_first_test() {
                     { " It keeps the test of version 0.4.0, so that no mark changes. For the \
                         stricter test, add the challenge again. That makes a new worksheet." }
@@ -180,6 +184,8 @@ fn variants(editor: &Editor<'_>, listed: Option<&CatalogEntry>) -> Html {
                         data-test="per-student" />
                     { "Give each student a variant, derived from the student ID" }
                 </label>
+            } else {
+                <p class="hint">{ "This exercise has no variants. " }{ SAME_TASK }</p>
             }
             if let Some(reason) = practice_reason(text, id) {
                 <p class="notice warn">{ "For practice only. " }{ reason }</p>

@@ -133,3 +133,17 @@ fn the_id_can_be_entered_in_a_frame_that_allows_only_scripts() {
     page.wait_text("[data-test=student]", "s1234567");
     let _ = fs::remove_dir_all(folder);
 }
+
+#[test]
+fn an_exercise_without_variants_is_the_same_task_for_everyone() {
+    let page = Page::open_sized("#/caching?exercise=slow-fill.assigned", 1440, 900);
+    let link = copied_by(&page, "[data-test=copy-assignment]");
+    assert!(link.ends_with("#/caching?exercise=slow-fill"), "{link}");
+    page.wait_text("[data-test=assignment-hint]", "same task");
+
+    page.visit("#/worksheet");
+    page.wait_for("[data-test=item-link]");
+    page.type_keys("[data-test=item-link]", &link);
+    page.click("[data-test=add-link]");
+    page.wait_for("[data-test=same-task]");
+}

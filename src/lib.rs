@@ -54,7 +54,7 @@ pub mod patterns;
 #[doc(inline)]
 pub use ::lesson::{check, choice, draw, encoding, lines, link, run};
 #[doc(hidden)]
-pub use ::lesson::{live, split_point};
+pub use ::lesson::{chunk, live, split, split_point};
 #[doc(inline)]
 pub use course::{exercise, worksheet};
 #[doc(hidden)]

@@ -10,7 +10,7 @@
   const find = (css) => document.querySelector(css);
   const root = document.documentElement;
 
-  // The buttons of page/src/app/panic.rs, which cannot rely on the engine. `data-reload` is the
+  // The buttons of static/breakdown.js and page/src/chunks/notice.rs. `data-reload` is the
   // fragment to open, or empty for the current one.
   addEventListener('click', (event) => {
     const button = event.target.closest?.('[data-reload]');
@@ -49,6 +49,7 @@
     try {
       await start();
     } catch (error) {
+      if (error?.name === 'RuntimeError') reportError(error);
       say(...reason(error));
     }
     clearTimeout(slow);
@@ -156,9 +157,19 @@
     findKept = (url) => caches.match(url, { ignoreVary: true }).catch(() => undefined);
   }
 
+  // The files that the host lacked at the last attempt. A newer version has probably replaced them.
+  const gone = new Set();
+
   // A sealed page knows the size of what it loads; the size the host tells may be that of a zip.
   async function get(url) {
+    gone.delete(url);
     const response = (await findKept(url)) ?? (await fetch(url));
+    // Some hosts answer a request for a missing file with 403, or with a page.
+    const isPage = response.ok && response.headers.get('content-type')?.startsWith('text/html');
+    if (isPage || [403, 404, 410].includes(response.status)) {
+      gone.add(url);
+      reportMissing();
+    }
     if (!response.ok) throw new TypeError(`${response.status} ${response.statusText}`);
     const bar = find('.arrival progress');
     if (bar?.max > 1) measure(response.clone().body.getReader(), bar).catch(() => {});
@@ -200,14 +211,19 @@
 
   async function bring(name) {
     if (has(name)) return;
-    const isPattern = name !== 'write' && CHUNKS.has(`${name}-checks`);
     const parent = name.replace(/-[a-z]+$/, '');
-    const shared = isPattern ? ['common'] : ['common', 'later', parent].filter((it) => CHUNKS.has(it));
-    await Promise.all([...shared, name].map(chunk));
+    const shared = isPattern(name) ? ['common'] : ['common', 'later', parent].filter(isChunk);
+    await Promise.all([...shared, name].filter((it) => CHUNKS.has(it)).map(chunk));
     for (const part of [...shared, name]) arrived.add(part);
   }
 
-  const has = (name) => arrived.has(name) || !CHUNKS.has(name);
+  // A development page has no list. It names its patterns, and then any name counts as a chunk.
+  /** @type {string[] | null} */
+  let simulated = null;
+  const isChunk = (name) => simulated !== null || CHUNKS.has(name);
+  const isPattern = (name) =>
+    simulated?.includes(name) ?? (name !== 'write' && CHUNKS.has(`${name}-checks`));
+  const has = (name) => arrived.has(name) || !isChunk(name);
 
   // Another of this program, without a page (static/worker.js).
   function hire(heard, lost) {
@@ -228,9 +244,11 @@
     };
   }
 
-  // For page/src/chunks.rs, page/src/workers and page/src/code.
+  // For page/src/chunks, page/src/workers and page/src/code.
   window.patternscope = {
     has,
+    simulateChunks: (patterns) => (simulated = patterns.split(' ')),
+    isOutdated: () => gone.size > 0,
     hire,
     importEditor: editor,
     codeEngine: codeFile('engine'),
@@ -246,7 +264,7 @@
           say(...reason(error));
           told(false);
         },
-      ),
+      ).catch(reportError),
   };
 
   const REASONS = {

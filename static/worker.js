@@ -5,8 +5,13 @@ let exports;
 // The addresses of the parts that are not loaded yet, by name.
 let parts;
 let take;
+const arrived = new Set();
 
-self.patternscope = { serve: (next) => (take = next), tell: (answer) => postMessage(answer) };
+self.patternscope = {
+  has: (name) => arrived.has(name),
+  serve: (next) => (take = next),
+  tell: (answer) => postMessage(answer),
+};
 
 // One after the other: nothing is worked out before its pattern is there.
 let turn = Promise.resolve();
@@ -27,6 +32,7 @@ async function pass({ pattern, message }) {
   const missing = needed.filter((name) => parts.has(name));
   await Promise.all(missing.map((name) => load(parts.get(name))));
   for (const name of missing) parts.delete(name);
+  for (const name of needed) arrived.add(name);
   take(message);
 }
 

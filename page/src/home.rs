@@ -6,6 +6,7 @@
 //! are drawn one at a time, provided that their pattern is loaded.
 
 use crate::browser::find;
+use crate::chunks::{is_loaded, with_all_code};
 use crate::context::AppContext;
 use crate::owner::tab;
 use crate::text::raw;
@@ -99,11 +100,12 @@ pub fn Home(AppContext { catalog }: &AppContext) -> Html {
         let (catalog, count) = (catalog.clone(), count.clone());
         use_effect_with(*count, move |_| {
             let missing = picture_names().find(|(name, pattern)| {
-                cached_picture(name).is_none() && crate::chunks::is_loaded(pattern)
+                let has_code = !cfg!(feature = "chunks") || is_loaded(pattern);
+                cached_picture(name).is_none() && has_code
             });
             let timeout = missing.map(|(name, _)| {
                 Timeout::new(0, move || {
-                    draw(&catalog, name);
+                    with_all_code(|| draw(&catalog, name));
                     count.set(*count + 1);
                 })
             });

@@ -1,54 +1,40 @@
 //! Views whose code is downloaded on demand. Until the code arrives, "Loading…" takes the view's
-//! place. `retry.rs` reports a failed download.
+//! place. `chunks/notice.rs` reports a failed download.
 //!
 //! A release build moves these views into separate wasm files, or chunks (see xtask/split). Each is
 //! loaded when first needed, unless `static/boot.js` has prefetched it while the browser was idle.
 
-use crate::chunks::{FREE_PLAY, LATER, is_loaded, when_loaded, when_prefetched};
+use crate::chunks::{LoadState, Place, Urgency, notice, use_chunks};
 use crate::context::AppContext;
 use crate::drawer::Tab;
 use crate::free_play;
 use crate::logs::save::SaveLogProps;
 use crate::panel::{Panel, anchored};
 use crate::present;
-use crate::retry::{self, Failure, Place};
 use crate::stage::partition_gesture::CutMenu;
 use crate::stage::{self, blame, effects, selection_menu};
-use crate::trade_offs::{self, Part};
+use crate::trade_offs::Part;
 use crate::worksheet::View;
 use patternscope::link::Link;
-use patternscope::run::imported;
 use patternscope::session::Session;
+use patternscope::split::Chunk;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-type Renderer = fn(&LazyView) -> Html;
+/// The function that renders the views of one chunk.
+pub type Renderer = fn(&LazyView) -> Html;
+type ChunkOf = fn(&LazyView) -> Chunk<Renderer>;
 
 thread_local! {
-    static RENDERER: Cell<Option<Renderer>> = const { Cell::new(None) };
+    static CHUNK_OF: Cell<Option<ChunkOf>> = const { Cell::new(None) };
 }
 
-/// Sets the function that renders loaded views. It is injected at startup, because this module
+/// Sets the function that finds a view's chunk. It is injected at startup, because this module
 /// would otherwise have to import every view, including those that import it.
-pub fn set_renderer(render: fn(&LazyView) -> Html) {
-    RENDERER.set(Some(render));
+pub fn set_chunks(chunk_of: ChunkOf) {
+    CHUNK_OF.set(Some(chunk_of));
 }
-
-/// The name of the chunk with the home page, the guide's pages and each story's closing page.
-pub const GUIDE: &str = "guide";
-/// The name of the chunk with the drawer's tabs.
-pub const DRAWER: &str = "drawer";
-/// The name of the chunk with the views that list, solve and edit exercises.
-pub const SOLVING: &str = "solving";
-/// The name of the chunk that saves a run as a picture, an animation or data.
-pub const FILES: &str = "files";
-/// The name of the chunk with the text lessons, and the player of the interview's runs.
-pub const REPLAY: &str = "replay";
-/// The name of the chunk with the ring view, which draws the nodes as a ring of cards.
-pub const RING: &str = "ring";
-/// The name of the chunk with the grader and its Unicode tables.
-const MARKING: &str = "marking";
 
 /// A lazily loaded view.
 #[derive(Clone, PartialEq)]
@@ -130,32 +116,6 @@ pub enum LazyView {
 }
 
 impl LazyView {
-    /// Returns the name of the chunk that this view needs.
-    pub fn chunk(&self) -> &'static str {
-        match self {
-            LazyView::Log(_) => imported::NAME,
-            LazyView::Worksheet(..) => patternscope::worksheet::NAME,
-            LazyView::Marking(..) => MARKING,
-            LazyView::Ring(_) => RING,
-            LazyView::TradeOffs(..) => trade_offs::CHUNK,
-            LazyView::Replay(..) => REPLAY,
-            LazyView::FreePlay(_) | LazyView::ExerciseBar(_) => FREE_PLAY,
-            LazyView::Guide(..) | LazyView::Closing(_) => GUIDE,
-            LazyView::Tab(..)
-            | LazyView::State(_)
-            | LazyView::Diagram(_)
-            | LazyView::Listing(_)
-            | LazyView::Print(_) => DRAWER,
-            LazyView::Exercises(_)
-            | LazyView::Solve(_)
-            | LazyView::Assignment(_)
-            | LazyView::Editor(..)
-            | LazyView::Goals(_) => SOLVING,
-            LazyView::Files(_) | LazyView::SaveLog(_) => FILES,
-            _ => LATER,
-        }
-    }
-
     /// Whether every story has this view, though the reader has not asked for it.
     fn can_wait(&self) -> bool {
         matches!(
@@ -186,55 +146,17 @@ pub struct Props {
     pub view: LazyView,
 }
 
-#[derive(Copy, Clone, PartialEq, Eq)]
-enum LoadState {
-    Loaded,
-    Loading,
-    Failed,
-}
-
-/// Returns the state of the chunk that `view` needs, and starts loading it.
-#[hook]
-fn use_chunk(view: &LazyView) -> LoadState {
-    let name = view.chunk();
-    let failed = use_state_eq(|| None::<&'static str>);
-    let redraw = use_force_update();
-    let state = if is_loaded(name) {
-        LoadState::Loaded
-    } else if *failed == Some(name) {
-        LoadState::Failed
-    } else {
-        LoadState::Loading
-    };
-    let can_wait = view.can_wait();
-    let place = view.place();
-    use_effect_with((name, state), move |_| {
-        let [failed, retried] = [failed.setter(), failed.setter()];
-        let notify = move |has_arrived: bool| {
-            if !has_arrived {
-                failed.set(Some(name));
-            }
-            redraw.force_update();
-        };
-        match state {
-            LoadState::Loading if can_wait => when_prefetched(name, notify),
-            LoadState::Loading => when_loaded(name, notify),
-            LoadState::Loaded | LoadState::Failed => {}
-        }
-        let failure = (state == LoadState::Failed)
-            .then(|| Failure::new(place, Callback::from(move |()| retried.set(None))));
-        move || drop(failure)
-    });
-    state
-}
-
 /// Renders a view once its chunk is loaded, and a placeholder until then.
 #[component]
 pub fn Lazy(Props { view }: &Props) -> Html {
-    let state = use_chunk(view);
+    let chunk = CHUNK_OF.get().expect("`mount` sets the chunks")(view);
+    let urgency = if view.can_wait() { Urgency::InTurn } else { Urgency::Now };
+    let state = use_chunks(vec![chunk.name()], view.place(), urgency);
+    if let Some(render) = chunk.get() {
+        return anchored(render(view));
+    }
     let floats = view.place() == Place::Floating;
     anchored(match (state, view) {
-        (LoadState::Loaded, view) => RENDERER.get().expect("`mount` sets the renderer")(view),
         (_, LazyView::Print(_)) => html! {
             <p class="on-paper">{ "The story and the diagram have not loaded yet." }</p>
         },
@@ -242,7 +164,7 @@ pub fn Lazy(Props { view }: &Props) -> Html {
             <button class="button share-button" disabled=true>{ "Share" }</button>
         },
         (LoadState::Failed, _) if floats => html! {},
-        (LoadState::Failed, _) => retry::notice("later missing"),
+        (LoadState::Failed, _) => notice("later missing"),
         // These views are invisible.
         (_, LazyView::Progress(_) | LazyView::Twin(_) | LazyView::Blame(_)) => html! {},
         // The scene offers the same actions.
@@ -250,7 +172,7 @@ pub fn Lazy(Props { view }: &Props) -> Html {
         (_, LazyView::TradeOffs(Part::Card, _) | LazyView::Worksheet(_, View::Bar(..))) => html! {},
         // Its dialog is usually closed, so this is no news for a screen reader.
         (_, LazyView::Shortcuts) => html! { <p class="soft">{ "Loading…" }</p> },
-        (LoadState::Loading, _) => html! {
+        _ => html! {
             <p class={classes!("later", floats.then_some("coming"), "soft")} role="status">
                 { "Loading…" }</p>
         },

@@ -19,6 +19,7 @@
 mod algorithm;
 mod app;
 mod break_it;
+mod breakdown;
 mod browser;
 mod by_address;
 mod chunks;
@@ -52,7 +53,6 @@ mod present;
 mod presenter;
 mod reason;
 mod replay;
-mod retry;
 mod save;
 mod saved_progress;
 #[cfg(not(feature = "chunks"))]
@@ -72,6 +72,7 @@ mod worksheet;
 
 /// Mounts the page, or serves background jobs when running in a worker.
 pub fn start() {
+    chunks::connect();
     match web_sys::window() {
         Some(_) => {
             #[cfg(not(feature = "chunks"))]

@@ -15,7 +15,7 @@ use super::stage::{Props, Stage, mechanism_class};
 use super::story::Column;
 use super::story::question::use_answer_keys;
 use super::widgets::experiment::use_experiment;
-use crate::chunks::{LATER, when_loaded};
+use crate::chunks::{LATER, Wait};
 use crate::drawer::{Change, Drawer, Tab, use_linked_place, use_needed_tab, use_new_drawer};
 use crate::lazy::{Lazy, LazyView, lazy};
 use crate::measure::place::{uncovering, use_requested_values};
@@ -51,11 +51,12 @@ pub fn Page(props: &Props) -> Html {
     let browse = use_callback(aside.setter(), |list: Option<_>, it| it.set(list.map(Aside::List)));
     let open_editor = use_callback(aside.setter(), |(), aside| aside.set(Some(Aside::Editor)));
     let close_editor = use_callback(aside.setter(), |(), aside| aside.set(None));
-    let present = use_callback(presenting.setter(), |(), presenting| {
-        // The page stays until the mode's code is there, because that code has the way back. After
-        // a failure, the view that saves progress offers to try again.
+    let wait = use_mut_ref(|| None);
+    let present = use_callback(presenting.setter(), move |(), presenting| {
+        // The page stays until the mode's code is there, because that code has the way back.
         let presenting = presenting.clone();
-        when_loaded(LATER, move |has_arrived| presenting.set(has_arrived));
+        let begin = Callback::from(move |()| presenting.set(true));
+        wait.replace(Some(Wait::new(vec![LATER.to_string()], begin)));
     });
     let browsing = match *aside {
         Some(Aside::List(list)) => Some(list),

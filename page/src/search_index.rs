@@ -2,6 +2,7 @@
 //! the index file. A split build always has that file, and leaves this code out.
 
 use crate::browser::window;
+use crate::chunks::with_all_code;
 use js_sys::Reflect;
 use patternscope::guide::search::index;
 use patternscope::patterns::catalog_with_exercises;
@@ -9,6 +10,7 @@ use wasm_bindgen::closure::Closure;
 
 /// Defines `window.searchIndex()`, which returns the index as JSON.
 pub fn offer() {
-    let build = Closure::<dyn Fn() -> String>::new(|| index(&catalog_with_exercises()));
+    let build = || with_all_code(|| index(&catalog_with_exercises()));
+    let build = Closure::<dyn Fn() -> String>::new(build);
     let _ = Reflect::set(&window(), &"searchIndex".into(), &build.into_js_value());
 }

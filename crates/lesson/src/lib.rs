@@ -13,4 +13,5 @@ pub mod link;
 pub mod live;
 pub mod registry;
 pub mod run;
-mod split;
+#[doc(hidden)]
+pub mod split;

@@ -83,7 +83,9 @@ const fn strip_prefix<'t>(text: &'t str, prefix: &str) -> Option<&'t str> {
 /// returns the type-erased pattern. That function is not generic, so the pattern's recorder and
 /// model checker are compiled once, in the pattern's crate. The optional second argument is the
 /// pattern's free play.
-#[cfg(not(feature = "chunks"))]
+///
+/// In the page, the pattern is a chunk that is named after its crate. Its model checks and its free
+/// play are two more.
 #[macro_export]
 macro_rules! entry_point {
     ($pattern:ty) => {
@@ -94,53 +96,37 @@ macro_rules! entry_point {
 
         #[inline(never)]
         pub fn lesson() -> &'static dyn $crate::lesson::AnyLesson {
-            const {
-                &$crate::lesson::Entry::<Pattern>::with_parts(
-                    <Pattern as $crate::lesson::Lesson>::begin_check,
-                    $crate::live::engine::<Pattern, $play>,
-                    <$play as $crate::live::Play<Pattern>>::SETUP,
-                    <$play as $crate::live::Play<Pattern>>::FAULTS,
-                )
+            fn erased() -> &'static dyn $crate::lesson::AnyLesson {
+                static LESSON: &dyn $crate::lesson::AnyLesson =
+                    &$crate::lesson::Entry::<Pattern>::with_parts(
+                        prove,
+                        play,
+                        <$play as $crate::live::Play<Pattern>>::SETUP,
+                        <$play as $crate::live::Play<Pattern>>::FAULTS,
+                    );
+                LESSON
             }
-        }
-    };
-}
 
-/// Defines `Pattern` and `lesson` in a build with code splitting. The pattern is a wasm chunk that
-/// is named after its crate, and its model checks and its free play are two more.
-#[cfg(feature = "chunks")]
-#[macro_export]
-macro_rules! entry_point {
-    ($pattern:ty) => {
-        $crate::entry_point!($pattern, $crate::live::Plain);
-    };
-    ($pattern:ty, $play:ty) => {
-        use $crate::lesson::{AnyLesson, Check, Checking, Entry, Lesson};
-
-        pub type Pattern = $pattern;
-
-        fn erased() -> &'static dyn AnyLesson {
-            static LESSON: &dyn AnyLesson = &Entry::<Pattern>::with_parts(
-                prove,
-                play,
-                <$play as $crate::live::Play<Pattern>>::SETUP,
-                <$play as $crate::live::Play<Pattern>>::FAULTS,
+            $crate::split_point!(
+                env!("CARGO_CRATE_NAME"),
+                fn enter() -> &'static dyn $crate::lesson::AnyLesson = erased
             );
-            LESSON
-        }
+            $crate::split_point!(
+                concat!(env!("CARGO_CRATE_NAME"), "_checks"),
+                fn prove(check: &$crate::lesson::Check) -> Box<dyn $crate::lesson::Checking> =
+                    begin_check
+            );
+            $crate::split_point!(
+                concat!(env!("CARGO_CRATE_NAME"), "_live"),
+                fn play() -> $crate::live::Engine = $crate::live::engine::<Pattern, $play>
+            );
 
-        $crate::split_point!(
-            env!("CARGO_CRATE_NAME"),
-            pub fn lesson() -> &'static dyn AnyLesson = erased
-        );
-        $crate::split_point!(
-            concat!(env!("CARGO_CRATE_NAME"), "_checks"),
-            fn prove(check: &Check) -> Box<dyn Checking> = Pattern::begin_check
-        );
-        $crate::split_point!(
-            concat!(env!("CARGO_CRATE_NAME"), "_live"),
-            fn play() -> $crate::live::Engine = $crate::live::engine::<Pattern, $play>
-        );
+            fn begin_check(check: &$crate::lesson::Check) -> Box<dyn $crate::lesson::Checking> {
+                <Pattern as $crate::lesson::Lesson>::begin_check(check)
+            }
+
+            enter()
+        }
     };
 }
 

@@ -173,7 +173,7 @@ impl Session {
         if !self.is_presented || self.live.is_none() {
             return Session { stop: None, ..self };
         }
-        on_demand::with_live_stop(Box::new(self), before, action)
+        (on_demand::later().with_live_stop)(self, before, action)
     }
 
     /// Like [`Session::with_stop_after`], for a live run that is presented.

@@ -13,7 +13,8 @@ use course::exercise::{Attempt, Exercise, Goal, Vocabulary};
 impl Session {
     /// Evaluates the current attempt, if the run belongs to an exercise.
     pub fn attempt(&self) -> Option<Attempt> {
-        Some(on_demand::judge(self, self.exercise.as_ref()?))
+        let exercise = self.exercise.as_ref()?;
+        Some((on_demand::later().judge)(self, exercise))
     }
 
     pub(super) fn judge(&self, exercise: &Exercise) -> Attempt {
@@ -71,7 +72,8 @@ impl Session {
 
     /// Returns the link to the exercise's starting state.
     pub(super) fn starting_link(&self) -> Option<Link> {
-        Some(on_demand::start_of(self, self.exercise.as_ref()?))
+        let exercise = self.exercise.as_ref()?;
+        Some((on_demand::later().start_of)(self, exercise))
     }
 
     pub(super) fn link_to_start(&self, exercise: &Exercise) -> Link {

@@ -18,7 +18,7 @@ impl Session {
     /// - A link with notes, because a note may be within the setup.
     pub(super) fn opening(&self) -> u32 {
         let exercise = self.exercise.as_deref().filter(|_| self.link.notes.is_empty());
-        let setup = exercise.and_then(|it| on_demand::setup_end(self, it));
+        let setup = exercise.and_then(|it| (on_demand::later().setup_end)(self, it));
         setup.unwrap_or(0).max(if self.hides_story() { 0 } else { self.trace.opening })
     }
 

@@ -129,7 +129,7 @@ impl Session {
 
     /// Moves the clock to `time`, and continues the trace if that time is near its end.
     pub(super) fn with_clock(self, time: Time) -> Session {
-        if self.live.is_some() { on_demand::with_clock(Box::new(self), &time) } else { self }
+        if self.live.is_some() { (on_demand::later().with_clock)(self, time) } else { self }
     }
 
     pub(super) fn with_live_clock(mut self, time: Time) -> Session {

@@ -313,7 +313,7 @@ impl Session {
     /// already implies, such as its initial settings.
     pub fn address(&self) -> Link {
         match &self.exercise {
-            Some(exercise) => on_demand::brief(exercise, &self.link),
+            Some(exercise) => (on_demand::later().brief)(exercise, &self.link),
             None => self.link.clone(),
         }
     }

@@ -25,7 +25,8 @@ impl Session {
     pub(super) fn mode_of(&self, link: &Link, current: &Mode) -> Mode {
         let Link { pattern, exercise, given, task, .. } = link;
         let name = if is_live(link) {
-            let challenge = (pattern == CHALLENGES).then(|| on_demand::challenge_name(link));
+            let challenge =
+                (pattern == CHALLENGES).then(|| (on_demand::later().challenge_name)(link));
             format!("play {}", challenge.unwrap_or_default())
         } else if exercise.is_some() {
             format!("exercise {}", Link { exercise: exercise.clone(), ..Link::of(pattern) })
@@ -63,7 +64,7 @@ impl Session {
     /// Returns this run without its last action, if that action branched off from `story`.
     pub(super) fn before_branch_from(&self, story: &Session) -> Option<Link> {
         let stem = (self.live.is_some() && story.live.is_none() && story.can_branch())
-            .then(|| on_demand::live_until_now(story))?;
+            .then(|| (on_demand::later().live_until_now)(story))?;
         let mut link = self.link.clone();
         link.acts.pop()?;
         link.same_experiment(&stem).then_some(stem)

@@ -2,17 +2,31 @@
 //! story never calls them, so a release page keeps that code in the chunk `later`. The page loads
 //! it before it opens a link or applies an action that needs it.
 //!
-//! Call one of these only with an exercise, a live run or such an action at hand. Otherwise the
-//! page may stop, because the code is not there yet.
+//! The session's released methods cannot report a missing chunk, so [`later`] panics then. Call it
+//! only with an exercise, a live run or such an action at hand. `tests/any_action/` checks that.
 
 use super::{Action, Session, Time};
+use crate::chunk;
 use crate::link::Link;
 use crate::live::is_live;
-use crate::split_point;
+use crate::split::Chunk;
 use course::catalog::Catalog;
 use course::exercise::{Attempt, Exercise};
 
 impl Session {
+    /// Returns the names of the chunks that opening `link` needs. An alias must be resolved first.
+    #[doc(hidden)]
+    pub fn chunks_for(link: &Link) -> Vec<String> {
+        let mut chunks = vec![link.pattern.clone()];
+        if is_live(link) || link.pattern == challenges::PATTERN {
+            chunks.push(format!("{}-live", link.pattern));
+        }
+        if Session::needs_later_code(link) {
+            chunks.push(LATER.name());
+        }
+        chunks
+    }
+
     /// Whether `link` opens an exercise, free play or a challenge, or may open a demonstration.
     #[doc(hidden)]
     pub fn needs_later_code(link: &Link) -> bool {
@@ -22,6 +36,16 @@ impl Session {
 }
 
 impl Action {
+    /// Returns the names of the chunks that this action needs, besides those of the open run.
+    #[doc(hidden)]
+    pub fn chunks(&self) -> Vec<String> {
+        match self {
+            Action::Open(link) => Session::chunks_for(link),
+            _ if self.needs_later_code() => vec![LATER.name()],
+            _ => Vec::new(),
+        }
+    }
+
     /// Whether this action does more than read a story or change its settings.
     #[doc(hidden)]
     pub fn needs_later_code(&self) -> bool {
@@ -56,77 +80,46 @@ impl Action {
     }
 }
 
-split_point!(
-    "later__explore",
-    pub fn explore(session: &Session, catalog: &Catalog, action: &Action) -> Session =
-        Session::explore
-);
-split_point!(
-    "later__edited_link",
-    pub fn edited_link(session: &Session, action: &Action) -> Option<Link> = Session::edited_link
-);
-split_point!(
-    "later__judge",
-    pub fn judge(session: &Session, exercise: &Exercise) -> Attempt = Session::judge
-);
-split_point!(
-    "later__refusal",
-    pub fn refusal(session: &Session, next: &Session) -> Option<String> = Session::refusal
-);
-split_point!(
-    "later__setup_end",
-    pub fn setup_end(session: &Session, exercise: &Exercise) -> Option<u32> = Session::setup_end
-);
-split_point!(
-    "later__start_of",
-    pub fn start_of(session: &Session, exercise: &Exercise) -> Link = Session::link_to_start
-);
-split_point!("later__brief", pub fn brief(it: &Exercise, link: &Link) -> Link = Exercise::brief);
-split_point!(
-    "later__unknown_exercise",
-    pub fn unknown_exercise(id: &&str) -> String = super::view_state::unknown_exercise
-);
-split_point!(
-    "later__update_live",
-    pub fn update_live(session: &Session, catalog: &Catalog, action: &Action) -> Option<Session> =
-        Session::update_live
-);
-split_point!(
-    "later__with_live_stop",
-    pub fn with_live_stop(session: Box<Session>, before: &Session, action: &Action) -> Session =
-        live_stop
-);
-split_point!(
-    "later__with_clock",
-    pub fn with_clock(session: Box<Session>, time: &Time) -> Session = clock
-);
-split_point!(
-    "later__restored",
-    pub fn restored(session: &Session, text: &&str) -> Result<Session, &'static str> =
-        Session::restored
-);
-split_point!(
-    "later__live_until",
-    pub fn live_until_now(session: &Session) -> Link = link_until_now
-);
-split_point!(
-    "later__challenge_name",
-    pub fn challenge_name(link: &Link) -> &'static str = name_of_challenge
-);
-
-// A split point passes only pointers, so these two take a box.
-fn live_stop(session: Box<Session>, before: &Session, action: &Action) -> Session {
-    session.with_live_stop(before, action)
+/// The session's functions in the chunk `later`.
+pub(crate) struct Later {
+    pub explore: fn(&Session, &Catalog, &Action) -> Session,
+    pub edited_link: fn(&Session, &Action) -> Option<Link>,
+    pub judge: fn(&Session, &Exercise) -> Attempt,
+    pub refusal: fn(&Session, &Session) -> Option<String>,
+    pub setup_end: fn(&Session, &Exercise) -> Option<u32>,
+    pub start_of: fn(&Session, &Exercise) -> Link,
+    pub brief: fn(&Exercise, &Link) -> Link,
+    pub unknown_exercise: fn(&str) -> String,
+    pub update_live: fn(&Session, &Catalog, &Action) -> Option<Session>,
+    pub with_live_stop: fn(Session, &Session, &Action) -> Session,
+    pub with_clock: fn(Session, Time) -> Session,
+    pub restored: fn(&Session, &str) -> Result<Session, &'static str>,
+    pub live_until_now: fn(&Session) -> Link,
+    pub challenge_name: fn(&Link) -> &'static str,
 }
 
-fn clock(session: Box<Session>, time: &Time) -> Session {
-    session.with_live_clock(*time)
-}
+const LATER: Chunk<Later> = chunk!(
+    "later__session",
+    Later,
+    Later {
+        explore: Session::explore,
+        edited_link: Session::edited_link,
+        judge: Session::judge,
+        refusal: Session::refusal,
+        setup_end: Session::setup_end,
+        start_of: Session::link_to_start,
+        brief: Exercise::brief,
+        unknown_exercise: super::view_state::unknown_exercise,
+        update_live: Session::update_live,
+        with_live_stop: Session::with_live_stop,
+        with_clock: Session::with_live_clock,
+        restored: Session::restored,
+        live_until_now: |session| session.live_until(session.cursor),
+        challenge_name: |link| challenges::challenge_of(link).name(),
+    }
+);
 
-fn link_until_now(session: &Session) -> Link {
-    session.live_until(session.cursor)
-}
-
-fn name_of_challenge(link: &Link) -> &'static str {
-    challenges::challenge_of(link).name()
+/// Returns the functions, and panics if their chunk has not loaded.
+pub(crate) fn later() -> Later {
+    LATER.require()
 }

@@ -30,7 +30,7 @@ impl Session {
             Action::Onward => self.part_elsewhere(action).or_else(|| self.link_after_chapter())?,
             Action::Beat(_) => self.part_elsewhere(action)?,
             Action::Open(link) if !link.same_experiment(&self.link) => (**link).clone(),
-            _ if action.needs_later_code() => on_demand::edited_link(self, action)?,
+            _ if action.needs_later_code() => (on_demand::later().edited_link)(self, action)?,
             _ => return None,
         })
     }
@@ -83,7 +83,7 @@ impl Session {
         };
         let fresh = fresh.without_lost_view(self);
         let has_exercise = self.exercise.is_some() || fresh.exercise.is_some();
-        if has_exercise && let Some(why) = on_demand::refusal(self, &fresh) {
+        if has_exercise && let Some(why) = (on_demand::later().refusal)(self, &fresh) {
             return Session { refused: Some(why), ..self.clone() };
         }
         let authorship = self.authorship_of(&fresh);

@@ -121,7 +121,7 @@ impl Session {
     pub fn with_earlier_settings(&self, text: &str) -> Option<Session> {
         let has_time = !text.split('~').next()?.contains(':');
         let text = format!("own{}{text}", if has_time { '.' } else { '~' });
-        on_demand::restored(self, &text.as_str()).ok()
+        (on_demand::later().restored)(self, &text).ok()
     }
 
     /// Returns the time of the latest change of settings in free play.
@@ -168,7 +168,7 @@ impl Session {
         let Some(text) = self.link.with.clone().filter(|_| self.asks_to_show()) else {
             return self;
         };
-        on_demand::restored(&self, &text.as_str()).unwrap_or_else(|why| {
+        (on_demand::later().restored)(&self, &text).unwrap_or_else(|why| {
             let why = format!("{why}, so the run itself is shown");
             self.complaints.push(Complaint::new(&format!("with={text}"), &why));
             self

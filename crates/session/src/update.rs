@@ -23,7 +23,9 @@ impl Session {
         if self.refused.is_some() && !matches!(action, Action::Hover(_)) {
             return Session { refused: None, ..self.clone() }.reduce(catalog, action);
         }
-        if let Some(next) = self.live.and_then(|_| on_demand::update_live(self, catalog, &action)) {
+        if let Some(next) =
+            self.live.and_then(|_| (on_demand::later().update_live)(self, catalog, &action))
+        {
             return next;
         }
         if let Some(next) = self.update_further_run(catalog, &action) {
@@ -43,6 +45,9 @@ impl Session {
                 .map_or_else(|| self.clone(), |link| self.opened(catalog, link)),
             Action::Go(at) => self.clone().seek(at),
             Action::Step(by) => self.clone().seek(self.cursor.saturating_add_signed(by)),
+            // At either end of the run, seeking would start over with the parts of that event.
+            Action::Beat(1..) if self.cursor == self.trace.last() => self.clone().seek(self.cursor),
+            Action::Beat(..=-1) if self.cursor == 0 => self.clone().seek(0).at_first_part(),
             Action::Beat(by @ 1..) => self.clone().seek(self.adjacent_part(by)).at_first_part(),
             Action::Beat(by) => self.clone().seek(self.adjacent_part(by)),
             Action::Home => self.clone().seek(0),
@@ -87,7 +92,7 @@ impl Session {
             Action::Advance(_) | Action::Seek(_) | Action::Present(_) => self.clone(),
             Action::Cue(cue) => Session { cue: Some(cue), ..self.clone().with_selection(None) },
             Action::Open(link) => self.visited(catalog, catalog.normalize(*link)),
-            _ => on_demand::explore(self, catalog, &action),
+            _ => (on_demand::later().explore)(self, catalog, &action),
         }
     }
 

@@ -24,7 +24,7 @@ impl Session {
         (self.pending_parts, self.shown_operator) = (0, None);
         self.complaints.clear();
         if let (Some(id), None) = (&self.link.exercise, &self.exercise) {
-            let why = on_demand::unknown_exercise(&id.as_str());
+            let why = (on_demand::later().unknown_exercise)(id);
             self.complaints.push(Complaint::new(&format!("exercise={id}"), &why));
         }
         let (notes, complaints) = notes::parse(&self.link.narrating_notes(), last);
@@ -139,7 +139,7 @@ impl Session {
 }
 
 /// Returns the reason why `id` names no exercise.
-pub(super) fn unknown_exercise(id: &&str) -> String {
+pub(super) fn unknown_exercise(id: &str) -> String {
     let student = assignment::student_of(id).map(assignment::normalize_id);
     student
         .and_then(Result::err)

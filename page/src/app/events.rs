@@ -4,6 +4,7 @@
 use super::history::Memory;
 use super::{Msg, address};
 use crate::browser::{href, window};
+use crate::chunks::retry_all;
 use crate::owner::tab;
 use patternscope::link::Link;
 use std::cell::RefCell;
@@ -21,8 +22,6 @@ thread_local! {
 /// message, because the page may be gone by then.
 pub fn listen(send: Callback<Msg>, memory: &Rc<RefCell<Memory>>) {
     SEND.set(send.clone());
-    let retry = send.clone();
-    on(&["online"], Box::new(move |_| retry.emit(Msg::Retry)));
     on(&["hashchange", "popstate"], Box::new(move |_| send.emit(Msg::Address)));
     // Another tab may have deleted the work that this one shows.
     let leave_work = |_| tab().shown_way_out().iter().for_each(|it| reopen(it));
@@ -41,6 +40,11 @@ pub fn listen(send: Callback<Msg>, memory: &Rc<RefCell<Memory>>) {
         left.borrow_mut().save();
     };
     on(&["blur", "visibilitychange", "pagehide"], Box::new(leave));
+}
+
+/// Retries failed downloads whenever the connection returns, also before the app has mounted.
+pub fn retry_when_online() {
+    on(&["online"], Box::new(|_| retry_all()));
 }
 
 fn on(names: &[&str], listener: Box<dyn FnMut(Event)>) {

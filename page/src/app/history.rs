@@ -56,7 +56,7 @@ impl Memory {
 }
 
 impl App {
-    fn session(&self) -> Option<Rc<Session>> {
+    pub(super) fn session(&self) -> Option<Rc<Session>> {
         match &self.route {
             Route::Home(..) => None,
             Route::Lesson(session) => Some(session.clone()),

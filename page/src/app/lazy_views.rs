@@ -2,12 +2,11 @@
 //! first download. The "Loading…" placeholder is in `lazy.rs`.
 //!
 //! A release build moves these components into separate wasm files (chunks), which the page loads
-//! on demand. That works because each component is reachable only through a `split_point!`. Code
-//! in the main file must not call them directly.
+//! on demand. That works because each component is reachable only through its `Chunk`. Code in
+//! the main file must not call them directly.
 
 use crate::algorithm::Listing;
 use crate::break_it::found::Found;
-use crate::context::AppContext;
 use crate::diagram::Diagram;
 use crate::drawer::tabs;
 use crate::exercise::editor::Editor;
@@ -19,7 +18,7 @@ use crate::exercise::student_id;
 use crate::free_play;
 use crate::guide_pages::GuidePage;
 use crate::help;
-use crate::lazy::{DRAWER, FILES, GUIDE, LazyView, SOLVING};
+use crate::lazy::{LazyView, Renderer};
 use crate::logs;
 use crate::logs::save::SaveLog;
 use crate::panel::{Memo, Panel};
@@ -42,29 +41,74 @@ use crate::story::experiments::experiments;
 use crate::trade_offs;
 use crate::worksheet::{self, BarIfActive};
 use crate::{replay, text_lesson};
+use patternscope::chunk;
 use patternscope::guide::text_lessons;
-use patternscope::link::Link;
-use patternscope::split_point;
+use patternscope::split::Chunk;
 use yew::prelude::*;
 
-/// Renders a view whose chunk is loaded.
-pub fn render(lazy_view: &LazyView) -> Html {
-    match lazy_view {
-        LazyView::Log(context) => logs::draw(context),
-        LazyView::Worksheet(context, view) => worksheet::draw(context, view),
-        LazyView::Marking(context, exercise) => grading::draw(context, &exercise.as_str()),
-        LazyView::Ring(notify) => html! { <ring::Loaded notify={notify.clone()} /> },
+/// The home page, the guide's pages and each story's closing page.
+pub const GUIDE: Chunk<Renderer> = chunk!("guide", Renderer, guide);
+/// The text lessons, and the player of the interview's runs.
+pub const REPLAY: Chunk<Renderer> = chunk!("replay", Renderer, replayed);
+
+/// Returns the chunk that renders `view`.
+pub fn chunk_of(view: &LazyView) -> Chunk<Renderer> {
+    match view {
+        LazyView::Guide(..) | LazyView::Closing(_) => GUIDE,
+        LazyView::Replay(..) => REPLAY,
+        LazyView::Log(_) => chunk!("your_log", Renderer, log),
+        LazyView::Worksheet(..) => chunk!("worksheet", Renderer, worksheet),
+        LazyView::Marking(..) => chunk!("marking", Renderer, marking),
+        LazyView::TradeOffs(..) => chunk!("trade_offs", Renderer, trade_offs),
+        LazyView::Ring(_) => chunk!("ring__view", Renderer, ring),
+        LazyView::FreePlay(_) | LazyView::ExerciseBar(_) => {
+            chunk!("free_play__view", Renderer, free_play)
+        }
+        LazyView::Tab(..)
+        | LazyView::State(_)
+        | LazyView::Diagram(_)
+        | LazyView::Listing(_)
+        | LazyView::Print(_) => chunk!("drawer", Renderer, drawer),
+        LazyView::Exercises(_)
+        | LazyView::Solve(_)
+        | LazyView::Assignment(_)
+        | LazyView::Editor(..)
+        | LazyView::Goals(_) => chunk!("solving", Renderer, solving),
+        LazyView::Files(_) | LazyView::SaveLog(_) => chunk!("files", Renderer, files),
+        _ => chunk!("later", Renderer, later),
+    }
+}
+
+fn log(view: &LazyView) -> Html {
+    let LazyView::Log(context) = view else { return Html::default() };
+    logs::render_viewer(context)
+}
+
+fn worksheet(view: &LazyView) -> Html {
+    let LazyView::Worksheet(context, view) = view else { return Html::default() };
+    worksheet::render_view(context, view)
+}
+
+fn marking(view: &LazyView) -> Html {
+    let LazyView::Marking(context, exercise) = view else { return Html::default() };
+    html! { <grading::Grading context={context.clone()} exercise={exercise.clone()} /> }
+}
+
+fn trade_offs(view: &LazyView) -> Html {
+    let LazyView::TradeOffs(part, panel) = view else { return Html::default() };
+    trade_offs::render(*part, panel.clone())
+}
+
+fn ring(view: &LazyView) -> Html {
+    let LazyView::Ring(notify) = view else { return Html::default() };
+    html! { <ring::Loaded notify={notify.clone()} /> }
+}
+
+fn free_play(view: &LazyView) -> Html {
+    match view {
         LazyView::FreePlay(props) => free_play::draw(&free_play::Part::Page(props)),
         LazyView::ExerciseBar(panel) => free_play::draw(&free_play::Part::ExerciseBar(panel)),
-        LazyView::TradeOffs(part, panel) => trade_offs::draw(&(*part, panel)),
-        LazyView::Replay(context, link) => draw_replay(context, link),
-        view => match view.chunk() {
-            GUIDE => draw_guide(view),
-            DRAWER => draw_drawer(view),
-            SOLVING => draw_solving(view),
-            FILES => draw_files(view),
-            _ => draw_later(view),
-        },
+        _ => Html::default(),
     }
 }
 
@@ -110,7 +154,8 @@ fn files(view: &LazyView) -> Html {
     }
 }
 
-fn replayed(context: &AppContext, link: &Link) -> Html {
+fn replayed(view: &LazyView) -> Html {
+    let LazyView::Replay(context, link) = view else { return Html::default() };
     match text_lessons::named(&link.pattern) {
         Some(lesson) => text_lesson::view(context, lesson, link),
         None => replay::single(context, link),
@@ -142,10 +187,3 @@ fn later(view: &LazyView) -> Html {
         _ => Html::default(),
     }
 }
-
-split_point!("guide", fn draw_guide(view: &LazyView) -> Html = guide);
-split_point!("drawer", fn draw_drawer(view: &LazyView) -> Html = drawer);
-split_point!("solving", fn draw_solving(view: &LazyView) -> Html = solving);
-split_point!("files", fn draw_files(view: &LazyView) -> Html = files);
-split_point!("replay", fn draw_replay(context: &AppContext, link: &Link) -> Html = replayed);
-split_point!("later", fn draw_later(view: &LazyView) -> Html = later);

@@ -8,17 +8,16 @@ mod history;
 mod lazy_views;
 mod moments;
 mod navigation;
-mod panic;
 
 use crate::browser::set_title;
-use crate::chunks::{LATER, is_loaded, when_loaded};
+use crate::chunks::{self, Wait};
 use crate::context::{AppContext, PlayContext};
 use crate::drawer::LinkedPlace;
 use crate::lazy::{self, Lazy, LazyView};
 use crate::owner::tab;
 use crate::widgets::player::Player;
 use crate::widgets::undo::History;
-use crate::{code, guide_pages, home, page, retry, saved_progress, shortcuts};
+use crate::{breakdown, code, guide_pages, home, page, saved_progress, shortcuts};
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::run::Trace;
@@ -34,8 +33,9 @@ pub use history::forget_work;
 
 /// Mounts the page in the document.
 pub fn mount() {
-    panic::install_hook();
-    lazy::set_renderer(lazy_views::render);
+    breakdown::install_hook();
+    events::retry_when_online();
+    lazy::set_chunks(lazy_views::chunk_of);
     shortcuts::watch_focus();
     crate::focus::watch();
     home::keep_static_parts();
@@ -61,10 +61,8 @@ pub enum Msg {
     NextSlice,
     /// The run of this link has been computed.
     Computed(Link, Box<Trace>),
-    /// The pattern with this name has loaded, or failed to load.
-    Loaded(String, bool),
-    /// Retry the downloads that failed.
-    Retry,
+    /// The download for the next link has changed its state.
+    Download,
     /// Give up loading the pattern.
     GiveUp,
     /// Render again, because a download has failed or is no longer needed.
@@ -91,21 +89,24 @@ pub struct App {
     pending: Option<background_run::PendingRun>,
     /// The link to open next, while its pattern is loading or its run is being computed.
     loading: Option<navigation::Loading>,
+    /// The actions that wait for their code, each with the moment at which the user chose it.
+    postponed: Vec<(Option<Moment>, Wait)>,
     _keys: shortcuts::Listener,
 }
 
+/// A run and an event in it.
+type Moment = (*const Trace, u32);
+
 impl App {
-    /// Sends `action` again once its code has loaded, unless the user has moved on by then. After a
-    /// failure, the view that saves progress offers to try again.
-    fn postpone(&self, action: Action) {
-        let moment = || address::shown().map(|(it, _)| (Rc::as_ptr(&it.trace), it.cursor));
-        let asked_at = moment();
-        let send = self.send.clone();
-        when_loaded(LATER, move |has_arrived| {
-            if has_arrived && moment() == asked_at {
-                send.emit(action);
-            }
-        });
+    fn moment(&self) -> Option<Moment> {
+        self.session().map(|session| (Rc::as_ptr(&session.trace), session.cursor))
+    }
+
+    /// Sends `action` again once its code has loaded, unless the user has moved on by then.
+    fn postpone(&mut self, action: Action) {
+        let needed = chunks::of_action(&action);
+        let wait = Wait::new(needed, self.send.reform(move |()| action.clone()));
+        self.postponed.push((self.moment(), wait));
     }
 }
 
@@ -137,6 +138,7 @@ impl Component for App {
             go_history,
             pending: None,
             loading: None,
+            postponed: Vec::new(),
             _keys: keys,
         };
         app.arrive(route);
@@ -150,18 +152,14 @@ impl Component for App {
             Msg::Do(_) if self.loading.is_some() => false,
             // Free play's clock waits while a changed run is computed.
             Msg::Do(Action::Advance(_)) if self.pending.is_some() || self.is_clock_stale => false,
-            Msg::Do(action) if action.needs_later_code() && !is_loaded(LATER) => {
+            Msg::Do(action) if !chunks::are_loaded(&chunks::of_action(&action)) => {
                 self.postpone(action);
                 false
             }
             Msg::Do(action) => !self.is_ready(ctx, &action) || self.apply(action),
             Msg::NextSlice => self.next_slice(ctx),
             Msg::Computed(link, trace) => self.on_computed(link, *trace),
-            Msg::Loaded(pattern, loaded) => self.on_loaded(ctx, &pattern, loaded),
-            Msg::Retry => {
-                retry::retry_all();
-                self.retry(ctx)
-            }
+            Msg::Download => self.on_download(ctx),
             Msg::GiveUp => self.give_up(),
             Msg::Redraw => true,
             Msg::Address => self.follow_address(ctx),
@@ -208,6 +206,8 @@ impl Component for App {
 
     fn rendered(&mut self, _: &Context<Self>, _first: bool) {
         self.is_clock_stale = false;
+        let now = self.moment();
+        self.postponed.retain(|(moment, _)| *moment == now);
         match &self.route {
             Route::Home(..) => self.player.stop(),
             // The page of a challenge sets its own title.

@@ -3,11 +3,11 @@
 //! shows an error with "Try again" and "Go back".
 
 use crate::app::background_run::derive;
-use crate::app::{App, Msg, address};
+use crate::app::{App, Msg, address, lazy_views};
 use crate::browser::{hash, window};
-use crate::chunks::{missing_chunk, when_loaded};
+use crate::chunks::{self, LoadState, Place, Urgency, Wait, are_loaded};
+use crate::code;
 use crate::owner::tab;
-use crate::{code, lazy, retry};
 use patternscope::guide::text_lessons;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
@@ -18,8 +18,14 @@ use yew::prelude::*;
 /// A link to show once its pattern is loaded and its run is computed.
 pub struct Loading {
     link: Link,
-    /// Whether loading failed.
-    has_failed: bool,
+    /// The download of its code, or `None` while its run is computed.
+    wait: Option<Wait>,
+}
+
+impl Loading {
+    fn download(&self) -> Option<LoadState> {
+        self.wait.as_ref().map(Wait::state)
+    }
 }
 
 /// Loads the pattern of the initial address, computes its run, and then calls `on_ready` with the
@@ -29,30 +35,26 @@ pub fn when_ready(on_ready: fn(Catalog)) {
     let address = hash();
     let link = catalog.resolve_alias(Link::parse(&address::current().text));
     // The user can follow links on the static page, so the address may have changed by the time
-    // loading is done. In that case, start over.
-    let finish =
-        move |catalog| if hash() == address { on_ready(catalog) } else { when_ready(on_ready) };
-    let Some(chunk) = missing_chunk(&link) else {
-        let link = catalog.normalize(code::completed(link));
-        let Some(run) = catalog.get(&link.pattern).map(|lesson| lesson.derive(&link)) else {
-            // Load the page's view before mounting, so that "Loading…" does not replace the static
-            // page.
-            let is_lesson = text_lessons::NAMES.contains(&link.pattern.as_str());
-            let chunk = if is_lesson { lazy::REPLAY } else { lazy::GUIDE };
-            return when_loaded(chunk, move |_| finish(catalog));
-        };
-        return derive(run, move |trace| {
+    // loading is done. Each wait therefore starts over.
+    let start_over = Callback::from(move |()| when_ready(on_ready));
+    let needed = chunks::of_run(&link);
+    if !are_loaded(&needed) {
+        return Wait::new(needed, start_over).forget();
+    }
+    let link = catalog.normalize(code::completed(link));
+    if let Some(lesson) = catalog.get(&link.pattern) {
+        return derive(lesson.derive(&link), move |trace| {
             catalog.keep(&link, trace);
-            finish(catalog);
+            if hash() == address { on_ready(catalog) } else { when_ready(on_ready) }
         });
-    };
-    // Start over once the pattern has loaded, because the address may have changed meanwhile.
-    let notify = move |loaded: bool| {
-        if loaded {
-            when_ready(on_ready)
-        }
-    };
-    when_loaded(&chunk, notify);
+    }
+    // Load the page's view before mounting, so that "Loading…" does not replace the static page.
+    let is_lesson = text_lessons::NAMES.contains(&link.pattern.as_str());
+    let view = if is_lesson { lazy_views::REPLAY } else { lazy_views::GUIDE };
+    if view.get().is_none() {
+        return Wait::new(vec![view.name()], start_over).forget();
+    }
+    on_ready(catalog);
 }
 
 impl App {
@@ -76,7 +78,7 @@ impl App {
         match &self.route {
             Route::Lesson(session)
                 if session.link.pattern == link.pattern
-                    && missing_chunk(&link).is_none()
+                    && are_loaded(&chunks::of_run(&link))
                     && !tab().is_changing() =>
             {
                 let open = Action::Open(Box::new(self.catalog.normalize(code::completed(link))));
@@ -92,30 +94,28 @@ impl App {
     pub(super) fn open(&mut self, ctx: &Context<App>, link: Link) {
         (self.pending, self.loading) = (None, None);
         let link = self.catalog.resolve_alias(link);
-        let scope = ctx.link().clone();
-        let Some(chunk) = missing_chunk(&link) else {
-            let link = self.catalog.normalize(code::completed(link));
-            let Some(lesson) = self.catalog.get(&link.pattern) else {
-                return self.arrive(Route::open(&self.catalog, link));
-            };
-            let (run, computed) = (lesson.derive(&link), link.clone());
-            self.loading = Some(Loading { link, has_failed: false });
-            return derive(run, move |trace| {
-                scope.send_message(Msg::Computed(computed, trace.into()))
-            });
+        let needed = chunks::of_run(&link);
+        if !are_loaded(&needed) {
+            let on_change = ctx.link().callback(|_| Msg::Download);
+            let wait = Wait::watched(needed, Place::InView, Urgency::Now, on_change);
+            self.loading = Some(Loading { link, wait: Some(wait) });
+            return;
+        }
+        let link = self.catalog.normalize(code::completed(link));
+        let Some(lesson) = self.catalog.get(&link.pattern) else {
+            return self.arrive(Route::open(&self.catalog, link));
         };
-        let pattern = link.pattern.clone();
-        let notify = move |loaded: bool| scope.send_message(Msg::Loaded(pattern, loaded));
-        when_loaded(&chunk, notify);
-        self.loading = Some(Loading { link, has_failed: false });
+        self.loading = Some(Loading { link: link.clone(), wait: None });
+        let scope = ctx.link().clone();
+        derive(lesson.derive(&link), move |trace| {
+            scope.send_message(Msg::Computed(link, trace.into()))
+        });
     }
 
-    /// Continues after a pattern has loaded or failed, unless the user has navigated elsewhere.
-    pub(super) fn on_loaded(&mut self, ctx: &Context<App>, pattern: &str, loaded: bool) -> bool {
-        match self.loading.take_if(|loading| loading.link.pattern == pattern) {
-            Some(Loading { link, .. }) if loaded => self.go_to(ctx, link),
-            Some(Loading { link, .. }) => self.loading = Some(Loading { link, has_failed: true }),
-            None => return false,
+    /// Continues once the code for the next link has loaded.
+    pub(super) fn on_download(&mut self, ctx: &Context<App>) -> bool {
+        if let Some(loading) = self.loading.take_if(|it| it.download() == Some(LoadState::Loaded)) {
+            self.go_to(ctx, loading.link);
         }
         true
     }
@@ -127,13 +127,6 @@ impl App {
         }
         self.catalog.keep(&link, trace);
         self.arrive(Route::open(&self.catalog, link));
-        true
-    }
-
-    /// Retries loading the pattern, if that has failed.
-    pub(super) fn retry(&mut self, ctx: &Context<App>) -> bool {
-        let Some(loading) = self.loading.take_if(|it| it.has_failed) else { return false };
-        self.open(ctx, loading.link);
         true
     }
 
@@ -151,20 +144,18 @@ impl App {
     /// The loading indicator, or the error of a download. They float in the same place.
     pub(super) fn loading_status(&self, ctx: &Context<App>) -> Html {
         match &self.loading {
-            None => retry::floating_notice(),
-            Some(Loading { has_failed: false, .. }) => html! {
+            None => chunks::floating_notice(),
+            Some(loading) if loading.download() != Some(LoadState::Failed) => html! {
                 <div class="coming" role="status" data-test="arriving">
                     <span>{ "Loading the pattern…" }</span>
                     <progress aria-label="Loading the pattern"></progress>
                 </div>
             },
-            Some(Loading { has_failed: true, .. }) => html! {
+            Some(_) => html! {
                 <div class="coming" role="alert" data-test="lost">
-                    <span>{ "The lesson did not arrive. Check your connection." }</span>
-                    <button class="button primary" data-test="try-again"
-                        onclick={ctx.link().callback(|_: MouseEvent| Msg::Retry)}>
-                        { "Try again" }</button>
-                    <button class="button" data-test="give-up"
+                    <span>{ "The lesson did not arrive. " }{ chunks::advice() }</span>
+                    { chunks::buttons() }
+                    <button class="button small" data-test="give-up"
                         onclick={ctx.link().callback(|_: MouseEvent| Msg::GiveUp)}>
                         { "Go back" }</button>
                 </div>

@@ -37,17 +37,17 @@ mod top;
 mod typos;
 
 use crate::browser::adopt_styles;
-use crate::chunks::is_loaded;
 use crate::free_play::{self, Part};
 use crate::owner::tab;
 use crate::stage::Props as Run;
 use challenges::check::Version;
 use challenges::{Challenge, challenge_of, source_of, texts};
+use patternscope::chunk;
 use patternscope::link::Link;
 use patternscope::live::MODE;
 use patternscope::session::code_grading::{self, without_test};
 use patternscope::session::ownership::is_too_long;
-use patternscope::split_point;
+use patternscope::split::Chunk;
 use patternscope::worksheet::Answer;
 use std::any::Any;
 use std::cell::{Cell, RefCell};
@@ -57,9 +57,31 @@ use yew::prelude::*;
 
 pub use challenges::PATTERN;
 
-/// The name of this page's chunk.
-pub const CHUNK: &str = "write-page";
-/// The name under which `chunks.rs` loads the JavaScript engine.
+/// The functions of this page's chunk.
+pub struct Code {
+    load_engine: fn(Box<dyn FnOnce()>),
+    complete: fn(Link) -> Link,
+    render: fn(&Run) -> Html,
+    attempt: fn(&Link) -> Option<Answer>,
+    pack: fn(&str) -> Option<String>,
+    source: fn(&Link) -> Option<String>,
+    test_class: fn(Vec<Link>, class::OnTested) -> Rc<dyn Any>,
+}
+
+pub const CHUNK: Chunk<Code> = chunk!(
+    "write_page",
+    Code,
+    Code {
+        load_engine: start_engine,
+        complete,
+        render,
+        attempt: |link| tab().drafted_answer(link),
+        pack: code_grading::packed,
+        source: |link| source_of(link)?.ok(),
+        test_class: class::start,
+    }
+);
+/// The name under which a `Wait` loads the JavaScript engine, after [`CHUNK`].
 pub const ENGINE: &str = "code-engine";
 
 thread_local! {
@@ -88,11 +110,9 @@ pub fn on_edit(notify: Callback<()>) {
 }
 
 /// Returns the learner's draft for the challenge in `link` as an answer to a worksheet, if there is
-/// a draft. [`CHUNK`] must be loaded.
+/// a draft.
 pub fn attempt(link: &Link) -> Option<Answer> {
-    let answer = Cell::new(None);
-    let _ = call(&Call::Attempt(link, &answer));
-    answer.take()
+    (CHUNK.get()?.attempt)(link)
 }
 
 fn report_pass(pass: (Link, Version)) {
@@ -101,28 +121,20 @@ fn report_pass(pass: (Link, Version)) {
     }
 }
 
-/// Tests the code in each of `links`, until the returned handle is dropped. The chunks of a
-/// challenge must be loaded.
+/// Tests the code in each of `links`, until the returned handle is dropped. Returns `None` until
+/// [`CHUNK`] is loaded.
 pub fn test_class(links: &[Link], notify: &class::OnTested) -> Option<Rc<dyn Any>> {
-    let handle = Cell::new(None);
-    let _ = call(&Call::TestClass(links, notify, &handle));
-    handle.take()
+    Some((CHUNK.get()?.test_class)(links.to_vec(), notify.clone()))
 }
 
 /// Returns the code in a challenge's link, once [`CHUNK`] is loaded.
 pub fn source(link: &Link) -> Option<String> {
-    let source = Cell::new(None);
-    if link.pattern == PATTERN && is_loaded(CHUNK) {
-        let _ = call(&Call::Unpack(link, &source));
-    }
-    source.take()
+    (chunk_for(link)?.source)(link)
 }
 
-/// Packs code for a link, unless it is too long. [`CHUNK`] must be loaded.
+/// Packs code for a link, unless it is too long or [`CHUNK`] is not loaded.
 pub fn pack(source: &str) -> Option<String> {
-    let packed = Cell::default();
-    let _ = call(&Call::Pack(source, &packed));
-    packed.take()
+    (CHUNK.get()?.pack)(source)
 }
 
 /// Whether the engine has loaded or failed to load. The page opens in either case.
@@ -132,64 +144,42 @@ pub fn has_tried_engine() -> bool {
 
 /// Loads the engine, and then calls `notify`. [`CHUNK`] must be loaded.
 pub fn load_engine(notify: Box<dyn FnOnce()>) {
-    let _ = call(&Call::LoadEngine(Cell::new(Some(notify))));
+    (CHUNK.require().load_engine)(notify);
 }
 
 /// Makes a challenge's link live, and gives it the draft or the starter if it has no code. Returns
 /// any other link as it is. A challenge needs [`CHUNK`].
 pub fn completed(link: Link) -> Link {
-    if link.pattern != PATTERN {
-        return link;
+    match chunk_for(&link) {
+        Some(code) => (code.complete)(link),
+        None => link,
     }
-    let link = RefCell::new(link);
-    let _ = call(&Call::Complete(&link));
-    link.into_inner()
 }
 
-/// Renders the page. [`CHUNK`] must be loaded.
+/// Renders the page, once [`CHUNK`] is loaded.
 pub fn draw(run: &Run) -> Html {
-    call(&Call::Draw(run))
+    CHUNK.get().map(|code| (code.render)(run)).unwrap_or_default()
 }
 
-/// A call into the chunk. All calls go through the single split point below.
-enum Call<'c> {
-    LoadEngine(Cell<Option<Box<dyn FnOnce()>>>),
-    Complete(&'c RefCell<Link>),
-    Draw(&'c Run),
-    Attempt(&'c Link, &'c Cell<Option<Answer>>),
-    Pack(&'c str, &'c Cell<Option<String>>),
-    Unpack(&'c Link, &'c Cell<Option<String>>),
-    TestClass(&'c [Link], &'c class::OnTested, &'c Cell<Option<Rc<dyn Any>>>),
+/// Returns the chunk's functions if `link` is a challenge's.
+fn chunk_for(link: &Link) -> Option<Code> {
+    if link.pattern == PATTERN { CHUNK.get() } else { None }
 }
 
-split_point!("write_page", fn call(what: &Call<'_>) -> Html = dispatch);
+fn start_engine(notify: Box<dyn FnOnce()>) {
+    spawn_local(async move {
+        LOADED.set(Some(engine::load().await));
+        notify();
+    });
+}
 
-fn dispatch(call: &Call<'_>) -> Html {
-    match call {
-        Call::LoadEngine(notify) => {
-            let notify = notify.take();
-            spawn_local(async move {
-                LOADED.set(Some(engine::load().await));
-                notify.into_iter().for_each(|notify| notify());
-            });
-        }
-        Call::Complete(link) => link.swap(&RefCell::new(complete(link.take()))),
-        Call::Attempt(link, answer) => answer.set(tab().drafted_answer(link)),
-        Call::Pack(source, packed) => packed.set(code_grading::packed(source)),
-        Call::Unpack(link, source) => source.set(source_of(link).and_then(Result::ok)),
-        Call::TestClass(links, notify, handle) => {
-            handle.set(Some(class::start(links.to_vec(), (*notify).clone())));
-        }
-        Call::Draw(run) => {
-            // These styles override those of free play, so they must come later.
-            let _ = free_play::draw(&Part::Styles);
-            adopt_styles(include_str!("style.css"));
-            let key = challenge_of(&run.session.link).name();
-            // A key takes effect only in a list.
-            return html! { <><screen::Screen {key} ..(*run).clone() /></> };
-        }
-    }
-    Html::default()
+fn render(run: &Run) -> Html {
+    // These styles override those of free play, so they must come later.
+    let _ = free_play::draw(&Part::Styles);
+    adopt_styles(include_str!("style.css"));
+    let key = challenge_of(&run.session.link).name();
+    // A key takes effect only in a list.
+    html! { <><screen::Screen {key} ..run.clone() /></> }
 }
 
 fn complete(link: Link) -> Link {

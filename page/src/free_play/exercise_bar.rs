@@ -1,10 +1,9 @@
 //! The action bar of an exercise. A button with several possible targets opens a list of them.
 
 use super::action_bar::action_button;
-use crate::chunks::is_loaded;
+use crate::chunks::{LoadState, Place, Urgency, use_chunks};
 use crate::exercise::offers::{Offer, Pick, offers};
 use crate::panel::{Highlight, Panel};
-use crate::retry::Wait;
 use crate::stage::choices::{Effect, perform};
 use patternscope::patterns::catalog;
 use patternscope::session::Action;
@@ -17,12 +16,8 @@ use yew::prelude::*;
 #[component]
 pub fn ExerciseBar(panel: &Panel) -> Html {
     let session = &panel.session;
-    let (chunk, redraw) = (format!("{}-live", session.link.pattern), use_force_update());
-    let has_buttons = is_loaded(&chunk);
-    use_effect_with(chunk, move |chunk| {
-        let wait = Wait::new(vec![chunk.clone()], Callback::from(move |()| redraw.force_update()));
-        move || drop(wait)
-    });
+    let chunks = vec![format!("{}-live", session.link.pattern)];
+    let has_buttons = use_chunks(chunks, Place::Floating, Urgency::Now) == LoadState::Loaded;
     let moment = (Rc::as_ptr(&session.trace), session.link.may.clone(), session.cursor);
     let all = use_memo((moment.clone(), session.link.exercise.clone(), has_buttons), |_| {
         let lesson = catalog().get(&session.link.pattern).filter(|_| has_buttons);

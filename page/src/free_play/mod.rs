@@ -21,7 +21,8 @@ use crate::panel::Panel;
 use crate::presenter::Presenter;
 use crate::stage::Props as Run;
 use crate::widgets::undo::UndoButton;
-use patternscope::split_point;
+use patternscope::chunk;
+use patternscope::split::Chunk;
 use stage::LiveStage;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -64,7 +65,14 @@ pub enum Part<'p> {
     MoreScores(&'p Panel),
 }
 
-split_point!("free_play", pub fn draw(part: &Part<'_>) -> Html = render);
+type Renderer = fn(&Part<'_>) -> Html;
+
+pub const CHUNK: Chunk<Renderer> = chunk!("free_play", Renderer, render);
+
+/// Renders `part`, or nothing until [`CHUNK`] has loaded. It loads before any live run is shown.
+pub fn draw(part: &Part<'_>) -> Html {
+    CHUNK.get().map(|render| render(part)).unwrap_or_default()
+}
 
 fn render(part: &Part<'_>) -> Html {
     adopt_styles(include_str!("style.css"));

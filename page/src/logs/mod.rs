@@ -43,16 +43,13 @@ use patternscope::lesson::Catalog;
 use patternscope::logs::compare::Difference;
 use patternscope::logs::{Columns, Execution, Expressions, Source};
 use patternscope::session::Action;
-use patternscope::split_point;
 use patternscope::view::Target;
 use std::rc::Rc;
 use yew::prelude::*;
 
-fn render_viewer(context: &AppContext) -> Html {
+pub fn render_viewer(context: &AppContext) -> Html {
     html! { <LogViewer ..context.clone() /> }
 }
-
-split_point!("your_log", pub fn draw(context: &AppContext) -> Html = render_viewer);
 
 /// A log that has been opened.
 struct OpenLog {

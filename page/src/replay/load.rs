@@ -3,7 +3,7 @@
 use super::Shared;
 use crate::app::derive;
 use crate::by_address::ByAddress;
-use crate::chunks::{missing_chunk, when_loaded};
+use crate::chunks::{self, LoadState, Place, Urgency, use_chunks};
 use crate::context::AppContext;
 use patternscope::session::trade_offs::{Excerpt, Playback, Side};
 use std::cell::Cell;
@@ -13,8 +13,12 @@ use yew::prelude::*;
 /// Returns the playback of `excerpts`, or else what to show in its place.
 #[hook]
 pub(super) fn use_playback(context: &AppContext, excerpts: &[Excerpt]) -> Result<Shared, Html> {
-    let attempt = use_state(|| 0_u32);
-    let wanted = (excerpts.to_vec(), *attempt);
+    let needed = use_memo(excerpts.to_vec(), |excerpts| {
+        let links = excerpts.iter().map(|it| context.catalog.resolve_alias(it.link.clone()));
+        links.flat_map(|link| chunks::of_run(&link)).collect::<Vec<_>>()
+    });
+    let state = use_chunks(needed.to_vec(), Place::InView, Urgency::Now);
+    let wanted = (excerpts.to_vec(), state);
     let result = use_state(|| None);
     let (context, set_result) = (context.clone(), result.setter());
     use_effect_with(wanted.clone(), move |wanted| {
@@ -25,24 +29,27 @@ pub(super) fn use_playback(context: &AppContext, excerpts: &[Excerpt]) -> Result
                 set_result.set(Some((key.clone(), playback)));
             }
         });
-        load(context, wanted.0.clone(), Vec::new(), done);
+        if state == LoadState::Loaded {
+            load(context, wanted.0.clone(), Vec::new(), done);
+        }
         move || is_wanted.set(false)
     });
     match result.as_ref().filter(|(key, _)| *key == wanted) {
         Some((_, Some(playback))) => Ok(playback.clone()),
         Some((_, None)) => Err(html! {
+            <p class="replay-status" role="alert">{ "The lab has no pattern of this name." }</p>
+        }),
+        None if state == LoadState::Failed => Err(html! {
             <p class="replay-status" role="alert" data-test="replay-failed">
-                { "The pattern did not arrive. " }
-                <button class="button small"
-                    onclick={move |_: MouseEvent| attempt.set(*attempt + 1)}>
-                    { "Try again" }</button>
+                { format!("The pattern did not arrive. {} ", chunks::advice()) }
+                { chunks::buttons() }
             </p>
         }),
         None => Err(html! { <p class="replay-status" role="status">{ "Loading the run…" }</p> }),
     }
 }
 
-/// Adds the missing sides to `sides`. `done` gets `None` if a pattern is not available.
+/// Adds the missing sides to `sides`. `done` gets `None` if a pattern is unknown.
 fn load(
     context: AppContext,
     excerpts: Vec<Excerpt>,
@@ -53,11 +60,6 @@ fn load(
         return done.emit(Some(ByAddress(Rc::new(Playback::of_excerpts(sides)))));
     };
     let link = context.catalog.resolve_alias(excerpt.link.clone());
-    if let Some(chunk) = missing_chunk(&link) {
-        return when_loaded(&chunk, move |is_loaded| {
-            if is_loaded { load(context, excerpts, sides, done) } else { done.emit(None) }
-        });
-    }
     let Some(lesson) = context.catalog.get(&link.pattern) else { return done.emit(None) };
     derive(lesson.derive(&context.catalog.normalize(link)), move |trace| {
         sides.push(excerpt.side(trace));

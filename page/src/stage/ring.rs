@@ -5,12 +5,10 @@
 //! in a separate wasm chunk. The chunk is loaded only if the pattern has no scene, or if the run
 //! has too many nodes for a scene. The limit on nodes is lower on a small screen.
 
-use crate::chunks::is_loaded;
-use crate::lazy::RING;
 use crate::widgets::svg::{self, Drawing};
+use patternscope::chunk;
 use patternscope::run::Trace;
 use patternscope::session::NodeId;
-use patternscope::split_point;
 use patternscope::view::ring::overlay::{Side, beside, best_side};
 use patternscope::view::{Point, Scene, TopologyOptions, max_zoom, sides_of_line, topology};
 use yew::prelude::*;
@@ -35,7 +33,7 @@ pub struct Ring {
 impl Ring {
     /// Returns the ring's functions, or `None` until their chunk is loaded.
     pub fn get() -> Option<Ring> {
-        is_loaded(RING).then(enter)
+        chunk!("ring", Ring, functions()).get()
     }
 }
 
@@ -46,8 +44,6 @@ fn drawing(props: svg::Props) -> Html {
 fn functions() -> Ring {
     Ring { drawing, topology, max_zoom, sides_of_line, beside, best_side }
 }
-
-split_point!("ring", fn enter() -> Ring = functions);
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -12,13 +12,12 @@ use super::effects::apply;
 use super::menu_box::{MenuBox, Place};
 use super::operator_rows::operator_rows;
 use crate::browser::adopt_styles;
-use crate::chunks::{missing_chunk, when_loaded};
+use crate::chunks::{self, Urgency, use_chunks};
 use crate::free_play::icons::{glyph, tone};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use crate::widgets::node_picker::nodes;
 use patternscope::lesson::CommandSpec;
-use patternscope::link::Link;
 use patternscope::live::{Act, Click, Style};
 use patternscope::run::trace::Message;
 use patternscope::session::{Action, NodeId, Session, Span, Status, Time};
@@ -59,14 +58,11 @@ fn Menu(Props { panel, target, effect, place, side, inspect }: &Props) -> Html {
     let (session, trace) = (&panel.session, &panel.session.trace);
     // The inspector needs the selection, so the menu closes without ending it.
     let is_inspected = use_state(|| false);
-    use_effect_with(*effect, {
-        let session = session.clone();
-        move |effect| {
-            if *effect == Effect::Branch {
-                prefetch(session.live_until(0));
-            }
-        }
+    // A choice may lead to free play. That navigation reports a failed download.
+    let branch = use_memo(*effect, |effect| {
+        if *effect == Effect::Branch { chunks::of_run(&session.live_until(0)) } else { Vec::new() }
     });
+    use_chunks(branch.to_vec(), chunks::Place::InView, Urgency::Now);
     let effect = match target {
         Target::Letter(id) if !is_in_flight(session, *id) => Effect::InPlace,
         _ => *effect,
@@ -146,17 +142,6 @@ fn describe_message(session: &Session, id: u32) -> (String, String) {
         labels::message_label(trace, message)
     };
     (message_name(session, message), label)
-}
-
-/// Loads the code that the run of `link` needs.
-fn prefetch(link: Link) {
-    if let Some(chunk) = missing_chunk(&link) {
-        when_loaded(&chunk, move |is_loaded| {
-            if is_loaded {
-                prefetch(link);
-            }
-        });
-    }
 }
 
 fn line(choice: Choice, subject: &str, choose: &Choose) -> Html {

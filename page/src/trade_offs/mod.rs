@@ -8,11 +8,7 @@ use crate::measure::{Measure, Presented};
 use crate::panel::Panel;
 use patternscope::session::Session;
 use patternscope::session::trade_offs::TradeOffs;
-use patternscope::split_point;
 use yew::prelude::*;
-
-/// The chunk's name in static/boot.js.
-pub const CHUNK: &str = "trade-offs";
 
 /// A view of this chunk.
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -28,8 +24,7 @@ fn declared(session: &Session) -> TradeOffs {
     patternscope::patterns::trade_offs(&session.link.pattern)
 }
 
-fn render((part, panel): &(Part, &Panel)) -> Html {
-    let panel = (*panel).clone();
+pub fn render(part: Part, panel: Panel) -> Html {
     match part {
         Part::Card => html! { <card::Card ..panel /> },
         Part::ShowMe => html! { <show_me::ShowMe ..panel /> },
@@ -37,5 +32,3 @@ fn render((part, panel): &(Part, &Panel)) -> Html {
         Part::Measure => html! { <Measure ..panel /> },
     }
 }
-
-split_point!("trade_offs", pub fn draw(view: &(Part, &Panel)) -> Html = render);

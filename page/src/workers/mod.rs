@@ -14,13 +14,13 @@ mod limit;
 mod pool;
 mod worker;
 
-use crate::chunks::is_loaded;
-use crate::retry::Wait;
+use crate::chunks::Wait;
 use js_sys::Function;
+use patternscope::chunk;
 use patternscope::link::Link;
 use patternscope::session::jobs::{Report, Request};
 use patternscope::session::variants::{Outcome, Variants};
-use patternscope::split_point;
+use patternscope::split::Chunk;
 use std::sync::atomic::{AtomicU32, Ordering};
 use wasm_bindgen::prelude::*;
 use yew::Callback;
@@ -28,8 +28,18 @@ use yew::Callback;
 pub use limit::Screen;
 pub use pool::max_workers;
 
-/// The chunk's name in static/boot.js.
-const CHUNK: &str = "search";
+/// The functions of the pool and of a worker.
+struct Workers {
+    start: fn(u32, Request, Screen, OnProgress),
+    cancel: fn(u32),
+    receive: fn(&JsValue),
+}
+
+const CHUNK: Chunk<Workers> = chunk!(
+    "search",
+    Workers,
+    Workers { start: pool::start, cancel: pool::cancel, receive: worker::on_message }
+);
 
 #[wasm_bindgen(js_namespace = patternscope)]
 extern "C" {
@@ -55,8 +65,8 @@ pub struct Job {
 
 impl Drop for Job {
     fn drop(&mut self) {
-        if is_loaded(CHUNK) {
-            call(&Call::Cancel(self.number));
+        if let Some(workers) = CHUNK.get() {
+            (workers.cancel)(self.number);
         }
     }
 }
@@ -70,8 +80,12 @@ pub fn start(request: Request, notify: OnProgress) -> Job {
 pub fn start_behind(screen: Screen, request: Request, notify: OnProgress) -> Job {
     static NEXT: AtomicU32 = AtomicU32::new(1);
     let number = NEXT.fetch_add(1, Ordering::Relaxed);
-    let start = move |()| call(&Call::Start(number, &request, screen, &notify));
-    Job { number, _wait: Wait::new(vec![CHUNK.to_string()], start.into()) }
+    let start = move |()| {
+        if let Some(workers) = CHUNK.get() {
+            (workers.start)(number, request.clone(), screen, notify.clone());
+        }
+    };
+    Job { number, _wait: Wait::new(vec![CHUNK.name()], start.into()) }
 }
 
 /// Starts the runs of a comparison that have no result yet. `notify` gets the index and the
@@ -96,27 +110,7 @@ pub fn outcomes(runs: Vec<(usize, Link)>, notify: &Callback<(usize, Outcome)>) -
 
 /// The entry point of a worker.
 pub fn serve_jobs() {
-    let handler =
-        Closure::<dyn FnMut(JsValue)>::new(|message: JsValue| call(&Call::Receive(&message)));
-    serve(&handler.into_js_value());
+    // static/worker.js loads the chunk before it passes on a message.
+    let receive = |message: JsValue| (CHUNK.require().receive)(&message);
+    serve(&Closure::<dyn FnMut(JsValue)>::new(receive).into_js_value());
 }
-
-/// A call into the lazily loaded chunk. All calls go through the single split point below.
-#[derive(Copy, Clone)]
-enum Call<'c> {
-    Start(u32, &'c Request, Screen, &'c OnProgress),
-    Cancel(u32),
-    Receive(&'c JsValue),
-}
-
-fn dispatch(call: &Call<'_>) {
-    match *call {
-        Call::Start(number, request, screen, notify) => {
-            pool::start(number, request.clone(), screen, notify.clone())
-        }
-        Call::Cancel(number) => pool::cancel(number),
-        Call::Receive(message) => worker::on_message(message),
-    }
-}
-
-split_point!("search", fn call(what: &Call<'_>) -> () = dispatch);

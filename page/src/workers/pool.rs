@@ -3,7 +3,7 @@
 
 use super::{OnProgress, Screen, hire};
 use crate::browser::window;
-use crate::retry::Wait;
+use crate::chunks::Wait;
 use gloo_timers::callback::Timeout;
 use js_sys::Function;
 use patternscope::lesson::Catalog;

@@ -35,7 +35,6 @@ use crate::widgets::icon::icon;
 use patternscope::link::Link;
 use patternscope::session::Session;
 use patternscope::session::ownership::Slot;
-use patternscope::split_point;
 use patternscope::worksheet::NAME;
 use route::Route;
 use std::rc::Rc;
@@ -50,9 +49,7 @@ pub enum View {
     Bar(Rc<Session>, String),
 }
 
-split_point!("worksheet", pub fn draw(context: &AppContext, view: &View) -> Html = render_view);
-
-fn render_view(context: &AppContext, view: &View) -> Html {
+pub fn render_view(context: &AppContext, view: &View) -> Html {
     adopt_styles(include_str!("style.css"));
     match view {
         View::Page(link) => html! { <Route context={context.clone()} link={link.clone()} /> },

@@ -5,13 +5,14 @@
 use super::results::Listing;
 use super::storage::Browser;
 use super::{Grading, Msg, State};
-use crate::chunks::{missing_chunk, when_loaded};
-use crate::code;
+use crate::chunks::{self, LoadState, Wait};
+use crate::{breakdown, code};
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
 use patternscope::exercise::gradebook::marking::Attachment;
 use patternscope::exercise::gradebook::{Grader, Plan, Upload};
 use patternscope::link::Link;
+use patternscope::live::opening_link;
 use patternscope::session::code_grading::Tested;
 use yew::prelude::*;
 
@@ -27,20 +28,18 @@ impl Grading {
             return Err("first paste the link of an exercise, or choose a worksheet's file".into());
         }
         let plan = Plan::parse(tasks)?;
-        let patterns = plan.patterns(&self.catalog);
-        self.state = State::Loading(plan, patterns);
-        self.load(ctx)
+        breakdown::forget();
+        // An exercise may be set in free play.
+        let live = plan.patterns(&self.catalog).into_iter().map(|it| opening_link(it, ""));
+        let needed = live.flat_map(|link| chunks::of_run(&link)).collect();
+        self.state = State::Loading(plan, Wait::new(needed, ctx.link().callback(|()| Msg::Loaded)));
+        Ok(())
     }
 
-    /// Loads the next pattern, or starts grading once all are loaded.
-    pub(super) fn load(&mut self, ctx: &Context<Self>) -> Result<(), String> {
-        let State::Loading(plan, patterns) = &mut self.state else { return Ok(()) };
-        // A challenge has several chunks.
-        let has_code = patterns.contains(&code::PATTERN);
-        let chunk = has_code.then(|| missing_chunk(&Link::of(code::PATTERN))).flatten();
-        if let Some(chunk) = chunk.or_else(|| patterns.pop().map(str::to_string)) {
-            let (link, pass) = (ctx.link().clone(), self.pass);
-            when_loaded(&chunk, move |is_loaded| link.send_message(Msg::Loaded(pass, is_loaded)));
+    /// Starts grading, if the patterns have loaded.
+    pub(super) fn grade(&mut self, ctx: &Context<Self>) -> Result<(), String> {
+        let State::Loading(plan, wait) = &self.state else { return Ok(()) };
+        if wait.state() != LoadState::Loaded {
             return Ok(());
         }
         let inputs = &self.desk.marking.inputs;

@@ -22,7 +22,9 @@ mod results;
 mod storage;
 mod uploads;
 
+use crate::breakdown;
 use crate::browser::{Watcher, adopt_styles};
+use crate::chunks::Wait;
 use crate::context::AppContext;
 use crate::text::capitalize;
 use files::{Export, Place};
@@ -34,7 +36,6 @@ use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::session::code_grading::Tested;
-use patternscope::split_point;
 use results::Listing;
 use std::any::Any;
 use std::ops::Range;
@@ -44,11 +45,8 @@ use uploads::Source;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-split_point!("marking", pub fn draw(context: &AppContext, exercise: &&str) -> Html = render);
-
-fn render(context: &AppContext, exercise: &str) -> Html {
-    html! { <Grading context={context.clone()} exercise={exercise.to_string()} /> }
-}
+const NOT_RESUMED: &str = "This page broke before the reload, so grading has not started again. \
+                           Your work is still here. Change it, or choose Grade the class.";
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
@@ -82,9 +80,8 @@ pub enum Msg {
     Remove(Range<usize>),
     /// Start grading.
     Grade,
-    /// A pattern has finished loading: the number of the grading pass that asked for it, and
-    /// whether loading succeeded.
-    Loaded(u32, bool),
+    /// The patterns have loaded.
+    Loaded,
     /// Grade for one more time slice.
     Slice,
     /// The code in a link was tested during this grading pass. `None` if a test could not run.
@@ -124,8 +121,8 @@ pub enum Question {
 
 enum State {
     Idle,
-    /// These patterns still have to be loaded. They are taken from the end of the list.
-    Loading(Plan, Vec<&'static str>),
+    /// The patterns of this plan are loading.
+    Loading(Plan, Wait),
     /// Grading is in progress. The timer starts the next slice.
     Grading(Box<Grader>, Option<Timeout>),
     /// The grader waits for the tests of the students' code.
@@ -270,6 +267,7 @@ impl Grading {
                 self.change(|inputs| inputs.tasks = text);
             }
             Msg::Pasted(text) => self.change(|inputs| inputs.pasted = text.into()),
+            Msg::Resume if breakdown::has_happened_here() => return Err(NOT_RESUMED.into()),
             Msg::Resume => self.start(ctx)?,
             Msg::Ask(question) => self.question = question,
             Msg::Confirm => match self.question.take() {
@@ -306,14 +304,9 @@ impl Grading {
                 self.change(|inputs| inputs.ids = ids);
                 self.start(ctx)?;
             }
-            Msg::Loaded(pass, true) if pass == self.pass => self.load(ctx)?,
-            Msg::Loaded(pass, false) if pass == self.pass => {
-                return Err(
-                    "a pattern could not be loaded. Check the connection, and try again".into()
-                );
-            }
+            Msg::Loaded => self.grade(ctx)?,
             Msg::Tested(pass, result) if pass == self.pass => self.record_test(ctx, result)?,
-            Msg::Loaded(..) | Msg::Remove(_) | Msg::Tested(..) => {}
+            Msg::Remove(_) | Msg::Tested(..) => {}
             Msg::Slice => self.slice(ctx)?,
             Msg::Cancel => (self.state, self.pass) = (State::Idle, self.pass + 1),
             Msg::Repeats(repeats) => {
@@ -373,6 +366,7 @@ impl Grading {
 
     /// Puts `marking` in the place of the current one, here and on the device.
     fn replace(&mut self, ctx: &Context<Self>, marking: Marking) {
+        breakdown::forget();
         self.desk.replace(&Browser::Device, marking);
         Desk::forget_old(&Browser::Tab);
         self.resume(ctx);

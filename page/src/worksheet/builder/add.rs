@@ -3,7 +3,7 @@
 //! variant by default. A practice-only exercise is worth no points by default.
 
 use crate::browser::href;
-use crate::chunks::when_loaded;
+use crate::chunks::{self, LoadState, Place, Urgency, Wait};
 use crate::context::AppContext;
 use crate::owner::tab;
 use crate::widgets::icon::icon;
@@ -35,21 +35,21 @@ pub struct Props {
 pub enum Msg {
     /// List the chapters and exercises of the pattern with this name.
     Choose(String),
-    /// Loading the named pattern's engine has finished. The flag is `true` on success.
-    PatternLoaded(String, bool),
+    /// A download has changed its state.
+    Download,
     Type(String),
     /// Add an item for the link in the text field.
     Submit,
-    /// Loading the engine for this submitted link has finished. The flag is `true` on success.
-    LinkLoaded(Box<Link>, bool),
 }
 
 /// The panel that adds items.
 pub struct AddPanel {
     catalog: Catalog,
     pattern: String,
-    /// The chapters of the pattern: `None` while its engine is loading, and an error if it failed.
-    chapters: Option<Result<&'static [Chapter], ()>>,
+    /// The download of the pattern's engine, which has its chapters.
+    engine: Option<Wait>,
+    /// The submitted link, while the code for its run is loading.
+    submitted: Option<(Link, Wait)>,
     typed: String,
     error: String,
 }
@@ -67,41 +67,28 @@ impl Component for AddPanel {
         if !typed.is_empty() && !ctx.props().is_full {
             ctx.link().send_message(Msg::Submit);
         }
-        AddPanel { catalog: catalog_with_exercises(), pattern, chapters: None, typed, error }
+        let catalog = catalog_with_exercises();
+        AddPanel { catalog, pattern, engine: None, submitted: None, typed, error }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let (Props { context, add, .. }, scope) = (ctx.props(), ctx.link().clone());
+        let on_change = ctx.link().callback(|_| Msg::Download);
+        let load = |chunks| Wait::watched(chunks, Place::InView, Urgency::Now, on_change);
         match msg {
-            Msg::Choose(pattern) if pattern == CHALLENGES => self.pattern = pattern,
             Msg::Choose(pattern) => {
-                (self.pattern, self.chapters) = (pattern.clone(), None);
-                when_loaded(&self.pattern, move |ok| {
-                    scope.send_message(Msg::PatternLoaded(pattern, ok))
-                });
+                self.engine = (pattern != CHALLENGES).then(|| load(vec![pattern.clone()]));
+                self.pattern = pattern;
             }
-            Msg::PatternLoaded(pattern, _) if pattern != self.pattern => return false,
-            Msg::PatternLoaded(_, false) => self.chapters = Some(Err(())),
-            Msg::PatternLoaded(pattern, true) => {
-                let storyboard = context.catalog.get(&pattern).and_then(|it| it.storyboard());
-                self.chapters = Some(Ok(storyboard.map_or(&[], |it| it.chapters)));
+            Msg::Type(text) => {
+                (self.typed, self.error) = (text, String::new());
+                self.submitted = None;
             }
-            Msg::Type(text) => (self.typed, self.error) = (text, String::new()),
             Msg::Submit => {
-                let link = context.catalog.resolve_alias(Link::parse(&self.typed));
-                let pattern = link.pattern.clone();
-                when_loaded(&pattern, move |ok| {
-                    scope.send_message(Msg::LinkLoaded(link.into(), ok))
-                });
+                let link = ctx.props().context.catalog.resolve_alias(Link::parse(&self.typed));
+                let wait = load(chunks::of_run(&link));
+                self.submitted = Some((link, wait));
             }
-            Msg::LinkLoaded(_, false) => self.error = NOT_LOADED.to_string(),
-            Msg::LinkLoaded(link, true) => match Item::from_link(&context.catalog, *link) {
-                Ok(item) => {
-                    (self.typed, self.error) = Default::default();
-                    add.emit(item);
-                }
-                Err(why) => self.error = sentence(&why),
-            },
+            Msg::Download => self.add_submitted(ctx),
         }
         true
     }
@@ -133,6 +120,7 @@ impl Component for AddPanel {
                             "item-link", &self.typed, &link.callback(Msg::Type)) }
                         <button class="button" data-test="add-link">{ "Add link" }</button>
                     </form>
+                    if let Some((_, wait)) = &self.submitted { { download_status(wait) } }
                     <p class="status error" role="alert" data-test="add-error">{ &self.error }</p>
                     <p class="hint">{ "To write notes or an exercise, " }
                         <a href={href(&run)} data-test="open-run">{ "open a run" }</a>
@@ -150,7 +138,13 @@ impl Component for AddPanel {
     }
 }
 
-const NOT_LOADED: &str = "The pattern could not be loaded. Check your connection and try again.";
+fn download_status(wait: &Wait) -> Html {
+    match wait.state() {
+        LoadState::Loading => html! { <p class="soft" role="status">{ "Loading…" }</p> },
+        LoadState::Failed => chunks::notice("later"),
+        LoadState::Loaded => Html::default(),
+    }
+}
 
 fn button(ctx: &Context<AddPanel>, label: &str, name: &'static str, item: Item) -> Html {
     html! {
@@ -172,6 +166,25 @@ fn challenge_list(ctx: &Context<AddPanel>) -> Html {
 }
 
 impl AddPanel {
+    /// Adds the item for the submitted link, if its code has loaded.
+    fn add_submitted(&mut self, ctx: &Context<Self>) {
+        let loaded = self.submitted.take_if(|(_, wait)| wait.state() == LoadState::Loaded);
+        let Some((link, _)) = loaded else { return };
+        match Item::from_link(&ctx.props().context.catalog, link) {
+            Ok(item) => {
+                (self.typed, self.error) = Default::default();
+                ctx.props().add.emit(item);
+            }
+            Err(why) => self.error = sentence(&why),
+        }
+    }
+
+    /// Returns the chapters of the chosen pattern, once its engine has loaded.
+    fn chapters(&self) -> Option<&'static [Chapter]> {
+        self.engine.as_ref().filter(|wait| wait.state() == LoadState::Loaded)?;
+        Some(self.catalog.get(&self.pattern)?.storyboard()?.chapters)
+    }
+
     fn pattern_select(&self, ctx: &Context<Self>) -> Html {
         let onchange = ctx.link().callback(|event: Event| {
             Msg::Choose(event.target_unchecked_into::<HtmlSelectElement>().value())
@@ -217,19 +230,12 @@ impl AddPanel {
             }
             button(ctx, &it.title, "add-exercise", item)
         };
-        let retry = ctx.link().callback(move |_: MouseEvent| Msg::Choose(pattern.to_string()));
         html! {
             <div class="offers">
                 <div role="group" aria-labelledby="chapters">
                     <h3 id="chapters">{ "Chapters" }</h3>
-                    { match self.chapters {
-                        Some(Ok(chapters)) => chapters.iter().map(chapter).collect(),
-                        Some(Err(())) => html! {
-                            <p role="alert">{ NOT_LOADED }
-                                <button class="button" onclick={retry}>{ "Try again" }</button></p>
-                        },
-                        None => html! { <p class="soft" role="status">{ "Loading…" }</p> },
-                    } }
+                    { for self.chapters().unwrap_or_default().iter().map(chapter) }
+                    if let Some(wait) = &self.engine { { download_status(wait) } }
                 </div>
                 <div role="group" aria-labelledby="exercises">
                     <h3 id="exercises">{ "Exercises" }</h3>

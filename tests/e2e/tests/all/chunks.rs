@@ -171,6 +171,72 @@ fn the_builder_loads_an_engine_only_to_list_its_chapters() {
 }
 
 #[test]
+fn a_text_lesson_retries_when_the_connection_returns() {
+    let site = Site::start("lesson-online");
+    let chunk = site.chunk_path("quorum");
+    fs::rename(&chunk, hidden_path(&chunk)).expect("a file to move");
+    site.visit("#/consistency?part=8");
+    site.page.wait_for("[data-test=replay-failed]");
+    fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
+    site.page.exec("dispatchEvent(new Event('online'))");
+    site.page.wait_count(".show-side .scene", 2);
+}
+
+#[test]
+fn the_builder_loads_the_code_of_a_pasted_link() {
+    let site = Site::start("pasted");
+    site.visit("#/worksheet");
+    let links = [
+        "quorum?workload=empty&live=on&do=100ms.traffic.on&at=1.5s",
+        "two-phase-commit?live=on&do=29.544ms.crash.C&at=128.271ms",
+        "raft?workload=idle&live=on&do=980ms.crash.@leader&at=1.1s",
+        "caching?skip=all&live=on&do=100ms.chaos.on&at=2s",
+        "write?challenge=register&live=on",
+    ];
+    for (count, link) in (1..).zip(links) {
+        site.page.type_keys("[data-test=item-link]", link);
+        site.page.click("[data-test=add-link]");
+        site.page.wait_count("[data-item]", count);
+    }
+}
+
+#[test]
+fn marking_waits_for_the_code_of_an_exercise_in_free_play() {
+    let site = Site::start("marking");
+    let chunk = site.chunk_path("quorum-live");
+    fs::rename(&chunk, hidden_path(&chunk)).expect("a file to move");
+    site.visit("#/mark-hand-ins");
+    let link = "quorum?live=on&goal=break.fresh&may=read.1";
+    site.page.type_keys("[data-test=mark-exercise]", link);
+    site.page.type_keys("[data-test=mark-list]", link);
+    site.page.click_text("Grade the class");
+    site.page.wait_for("[data-test=not-arrived]");
+    fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
+    site.page.click("[data-test=try-again]");
+    site.page.wait_for("[data-test=marks] table");
+}
+
+#[test]
+fn a_file_that_the_server_no_longer_has_offers_a_reload() {
+    let site = Site::start("redeployed");
+    let chunk = site.chunk_path("lease");
+    site.visit("#/quorum");
+    site.page.wait_gone(".arrival");
+    site.page
+        .exec("window.realFetch = fetch; window.fetch = () => Promise.reject(new TypeError())");
+    site.visit("#/lease?at=4");
+    site.page.wait_text("[data-test=lost]", "Check your connection");
+    assert_eq!(site.page.count("[data-test=reload]"), 0);
+    site.page.exec("window.fetch = realFetch");
+    fs::rename(&chunk, hidden_path(&chunk)).expect("a file to move");
+    site.page.click("[data-test=try-again]");
+    site.page.wait_text("[data-test=lost]", "may have been updated");
+    fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
+    site.page.click("[data-test=reload]");
+    site.page.wait_event(4);
+}
+
+#[test]
 fn the_ring_is_loaded_only_for_a_run_without_a_scene() {
     let site = Site::start("ring");
     site.visit("#/failure-detector");
@@ -324,13 +390,33 @@ fn parts_read_before_the_prefetch_count_as_progress() {
         let reached = site.page.exec("return document.querySelector('.telling h2').textContent");
         if !leaves_first {
             site.page.exec("goIdle()");
-            site.page.wait_until("saving", "localStorage.getItem('patternscope-progress')");
+            site.page
+                .wait_until("saving", "localStorage['patternscope-progress'].includes('part')");
         }
         site.page.click("[data-test=brand]");
         site.page.wait_text("[data-test=entry-quorum]", "Continue");
         site.page.click("[data-test=entry-quorum]");
         site.page.wait_text(".telling h2", reached.as_str().expect("a title"));
     }
+}
+
+#[test]
+fn parts_read_while_the_prefetch_fails_outlast_a_reload() {
+    let site = Site::start("unsaved");
+    let chunk = site.chunk_path("later");
+    fs::rename(&chunk, hidden_path(&chunk)).expect("a file to move");
+    site.visit("#/quorum");
+    site.page.wait_until("the start", "window.goIdle && !document.querySelector('.arrival')");
+    site.page.exec("goIdle()");
+    for count in ["2 of", "3 of", "4 of"] {
+        site.page.press_with(Key::Shift, Key::Right);
+        site.page.wait_text("[data-test=beat-count]", count);
+    }
+    fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
+    site.page.exec("history.replaceState(null, '', '#/'); location.reload()");
+    site.page.wait_text("[data-test=entry-quorum]", "Continue");
+    site.page.click("[data-test=entry-quorum]");
+    site.page.wait_text("[data-test=beat-count]", "4 of");
 }
 
 #[test]

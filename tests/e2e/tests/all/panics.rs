@@ -1,4 +1,4 @@
-//! Tests input that refers to a run that is gone, and the ways out of a panic.
+//! Tests input that refers to a run that is gone, and the ways out of a panic or a trap.
 
 use e2e::Page;
 use serde_json::json;
@@ -28,6 +28,26 @@ const REJECT_ATTRIBUTE: &str = "const set = Element.prototype.setAttribute;
         Element.prototype.setAttribute = set;
         throw new Error('rejected by the test');
     }";
+
+/// Defines `trap`, a WebAssembly function whose only instruction is `unreachable`.
+const TRAP: &str = "const bytes = [0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1, 0,
+        7, 5, 1, 1, 102, 0, 0, 10, 5, 1, 3, 0, 0, 11];
+    const trap = new WebAssembly.Instance(new WebAssembly.Module(new Uint8Array(bytes))).exports.f;";
+
+/// Traps at the engine's next use of the clock, which `button` leads to.
+fn trap_after_click(page: &Page, button: &str) {
+    page.wait_for(button);
+    page.exec(&format!(
+        "{TRAP} const now = Date.now;
+        Date.now = () => {{
+            if (!new Error().stack.includes('wasm-function')) return now();
+            Date.now = now;
+            trap();
+        }};
+        document.querySelector('{button}').click()"
+    ));
+    page.wait_for(BREAKDOWN);
+}
 
 fn broken_page() -> Page {
     let page = Page::open("#/quorum?at=4");
@@ -81,4 +101,44 @@ fn the_home_page_is_a_way_out_of_a_panic() {
     page.wait_gone(BREAKDOWN);
     page.wait_for("[data-test=entry-quorum]");
     assert_eq!(page.link(), "#/");
+}
+
+#[test]
+fn a_trap_shows_the_dialog() {
+    let page = Page::open("#/quorum?at=4");
+    page.wait_event(4);
+    trap_after_click(&page, "[data-test=key-n-1]");
+    page.wait_until(
+        "the cause",
+        "document.querySelector('.breakdown textarea').value.includes('unreachable')",
+    );
+}
+
+#[test]
+fn saved_marking_does_not_break_the_page_again_and_is_kept() {
+    const GRADE: &str = "[data-test=mark]";
+    let page = Page::open("#/mark-hand-ins");
+    page.type_keys("[data-test=mark-exercise]", "quorum?exercise=stale-read");
+    page.type_keys("[data-test=mark-list]", "quorum?exercise=stale-read&do=40ms.read.B");
+    trap_after_click(&page, GRADE);
+    page.click_text("Reload");
+    page.wait_text("[data-test=marks]", "grading has not started again");
+    page.click(GRADE);
+    page.wait_for("[data-test=marks] table");
+}
+
+#[test]
+fn a_page_that_breaks_twice_opens_without_saved_work_and_keeps_it() {
+    let page = Page::open("#/worksheet");
+    page.click("[data-test=add-text]");
+    for way_out in ["Reload", "Open without saved work"] {
+        page.wait_count("[data-item]", 1);
+        page.exec("breakdown.show('a panic')");
+        page.click_text(way_out);
+        page.wait_gone(BREAKDOWN);
+    }
+    page.wait_for("[data-test=add-text]");
+    assert_eq!(page.count("[data-item]"), 0);
+    page.exec("location.reload()");
+    page.wait_count("[data-item]", 1);
 }

@@ -1,5 +1,6 @@
 //! Sends every kind of action to every kind of session, with ids of earlier runs and ids that no
-//! run has. Nothing may panic, and the session may refer only to what its run has.
+//! run has. Nothing may panic, and the session may refer only to what its run has. Each step has
+//! only the chunks that the page would have loaded for it.
 
 mod input;
 mod render;
@@ -12,6 +13,7 @@ use challenges::Challenge;
 use course::catalog::Catalog;
 use input::Input;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use test_catalog::chunks::with_only;
 
 /// Number of earlier sessions from which ids are taken.
 const EARLIER_MAX: usize = 4;
@@ -23,6 +25,8 @@ struct Walk {
     earlier: Vec<Session>,
     undo: Undo,
     dice: Dice,
+    /// The chunks of the links so far. The session may return to one of those links.
+    chunks: Vec<String>,
     /// The actions so far, for the message of a failure.
     log: Vec<String>,
 }
@@ -59,16 +63,23 @@ impl Walk {
             Action::Open(link) => format!("Open({link})"),
             other => format!("{other:?}"),
         });
-        // The page asks this first, to compute a long run in slices.
-        self.session.leads_to(&action);
-        let next = self.session.update(&self.catalog, action.clone());
-        self.undo.follow((&self.session, &next), &action, 0.0);
+        let chunks = [self.chunks.clone(), action.chunks()].concat();
+        if let Action::Open(link) = &action {
+            self.chunks.extend(Session::chunks_for(link));
+        }
+        let next = with_only(chunks.clone(), || {
+            // The page asks this first, to compute a long run in slices.
+            self.session.leads_to(&action);
+            let next = self.session.update(&self.catalog, action.clone());
+            self.undo.follow((&self.session, &next), &action, 0.0);
+            next
+        });
         let before = std::mem::replace(&mut self.session, next);
         if !before.link.same_experiment(&self.session.link) {
             self.earlier.truncate(EARLIER_MAX - 1);
             self.earlier.insert(1, before);
         }
-        render::render(&mut self.input());
+        with_only(chunks, || render::render(&mut self.input()));
     }
 }
 
@@ -79,7 +90,8 @@ fn failure(start: Session, seed: u64) -> Option<String> {
     let (earlier, log) = (vec![super::open(other)], vec![start.link.to_string()]);
     let mut undo = Undo::default();
     undo.visit(None, &start, None);
-    let mut walk = Walk { catalog, session: start, earlier, undo, dice, log };
+    let chunks = Session::chunks_for(&start.link);
+    let mut walk = Walk { catalog, session: start, earlier, undo, dice, chunks, log };
     catch_unwind(AssertUnwindSafe(|| walk.run())).err()?;
     Some(format!("seed {seed}, at {}: {}", walk.session.link, walk.log.join("; ")))
 }

@@ -1,0 +1,76 @@
+//! Checks that a link needs no code beyond the chunks that the page loads for it, wherever it is
+//! entered: in the address, in the worksheet builder or in the grader.
+
+use patternscope::exercise::declared;
+use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats};
+use patternscope::lesson::AnyLesson;
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::session::Session;
+use patternscope::worksheet::Item;
+use test_catalog::chunks::with_only;
+
+/// Returns links of every kind, each also in free play.
+fn links(lesson: &dyn AnyLesson) -> Vec<Link> {
+    let name = lesson.about().name;
+    let mut links = vec![Link::of(name), lesson.free_play()];
+    links.extend(lesson.presets().first().map(|it| it.opening(name)));
+    links.extend(["exercise=none", "with=none"].map(|it| Link::parse(&format!("{name}?{it}"))));
+    links.extend(exercises(lesson));
+    links.into_iter().flat_map(|it| [it.clone(), it.with_param("live", Some("on"))]).collect()
+}
+
+/// Returns a built-in exercise, and one that a lecturer has set in free play.
+fn exercises(lesson: &dyn AnyLesson) -> [Link; 2] {
+    let name = lesson.about().name;
+    let id = declared(name, lesson.exercises()).remove(0).id;
+    let guarantee = lesson.phrases().guarantees[0].id;
+    let own = Link::parse(&format!("{name}?live=on&goal=break.{guarantee}&may=crash.1"));
+    [Link { exercise: Some(id), ..Link::of(name) }, own]
+}
+
+#[test]
+#[should_panic(expected = "the chunk two-phase-commit-live was called before it had loaded")]
+fn an_early_call_panics_in_a_build_without_chunk_files() {
+    let link = Link::parse("two-phase-commit?live=on");
+    with_only(vec![link.pattern.clone()], || catalog().run(&link));
+}
+
+#[test]
+fn a_chunk_provides_its_functions_only_once_it_has_loaded() {
+    let chunk = patternscope::chunk!("free_play__label", fn(u32) -> u32, |it| it + 1);
+    assert_eq!(chunk.name(), "free-play");
+    assert!(with_only(Vec::new(), || chunk.get()).is_none());
+    assert_eq!(with_only(vec![chunk.name()], || chunk.get()).map(|add| add(1)), Some(2));
+}
+
+#[test]
+fn a_link_opens_and_becomes_an_item_with_its_chunks_alone() {
+    let catalog = catalog();
+    for link in catalog.iter().flat_map(links) {
+        let (session, item) = with_only(Session::chunks_for(&link), || {
+            (Session::open(&catalog, link.clone()), Item::from_link(&catalog, link.clone()))
+        });
+        assert!(session.is_some(), "{link}");
+        assert_eq!(item, Item::from_link(&catalog, link));
+    }
+}
+
+#[test]
+fn the_grader_needs_no_chunk_for_a_hand_in_of_another_pattern() {
+    let catalog = catalog();
+    let all: Vec<Link> = catalog.iter().flat_map(exercises).collect();
+    let row = |(at, link): (usize, &Link)| format!("{at} https://lab.example.edu/#/{link}\n");
+    let list: String = all.iter().enumerate().map(row).collect();
+    for task in &all {
+        let plan = Plan::parse(&task.to_string()).expect("an exercise");
+        let book =
+            with_only(Session::chunks_for(&task.clone().with_param("live", Some("on"))), || {
+                let mut grader = Grader::new(&catalog, plan, Ids::Detect).expect("a grader");
+                grader.load(list.clone());
+                while grader.advance(&catalog).expect("a valid list") {}
+                grader.gradebook(Repeats::Best)
+            });
+        assert!(!book.students.is_empty(), "{task}");
+    }
+}

@@ -8,8 +8,8 @@ use crate::header::{brand, search_button};
 use crate::home::Home;
 use crate::ladder::Ladder;
 use crate::lazy::{Lazy, LazyView};
+use crate::owner::tab;
 use crate::practice::Practice;
-use crate::saved_progress::save_early_positions;
 use crate::text::raw;
 use crate::theme::ThemeButton;
 use crate::worksheet::View;
@@ -85,8 +85,7 @@ fn focus_entry(id: &str) -> Option<HtmlElement> {
 /// The guide page that `link` names, or else the home page.
 #[component]
 pub fn GuidePage(GuidePageProps { context, link }: &GuidePageProps) -> Html {
-    // The reader may have left a story before it could save their progress, which is shown here.
-    save_early_positions();
+    use_effect_with((), |()| tab().migrate_progress());
     let page = Page::named(&link.pattern);
     use_effect_with(page, |page| {
         let title = page.map(|page| format!("{} · patternscope", page.title()));

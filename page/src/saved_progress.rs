@@ -12,41 +12,18 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Maximum number of positions that wait to be saved. Each keeps its run in memory.
-const EARLY_MAX: usize = 100;
-
 thread_local! {
-    /// The positions that were reached before the code that saves them had loaded, oldest first.
-    /// Each has its owner's suffix.
-    static EARLY: RefCell<Vec<(String, Rc<Session>)>> = const { RefCell::new(Vec::new()) };
     /// The tasks that were completed on this page, in case storage is blocked. Each has its
     /// owner's suffix, its pattern and its id.
     static TASKS: RefCell<Vec<(String, &'static str, &'static str)>> =
         const { RefCell::new(Vec::new()) };
 }
 
-/// Keeps the position of `session` if it cannot be saved yet. Progress advances one part at a time,
-/// so a single missed part would stop it for the rest of the chapter.
-pub fn keep_early_position(session: &Rc<Session>) {
-    if is_loaded(LATER) || session.embedded() {
-        return;
-    }
-    let position =
-        |it: &Session| (Rc::as_ptr(&it.trace), it.page().number, it.playing, it.is_closed());
-    EARLY.with_borrow_mut(|early| {
-        let is_new = early.last().is_none_or(|(_, last)| position(last) != position(session));
-        if is_new && early.len() < EARLY_MAX {
-            early.push((tab().suffix(), session.clone()));
-        }
-    });
-}
-
-/// Saves the positions of [`keep_early_position`] that belong to the owner on the screen.
-pub fn save_early_positions() {
-    for (owner, session) in EARLY.take() {
-        if owner == tab().suffix() {
-            tab().change_progress(|it| it.record_position(&session));
-        }
+/// Saves the position of `session` while [`SaveProgress`] has not loaded. Progress advances one
+/// part at a time, so a single missed part would stop it for the rest of the chapter.
+pub fn keep_early_position(session: &Session) {
+    if !is_loaded(LATER) && !session.embedded() {
+        tab().save_position_as_text(session);
     }
 }
 
@@ -58,8 +35,7 @@ pub fn has_completed(pattern: &'static str, id: &'static str) -> bool {
 
 /// Downloads the saved progress as a file, and returns a status message.
 pub(crate) fn save_file() -> String {
-    let text = tab().progress_text().unwrap_or_else(|| Progress::default().text());
-    save_text("patternscope-progress.json", "application/json", &text)
+    save_text("patternscope-progress.json", "application/json", &tab().progress_file())
 }
 
 #[derive(Properties, PartialEq)]
@@ -82,7 +58,6 @@ pub fn SaveProgress(Props { session }: &Props) -> Html {
         }
     });
     use_effect_with((position, session.follows(), session.playing), move |_| {
-        save_early_positions();
         tab().change_progress(|it| it.record_position(&session))
     });
     Html::default()

@@ -6,6 +6,8 @@ pub mod catalog;
 pub mod challenge;
 mod compat;
 pub mod exercise;
+#[doc(hidden)]
+pub mod unknown_fields;
 pub mod worksheet;
 
 use ::lesson::*;

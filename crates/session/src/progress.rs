@@ -2,7 +2,7 @@
 //! as read, and where "Continue" on the home page resumes. Also picks the next interview question,
 //! and repeats badly answered ones.
 //!
-//! The progress is stored in the browser as one JSON string, and is never sent anywhere.
+//! The progress is JSON, in the browser and in its file. It is never sent anywhere.
 //!
 //! For example:
 //!
@@ -25,21 +25,27 @@
 //! `replies` is likewise optional. It has the learner's text for an interview question, and the
 //! ticked points: `[{"question":"quorum.choose","text":"…","ticks":[{"words":7,"run":9}]}]`.
 //!
-//! Fields are only ever added, so later versions can read this format.
+//! Fields are only ever added, so later versions can read this format. Unknown fields are kept.
 
 mod attempts;
+mod merge;
+mod position;
 mod replies;
 
 pub use attempts::Attempt;
 pub(crate) use attempts::hash;
+pub(crate) use position::Position;
 pub use replies::{Point, Reply};
 
 use super::Session;
-use crate::link::Link;
+use course::unknown_fields::UnknownFields;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 /// The version of the format.
 const VERSION: u8 = 1;
+/// The fields that identify an entry in its list.
+const IDS: &[&str] = &["pattern", "question", "exercise", "challenge", "words"];
 /// Number of other interview questions to ask before repeating one that the learner answered badly.
 const RETRY_AFTER: usize = 2;
 
@@ -73,6 +79,8 @@ pub struct Progress {
     /// Replies to interview questions: their text and ticked points.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     replies: Vec<Reply>,
+    #[serde(skip)]
+    unknown: UnknownFields,
 }
 
 /// The furthest part reached in a story with chapters.
@@ -131,29 +139,42 @@ impl Default for Progress {
             challenges: Vec::new(),
             tasks: Vec::new(),
             replies: Vec::new(),
+            unknown: UnknownFields::default(),
         }
     }
+}
+
+fn parse(text: &str) -> Option<Value> {
+    serde_json::from_str(text).ok()
 }
 
 impl Progress {
     /// Parses saved progress. Returns `None` if `text` has another format or a newer version, in
     /// which case it must not be overwritten.
     pub fn read(text: &str) -> Option<Progress> {
-        serde_json::from_str(text).ok().filter(|read: &Progress| read.version <= VERSION)
+        let parsed = serde_json::from_str(text).ok();
+        let mut progress = parsed.filter(|it: &Progress| it.version <= VERSION)?;
+        let known = progress.text();
+        if known != text {
+            progress.unknown = UnknownFields::find(&parse(text)?, &parse(&known)?, IDS);
+        }
+        Some(progress)
     }
 
     /// Whether `text` is progress that a newer version of the format has saved.
     pub(crate) fn is_newer(text: &str) -> bool {
-        #[derive(Deserialize)]
-        struct Header {
-            version: u8,
-        }
-        serde_json::from_str(text).is_ok_and(|header: Header| header.version > VERSION)
+        parse(text).is_some_and(|json| json["version"].as_u64() > Some(VERSION.into()))
     }
 
     /// Serializes the progress for storage.
     pub fn text(&self) -> String {
-        serde_json::to_string(self).unwrap_or_default()
+        let known = serde_json::to_string(self).unwrap_or_default();
+        if self.unknown.is_empty() {
+            return known;
+        }
+        let mut json = parse(&known).unwrap_or_default();
+        self.unknown.restore(&mut json, IDS);
+        json.to_string()
     }
 
     /// Returns the progress in the story of `pattern`, if it was started.
@@ -214,38 +235,8 @@ impl Progress {
 
     /// Records the current part of `session`, if it shows a chapter or a pattern's default run.
     pub fn record_position(&mut self, session: &Session) {
-        // While a part plays, the page already shows it. Only a chapter also knows the last part
-        // that was reached.
-        if session.coming_stop().is_some() && session.chapter().is_none() {
-            return;
-        }
-        let (pattern, page) = (session.declared.about.name, session.page());
-        let is_default = session.follows() && Link::of(pattern).same_experiment(&session.link);
-        let position = session.place_in_story().filter(|_| !session.is_closed());
-        if let Some((part, of)) = position {
-            let known = self.bookmark(pattern).map_or(0, |bookmark| bookmark.part as usize);
-            // Advance the bookmark only to the next unread part or to the first part of a chapter.
-            // Following a link into the middle of a chapter does not count as reading up to there.
-            // A changed run may lack the parts in between.
-            let is_next = part <= known + 1 || session.placed.is_some();
-            if part > known && (is_next || session.parts_shown() == 1) {
-                // The home page knows a chapter only by the link of its own run.
-                let is_own = session.further.is_none() && session.placed.is_none();
-                let link = match session.written_part_link().filter(|_| !is_own) {
-                    Some(link) => link,
-                    None => Link { at: session.link.at.clone(), ..session.link.experiment() },
-                };
-                self.bookmarks.retain(|bookmark| bookmark.pattern != pattern);
-                let (pattern, link) = (pattern.to_string(), link.to_string());
-                self.bookmarks.push(Bookmark { pattern, part: part as u32, of: of as u32, link });
-            }
-            if let Some((index, _)) = session.chapter().filter(|_| session.ends_chapter())
-                && is_next
-            {
-                self.record_chapter(pattern, index);
-            }
-        } else if is_default && page.number > 0 {
-            self.record_part(pattern, (page.number as u32, page.of as u32), session.is_closed());
+        if let Some(position) = Position::of(session) {
+            self.reach(&position);
         }
     }
 
@@ -315,6 +306,7 @@ impl Progress {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::link::Link;
 
     /// Progress as the first release of this format saved it in browsers and files.
     const SAVED_V1: &str = concat!(
@@ -377,7 +369,7 @@ mod tests {
         assert!(here.text().ends_with(r#""tasks":[["quorum","stale"]]}"#));
         let mut imported = Progress::read(SAVED_V1).expect("version 1");
         imported.record_task("lease", "expire");
-        imported.keep_drafts_of(Progress::read(&here.text()).expect("what was written"));
+        imported.merge(Progress::read(&here.text()).expect("what was written"));
         let tasks = [("quorum", "stale"), ("lease", "expire"), ("lease", "stale")];
         let listed = tasks.map(|(pattern, id)| Progress::lists_task(&imported.text(), pattern, id));
         assert_eq!(listed, [true, true, false]);

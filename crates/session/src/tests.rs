@@ -7,6 +7,7 @@ mod branches;
 mod exercises;
 mod free_play;
 mod interaction;
+mod part_keys;
 mod showing;
 mod stale_ids;
 mod undo;

@@ -74,7 +74,7 @@ pub(super) fn ProgressFile(ProgressFileProps { on_import }: &ProgressFileProps) 
 fn describe(import: Import) -> &'static str {
     match import {
         Import::Merged => {
-            "Your progress is as it was in the file. Your code and answers were kept."
+            "The file was added to your progress. Your results, code and answers were kept."
         }
         Import::ReplacedDamaged => {
             "Your progress is as it was in the file. The progress in this browser was damaged, \

@@ -65,10 +65,7 @@ impl Component for Identity {
             Msg::Submit => tab().sign_in(sheet, &self.typed),
             Msg::Cancel => Ok(()),
             Msg::SignOut => tab().sign_out(sheet),
-            Msg::Adopt => {
-                tab().adopt_stray_work(sheet);
-                Ok(())
-            }
+            Msg::Adopt => tab().adopt_stray_work(sheet),
         };
         self.error = result.err();
         if self.error.is_some() {

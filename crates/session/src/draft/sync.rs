@@ -10,6 +10,7 @@ use crate::Session;
 use crate::link::{Link, intervention};
 use course::exercise::altered::goal_without_record;
 use course::exercise::{Allowed, Exercise};
+use course::unknown_fields::UnknownFields;
 use serde::{Deserialize, Serialize};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -58,6 +59,17 @@ impl Drafts {
     /// Serializes the drafts for storage.
     pub fn to_text(&self) -> String {
         serde_json::to_string(self).unwrap_or_default()
+    }
+
+    /// Serializes the drafts to replace `stored`, whose unknown fields they keep. Returns `None` if
+    /// `stored` cannot be read, and so must not be overwritten.
+    #[doc(hidden)]
+    pub fn to_text_replacing(&self, stored: &str) -> Option<String> {
+        let parse = |text: &str| serde_json::from_str(text).ok();
+        let known = parse(&Drafts::from_text(stored)?.to_text())?;
+        let mut json = parse(&self.to_text())?;
+        UnknownFields::find(&parse(stored)?, &known, &[]).restore(&mut json, &[]);
+        Some(json.to_string())
     }
 
     /// Resumes editing when the form is reopened, or starts a new draft if the author has moved on

@@ -4,7 +4,7 @@
 
 use super::{Slot, Tab};
 use crate::link::Link;
-use crate::progress::Attempt;
+use crate::progress::{Attempt, Progress};
 use challenges::{Challenge, challenge_of, source_of, texts, with_code};
 use course::challenge::hand_in;
 use course::worksheet::Answer;
@@ -62,9 +62,21 @@ impl Tab {
         Draft { challenge, attempt: Rc::new(self.attempt(challenge, &suffix)), is_at_risk }
     }
 
+    fn unsaved_attempt(&self, challenge: Challenge, suffix: &str) -> Option<Attempt> {
+        serde_json::from_str(&self.get(Slot::UnsavedCode(challenge.name(), suffix))?).ok()
+    }
+
+    /// Adds the drafts that the storage has refused. The saved ones become earlier versions.
+    pub(super) fn add_unsaved_code(&self, progress: &mut Progress, suffix: &str) {
+        for &challenge in Challenge::ALL {
+            if let Some(attempt) = self.unsaved_attempt(challenge, suffix) {
+                progress.save_attempt(attempt, "");
+            }
+        }
+    }
+
     fn attempt(&self, challenge: Challenge, suffix: &str) -> Option<Attempt> {
-        let unsaved = self.get(Slot::UnsavedCode(challenge.name(), suffix));
-        let unsaved = unsaved.and_then(|text| serde_json::from_str(&text).ok());
+        let unsaved = self.unsaved_attempt(challenge, suffix);
         unsaved.or_else(|| self.progress_of(suffix).attempt(challenge.name()).cloned())
     }
 

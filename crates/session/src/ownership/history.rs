@@ -335,11 +335,6 @@ impl Tab {
         self.get(Slot::Author).is_some() && self.builder_draft().to_link() == sheet.to_link()
     }
 
-    /// Returns the builder's worksheet.
-    pub fn builder_draft(&self) -> Sheet {
-        self.get(Slot::Draft).and_then(|file| Sheet::from_draft(&file).ok()).unwrap_or_default()
-    }
-
     /// Returns the worksheet with this fingerprint, if it has been opened in this browser.
     pub fn sheet(&self, fingerprint: &str) -> Option<Sheet> {
         Sheet::from_link(&self.get(Slot::Sheet(fingerprint))?).ok()

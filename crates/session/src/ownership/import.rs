@@ -1,14 +1,13 @@
-//! Imports a progress file. It replaces the progress of the owner on the screen, but loses no
-//! draft, interview answer or completed task.
+//! Imports a progress file, by merging it with the progress of the owner on the screen.
 
-use super::Tab;
-use crate::progress::Progress;
+use super::{Area, Tab};
+use crate::progress::{Progress, hash};
 
 /// The result of an import.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Import {
     Merged,
-    /// The saved progress was damaged, so the file has taken its place.
+    /// The saved progress was damaged, so the file has taken its place. A copy of it is kept.
     ReplacedDamaged,
     /// The file has another format or a newer version.
     UnreadableFile,
@@ -26,14 +25,21 @@ impl Tab {
         if saved.as_deref().is_some_and(Progress::is_newer) {
             return Import::NewerSaved;
         }
-        let is_damaged = saved.is_some_and(|text| Progress::read(&text).is_none());
-        progress.keep_drafts_of(self.progress());
-        if !self.write_progress(&self.suffix(), &progress) {
+        let damaged = saved.filter(|text| Progress::read(text).is_none());
+        let is_backed_up = damaged.as_ref().is_none_or(|text| self.back_up_damaged(text));
+        progress.merge(self.progress());
+        if !is_backed_up || !self.write_progress(&self.suffix(), &progress) {
             Import::Refused
-        } else if is_damaged {
+        } else if damaged.is_some() {
             Import::ReplacedDamaged
         } else {
             Import::Merged
         }
+    }
+
+    /// Copies damaged progress, whose code may still be legible. Returns whether that succeeded.
+    fn back_up_damaged(&self, text: &str) -> bool {
+        let key = format!("patternscope-damaged-{}-progress{}", hash(text), self.suffix());
+        self.storage.set(Area::Browser, &key, text)
     }
 }

@@ -2,14 +2,17 @@
 //! on one worksheet. The page only supplies the [`Storage`] and follows the decisions.
 //!
 //! `students.rs` asks who is there, `history.rs` gives each entry of the browser's history its
-//! owner, and `drafts.rs`, `answers.rs` and `replies.rs` save that owner's work.
+//! owner, and `progress.rs`, `drafts.rs`, `answers.rs` and `replies.rs` save that owner's work.
 
 mod answers;
+mod builder;
 mod drafts;
 mod history;
 mod import;
+mod progress;
 mod replies;
 mod storage;
+mod stray_work;
 mod students;
 #[cfg(test)]
 mod tests;

@@ -4,10 +4,10 @@
 //! If the storage is blocked or full, a [`Slot`] is kept in the tab instead.
 
 use super::Tab;
-use crate::progress::Progress;
+use crate::progress::hash;
 
-/// `static/boot.js` also checks this key.
-const PROGRESS_KEY: &str = "patternscope-progress";
+/// Starts the key under which a tab keeps the hash of a stored value that it failed to replace.
+const BASE_PREFIX: &str = "base-of-";
 
 /// A part of the browser's storage.
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -98,6 +98,10 @@ impl Slot<'_> {
         format!("patternscope-worksheet-{name}{end}")
     }
 
+    fn base_key(self) -> String {
+        format!("{BASE_PREFIX}{}", self.key())
+    }
+
     fn area(self) -> Area {
         match self {
             Slot::Tab
@@ -122,26 +126,108 @@ impl Tab {
 
     /// Stores `text`. An empty text clears the slot.
     pub fn set(&self, slot: Slot<'_>, text: &str) {
+        if self.storage.set(slot.area(), &slot.key(), text) {
+            self.drop_unsaved(slot);
+        } else {
+            self.keep_unsaved(slot, text);
+        }
+    }
+
+    /// Keeps `text` in this tab, where it hides the stored value.
+    pub(super) fn keep_unsaved(&self, slot: Slot<'_>, text: &str) {
         let key = slot.key();
-        let is_saved = self.storage.set(slot.area(), &key, text);
         if slot.area() == Area::Browser {
-            self.storage.set(Area::Tab, &key, if is_saved { "" } else { text });
+            self.storage.set(Area::Tab, &key, text);
+            if self.storage.get(Area::Tab, &slot.base_key()).is_none() {
+                let base = hash(&self.stored(slot).unwrap_or_default());
+                self.storage.set(Area::Tab, &slot.base_key(), &base.to_string());
+            }
         }
         let mut unsaved = self.unsaved.borrow_mut();
         unsaved.retain(|it| it.0 != key);
-        if !is_saved {
-            unsaved.push((key, text.to_string()));
+        unsaved.push((key, text.to_string()));
+    }
+
+    fn drop_unsaved(&self, slot: Slot<'_>) {
+        let key = slot.key();
+        if slot.area() == Area::Browser {
+            self.storage.set(Area::Tab, &key, "");
+            self.storage.set(Area::Tab, &slot.base_key(), "");
+        }
+        self.unsaved.borrow_mut().retain(|it| it.0 != key);
+    }
+
+    /// Returns the value that other tabs see.
+    pub(super) fn stored(&self, slot: Slot<'_>) -> Option<String> {
+        self.storage.get(Area::Browser, &slot.key())
+    }
+
+    /// Removes the value that other tabs see.
+    pub(super) fn remove_stored(&self, slot: Slot<'_>) {
+        self.storage.set(Area::Browser, &slot.key(), "");
+    }
+
+    /// Whether another tab has stored a value that this tab's unsaved one hides.
+    fn has_conflict(&self, slot: Slot<'_>) -> bool {
+        let Some(base) = self.storage.get(Area::Tab, &slot.base_key()) else { return false };
+        self.stored(slot).is_some_and(|stored| hash(&stored).to_string() != base)
+    }
+
+    /// Stores all of `values` for every tab, or none of them. Returns whether that succeeded.
+    #[must_use]
+    pub(super) fn try_set_all(&self, values: &[(Slot<'_>, String)]) -> bool {
+        let writes: Vec<_> = values.iter().map(|(slot, text)| (slot.key(), &**text)).collect();
+        if values.iter().any(|(slot, _)| self.has_conflict(*slot)) || !self.write_all(&writes) {
+            return false;
+        }
+        values.iter().for_each(|(slot, _)| self.drop_unsaved(*slot));
+        true
+    }
+
+    /// Stores all of `values`, or else keeps them all in this tab.
+    pub(super) fn set_all(&self, values: &[(Slot<'_>, String)]) {
+        if !self.try_set_all(values) {
+            values.iter().for_each(|(slot, text)| self.keep_unsaved(*slot, text));
+        }
+    }
+
+    /// Writes texts under their keys, and rolls back if one is refused. The rollback may be refused
+    /// too, so a copy must come before the write that erases its original.
+    #[must_use]
+    pub(super) fn write_all(&self, writes: &[(String, &str)]) -> bool {
+        let mut replaced: Vec<(&str, String)> = Vec::new();
+        for (key, text) in writes {
+            let old = self.storage.get(Area::Browser, key).unwrap_or_default();
+            if old == *text {
+                continue;
+            }
+            if !self.storage.set(Area::Browser, key, text) {
+                self.roll_back(&replaced);
+                return false;
+            }
+            replaced.push((key, old));
+        }
+        true
+    }
+
+    fn roll_back(&self, replaced: &[(&str, String)]) {
+        for (key, old) in replaced.iter().rev() {
+            // If an original cannot be put back, its copy has to stay.
+            if !self.storage.set(Area::Browser, key, old) {
+                return;
+            }
         }
     }
 
     /// Whether the value of `slot` outlasts this tab.
     pub(super) fn is_durable(&self, slot: Slot<'_>) -> bool {
-        self.storage.get(Area::Browser, &slot.key()) == self.get(slot)
+        self.stored(slot) == self.get(slot)
     }
 
     /// Whether the browser has refused to store some value, which would be lost with this tab.
     pub fn is_failing(&self) -> bool {
         !self.unsaved.borrow().is_empty()
+            || self.storage.keys(Area::Tab).iter().any(|key| key.starts_with(BASE_PREFIX))
     }
 
     /// Removes every key that ends with `suffix`.
@@ -152,47 +238,5 @@ impl Tab {
                 self.storage.set(area, key, "");
             }
         }
-    }
-
-    /// Returns the progress of the owner on the screen, as text.
-    pub fn progress_text(&self) -> Option<String> {
-        self.progress_text_of(&self.suffix())
-    }
-
-    pub(super) fn progress_text_of(&self, suffix: &str) -> Option<String> {
-        self.storage.get(Area::Browser, &format!("{PROGRESS_KEY}{suffix}"))
-    }
-
-    /// Returns the progress of the owner on the screen, which is empty if storage is blocked.
-    pub fn progress(&self) -> Progress {
-        self.progress_of(&self.suffix())
-    }
-
-    pub(super) fn progress_of(&self, suffix: &str) -> Progress {
-        self.progress_text_of(suffix).and_then(|text| Progress::read(&text)).unwrap_or_default()
-    }
-
-    /// Updates the progress of the owner on the screen. Does nothing if the saved text cannot be
-    /// read, so that progress written by a newer version of the page is not overwritten.
-    pub fn change_progress(&self, change: impl FnOnce(&mut Progress)) {
-        if !self.is_gone() {
-            self.change_progress_of(&self.suffix(), change);
-        }
-    }
-
-    pub(super) fn change_progress_of(&self, suffix: &str, change: impl FnOnce(&mut Progress)) {
-        let saved = self.progress_text_of(suffix);
-        let saved = saved.as_deref().map_or(Some(Progress::default()), Progress::read);
-        let Some(before) = saved else { return };
-        let mut progress = before.clone();
-        change(&mut progress);
-        if progress != before {
-            self.write_progress(suffix, &progress);
-        }
-    }
-
-    /// Returns whether the storage accepted it.
-    pub(super) fn write_progress(&self, suffix: &str, progress: &Progress) -> bool {
-        self.storage.set(Area::Browser, &format!("{PROGRESS_KEY}{suffix}"), &progress.text())
     }
 }

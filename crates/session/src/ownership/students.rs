@@ -35,21 +35,67 @@ fn backed_up(sheet: &str) -> [Slot<'_>; 7] {
     [Slot::Tab, link, tasks, answers, claim, turn, token]
 }
 
-struct Student {
+pub(super) struct Student {
+    pub token: String,
+    pub work: Submission,
+}
+
+/// The slots that say who has which answers to a worksheet. They are stored all or none, because
+/// a part of them would give one student's work to another.
+pub(super) struct Roster {
+    aside: String,
+    turn: String,
+    pub answers: String,
     token: String,
-    work: Submission,
+}
+
+impl Roster {
+    /// Lists the slots in the order of writing. Other tabs react at once, so they must lose their
+    /// claim before the answers change.
+    pub fn slots(self, sheet: &str) -> [(Slot<'_>, String); 4] {
+        [
+            (Slot::Aside(sheet), self.aside),
+            (Slot::Turn(sheet), self.turn),
+            (Slot::Token(sheet), self.token),
+            (Slot::Answers(sheet), self.answers),
+        ]
+    }
+
+    pub fn put_aside(&mut self, token: &str, answers: &str) {
+        self.aside = format!("{token} {answers}\n{}", self.aside);
+    }
+
+    pub fn remove_from_aside(&mut self, token: &str) {
+        let is_other = |line: &&str| line.split(' ').next() != Some(token);
+        self.aside = self.aside.split_inclusive('\n').filter(is_other).collect();
+    }
 }
 
 impl Student {
-    fn has_id(&self, id: &str) -> bool {
+    pub fn has_id(&self, id: &str) -> bool {
         normalize_id(&self.work.student).is_ok_and(|own| Ok(own) == normalize_id(id))
     }
 }
 
 /// Returns the challenge and the code of an answer.
-fn code_of(answer: &Answer) -> Option<(&str, String)> {
+pub(super) fn code_of(answer: &Answer) -> Option<(&str, String)> {
     let Answer::Solution(link) = answer else { return None };
     Some((challenge::name(link)?, source_of(link)?.ok()?))
+}
+
+/// Adds a draft for each answer of `work` with code that lacks one.
+pub(super) fn add_drafts(progress: &mut Progress, work: &Submission) {
+    for answer in &work.answers {
+        let Some((name, code)) = code_of(answer) else { continue };
+        if progress.attempt(name).is_none() {
+            progress.challenges.push(Attempt::new(name, &code));
+        }
+        let draft = progress.challenges.iter_mut().find(|it| it.challenge == name);
+        if let Some(draft) = draft.filter(|_| !answer.is_attempt()) {
+            draft.passed = true;
+            draft.passing.get_or_insert(code);
+        }
+    }
 }
 
 fn challenge_of(item: &Item) -> Option<&str> {
@@ -92,13 +138,38 @@ impl Tab {
 
     /// Returns the work of this tab's student, or `None` if the tab has to ask who is there.
     pub fn submission(&self, sheet: &Sheet) -> Option<Submission> {
-        self.is_signed_in(&sheet.fingerprint()).then(|| self.current_answers(sheet))
+        self.readable_answers(sheet).filter(|work| self.is_signed_in(&work.worksheet))
+    }
+
+    /// Returns the current answers as stored. After an interrupted switch, they are still aside.
+    fn answers_text(&self, sheet: &str) -> Option<String> {
+        self.get(Slot::Answers(sheet)).or_else(|| {
+            let start = format!("{} ", self.get(Slot::Token(sheet))?);
+            let aside = self.get(Slot::Aside(sheet))?;
+            aside.lines().find_map(|line| line.strip_prefix(&start)).map(str::to_string)
+        })
+    }
+
+    /// Returns the current answers, or `None` if they are damaged or from a newer version.
+    fn readable_answers(&self, sheet: &Sheet) -> Option<Submission> {
+        match self.answers_text(&sheet.fingerprint()) {
+            Some(link) => Submission::from_draft(&link).ok().filter(|work| work.is_for(sheet)),
+            None => Some(Submission::new(sheet)),
+        }
     }
 
     pub(super) fn current_answers(&self, sheet: &Sheet) -> Submission {
-        let saved = self.get(Slot::Answers(&sheet.fingerprint()));
-        let saved = saved.and_then(|link| Submission::from_draft(&link).ok());
-        saved.filter(|work| work.is_for(sheet)).unwrap_or_else(|| Submission::new(sheet))
+        self.readable_answers(sheet).unwrap_or_else(|| Submission::new(sheet))
+    }
+
+    pub(super) fn roster(&self, sheet: &str) -> Roster {
+        let text = |slot| self.get(slot).unwrap_or_default();
+        Roster {
+            aside: text(Slot::Aside(sheet)),
+            turn: text(Slot::Turn(sheet)),
+            answers: self.answers_text(sheet).unwrap_or_default(),
+            token: text(Slot::Token(sheet)),
+        }
     }
 
     /// Applies `change` to the work of this tab's student. It is read from storage first, because
@@ -107,11 +178,12 @@ impl Tab {
         self.restore(&sheet.fingerprint());
         let Some(mut work) = self.submission(sheet) else { return };
         change(&mut work);
-        self.set(Slot::Answers(&work.worksheet), &work.to_link());
+        let roster = Roster { answers: work.to_link(), ..self.roster(&work.worksheet) };
+        self.set_all(&roster.slots(&work.worksheet));
         self.back_up(&work.worksheet);
     }
 
-    fn current(&self, sheet: &Sheet) -> Student {
+    pub(super) fn current(&self, sheet: &Sheet) -> Student {
         let work = self.current_answers(sheet);
         if let Some(token) = self.get(Slot::Token(&work.worksheet)) {
             return Student { token, work };
@@ -123,7 +195,7 @@ impl Tab {
     }
 
     /// Returns the students who are put aside, the latest first.
-    fn others(&self, sheet: &Sheet) -> Vec<Student> {
+    pub(super) fn others(&self, sheet: &Sheet) -> Vec<Student> {
         let fingerprint = sheet.fingerprint();
         let current = self.get(Slot::Token(&fingerprint));
         let read = |line: &str| {
@@ -141,43 +213,59 @@ impl Tab {
             || self.progress_text_of(&suffix_of(&student.token)).is_some()
     }
 
-    fn put_aside(&self, student: &Student) -> Result<(), String> {
-        if !self.has_work(student) {
-            return Ok(());
-        }
-        let (token, work) = (&student.token, &student.work);
-        let slot = Slot::Aside(&work.worksheet);
-        let others = self.get(slot).unwrap_or_default();
-        self.set(slot, &format!("{token} {}\n{others}", work.to_link()));
-        if !self.is_durable(slot) && self.is_durable(Slot::Answers(&work.worksheet)) {
-            self.set(slot, &others);
-            return Err("this browser’s storage is too full for another student’s work".into());
-        }
-        self.withdraw_drafts(token);
-        Ok(())
-    }
-
-    fn remove_from_aside(&self, student: &Student) {
-        let slot = Slot::Aside(&student.work.worksheet);
-        let all = self.get(slot).unwrap_or_default();
-        let is_other = |line: &&str| line.split(' ').next() != Some(&student.token);
-        self.set(slot, &all.split_inclusive('\n').filter(is_other).collect::<String>());
-    }
-
     fn new_student(&self, sheet: &Sheet, id: &str) -> Student {
         let work = Submission { student: id.to_string(), ..Submission::new(sheet) };
         Student { token: self.storage.new_token(), work }
     }
 
+    /// Returns the roster in which `student` is current, and the one before them is not listed.
+    fn roster_with(&self, student: &Student) -> Roster {
+        let mut before = self.roster(&student.work.worksheet);
+        before.remove_from_aside(&before.token.clone());
+        Roster {
+            aside: before.aside,
+            turn: self.storage.new_token(),
+            answers: student.work.to_link(),
+            token: student.token.clone(),
+        }
+    }
+
     fn make_current(&self, sheet: &Sheet, student: &Student) {
-        let fingerprint = &student.work.worksheet;
-        // Other tabs react at once, so they must lose their claim before the answers change.
-        self.set(Slot::Turn(fingerprint), &self.storage.new_token());
-        self.set(Slot::Answers(fingerprint), &student.work.to_link());
-        self.set(Slot::Token(fingerprint), &student.token);
-        self.remove_from_aside(student);
+        self.set_all(&self.roster_with(student).slots(&student.work.worksheet));
+        self.begin_turn(sheet, student);
+    }
+
+    fn begin_turn(&self, sheet: &Sheet, student: &Student) {
         self.publish(sheet, &student.work.student);
         self.backup.take();
+    }
+
+    /// Puts the current student aside, even if their answers are unreadable, for `next`.
+    fn switch_to(&self, sheet: &Sheet, next: &Student) -> Result<(), String> {
+        let fingerprint = &next.work.worksheet;
+        let current = self.current(sheet);
+        let has_work = self.has_work(&current) || self.readable_answers(sheet).is_none();
+        let mut roster = self.roster_with(next);
+        if has_work {
+            let answers = self.answers_text(fingerprint);
+            roster.put_aside(&current.token, &answers.unwrap_or_else(|| current.work.to_link()));
+        }
+        let was_durable = self.is_durable(Slot::Answers(fingerprint));
+        // Clear the answers in between, so that they are never stored beside another's token.
+        let [aside, turn, token, answers] = roster.slots(fingerprint);
+        let slots = [aside, turn, (answers.0, String::new()), token, answers];
+        if self.try_set_all(&slots) {
+            let mut roster = self.roster(fingerprint);
+            roster.remove_from_aside(&next.token);
+            self.set_all(&roster.slots(fingerprint));
+        } else if has_work && was_durable {
+            return Err("this browser’s storage is too full for another student’s work".into());
+        } else {
+            slots.iter().for_each(|(slot, text)| self.keep_unsaved(*slot, text));
+        }
+        self.withdraw_drafts(&current.token);
+        self.begin_turn(sheet, next);
+        Ok(())
     }
 
     /// Makes the student with this ID the one who works in this tab, with any work saved under it.
@@ -187,8 +275,7 @@ impl Tab {
         let known = self.others(sheet).into_iter().find(|other| other.has_id(id));
         let is_current = current.has_id(id) && (known.is_none() || self.has_work(&current));
         if !is_current {
-            self.put_aside(&current)?;
-            self.make_current(sheet, &known.unwrap_or_else(|| self.new_student(sheet, id)));
+            self.switch_to(sheet, &known.unwrap_or_else(|| self.new_student(sheet, id)))?;
         } else if self.get(Slot::Turn(&fingerprint)).is_none() {
             self.make_current(sheet, &current);
         }
@@ -201,8 +288,7 @@ impl Tab {
     pub fn sign_out(&self, sheet: &Sheet) -> Result<(), String> {
         self.drop_cleared_backup();
         if self.is_signed_in(&sheet.fingerprint()) {
-            self.put_aside(&self.current(sheet))?;
-            self.make_current(sheet, &self.new_student(sheet, ""));
+            self.switch_to(sheet, &self.new_student(sheet, ""))?;
         }
         Ok(())
     }
@@ -216,48 +302,6 @@ impl Tab {
         self.edit_submission(sheet, |work| work.student = id.to_string());
         self.activate(sheet, None);
         Ok(())
-    }
-
-    /// Returns work that this tab's student may have left behind: it has their name or their ID, or
-    /// it has no ID, as versions up to 0.5.0 allowed. A similar ID is no such sign.
-    fn stray(&self, sheet: &Sheet) -> Option<Student> {
-        let own = self.submission(sheet)?;
-        let name = own.name.to_lowercase();
-        self.others(sheet).into_iter().find(|other| {
-            let has_name = !name.is_empty() && other.work.name.to_lowercase() == name;
-            has_name || other.has_id(&own.student) || normalize_id(&other.work.student).is_err()
-        })
-    }
-
-    /// Whether there is work for [`Tab::adopt_stray_work`].
-    pub fn has_stray_work(&self, sheet: &Sheet) -> bool {
-        self.stray(sheet).is_some()
-    }
-
-    /// Adds work to that of this tab's student, who has said that it is theirs.
-    pub fn adopt_stray_work(&self, sheet: &Sheet) {
-        let Some(stray) = self.stray(sheet) else { return };
-        let progress = self.progress_of(&suffix_of(&stray.token));
-        self.change_progress_of(&suffix_of(&self.current(sheet).token), |own| {
-            if *own == Progress::default() { *own = progress } else { own.keep_drafts_of(progress) }
-        });
-        self.edit_submission(sheet, |work| {
-            for (own, other) in work.answers.iter_mut().zip(&stray.work.answers) {
-                match (own, other) {
-                    (own, other) if own.is_blank() => own.clone_from(other),
-                    (Answer::Text(own), Answer::Text(other)) if own != other => {
-                        *own = format!("{own}\n\n{other}");
-                    }
-                    _ => {}
-                }
-            }
-            if work.name.is_empty() {
-                work.name.clone_from(&stray.work.name);
-            }
-        });
-        self.remove_from_aside(&stray);
-        self.erase(&suffix_of(&stray.token));
-        self.add_missing_drafts(sheet);
     }
 
     /// Returns the indices of the challenges of `sheet` for which the browser has practice code.
@@ -277,6 +321,11 @@ impl Tab {
             return;
         }
         let Student { token, work } = self.current(sheet);
+        // A storage that refuses the next student still lets the answers be removed.
+        if self.stored(Slot::Token(&work.worksheet)).is_none_or(|stored| stored == token) {
+            self.remove_stored(Slot::Turn(&work.worksheet));
+            self.remove_stored(Slot::Answers(&work.worksheet));
+        }
         self.make_current(sheet, &self.new_student(sheet, ""));
         self.withdraw_drafts(&token);
         self.erase(&suffix_of(&token));
@@ -304,19 +353,8 @@ impl Tab {
     /// Gives this tab's student a draft for each answer with code that lacks one.
     pub(super) fn add_missing_drafts(&self, sheet: &Sheet) {
         let Some(work) = self.submission(sheet) else { return };
-        self.change_progress_of(&suffix_of(&self.current(sheet).token), |progress| {
-            for answer in &work.answers {
-                let Some((name, code)) = code_of(answer) else { continue };
-                if progress.attempt(name).is_none() {
-                    progress.challenges.push(Attempt::new(name, &code));
-                }
-                let draft = progress.challenges.iter_mut().find(|it| it.challenge == name);
-                if let Some(draft) = draft.filter(|_| !answer.is_attempt()) {
-                    draft.passed = true;
-                    draft.passing.get_or_insert(code);
-                }
-            }
-        });
+        let suffix = suffix_of(&self.current(sheet).token);
+        self.change_progress_of(&suffix, |progress| add_drafts(progress, &work));
     }
 
     /// Version 0.4.0 kept a worksheet's code as practice drafts. Copies those from which the
@@ -328,10 +366,13 @@ impl Tab {
         };
         copied.challenges =
             student.work.answers.iter().filter_map(code_of).filter_map(draft_of).collect();
-        if !copied.challenges.is_empty() {
-            self.set(Slot::Inherited(&student.token), &copied.text());
-            let suffix = suffix_of(&student.token);
-            self.change_progress_of(&suffix, |work| work.challenges = copied.challenges);
+        if copied.challenges.is_empty() {
+            return;
+        }
+        let list = copied.text();
+        let is_copied = self.change_progress_of(&suffix_of(&student.token), |it| it.merge(copied));
+        if is_copied && self.is_durable(Slot::Token(&student.work.worksheet)) {
+            self.set(Slot::Inherited(&student.token), &list);
         }
     }
 
@@ -341,7 +382,8 @@ impl Tab {
         else {
             return;
         };
-        let is_copied = |it: &Attempt| copied.challenges.iter().any(|copy| copy.draft == it.draft);
+        let is_copied =
+            |it: &Attempt| copied.attempt(&it.challenge).is_some_and(|copy| copy.draft == it.draft);
         self.change_progress_of("", |practice| practice.challenges.retain(|it| !is_copied(it)));
         self.set(Slot::Inherited(token), "");
     }

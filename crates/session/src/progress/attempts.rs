@@ -4,7 +4,7 @@
 use super::Progress;
 use serde::{Deserialize, Serialize};
 
-/// Maximum number of earlier versions of a draft.
+/// Maximum number of earlier versions of a draft. Only merging two drafts can exceed it.
 const EARLIER_MAX: usize = 8;
 /// Maximum number of remembered runs of a draft.
 const RAN_MAX: usize = 40;
@@ -57,12 +57,27 @@ impl Attempt {
     pub fn replace(&mut self, draft: &str) {
         let old = std::mem::replace(&mut self.draft, draft.to_string());
         self.earlier.retain(|text| text != draft);
-        self.keep(old);
+        if old != draft {
+            push_recent(&mut self.earlier, old, EARLIER_MAX);
+        }
     }
 
-    fn keep(&mut self, text: String) {
-        if text != self.draft {
-            push_recent(&mut self.earlier, text, EARLIER_MAX);
+    /// Adds the pass of `other`, and keeps all of its code as earlier versions.
+    pub(super) fn merge(&mut self, other: Attempt) {
+        self.passed |= other.passed;
+        if self.passing.is_none() {
+            self.passing.clone_from(&other.passing);
+        }
+        let passing = other.passing.filter(|code| self.passing.as_ref() != Some(code));
+        for text in other.earlier.into_iter().rev().chain(passing).chain([other.draft]) {
+            if text != self.draft && !self.earlier.contains(&text) {
+                self.earlier.insert(0, text);
+            }
+        }
+        for run in other.ran {
+            if !self.ran.contains(&run) {
+                self.ran.push(run);
+            }
         }
     }
 }
@@ -79,34 +94,20 @@ impl Progress {
     pub fn save_attempt(&mut self, mut attempt: Attempt, base: &str) {
         if let Some(at) = self.challenges.iter().position(|it| it.challenge == attempt.challenge) {
             let saved = self.challenges.remove(at);
-            attempt.passed |= saved.passed;
-            attempt.passing = attempt.passing.or(saved.passing);
-            if saved.draft != base {
-                attempt.keep(saved.draft);
+            if saved.draft == base {
+                attempt.passed |= saved.passed;
+                attempt.passing = attempt.passing.or(saved.passing);
+            } else {
+                attempt.merge(saved);
             }
         }
         self.challenges.insert(0, attempt);
     }
-
-    /// Adds the drafts, the replies and the completed tasks of `old`, which this progress replaces.
-    pub fn keep_drafts_of(&mut self, old: Progress) {
-        self.keep_replies_of(&old);
-        old.tasks.iter().for_each(|(pattern, id)| self.record_task(pattern, id));
-        for attempt in old.challenges {
-            match self.challenges.iter_mut().find(|it| it.challenge == attempt.challenge) {
-                Some(own) => {
-                    own.passing = own.passing.take().or(attempt.passing);
-                    let versions = attempt.earlier.into_iter().rev().chain([attempt.draft]);
-                    versions.for_each(|text| own.keep(text));
-                }
-                None => self.challenges.push(attempt),
-            }
-        }
-    }
 }
 
-/// Moves `item` to the front of `list`, which keeps at most `most` items.
+/// Moves `item` to the front of `list`, which does not grow beyond `most` items.
 fn push_recent<T: PartialEq>(list: &mut Vec<T>, item: T, most: usize) {
+    let most = most.max(list.len());
     list.retain(|other| *other != item);
     list.insert(0, item);
     list.truncate(most);
@@ -142,7 +143,7 @@ mod tests {
         let mut old = with_draft("gossip", "here");
         old.save_attempt(Attempt::new("register", "only here"), "");
         let mut imported = with_draft("gossip", "in the file");
-        imported.keep_drafts_of(old);
+        imported.merge(old);
         let [gossip, register] = &imported.challenges[..] else { panic!("{imported:?}") };
         assert_eq!((&*gossip.draft, &*gossip.earlier[0]), ("in the file", "here"));
         assert_eq!(register.draft, "only here");
@@ -158,7 +159,7 @@ mod tests {
         progress.save_attempt(attempt, "");
         progress.save_attempt(Attempt::new("gossip", "bad"), "good");
         let mut imported = with_draft("gossip", "in the file");
-        imported.keep_drafts_of(Progress::read(&progress.text()).unwrap());
+        imported.merge(Progress::read(&progress.text()).unwrap());
         assert_eq!(imported.challenges[0].passing.as_deref(), Some("good"));
     }
 

@@ -98,15 +98,21 @@ impl Progress {
         }
     }
 
-    /// Adds the replies of `old`, which this progress replaces, and their results if it has none.
-    pub(super) fn keep_replies_of(&mut self, old: &Progress) {
-        for reply in &old.replies {
+    pub(crate) fn has_replies(&self) -> bool {
+        !self.replies.is_empty()
+    }
+
+    pub(crate) fn without_replies(self) -> Progress {
+        Progress { replies: Vec::new(), ..self }
+    }
+
+    /// Adds the replies of `other`.
+    pub(crate) fn merge_replies(&mut self, other: &Progress) {
+        self.unknown.merge_under("/replies/", &other.unknown);
+        for reply in &other.replies {
             let mut own = self.reply(&reply.question);
             own.merge(&Reply::default(), reply);
             self.save_reply(own);
-            if self.result(&reply.question).is_none() {
-                self.answers.extend(old.result(&reply.question).cloned());
-            }
         }
     }
 }
@@ -166,7 +172,7 @@ mod tests {
             progress.answered("q", true);
             for _ in 0..2 {
                 let mut imported = with_reply("q", file);
-                imported.keep_drafts_of(progress);
+                imported.merge(progress);
                 progress = imported;
                 assert_eq!(progress.reply("q").text, both);
                 assert!(progress.result("q").is_some_and(|it| it.well));

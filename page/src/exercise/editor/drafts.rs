@@ -16,6 +16,8 @@ thread_local! {
     /// The drafts of each pattern. This in-memory copy keeps them after the editor is closed, even
     /// if the browser blocks session storage.
     static DRAFTS: RefCell<SortedMap<String, Drafts>> = const { RefCell::new(SortedMap::new()) };
+    /// The keys of the drafts whose latest change is only in memory.
+    static UNSAVED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Returns the storage of this tab, which survives a reload. Other tabs have their own drafts.
@@ -47,12 +49,29 @@ impl Store {
         self.redraw.force_update();
     }
 
+    /// Whether a reload would lose the latest change.
+    pub(super) fn is_unsaved(&self) -> bool {
+        UNSAVED.with_borrow(|keys| keys.contains(&self.key()))
+    }
+
+    fn save(&self, drafts: &Drafts) -> Option<()> {
+        let storage = storage()?;
+        let text = match storage.get_item(&self.key()).ok()? {
+            Some(stored) => drafts.to_text_replacing(&stored)?,
+            None => drafts.to_text(),
+        };
+        storage.set_item(&self.key(), &text).ok()
+    }
+
     fn write(&self, change: impl FnOnce(&mut Drafts)) {
         let before = self.get();
         let mut drafts = before.clone();
         change(&mut drafts);
-        if let Some(storage) = storage().filter(|_| drafts != before) {
-            let _ = storage.set_item(&self.key(), &drafts.to_text());
+        if drafts != before {
+            UNSAVED.with_borrow_mut(|keys| keys.retain(|key| *key != self.key()));
+            if self.save(&drafts).is_none() {
+                UNSAVED.with_borrow_mut(|keys| keys.push(self.key()));
+            }
         }
         DRAFTS.with_borrow_mut(|all| all.insert(self.key(), drafts));
     }

@@ -112,6 +112,10 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
                     { tab_button(Tab::Exercise, "Exercise".to_string(), "make-tab-exercise") }
                 </div>
                 <div class="fields">
+                    if store.is_unsaved() {
+                        <p class="notice warn" role="alert" data-test="not-saved">{ "This tab is \
+                            not saving your draft, so copy its link before you reload." }</p>
+                    }
                     { match *tab {
                         Tab::Notes => notes::notes(&form),
                         Tab::Exercise => exercise(&form, &review),

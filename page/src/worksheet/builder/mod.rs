@@ -11,6 +11,7 @@ use super::controls::{pluralize, storage_warning, text_area, text_field};
 use crate::browser::{Watcher, focus, set_title, window};
 use crate::context::AppContext;
 use crate::owner::tab;
+use crate::save::save_text;
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::patterns::catalog_with_exercises;
@@ -39,6 +40,8 @@ pub enum Msg {
     HandOut,
     /// Remove the draft and its backup from the browser.
     Delete,
+    /// Store this draft in the place of an unreadable one.
+    Overwrite,
     /// Another tab has changed the browser's storage, so the draft may have changed.
     Reload,
 }
@@ -46,6 +49,8 @@ pub enum Msg {
 /// The builder.
 pub struct Builder {
     sheet: Sheet,
+    /// The file that becomes the previous draft when this change is saved.
+    backup: Option<String>,
     /// The catalog that lists every exercise without loading an engine.
     listing: Catalog,
     /// The item whose form is open.
@@ -69,6 +74,7 @@ impl Component for Builder {
         tab().open_builder();
         Builder {
             sheet: tab().builder_draft(),
+            backup: None,
             listing: catalog_with_exercises(),
             expanded: None,
             status: String::new(),
@@ -93,6 +99,7 @@ impl Component for Builder {
             Msg::Undo => self.undo(),
             Msg::HandOut => self.hand_out(),
             Msg::Delete => self.delete(),
+            Msg::Overwrite => tab().set(Slot::Draft, &self.sheet.to_file()),
             Msg::Reload => {
                 let saved = tab().builder_draft();
                 if saved.to_file() != self.sheet.to_file() {
@@ -101,7 +108,7 @@ impl Component for Builder {
                 return true;
             }
         }
-        tab().set(Slot::Draft, &self.sheet.to_file());
+        tab().save_builder_draft(&self.sheet, self.backup.take());
         true
     }
 
@@ -122,6 +129,7 @@ impl Component for Builder {
             <article class="guide worksheet builder" data-test="builder">
                 <h1>{ Page::WORKSHEET.title() }</h1>
                 <p class="lead">{ Page::WORKSHEET.description() }</p>
+                { unreadable_warning(&send) }
                 { storage_warning("Save the file before you close this tab.") }
                 <div class="columns">
                     <div class="stack">
@@ -171,6 +179,20 @@ impl Component for Builder {
                 </div>
             </article>
         }
+    }
+}
+
+fn unreadable_warning(send: &Callback<Msg>) -> Html {
+    let Some(file) = tab().unreadable_builder_draft() else { return Html::default() };
+    let save = move |_: MouseEvent| drop(save_text("worksheet-draft.txt", "text/plain", &file));
+    html! {
+        <p class="notice warn" role="alert" data-test="unreadable-draft">
+            <span>{ "The draft in this browser is damaged, or from a newer version of the lab. \
+                Until you replace it, your changes stay in this tab." }</span>
+            <button class="button small" onclick={save}>{ "Save it as a file" }</button>
+            <button class="button small" data-test="overwrite-draft"
+                onclick={send.reform(|_: MouseEvent| Msg::Overwrite)}>{ "Replace it" }</button>
+        </p>
     }
 }
 
@@ -251,7 +273,7 @@ impl Builder {
     fn undo(&mut self) {
         let previous = tab().get(Slot::PreviousDraft).and_then(|it| Sheet::from_draft(&it).ok());
         let Some(previous) = previous else { return };
-        tab().set(Slot::PreviousDraft, "");
+        self.backup = Some(String::new());
         self.back_up();
         self.sheet = previous;
         self.status = "Restored the previous draft.".to_string();
@@ -261,12 +283,13 @@ impl Builder {
     /// Backs up the draft for undo, before a change that discards text. Also closes the open form.
     fn back_up(&mut self) {
         if self.sheet != Sheet::default() {
-            tab().set(Slot::PreviousDraft, &self.sheet.to_file());
+            self.backup = Some(self.sheet.to_file());
         }
         self.expanded = None;
     }
 
     fn delete(&mut self) {
+        tab().set(Slot::Draft, "");
         tab().set(Slot::PreviousDraft, "");
         tab().set(Slot::HandedOut, "");
         (self.sheet, self.expanded, self.is_checked) = (Sheet::default(), None, false);

@@ -43,6 +43,8 @@ pub struct Memory {
     pub tab: Values,
     /// Whether `browser` refuses any value that needs more room.
     pub is_full: Rc<Cell<bool>>,
+    /// The upcoming writes that `browser` refuses, as bits from the lowest. Removals succeed.
+    pub refusals: Rc<Cell<u64>>,
     tokens: Rc<Cell<u32>>,
 }
 
@@ -66,6 +68,10 @@ impl Storage for Memory {
     fn set(&self, area: Area, key: &str, text: &str) -> bool {
         let grows = text.len() > self.get(area, key).unwrap_or_default().len();
         if area == Area::Browser && self.is_full.get() && grows {
+            return false;
+        }
+        let is_write = area == Area::Browser && !text.is_empty();
+        if is_write && self.refusals.replace(self.refusals.get() >> 1) & 1 == 1 {
             return false;
         }
         match text {

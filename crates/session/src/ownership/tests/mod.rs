@@ -1,8 +1,12 @@
 //! Tests of single situations. `random.rs` tests their combinations.
 
 mod browser;
+mod failures;
+mod positions;
 mod random;
 mod replies;
+mod stray_work;
+mod versions;
 
 use super::{Area, Change, PracticeCode, Recorded, Slot, Storage};
 use crate::link::Link;
@@ -97,7 +101,7 @@ fn work_under_a_mistyped_id_is_corrected_or_found_by_name() {
     assert_eq!(handed_in(&work_as(&memory, &sheet, "aba"), &sheet).as_deref(), Some("// Mine"));
     let mut window = work_as(&memory, &sheet, "ada");
     window.tab.edit_submission(&sheet, |work| work.name = "ADA".into());
-    window.tab.adopt_stray_work(&sheet);
+    window.tab.adopt_stray_work(&sheet).expect("room");
     window.reload();
     assert_eq!(window.code(), Some("// Mine"));
     window.tab.delete(&sheet, PracticeCode::Keep);
@@ -247,7 +251,7 @@ fn the_work_of_version_0_4_0_opens_whole_even_without_an_id_or_a_draft() {
         assert_eq!(handed_in(&work_as(&memory, &sheet, "ben"), &sheet), None);
         let mut window = work_as(&memory, &sheet, "ada");
         assert_eq!(window.tab.has_stray_work(&sheet), id.is_empty());
-        window.tab.adopt_stray_work(&sheet);
+        window.tab.adopt_stray_work(&sheet).expect("room");
         window.reload();
         assert_eq!(window.code(), draft.or(Some("// Ran")));
         let work = window.tab.submission(&sheet).expect("a student");

@@ -5,20 +5,20 @@ use super::{start, work_as};
 use crate::ownership::{Area, Import, Storage, Unsaved};
 use crate::progress::{Point, Reply};
 
-const KEY: &str = "patternscope-progress";
+pub const KEY: &str = "patternscope-progress";
 
-fn open(memory: &Memory) -> Window {
+pub fn open(memory: &Memory) -> Window {
     Window::at(memory, &sheet(""), "#/interview")
 }
 
-fn write(window: &Window, question: &str, text: &str) -> Option<Unsaved> {
+pub fn write(window: &Window, question: &str, text: &str) -> Option<Unsaved> {
     let mut open = window.tab.open_reply(question);
     open.reply.text = text.to_string();
     window.tab.save_reply(&mut open);
     window.tab.why_unsaved(&open)
 }
 
-fn shown(window: &Window, question: &str) -> String {
+pub fn shown(window: &Window, question: &str) -> String {
     window.tab.open_reply(question).reply.text
 }
 
@@ -103,5 +103,5 @@ fn an_import_reports_what_became_of_the_saved_replies() {
     assert_eq!(memory.get(Area::Browser, KEY).as_deref(), Some(newer));
     memory.set(Area::Browser, KEY, r#"{"version":1,"rep"#);
     assert_eq!(window.tab.import_progress(file), Import::ReplacedDamaged);
-    assert_eq!(shown(&window, "q"), "file");
+    assert_eq!(shown(&window, "q"), "file\n\nhere", "the damage does not reach the replies");
 }

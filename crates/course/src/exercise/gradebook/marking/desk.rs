@@ -4,7 +4,7 @@
 //! in the store leaves them there until the lecturer chooses. The same holds for stored text that
 //! this version cannot read. A failed write keeps what was stored before.
 
-use super::file::{read, write};
+use super::file::read;
 use super::{Inputs, Marking, Marks};
 use crate::challenge::Tested;
 use crate::exercise::gradebook::Grader;
@@ -113,7 +113,7 @@ impl Desk {
         let mut has_changed = false;
         self.conflict = None;
         if inputs != self.own_inputs {
-            let parse = |text: &str| Inputs::from_json(&read(text).ok()?["inputs"]);
+            let parse = |text: &str| Inputs::from_document(&read(text).ok()?);
             match inputs.as_deref().map(parse) {
                 Some(None) => self.conflict = Some(Kept::Unreadable),
                 Some(Some(other)) if other == self.marking.inputs => {
@@ -130,7 +130,7 @@ impl Desk {
             }
         }
         if marks != self.merged_marks {
-            let parse = |text: &str| Marks::from_json(&read(text).ok()?["marks"]);
+            let parse = |text: &str| Marks::from_document(&read(text).ok()?);
             match marks.as_deref().map(parse) {
                 Some(None) => self.conflict = Some(Kept::Unreadable),
                 Some(Some(other)) => {
@@ -158,7 +158,7 @@ impl Desk {
         }
         let (inputs, size) = (&self.marking.inputs, self.marking.inputs.size());
         if size <= INPUTS_MAX {
-            let text = (size > 0).then(|| write(&[("inputs", inputs.to_json())]));
+            let text = (size > 0).then(|| inputs.to_document());
             if set(device, INPUTS, text.as_deref()) {
                 (self.own_inputs, self.has_unsaved_inputs) = (text, false);
             }
@@ -171,7 +171,7 @@ impl Desk {
         self.has_unsaved_marks = true;
         if !matches!(self.conflict, Some(Kept::Unreadable | Kept::Cleared)) {
             let marks = &self.marking.marks;
-            let text = (*marks != Marks::default()).then(|| write(&[("marks", marks.to_json())]));
+            let text = (*marks != Marks::default()).then(|| marks.to_document());
             if set(device, MARKS, text.as_deref()) {
                 (self.merged_marks, self.has_unsaved_marks) = (text, false);
                 self.refresh(device);

@@ -5,6 +5,7 @@ use super::class::Owner;
 use super::marks::{Key, Mark};
 use super::{Attachment, Inputs, Marking, Marks};
 use crate::exercise::gradebook::{BYTES_MAX, Ids};
+use crate::unknown_fields::UnknownFields;
 use serde_json::{Value, json};
 
 /// Maximum size of a marking's file, in bytes.
@@ -13,6 +14,8 @@ const FILE_MAX: usize = 2 * BYTES_MAX;
 const FORMAT: &str = "patternscope-marking";
 const VERSION: u64 = 1;
 const DAMAGED: &str = "it is damaged or incomplete";
+/// The fields that identify a mark.
+const IDS: &[&str] = &["student", "item", "answer"];
 
 impl Marking {
     /// Whether `text` starts like a marking's file.
@@ -22,7 +25,9 @@ impl Marking {
     }
 
     pub fn to_file(&self) -> String {
-        write(&[("inputs", self.inputs.to_json()), ("marks", self.marks.to_json())])
+        let mut unknown = self.inputs.unknown.clone();
+        unknown.merge(&self.marks.unknown);
+        write(json!({ "inputs": self.inputs.to_json(), "marks": self.marks.to_json() }), &unknown)
     }
 
     /// Returns an error if a file of `size` bytes is too large to open.
@@ -37,16 +42,19 @@ impl Marking {
     pub fn from_file(text: &str) -> Result<Marking, String> {
         Marking::check_size(text.len())?;
         let json = read(text)?;
-        let parts = Inputs::from_json(&json["inputs"]).zip(Marks::from_json(&json["marks"]));
+        let parts = Inputs::from_document(&json).zip(Marks::from_document(&json));
         let (inputs, marks) = parts.ok_or(DAMAGED)?;
         Ok(Marking { inputs, marks })
     }
 }
 
 /// Returns a document with these parts. It starts with the format's name.
-pub(super) fn write(parts: &[(&str, Value)]) -> String {
+fn write(mut parts: Value, unknown: &UnknownFields) -> String {
+    unknown.restore(&mut parts, IDS);
     let mut text = format!("{{\"format\":\"{FORMAT}\",\"version\":{VERSION}");
-    text.extend(parts.iter().map(|(name, json)| format!(",\n\"{name}\":{json}")));
+    for (name, part) in parts.as_object().into_iter().flatten() {
+        text += &format!(",\n{}:{part}", json!(name));
+    }
     text + "}\n"
 }
 
@@ -63,12 +71,28 @@ pub(super) fn read(text: &str) -> Result<Value, &'static str> {
     }
 }
 
+/// Returns the unknown fields of `document` itself and of its part `name`, which parses as `part`.
+fn unknown_fields(document: &Value, name: &str, part: Value) -> UnknownFields {
+    let mut known = json!({ "format": null, "version": null, "inputs": null, "marks": null });
+    known[name] = part;
+    UnknownFields::find(document, &known, IDS)
+}
+
 fn text(json: &Value) -> Option<String> {
     json.as_str().map(str::to_string)
 }
 
 impl Inputs {
-    pub(super) fn to_json(&self) -> Value {
+    pub(super) fn to_document(&self) -> String {
+        write(json!({ "inputs": self.to_json() }), &self.unknown)
+    }
+
+    pub(super) fn from_document(document: &Value) -> Option<Inputs> {
+        let inputs = Inputs::from_json(&document["inputs"])?;
+        Some(Inputs { unknown: unknown_fields(document, "inputs", inputs.to_json()), ..inputs })
+    }
+
+    fn to_json(&self) -> Value {
         let file = |Attachment { path, text }: &Attachment| match text {
             Ok(text) => json!([path, &**text]),
             Err(why) => json!([path, null, why]),
@@ -96,12 +120,22 @@ impl Inputs {
             files: json["files"].as_array()?.iter().map(file).collect::<Option<_>>()?,
             ids: text(&json["column"]).map_or(Ids::Detect, Ids::Column),
             repeats: json["repeats"].as_str()?.parse().ok()?,
+            unknown: UnknownFields::default(),
         })
     }
 }
 
 impl Marks {
-    pub(super) fn to_json(&self) -> Value {
+    pub(super) fn to_document(&self) -> String {
+        write(json!({ "marks": self.to_json() }), &self.unknown)
+    }
+
+    pub(super) fn from_document(document: &Value) -> Option<Marks> {
+        let marks = Marks::from_json(&document["marks"])?;
+        Some(Marks { unknown: unknown_fields(document, "marks", marks.to_json()), ..marks })
+    }
+
+    fn to_json(&self) -> Value {
         let mark = |(Key { owner, item, answer }, mark): (&Key, &Mark)| {
             json!({
                 "student": [owner.id, owner.name, owner.work, owner.is_unique, owner.sender],

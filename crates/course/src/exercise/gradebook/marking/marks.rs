@@ -6,6 +6,7 @@ use super::class::{Class, Owner, is_same_answer};
 use crate::exercise::gradebook::{Grade, Gradebook, Grader, Repeats};
 use crate::link::Link;
 use crate::sim::sorted::SortedMap;
+use crate::unknown_fields::UnknownFields;
 use crate::worksheet::Item;
 
 /// Maximum length of a comment, in characters.
@@ -37,6 +38,7 @@ pub struct Marks {
     pub(super) all: SortedMap<Key, Mark>,
     /// Points from versions 0.3 and 0.4, by [`old_key`]. Grading turns them into marks.
     pub(super) old: SortedMap<String, String>,
+    pub(super) unknown: UnknownFields,
 }
 
 /// A gradebook with the lecturer's marks applied.
@@ -63,6 +65,7 @@ impl Marks {
 
     /// Adds the marks of `other`, except where this has a later revision.
     pub(super) fn merge(&mut self, other: Marks) {
+        self.unknown.merge(&other.unknown);
         for (key, mark) in other.all.iter() {
             if self.all.get(key).is_none_or(|own| own.revision <= mark.revision) {
                 self.all.insert(key.clone(), mark.clone());

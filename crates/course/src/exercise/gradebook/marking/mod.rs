@@ -11,6 +11,7 @@ mod file;
 mod marks;
 
 use super::{Ids, Repeats};
+use crate::unknown_fields::UnknownFields;
 use std::rc::Rc;
 
 pub use copies::Pair;
@@ -33,6 +34,7 @@ pub struct Inputs {
     pub files: Vec<Attachment>,
     pub ids: Ids,
     pub repeats: Repeats,
+    pub unknown: UnknownFields,
 }
 
 /// A file of hand-ins.

@@ -36,6 +36,8 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("crates/export/src/json.rs", "BTreeMap"),
     ("crates/export/src/key_order.rs", "BTreeMap"),
     ("crates/export/src/seed_line.rs", "BTreeMap"),
+    // Decides only whether a test may load the engine, and no result.
+    ("crates/script/src/native.rs", "std::env"),
     // Only tests call it.
     ("crates/sim/src/search/reduction/oracle.rs", "BTreeMap"),
     ("crates/sim/src/search/reduction/oracle.rs", "BTreeSet"),

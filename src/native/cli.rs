@@ -166,6 +166,10 @@ pub(super) struct Grading {
     #[arg(long, requires = "grade", value_name = "NAME", help_heading = "Teach and publish")]
     #[arg(conflicts_with = "student")]
     pub(super) feedback_column: Option<String>,
+    /// With --feedback-column, the lab's address, for the links to failing runs
+    #[arg(long, requires = "feedback_column", value_name = "URL", value_parser = site_url)]
+    #[arg(help_heading = "Teach and publish")]
+    pub(super) site_url: Option<String>,
 }
 
 impl Cli {
@@ -181,6 +185,15 @@ impl Cli {
         let is_list_item = |arg: &str| arg.starts_with("- ") || arg.starts_with("-http");
         let args = args.map(|arg| if is_list_item(&arg) { format!(" {arg}") } else { arg });
         Cli::try_parse_from(std::iter::once("patternscope".to_string()).chain(args))
+    }
+}
+
+/// Returns the address of the lab, which may be given as any link into it.
+fn site_url(url: &str) -> Result<String, String> {
+    let site = url.trim().split('#').next().unwrap_or_default();
+    match site.split_once("://") {
+        Some(("http" | "https", rest)) if !rest.is_empty() => Ok(site.to_string()),
+        _ => Err("expected an address such as https://example.org/lab/".to_string()),
     }
 }
 

@@ -62,10 +62,15 @@ fn table(grader: &Grader, book: &Gradebook, options: &Grading) -> Result<String,
         return Ok(grader.hand_ins_csv().filter(|_| !is_per_student).unwrap_or_else(|| book.csv()));
     }
     let comments = vec![""; book.items.len()];
-    let feedback = |at| book.feedback(at, &comments, grader.title(), "");
+    let site = options.site_url.as_deref().unwrap_or_default();
+    let feedback = |at| book.feedback(at, &comments, grader.title(), site);
     let filled = grader.filled_list(book, &targets, &feedback)?;
     for warning in &filled.warnings {
         eprintln!("patternscope: {warning}");
+    }
+    let mut grades = book.students.iter().flat_map(|student| &student.grades);
+    if targets.feedback.is_some() && site.is_empty() && grades.any(|it| it.has_failing_run()) {
+        eprintln!("patternscope: The feedback's links lack the lab's address. Add --site-url URL.");
     }
     Ok(filled.csv)
 }

@@ -76,6 +76,8 @@ fn names_join_in_any_spelling() {
         ("Łukasz Nguyễn", "Nguyen Lukasz"),
         ("İpek Işık", "ipek isik"),
         ("王 伟", "王伟"),
+        ("Xiao-Ming Li", "Li Xiaoming"),
+        ("Zoë Müller-Ng", "müller-ngzoë"),
     ] {
         let list = format!("Name,Email\n{listed},a@x\nBo Wren,b@x");
         let path = ADA.replace("Ada Finch", written);
@@ -204,4 +206,59 @@ fn a_hand_in_with_links_only_to_other_work_is_left_ungraded() {
         assert_eq!(points(&book), "? 0");
         assert!(warns_of(&book, "Finch, Ada"), "{book:?}");
     }
+}
+
+#[test]
+fn a_name_with_other_words_is_another_name() {
+    for list in ["Name,Email\nLi Nan,a@x", "Name,Grade\nLi Nan,", "Name,Login\nLi Nan,linan"] {
+        for path in ["Lin An.txt", "an-lin.txt", "Lin An_7_assignsubmission_file/a.txt"] {
+            assert_eq!(points(&download(STALE, list, &[(path, RIGHT)])), "? 1", "{list} {path}");
+        }
+    }
+    let files = [("Lin An.txt", RIGHT), ("Nan Li.txt", WRONG)];
+    assert_eq!(points(&download(STALE, "Name,Email\nLi Nan,a@x\nLin An,b@x", &files)), "0 1");
+}
+
+#[test]
+fn a_file_joins_by_an_id_under_an_unknown_heading() {
+    let list =
+        "Name,SID,Email,UNI,Quiz,Year\nAda,40017731,a@x,af21,17,2026\nBo,40017732,b@x,bw7,9,2026";
+    for (tasks, path, work) in
+        [(STALE, "40017731.txt", RIGHT), (STALE, "AF21.txt", RIGHT), (NUMBERS, "40017731.js", GOOD)]
+    {
+        assert_eq!(points(&download(tasks, list, &[(path, work)])), "1 0", "{path}");
+    }
+    for path in ["17.txt", "2026.txt"] {
+        assert_eq!(points(&download(STALE, list, &[(path, RIGHT)])), "? ? 1", "{path}");
+    }
+}
+
+#[test]
+fn a_folder_names_the_owner_of_links_unless_its_files_name_students() {
+    let list = "Name,Student ID\nAda Lovelace,1001\nBen Ott,1002";
+    let names = ["Ada Lovelace||1", "Ben Ott||0"];
+    for (right, wrong, expected) in [
+        ("Ada Lovelace/answer.txt", "Ben Ott/answer.txt", names),
+        ("Ada Lovelace/stale-read/link.txt", "Ben Ott/my idea.md", names),
+        ("stale-read/Ada Lovelace.txt", "quorum/Ben Ott.txt", names),
+        ("1001/answer.txt", "1002/link.txt", ["|1001|1", "|1002|0"]),
+    ] {
+        let files = [(right, RIGHT), (wrong, WRONG)];
+        assert_eq!(rows(&download(STALE, "", &files)), expected);
+        let book = download(STALE, list, &files);
+        assert_eq!((points(&book), book.warnings), ("1 0".to_string(), vec![]), "{right}");
+    }
+    for (tasks, work) in [(STALE, RIGHT), (NUMBERS, GOOD)] {
+        assert_eq!(points(&download(tasks, list, &[("Ben Ott/answer.txt", work)])), "0 1");
+    }
+    let files =
+        [("Red/Ada Lovelace.txt", RIGHT), ("Blue/Ben Ott.txt", WRONG), ("Red/Cy.txt", RIGHT)];
+    assert_eq!(points(&download(STALE, list, &files[..2])), "1 0");
+    assert_eq!(rows(&download(STALE, "", &files)), [names[0], names[1], "Cy||1"]);
+    let files = [("1001/first.txt", WRONG), ("1001/second.txt", RIGHT), ("1002/run.txt", WRONG)];
+    assert_eq!(rows(&download(STALE, "", &files)), ["|1001|1", "|1002|0"]);
+    let red = format!("Al {RIGHT}\nBo {WRONG}");
+    let blue = format!("{RIGHT} Cy");
+    let files = [("Red/answers.txt", &*red), ("Blue/answers.txt", &blue)];
+    assert_eq!(rows(&download(STALE, "", &files)), ["Al||1", "Bo||0", "Cy||1"]);
 }

@@ -3,8 +3,36 @@
 use crate::grading::command::{folder, grade, run};
 use crate::grading::downloads::{ADA, BO, CANVAS, MOODLE};
 use crate::grading::uploads::{BAD, GOOD, NUMBERS, graded};
-use crate::grading::{RIGHT, STALE, records};
-use patternscope::exercise::gradebook::{Ids, Repeats};
+use crate::grading::worksheets::{hand_in, sheet};
+use crate::grading::{RIGHT, STALE, WRONG, records};
+use patternscope::exercise::gradebook::{Filled, Ids, Repeats, Targets};
+
+const GRADEBOOK: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Essay (5),Lab (6),Score\n\
+    ,,,,,Manual Posting,Manual Posting,\n    Points Possible,,,,,20.00,10.00,(read only)\n\
+    Ada Finch,101,s1,af,A,,,\nBo Wren,102,s2,bw,A,-1.00,,\n\
+    Cy Lark,103,s3,cl,A,17.00,EX,85.00\nDi Teal,104,s4,dt,A,15.00,9.00,80.00\n";
+const WORKSHEET_HEAD: &str = "Identifier,Full name,Status,Grade,Maximum Grade,\
+    Grade can be changed,Last modified (submission),Last modified (grade),Feedback comments";
+const FEEDBACK: &str = "R+W<N & W>=2\nGood";
+
+/// Fills in the total and the feedback under `headings`. An empty heading stands for no column.
+fn fill(tasks: &str, list: &str, files: &[(&str, &str)], headings: [&str; 2]) -> Filled {
+    let grader = graded(tasks, Ids::Detect, &[&[("class.csv", list)], files].concat());
+    let [total, feedback] = headings.map(|it| (!it.is_empty()).then(|| it.to_string()));
+    let book = grader.gradebook(Repeats::Best);
+    grader.filled_list(&book, &Targets { total, feedback }, &|_| FEEDBACK.into()).expect("a list")
+}
+
+fn column(filled: &Filled, heading: &str) -> Vec<String> {
+    let rows = records(&filled.csv);
+    let at = rows[0].iter().position(|it| it == heading).expect(heading);
+    rows[1..].iter().map(|row| row[at].clone()).collect()
+}
+
+/// Whether one warning has all `facts`.
+fn warns(filled: &Filled, facts: &[&str]) -> bool {
+    filled.warnings.iter().any(|warning| facts.iter().all(|it| warning.contains(it)))
+}
 
 #[test]
 fn moodles_worksheet_gets_totals_and_feedback_and_keeps_its_other_cells() {
@@ -14,7 +42,7 @@ fn moodles_worksheet_gets_totals_and_feedback_and_keeps_its_other_cells() {
     let filled = grader.filled_list(&book, &grader.usual_targets(), &feedback).expect("a list");
     let mut expected = records(MOODLE);
     for (row, total) in expected[1..].iter_mut().zip(["1", "0"]) {
-        (row[4], row[7]) = (total.into(), "Très bien.\n- mention atomicity\n'=1+1".into());
+        (row[4], row[7]) = (total.into(), "Très bien.<br>- mention atomicity<br>=1+1".into());
     }
     assert_eq!((records(&filled.csv), filled.warnings), (expected, vec![]));
 }
@@ -31,6 +59,7 @@ fn the_command_fills_in_only_final_results_of_listed_students() {
     let output = run(&folder, &[STALE, ".", "--total-column", "lab 3 (77)"]);
     let mut expected = records(CANVAS);
     expected.remove(1);
+    expected.iter_mut().for_each(|row| row.truncate(6));
     expected[1][5] = "1".to_string();
     assert_eq!(records(&String::from_utf8_lossy(&output.stdout)), expected);
     let log = String::from_utf8_lossy(&output.stderr);
@@ -39,4 +68,111 @@ fn the_command_fills_in_only_final_results_of_listed_students() {
         let result = grade(&folder, &[STALE, ".", "--feedback-column", column]);
         assert!(result.is_err_and(|why| why.contains(column)), "{column}");
     }
+}
+
+#[test]
+fn canvas_gets_only_its_identity_columns_and_students_without_work_keep_their_grades() {
+    let worksheet = sheet().to_file();
+    let answers = hand_in("s1", [1, 0], "");
+    let european = GRADEBOOK.replace(',', ";").replace('.', ",");
+    for (tasks, work, total) in
+        [(STALE, RIGHT, "1"), (NUMBERS, GOOD, "1"), (&worksheet, &answers, "6")]
+    {
+        for (list, kept) in [(GRADEBOOK, "9.00"), (&european, "9,00")] {
+            let filled = fill(tasks, list, &[("finchada_101_1_a.txt", work)], ["Lab (6)", ""]);
+            assert_eq!(records(&filled.csv)[0][4..], ["Section", "Lab (6)"]);
+            assert_eq!(column(&filled, "Lab (6)"), [total, "0", "EX", kept]);
+            assert!(warns(&filled, &["Cy Lark", "Di Teal"]), "{:?}", filled.warnings);
+        }
+    }
+    let list = "LastName,FirstName,ID,Group,SIS Login ID,Section,Notes,Lab\nLi,Al,1,x,al,A,+2 d,";
+    let head = records(&fill(STALE, list, &[], ["Lab", ""]).csv)[0].join(",");
+    assert_eq!(head, "LastName,FirstName,ID,SIS Login ID,Section,Lab");
+}
+
+#[test]
+fn an_excuse_outlasts_a_hand_in() {
+    let filled = fill(STALE, GRADEBOOK, &[("larkcy_103_1_a.txt", WRONG)], ["Lab (6)", ""]);
+    assert!(column(&filled, "Lab (6)")[2] == "EX" && warns(&filled, &["Cy Lark", "excused"]));
+}
+
+#[test]
+fn every_replaced_grade_and_comment_is_named() {
+    let rows: String = (10..40).map(|id| format!("s{id};{RIGHT};0,5;\n")).collect();
+    let list = format!("Student ID;Link;Lab;Notes\n{rows}s40;{RIGHT};1,00;Late");
+    let filled = fill(STALE, &list, &[], ["Lab", "Notes"]);
+    assert!((10..40).all(|id| warns(&filled, &[&format!("s{id}"), "0,5"])));
+    assert!(warns(&filled, &["s40", "comment"]) && !warns(&filled, &["s40", "grade"]));
+}
+
+#[test]
+fn late_work_changes_no_other_row_of_moodles_worksheet() {
+    let list = format!(
+        "{WORKSHEET_HEAD}\n\
+         Participant 1,Al,Submitted for grading - Graded,1.00,1.00,Yes,9:00,9:30,Well done.\n\
+         Participant 2,Bo,Submitted for grading,,1.00,Yes,-,-,\n\
+         Participant 3,Cy,Leadva,,1.00,Yes,9:00,-,\n\
+         Participant 4,Di,No submission,,1.00,Yes,-,-,\" <p>See {RIGHT}\nand ask</p>\"\n\
+         Participant 5,Ed,No submission,,1.00,Yes,-,-,\n\
+         Participant 6,Flo,Submitted for grading,,1.00,Yes,9:00,-,\n"
+    );
+    let files = [("Flo_6_assignsubmission_file/a.txt", RIGHT)];
+    for (total, expected) in [("Grade", ["0", "1"]), ("", ["", ""])] {
+        let filled = fill(STALE, &list, &files, [total, "Feedback comments"]);
+        assert_eq!(records(&filled.csv)[..5], records(&list)[..5]);
+        assert_eq!(column(&filled, "Grade")[4..], expected);
+        assert_eq!(column(&filled, "Feedback comments")[5], "R+W&lt;N &amp; W&gt;&#61;2<br>Good");
+        assert!(warns(&filled, &["Al", "Di"]) && warns(&filled, &["Bo", "Cy"]));
+    }
+}
+
+#[test]
+fn other_lists_keep_their_columns_and_get_plain_feedback() {
+    let list = "Student,ID,Section,Lab,Penalty,Extension,Notes\nAda,student001,A,, -2.00, +2 days,";
+    let filled = fill(STALE, list, &[("Ada.txt", RIGHT)], ["Lab", "Notes"]);
+    assert_eq!(records(&filled.csv)[1][3..], ["1", "-2.00", "'+2 days", FEEDBACK]);
+    assert!(filled.warnings.len() == 1 && warns(&filled, &["Extension", "Ada"]));
+}
+
+#[test]
+fn a_link_in_an_earlier_comment_replaces_no_grade() {
+    let list = format!("Name,Lab,Notes\nAda,0,Compare {RIGHT}");
+    let filled = fill(STALE, &list, &[], ["Lab", "Notes"]);
+    assert!(records(&filled.csv) == records(&list) && warns(&filled, &["Ada"]));
+}
+
+#[test]
+fn another_maximum_or_a_scale_is_reported() {
+    let moodle = format!("{WORKSHEET_HEAD}\nParticipant 1,Al,x,,\"#\",Yes,-,-,");
+    for (list, heading) in [
+        (&*GRADEBOOK.replace("10.00", "\"#\""), "Lab (6)"),
+        (&moodle, "Grade"),
+        (&moodle.replace("Maximum Grade", "Scale"), "Grade"),
+        (
+            &moodle.replace("Maximum Grade", "Enintään").replace("Participant", "Osallistuja"),
+            "Grade",
+        ),
+        ("Name,Quiz,Quiz - Max Points,Lab,Lab - Max Points\nAl,,7,,\"#\"", "Lab"),
+        ("Name,Lab\nPoints Possible,\"#\"\nAl,", "Lab"),
+    ] {
+        let with = |range| fill(STALE, &list.replace('#', range), &[], [heading, ""]);
+        assert!(!warns(&with("1,00"), &[heading]), "{list}");
+        for (range, shown) in [("10.00", "10,"), ("0,50", "0.5,"), ("Fail\nPass", "Fail, Pass")] {
+            assert!(warns(&with(range), &[heading, shown, "of 1"]), "{list} {range}");
+        }
+    }
+    let heading = "Lab [Total Pts: 25 Score]";
+    assert!(warns(&fill(STALE, &format!("Name,{heading}\nAl,"), &[], [heading, ""]), &["of 25"]));
+    assert!(warns(&fill(STALE, "Name,Lab\nAl,B+", &[], ["Lab", ""]), &["B+", "scale"]));
+}
+
+#[test]
+fn the_commands_feedback_links_to_the_site() {
+    let folder = folder("import-site", &[("class.csv", MOODLE), (BO, BAD)]);
+    let args = [NUMBERS, ".", "--feedback-column", "Feedback comments"];
+    let with = |site| grade(&folder, &[&args[..], &["--site-url", site]].concat());
+    let table = with("https://example.org/lab/#/quorum").expect("a table");
+    assert!(table[2][7].contains(" https://example.org/lab/#/write?"), "{table:?}");
+    assert!(with("example.org").is_err());
+    assert!(String::from_utf8_lossy(&run(&folder, &args).stderr).contains("--site-url"));
 }

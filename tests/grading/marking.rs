@@ -168,6 +168,18 @@ fn a_mark_from_a_quiz_that_was_misread_finds_its_file() {
     assert!(misread != file && comments_on(&mut marks, &files).0 == ["", "Bo's"]);
 }
 
+/// Version 0.6.0 read `Ada/answer.txt` as a line of a student called “Ada answer”.
+#[test]
+fn a_mark_for_a_link_in_a_students_folder_finds_its_file() {
+    let list = format!("Ada answer {RIGHT}\nBen answer {RIGHT}");
+    let mut marks = Marks::default();
+    let mut old = marks.apply(&graded(STALE, &list, Ids::Detect).unwrap(), Repeats::Best);
+    old.edit(&mut marks, (1, 0), |mark| mark.points = "0.5".to_string());
+    let files = [("Ada/answer.txt", RIGHT), ("Ben/answer.txt", RIGHT)];
+    let new = marks.apply(&uploads::graded(STALE, Ids::Detect, &files), Repeats::Best);
+    assert_eq!(totals(&new.book), [1.0, 0.5]);
+}
+
 #[test]
 fn a_groups_mark_reaches_each_member_and_can_then_differ() {
     let list = "Name,Email,Group\nAda,a@x,Owls\nBo,b@x,Owls\nCy,c@x,Larks";
@@ -375,4 +387,23 @@ fn resuming_tests_only_new_code() {
     desk.record_test(&mut grader, &links[0], Tested::default());
     desk.store_tests(&device);
     assert_eq!(Desk::load(&device).reuse_tests(&mut grader, links.to_vec()), links[1..]);
+}
+
+#[test]
+fn unknown_fields_survive_a_file_the_device_and_an_edit() {
+    let mut marking = two();
+    give(&mut marking, (1, WHY), "1", "");
+    for (before, after) in [("", ""), ("/inputs", "/inputs"), ("/marks/0", "/marks/1")] {
+        let mut file: Value = serde_json::from_str(&marking.to_file()).expect("JSON");
+        file.pointer_mut(before).expect("an object")["future"] = json!([1]);
+        let device = Memory::default();
+        Desk::default().replace(&device, Marking::from_file(&file.to_string()).expect("a marking"));
+        let mut desk = Desk::load(&device);
+        (0..2).for_each(|student| give(&mut desk.marking, (student, WHY), "0", "Edited"));
+        desk.store_marks(&device);
+        let saved = Desk::load(&device).marking.to_file();
+        assert_eq!(saved.matches("future").count(), 1);
+        let saved: Value = serde_json::from_str(&saved).expect("JSON");
+        assert_eq!(saved.pointer(&format!("{after}/future")), Some(&json!([1])));
+    }
 }

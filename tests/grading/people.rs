@@ -160,3 +160,20 @@ fn a_class_in_which_all_hand_in_the_same_link_keeps_its_points() {
     let list = format!("Name,Question 1,Question 2\n{}{}", row("Finch", 30), row("Wren", 0));
     assert_eq!(totals(&book(&format!("{STALE}\n{blocked}"), &list)), [2.0, 1.0]);
 }
+
+#[test]
+fn rows_compare_names_as_files_do() {
+    for (one, other, expected) in [
+        ("José García", "Jose Garcia", &[1.0][..]),
+        ("Seán O’Brien", "SEAN OBRIEN", &[1.0]),
+        ("王 伟", "王伟", &[1.0]),
+        ("Li Nan", "Lin An", &[0.0, 1.0]),
+    ] {
+        for list in [
+            format!("Name,Student ID\n{one},1001\nName,Student ID,Link\n{other},1001,YES"),
+            format!("Name,Link\n{one},NO\n{other},YES"),
+        ] {
+            assert_eq!(totals(&stale_reads(&list)), expected, "{list}");
+        }
+    }
+}

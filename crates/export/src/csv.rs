@@ -26,6 +26,13 @@ fn is_formula(text: &str) -> bool {
     text.starts_with(['\t', '\r', '\n']) || text.trim_start().starts_with(FORMULA_SIGNS)
 }
 
+/// Whether `text` is a plain number with a sign, such as `-2.00` or `+0,5`.
+fn is_signed_number(text: &str) -> bool {
+    let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|it| it.is_ascii_digit());
+    let Some(number) = text.trim_matches(' ').strip_prefix(['-', '+']) else { return false };
+    number.strip_prefix('.').unwrap_or(number).split(['.', ',']).all(is_digits)
+}
+
 /// Whether `part`, which follows one of the [`CELL_BREAKS`], might be evaluated as a formula.
 fn is_inner_formula(part: &str) -> bool {
     part.trim_start_matches([' ', '"']).starts_with(FORMULA_SIGNS)
@@ -74,7 +81,7 @@ fn guard(field: &str) -> String {
         let is_bullet = is_line && is_harmless_bullet(part.trim_end());
         // Moodle writes a dash for a missing date, and reads it back.
         let is_risky = if at == 0 {
-            is_formula(field) && field != "-"
+            is_formula(field) && field != "-" && !is_signed_number(field)
         } else {
             is_inner_formula(part) && !is_bullet
         };
@@ -82,6 +89,33 @@ fn guard(field: &str) -> String {
             out.push('\'');
         }
         out.push_str(part);
+    }
+    out
+}
+
+/// Whether `field` gets an apostrophe when it is written.
+#[doc(hidden)]
+pub fn needs_guard(field: &str) -> bool {
+    field.contains(|c| FORMULA_SIGNS.contains(&c) || c.is_control()) && guard(field) != field
+}
+
+/// Returns HTML that displays as `html` does and needs no apostrophe, because a sign that could
+/// start a formula is written as a character reference.
+#[doc(hidden)]
+pub fn guard_html(html: &str) -> String {
+    if !needs_guard(html) {
+        return html.to_string();
+    }
+    let mut out = String::new();
+    let mut may_start_cell = true;
+    for c in html.trim_start().chars() {
+        if may_start_cell && FORMULA_SIGNS.contains(&c) {
+            // The reference ends in a semicolon, so a cell may start after it too.
+            out.push_str(&format!("&#{};", u32::from(c)));
+        } else {
+            out.push(c);
+            may_start_cell = CELL_BREAKS.contains(&c) || may_start_cell && matches!(c, ' ' | '"');
+        }
     }
     out
 }
@@ -118,8 +152,17 @@ pub fn line(fields: &[String]) -> String {
         .quote_style(if has_tab { QuoteStyle::Always } else { QuoteStyle::Necessary })
         .buffer_capacity(256)
         .from_writer(Vec::new());
+    let mut guarded: Vec<String> = fields.iter().map(|field| guard(field)).collect();
+    // A spreadsheet that expects semicolons reads the record as one cell, in which a later field
+    // could continue a leading number with a call.
+    if let [first, rest @ ..] = guarded.as_mut_slice()
+        && is_signed_number(first)
+        && rest.iter().any(|field| field.contains(['(', '|']))
+    {
+        first.insert(0, '\'');
+    }
     // Writing to a vector cannot fail.
-    let _ = writer.write_record(fields.iter().map(|field| guard(field)));
+    let _ = writer.write_record(guarded);
     String::from_utf8(writer.into_inner().unwrap_or_default()).unwrap_or_default()
 }
 
@@ -257,6 +300,26 @@ mod tests {
         }
         for plain in ["Zoë", "a=b", "'t Hart", ""] {
             assert_eq!([escape(plain), unescape_formula(plain)], [plain, plain]);
+        }
+    }
+
+    #[test]
+    fn a_plain_number_is_no_formula() {
+        for number in ["-2", "-2.00", "+0,5", "-.5", "-1,000.00"] {
+            assert_eq!(read(&escape(number))[0].1, [number]);
+            assert_eq!(unescape_formula(&format!("'{number}")), number);
+        }
+        for text in ["+2 days", "-2+3", "--2", "=2", "-inf", "-2;=1", "\t-2", "-."] {
+            assert!(needs_guard(text), "{text}");
+        }
+        assert_eq!(line(&["-2", "5+SUM(1)"].map(String::from)), "'-2,5+SUM(1)\n");
+    }
+
+    #[test]
+    fn guarded_html_needs_no_apostrophe() {
+        assert_eq!(guard_html("- a-b &lt;= c"), "&#45; a-b &lt;&#61; c");
+        for html in ["==1", "\n @a", "a; \"+-1", "a\t＝b"] {
+            assert!(!needs_guard(&guard_html(html)), "{html}");
         }
     }
 

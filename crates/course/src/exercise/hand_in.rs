@@ -35,6 +35,7 @@ mod redirects;
 mod result_row;
 pub(crate) mod roster;
 pub(crate) mod solution;
+pub(crate) mod table;
 pub(crate) mod uploaded;
 pub(crate) mod wrapped;
 

@@ -9,8 +9,8 @@ use crate::browser::window;
 use crate::clipboard::copy;
 use crate::save::save_text;
 use crate::text::capitalize;
-use patternscope::exercise::gradebook::BYTES_MAX;
-use patternscope::exercise::gradebook::marking::{Attachment, Marking};
+use patternscope::exercise::gradebook::marking::{Attachment, Marked, Marking, Marks};
+use patternscope::exercise::gradebook::{BYTES_MAX, Grader};
 use patternscope::worksheet::Worksheet;
 use yew::prelude::*;
 
@@ -90,11 +90,7 @@ impl Grading {
         }
         let State::Done(grader, marked) = &self.state else { return };
         let (book, marks) = (&marked.book, &self.desk.marking.marks);
-        let feedback = |at| {
-            let address = window().location().href().unwrap_or_default();
-            let site = address.split('#').next().unwrap_or_default();
-            book.feedback(at, &marked.comments(marks, at), grader.title(), site)
-        };
+        let feedback = |at| feedback(grader, marked, marks, at);
         self.status = Some(match export {
             Export::Marking => return,
             Export::Students => {
@@ -108,10 +104,7 @@ impl Grading {
                 (Place::Table, save_text("feedback.csv", "text/csv", &book.feedback_csv(&feedback)))
             }
             Export::Import => match grader.filled_list(book, &self.targets(grader), &feedback) {
-                Ok(filled) => {
-                    let status = save_text("import.csv", "text/csv", &filled.csv);
-                    (Place::Import, format!("{status} {}", filled.warnings.join(" ")))
-                }
+                Ok(filled) => (Place::Import, save_text("import.csv", "text/csv", &filled.csv)),
                 Err(why) => (Place::Import, format!("{}.", capitalize(&why))),
             },
             Export::Gradescope(at) => {
@@ -132,4 +125,11 @@ impl Grading {
     pub(super) fn status_of(&self, place: Place) -> &str {
         self.status.as_ref().filter(|it| it.0 == place).map_or("", |it| &it.1)
     }
+}
+
+/// Returns the feedback for the student with index `at`, with links into this site.
+pub(super) fn feedback(grader: &Grader, marked: &Marked, marks: &Marks, at: usize) -> String {
+    let address = window().location().href().unwrap_or_default();
+    let site = address.split('#').next().unwrap_or_default();
+    marked.book.feedback(at, &marked.comments(marks, at), grader.title(), site)
 }

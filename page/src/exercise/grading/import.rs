@@ -1,8 +1,9 @@
 //! The row above the grades in which the lecturer chooses the class list's columns for the totals
-//! and the feedback, and saves that list for the platform's import.
+//! and the feedback, reads what an import would change, and saves that list.
 
-use super::files::Place;
+use super::files::{Place, feedback};
 use super::{Export, Grading, Msg};
+use patternscope::exercise::gradebook::marking::Marked;
 use patternscope::exercise::gradebook::{Grader, Targets};
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;
@@ -16,11 +17,15 @@ impl Grading {
         self.targets.clone().filter(is_valid).unwrap_or_else(|| grader.usual_targets())
     }
 
-    pub(super) fn import(&self, link: &Scope<Grading>, grader: &Grader) -> Html {
+    pub(super) fn import(&self, link: &Scope<Grading>, grader: &Grader, marked: &Marked) -> Html {
         if grader.target_headings().next().is_none() {
             return Html::default();
         }
         let targets = self.targets(grader);
+        let feedback = |at| feedback(grader, marked, &self.desk.marking.marks, at);
+        // An invalid choice of columns is reported when the list is saved.
+        let warnings =
+            grader.import_warnings(&marked.book, &targets, &feedback).unwrap_or_default();
         let select = |test: &'static str, field: fn(&mut Targets) -> &mut Option<String>| {
             let (before, chosen) = (targets.clone(), field(&mut targets.clone()).take());
             let onchange = link.callback(move |event: Event| {
@@ -49,6 +54,9 @@ impl Grading {
                     onclick={link.callback(|_| Msg::Save(Export::Import))}>
                     { "Save list for import" }</button>
                 <span class="hint" role="status">{ self.status_of(Place::Import) }</span>
+                for warning in warnings {
+                    <p class="notice warn" data-test="import-warning"><span>{ warning }</span></p>
+                }
             </div>
         }
     }

@@ -173,7 +173,7 @@ impl Grading {
                     <p class="notice warn" data-test="mark-unused">
                         <span>{ unused(marked.unused) }</span></p>
                 }
-                { self.import(link, grader) }
+                { self.import(link, grader, marked) }
                 { self.controls(link, grader, book) }
                 <div class="figures" tabindex="0" role="group" aria-label="Grades by student">
                     <table>

@@ -114,7 +114,7 @@ fn points_given_by_hand_reach_the_saved_results() {
 
 #[test]
 fn marks_outlast_a_new_class_list_and_reach_its_columns() {
-    let list = "Identifier,Full name,Grade,Notes\nParticipant 7,Zoë Li,,\n";
+    let list = "Identifier,Full name,Grade,Notes\nParticipant 7,Zoë Li,0.25,\n";
     let link = "#/worksheet?hand-in=1&sheet=1a621b24&id=s1&wrote=They+overlap&end=01";
     let page = open();
     paste(&page, "mark-exercise", SHEET);
@@ -126,14 +126,17 @@ fn marks_outlast_a_new_class_list_and_reach_its_columns() {
     drop_files(&page, &[("class.csv", list)]);
     page.wait_count("[data-test=mark-attached]", 2);
     page.click("[data-test=mark]");
-    page.wait_for("[data-test=save-import]");
+    page.wait_text("[data-test=import-warning]", "0.25");
     page.exec(
         "const column = document.querySelector('[data-test=mark-feedback-column]');
         column.value = 'Notes';
         column.dispatchEvent(new Event('change', { bubbles: true }));",
     );
     let saved = save(&page, "save-import");
-    assert!(saved.contains("Participant 7,Zoë Li,1.5,\"Quorums\n"), "{saved}");
+    assert!(
+        saved.contains("Participant 7,Zoë Li,1.5,") && saved.contains("Quorums<br>"),
+        "{saved}"
+    );
     page.assert_no_console_errors();
 }
 

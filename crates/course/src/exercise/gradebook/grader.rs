@@ -89,7 +89,7 @@ pub struct Grader {
     pub(super) is_for_page: bool,
     cast: Vec<Actor>,
     /// The files that are still to be read.
-    files: VecDeque<String>,
+    pub(super) files: VecDeque<String>,
     /// The file that is being read.
     text: Option<String>,
     search: VariantSearch,

@@ -1,10 +1,18 @@
 //! Writes totals and feedback into the class list's own columns, so that the learning platform that
-//! exported the list can import it again.
+//! exported the list can import it again. A platform imports every cell that differs from its own,
+//! so a cell without a new result is either written as it was read or left out.
 
-use super::{Gradebook, Grader, points_text};
-use crate::exercise::hand_in::people::abridged;
-use crate::sim::sorted::SortedMap;
-use export::csv::{prose, table};
+mod warnings;
+
+use super::{Gradebook, Grader, Student, points_text};
+use crate::exercise::hand_in::HandIn;
+use crate::exercise::hand_in::roster::Platform;
+use crate::exercise::hand_in::table::Table;
+use crate::sim::sorted::sort_by_key;
+use export::csv::{guard_html, prose, table};
+
+/// Grades that excuse a student from an assignment.
+const EXCUSES: [&str; 3] = ["EX", "Excused", "Exempt"];
 
 /// Moodle's heading for the points, in several languages.
 const TOTAL_HEADINGS: [&str; 9] = [
@@ -29,7 +37,7 @@ pub struct Targets {
 /// A class list with results in it.
 pub struct Filled {
     pub csv: String,
-    /// Sentences about the results that the file lacks.
+    /// Sentences about the results that the file lacks, and about those that it replaces.
     pub warnings: Vec<String>,
 }
 
@@ -74,6 +82,27 @@ impl Grader {
         targets: &Targets,
         feedback: &dyn Fn(usize) -> String,
     ) -> Result<Filled, String> {
+        let import = self.import(book, targets, feedback)?;
+        Ok(Filled { csv: import.csv(), warnings: import.warnings() })
+    }
+
+    /// Returns the warnings of [`Grader::filled_list`], without writing the table.
+    #[doc(hidden)]
+    pub fn import_warnings(
+        &self,
+        book: &Gradebook,
+        targets: &Targets,
+        feedback: &dyn Fn(usize) -> String,
+    ) -> Result<Vec<String>, String> {
+        Ok(self.import(book, targets, feedback)?.warnings())
+    }
+
+    fn import<'g>(
+        &'g self,
+        book: &'g Gradebook,
+        targets: &Targets,
+        feedback: &'g dyn Fn(usize) -> String,
+    ) -> Result<Import<'g>, String> {
         let total_column = self.target(targets.total.as_deref())?;
         let feedback_column = self.target(targets.feedback.as_deref())?;
         if total_column == feedback_column {
@@ -83,38 +112,147 @@ impl Grader {
         let has_targets = |columns: &Vec<usize>| wanted.iter().all(|it| columns.contains(it));
         let columns = self.list.tables.iter().find(|it| has_targets(it));
         let columns = columns.ok_or("the two columns are not in the same class list")?;
-        // The links have been taken out of the other columns.
-        let is_kept = |at: &usize| wanted.contains(at) || self.list.columns[*at].is_about_student();
-        let kept: Vec<usize> = columns.iter().copied().filter(is_kept).collect();
-        let is_listed = |at: &&usize| {
-            self.list.hand_ins[**at].table.is_some_and(|it| self.list.tables[it] == *columns)
+        let table = Table::new(&self.list, columns);
+        let is_kept = |at: &usize| match table.platform {
+            _ if wanted.contains(at) => true,
+            // Canvas would undo the grades that other assignments have got since the export.
+            Some(Platform::Canvas) => table.is_canvas_identity(*at),
+            _ => self.list.columns[*at].is_about_student(),
         };
-        let (mut rows, mut unlisted, mut unfinished) = (SortedMap::new(), Vec::new(), Vec::new());
+        let usual = self.usual_targets();
+        let usual_column = |heading: Option<String>| self.list.column_named(&heading?).ok();
+        let mut import = Import {
+            book,
+            feedback,
+            columns: columns.iter().copied().filter(is_kept).collect(),
+            table,
+            total_column,
+            feedback_column,
+            grade_column: total_column.or(usual_column(usual.total)),
+            comment_column: feedback_column.or(usual_column(usual.feedback)),
+            rows: Vec::new(),
+            unlisted: Vec::new(),
+        };
         for (index, entries) in self.entries_by_student().iter().enumerate() {
-            let student = &book.students[index];
-            let is_finished = student.ungraded() == 0;
-            if !entries.iter().any(|at| is_listed(&at)) {
-                unlisted.push(student.label());
-            } else if !is_finished {
-                unfinished.push(student.label());
-            }
-            for at in entries.iter().filter(is_listed) {
-                let cell = |column: &usize| match Some(*column) {
-                    it if is_finished && it == total_column => points_text(student.total()),
-                    it if is_finished && it == feedback_column => prose(&feedback(index)),
-                    _ => self.list.hand_ins[*at].cell(*column).to_string(),
-                };
-                rows.insert(*at, kept.iter().map(cell).collect());
-            }
+            import.add_student(index, entries.iter().map(|at| &self.list.hand_ins[*at]));
         }
-        let head = kept.iter().map(|at| self.list.columns[*at].heading.clone()).collect();
-        let warning = |(names, why): (Vec<String>, &str)| {
-            (!names.is_empty()).then(|| format!("No results for {}: {why}.", abridged(&names)))
-        };
-        let gaps = [(unfinished, "some answers are ungraded"), (unlisted, "not in the class list")];
-        Ok(Filled {
-            csv: table(std::iter::once(head).chain(rows.into_values())),
-            warnings: gaps.into_iter().filter_map(warning).collect(),
-        })
+        sort_by_key(&mut import.rows, |row| row.listed.line);
+        Ok(import)
     }
+}
+
+/// A reason to leave a row as it is.
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum Skip {
+    Ungraded,
+    /// The student is excused, but has handed in work.
+    Excused,
+    /// The student has no work here, but a grade or a comment in the list.
+    GradedBefore,
+    /// The student has no work here, although their status says otherwise.
+    Submitted,
+    /// The points may be for a link in the lecturer's own comment.
+    LinkInComment,
+}
+
+struct Row<'g> {
+    listed: &'g HandIn,
+    student: &'g Student,
+    /// The index of the student in the gradebook.
+    index: usize,
+    skip: Option<Skip>,
+}
+
+/// A class list, with the decision for each of its rows.
+struct Import<'g> {
+    book: &'g Gradebook,
+    feedback: &'g dyn Fn(usize) -> String,
+    table: Table<'g>,
+    /// The columns that are written.
+    columns: Vec<usize>,
+    total_column: Option<usize>,
+    feedback_column: Option<usize>,
+    /// The column with the earlier grades, even if it gets no totals.
+    grade_column: Option<usize>,
+    /// The column with the earlier comments, even if it gets no feedback.
+    comment_column: Option<usize>,
+    rows: Vec<Row<'g>>,
+    /// The labels of the students without a row.
+    unlisted: Vec<String>,
+}
+
+impl<'g> Import<'g> {
+    fn add_student(&mut self, index: usize, entries: impl Iterator<Item = &'g HandIn>) {
+        let student = &self.book.students[index];
+        let rows: Vec<&HandIn> = entries.filter(|it| self.table.contains(it)).collect();
+        if rows.is_empty() {
+            self.unlisted.push(student.label());
+        }
+        // A student with several rows must not get a result in only some of them.
+        let skip = rows.iter().find_map(|listed| self.skip(listed, student));
+        self.rows.extend(rows.into_iter().map(|listed| Row { listed, student, index, skip }));
+    }
+
+    fn skip(&self, listed: &HandIn, student: &Student) -> Option<Skip> {
+        let grade = earlier(listed, self.grade_column);
+        if student.ungraded() > 0 {
+            return Some(Skip::Ungraded);
+        }
+        if !student.has_work() {
+            if grade.is_some() || earlier(listed, self.comment_column).is_some() {
+                return Some(Skip::GradedBefore);
+            }
+            return self.table.is_submitted(listed).then_some(Skip::Submitted);
+        }
+        if grade.is_some_and(is_excuse) {
+            return Some(Skip::Excused);
+        }
+        let mut link_columns = listed.links.iter().filter_map(|link| link.column);
+        let counts = student.grades.iter().any(|it| it.line == listed.line);
+        let has_link = link_columns.any(|at| Some(at) == self.feedback_column);
+        (counts && has_link).then_some(Skip::LinkInComment)
+    }
+
+    /// Whether the platform displays the cells of `column` as HTML.
+    fn is_html(&self, column: usize) -> bool {
+        self.table.platform == Some(Platform::Moodle) && Some(column) == self.comment_column
+    }
+
+    fn gets_result(&self, row: &Row, column: usize) -> bool {
+        row.skip.is_none() && [self.total_column, self.feedback_column].contains(&Some(column))
+    }
+
+    fn cell(&self, row: &Row, column: usize) -> String {
+        let text = if !self.gets_result(row, column) {
+            row.listed.original_cell(column).to_string()
+        } else if Some(column) == self.total_column {
+            points_text(row.student.total())
+        } else if self.is_html(column) {
+            html(&(self.feedback)(row.index))
+        } else {
+            prose(&(self.feedback)(row.index))
+        };
+        if self.is_html(column) { guard_html(&text) } else { text }
+    }
+
+    fn csv(&self) -> String {
+        let head = self.columns.iter().map(|at| self.table.heading(*at).to_string()).collect();
+        let record = |row| self.columns.iter().map(|at| self.cell(row, *at)).collect();
+        table(std::iter::once(head).chain(self.rows.iter().map(record)))
+    }
+}
+
+/// Returns the grade or the comment that the list has in `column`. A dash stands for none.
+fn earlier(listed: &HandIn, column: Option<usize>) -> Option<&str> {
+    Some(listed.original_cell(column?).trim()).filter(|cell| !matches!(*cell, "" | "-"))
+}
+
+fn is_excuse(grade: &str) -> bool {
+    EXCUSES.iter().any(|it| it.eq_ignore_ascii_case(grade))
+}
+
+/// Returns HTML that displays `text` with its line breaks.
+fn html(text: &str) -> String {
+    let escaped = text.trim_end().replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+    escaped.lines().collect::<Vec<_>>().join("<br>")
 }

@@ -3,6 +3,7 @@
 
 mod content;
 mod paths;
+mod personal_folders;
 
 use super::entry::{Task, claimed_student_id};
 use super::grader::check_text;
@@ -245,6 +246,7 @@ impl Grader {
             }
         }
         self.find_only_student(files);
+        self.find_personal_folders(files, shared);
     }
 
     /// Returns [`paths::on_platform`] for each file. A list, or a file in a student's folder, may
@@ -283,7 +285,9 @@ impl Grader {
     }
 
     fn without_tasks<'p>(&self, folders: &[&'p str]) -> Vec<&'p str> {
-        let is_kept = |folder: &&str| without_challenges(folder, self.challenges).1.is_empty();
+        let is_kept = |folder: &&str| {
+            !folder.is_empty() && without_challenges(folder, self.challenges).1.is_empty()
+        };
         folders.iter().copied().filter(is_kept).collect()
     }
 

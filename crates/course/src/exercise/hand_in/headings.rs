@@ -81,7 +81,8 @@ fn is_among(word: &str, lists: &[&str]) -> bool {
     lists.iter().flat_map(|list| list.split(' ')).any(|known| known == word)
 }
 
-fn has(heading: &str, list: &str) -> bool {
+/// Whether `heading` has one of the words in `list`.
+pub(super) fn has(heading: &str, list: &str) -> bool {
     words(heading).any(|word| is_among(&word, &[list]))
 }
 

@@ -2,7 +2,7 @@
 //! warns if the choice is a guess. A placeholder such as "anonymous" is not an ID, and neither is a
 //! number that a spreadsheet has rounded. Drops summary rows such as "Points Possible".
 
-use super::headings::{IdKind, id_kind, is_about_others, is_heading, words};
+use super::headings::{IdKind, has, id_kind, is_about_others, is_heading};
 use super::identity::{ClaimFn, is_same_id, is_time};
 use super::list::{HandIn, List};
 use crate::exercise::assignment::normalize_id;
@@ -16,9 +16,13 @@ const SAMPLE: usize = 200;
 const PLACEHOLDERS: &str = "anonymous anonym anonyme anónimo anônimo anonimo anoniem анонимно 匿名 \
     unknown none null n/a #n/a";
 
-/// Words in the label of a row that holds the maximum or the average of each column.
-const SUMMARY_WORDS: &str = "possible possibles posibles possíveis possibili mögliche möglich \
-    mogelijke möjliga average gesamtdurchschnitt durchschnitt moyenne promedio média gemiddelde";
+/// Words in the label of a row that holds the maximum of each column.
+pub(super) const POSSIBLE_WORDS: &str =
+    "possible possibles posibles possíveis possibili mögliche möglich mogelijke möjliga";
+
+/// Words in the label of a row that holds the average of each column.
+const AVERAGE_WORDS: &str =
+    "average gesamtdurchschnitt durchschnitt moyenne promedio média gemiddelde";
 
 /// A column that may hold the student IDs. The best one is the greatest, so the order of the fields
 /// is that of their importance.
@@ -192,14 +196,15 @@ impl List {
     fn drop_summary_rows(&mut self) {
         let names: Vec<usize> =
             (0..self.columns.len()).filter(|at| self.columns[*at].is_name()).collect();
-        let is_summary_word = |word: String| SUMMARY_WORDS.split(' ').any(|it| it == word);
+        let is_summary_label = |text: &str| has(text, POSSIBLE_WORDS) || has(text, AVERAGE_WORDS);
         let warnings = &mut self.warnings;
         self.hand_ins.retain(|row| {
             let is_unknown = row.id.is_none() && row.links.is_empty() && !row.cells.is_empty();
             let is_nameless =
                 || !names.is_empty() && names.iter().all(|at| row.cell(*at).is_empty());
-            let is_summary = is_unknown && (is_nameless() || words(&row.name).any(is_summary_word));
+            let is_summary = is_unknown && (is_nameless() || is_summary_label(&row.name));
             if is_summary {
+                self.summary_rows.push(row.clone());
                 warnings.push(format!(
                     "Line {} (“{}”) has no ID and no link, so it was not taken for a student.",
                     row.line, row.name

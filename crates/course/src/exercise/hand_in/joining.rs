@@ -186,12 +186,7 @@ impl List {
 
     /// Leaves the unanswered items of the students whom `found` names ungraded.
     fn doubt(&mut self, found: Match) {
-        let students = match found {
-            Match::Id(student) | Match::NumberOnly(student) => vec![student],
-            Match::Name(students) | Match::Unclear(students, _) => students,
-            Match::Unknown | Match::Outsider => Vec::new(),
-        };
-        for student in students {
+        for student in found.students() {
             self.hand_ins[student].doubt = Some(DOUBT);
         }
     }

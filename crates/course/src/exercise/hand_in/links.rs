@@ -41,7 +41,7 @@ pub(crate) struct FoundLink {
     /// The link, without any redirect around it.
     pub(crate) text: String,
     /// The index in `List::columns` of the column that has the link.
-    pub(super) column: Option<usize>,
+    pub(crate) column: Option<usize>,
     /// The next line, if it may be the link's end.
     tail: Option<String>,
 }

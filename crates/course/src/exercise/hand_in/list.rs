@@ -32,6 +32,8 @@ pub struct HandIn {
     /// The text of each cell with its links removed, in the order of [`List::columns`]. Empty if
     /// the entry is not a row of a table with a header.
     pub(crate) cells: Vec<String>,
+    /// The cells that the list spells differently from `cells`, each with its column.
+    pub(super) originals: Vec<(usize, String)>,
     /// The text in the column of student IDs, if the list has one.
     pub(crate) id: Option<String>,
     /// A number that tells the student from other people who have this ID or name.
@@ -59,6 +61,7 @@ impl HandIn {
             links,
             has_other_url: false,
             cells: Vec::new(),
+            originals: Vec::new(),
             id: None,
             namesake: 0,
             is_id_contested: false,
@@ -72,6 +75,11 @@ impl HandIn {
 
     pub(crate) fn cell(&self, column: usize) -> &str {
         self.cells.get(column).map_or("", String::as_str)
+    }
+
+    /// Returns a cell as the list has it, with its links and spaces.
+    pub(crate) fn original_cell(&self, column: usize) -> &str {
+        self.originals.iter().find(|it| it.0 == column).map_or(self.cell(column), |it| &it.1)
     }
 }
 
@@ -121,6 +129,8 @@ pub(crate) struct List {
     /// For each header, the index in `columns` of each of its fields.
     pub(crate) tables: Vec<Vec<usize>>,
     pub(crate) hand_ins: Vec<HandIn>,
+    /// The rows that describe the columns, such as “Points Possible”.
+    pub(super) summary_rows: Vec<HandIn>,
     /// Whether there is work that may be that of any student who has no other.
     pub(super) has_unknown_work: bool,
     /// Number of entries at the start of `hand_ins` that come before the header, such as a title
@@ -226,11 +236,15 @@ impl List {
             hand_in.table = self.header.as_ref().map(|_| self.tables.len() - 1);
             hand_in.cells =
                 vec![String::new(); self.column_indexes.iter().max().map_or(0, |it| it + 1)];
-            for (index, (text, has_link)) in self.column_indexes.iter().zip(rest) {
+            for (index, Cell { original, text }) in self.column_indexes.iter().zip(rest) {
+                let has_link = text != original;
                 let column = &mut self.columns[*index];
                 column.links += usize::from(has_link);
                 column.texts += usize::from(!has_link && !text.trim().is_empty());
                 hand_in.cells[*index] = unescape_formula(&text).trim().to_string();
+                if hand_in.cells[*index] != original {
+                    hand_in.originals.push((*index, original));
+                }
             }
         }
         self.hand_ins.push(hand_in);
@@ -250,18 +264,25 @@ fn is_blank(fields: &[Field]) -> bool {
     fields.iter().all(|field| is_empty(field) || is_markup(field))
 }
 
-/// Converts a CSV record into a hand-in. Also returns, for each field, its text with the links
-/// removed and whether it had a link. `after` is the text after the record. The `column` of each
-/// link is the index of its field.
+/// A field of a record.
+struct Cell {
+    original: String,
+    /// The text with the links removed.
+    text: String,
+}
+
+/// Converts a CSV record into a hand-in and its cells. `after` is the text after the record. The
+/// `column` of each link is the index of its field.
 fn parse_record(
     line: u32,
     fields: &[Field],
     after: &str,
     header: Option<&Header>,
     cast: &[Actor],
-) -> (HandIn, Vec<(String, bool)>) {
+) -> (HandIn, Vec<Cell>) {
     let mut fields = links::rejoin(fields, header.map(|it| it.fields.len()), cast);
     let (mut links, mut has_link) = (Vec::<FoundLink>::new(), Vec::new());
+    let originals: Vec<String> = fields.iter().map(unpadded).collect();
     let count = fields.len();
     for (at, field) in fields.iter_mut().enumerate() {
         let spans = links::find_all(&field.text);
@@ -291,8 +312,14 @@ fn parse_record(
     let name = header.map(|header| name_by_header(&fields, header)).filter(|it| !it.is_empty());
     let name = name.unwrap_or_else(|| name_around_link(&fields, link_column));
     let name = name.chars().take(NAME_MAX).collect();
-    let rest = fields.into_iter().map(|field| field.text).zip(has_link).collect();
+    let cell = |(field, original): (Field, String)| Cell { original, text: unpadded(&field) };
+    let rest = fields.into_iter().zip(originals).map(cell).collect();
     (HandIn { has_other_url, ..HandIn::new(line, name, links) }, rest)
+}
+
+/// Returns the text of `field` without the spaces that only set it off from a delimiter.
+fn unpadded(field: &Field) -> String {
+    if field.is_quoted { field.text.clone() } else { field.text.trim().to_string() }
 }
 
 fn name_by_header(fields: &[Field], header: &Header) -> String {

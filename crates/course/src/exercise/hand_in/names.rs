@@ -1,5 +1,6 @@
-//! Compares people's names as class lists and file names spell them: without case, accents, spaces
-//! and punctuation, in any Unicode normalization form, and with the family name first or last.
+//! Compares people's names as class lists and file names spell them: without case, accents and
+//! punctuation, in any Unicode normalization form, and with the family name first or last. A name
+//! may lack all of its spaces, but cannot have them elsewhere: “Lin An” is not “Li Nan”.
 
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::canonical_combining_class;
@@ -25,6 +26,10 @@ const SPELLINGS: [(char, &str); 10] = [
 #[derive(Clone)]
 pub(crate) struct Name {
     words: Vec<String>,
+    /// The offsets in [`Name::key`] at which the words start.
+    starts: Vec<usize>,
+    /// Those of `starts` that no spelling omits, unlike one after a hyphen or an apostrophe.
+    spaces: Vec<usize>,
     /// The ASCII letters alone, which is all that some downloads keep.
     ascii: String,
 }
@@ -45,9 +50,24 @@ impl Name {
         }
         // In other scripts, a combining mark makes another letter.
         let is_gap = |c: char| !c.is_alphanumeric() && canonical_combining_class(c) == 0;
-        let words = folded.split(is_gap).filter(|it| !it.is_empty()).map(str::to_string).collect();
         let ascii = text.to_ascii_lowercase().matches(|c: char| c.is_ascii_lowercase()).collect();
-        Name { words, ascii }
+        let mut name = Name { words: Vec::new(), starts: Vec::new(), spaces: Vec::new(), ascii };
+        let mut offset = 0;
+        for part in folded.split(|c: char| c.is_whitespace() || matches!(c, ',' | '_')) {
+            for (at, word) in part.split(is_gap).filter(|it| !it.is_empty()).enumerate() {
+                if at == 0 {
+                    name.spaces.push(offset);
+                }
+                name.starts.push(offset);
+                name.words.push(word.to_string());
+                offset += word.len();
+            }
+        }
+        name
+    }
+
+    pub(crate) fn words(&self) -> &[String] {
+        &self.words
     }
 
     pub(super) fn key(&self) -> String {
@@ -61,8 +81,40 @@ impl Name {
     }
 
     pub(crate) fn is_same(&self, other: &Name) -> bool {
+        self.rotates_to(other) || other.rotates_to(self)
+    }
+
+    /// Whether this name, with any of its words first, has the letters and the words of `other`.
+    fn rotates_to(&self, other: &Name) -> bool {
         let key = other.key();
-        self.keys().any(|own| own == key)
+        self.keys().zip(&self.starts).filter(|(own, _)| *own == key).any(|(_, shift)| {
+            let is_in_other =
+                |at: &usize| other.starts.contains(&((at + key.len() - shift) % key.len()));
+            let is_in_own = |at: &usize| self.starts.contains(&((at + shift) % key.len()));
+            let is_run_together = other.spaces.len() == 1 && other.starts.iter().all(is_in_own);
+            is_run_together
+                || self.spaces.iter().all(is_in_other) && other.spaces.iter().all(is_in_own)
+        })
+    }
+
+    /// Whether `other` is a different name with the same letters.
+    pub(super) fn is_lookalike(&self, other: &Name) -> bool {
+        self.keys().any(|key| key == other.key()) && !self.is_same(other)
+    }
+
+    /// Whether each word of this name is a word of `other`.
+    pub(super) fn is_within(&self, other: &Name) -> bool {
+        self.words.iter().all(|it| other.words.contains(it))
+    }
+
+    /// Whether this is `other`, or each of its words is a word of `other` or the initial of one.
+    pub(super) fn abbreviates(&self, other: &Name) -> bool {
+        let fits = |word: &String, full: &String| {
+            let is_initial = word.len() == 1 && !word.starts_with(char::is_numeric);
+            word == full || is_initial && full.starts_with(word.as_str())
+        };
+        self.words.iter().all(|word| other.words.iter().any(|full| fits(word, full)))
+            || self.is_same(other)
     }
 
     /// Whether `written` may be this name, with words added, left out or stripped to ASCII. That
@@ -70,8 +122,7 @@ impl Name {
     pub(super) fn resembles(&self, written: &Name) -> bool {
         let key = written.key();
         let is_longer = !self.words.is_empty() && self.words.iter().all(|it| key.contains(it));
-        let is_shorter =
-            written.words.len() > 1 && written.words.iter().all(|it| self.words.contains(it));
+        let is_shorter = written.words.len() > 1 && written.is_within(self);
         is_longer || is_shorter || self.ascii == key || self.is_same(written)
     }
 

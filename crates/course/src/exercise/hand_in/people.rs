@@ -8,7 +8,8 @@ use super::headings::{IdKind, is_about_others, words};
 use super::id_column::{is_placeholder, is_timestamp};
 use super::identity::{ClaimFn, comparable_id, is_time};
 use super::list::{HandIn, List};
-use crate::sim::sorted::SortedMap;
+use super::names::Name;
+use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::worksheet::Submission;
 
 /// Maximum number of people with one ID to whom a further row is compared.
@@ -18,8 +19,7 @@ const LISTED_MAX: usize = 10;
 
 /// The facts in a row that tell its student from others with the same ID.
 struct Person {
-    /// The words of the name, in lower case.
-    name: Vec<String>,
+    name: Name,
     /// The addresses and user names, in the same order for all rows. Empty where a row has none.
     marks: Vec<String>,
 }
@@ -29,30 +29,18 @@ impl Person {
         let agree =
             |(one, other): (&String, &String)| one == other || one.is_empty() || other.is_empty();
         self.marks.iter().zip(&other.marks).all(agree)
-            && (self.abbreviates(other) || other.abbreviates(self))
+            && (self.name.abbreviates(&other.name) || other.name.abbreviates(&self.name))
     }
 
-    /// Whether each word of this name is a word of the other name, or the initial of one.
-    fn abbreviates(&self, other: &Person) -> bool {
-        let fits = |word: &String, full: &String| {
-            word == full
-                || word.len() == 1
-                    && !word.starts_with(char::is_numeric)
-                    && full.starts_with(word.as_str())
-        };
-        self.name.iter().all(|word| other.name.iter().any(|full| fits(word, full)))
-    }
-
-    fn has_other_name(&self, other: &Person) -> bool {
-        let is_within =
-            |one: &Person, other: &Person| one.name.iter().all(|it| other.name.contains(it));
-        let is_same = is_within(self, other) && is_within(other, self);
-        !(is_same || self.name.is_empty() || other.name.is_empty())
+    fn has_other_name(&self, Person { name, .. }: &Person) -> bool {
+        let is_reordered = self.name.is_within(name) && name.is_within(&self.name);
+        let is_unknown = self.name.words().is_empty() || name.words().is_empty();
+        !(is_reordered || is_unknown || self.name.is_same(name))
     }
 
     /// Adds what another row of this person says.
     fn learn(&mut self, other: Person) {
-        if self.abbreviates(&other) {
+        if self.name.abbreviates(&other.name) {
             self.name = other.name;
         }
         for (own, new) in self.marks.iter_mut().zip(other.marks).filter(|(own, _)| own.is_empty()) {
@@ -129,8 +117,29 @@ impl List {
         };
         let mark = |at: usize| self.id_in(row, at).unwrap_or_default().to_lowercase();
         Person {
-            name: name.split_whitespace().filter(is_name).flat_map(words).collect(),
+            name: Name::new(&name.split_whitespace().filter(is_name).collect::<Vec<_>>().join(" ")),
             marks: (0..self.columns.len()).filter(is_mark).map(mark).collect(),
+        }
+    }
+
+    /// Gives the hand-ins that have only a name the first spelling of that name. The order of the
+    /// words counts here, because nothing else tells “Wei Li” from “Li Wei”.
+    fn unify_spellings(&mut self, claim: ClaimFn<'_>) {
+        let without_links = self.hand_ins.iter().filter(|row| row.links.is_empty());
+        let listed: SortedSet<String> = without_links.map(|row| row.identity(claim).key).collect();
+        let mut spellings: SortedMap<String, String> = SortedMap::new();
+        for row in self.hand_ins.iter_mut().filter(|row| row.id.is_none()) {
+            let identity = row.identity(claim);
+            let is_id = identity.key.contains(|c: char| c == '@' || c.is_numeric())
+                || identity.id.is_some() && identity.id == row.claim(claim);
+            if is_id || listed.contains(&identity.key) {
+                continue;
+            }
+            let name = Name::new(&identity.key);
+            let first = spellings.entry(name.key()).or_insert(identity.key);
+            if name.is_same(&Name::new(first)) {
+                row.label.clone_from(first);
+            }
         }
     }
 
@@ -192,6 +201,7 @@ impl List {
                 anonymous += 1;
             }
         }
+        self.unify_spellings(claim);
         for (key, groups) in self.groups(id_column, claim).iter() {
             let first = &self.hand_ins[groups[0].rows[0]];
             let name = first.id.clone().unwrap_or(key.clone());

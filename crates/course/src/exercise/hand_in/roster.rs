@@ -58,6 +58,17 @@ pub(super) enum Match {
     Outsider,
 }
 
+impl Match {
+    /// Returns the students who are meant, or may be.
+    pub(super) fn students(self) -> Vec<usize> {
+        match self {
+            Match::Id(student) | Match::NumberOnly(student) => vec![student],
+            Match::Name(students) | Match::Unclear(students, _) => students,
+            Match::Unknown | Match::Outsider => Vec::new(),
+        }
+    }
+}
+
 /// The students who have each text.
 #[derive(Default)]
 struct Index(SortedMap<String, Vec<usize>>);
@@ -119,7 +130,7 @@ impl Numbers {
 }
 
 /// The students of a class list, indexed by all that a hand-in may say about them.
-pub(super) struct Roster<'l> {
+pub(crate) struct Roster<'l> {
     list: &'l List,
     /// The index of each row, with its student.
     rows: Vec<(usize, usize)>,
@@ -128,16 +139,26 @@ pub(super) struct Roster<'l> {
     by_id: Index,
     /// The other columns of IDs, such as an address beside a student number.
     by_other_id: Index,
+    /// The columns that only look like IDs, under a heading such as “SID”.
+    by_likely_id: Index,
     by_name: Index,
     by_group: Index,
 }
 
 impl<'l> Roster<'l> {
     /// Indexes the entries of `list` with the indexes `rows`.
-    pub(super) fn new(list: &'l List, rows: &[usize], claim: ClaimFn<'_>) -> Roster<'l> {
-        let (names, by_id, by_other_id, by_name, by_group) = Default::default();
-        let mut roster =
-            Roster { list, rows: Vec::new(), names, by_id, by_other_id, by_name, by_group };
+    pub(crate) fn new(list: &'l List, rows: &[usize], claim: ClaimFn<'_>) -> Roster<'l> {
+        let (names, by_id, by_other_id, by_likely_id, by_name, by_group) = Default::default();
+        let mut roster = Roster {
+            list,
+            rows: Vec::new(),
+            names,
+            by_id,
+            by_other_id,
+            by_likely_id,
+            by_name,
+            by_group,
+        };
         let columns = |is_wanted: &dyn Fn(&Column) -> bool| -> Vec<usize> {
             (0..list.columns.len()).filter(|at| is_wanted(&list.columns[*at])).collect()
         };
@@ -165,7 +186,33 @@ impl<'l> Roster<'l> {
                 roster.names.entry(student).or_default().push(name);
             }
         }
+        for column in columns(&|it| it.id_kind.is_none() && !it.is_name() && is_personal(it)) {
+            roster.add_likely_ids(column);
+        }
         roster
+    }
+
+    /// Indexes `column` if most of its cells look like IDs and differ from each other.
+    fn add_likely_ids(&mut self, column: usize) {
+        let mut ids = Index::default();
+        let mut filled = SortedMap::new();
+        for (row, student) in &self.rows {
+            let Some(cell) = self.list.id_in(&self.list.hand_ins[*row], column) else { continue };
+            filled.insert(*student, ());
+            if looks_like_id(cell) {
+                ids.add(comparable_id(&normalize_id(cell).unwrap_or_default()), *student);
+            }
+        }
+        if 2 * ids.0.len() > filled.len() && !self.list.is_response_number(column) {
+            for (id, students) in ids.0.iter() {
+                students.iter().for_each(|student| self.by_likely_id.add(id, *student));
+            }
+        }
+    }
+
+    /// Returns the student, or the members of the group, whom a folder or a file is named after.
+    pub(crate) fn students_of(&self, sender: &Sender) -> Vec<usize> {
+        self.find(sender, &Numbers::default()).students()
     }
 
     /// Returns the match for each of `senders`, which are all that the class has.
@@ -202,11 +249,11 @@ impl<'l> Roster<'l> {
 
     fn find(&self, sender: &Sender, numbers: &Numbers) -> Match {
         let name = Name::new(&sender.name);
-        let named = self.by_name.get(&name.key());
+        let named = &self.with_name(&name)[..];
         let members = self.by_group.get(&name.key());
         let numbered = match sender.platform {
             Some(_) => numbers.index.get(sender.number().unwrap_or_default()),
-            None => self.with_id(sender.id.as_ref().unwrap_or(&sender.name)),
+            None => self.with_id_of(sender, &name),
         };
         let both: Vec<usize> = numbered.iter().copied().filter(|it| named.contains(it)).collect();
         if let [student] = both[..] {
@@ -239,8 +286,24 @@ impl<'l> Roster<'l> {
     /// Returns the students who have `id`. The list's own column of IDs counts before the others.
     pub(super) fn with_id(&self, id: &str) -> &[usize] {
         let id = normalize_id(id).unwrap_or_default();
-        let students = self.by_id.get(comparable_id(&id));
-        if students.is_empty() { self.by_other_id.get(comparable_id(&id)) } else { students }
+        let indexes = [&self.by_id, &self.by_other_id, &self.by_likely_id];
+        let mut found = indexes.into_iter().map(|index| index.get(comparable_id(&id)));
+        found.find(|students| !students.is_empty()).unwrap_or_default()
+    }
+
+    /// Like [`Roster::with_id`], for a sender whose `name` may stand in for an ID.
+    fn with_id_of(&self, sender: &Sender, name: &Name) -> &[usize] {
+        let id = sender.id.as_ref().unwrap_or(&sender.name);
+        let students = self.with_id(id);
+        // An ID has no spaces, so “Lin An” would find Li Nan's “linan”.
+        let is_name = normalize_id(id) == normalize_id(&sender.name);
+        let mut names = students.iter().flat_map(|it| self.names_of(*it));
+        if is_name && names.any(|it| it.is_lookalike(name)) { &[] } else { students }
+    }
+
+    fn with_name(&self, name: &Name) -> Vec<usize> {
+        let has_name = |student: &usize| self.names_of(*student).iter().any(|it| it.is_same(name));
+        self.by_name.get(&name.key()).iter().copied().filter(has_name).collect()
     }
 
     fn names_of(&self, student: usize) -> &[Name] {
@@ -289,7 +352,7 @@ impl<'l> Roster<'l> {
             let mut names = students.iter().flat_map(|it| self.names_of(*it));
             let agrees = self.list.has_names() && names.clone().any(|it| it.resembles(name))
                 || names.any(|it| it.is_same(name));
-            let is_listed = !self.by_name.get(&name.key()).is_empty();
+            let is_listed = !self.with_name(name).is_empty();
             numbers.found += usize::from(!students.is_empty());
             numbers.agreements += usize::from(agrees);
             numbers.contradictions += usize::from(is_listed && !agrees);
@@ -300,4 +363,15 @@ impl<'l> Roster<'l> {
 
 fn is_personal(column: &Column) -> bool {
     column.is_about_student() && !is_about_others(&column.heading)
+}
+
+/// Whether `cell` may be a student number or a user name, as opposed to points or a word.
+fn looks_like_id(cell: &str) -> bool {
+    if cell.contains(' ') {
+        false
+    } else if cell.contains(char::is_alphabetic) {
+        cell.contains(char::is_numeric) || !cell.contains(char::is_uppercase)
+    } else {
+        cell.len() >= 3 && !cell.contains(['.', ','])
+    }
 }

@@ -95,7 +95,7 @@ impl<'b> Class<'b> {
         }
         // The mark was given under another list, so only the name and the answer are left.
         let all = (0..self.students.len()).filter(has_answer);
-        let named: Vec<usize> = all.filter(|at| self.has_file_named(*at, owner)).collect();
+        let named: Vec<usize> = all.filter(|at| self.is_named(*at, owner)).collect();
         if named.len() == 1 && !is_blank(answer) { named } else { listed.into_iter().collect() }
     }
 
@@ -110,13 +110,23 @@ impl<'b> Class<'b> {
         self.by_sender.get(key).filter(|_| senders.all(|other| other.key == key))
     }
 
-    fn has_file_named(&self, student: usize, owner: &Owner) -> bool {
+    /// Whether the student, or one of their files, has the name of `owner`.
+    fn is_named(&self, student: usize, owner: &Owner) -> bool {
         let name = Name::new(&owner.name);
+        let listed = &self.students[student];
+        if listed.id == owner.id && name.is_same(&Name::new(&listed.name)) {
+            return true;
+        }
         // Version 0.5 named a student after a part of a platform's path that it did not recognize.
         let part = [&owner.name, &owner.id].into_iter().find(|it| it.contains('_'));
         self.sent[student].iter().any(|(sender, hand_in)| {
             let path = hand_in.file.as_ref().map_or("", |it| &it.path);
-            name.is_same(&Name::new(&sender.name)) || part.is_some_and(|it| path.contains(it))
+            // Version 0.6 named a student after the end of the path of a file with links.
+            let stem = Name::new(path.rsplit_once('.').map_or(path, |it| it.0));
+            let ends_path = !name.words().is_empty() && stem.words().ends_with(name.words());
+            ends_path
+                || name.is_same(&Name::new(&sender.name))
+                || part.is_some_and(|it| path.contains(it))
         })
     }
 

@@ -1,0 +1,154 @@
+//! Reads what a class list says about itself: which platform exported it, which grades a column
+//! takes, and who has handed in work there.
+
+use super::headings::{has, words};
+use super::id_column::{POSSIBLE_WORDS, is_timestamp, platform_number};
+use super::list::{HandIn, List};
+use super::roster::Platform;
+
+/// The columns by which Canvas finds a student. It does not translate their headings.
+const CANVAS_IDENTITY: [&str; 9] = [
+    "Student",
+    "LastName",
+    "FirstName",
+    "ID",
+    "SIS User ID",
+    "SIS Login ID",
+    "Integration ID",
+    "Root Account",
+    "Section",
+];
+
+/// Moodle's label before a student's number, in several languages.
+const PARTICIPANT_WORDS: &str = "participant participante partecipante teilnehmer deelnemer \
+    deltagare uczestnik résztvevő участник 参与者 参加者";
+
+const STATUS_WORDS: &str = "status statut estado stato статус";
+/// Words in a status that speak against a 0 for missing work.
+const SUBMITTED_WORDS: &str = "submitted graded ungraded excused exempt abgegeben remis enviado \
+    consegnato ingestuurd";
+const NEGATIONS: &str = "no not nicht keine non pas não niet";
+
+const MAXIMUM_WORDS: &str = "max maximum maximale máxima massima bestwertung possible";
+const POINTS_WORDS: &str = "grade points score marks";
+const SCALE_WORDS: &str = "scale skala bewertungsskala barème escala scala schaal шкала";
+/// The texts before the maximum in a heading from Blackboard or Brightspace.
+const MAXIMUM_PREFIXES: [&str; 2] = ["Total Pts:", "MaxPoints:"];
+
+/// The rows of a list that have the same header.
+pub(crate) struct Table<'l> {
+    list: &'l List,
+    /// The indexes in [`List::columns`], in the header's order.
+    pub(crate) columns: &'l [usize],
+    pub(crate) platform: Option<Platform>,
+    /// The columns with a time or a dash in every row. Moodle's are for the hand-in and the grade.
+    dates: Vec<usize>,
+    status: Option<usize>,
+}
+
+impl<'l> Table<'l> {
+    pub(crate) fn new(list: &'l List, columns: &'l [usize]) -> Table<'l> {
+        let mut table = Table { list, columns, platform: None, dates: Vec::new(), status: None };
+        let is_date = |cell: &str| cell == "-" || is_timestamp(cell);
+        let has_dates = |at: &usize| table.rows().all(|row| is_date(row.cell(*at)));
+        table.dates = columns.iter().copied().filter(has_dates).collect();
+        table.status = columns.iter().copied().find(|at| has(table.heading(*at), STATUS_WORDS));
+        if table.is_from_canvas() {
+            table.platform = Some(Platform::Canvas);
+        } else if table.is_from_moodle() {
+            table.platform = Some(Platform::Moodle);
+        }
+        table
+    }
+
+    pub(crate) fn heading(&self, column: usize) -> &'l str {
+        &self.list.columns[column].heading
+    }
+
+    pub(crate) fn contains(&self, row: &HandIn) -> bool {
+        row.table.is_some_and(|it| self.list.tables[it] == self.columns)
+    }
+
+    fn rows(&self) -> impl Iterator<Item = &'l HandIn> {
+        self.list.hand_ins.iter().filter(|row| self.contains(row))
+    }
+
+    fn points_possible(&self) -> Option<&'l HandIn> {
+        // In a list without IDs, the row stays among the students.
+        let mut rows = self.list.summary_rows.iter().chain(&self.list.hand_ins);
+        rows.find(|row| row.id.is_none() && self.contains(row) && has(&row.name, POSSIBLE_WORDS))
+    }
+
+    /// Whether Canvas needs `column` to find a student.
+    pub(crate) fn is_canvas_identity(&self, column: usize) -> bool {
+        CANVAS_IDENTITY.iter().any(|it| it.eq_ignore_ascii_case(self.heading(column)))
+    }
+
+    fn is_from_canvas(&self) -> bool {
+        let has_column = |heading: &str| {
+            self.columns.iter().any(|at| self.heading(*at).eq_ignore_ascii_case(heading))
+        };
+        // A list that was made by hand may also have a student, an ID and a section.
+        (has_column("Student") || has_column("LastName"))
+            && has_column("ID")
+            && has_column("Section")
+            && (has_column("SIS Login ID")
+                || has_column("SIS User ID")
+                || self.points_possible().is_some())
+    }
+
+    fn is_from_moodle(&self) -> bool {
+        let Some(first) = self.rows().next() else { return false };
+        let label = |at: &usize| platform_number(first.cell(*at)).map_or("", |it| it.0);
+        let columns = self.columns.iter().filter(|at| !self.list.columns[**at].is_name());
+        // In an unknown language, the layout has to confirm the label.
+        let has_layout = self.dates.len() == 2
+            && self.dates[0] > self.columns[0] + 4
+            && !label(&self.columns[0]).is_empty();
+        has_layout || columns.map(label).any(|label| has(label, PARTICIPANT_WORDS))
+    }
+
+    /// Whether `row` says that its student has handed in work, or does not have to.
+    pub(crate) fn is_submitted(&self, row: &HandIn) -> bool {
+        let status = self.status.map_or("", |at| row.cell(at));
+        let affirms = |part: &str| has(part, SUBMITTED_WORDS) && !has(part, NEGATIONS);
+        let has_date = self.platform == Some(Platform::Moodle)
+            && self.dates.first().is_some_and(|at| is_timestamp(row.cell(*at)));
+        let is_denied = words(status).next().is_some_and(|word| has(&word, NEGATIONS));
+        status.split(" - ").any(affirms) || has_date && !is_denied
+    }
+
+    /// Returns what the list states about the grades in `column`: their maximum, or other text,
+    /// such as a scale or “(read only)”.
+    pub(crate) fn stated_range(&self, column: usize) -> Option<&'l str> {
+        let in_row = self.points_possible().map(|row| row.cell(column));
+        let in_heading = MAXIMUM_PREFIXES.iter().find_map(|prefix| {
+            let (_, rest) = self.heading(column).split_once(prefix)?;
+            rest.split([' ', ']', '>']).find(|word| word.starts_with(char::is_numeric))
+        });
+        let in_column = self
+            .range_column(column)
+            .and_then(|at| self.rows().map(|row| row.cell(at)).find(|cell| !cell.is_empty()));
+        [in_row, in_heading, in_column].into_iter().flatten().find(|text| !text.is_empty())
+    }
+
+    /// Returns the column that has the maximum or the scale for `column`.
+    fn range_column(&self, column: usize) -> Option<usize> {
+        let is_range = |at: &usize| {
+            let heading = self.heading(*at);
+            let own: Vec<String> = words(self.heading(column)).collect();
+            let is_keyword = |text: &str| has(text, MAXIMUM_WORDS) || has(text, SCALE_WORDS);
+            // “Lab 2 - Max Points” says nothing about “Lab 1”.
+            let fits = |it: String| is_keyword(&it) || has(&it, POINTS_WORDS) || own.contains(&it);
+            is_keyword(heading) && words(heading).all(fits)
+        };
+        let position = self.columns.iter().position(|at| *at == column)?;
+        let after = &self.columns[position + 1..];
+        let named = after.iter().chain(&self.columns[..position]).copied().find(is_range);
+        // In every language, Moodle has it after the grade and before the dates.
+        let is_moodles = |at: &usize| {
+            self.platform == Some(Platform::Moodle) && self.dates.first().is_some_and(|it| at < it)
+        };
+        named.or(after.first().copied().filter(is_moodles))
+    }
+}

@@ -76,6 +76,14 @@ fn default_settings_break_no_promise() {
 }
 
 #[test]
+fn one_fault_exposes_a_lease_that_never_expires() {
+    let link = Link::parse("caching?leases=on&off=lease-expiry");
+    let found = search(&link, RUNS).expect("a failing run");
+    assert_eq!((found.guarantee.as_str(), found.faults), ("answered", 1), "{}", found.link);
+    check_finding(catalog().get("caching").unwrap(), &link, &found);
+}
+
+#[test]
 fn the_result_does_not_depend_on_the_time_slices() {
     let link = Link::parse("two-phase-commit?off=log-then-vote");
     let lesson = catalog().get(&link.pattern).unwrap();

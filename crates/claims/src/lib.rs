@@ -13,7 +13,8 @@ pub use claim::Claim;
 
 use crate::lesson::Rule;
 use crate::link::Link;
-use testing::support::{Rules, random_link, seeded_rng, with_random_interventions};
+use crate::run::trace::{PropertyStatus, Verdict};
+use testing::support::{Rules, link, random_link, seeded_rng, with_random_interventions};
 use testing::{Tested, is_upheld, measure_and_check, promised, rules, run};
 
 /// Checks that random settings and faults break no promised guarantee. Each guarantee must be
@@ -49,4 +50,53 @@ pub fn check_rules<L: Tested>(all: &[Rule]) {
         assert_eq!(promised(&trace, rule.breaks), Ok(()), "{}", rule.line);
     }
     rules::shortest_runs_are_found::<L>(all);
+}
+
+/// Checks that a fault excuses a violation only if it is the cause. In the run of each rule, with
+/// that rule off, random faults are added. An excuse must then not hide a broken promise that shows
+/// once all of them, or any one of them, are left out.
+#[track_caller]
+pub fn check_excuses<L: Tested>(all: &[Rule], runs: u64) {
+    let lesson = L::erased();
+    let mut excuses = 0;
+    for (number, rule) in (0..effort::cases(runs)).zip(all.iter().cycle()) {
+        let base = link(lesson, rule.run).with_param("off", Some(rule.line));
+        let mut rng = seeded_rng(0xca05e, number);
+        let mut faulty = with_random_interventions(lesson, &base, &lesson.run(&base), 8, &mut rng);
+        let added = faulty.acts.split_off(base.acts.len());
+        // With the rule's own fault that makes three, of which the recorder tries every subset.
+        faulty.acts.extend(added.into_iter().filter(|act| is_fault(act)).take(2));
+        let mut milder = vec![Link { acts: base.acts.clone(), ..faulty.clone() }];
+        for index in base.acts.len()..faulty.acts.len() {
+            let mut without = faulty.clone();
+            without.acts.remove(index);
+            milder.push(without);
+        }
+        let settings = lesson.guarantees(&lesson.params().resolve(&base.params).0);
+        let verdicts = lesson.measure(&faulty).verdicts;
+        for (index, verdict) in verdicts.iter().enumerate() {
+            let Some(excuse) = verdict.promised.as_ref().err().filter(|_| is_broken(verdict))
+            else {
+                continue;
+            };
+            excuses += u32::from(settings[index].promised.is_ok());
+            for other in &milder {
+                let other_verdict = &lesson.measure(other).verdicts[index];
+                let is_refuted = is_broken(other_verdict) && other_verdict.promised.is_ok();
+                assert!(!is_refuted, "“{excuse}” in {faulty}\nbut it also breaks in {other}");
+            }
+        }
+    }
+    let least: u32 = effort::minimum(50);
+    assert!(excuses >= least, "only {excuses} violations were excused");
+}
+
+fn is_fault(act: &str) -> bool {
+    const VERBS: [&str; 9] =
+        ["crash", "pause", "cut", "split", "clock", "drop", "dup", "hold", "delay"];
+    act.split('.').any(|word| VERBS.contains(&word))
+}
+
+fn is_broken(verdict: &Verdict) -> bool {
+    matches!(verdict.standing, PropertyStatus::Broken(..))
 }

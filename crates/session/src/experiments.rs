@@ -96,6 +96,7 @@ impl Session {
         };
         Some(match first_violation(&self.trace) {
             Some(_) => ending.text.clone(),
+            None if ending.text.contains(&result) => ending.text.clone(),
             None if result.starts_with(&ending.text) => result,
             None => format!("{} {result}", ending.text),
         })

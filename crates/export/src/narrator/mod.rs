@@ -1,6 +1,7 @@
 //! The narrator that all patterns share. It adds the story parts that a pattern's own story leaves
 //! out. It reads only the trace, so it reports what happened and never names a cause.
 
+mod ending;
 mod faults;
 mod outcomes;
 mod unrepaired;
@@ -8,6 +9,7 @@ mod unrepaired;
 use crate::run::trace::{NarratedPart, Trace};
 use crate::sim::sorted::sort_by_key;
 
+pub use ending::failures;
 pub use faults::faults;
 pub use outcomes::outcomes;
 

@@ -1,6 +1,7 @@
 //! Tells outcomes from the notes that the diagram flags: that of a run's last request if the story
 //! skips it, and all of them, with its violations, for a pattern that declares no parts.
 
+use super::ending::ending;
 use super::{is_narrated, part};
 use crate::kit::words::capitalize;
 use crate::lesson::inspect::Tone;
@@ -71,19 +72,6 @@ fn add_violations(trace: &Trace, parts: &mut Vec<NarratedPart>) {
         }
         parts[index].text += &format!(" {}.", capitalize(why));
     }
-}
-
-fn ending(trace: &Trace) -> NarratedPart {
-    let verdicts = trace.verdicts.iter();
-    let broken = verdicts.filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
-    let harms: Vec<String> =
-        broken.map(|verdict| format!("{}.", trace.statements().headline(verdict))).collect();
-    let text = if harms.is_empty() {
-        "No guarantee was broken in this run.".to_string()
-    } else {
-        harms.join(" ")
-    };
-    part(ENDING, "How it ended", text, trace.last())
 }
 
 /// Tells the last request, if no part tells anything that followed from it. A story skips a request

@@ -633,4 +633,18 @@ pub trait Lesson: Protocol {
     fn is_corrected(&self, _moment: &Moment<'_, Self>) -> bool {
         false
     }
+
+    /// Returns sentences about the requests that were accepted but not served by `end`, the last
+    /// moment of a run. Each has the event that decides it. The shared narrator's ending uses them.
+    #[doc(hidden)]
+    fn failed_outcomes(&self, _end: &Shot<'_, Self>) -> Vec<(u32, String)> {
+        Vec::new()
+    }
+
+    /// Whether an excuse is also tested against single faults while a rule is off. This repeats the
+    /// run twice for each fault, so it suits patterns with short runs.
+    #[doc(hidden)]
+    fn doubts_each_fault() -> bool {
+        false
+    }
 }

@@ -60,6 +60,11 @@ pub trait Stage {
     fn poster(&self, _trace: &Trace, _at: u32) -> Vec<Item> {
         Vec::new()
     }
+    /// Returns the pattern's [failed outcomes](crate::lesson::Lesson::failed_outcomes) of `trace`.
+    #[doc(hidden)]
+    fn failed_outcomes(&self, _trace: &Trace) -> Vec<(u32, String)> {
+        Vec::new()
+    }
     /// Returns the value behind this trait, for `Trace::with_shot`.
     #[doc(hidden)]
     fn as_any(&self) -> Option<&dyn std::any::Any> {

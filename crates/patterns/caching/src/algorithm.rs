@@ -181,7 +181,8 @@ pub static RULES: [Rule; 6] = [
     rule(
         "lease-expiry",
         BOUNDED,
-        "The TTL starts when a Set arrives, so the time until then needs a limit too.",
+        "The TTL starts when a Set arrives, so the time until then needs a limit too. A crashed \
+         holder would also keep every other reader waiting.",
         "leases=on&on_write=nothing&skip=all\
          &do=0.delay.A-C.2.7s~100ms.read.A~400ms.write.B.30~8s.read.B",
     ),

@@ -8,7 +8,7 @@ use crate::sim::{Input, OpId, SortedSet, Span};
 use std::collections::VecDeque;
 
 pub const FIRST_PRICE: Price = Price { dollars: 40, version: 0 };
-const QUERY_TIME: Span = Span::ms(100);
+pub const QUERY_TIME: Span = Span::ms(100);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Database {
@@ -49,7 +49,7 @@ impl Database {
             io.arm(Timer::QueryDone, QUERY_TIME);
         }
         self.queue.push_back(read);
-        io.note(Note::Queued(self.queue.len() as u32));
+        io.note(Note::Queued(read, self.queue.len() as u32));
     }
 
     fn answer(&mut self, io: &mut Io<'_>) {

@@ -157,7 +157,7 @@ impl Play<Caching> for FreePlay {
             match *note {
                 Note::Shown(..) if history.stale_read.is_some() => journal.task(SHOW_STALE, is_own),
                 Note::Shown(.., Source::Cache) => journal.task(GET_HITS, is_own && tally.hits >= 8),
-                Note::Queued(place) => journal.task(STAMPEDE, now.protocol.cache && place >= 4),
+                Note::Queued(_, place) => journal.task(STAMPEDE, now.protocol.cache && place >= 4),
                 _ => {}
             }
         }

@@ -1,9 +1,8 @@
-//! The guarantees: their wording, their checks, the settings that promise them, and the faults that
-//! excuse a violation.
+//! The guarantees: their wording, their checks, and the settings that promise them.
 
 use crate::Caching;
-use crate::algorithm::Line;
 use crate::cache::LEASE;
+use crate::excuses;
 use crate::kit::guarantees::{Finding, guarantee, require};
 use crate::protocol::cache;
 use crate::settings::OnWrite;
@@ -15,6 +14,7 @@ pub const FRESH: &str = "fresh";
 pub const BOUNDED: &str = "bounded";
 pub const NO_STALE_SET: &str = "no_stale_set";
 pub const ONE_FILL: &str = "one_fill";
+pub const ANSWERED: &str = "answered";
 
 pub const GUARANTEES: Guarantees<Caching> = guarantees![
     Guarantee::new(
@@ -32,7 +32,7 @@ pub const GUARANTEES: Guarantees<Caching> = guarantees![
     )
     .reported("a stale price stayed too long", "no stale price has stayed too long")
     .checked(|id| guarantee(id, Always, check_bounded).of_history().given(has_ttl))
-    .excused(excuse_bounded),
+    .excused(excuses::stale_hit),
     Guarantee::new(
         NO_STALE_SET,
         "The cache keeps no price older than a write it was told of",
@@ -42,11 +42,21 @@ pub const GUARANTEES: Guarantees<Caching> = guarantees![
     .checked(|id| guarantee(id, Always, check_no_stale_set).given(has_leases_and_deletes)),
     Guarantee::new(
         ONE_FILL,
-        "The cache sends one reader at a time to the database",
-        "While one reader fills the cache, no other reader gets a miss.",
+        "At most one lease to fill the cache is valid at a time",
+        "A lease ends with a fill, a Delete or an Update, or after 1\u{a0}s, even if its query is \
+         still running. Without leases, every miss counts as one.",
     )
-    .reported("several misses were open at once", "no two misses have been open at once")
+    .exported_as("The cache sends one reader at a time to the database")
+    .reported("several misses were open at once", "no two leases have been valid at once")
     .checked(|id| guarantee(id, Always, check_one_fill).given(has_leases)),
+    Guarantee::new(
+        ANSWERED,
+        "Every read gets a price, unless its server crashes",
+        "No read reaches its timeout of 3\u{a0}s, even if the cache or the other server crashes.",
+    )
+    .reported("not every read got a price in time", "no read has timed out")
+    .checked(|id| guarantee(id, Always, check_answered).of_history().within(can_time_out))
+    .excused(excuses::timeout),
 ];
 
 fn has_no_cache(settings: &Caching) -> Finding {
@@ -85,20 +95,6 @@ fn check_bounded(settings: &Caching, world: &World<Caching>) -> Finding {
     Err(format!("a hit returned ${price}, which had been replaced {staleness} earlier"))
 }
 
-fn excuse_bounded(settings: &Caching, world: &World<Caching>) -> Option<String> {
-    check_bounded(settings, world).err()?;
-    let history = world.history();
-    // Only leases limit the time that a fill takes, and nothing limits that of an Update.
-    let accepts_late_prices = !settings.leases || settings.on_write == OnWrite::Update;
-    if accepts_late_prices && history.stale_on_arrival > LEASE {
-        return Some(format!(
-            "the price had been stale for over {LEASE} when it reached the cache"
-        ));
-    }
-    let is_expiry_late = history.is_cache_unpunctual && settings.is_on(Line::Expire);
-    is_expiry_late.then(|| "the cache was paused, or its clock was changed".into())
-}
-
 fn check_no_stale_set(_: &Caching, world: &World<Caching>) -> Finding {
     let Some(copy) = cache(world).and_then(|cache| cache.entry) else { return Ok(()) };
     let Some(price) = world.history().known_replacement(copy) else { return Ok(()) };
@@ -108,4 +104,13 @@ fn check_no_stale_set(_: &Caching, world: &World<Caching>) -> Finding {
 fn check_one_fill(_: &Caching, world: &World<Caching>) -> Finding {
     let fills = cache(world).map_or(0, |cache| cache.tokens.len());
     require(fills <= 1, "a second Get missed before the first miss was filled")
+}
+
+fn check_answered(_: &Caching, world: &World<Caching>) -> Finding {
+    require(!world.history().has_timeout, "a running server left a shopper without a price")
+}
+
+fn can_time_out(_: &Caching, world: &World<Caching>) -> Finding {
+    let mut open = world.history().open_reads.0.ids();
+    require(open.all(|read| world.is_up(read.at)), "a read is still open at a paused server")
 }

@@ -3,7 +3,9 @@
 
 use crate::kit::history::DisplayOnly;
 use crate::message::{Note, Price, Source};
-use crate::sim::{OpId, SortedMap, SortedSet, Span, Time};
+use crate::open_reads::OpenReads;
+use crate::protocol::CACHE;
+use crate::sim::{Fault, OpId, SortedMap, SortedSet, Span, Time};
 
 /// A write that the database has saved.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
@@ -34,10 +36,25 @@ pub struct Tally {
     pub hits: u32,
     pub queries: u32,
     pub stale_reads: u32,
+    /// Number of reads that timed out, or whose server crashed.
     pub failed_reads: u32,
+    pub begun_writes: u32,
     pub rejected_sets: u32,
     pub slowest: Option<Span>,
     pub last_price: Option<Price>,
+}
+
+/// The timing of the cache's latest copy.
+#[derive(Copy, Clone, Debug, Default)]
+pub struct Timing {
+    arrived: Time,
+    pub is_update: bool,
+    /// For how long the copy had been stale when it arrived.
+    pub stale_on_arrival: Span,
+    /// The length of the cache's pause that ended as the copy arrived.
+    pub pause: Span,
+    /// The copy's age at its latest hit.
+    pub age: Span,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -51,37 +68,63 @@ pub struct History {
     pub stale_read: Option<Price>,
     /// The price of the latest hit, and for how long it had been stale.
     pub latest_hit: Option<(Price, Span)>,
-    /// For how long the cache's copy had been stale when it arrived.
-    pub stale_on_arrival: Span,
+    pub has_timeout: bool,
     /// Whether a pause or a changed clock may have delayed the cache's timers.
     pub is_cache_unpunctual: bool,
+    /// The start and the end of the cache's latest pause.
+    cache_pause: DisplayOnly<(Time, Time)>,
+    pub timing: DisplayOnly<Timing>,
+    pub open_reads: DisplayOnly<OpenReads>,
     pub tally: DisplayOnly<Tally>,
 }
 
 impl History {
     pub fn record(&mut self, now: Time, note: Note) {
+        self.open_reads.0.record(now, note);
         match note {
-            Note::Reads(id) => {
+            Note::Reads(id, _) => {
                 let version = self.writes.len() as u32;
                 self.reads.insert(id, Read { began: now, version, outcome: None });
             }
             Note::Shown(id, price, source) => self.show(now, id, price, source),
             Note::Failed(id) => {
                 self.tally.0.failed_reads += 1;
+                self.has_timeout = true;
                 self.end(id, Outcome::Failed);
             }
-            Note::Hit(price) => self.latest_hit = Some((price, self.staleness(price, now))),
-            Note::Stored(price) => self.stale_on_arrival = self.staleness(price, now),
+            Note::Writes(..) => self.tally.0.begun_writes += 1,
+            Note::Hit(price) => {
+                self.latest_hit = Some((price, self.staleness(price, now)));
+                self.timing.0.age = now.since(self.timing.0.arrived);
+            }
+            Note::Stored(price) => self.timing.0 = self.arrival(price, now),
             Note::Updated(write, price) => {
-                self.stale_on_arrival = self.staleness(price, now);
+                self.timing.0 = Timing { is_update: true, ..self.arrival(price, now) };
                 self.told.insert(write);
             }
             Note::Deleted(write, _) => _ = self.told.insert(write),
             Note::Rejected(_) => self.tally.0.rejected_sets += 1,
-            Note::Queued(_) => self.tally.0.queries += 1,
+            Note::Queued(..) => self.tally.0.queries += 1,
             Note::Saved(id, price) => self.writes.push(Write { id, price, saved: now }),
             _ => {}
         }
+    }
+
+    pub fn record_fault(&mut self, now: Time, fault: &Fault) {
+        self.is_cache_unpunctual |= matches!(fault, Fault::Pause(CACHE) | Fault::Clock(CACHE, ..));
+        match *fault {
+            Fault::Crash(node) => self.tally.0.failed_reads += self.open_reads.0.forget(node),
+            Fault::Pause(CACHE) => self.cache_pause.0 = (now, now),
+            Fault::Resume(CACHE) => self.cache_pause.0.1 = now,
+            _ => {}
+        }
+    }
+
+    fn arrival(&self, price: Price, now: Time) -> Timing {
+        let (paused, resumed) = self.cache_pause.0;
+        let pause = if resumed == now { now.since(paused) } else { Span(0) };
+        let stale_on_arrival = self.staleness(price, now);
+        Timing { arrived: now, stale_on_arrival, pause, ..Timing::default() }
     }
 
     fn show(&mut self, now: Time, id: OpId, price: Price, source: Source) {

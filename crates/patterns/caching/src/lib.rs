@@ -14,6 +14,7 @@ mod cards;
 mod chapters;
 mod commands;
 mod database;
+mod excuses;
 mod experiments;
 mod free_play;
 mod guarantees;
@@ -23,6 +24,8 @@ mod history;
 mod measures;
 mod message;
 mod model_checks;
+mod open_reads;
+mod outcomes;
 mod protocol;
 mod retellings;
 mod scene;
@@ -34,7 +37,7 @@ mod trade_offs;
 
 pub use settings::Caching;
 
-use crate::lesson::{Lesson, Study};
+use crate::lesson::{Lesson, Shot, Study};
 use crate::sim::{Delay, Network, Span};
 use message::{Message, Note};
 use pieces::Tables;
@@ -76,5 +79,13 @@ impl Lesson for Caching {
         study: Study { compare: Some("on_write"), measure: "" },
         trade_offs: trade_offs::TRADE_OFFS,
         exercises: include_str!("exercises.txt"),
+    }
+
+    fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {
+        outcomes::failed(end)
+    }
+
+    fn doubts_each_fault() -> bool {
+        true
     }
 }

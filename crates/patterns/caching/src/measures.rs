@@ -26,5 +26,6 @@ pub fn metrics(_: &Caching, run: &Run<'_, Caching>) -> Vec<Metric> {
         count("rejected_sets", "rejected Sets", tally.rejected_sets),
         Metric::new("slowest_ms", "slowest read (ms)", tally.slowest.map(Span::as_ms)),
         Metric::new("last_price", "last price shown ($)", last_price),
+        count("unsaved_writes", "unsaved writes", tally.begun_writes - history.writes.len() as u32),
     ]
 }

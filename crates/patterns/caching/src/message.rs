@@ -102,7 +102,8 @@ pub enum Source {
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Note {
     // At a server
-    Reads(OpId),
+    /// A read begins, and its command has this many more.
+    Reads(OpId, u32),
     Bypasses(OpId),
     Shown(OpId, Price, Source),
     Failed(OpId),
@@ -121,13 +122,13 @@ pub enum Note {
     LeaseExpired(Token),
     Expired(Price),
     // At the database
-    Queued(u32),
+    Queued(OpId, u32),
     Saved(OpId, Price),
 }
 
 describe! {
     impl Note as NoteKind {
-        Note::Reads(read) => fact("reads").begins(read), "It starts read {}.", read.number;
+        Note::Reads(read, _) => fact("reads").begins(read), "It starts read {}.", read.number;
         Note::Bypasses(read) => fact("bypassed").flag("skips cache", Tone::Warn),
             "It gives up on the cache for read {}.", read.number;
         Note::Shown(read, price, _) => fact("shown").completes(read),
@@ -160,12 +161,12 @@ describe! {
             "Token {token} expires, so the next miss gets a new lease.";
         Note::Expired(price) => fact("expired").flag("expired", Tone::Plain),
             "It deletes its copy of ${price}.";
-        Note::Queued(1) => fact("queued"), "It starts the query.";
-        Note::Queued(8) => fact("queued").flag("8 in line", Tone::Warn),
+        Note::Queued(_, 1) => fact("queued"), "It starts the query.";
+        Note::Queued(_, 8) => fact("queued").flag("8 in line", Tone::Warn),
             "The query is number 8 in line, so it waits up to 700\u{a0}ms for its turn.";
-        Note::Queued(20) => fact("queued").flag("20 in line", Tone::Bad),
+        Note::Queued(_, 20) => fact("queued").flag("20 in line", Tone::Bad),
             "The query is number 20 in line, so it waits up to 1.9\u{a0}s for its turn.";
-        Note::Queued(place) => fact("queued"), "The query is number {place} in line.";
+        Note::Queued(_, place) => fact("queued"), "The query is number {place} in line.";
         Note::Saved(_, price) => fact("saved").flag("saved", Tone::Plain), "It saves ${price}.";
     }
 }

@@ -23,7 +23,7 @@ const STATES: u32 = 126_657;
 /// of the shortest counterexample that `breaks` finds.
 pub const CHECKS: ModelChecks = model_checks![
     ("stampede", breaks("Without leases, two readers miss", "", TWO_READS, NO_FAULTS, ONE_FILL, 4)),
-    ("one-fill", holds("With leases, one reader fills", LEASES, SALE, ONE_CRASH, ONE_FILL, STATES)),
+    ("one-fill", holds("Only one lease is valid", LEASES, SALE, ONE_CRASH, ONE_FILL, STATES)),
     ("late-set", breaks("A Set undoes a Delete", "", READ_AND_WRITE, NO_FAULTS, NO_STALE_SET, 11)),
     ("leases", holds("Leases stop a late Set", LEASES, SALE, ONE_CRASH, NO_STALE_SET, STATES)),
     ("updates", breaks("Two updates can cross", UPDATES, WRITES, NO_FAULTS, NO_STALE_SET, 8)),

@@ -41,6 +41,11 @@ pub fn is_server(id: NodeId) -> bool {
     id == SERVER_A || id == SERVER_B
 }
 
+/// Returns the name of the shopper who uses `server`.
+pub fn shopper(server: NodeId) -> &'static str {
+    if server == SERVER_A { "Ana" } else { "Ben" }
+}
+
 pub fn server(world: &World<Caching>, id: NodeId) -> &Server {
     let Node::Server(server) = world.node(id) else { unreachable!("a server's id") };
     server
@@ -101,10 +106,8 @@ impl Protocol for Caching {
         history.record(now, *note);
     }
 
-    fn befalls(history: &mut History, _: Time, fault: &Fault) {
-        if matches!(fault, Fault::Pause(CACHE) | Fault::Clock(CACHE, ..)) {
-            history.is_cache_unpunctual = true;
-        }
+    fn befalls(history: &mut History, now: Time, fault: &Fault) {
+        history.record_fault(now, fault);
     }
 
     fn switched_off(&self) -> Lines {

@@ -13,7 +13,7 @@ use crate::sim::{Input, OpId, SortedMap, Span};
 const CACHE_TIMEOUT: Span = Span::ms(300);
 /// How long a read waits after the cache has told it to.
 const WAIT: Span = Span::ms(150);
-const READ_TIMEOUT: Span = Span::seconds(3);
+pub const READ_TIMEOUT: Span = Span::seconds(3);
 /// The time between two reads of the command `browse`.
 const BROWSING_GAP: Span = Span::ms(250);
 
@@ -116,7 +116,7 @@ impl Server {
     fn read(&mut self, settings: &Caching, shoppers: Shoppers, io: &mut Io<'_>) {
         io.line(Line::OnRead);
         let read = self.next_request(io);
-        io.note(Note::Reads(read));
+        io.note(Note::Reads(read, shoppers.count - 1));
         io.arm(Timer::ReadTimeout(read), READ_TIMEOUT);
         if settings.cache {
             self.ask_cache(read, io);

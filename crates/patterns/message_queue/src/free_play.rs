@@ -3,14 +3,17 @@
 use crate::MessageQueue;
 use crate::guarantees::is_kept;
 use crate::lesson::{Arg, Moment, Shot, Tone};
-use crate::live::{Act, Button, Dice, Journal, Play, ScoreName, Setup, Style, Task, duration};
-use crate::message::{Command, Customer, Message};
+use crate::live::{
+    Act, Button, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Task, duration,
+};
+use crate::message::{Command, Customer, Message, Order};
 use crate::note::Note;
 use crate::protocol::{Cluster, Node, SHOP};
+use crate::run::Trace;
 use crate::sim::{
     DeliveryStatus, Intervention, MessageFault, NodeId, OpId, Span, Status, Time, World,
 };
-use pieces::free_play::{Observer, Verdict, Wording, unless_down};
+use pieces::free_play::{Finished, Observer, Verdict, Wording, unless_down};
 
 const RUSH: u32 = 6;
 
@@ -18,6 +21,7 @@ const PARCELS: ScoreName = ScoreName { id: "parcels", label: "Parcels" };
 const LAG: ScoreName = ScoreName { id: "lag", label: "Lag" };
 const REPEATS: ScoreName = ScoreName { id: "repeats", label: "Repeats" };
 const DEAD_LETTERS: ScoreName = ScoreName { id: "dead_letters", label: "Dead letters" };
+const LOST: ScoreName = ScoreName { id: "lost", label: "Lost" };
 
 const BACKLOG: Task = Task {
     id: "lag",
@@ -38,6 +42,41 @@ const REJECTION: Task = Task {
 #[derive(Clone, Default)]
 pub struct FreePlay {
     observer: Observer,
+    lost: Vec<Order>,
+}
+
+impl FreePlay {
+    /// Reports each lost order at once, also one of Traffic or of a rush that is not over.
+    fn count_lost(
+        &mut self,
+        now: &Moment<'_, MessageQueue>,
+        finished: &[Finished],
+        journal: &mut Journal,
+    ) {
+        // With a commit after the work, the only bad result is a dead letter.
+        for request in finished.iter().filter(|it| it.is_bad && !now.protocol.commits_after()) {
+            let order = order_of(now.world, request.op);
+            self.lost.push(order);
+            journal.incident("An order was lost.", &format!("{order} gets no parcel."));
+        }
+        // An offset that moves back can bring a lost order back.
+        for (_, note) in now.notes() {
+            if let Note::Shipped(order) = note {
+                self.lost.retain(|lost| lost != order);
+            }
+        }
+        journal.count(LOST, self.lost.len() as u64, Tone::Bad);
+    }
+}
+
+/// Whether free play loses an order at `event`.
+pub fn loses_order(trace: &Trace, event: u32) -> bool {
+    let Some(live) = trace.live() else { return false };
+    let count = |event| match live.journal.score_at(LOST, event).figure {
+        Figure::Count(count) => count,
+        _ => 0,
+    };
+    count(event) > count(event.saturating_sub(1))
 }
 
 impl Play<MessageQueue> for FreePlay {
@@ -48,7 +87,7 @@ impl Play<MessageQueue> for FreePlay {
         greeting: "The shop is open.",
         traffic: Some((2, "A customer now places an order every {}.")),
         tasks: &[BACKLOG, REBALANCE, REJECTION],
-        scores: &[PARCELS, LAG, REPEATS, DEAD_LETTERS],
+        scores: &[PARCELS, LAG, REPEATS, DEAD_LETTERS, LOST],
         requests: "Wait for each parcel",
     };
 
@@ -94,7 +133,8 @@ impl Play<MessageQueue> for FreePlay {
     }
 
     fn observe(&mut self, now: &Moment<'_, MessageQueue>, journal: &mut Journal) {
-        self.observer.observe(now, journal, &WORDING);
+        let finished = self.observer.observe(now, journal, &WORDING);
+        self.count_lost(now, &finished, journal);
         let broker = now.world.broker();
         let lag = broker.map_or(0, |it| it.lag());
         for (_, note) in now.notes() {
@@ -168,8 +208,12 @@ fn result(_: &Moment<'_, MessageQueue>, note: &Note, wait: Span) -> Verdict {
     }
 }
 
+fn order_of(world: &World<MessageQueue>, op: OpId) -> Order {
+    world.shop().orders[op.number as usize - 1]
+}
+
 fn lost(now: &Moment<'_, MessageQueue>, op: OpId) -> Option<String> {
-    let order = now.world.shop().orders[op.number as usize - 1];
+    let order = order_of(now.world, op);
     if now.protocol.commits_after() || is_kept(now.world, order) {
         return None;
     }

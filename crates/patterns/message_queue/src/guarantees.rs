@@ -1,15 +1,13 @@
-//! The guarantees, such as "No order ships twice", with their checks, the faults that excuse a
-//! violation, and their model checks.
+//! The guarantees, such as "No order ships twice", with their checks and their model checks.
 
-use crate::MessageQueue;
 use crate::kit::guarantees::{Finding, guarantee, require};
 use crate::kit::tables::{Commands, breaks, holds};
 use crate::lesson::{Bounds, Check, Timers};
 use crate::message::Order;
-use crate::progress::has_flapping_member;
-use crate::protocol::{BROKER, Cluster, Node, SHOP};
+use crate::protocol::{Cluster, Node};
 use crate::sim::When::{Always, Finally};
 use crate::sim::{Status, World};
+use crate::{MessageQueue, excuses};
 use pieces::{Guarantee, Guarantees, ModelChecks, guarantees, model_checks};
 
 pub const HANDLED: &str = "handled";
@@ -23,9 +21,9 @@ pub const GUARANTEES: Guarantees<MessageQueue> = guarantees![
         "Every order ships or becomes a dead letter",
         "Checked at the end of the run: no order is lost or left waiting.",
     )
-    .reported("an order has not shipped", "every order shipped or became a dead letter")
+    .reported("not every order has shipped", "every order shipped or became a dead letter")
     .checked(|id| guarantee(id, Finally, check_handled).given(is_at_least_once))
-    .excused(excuse_unhandled),
+    .excused(excuses::unhandled),
     Guarantee::new(
         ONCE,
         "No order ships twice",
@@ -64,7 +62,8 @@ pub fn missing(world: &World<MessageQueue>) -> impl Iterator<Item = Order> {
 /// Whether a node still has `order` and means to pass it on.
 pub fn is_kept(world: &World<MessageQueue>, order: Order) -> bool {
     world.slots().iter().any(|slot| match &slot.node {
-        Node::Shop(shop) => order.number > shop.confirmed,
+        // The broker ignores a resent order that it has appended already.
+        Node::Shop(_) => world.broker().is_some_and(|broker| order.number > broker.appended()),
         Node::Broker(broker) => broker.partitions.iter().any(|it| it.backlog().contains(&order)),
         Node::Packer(_) if slot.status == Status::Down => false,
         Node::Packer(it) => {
@@ -79,26 +78,6 @@ fn check_handled(_: &MessageQueue, world: &World<MessageQueue>) -> Finding {
         let fate = if is_kept(world, order) { "is still waiting" } else { "is lost" };
         Err(format!("order {order} {fate}"))
     })
-}
-
-fn excuse_unhandled(settings: &MessageQueue, world: &World<MessageQueue>) -> Option<String> {
-    let is_unstored = world.broker()?.appended() < world.shop().orders.len() as u32;
-    let is_cut = |a, b| !world.reaches(a, b) || !world.reaches(b, a);
-    let packers = || settings.packer_ids().map(|packer| settings.node_of(packer));
-    let why = if !world.is_up(BROKER) || !world.is_up(settings.dock()) {
-        "the broker or the dock is not running at the end"
-    } else if is_unstored && (!world.is_up(SHOP) || is_cut(SHOP, BROKER)) {
-        "the shop cannot pass an order on to the broker at the end"
-    } else if packers().all(|node| !world.is_up(node)) {
-        "no packer is running at the end"
-    } else if packers().any(|node| is_cut(node, BROKER) || is_cut(node, settings.dock())) {
-        "a packer's connection is still cut at the end"
-    } else if has_flapping_member(settings, world) {
-        "the clocks differ so much that a session expires between two heartbeats"
-    } else {
-        return None;
-    };
-    Some(why.to_string())
 }
 
 fn check_once(_: &MessageQueue, world: &World<MessageQueue>) -> Finding {

@@ -15,6 +15,7 @@ mod broker;
 mod cards;
 mod chapters;
 mod dock;
+mod excuses;
 mod experiments;
 mod free_play;
 mod guarantees;
@@ -24,6 +25,7 @@ mod history;
 mod measures;
 mod message;
 mod note;
+mod outcomes;
 mod packer;
 mod progress;
 mod protocol;
@@ -37,7 +39,7 @@ mod trade_offs;
 
 pub use settings::MessageQueue;
 
-use crate::lesson::{Lesson, Study};
+use crate::lesson::{Lesson, Shot, Study};
 use crate::sim::{Delay, Network, Span};
 use message::{Command, Message};
 use pieces::Tables;
@@ -76,6 +78,14 @@ impl Lesson for MessageQueue {
         // In effect no limit, because `progress.rs` ends a run that cannot get further.
         settle: Span::seconds(86_400),
         looks_at_seed: false,
+    }
+
+    fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {
+        outcomes::failed(end)
+    }
+
+    fn doubts_each_fault() -> bool {
+        true
     }
 
     /// The checker treats heartbeats and polls as idle, so it would stop before a takeover.

@@ -1,5 +1,5 @@
 //! Decides when a run ends. Heartbeats, polls and resends never stop, so a run ends once no work is
-//! left, or once faults or a poison message block the rest.
+//! left and every recovered packer has rejoined, or once faults or a poison message block the rest.
 
 use crate::MessageQueue;
 use crate::algorithm::Line;
@@ -17,7 +17,7 @@ pub fn rests(settings: &MessageQueue, world: &World<MessageQueue>) -> Option<Spa
     let has_work = !world.shop().unconfirmed().is_empty()
         || world.broker().is_some_and(|broker| broker.lag() > 0)
         || settings.packer_ids().any(|packer| world.job(settings.node_of(packer)).is_some());
-    if !has_work {
+    if !has_work && !is_rejoining(settings, world) {
         Some(Span(0))
     } else if can_progress(settings, world) && !has_flapping_member(settings, world) {
         None
@@ -32,7 +32,16 @@ pub fn has_flapping_member(settings: &MessageQueue, world: &World<MessageQueue>)
     let rate = |node| u64::from(world.slot(node).clock.rate_ppm());
     let is_late = |node| HEARTBEAT.0 * rate(BROKER) >= settings.session.0 * rate(node);
     let mut nodes = settings.packer_ids().map(|packer| settings.node_of(packer));
-    settings.queue && nodes.any(|node| world.is_up(node) && is_late(node))
+    let can_expire = settings.queue && settings.is_on(Line::Rebalance);
+    can_expire && nodes.any(|node| world.is_up(node) && is_late(node))
+}
+
+/// Whether a packer that the group has removed is back, and about to join it for good.
+fn is_rejoining(settings: &MessageQueue, world: &World<MessageQueue>) -> bool {
+    let Some(broker) = world.broker().filter(|_| world.is_up(BROKER)) else { return false };
+    let mut removed = settings.packer_ids().filter(|packer| !broker.members.contains(packer));
+    removed.any(|packer| is_heard(world, settings.node_of(packer)))
+        && !has_flapping_member(settings, world)
 }
 
 fn can_progress(settings: &MessageQueue, world: &World<MessageQueue>) -> bool {
@@ -67,13 +76,18 @@ fn will_rebalance(
     packer: PackerId,
 ) -> bool {
     let node = settings.node_of(packer);
-    let is_heard = world.is_up(node) && world.reaches(node, BROKER);
+    let is_heard = is_heard(world, node);
     let is_member = broker.members.contains(&packer);
     let will_leave = is_member && !is_heard && settings.is_on(Line::Rebalance);
     let will_join = !is_member && is_heard && world.job(node).is_none();
     world.is_up(BROKER) && (will_leave || will_join)
 }
 
-fn can_talk(world: &World<MessageQueue>, a: NodeId, b: NodeId) -> bool {
+/// Whether the heartbeats of the packer at `node` can reach the broker.
+pub fn is_heard(world: &World<MessageQueue>, node: NodeId) -> bool {
+    world.is_up(node) && world.reaches(node, BROKER)
+}
+
+pub fn can_talk(world: &World<MessageQueue>, a: NodeId, b: NodeId) -> bool {
     world.is_up(a) && world.is_up(b) && world.reaches(a, b) && world.reaches(b, a)
 }

@@ -122,6 +122,39 @@ fn only_faults_that_no_group_survives_excuse_a_waiting_order() {
 }
 
 #[test]
+fn a_second_fault_does_not_take_the_blame_for_a_rule_that_is_off() {
+    for (rule, acts, is_excused) in [
+        ("rebalance", "0.cut.P3-D~0.crash.P1~100ms.order.S.Ana", false),
+        ("rebalance", "0.crash.P1~100ms.order.S.Ana~2s.crash.D~3s.crash.B", false),
+        ("rebalance", "0.crash.P1~0.clock.B.0s,1000%~100ms.order.S.Ana", false),
+        ("rebalance", "0.cut.P1-B~100ms.order.S.Ana", false),
+        ("dead-letter", "0.cut.P1-D~100ms.poison.S.Ana", false),
+        ("rebalance", "0.cut.P1-D~100ms.order.S.Ana", true),
+        ("rebalance", "0.crash.D~100ms.order.S.Ana~10s.crash.P1", true),
+    ] {
+        let query = format!("skip=all&packers=3&off={rule}&do={acts}");
+        assert_eq!(excuse::<MessageQueue>(&query, HANDLED).is_some(), is_excused, "{query}");
+    }
+}
+
+#[test]
+fn a_fault_excuses_a_violation_only_if_it_is_the_cause() {
+    claims::check_excuses::<MessageQueue>(&RULES, 3_000);
+}
+
+#[test]
+fn a_run_lasts_until_a_replaced_packer_has_rejoined() {
+    for (fault, repair) in
+        [("pause.P1", "resume.P1"), ("crash.P1", "restart.P1"), ("split.P1", "heal")]
+    {
+        for (settings, seconds) in [("session=2s", 6), ("session=10s", 20), ("commit=before", 6)] {
+            let run = acts(&format!("100ms.order.S.Ana~600ms.{fault}~{seconds}s.{repair}"));
+            run.with(settings).metrics(&[("rebalances", 2)]);
+        }
+    }
+}
+
+#[test]
 fn random_faults_break_no_promised_guarantee() {
     // Most runs get the two settings without which `handled` and `in_order` are not promised.
     claims::check_random_faults::<MessageQueue>(600, 50, |link, number| match number % 4 {

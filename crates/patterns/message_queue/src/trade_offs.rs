@@ -2,6 +2,7 @@
 //! pictures of **All values**.
 
 use crate::MessageQueue;
+use crate::free_play::loses_order;
 use crate::kit::trade_offs::{
     Change, Effect, Effects, Happening, Picture, Setting, TradeOffs, has_fact,
 };
@@ -16,11 +17,14 @@ pub const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("partitions", partitions, partitions_picture),
         Setting::new("packers", packers, packers_picture),
     ],
-    happenings: &[Happening {
-        is_at: |trace, at| has_fact(trace, at, "repeat"),
-        happens: "an order reaches the dock again",
-        absent: "the dock skips no repeat",
-    }],
+    happenings: &[
+        Happening { is_at: loses_order, happens: "an order is lost", absent: "no order is lost" },
+        Happening {
+            is_at: |trace, at| has_fact(trace, at, "repeat"),
+            happens: "an order reaches the dock again",
+            absent: "the dock skips no repeat",
+        },
+    ],
 };
 
 fn early_crash() -> Scenario {

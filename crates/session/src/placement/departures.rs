@@ -8,7 +8,7 @@ use crate::lesson::storyboard::Part;
 use crate::run::Trace;
 use crate::run::trace::{NarratedPart, PropertyStatus};
 use crate::sim::sorted::sort_by_key;
-use export::narrator::is_about_faults;
+use export::narrator::{failures, is_about_faults};
 
 /// The title of a part that has only an event's caption and notes.
 const CAPTION_TITLE: &str = "In this run";
@@ -105,7 +105,8 @@ impl Placer<'_> {
         let outcome = |trace: &Trace| {
             let all = trace.verdicts.iter();
             let broken = all.filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
-            (broken.map(|it| it.name).collect::<Vec<_>>(), trace.has_failed_request())
+            let names: Vec<&str> = broken.map(|it| it.name).collect();
+            (names, trace.has_failed_request(), failures(trace))
         };
         self.departure < u32::MAX || outcome(self.runs.own) != outcome(self.runs.changed)
     }

@@ -6,10 +6,13 @@
 //! was not the cause, and the guarantee stays promised. A switched-off rule is blamed the same way.
 
 use crate::run::trace::Verdict;
-use crate::sim::fault::{Fault, Intervention};
+use crate::sim::fault::{Fault, Intervention, MessageFault};
 use crate::sim::protocol::Protocol;
 use crate::sim::time::Time;
 use crate::sim::world::Outcome;
+
+/// Maximum number of faults that are tested one by one.
+const SINGLE_FAULTS_MAX: usize = 12;
 
 /// A kind of fault that can excuse a violation.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -64,6 +67,30 @@ impl SuspectFaults {
         let Intervention::Fault(fault) = intervention else { return false };
         self.0.iter().any(|(since, suspect)| suspect == fault && *since <= time)
     }
+}
+
+/// Whether `intervention` is a fault, and neither a request nor a repair.
+pub(super) fn is_harmful<P: Protocol>(intervention: &Intervention<P>) -> bool {
+    match intervention {
+        Intervention::Command(..) => false,
+        Intervention::Fault(fault) => Suspect::of(fault).is_some(),
+        Intervention::Fate(_, fault) => *fault != MessageFault::Deliver,
+    }
+}
+
+/// Returns the subsets of `faults` to leave out in turn: all, each one, and all but each one.
+pub(super) fn omissions(faults: &[u32]) -> Vec<Vec<u32>> {
+    let mut subsets = vec![faults.to_vec()];
+    for fault in faults.iter().take(SINGLE_FAULTS_MAX) {
+        let others = faults.iter().copied().filter(|other| other != fault).collect();
+        for subset in [vec![*fault], others] {
+            if !subsets.contains(&subset) {
+                subsets.push(subset);
+            }
+        }
+    }
+    subsets.retain(|subset| !subset.is_empty());
+    subsets
 }
 
 /// Whether `repair` ends the outage that `fault` began.

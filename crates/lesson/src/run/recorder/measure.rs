@@ -4,7 +4,7 @@
 
 use super::Recorder;
 use super::costs::CostCounter;
-use super::excuses::{Suspect, SuspectFaults};
+use super::excuses::{Suspect, SuspectFaults, is_harmful, omissions};
 use super::interventions::{PendingCue, TriggeredCue, skipped_lines, take_triggered, timed_script};
 use super::properties::PropertyMonitor;
 use super::{SEED, cast, new_simulation};
@@ -17,6 +17,7 @@ use crate::link::params::{Value, Values};
 use crate::run::incremental::{block_on, retry_until_complete, yield_now};
 use crate::run::limits::{ACTS_MAX, EVENTS_MAX};
 use crate::run::trace::{PropertyStatus, Verdict};
+use crate::sim::Lines;
 use crate::sim::fault::Intervention;
 use crate::sim::simulation::{Priority, Simulation, Step};
 use crate::sim::time::Time;
@@ -140,11 +141,37 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
                 continue;
             };
             self.run_without(seed, &omitted).await;
-            for at in doubted {
-                let trial = &self.monitor.verdicts[at];
-                if trial.promised.is_ok() && matches!(trial.standing, PropertyStatus::Broken(..)) {
-                    verdicts[at].promised = Ok(());
-                }
+            self.withdraw_refuted(&doubted, verdicts);
+        }
+        if L::doubts_each_fault() && self.lesson.switched_off() != Lines::NONE {
+            self.test_each_fault(seed, excused, verdicts).await;
+        }
+    }
+
+    /// Withdraws each excuse whose guarantee breaks without one when faults are left out. A rule
+    /// that is off may need one fault to do harm, and a second one must not take the blame.
+    async fn test_each_fault(&mut self, seed: u64, excused: &[usize], verdicts: &mut [Verdict]) {
+        let all = std::mem::take(&mut self.plan.interventions);
+        let faults = all.iter().filter(|(_, it, _)| is_harmful(it));
+        let numbers: Vec<u32> = faults.map(|(.., number)| *number).collect();
+        for omitted in omissions(&numbers) {
+            if excused.iter().all(|at| verdicts[*at].promised.is_ok()) {
+                break;
+            }
+            let kept = all.iter().filter(|(.., number)| !omitted.contains(number));
+            self.plan.interventions = kept.cloned().collect();
+            self.run_without(seed, &SuspectFaults::default()).await;
+            self.withdraw_refuted(excused, verdicts);
+        }
+        self.plan.interventions = all;
+    }
+
+    /// Withdraws the excuse of each `doubted` verdict that the latest trial broke without one.
+    fn withdraw_refuted(&self, doubted: &[usize], verdicts: &mut [Verdict]) {
+        for &at in doubted {
+            let trial = &self.monitor.verdicts[at];
+            if trial.promised.is_ok() && matches!(trial.standing, PropertyStatus::Broken(..)) {
+                verdicts[at].promised = Ok(());
             }
         }
     }

@@ -329,6 +329,11 @@ impl<L: Lesson> Stage for Replay<L> {
         self.with_shot(trace, at, &Direction::default(), |shot| self.lesson.poster(shot))
     }
 
+    fn failed_outcomes(&self, trace: &Trace) -> Vec<(u32, String)> {
+        let direction = Direction::default();
+        self.with_shot(trace, trace.last(), &direction, |end| self.lesson.failed_outcomes(end))
+    }
+
     fn as_any(&self) -> Option<&dyn Any> {
         Some(self)
     }

@@ -37,7 +37,8 @@ pub(super) fn items(view: &View<'_>, server: NodeId) -> Vec<Item> {
     let machine = things::server(&format!("server-{code}"), frame, name, Color::Ink, status);
     let reads = latest_reads(view, server);
     let speech = reads.last().and_then(|(read, state)| speech(view, *read, *state));
-    let (shopper, shirt) = if server == SERVER_A { ("Ana", ANA_COLOR) } else { ("Ben", BEN_COLOR) };
+    let shopper = protocol::shopper(server);
+    let shirt = if server == SERVER_A { ANA_COLOR } else { BEN_COLOR };
     if view.layout.is_narrow() {
         return vec![machine.children(narrow_body(frame, &reads, shopper, speech)).node(server)];
     }

@@ -2,6 +2,7 @@
 
 mod chapters;
 mod experiments;
+mod verdicts;
 
 use crate::Caching;
 use crate::algorithm::RULES;

@@ -10,10 +10,10 @@ mod people;
 use crate::MessageQueue;
 use crate::algorithm::Line;
 use crate::draw::{CapsuleContent, Color, Item, Point, Rect, Room, Scene, Sign, Track, things};
-use crate::guarantees::{is_kept, missing};
 use crate::lesson::{Shot, pluralize};
 use crate::message::{Customer, Message, Order, PackerId};
 use crate::note::Note;
+use crate::outcomes::lost;
 use crate::protocol::{BROKER, Cluster, SHOP};
 use layout::Layout;
 use pieces::scene::{Connection, Icon, Tile, outages};
@@ -35,12 +35,7 @@ struct View<'s> {
 
 impl<'s> View<'s> {
     fn new(settings: &'s MessageQueue, shot: &'s Shot<'s, MessageQueue>, room: Room) -> View<'s> {
-        let flights = shot.flights();
-        let moving = flights.iter().filter(|(flight, _)| flight.is_in_transit());
-        let carried: Vec<Order> = moving.filter_map(|(_, sent)| sent.message.order()).collect();
-        let is_lost = |order: &Order| !is_kept(shot.world, *order) && !carried.contains(order);
-        let lost = missing(shot.world).filter(is_lost).collect();
-        View { settings, shot, layout: Layout::new(settings, room), lost }
+        View { settings, shot, layout: Layout::new(settings, room), lost: lost(shot) }
     }
 }
 

@@ -1,0 +1,75 @@
+//! Tells how a run ended, for a pattern that declares no ending: what users did not get, which
+//! guarantees broke, and what the run leaves open.
+
+use super::part;
+use crate::kit::words::pluralize;
+use crate::lesson::narration::ENDING;
+use crate::run::trace::{NarratedPart, PropertyStatus, RecordKind, Trace};
+use crate::sim::sorted::sort_by_key;
+use crate::sim::{End, NodeId};
+
+pub(super) fn ending(trace: &Trace) -> NarratedPart {
+    let mut title = "How it ended";
+    let mut sentences = Vec::new();
+    if is_cut_off(trace) {
+        title = "Where the run stops";
+        sentences.push("The run reached a limit before it was over.".to_string());
+    }
+    sentences.extend(failures(trace));
+    sentences.extend(verdicts(trace));
+    part(ENDING, title, sentences.join(" "), trace.last())
+}
+
+fn is_cut_off(trace: &Trace) -> bool {
+    matches!(trace.end, End::Events | End::Messages | End::Time)
+}
+
+/// Returns sentences about the requests that were not served, earliest first.
+#[doc(hidden)]
+pub fn failures(trace: &Trace) -> Vec<String> {
+    let mut all = trace.stage().failed_outcomes(trace);
+    let nodes = (0..).map(NodeId).take(trace.cast.len());
+    all.extend(nodes.filter_map(|node| missed_requests(trace, node)));
+    sort_by_key(&mut all, |(event, _)| *event);
+    all.into_iter().map(|(_, sentence)| sentence).chain(deferred_requests(trace)).collect()
+}
+
+/// Tells the requests that found `node` down. They leave no note.
+fn missed_requests(trace: &Trace, node: NodeId) -> Option<(u32, String)> {
+    let is_request = |event: &u32| {
+        let record = trace.record(*event);
+        record.kind == RecordKind::Command && record.node == Some(node)
+    };
+    let void = trace.acts.iter().filter(|act| act.void.is_some());
+    let missed: Vec<u32> = void.filter_map(|act| act.event).filter(is_request).collect();
+    let last = *missed.iter().max()?;
+    let requests = pluralize(missed.len() as u64, "request");
+    Some((last, format!("{} missed {requests} while down.", trace.name(node))))
+}
+
+/// Tells the requests that are queued at a paused node. No other intervention can be due and still
+/// have no event.
+fn deferred_requests(trace: &Trace) -> Option<String> {
+    let is_over = !is_cut_off(trace);
+    let end = trace.record(trace.last()).time;
+    let open = trace.acts.iter().filter(|act| !act.skipped && act.event.is_none());
+    let count = open.filter_map(|act| act.time).filter(|time| is_over || *time < end).count();
+    let requests = pluralize(count as u64, "request");
+    (count > 0).then(|| format!("{requests} got no further than a paused node."))
+}
+
+fn verdicts(trace: &Trace) -> Vec<String> {
+    let all = trace.verdicts.iter();
+    let broken = all.filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
+    let mut sentences: Vec<String> =
+        broken.map(|verdict| format!("{}.", trace.statements().headline(verdict))).collect();
+    if sentences.is_empty() {
+        sentences.push("No guarantee was broken in this run.".to_string());
+    }
+    for verdict in &trace.verdicts {
+        if let PropertyStatus::Unjudged(why) = &verdict.standing {
+            sentences.push(format!("“{}” is not judged: {why}.", verdict.title));
+        }
+    }
+    sentences
+}

@@ -1,0 +1,70 @@
+//! Follows each open read through the cache and the database, so that a timeout can be explained.
+
+use crate::message::Note;
+use crate::sim::{NodeId, OpId, SortedMap, Time};
+
+/// The steps of a read so far.
+#[derive(Copy, Clone, Debug, Default)]
+pub struct Journey {
+    pub began: Time,
+    pub last_wait: Option<Wait>,
+    pub has_lease: bool,
+    /// The time at which its query reached the database, and its place in line.
+    pub queued: Option<(Time, u32)>,
+}
+
+/// The cache's reply that another reader has the lease.
+#[derive(Copy, Clone, Debug)]
+pub struct Wait {
+    pub time: Time,
+    /// The time at which that lease was granted.
+    pub granted: Time,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct OpenReads {
+    all: SortedMap<OpId, Journey>,
+    pub last_grant: Time,
+    /// The latest read that timed out, and the time at which it did.
+    pub timeout: Option<(Journey, Time)>,
+}
+
+impl OpenReads {
+    pub fn record(&mut self, now: Time, note: Note) {
+        match note {
+            Note::Reads(read, _) => {
+                self.all.insert(read, Journey { began: now, ..Journey::default() });
+            }
+            Note::Leased(read, _) => {
+                self.last_grant = now;
+                self.update(read, |it| it.has_lease = true);
+            }
+            Note::Waits(read) => {
+                let wait = Wait { time: now, granted: self.last_grant };
+                self.update(read, |it| it.last_wait = Some(wait));
+            }
+            Note::Queued(read, place) => self.update(read, |it| it.queued = Some((now, place))),
+            Note::Shown(read, ..) => _ = self.all.remove(&read),
+            Note::Failed(read) => self.timeout = self.all.remove(&read).map(|it| (it, now)),
+            _ => {}
+        }
+    }
+
+    /// A message can arrive after its read has ended.
+    fn update(&mut self, read: OpId, change: impl FnOnce(&mut Journey)) {
+        if let Some(journey) = self.all.get_mut(&read) {
+            change(journey);
+        }
+    }
+
+    /// Removes the reads of a crashed node, and returns their number.
+    pub fn forget(&mut self, node: NodeId) -> u32 {
+        let before = self.all.len();
+        self.all.retain(|read, _| read.at != node);
+        (before - self.all.len()) as u32
+    }
+
+    pub fn ids(&self) -> impl Iterator<Item = OpId> {
+        self.all.keys().copied()
+    }
+}

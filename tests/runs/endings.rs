@@ -1,0 +1,101 @@
+//! Tests that the shared narrator's ending says what users did not get, and what was not judged.
+
+use patternscope::export::narrator;
+use patternscope::link::Link;
+use patternscope::run::Trace;
+use patternscope::run::trace::{PropertyStatus, RecordKind};
+use test_catalog::catalog;
+use testing::support::Rules;
+use testing::support::grammar::disagreement;
+use testing::support::nemesis::schedule;
+use testing::times_of;
+
+const ALL_WELL: &str = "No guarantee was broken in this run.";
+
+fn ending(trace: &Trace) -> String {
+    narrator::outcomes(trace).pop().expect("an ending").text.replace('\u{a0}', " ")
+}
+
+fn check_endings(pattern: &str, cases: &[(&str, &str)]) {
+    for (acts, words) in cases {
+        let link = Link::parse(&format!("{pattern}?skip=all&do={acts}"));
+        let text = ending(&catalog().run(&link).unwrap());
+        assert!(text.contains(words), "{link}: {text}");
+    }
+}
+
+#[test]
+fn caching_tells_each_kind_of_failed_read_and_write() {
+    let outage = "100ms.read.A~150ms.crash.A~200ms.restart.A~1s.read.B~10s.read.B\
+                  &leases=on&off=lease-expiry";
+    check_endings(
+        "caching",
+        &[
+            (outage, "Ana's read got no price"),
+            (outage, "2 of 2 reads at Server B timed out"),
+            ("100ms.read.B~150ms.pause.B", "Ben's read still had no price"),
+            ("100ms.read.B~150ms.pause.B", "is not judged"),
+            ("0.cut.B-D~100ms.write.B.30~200ms.heal~1s.read.A", "$30 was never saved"),
+            ("0.pause.D~100ms.write.B.30~1s.write.A.20", "2 price changes were still not saved"),
+            ("0.drop.D-B.1~100ms.write.B.30", "saved, but not confirmed"),
+            ("100ms.browse.A.40~1s.crash.A", "never started 36 further reads"),
+            ("0.crash.A~100ms.read.A", "Server A missed 1 request"),
+            ("0.pause.A~100ms.read.A~200ms.write.A.30", "2 requests got no further"),
+        ],
+    );
+}
+
+#[test]
+fn the_queue_tells_each_order_without_a_parcel() {
+    let paused = "0.pause.P1~100ms.order.S.Ana&packers=1";
+    check_endings(
+        "message-queue",
+        &[
+            (paused, "Ana 1 is still waiting"),
+            (paused, "is not judged"),
+            ("0.crash.D~100ms.rush.S.12", "12 orders are still waiting"),
+            ("0.cut.B-S~100ms.order.S.Ana~600ms.crash.P1&commit=before", "Ana 1 is lost"),
+            ("0.pause.P1~100ms.order.S.Ana&queue=off", "Ana 1 is still waiting"),
+            ("100ms.poison.S.Cy", "Cy 1 is in the dead letters"),
+            ("0.pause.S~100ms.order.S.Ana", "1 request got no further"),
+        ],
+    );
+}
+
+#[test]
+fn a_run_that_is_cut_off_says_so() {
+    let link = Link::parse("message-queue?skip=all&do=100ms.rush.S.8");
+    let text = ending(&catalog().get(&link.pattern).unwrap().run_within(&link, 20));
+    for words in ["reached a limit", "8 orders are still waiting", "is not judged"] {
+        assert!(text.contains(words), "{text}");
+    }
+}
+
+#[test]
+fn all_is_well_only_if_every_request_was_served() {
+    const EVENTS: u32 = 2_000;
+    for (pattern, begun, served) in [
+        ("caching", &["reads", "writes"][..], &["shown", "confirmed"][..]),
+        ("message-queue", &["ordered"], &["shipped"]),
+    ] {
+        let lesson = catalog().get(pattern).unwrap();
+        for number in 0..effort::cases(300) {
+            let link = schedule(lesson, Rules::MaybeOff, number, EVENTS);
+            let trace = lesson.run_within(&link, EVENTS);
+            let count =
+                |facts: &[&str]| facts.iter().map(|it| times_of(&trace, it).len()).sum::<usize>();
+            let is_served = count(begun) == count(served);
+            let mut told = trace.stage().failed_outcomes(&trace);
+            told.retain(|(_, sentence)| !sentence.contains("never started"));
+            assert_eq!(told.is_empty(), is_served, "{link}");
+
+            let mut requests = trace.records.iter().filter(|it| it.kind == RecordKind::Command);
+            let is_well = is_served
+                && requests.all(|it| !it.notes.is_empty())
+                && trace.verdicts.iter().all(|it| it.standing == PropertyStatus::Held);
+            let text = ending(&trace);
+            assert!(is_well || text != ALL_WELL, "{link}");
+            assert_eq!(disagreement(&text), None, "{link}");
+        }
+    }
+}

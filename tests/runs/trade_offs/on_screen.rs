@@ -101,3 +101,26 @@ fn only_free_play_with_a_past_announces_a_replay() {
         assert_eq!(notice(&set(&session, "phi", "1")), None);
     }
 }
+
+#[test]
+fn a_replay_that_loses_an_order_says_so() {
+    let link = "message-queue?live=on&skip=all&at=10.1s\
+                &do=5.5597s.rush.S.6~6.233s.crash.P1~7.093s.rush.S.6~7.2597s.poison.S.Ana";
+    let session = set(&open(Link::parse(link)), "commit", "before");
+    assert!(notice(&session).is_some_and(|it| !it.contains("same")));
+    let told = session.own_run(trade_offs("message-queue")).and_then(|it| it.sentence(&session));
+    assert_eq!(told.as_deref(), Some("now an order is lost."));
+}
+
+#[test]
+fn results_are_not_the_same_if_they_differ_outside_the_feed_or_are_still_open() {
+    for (pattern, actions, name, value) in [
+        ("caching", &["browse.A.40", "write.B.30"][..], "on_write", "nothing"),
+        ("caching", &["traffic.on"], "ttl", "500ms"),
+        ("quorum", &["traffic.on"], "r", "1"),
+        ("message-queue", &["crash.P1", "order.S.Ana"], "commit", "before"),
+    ] {
+        let session = set(&played(pattern, actions), name, value);
+        assert!(notice(&session).is_some_and(|it| !it.contains("same")), "{}", session.link);
+    }
+}

@@ -13,6 +13,7 @@ mod excerpt;
 mod measurements;
 mod own_run;
 mod playback;
+mod same_results;
 mod sheet;
 mod timeline;
 

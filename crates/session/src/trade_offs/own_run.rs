@@ -1,11 +1,11 @@
 //! **Your run**: whether a change of settings has changed the outcome of the learner's run so far.
 
 use super::demonstration::has_same_script;
+use super::same_results::have_same_results;
 use super::{Demonstration, Outcome, Side, TradeOffs};
 use crate::Session;
 use crate::lesson::text::capitalize;
 use crate::link::Link;
-use crate::live::FeedItem;
 use crate::run::Trace;
 use crate::run::trace::{PropertyStatus, RecordKind, Source};
 use crate::sim::time::Time;
@@ -144,8 +144,7 @@ impl Session {
                 1 => ("Your action was".to_string(), Some("result")),
                 count => (format!("Your {count} actions were"), Some("results")),
             };
-        let is_same =
-            feed(&before.trace, before.changed_at) == feed(&self.trace, before.changed_at);
+        let is_same = have_same_results(&before.trace, &self.trace, before.changed_at);
         Some(match results.filter(|_| is_same) {
             Some(results) => format!("{subject} replayed, with the same {results}."),
             None => format!("{subject} replayed with {settings}."),
@@ -193,13 +192,6 @@ impl Session {
             is_example: false,
         })
     }
-}
-
-/// Returns the feed of a live run at `time`, without the greeting, which names the settings.
-fn feed(trace: &Trace, time: Time) -> Option<Vec<FeedItem>> {
-    let mut items = trace.live()?.journal.feed_at(trace.event_at(time), time, usize::MAX);
-    items.retain(|item| item.id > 0);
-    Some(items)
 }
 
 /// Returns the requests and faults up to `stop`. Those of Traffic and Chaos depend on the run.

@@ -7,9 +7,9 @@ use patternscope::lesson::storyboard::Chapter;
 use patternscope::link::Link;
 use patternscope::session::progress::Progress;
 use patternscope::session::{Action, Session};
-use test_catalog::{catalog, is_complete};
+use test_catalog::{catalog, is_example};
 
-/// For each part of a complete pattern that has a further run: its id, the
+/// For each part of a built-in pattern that has a further run: its id, the
 /// [facts](crate::guide::facts) at the event of its picture, and the texts that the picture shows.
 const CLAIMS: &[(&str, &str, &[&str])] = &[
     ("choose-quorums", "E is down; says the write fails; before answered", &["Only 4 of 5"]),
@@ -23,6 +23,9 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
         "before confirmed at A; before confirmed at D; A version = v2D; E version = v2D",
         &["Penicillin allergy is saved.", "Latex allergy is saved.", "lost", "kept"],
     ),
+    ("fill-with-leases", "rejected at C; before revoked; holds no_stale_set", &["Set rejected"]),
+    ("crowd-with-leases", "queued at D; before waits; db_queries = 1; hits = 7", &["1 query"]),
+    ("idempotent", "repeat at D; parcels = 2; holds once", &["Ana 1"]),
     ("copy-or-split", "cache-hit at R; unanswered = 0", &["The cache answers the fans"]),
     ("safe-merge", "finds-concurrent at S2; S2 likes = 3; holds no_more", &["D counts once"]),
     (
@@ -103,7 +106,7 @@ fn every_further_run_shows_what_its_part_claims() {
         let (id, session) = (case.id(), open(case.link.clone()));
         assert_eq!((part_id(&session), session.cursor), (Some(id), case.event), "{}", session.link);
         assert_eq!(session.complaints().count(), 0, "{id}");
-        if !is_complete(&case.link.pattern) {
+        if is_example(&case.link.pattern) {
             continue;
         }
         let (_, facts, texts) = CLAIMS.iter().find(|claim| claim.0 == id).expect(id);
@@ -115,7 +118,7 @@ fn every_further_run_shows_what_its_part_claims() {
         faults.extend(found.iter().map(|fault| format!("{id}: {fault}")));
     }
     assert!(faults.is_empty(), "\n{}", faults.join("\n"));
-    assert_eq!(cases.iter().filter(|it| is_complete(&it.link.pattern)).count(), CLAIMS.len());
+    assert_eq!(cases.iter().filter(|it| !is_example(&it.link.pattern)).count(), CLAIMS.len());
 }
 
 #[test]

@@ -26,7 +26,7 @@ use std::fmt::Write;
 use std::fs;
 use std::path::PathBuf;
 use support::{Rules, random_link, seeded_rng, stories, with_random_interventions};
-use test_catalog::{catalog, is_complete};
+use test_catalog::{catalog, has_quotas};
 
 /// Returns the folder with the golden files of the pattern `name`.
 fn folder(name: &str) -> PathBuf {
@@ -58,10 +58,10 @@ fn check(name: &str, text: &str) -> Result<(), String> {
     }
 }
 
-/// Like `check`, for a file that only a complete pattern must have.
+/// Like `check`, for a file that a new pattern need not have.
 fn check_optional(pattern: &str, file: &str, text: &str) -> Result<(), String> {
     let name = format!("{pattern}/{file}");
-    if is_complete(pattern) || path_of(&name).exists() { check(&name, text) } else { Ok(()) }
+    if has_quotas(pattern) || path_of(&name).exists() { check(&name, text) } else { Ok(()) }
 }
 
 const UPDATE_HINT: &str =
@@ -143,7 +143,7 @@ fn experiments_with_a_golden_file_match_it() {
                 checked += 1;
             }
         }
-        assert!(checked >= 2 || !is_complete(name), "{name} has {checked} golden experiments");
+        assert!(checked >= 2 || !has_quotas(name), "{name} has {checked} golden experiments");
     }
     assert_all_ok(results);
 }

@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::path::Path;
-use test_catalog::{catalog, folder, is_complete};
+use test_catalog::{catalog, folder, has_quotas};
 
 /// Maximum file size. Some messaging apps ignore larger images.
 const BYTES_MAX: usize = 300_000;
@@ -14,7 +14,7 @@ fn previews_have_the_open_graph_size() {
     for name in catalog.listed().iter().map(|listed| listed.about.name) {
         // A pattern without a preview shows that of the home page.
         let path = folder(name).join("src/guide/preview.png");
-        if path.exists() || is_complete(name) {
+        if path.exists() || has_quotas(name) {
             paths.push(path);
         }
     }

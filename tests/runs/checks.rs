@@ -5,7 +5,7 @@ use patternscope::lesson::{AnyLesson, Check, CheckResult, Expected};
 use patternscope::run::Trace;
 use patternscope::run::trace::{Ending, Message, PropertyStatus, RecordKind};
 use patternscope::sim::{Loss, NodeId};
-use test_catalog::{catalog, is_complete};
+use test_catalog::{catalog, has_quotas, is_complete};
 
 /// Titles of the checks whose run cannot follow the counterexample exactly. In a run, a node's
 /// timers fire in clock order, but the checker fires them in any order.
@@ -122,7 +122,11 @@ fn every_check_gives_its_declared_result() {
         let broken = lesson.checks().iter().filter(breaks).count();
         let proved = lesson.checks().len() - broken;
         let name = lesson.about().name;
-        assert!(proved >= 2 && broken >= 2 || !is_complete(name), "{name} is hardly checked");
+        let least_broken = if is_complete(name) { 2 } else { 1 };
+        assert!(
+            proved >= 2 && broken >= least_broken || !has_quotas(name),
+            "{name} is hardly checked"
+        );
     }
     for title in INEXACT_REPLAYS {
         let is_listed =
@@ -151,6 +155,6 @@ fn a_check_resumes_across_slices() {
         };
         assert_eq!((sliced.states, sliced.depth), (whole.states, whole.depth));
         let name = lesson.about().name;
-        assert!(slices > 3 || !is_complete(name), "{slices} slices of {} states", whole.states);
+        assert!(slices > 3 || !has_quotas(name), "{slices} slices of {} states", whole.states);
     }
 }

@@ -4,7 +4,7 @@ use patternscope::lesson::AnyLesson;
 use patternscope::run::trace::Record;
 use patternscope::sim::lines::Lines;
 use std::collections::BTreeSet;
-use test_catalog::{catalog, is_complete};
+use test_catalog::{catalog, has_quotas};
 use testing::support::{stories, violated_guarantee};
 
 /// Event limit of the runs in which steps are looked for.
@@ -51,6 +51,6 @@ fn a_crash_in_mid_step_keeps_the_notes_and_every_promised_guarantee() {
     let lessons: Vec<_> = catalog.iter().collect();
     let hits = crate::parallel_map(&lessons, |lesson| crash_each_step(*lesson));
     for (name, hits) in lessons.iter().map(|lesson| lesson.about().name).zip(hits) {
-        assert!(hits >= if is_complete(name) { 5 } else { 1 }, "{name}: {hits} hits");
+        assert!(hits >= if has_quotas(name) { 5 } else { 1 }, "{name}: {hits} hits");
     }
 }

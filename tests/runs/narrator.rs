@@ -9,7 +9,7 @@ use patternscope::run::trace::{Ending, Message, NarratedPart, PropertyStatus, St
 use patternscope::session::{Action, Session};
 use patternscope::sim::NodeId;
 use patternscope::sim::simulation::Loss;
-use test_catalog::{catalog, is_complete};
+use test_catalog::{catalog, has_quotas, is_complete};
 
 const FAILOVER: &str = "latency=constant&skip=all&do=100ms.save.Ana.elm~240ms.cut.A-B,C~\
                         250ms.crash.A~350ms.failover.M~600ms.reload.Ana.C~700ms.heal~\
@@ -115,7 +115,7 @@ fn one_added_crash_cut_or_drop_is_told_in_every_chapter() {
             }
         }
         let name = lesson.about().name;
-        assert!(tried >= if is_complete(name) { 16 } else { 1 }, "{name}: too few faults work");
+        assert!(tried >= if has_quotas(name) { 16 } else { 1 }, "{name}: too few faults work");
         untold
     });
     let untold = results.concat();

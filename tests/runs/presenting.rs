@@ -7,7 +7,7 @@ use patternscope::session::{Action, NodeId, Session, Time};
 use patternscope::sim::fault::MessageFault;
 use patternscope::view::Axis;
 use patternscope::view::diagram::fit;
-use test_catalog::{catalog, is_complete};
+use test_catalog::{catalog, has_quotas};
 
 fn after(session: &Session, action: Action) -> Session {
     session.update(&catalog(), action)
@@ -73,7 +73,7 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
             }
         }
         let name = lesson.about().name;
-        assert!(later > 0 || !is_complete(name), "{name}: no action has a later consequence");
+        assert!(later > 0 || !has_quotas(name), "{name}: no action has a later consequence");
     }
 }
 

@@ -4,11 +4,11 @@ use patternscope::exercise::{Goal, declared, named};
 use patternscope::lesson::AnyLesson;
 use patternscope::lesson::statement::violation_by_title;
 use patternscope::link::Link;
-use test_catalog::{catalog, is_complete};
+use test_catalog::{catalog, has_quotas};
 
 /// Without any statements, verdicts quote the titles of the guarantees.
 fn needs_statements(lesson: &&dyn AnyLesson) -> bool {
-    !lesson.statements().guarantees.is_empty() || is_complete(lesson.about().name)
+    !lesson.statements().guarantees.is_empty() || has_quotas(lesson.about().name)
 }
 
 #[test]

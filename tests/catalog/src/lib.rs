@@ -1,9 +1,12 @@
 //! Replaces `patternscope::patterns` in the shared tests. Its catalog also has the tutorial's
 //! example, so every test run shows that the smallest pattern passes them once it is registered.
 //!
-//! The shared tests check whatever a pattern declares. Quotas apply only to [`COMPLETE`].
+//! The shared tests check whatever a pattern declares. Only the example is exempt from a check of
+//! correctness, and only the patterns in [`COMPLETE`] must have every feature.
 
 pub use patternscope::patterns::*;
+
+pub mod chunks;
 
 use patternscope::lesson::{AnyLesson, Catalog, CatalogEntry, Lesson};
 use patternscope::patterns;
@@ -32,6 +35,17 @@ pub const EXAMPLE: &str = PROFILE.name;
 /// Whether the pattern with this name is in [`COMPLETE`].
 pub fn is_complete(pattern: &str) -> bool {
     COMPLETE.contains(&pattern)
+}
+
+/// Whether the pattern must give the shared tests a minimum of cases, such as golden files and
+/// faults that take effect. A new pattern may be too small for that.
+pub fn has_quotas(pattern: &str) -> bool {
+    is_complete(pattern) || ["caching", "message-queue"].contains(&pattern)
+}
+
+/// Whether the pattern with this name is the tutorial's example, or a reader's renamed copy of it.
+pub fn is_example(pattern: &str) -> bool {
+    catalog().get(pattern).is_some_and(|it| it.about().scenario == Pattern::about().scenario)
 }
 
 /// Returns the lessons of [`COMPLETE`].

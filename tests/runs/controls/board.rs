@@ -17,6 +17,12 @@ impl Board<'_> {
         all.find(|(name, _)| name.id == id).map(|(_, score)| score.figure)
     }
 
+    /// Returns the number of notes so far that have this fact.
+    pub(super) fn facts(&self, fact: &str) -> usize {
+        let records = self.trace.records[..=self.event as usize].iter();
+        records.flat_map(|record| &record.notes).filter(|note| note.fact == fact).count()
+    }
+
     /// Asserts that the figure `id` is the count `expected`. A figure that is not known yet must
     /// have nothing to count.
     #[track_caller]

@@ -1,13 +1,15 @@
 //! Checks that every control works in any order. `walk.rs` uses the controls at random, and each
-//! complete pattern has a file that compares its scoreboard with the trace.
+//! built-in pattern has a file that compares its scoreboard with the trace.
 
 mod board;
+mod caching;
 mod cuts;
 mod failure_detector;
 mod federated_query;
 mod idempotency;
 mod leader_follower;
 mod lease;
+mod message_queue;
 mod quorum;
 mod settings;
 mod sharding;
@@ -22,19 +24,21 @@ use board::Board;
 /// Returns the function that compares the scoreboard of `pattern` with the trace.
 fn scoreboard_check(pattern: &str) -> fn(&Board<'_>) {
     match pattern {
+        "caching" => caching::check,
         "failure-detector" => failure_detector::check,
         "federated-query" => federated_query::check,
         "idempotency" => idempotency::check,
         "leader-follower" => leader_follower::check,
         "lease" => lease::check,
+        "message-queue" => message_queue::check,
         "quorum" => quorum::check,
         "sharding" => sharding::check,
         "state-machine-replication" => state_machine_replication::check,
         "two-phase-commit" => two_phase_commit::check,
         "vector-clock" => vector_clock::check,
         "version-vector" => version_vector::check,
-        _ if test_catalog::is_complete(pattern) => panic!("{pattern} needs a scoreboard check"),
-        _ => |_| {},
+        _ if test_catalog::is_example(pattern) => |_| {},
+        _ => panic!("{pattern} needs a scoreboard check"),
     }
 }
 

@@ -9,7 +9,7 @@ use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::sim::random::below;
 use std::collections::{BTreeMap, BTreeSet};
-use test_catalog::is_complete;
+use test_catalog::is_example;
 use testing::support::nemesis::schedule;
 use testing::support::{Rules, link, pick, random_command, seeded_rng, stories};
 
@@ -33,7 +33,7 @@ struct Search<'l> {
 pub fn sentences_are_true(lesson: &dyn AnyLesson) {
     let name = lesson.about().name;
     let unseen = reliances(name);
-    assert!(!unseen.is_empty() || !is_complete(name), "list {name} in reliances.txt");
+    assert!(!unseen.is_empty() || is_example(name), "list {name} in reliances.txt");
     let mut search =
         Search { lesson, interrupted: BTreeSet::new(), unseen, found: BTreeMap::new() };
     let mut rules = BTreeMap::new();

@@ -6,7 +6,12 @@ use patternscope::lesson::storyboard::Part;
 use patternscope::lesson::{AnyLesson, Kind, Param, Value, Values};
 use patternscope::link::Link;
 use patternscope::session::{Action, Session, Undo};
-use test_catalog::{catalog, is_complete};
+use test_catalog::{catalog, has_quotas};
+
+/// The percentages of a pattern's steps that must keep the part, and its wording.
+const SHARES: (usize, usize) = (90, 80);
+/// The patterns that fall short of `SHARES`, with what they reach. Raise a figure when you can.
+const LOWER_SHARES: &[(&str, (usize, usize))] = &[("quorum", (90, 74)), ("vector-clock", (82, 62))];
 
 /// Returns the values one step down and up: 1 for a count or a threshold, ten points of drift, and
 /// a fifth for an amount or a duration.
@@ -93,16 +98,42 @@ fn one_step_of_a_setting_keeps_the_chapter_and_mostly_the_part_and_its_wording()
         let (parts, wordings) = (cases.iter().filter(|it| it.0), cases.iter().filter(|it| it.1));
         (share(parts.count()), share(wordings.count()))
     };
-    let mut pinned = Vec::new();
+    let mut pooled = Vec::new();
+    let mut too_low = Vec::new();
     for (name, cases) in lessons.iter().map(|lesson| lesson.about().name).zip(cases) {
-        println!("{name}: {:?}% of {}", percentages(&cases), cases.len());
-        if is_complete(name) {
-            pinned.extend(cases);
+        if !has_quotas(name) {
+            continue;
+        }
+        let (parts, wordings) = percentages(&cases);
+        let listed = LOWER_SHARES.iter().find(|(pattern, _)| *pattern == name);
+        let least = listed.map_or(SHARES, |(_, shares)| *shares);
+        if parts < least.0 || wordings < least.1 {
+            too_low.push(format!("{name}: {parts}% and {wordings}% of {}", cases.len()));
+        }
+        pooled.extend(cases);
+    }
+    let (parts, wordings) = percentages(&pooled);
+    assert!(too_low.is_empty(), "{too_low:#?}, and {parts}% and {wordings}% of all");
+    assert!(parts >= SHARES.0 && wordings >= SHARES.1, "{parts}% and {wordings}%");
+}
+
+#[test]
+fn every_option_of_a_setting_keeps_the_chapter() {
+    for lesson in catalog().iter() {
+        let storyboard = lesson.storyboard().unwrap();
+        for (index, chapter) in storyboard.chapters.iter().enumerate() {
+            let start = open(chapter.link(lesson.about().name));
+            let shown = storyboard.settings.iter();
+            let shown = shown.filter(|(name, _)| !chapter.hidden_settings.contains(name));
+            for param in shown.filter_map(|(name, _)| start.declared.params.get(name)) {
+                let Kind::Choice(options) = param.kind else { continue };
+                for (option, _) in options {
+                    let next = set(&start, param.name, option);
+                    assert_eq!(next.chapter().map(|it| it.0), Some(index), "{}", next.link);
+                }
+            }
         }
     }
-    let (parts, wordings) = percentages(&pinned);
-    println!("{parts}% keep the part, {wordings}% its wording, of {}", pinned.len());
-    assert!(parts >= 90 && wordings >= 80);
 }
 
 fn id(session: &Session) -> &'static str {

@@ -26,7 +26,7 @@ use patternscope::lesson::AnyLesson;
 use patternscope::link::Link;
 use patternscope::session::{Action, Session};
 use patternscope::view::stage;
-use test_catalog::{catalog, is_complete};
+use test_catalog::{catalog, has_quotas, is_complete};
 
 const ORACLES: &[(&str, Oracle)] = &[
     ("failure-detector", failure_detector::ORACLE),
@@ -49,8 +49,8 @@ fn walk(lesson: &dyn AnyLesson, oracle: Option<&Oracle>) -> Vec<String> {
     let name = lesson.about().name;
     if is_complete(name) {
         assert!(oracle.is_some(), "list the oracle of {name} in ORACLES");
-        assert!(links.len() >= 10, "{name} has only {} stories", links.len());
     }
+    assert!(links.len() >= 10 || !has_quotas(name), "{name} has only {} stories", links.len());
     for link in links {
         let trace = lesson.run(&link);
         let session = open(link.clone());

@@ -8,7 +8,7 @@ use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::run::trace::PropertyStatus;
 use patternscope::session::{Action, Session};
-use test_catalog::{catalog, is_complete};
+use test_catalog::{catalog, has_quotas};
 
 /// Returns all that a reader can read of `part`.
 fn wording(part: &Part) -> String {
@@ -119,7 +119,7 @@ fn in_its_own_run_every_part_is_retold_word_for_word() {
     let mut faults = Vec::new();
     for lesson in catalog().iter() {
         let (pattern, self_placed) = (lesson.about().name, lesson.retellings().self_placed);
-        if !is_complete(pattern) && !declares_retellings(lesson) {
+        if !has_quotas(pattern) && !declares_retellings(lesson) {
             continue;
         }
         for (number, chapter) in (1..).zip(lesson.storyboard().unwrap().chapters) {

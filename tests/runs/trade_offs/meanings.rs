@@ -1,6 +1,6 @@
 //! Compares every declared effect with `meanings.txt`, which says independently of the patterns
-//! which way its figure is better, and which words tell a gain from a price. Only a complete
-//! pattern must have a section there.
+//! which way its figure is better, and which words tell a gain from a price. Only the
+//! tutorial's example needs no section there.
 
 use super::subject;
 use patternscope::lesson::Kind;
@@ -112,7 +112,7 @@ fn check(pattern: &str) {
     let section = table.lines().skip_while(|line| *line != format!("[{pattern}]")).skip(1);
     let (further, rows): (Vec<&str>, Vec<&str>) =
         section.take_while(|line| !line.is_empty()).partition(|line| line.starts_with('?'));
-    if rows.is_empty() && !test_catalog::is_complete(pattern) {
+    if rows.is_empty() && test_catalog::is_example(pattern) {
         return;
     }
     let mut declared = sentences(declarations(&subject(pattern), &further));

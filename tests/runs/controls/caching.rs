@@ -1,0 +1,16 @@
+//! Compares the scoreboard of this pattern with its trace.
+
+use super::board::Board;
+use patternscope::live::Figure;
+
+pub(super) fn check(board: &Board<'_>) {
+    let trace = board.trace;
+    let records = trace.records[..=board.event as usize].iter();
+    let shown = records.filter(|record| record.notes.iter().any(|note| note.fact == "shown"));
+    let senders = shown.map(|it| trace.letters[it.message.expect("a reply") as usize].name.from);
+    board.assert_count("hits", senders.filter(|from| Some(*from) == trace.node("C")).count());
+    board.assert_count("queries", board.facts("queued"));
+    board.assert_metric("stale", "stale_reads");
+    let has_wait = matches!(board.figure("slowest"), Some(Figure::Span(_)));
+    assert_eq!(has_wait, board.facts("shown") > 0, "event {} of {}", board.event, board.link);
+}

@@ -167,7 +167,7 @@ fn another_maximum_or_a_scale_is_reported() {
 }
 
 #[test]
-fn the_commands_feedback_links_to_the_site() {
+fn the_commands_feedback_links_to_the_site_in_quickjs() {
     let folder = folder("import-site", &[("class.csv", MOODLE), (BO, BAD)]);
     let args = [NUMBERS, ".", "--feedback-column", "Feedback comments"];
     let with = |site| grade(&folder, &[&args[..], &["--site-url", site]].concat());

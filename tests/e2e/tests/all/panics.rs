@@ -32,7 +32,8 @@ const REJECT_ATTRIBUTE: &str = "const set = Element.prototype.setAttribute;
 /// Defines `trap`, a WebAssembly function whose only instruction is `unreachable`.
 const TRAP: &str = "const bytes = [0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1, 0,
         7, 5, 1, 1, 102, 0, 0, 10, 5, 1, 3, 0, 0, 11];
-    const trap = new WebAssembly.Instance(new WebAssembly.Module(new Uint8Array(bytes))).exports.f;";
+    const module = new WebAssembly.Module(new Uint8Array(bytes));
+    const trap = new WebAssembly.Instance(module).exports.f;";
 
 /// Traps at the engine's next use of the clock, which `button` leads to.
 fn trap_after_click(page: &Page, button: &str) {

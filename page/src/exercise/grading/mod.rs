@@ -30,7 +30,7 @@ use crate::text::capitalize;
 use files::{Export, Place};
 use form::Choice;
 use gloo_timers::callback::Timeout;
-use patternscope::exercise::gradebook::marking::{Attachment, Desk, Inputs, Marked, Marking};
+use patternscope::exercise::gradebook::marking::{Attachment, Desk, Inputs, Kept, Marked, Marking};
 use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats, Targets};
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
@@ -278,7 +278,9 @@ impl Grading {
             Msg::Refresh => self.refresh(),
             Msg::Keep => {
                 self.desk.keep(&Browser::Device);
-                Desk::forget_old(&Browser::Tab);
+                if self.desk.kept() == Kept::All {
+                    Desk::forget_old(&Browser::Tab);
+                }
                 self.apply_marks();
             }
             Msg::Switch => {

@@ -276,7 +276,7 @@ macro_rules! forward_one {
     };
     (guarantees, $value:expr) => {
         fn properties(&self) -> Vec<$crate::base::sim::Property<Self>> {
-            $value.properties()
+            $value.properties_for(self)
         }
 
         fn excuse(

@@ -4,7 +4,8 @@ use crate::lesson::statement::{Statement, statement};
 use crate::lesson::{Phrase, Rule, phrase};
 use crate::sim::{Property, Protocol, World};
 
-/// Creates [`Guarantees`] in a constant. If a run breaks several, the first one is reported.
+/// Creates [`Guarantees`] in a constant. If a run breaks several, the first one is reported, unless
+/// they are [ranked](Guarantee::ranked).
 ///
 /// ```text
 /// const GUARANTEES: Guarantees<Caching> = guarantees![
@@ -32,7 +33,8 @@ pub struct Guarantee<P: Protocol> {
     #[doc(hidden)]
     pub exported: (&'static str, &'static str),
     statement: Option<Statement>,
-    is_minor: bool,
+    rank: u8,
+    applies: fn(&P) -> bool,
     property: Option<fn(&'static str) -> Property<P>>,
     excuse: fn(&P, &World<P>) -> Option<String>,
 }
@@ -45,7 +47,8 @@ impl<P: Protocol> Guarantee<P> {
             phrase: phrase(id, title, about),
             exported: (id, title),
             statement: None,
-            is_minor: false,
+            rank: 0,
+            applies: |_| true,
             property: None,
             excuse: |_, _| None,
         }
@@ -68,9 +71,21 @@ impl<P: Protocol> Guarantee<P> {
         Guarantee { excuse, ..self }
     }
 
+    /// Lists the guarantee only in runs whose settings satisfy `applies`.
+    pub const fn only_if(self, applies: fn(&P) -> bool) -> Guarantee<P> {
+        Guarantee { applies, ..self }
+    }
+
+    /// Sets the order of reporting. Of the guarantees that a run breaks, the verdict names the one
+    /// with the lowest rank, so rank first what a user notices first. The default is 0, and equal
+    /// ranks keep the order of the list.
+    pub const fn ranked(self, rank: u8) -> Guarantee<P> {
+        Guarantee { rank, ..self }
+    }
+
     /// Reports a violation only if the run breaks none of the guarantees that are not minor.
     pub const fn minor(self) -> Guarantee<P> {
-        Guarantee { is_minor: true, ..self }
+        self.ranked(u8::MAX)
     }
 
     /// Sets the name in exports, which is otherwise the title. After rewording a released title,
@@ -79,23 +94,36 @@ impl<P: Protocol> Guarantee<P> {
         Guarantee { exported: (self.phrase.id, name), ..self }
     }
 
-    /// Returns the statements of `all`, with those of minor guarantees last.
+    /// Returns the statements of `all`, sorted by rank.
     #[doc(hidden)]
     pub const fn statements<const N: usize>(all: [Guarantee<P>; N]) -> [Statement; N] {
         let mut statements = [statement("", "", ""); N];
-        let mut filled = 0;
-        let mut visit = 0;
-        while visit < 2 * N {
-            let guarantee = &all[visit % N];
-            let is_second_pass = visit >= N;
-            assert!(guarantee.property.is_some(), "a guarantee needs `.checked(…)`");
-            if guarantee.is_minor == is_second_pass {
-                statements[filled] = guarantee.statement.expect("a guarantee needs `.reported(…)`");
-                filled += 1;
-            }
-            visit += 1;
+        let mut index = 0;
+        while index < N {
+            assert!(all[index].property.is_some(), "a guarantee needs `.checked(…)`");
+            let statement = all[index].statement.expect("a guarantee needs `.reported(…)`");
+            statements[Self::place_by_rank(&all, index)] = statement;
+            index += 1;
         }
         statements
+    }
+
+    /// Returns the number of guarantees that are reported before the one at `index`.
+    const fn place_by_rank(all: &[Guarantee<P>], index: usize) -> usize {
+        let rank = all[index].rank;
+        let mut place = 0;
+        let mut other = 0;
+        while other < all.len() {
+            if all[other].rank < rank || (all[other].rank == rank && other < index) {
+                place += 1;
+            }
+            other += 1;
+        }
+        place
+    }
+
+    fn property(&self) -> Option<Property<P>> {
+        self.property.map(|build| build(self.phrase.id))
     }
 }
 
@@ -112,9 +140,25 @@ pub struct Guarantees<P: Protocol> {
 }
 
 impl<P: Protocol> Guarantees<P> {
-    /// Implements [`Protocol::properties`].
+    /// Returns the properties of all guarantees, whatever the settings.
     pub fn properties(&self) -> Vec<Property<P>> {
-        self.all.iter().filter_map(|it| it.property.map(|build| build(it.phrase.id))).collect()
+        self.all.iter().filter_map(Guarantee::property).collect()
+    }
+
+    /// Implements [`Protocol::properties`].
+    pub fn properties_for(&self, protocol: &P) -> Vec<Property<P>> {
+        self.all
+            .iter()
+            .filter(|it| (it.applies)(protocol))
+            .filter_map(Guarantee::property)
+            .collect()
+    }
+
+    /// Returns the properties with these ids, for a run that lists them in an order of its own.
+    #[doc(hidden)]
+    pub fn properties_in_order(&self, ids: &[&str]) -> Vec<Property<P>> {
+        let property = |id: &&str| self.all.iter().find(|it| it.phrase.id == *id)?.property();
+        ids.iter().map(|id| property(id).expect("the id of a declared guarantee")).collect()
     }
 
     /// Implements [`Protocol::excuse`].

@@ -2,7 +2,7 @@
 //! of model checks.
 
 use crate::lesson::statement::{Quantity, Statements};
-use crate::lesson::{Check, Phrase, Phrases, Preset};
+use crate::lesson::{AlternateAnswer, Check, Phrase, Phrases, Preset};
 use crate::sim::Protocol;
 use crate::{Experiments, Guarantees};
 
@@ -77,6 +77,12 @@ impl Tables {
     /// a sentence that follows the note's own. That sentence may be empty.
     pub const fn facts(mut self, facts: &'static [Phrase]) -> Tables {
         self.statements.facts = facts;
+        self
+    }
+
+    /// Adds the runs in which a question of the adaptive story has another right answer.
+    pub const fn elsewhere(mut self, runs: &'static [AlternateAnswer]) -> Tables {
+        self.phrases.elsewhere = runs;
         self
     }
 

@@ -54,62 +54,26 @@
 
 use ::lesson::*;
 
-mod about;
-#[doc(hidden)]
-pub mod algorithm;
-mod cards;
-mod chapters;
-#[doc(hidden)]
-pub mod client;
-mod commands;
+mod activities;
+mod checks;
 mod compat;
-#[doc(hidden)]
-pub mod coordinator;
-mod experiments;
-mod fingerprint;
-mod free_play;
-#[doc(hidden)]
-pub mod guarantees;
+mod engine;
 #[doc(hidden)]
 pub mod guide;
-#[doc(hidden)]
-pub mod history;
-mod ledger;
-mod measures;
-#[doc(hidden)]
-pub mod message;
-mod model_checks;
-mod note;
-mod price;
-mod pseudocode;
-#[doc(hidden)]
-pub mod roles;
-mod retellings;
 mod scene;
-mod script;
-#[doc(hidden)]
-pub mod protocol;
 mod settings;
 #[doc(hidden)]
-pub mod store;
-#[doc(hidden)]
 pub mod story;
-mod story_chapters;
-mod story_ending;
-mod story_questions;
-mod story_writers;
 #[cfg(test)]
 mod tests;
 mod text;
-mod trade_offs;
-mod safety_margin;
-#[doc(hidden)]
-pub mod trader;
-mod verdicts;
-mod working_ranges;
 
 #[doc(hidden)]
+pub use checks::{guarantees, history};
+#[doc(hidden)]
 pub use compat::*;
+#[doc(hidden)]
+pub use engine::{algorithm, client, coordinator, message, protocol, roles, store, trader};
 pub use settings::{Coordination, Keeping, Lease, Mistake, Workload};
 
 use crate::draw::{Item, Room, Scene};
@@ -124,37 +88,37 @@ use crate::lesson::{
 };
 use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, Span, World};
-use algorithm::Line;
-use experiments::PRESETS;
-use message::{Command, Message, Note, Timer};
+use activities::experiments::PRESETS;
+use engine::algorithm::Line;
+use engine::message::{Command, Message, Note, Timer};
 
 impl Lesson for Lease {
     fn about() -> About {
-        about::ABOUT
+        text::about::ABOUT
     }
 
     fn params() -> Params {
-        working_ranges::declare(Lease::settings())
+        settings::working_ranges::declare(Lease::settings())
     }
 
     fn phrases() -> Phrases {
-        Phrases { elsewhere: story_questions::ALTERNATE_ANSWERS, ..text::PHRASES }
+        Phrases { elsewhere: story::adaptive::questions::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {
-        include_str!("exercises.txt")
+        include_str!("activities/exercises.txt")
     }
 
     fn worksheet() -> &'static str {
-        include_str!("worksheet.txt")
+        include_str!("activities/worksheet.txt")
     }
 
     fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
-        trade_offs::TRADE_OFFS
+        activities::trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {
-        verdicts::STATEMENTS
+        checks::verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {
@@ -166,11 +130,11 @@ impl Lesson for Lease {
     }
 
     fn study() -> Study {
-        experiments::STUDY
+        activities::experiments::STUDY
     }
 
     fn sweeps() -> &'static [Sweep] {
-        experiments::SWEEPS
+        activities::experiments::SWEEPS
     }
 
     fn rests_on_time() -> bool {
@@ -178,7 +142,7 @@ impl Lesson for Lease {
     }
 
     fn checks() -> &'static [Check] {
-        model_checks::CHECKS
+        checks::model_checks::CHECKS
     }
 
     fn begin_check(check: &Check) -> Box<dyn Checking> {
@@ -238,27 +202,27 @@ impl Lesson for Lease {
     }
 
     fn algorithm(&self) -> Algorithm {
-        pseudocode::listing(self)
+        text::pseudocode::listing(self)
     }
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
-        pseudocode::PART_LINES
+        text::pseudocode::PART_LINES
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        script::script(self)
+        story::script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        compat::with_predictions(story::parts())
+        compat::with_predictions(story::adaptive::parts())
     }
 
     fn narration(&self) -> Narration<Self> {
-        story::narration()
+        story::adaptive::narration()
     }
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        story_chapters::script(chapter, &Lease::set(values))
+        story::changed_chapters::script(chapter, &Lease::set(values))
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
@@ -274,7 +238,7 @@ impl Lesson for Lease {
     }
 
     fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
-        let [before, now] = values.map(|it| free_play::cut_off_holder(&Lease::set(it)));
+        let [before, now] = values.map(|it| activities::free_play::cut_off_holder(&Lease::set(it)));
         if before.as_ref() == Some(old) { now } else { same }
     }
 
@@ -287,7 +251,7 @@ impl Lesson for Lease {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::caption(moment)
+        story::adaptive::caption(moment)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
@@ -303,7 +267,7 @@ impl Lesson for Lease {
     }
 
     fn sending_parts() -> &'static [&'static str] {
-        text::SENDING_PARTS
+        story::adaptive::wording::SENDING_PARTS
     }
 
     fn fact(&self, note: &Note) -> &'static str {
@@ -319,28 +283,28 @@ impl Lesson for Lease {
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
-        cards::badge(self, world, node)
+        text::cards::badge(self, world, node)
     }
 
     fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
-        cards::lasting(self, world, node)
+        text::cards::lasting(self, world, node)
     }
 
     /// Returns the timer that counts down the remaining lease at a holder or a coordinator.
     fn awaits(&self, world: &World<Self>, node: NodeId) -> Option<Timer> {
-        cards::awaits(world, node)
+        text::cards::awaits(world, node)
     }
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
-        cards::card(self, world, node)
+        text::cards::card(self, world, node)
     }
 
     fn retellings() -> Retellings {
-        retellings::RETELLINGS
+        story::retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {
-        Some(&chapters::STORYBOARD)
+        Some(&story::chapters::STORYBOARD)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -352,10 +316,10 @@ impl Lesson for Lease {
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        measures::metrics(self, run)
+        checks::measures::metrics(self, run)
     }
 
     fn theory(&self) -> Vec<Theory> {
-        measures::theory(self)
+        checks::measures::theory(self)
     }
 }

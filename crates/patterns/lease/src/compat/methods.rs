@@ -21,7 +21,7 @@ mod roles {
 }
 
 mod timing {
-    use crate::safety_margin::Window;
+    use crate::engine::safety_margin::Window;
     use crate::sim::{LocalTime, Span};
 
     impl Window {

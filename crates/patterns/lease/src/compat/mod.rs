@@ -7,9 +7,9 @@ mod predictions;
 pub(crate) use predictions::with_predictions;
 
 use super::Lease;
-use super::client::Client;
-use super::coordinator::Coordinator;
-use super::roles::Node;
+use crate::engine::client::Client;
+use crate::engine::coordinator::Coordinator;
+use crate::engine::roles::Node;
 use crate::sim::NodeId;
 
 impl Lease {
@@ -43,7 +43,9 @@ impl Node {
 /// The first release's name for the `guarantees` module.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
-    pub use crate::guarantees::{COVERED, FRESH, HIGHEST, ONE, ORDER, TAKEOVER, TOKENS, holders};
+    pub use crate::checks::guarantees::{
+        COVERED, FRESH, HIGHEST, ONE, ORDER, TAKEOVER, TOKENS, holders,
+    };
 }
 
 /// Re-exports of items that moved to `lease` itself.
@@ -64,16 +66,16 @@ pub mod presets {
 /// Re-exports of items that moved to `timing`, `store` and `coordinator`.
 #[deprecated(note = "now in `timing`, `store` and `coordinator`")]
 pub mod rules {
-    pub use crate::coordinator::next_token;
-    pub use crate::safety_margin::{
+    pub use crate::engine::coordinator::next_token;
+    pub use crate::engine::safety_margin::{
         Window, drift_safe, effective_term, margin_us, settings, true_span,
     };
-    pub use crate::store::admits;
+    pub use crate::engine::store::admits;
 }
 
-/// The public path of the items in `safety_margin.rs`.
+/// The public path of the items in `engine/safety_margin.rs`.
 pub mod timing {
-    pub use crate::safety_margin::{
+    pub use crate::engine::safety_margin::{
         Window, drift_safe, effective_term, margin_us, settings, true_span,
     };
 }
@@ -81,16 +83,16 @@ pub mod timing {
 /// Re-exports of the state types, which moved next to their handlers.
 #[deprecated(note = "now in `client`, `coordinator`, `store`, `trader` and `roles`")]
 pub mod state {
-    pub use crate::client::{
+    pub use crate::engine::client::{
         CachedPrice as Copied, Client as Shop, Holding, Leaving, PendingRequest as Asking,
         PendingWrite as Writing, Stage,
     };
-    pub use crate::coordinator::{
+    pub use crate::engine::coordinator::{
         Coordinator as Registry, LeaseRecord as Table, LeaseSeen as Known, Reservation as Kept,
     };
-    pub use crate::roles::{Boot, Node};
-    pub use crate::store::Store;
-    pub use crate::trader::Trader;
+    pub use crate::engine::roles::{Boot, Node};
+    pub use crate::engine::store::Store;
+    pub use crate::engine::trader::Trader;
 }
 
 /// Deprecated wrappers around the functions that format node names and prices, which moved to
@@ -123,25 +125,25 @@ pub mod inspect {}
 /// The released names of renamed or moved items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod client {
-        pub use crate::client::{
+        pub use crate::engine::client::{
             CachedPrice as Copied, PendingRequest as Asking, PendingWrite as Writing,
         };
     }
 
     pub mod coordinator {
-        pub use crate::coordinator::{
+        pub use crate::engine::coordinator::{
             LeaseRecord as Table, LeaseSeen as Known, Reservation as Kept,
         };
     }
 
     pub mod history {
-        pub use crate::history::{
+        pub use crate::checks::history::{
             InitialRate as AtFirst, StaleTrade as Stale, StaleWrite as Lower,
         };
     }
 
     pub mod protocol {
         pub use crate::Lease;
-        pub use crate::roles::{A, B, FIRST_PRICE, FIRST_TOKEN};
+        pub use crate::engine::roles::{A, B, FIRST_PRICE, FIRST_TOKEN};
     }
 }

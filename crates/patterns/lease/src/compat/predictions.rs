@@ -1,14 +1,14 @@
 //! The released `Beat::predict` of the story's parts, frozen for programs that call it. The lab
-//! asks the questions of `story_questions.rs` instead.
+//! asks the questions of `story/adaptive/questions.rs` instead.
 
 use crate::Lease;
-use crate::guarantees::holders;
+use crate::checks::guarantees::holders;
+use crate::engine::message::{Message, Note, Tenure, Why};
+use crate::engine::roles::B;
 use crate::kit::story::{Question, add_predictions};
 use crate::lesson::Beat;
-use crate::message::{Message, Note, Tenure, Why};
-use crate::roles::B;
 use crate::sim::Envelope;
-use crate::story::Now;
+use crate::story::adaptive::Now;
 
 pub(crate) fn with_predictions(beats: Vec<Beat<Lease>>) -> Vec<Beat<Lease>> {
     add_predictions(beats, |beat| match beat.title {

@@ -6,7 +6,7 @@ use super::labels::{amount, bold};
 use super::trades::Trade;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Item, Rect, Shape, Sign, things};
-use crate::message::SHARES;
+use crate::engine::message::SHARES;
 use crate::text::{price, role};
 
 /// Returns the inset that compares what the traders paid. With leases, it appears only if some

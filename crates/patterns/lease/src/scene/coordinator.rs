@@ -6,9 +6,9 @@ use super::key::Key;
 use super::labels::{Remark, bold, fitting, seconds};
 use super::{SceneContext, color};
 use crate::Keeping;
-use crate::coordinator::{Coordinator, LeaseRecord};
 use crate::draw::text::{MIN_SIZE, width};
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
+use crate::engine::coordinator::{Coordinator, LeaseRecord};
 use crate::sim::{NodeId, Span, Status};
 use crate::text::node;
 

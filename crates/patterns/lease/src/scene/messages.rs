@@ -6,7 +6,7 @@
 use super::layout::Layout;
 use super::{SceneContext, cue};
 use crate::draw::{CapsuleContent, Color, Progress, Room, Scene};
-use crate::message::{Message, Note};
+use crate::engine::message::{Message, Note};
 use crate::sim::NodeId;
 use crate::text::{message_name, message_title, message_token, price};
 

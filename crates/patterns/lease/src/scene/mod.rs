@@ -30,16 +30,16 @@ mod trades;
 pub(super) use poster::poster;
 
 use super::Lease;
-use super::cards::harmful_write;
-use super::client::Client;
-use super::history::LateWrite;
-use super::message::Note;
-use super::roles::Node;
-use super::store::Store;
+use crate::checks::history::LateWrite;
 use crate::draw::{Color, Room, Scene};
+use crate::engine::client::Client;
+use crate::engine::message::Note;
+use crate::engine::roles::Node;
+use crate::engine::store::Store;
 use crate::lesson::Shot;
 use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, Span, Status, Time};
+use crate::text::cards::harmful_write;
 use layout::Layout;
 use trades::Trade;
 

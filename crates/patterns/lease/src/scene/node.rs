@@ -5,9 +5,9 @@
 use super::key::Key;
 use super::labels::{amount, bold, fitting, seconds};
 use super::{SceneContext, color, cue};
-use crate::client::{Client, Stage};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Anchor, Color, Dash, Geometry, Item, Rect, Shape, things};
+use crate::engine::client::{Client, Stage};
 use crate::kit::names::letter;
 use crate::sim::{NodeId, Status};
 use crate::text;

@@ -4,9 +4,9 @@
 
 use super::labels::{Remark, seconds};
 use super::{SceneContext, cue};
-use crate::client::{Leaving, Stage};
 use crate::draw::{Color, Dash, Item, Room, Shape, Sign};
-use crate::message::{Loss, Note, Why};
+use crate::engine::client::{Leaving, Stage};
+use crate::engine::message::{Loss, Note, Why};
 use crate::sim::{NodeId, Status};
 use crate::text::{node, price};
 

@@ -6,9 +6,9 @@
 
 use super::SceneContext;
 use super::labels::{amount, seconds};
-use crate::algorithm::Line;
 use crate::draw::Color;
-use crate::safety_margin::margin_us;
+use crate::engine::algorithm::Line;
+use crate::engine::safety_margin::margin_us;
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{NodeId, Span};
 use crate::text::{node, price, role};

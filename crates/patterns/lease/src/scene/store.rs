@@ -4,9 +4,9 @@
 
 use super::labels::{Remark, amount, bold, fitting};
 use super::{SceneContext, prices};
-use crate::algorithm::Line;
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
-use crate::message::Note;
+use crate::engine::algorithm::Line;
+use crate::engine::message::Note;
 use crate::text::{comparison, role};
 
 /// The store's decision about a write, if the current event is that write's arrival.

@@ -8,8 +8,8 @@
 //! intervals would not do, because they include future renewals.
 
 use crate::Lease;
+use crate::engine::message::{Loss, Note};
 use crate::lesson::Shot;
-use crate::message::{Loss, Note};
 use crate::run::trace::StretchKind;
 use crate::sim::{LocalTime, NodeId, Span, Status, Time};
 

@@ -2,10 +2,10 @@
 //! with the simulation.
 
 use crate::Lease;
-use crate::chapters::STORYBOARD;
 use crate::draw::{Color, Item, Progress, Room, Scene};
 use crate::lesson::{Direction, Tone};
 use crate::run::Trace;
+use crate::story::chapters::STORYBOARD;
 use testing::{experiment, metric, run};
 use view::stage;
 

@@ -7,7 +7,7 @@ use super::layout::TraderLayout;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, Mood, Outfit};
 use crate::draw::{Anchor, Color, Item, Point, Shape, Sign};
-use crate::message::Note;
+use crate::engine::message::Note;
 use crate::text::role;
 
 pub(super) fn appearance(number: u16) -> (Color, Outfit) {

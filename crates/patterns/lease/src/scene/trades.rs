@@ -1,10 +1,10 @@
 //! A trader's last trade as the scene shows it: whether the trader paid "too much" or "too little",
-//! and by what amount. For the guarantees, `history.rs` decides which trades are stale.
+//! and by what amount. For the guarantees, `checks/history.rs` decides which trades are stale.
 
 use crate::Lease;
+use crate::engine::message::{Note, SHARES};
+use crate::engine::roles::{FIRST_PRICE, Node};
 use crate::lesson::Shot;
-use crate::message::{Note, SHARES};
-use crate::roles::{FIRST_PRICE, Node};
 use crate::sim::NodeId;
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

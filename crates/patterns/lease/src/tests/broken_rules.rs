@@ -2,7 +2,7 @@
 //! With the rule restored, the same run must violate no guarantee.
 
 use super::{observe_experiment, run};
-use crate::guarantees::{COVERED, FRESH, HIGHEST, ONE, ORDER, TOKENS};
+use crate::checks::guarantees::{COVERED, FRESH, HIGHEST, ONE, ORDER, TOKENS};
 use crate::lesson::{Choice, Lesson};
 use crate::{Lease, Mistake};
 use testing::{assert_no_violations, assert_violated, experiment, promised};

@@ -3,8 +3,9 @@
 //! prevented the failure.
 
 use super::run;
-use crate::roles::{A, B};
-use crate::{Keeping, text};
+use crate::Keeping;
+use crate::engine::roles::{A, B};
+use crate::story::adaptive::wording;
 use testing::support::grammar::texts;
 use testing::wording::assert_only_in;
 
@@ -44,7 +45,7 @@ fn no_text_promises_what_a_rule_that_is_off_would_do() {
 
 #[test]
 fn an_expiry_names_only_the_nodes_that_are_notified() {
-    let expiry = |notified| text::expiry(A, Keeping::Single, notified);
+    let expiry = |notified| wording::expiry(A, Keeping::Single, notified);
     assert_eq!(caption("skip=all&do=1s.crash.A", "expiry"), expiry(&[B]));
     assert_eq!(caption("skip=all&do=0.crash.B~1s.crash.A", "expiry"), expiry(&[]));
 }

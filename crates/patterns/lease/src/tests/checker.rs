@@ -1,10 +1,12 @@
 //! Model checks of leases in discrete time. They prove the guarantees for clocks within the drift
 //! bound, and find shortest counterexamples just outside it.
 
+use crate::Lease;
+use crate::checks::guarantees;
+use crate::engine::message::Command;
 use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::sim::{Explored, Fault, NodeId, Span, TimedChecker};
-use crate::{Lease, guarantees, message::Command};
 
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);

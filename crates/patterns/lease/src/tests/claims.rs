@@ -3,14 +3,15 @@
 
 use super::{bars, observe, observe_experiment, run};
 use crate::Lease;
-use crate::guarantees::{FRESH, HIGHEST, ONE, ORDER, TAKEOVER};
+use crate::checks::guarantees::{FRESH, HIGHEST, ONE, ORDER, TAKEOVER};
+use crate::engine::message::{Note, Tenure};
+use crate::engine::roles::{A, B};
 use crate::lesson::Picture;
-use crate::message::{Note, Tenure};
-use crate::roles::{A, B};
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
 use crate::sim::{End, Span, Status, Time};
-use crate::text::{self, broken, cards};
+use crate::text::cards::wording;
+use crate::text::{self, broken};
 use testing::wording::common_suffix;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, metric, moments, promised, property_status,
@@ -206,9 +207,9 @@ fn claim_11_the_holder_stops_first() {
     assert_eq!(first!(observed, "A", Note::NotHolder { price: 95, .. }), 4_000_000);
     assert_eq!(first!(observed, "L", Note::RanOut { of: A }), 5_020_000);
     assert_eq!(first!(observed, "B", Note::Holds { token: 34, .. }), 5_080_000);
-    assert_eq!(bars(&observed, "A"), [(cards::holds(33), 40_000, 3_300_000)]);
+    assert_eq!(bars(&observed, "A"), [(wording::holds(33), 40_000, 3_300_000)]);
     let kept = bars(&observed, "L").swap_remove(0);
-    assert_eq!(kept, (cards::reserved_for(A, Some(33)), 20_000, 5_020_000));
+    assert_eq!(kept, (wording::reserved_for(A, Some(33)), 20_000, 5_020_000));
     assert_no_violations(&observed);
 }
 

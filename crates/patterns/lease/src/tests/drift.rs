@@ -3,9 +3,9 @@
 //! million.
 
 use super::{bars, observe, observe_experiment, run};
-use crate::guarantees::{COVERED, FRESH, ONE};
-use crate::message::Note;
-use crate::roles::{A, B};
+use crate::checks::guarantees::{COVERED, FRESH, ONE};
+use crate::engine::message::Note;
+use crate::engine::roles::{A, B};
 use crate::run::trace::PropertyStatus;
 use crate::sim::Span;
 use crate::text::{broken, unless};

@@ -3,8 +3,8 @@
 //! failure.
 
 use super::{observe, observe_experiment};
-use crate::message::{Note, Tenure};
-use crate::roles::{A, B};
+use crate::engine::message::{Note, Tenure};
+use crate::engine::roles::{A, B};
 use crate::run::digest::{DigestMatch, compare};
 use crate::sim::Span;
 use testing::{assert_no_violations, metric};

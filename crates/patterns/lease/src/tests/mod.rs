@@ -38,7 +38,7 @@ mod verdicts;
 mod writers;
 
 use super::Lease;
-use super::message::Note;
+use crate::engine::message::Note;
 use crate::run::Trace;
 use crate::sim::{NodeId, Time};
 use std::ops::Deref;

@@ -2,10 +2,10 @@
 //! library, and etcd.
 
 use super::observe;
-use crate::coordinator::{LeaseRecord, Reservation};
-use crate::message::{Note, Why};
-use crate::roles::{A, B};
-use crate::safety_margin::Window;
+use crate::engine::coordinator::{LeaseRecord, Reservation};
+use crate::engine::message::{Note, Why};
+use crate::engine::roles::{A, B};
+use crate::engine::safety_margin::Window;
 use crate::sim::{LocalTime, NodeId, Span};
 use testing::assert_no_violations;
 

@@ -3,9 +3,9 @@
 
 use super::{Observed, observe};
 use crate::Lease;
-use crate::guarantees::ORDER;
-use crate::message::{Loss, Message, Note, Tenure};
-use crate::roles::B;
+use crate::checks::guarantees::ORDER;
+use crate::engine::message::{Loss, Message, Note, Tenure};
+use crate::engine::roles::B;
 use crate::sim::NodeId;
 use testing::{assert_holds, assert_no_violations, metric, moments};
 

@@ -2,8 +2,8 @@
 //! working as long as at most one coordinator is down.
 
 use super::{observe, observe_experiment};
-use crate::message::Note;
-use crate::roles::A;
+use crate::engine::message::Note;
+use crate::engine::roles::A;
 use testing::assert_no_violations;
 
 #[test]

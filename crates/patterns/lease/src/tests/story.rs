@@ -5,9 +5,10 @@
 //! answer is correct. The tests check each such run.
 
 use super::{observe, run};
+use crate::engine::message::{Note, Tenure};
 use crate::lesson::Lesson;
-use crate::message::{Note, Tenure};
-use crate::{Lease, about, text};
+use crate::text::about;
+use crate::{Lease, text};
 use std::collections::BTreeSet;
 use testing::support::{link, stories};
 

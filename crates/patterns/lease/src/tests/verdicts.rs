@@ -1,8 +1,8 @@
 //! Tests that clock drift excuses only the violations that it causes.
 
 use crate::Lease;
-use crate::algorithm::RULES;
-use crate::guarantees::ONE;
+use crate::checks::guarantees::ONE;
+use crate::engine::algorithm::RULES;
 use testing::{excuse, rules};
 
 #[test]

@@ -2,7 +2,7 @@
 //! caption for a trader who receives a price that was fetched from the store.
 
 use super::names::{node, price, role};
-use crate::message::{Command, SHARES};
+use crate::engine::message::{Command, SHARES};
 use crate::sim::NodeId;
 
 pub(crate) const SET: &str = "Set the price";

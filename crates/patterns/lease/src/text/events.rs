@@ -2,16 +2,16 @@
 //! has the diagram's flags, and the uppercase message names for exports. The page uses the message
 //! names in `text/names.rs`.
 
-use super::cards;
+use super::cards::wording;
 use super::names::{comparison, node, price};
-use crate::message::{Command, Loss, Message, Note, SHARES, Tenure, Timer, Why};
+use crate::engine::message::{Command, Loss, Message, Note, SHARES, Tenure, Timer, Why};
 use crate::sim::LocalTime;
 use std::fmt;
 
 /// Returns a short flag (a token, a price or a few words) for the few notes that have one.
 pub(crate) fn flag(note: &Note) -> Option<String> {
     match note {
-        Note::Holds { token, tenure: Tenure::New, .. } => Some(cards::token(*token)),
+        Note::Holds { token, tenure: Tenure::New, .. } => Some(wording::token(*token)),
         Note::Lost { .. } => Some("stops using it".to_string()),
         Note::Rejected { token, highest, .. } => Some(comparison(*token, *highest)),
         Note::Accepted { price: to, .. }
@@ -27,7 +27,7 @@ pub(crate) fn flag(note: &Note) -> Option<String> {
 fn compared(token: u32, highest: u32) -> String {
     match token {
         0 => "no token".to_string(),
-        _ => format!("{} < {}", cards::token(token), cards::token(highest)),
+        _ => format!("{} < {}", wording::token(token), wording::token(highest)),
     }
 }
 

@@ -1,12 +1,11 @@
 //! The text of each guarantee: what it states, why it may not apply, and how it was violated. Also
 //! the titles of the model checks.
 
-use super::names::{node, price};
-use super::story::{Holder, grantor};
 use crate::Keeping;
 use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};
 use crate::sim::{NodeId, Span};
+use crate::text::{Holder, grantor, node, price};
 
 // Guarantees: a statement, and an explanation.
 

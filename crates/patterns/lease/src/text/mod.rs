@@ -18,21 +18,19 @@
 //! | `cards` | Cards in the inspector |
 //! | `metrics` | Labels of the metrics |
 //!
-//! The pattern's `about.rs`, `chapters.rs`, `verdicts.rs` and `scene` folder hold their own text.
+//! The pattern's `about.rs`, `story/chapters.rs`, `checks/verdicts.rs` and `scene` folder hold their own text.
 
-pub(super) mod cards;
+pub(crate) mod about;
+pub(crate) mod cards;
+pub(crate) mod pseudocode;
 mod commands;
-pub(super) mod ending;
 mod events;
 mod experiments;
 mod guarantees;
 mod metrics;
 mod names;
-pub(super) mod questions;
 mod rules;
 mod settings;
-mod story;
-pub(super) mod writers;
 
 pub(super) use commands::*;
 pub(super) use events::*;
@@ -42,13 +40,12 @@ pub(super) use metrics::*;
 pub(super) use names::*;
 pub(super) use rules::*;
 pub(super) use settings::*;
-pub(super) use story::*;
 
 use crate::lesson::Phrases;
 
 pub(super) const PHRASES: Phrases = Phrases {
     guarantees: GUARANTEES,
-    parts: PARTS,
+    parts: crate::story::adaptive::wording::PARTS,
     experiments: EXPERIMENTS,
     checks: CHECKS,
     exported: EXPORTED,

@@ -2,9 +2,10 @@
 //! Exports use uppercase message names, which are in `text/events.rs`. Prices are formatted by
 //! `lesson/src/kit/words.rs`.
 
+use crate::Keeping;
+use crate::engine::message::Message;
 use crate::kit::names::named;
 use crate::kit::words::dollars;
-use crate::message::Message;
 use crate::sim::NodeId;
 
 /// Returns a node's name: "Node A".
@@ -92,4 +93,14 @@ pub(crate) fn message_title(message: &Message) -> String {
 /// Returns the reason for a rejected write: "33 < 34", or "no token" if `token` is 0.
 pub(crate) fn comparison(token: u32, highest: u32) -> String {
     if token == 0 { "no token".to_string() } else { format!("{token} < {highest}") }
+}
+
+/// A node with its token.
+pub(crate) type Holder = (NodeId, u32);
+
+pub(crate) fn grantor(keeping: Keeping) -> &'static str {
+    match keeping {
+        Keeping::Single | Keeping::Durable => "the coordinator",
+        Keeping::Replicated => "a majority of the coordinators",
+    }
 }

@@ -1,0 +1,77 @@
+//! The metrics of a run, and the values that theory predicts for two of them: the renewal rate and
+//! the time without a holder. The labels are in `text/metrics.rs`.
+
+use crate::engine::roles::Node;
+use crate::engine::safety_margin::margin_us;
+use crate::lesson::{Metric, Run, Theory};
+use crate::sim::time::TRUE_RATE_PPM;
+use crate::{Keeping, Lease, Mistake, Workload, text};
+
+/// Returns the metrics of a run.
+pub(crate) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
+    let history = run.world.history();
+    let gaps = history.holders.gaps.iter().map(|gap| gap.as_ms());
+    let (between, renewals) = history.holders.renewals;
+    let rate = 60_000.0 * f64::from(renewals) / between.as_ms().max(0.001);
+    let sent = run.flights.iter().filter(|envelope| envelope.copy_of.is_none()).count();
+    let price = run.world.nodes().find_map(|(_, node)| match node {
+        Node::Store(store) => Some(store.price),
+        _ => None,
+    });
+    let margin = margin_us(lease.lease, lease.term(), TRUE_RATE_PPM, lease.skewed_rate_ppm());
+    let count = |count: u32| Some(f64::from(count));
+    // These must be in the order of `text::METRICS`.
+    let values = [
+        gaps.reduce(f64::max),
+        (renewals > 0).then_some(rate),
+        lease.is_leased().then_some(margin as f64 / 1_000.0),
+        Some(sent as f64),
+        count(history.writes.accepted),
+        count(history.writes.rejected),
+        count(history.trades.made),
+        count(history.trades.stale),
+        Some(history.trades.off as f64),
+        price.map(|price| price as f64),
+        count(history.ledger().out_of_order),
+    ];
+    let labeled = text::METRICS.iter().zip(values);
+    labeled.map(|((name, label), value)| Metric::new(name, label, value)).collect()
+}
+
+/// Returns the expected time without a holder, and the expected renewal rate, when the holder
+/// crashes at a uniformly random moment between two renewals.
+///
+/// The time without a holder adds up as follows:
+///
+/// - One network delay, for the last renewal to reach the coordinator.
+/// - The lease duration.
+/// - Three more delays, for `Free`, `Acquire` and `Grant`.
+/// - One fsync, if the coordinator is durable.
+/// - Minus half a renewal interval, the mean time from the last renewal to the crash.
+pub(crate) fn theory(lease: &Lease) -> Vec<Theory> {
+    let is_modeled = lease.is_leased()
+        && lease.workload == Workload::Crash
+        && lease.mistake == Mistake::None
+        && lease.off.is_empty()
+        && lease.nodes == 2
+        && lease.skew_ppm == 0
+        && lease.keeping != Keeping::Replicated
+        // The formulas assume that the holder renews before its deadline, and that each reply
+        // arrives well before the request would be retried.
+        && lease.renew < lease.deadline
+        && lease.delay.times(8) < lease.retry;
+    if !is_modeled {
+        return Vec::new();
+    }
+    let fsync = match lease.keeping {
+        Keeping::Durable => lease.force.as_ms(),
+        Keeping::Single | Keeping::Replicated => 0.0,
+    };
+    let gap = lease.lease.as_ms() - lease.renew.as_ms() / 2.0;
+    let gap = gap + 4.0 * lease.delay.as_ms() + fsync;
+    let rate = 60_000.0 / lease.renew.as_ms();
+    vec![
+        Theory { metric: "unavailable_ms", mean: gap, source: text::GAP_EXPECTED },
+        Theory { metric: "renewals_per_min", mean: rate, source: text::RATE_EXPECTED },
+    ]
+}

@@ -1,0 +1,109 @@
+//! The model checks of **All orderings**, with their bounds on time steps (ticks), clock rates,
+//! delays, pauses and crashes. Their titles are in `text/guarantees.rs`.
+//!
+//! The model checks use discrete time, in ticks of 100 ms. The coordinator reserves a lease for six
+//! ticks. The holder stops using the lease at its deadline, after four ticks. The lease therefore
+//! tolerates clock rates that differ by a factor of up to 1.5. Clocks at 82% and 122% of true speed
+//! differ by a factor of 1.49, just within that limit.
+//!
+//! The tests in `tests/runs/checker` use larger bounds, which would take too long to check in the
+//! browser.
+
+use super::guarantees::{FRESH, ONE, ORDER};
+use crate::kit::tables::{breaks, holds};
+use crate::lesson::{Bounds, Check, Pace, Timers};
+use crate::sim::Span;
+use crate::text::check;
+
+/// Expands to link parameters in which all durations are whole ticks, followed by `$more`.
+macro_rules! ticking {
+    ($more:literal) => {
+        concat!("lease=600ms&deadline=400ms&retry=300ms&", $more)
+    };
+}
+
+pub(crate) use ticking;
+
+const DRIFT_RATES_PPM: &[u32] = &[820_000, 1_000_000, 1_220_000];
+
+/// The base timing: nine ticks, clocks without drift, and messages that take no time.
+pub(crate) const BASE_PACE: Pace =
+    Pace { tick: Span::ms(100), ticks: 9, longest: 0, rates: &[], failing: &[], pauses: 0 };
+const DRIFTING: Pace =
+    Pace { longest: 1, rates: &[("A", DRIFT_RATES_PPM), ("L", DRIFT_RATES_PPM)], ..BASE_PACE };
+/// Node A's clock is so slow that it takes seven ticks to count four. That exceeds the drift that
+/// the lease tolerates.
+const EXCESS_DRIFT: Pace = Pace { longest: 1, rates: &[("A", &[571_429])], ..BASE_PACE };
+/// The clock of Node A is a little slow.
+pub(crate) const SLOW: Pace = Pace { rates: &[("A", &[900_000])], ..BASE_PACE };
+/// Node A may be paused.
+pub(crate) const PAUSED: Pace = Pace { ticks: 8, failing: &["A"], pauses: 1, ..BASE_PACE };
+/// Messages take up to four ticks.
+pub(crate) const LATE: Pace = Pace { longest: 4, ..BASE_PACE };
+/// The coordinator may crash.
+pub(crate) const CRASHING: Pace = Pace { failing: &["L"], ..BASE_PACE };
+const BOTH_CRASH: Pace = Pace { failing: &["B", "L"], ..BASE_PACE };
+
+/// Returns bounds for a timed check with the given `pace`, without crashes or lost messages.
+pub(crate) const fn timed(pace: &'static Pace) -> Bounds {
+    Bounds { timers: Timers::Counted(pace), ..Bounds::CALM }
+}
+
+/// Node B and the coordinator may crash and restart.
+pub(crate) const CRASH_RESTART: Bounds = Bounds { crashes: 2, restarts: 2, ..timed(&BOTH_CRASH) };
+
+/// The model checks. Those that stay within the lease's assumptions must hold in every
+/// interleaving. Those that break one assumption or rule must find a shortest counterexample.
+pub(crate) const CHECKS: &[Check] = &[
+    holds(check("drift"), ticking!("renew=600ms"), &[], timed(&DRIFTING), ONE, 12_294),
+    breaks(check("slow-clock"), ticking!("renew=600ms"), &[], timed(&EXCESS_DRIFT), ONE, 18),
+    breaks(
+        check("pause"),
+        ticking!("renew=600ms&work=0&fencing=off"),
+        &["update.A.95", "update.B.96"],
+        timed(&PAUSED),
+        ORDER,
+        24,
+    ),
+    holds(
+        check("pause-fenced"),
+        ticking!("renew=600ms&work=0"),
+        &["update.A.95", "update.B.96"],
+        timed(&PAUSED),
+        ORDER,
+        33_022,
+    ),
+    holds(
+        check("pause-fresh"),
+        ticking!("renew=600ms&work=0"),
+        &["update.B.96", "read.T1.A"],
+        timed(&PAUSED),
+        FRESH,
+        42_000,
+    ),
+    holds(check("forgets"), ticking!("renew=600ms"), &[], CRASH_RESTART, ONE, 35_272),
+    breaks(
+        check("wait-after-crash"),
+        ticking!("renew=600ms&mistake=no-wait"),
+        &[],
+        CRASH_RESTART,
+        ONE,
+        8,
+    ),
+    breaks(
+        check("count-from-request"),
+        ticking!("renew=600ms&mistake=from-answer"),
+        &[],
+        timed(&LATE),
+        ONE,
+        13,
+    ),
+    breaks(
+        check("no-late-renewal"),
+        ticking!("renew=300ms&mistake=renew-expired"),
+        &[],
+        timed(&LATE),
+        ONE,
+        17,
+    ),
+];

@@ -1,0 +1,185 @@
+//! The ids of the pseudocode lines, and the rules. A rule is a line that the user can switch off,
+//! with the `off` setting or the legacy `mistake` setting. The pseudocode is in `text/pseudocode.rs`,
+//! and the rules' explanations are in `text/rules.rs`.
+//!
+//! Each rule names the guarantee that breaks without it, and has an example run. Most also have a
+//! model check, which finds the shortest such run.
+
+use crate::checks::guarantees::{FRESH, HIGHEST, HOLDER, ONE, TOKENS};
+use crate::checks::model_checks::{
+    BASE_PACE, CRASH_RESTART, CRASHING, LATE, PAUSED, SLOW, ticking, timed,
+};
+use crate::kit::tables::{Rules, shortest};
+use crate::lesson::algorithm::rule_options;
+use crate::lesson::{Bounds, Rule, lines};
+use crate::sim::Lines;
+use crate::{Coordination, Lease, Mistake, text};
+
+lines! {
+    /// The pseudocode lines that the protocol reports as it executes them. Exports and links list
+    /// lines in the order of these variants.
+    pub enum Line {
+        CountFromRequest = "count-from-request",
+        Ask = "ask",
+        Renew = "renew",
+        OnPromise = "on-promise",
+        SendConfirm = "send-confirm",
+        OnGrant = "on-grant",
+        OwnClock = "own-clock",
+        Margin = "margin",
+        ShowNewToken = "show-new-token",
+        StepDown = "step-down",
+        GiveBack = "give-back",
+        OnUpdate = "on-update",
+        CheckFirst = "check-first",
+        SendWrite = "send-write",
+        ShowCopy = "show-copy",
+        Fetch = "fetch",
+        OnAcquire = "on-acquire",
+        OneAtATime = "one-at-a-time",
+        GrowingToken = "growing-token",
+        Grant = "grant",
+        OnConfirm = "on-confirm",
+        OnRenew = "on-renew",
+        NoLateRenewal = "no-late-renewal",
+        Expire = "expire",
+        WaitAfterCrash = "wait-after-crash",
+        KeepAfterCrash = "keep-after-crash",
+        TokenSurvives = "token-survives",
+        RememberToken = "remember-token",
+        RejectLower = "reject-lower",
+        SetPrice = "set-price",
+        ChangeCopy = "change-copy",
+        TellStore = "tell-store",
+        ShowOwnCopy = "show-own-copy",
+        TakePrice = "take-price",
+    }
+}
+
+impl Lease {
+    /// Whether this pseudocode line is switched on.
+    pub(crate) fn is_enabled(&self, line: Line) -> bool {
+        !switched_off(self).meets(line.into())
+    }
+}
+
+/// Returns the lines that are switched off, whether by the `off` setting or by the `mistake`
+/// setting.
+pub(crate) fn switched_off(lease: &Lease) -> Lines {
+    if lease.coordination == Coordination::None {
+        return Lines::NONE;
+    }
+    let mistake = match lease.mistake {
+        Mistake::None => Lines::NONE,
+        Mistake::FromAnswer => Line::CountFromRequest.into(),
+        Mistake::WallClock => Line::OwnClock.into(),
+        Mistake::NoWait => Line::WaitAfterCrash.into(),
+        Mistake::RenewExpired => Line::NoLateRenewal.into(),
+        Mistake::LowerTokens => Line::RejectLower.into(),
+        Mistake::SameToken => Line::GrowingToken.into(),
+    };
+    lease.off.with(mistake)
+}
+
+/// The values that the `off` setting accepts in links.
+pub(crate) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
+
+/// A run in which Node A is cut off from the coordinator while it holds the lease.
+const CUT_OFF: &str = "latency=constant&skip=all&do=1s.cut.A-L";
+/// A run in which Node A pauses between its lease check and its write, and resumes only after Node
+/// B holds the lease.
+const PAUSED_HOLDER: &str = "latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~8s.resume.A~\
+                      9s.read.T1.B";
+
+const RULE_REASONS: Rules = Rules(text::RULES);
+
+/// Every line that can be switched off, in the order of the pseudocode.
+pub(crate) static RULES: [Rule; 12] = [
+    Rule {
+        off: Some(("mistake", "from-answer")),
+        check: shortest(ticking!("renew=600ms&off=count-from-request"), &[], timed(&LATE), ONE, 13),
+        ..RULE_REASONS.rule(
+            "count-from-request",
+            ONE,
+            "latency=constant&skip=all&do=0.delay.L-A.1.2.5s~30ms.cut.A-L",
+        )
+    },
+    Rule {
+        off: Some(("mistake", "wall-clock")),
+        check: shortest(
+            ticking!("renew=600ms&offset=-3s&off=own-clock"),
+            &[],
+            timed(&BASE_PACE),
+            ONE,
+            17,
+        ),
+        ..RULE_REASONS.rule("own-clock", ONE, "offset=-3s&latency=constant&skip=all&do=1s.cut.A-L")
+    },
+    Rule {
+        check: shortest(ticking!("renew=600ms&off=margin"), &[], timed(&SLOW), ONE, 18),
+        ..RULE_REASONS.rule("margin", ONE, "skew=-5%&latency=constant&skip=all&do=1s.cut.A-L")
+    },
+    RULE_REASONS.rule("show-new-token", FRESH, PAUSED_HOLDER),
+    Rule {
+        check: shortest(ticking!("renew=600ms&off=step-down"), &[], timed(&BASE_PACE), ONE, 18),
+        ..RULE_REASONS.rule("step-down", ONE, CUT_OFF)
+    },
+    Rule {
+        check: shortest("off=check-first", &["update.B.97"], Bounds::CALM, HOLDER, 1),
+        ..RULE_REASONS.rule("check-first", HOLDER, "skip=all&do=1s.update.B.97")
+    },
+    Rule {
+        check: shortest(ticking!("renew=600ms&off=one-at-a-time"), &[], timed(&BASE_PACE), ONE, 8),
+        ..RULE_REASONS.rule("one-at-a-time", ONE, "skip=all&do=1s.update.A.95")
+    },
+    Rule {
+        off: Some(("mistake", "same-token")),
+        check: shortest(
+            ticking!("renew=600ms&off=growing-token"),
+            &[],
+            timed(&BASE_PACE),
+            TOKENS,
+            14,
+        ),
+        ..RULE_REASONS.rule("growing-token", TOKENS, "skip=all&do=1s.crash.A")
+    },
+    Rule {
+        off: Some(("mistake", "renew-expired")),
+        check: shortest(ticking!("renew=300ms&off=no-late-renewal"), &[], timed(&LATE), ONE, 17),
+        ..RULE_REASONS.rule(
+            "no-late-renewal",
+            ONE,
+            "renew=3s&retry=2.7s&latency=constant&skip=all&do=0.delay.A-L.2.2.5s~0.drop.A-L.3",
+        )
+    },
+    Rule {
+        off: Some(("mistake", "no-wait")),
+        check: shortest(ticking!("renew=600ms&off=wait-after-crash"), &[], CRASH_RESTART, ONE, 8),
+        ..RULE_REASONS.rule("wait-after-crash", ONE, "skip=all&do=5s.crash.L~5s.restart.L")
+    },
+    Rule {
+        check: shortest(
+            ticking!("renew=600ms&off=token-survives"),
+            &[],
+            Bounds { crashes: 1, restarts: 1, ..timed(&CRASHING) },
+            TOKENS,
+            22,
+        ),
+        ..RULE_REASONS.rule(
+            "token-survives",
+            TOKENS,
+            "skip=all&do=1s.crash.A~1s.crash.L~1s.restart.L",
+        )
+    },
+    Rule {
+        off: Some(("mistake", "lower-tokens")),
+        check: shortest(
+            ticking!("renew=600ms&work=0&off=reject-lower"),
+            &["update.A.95"],
+            timed(&PAUSED),
+            HIGHEST,
+            17,
+        ),
+        ..RULE_REASONS.rule("reject-lower", HIGHEST, PAUSED_HOLDER)
+    },
+];

@@ -51,83 +51,26 @@
 
 use ::lesson::*;
 
-mod about;
-mod alerts;
-#[doc(hidden)]
-pub mod algorithm;
-#[doc(hidden)]
-pub mod calls;
-mod cards;
-mod cast;
-mod chapter_scripts;
-mod chapters;
-mod client;
-mod commands;
+mod activities;
+mod checks;
 mod compat;
-mod corrections;
-#[doc(hidden)]
-pub mod deliveries;
-mod disk;
-mod election;
-mod experiments;
-mod fingerprint;
-mod follower;
-mod free_play;
-#[doc(hidden)]
-pub mod guarantees;
+mod engine;
 #[doc(hidden)]
 pub mod guide;
-#[doc(hidden)]
-pub mod history;
-mod leader;
-mod leaderless;
-mod leadership;
-#[doc(hidden)]
-pub mod lease;
-mod lease_runs;
-#[doc(hidden)]
-pub mod log;
-#[doc(hidden)]
-pub mod machine;
-#[doc(hidden)]
-pub mod measures;
-mod membership;
-#[doc(hidden)]
-pub mod message;
-mod model_checks;
-#[doc(hidden)]
-pub mod paper;
-#[doc(hidden)]
-pub mod protocol;
-mod pseudocode;
-mod read_index;
-mod recovery;
-#[doc(hidden)]
-pub mod rules;
-mod run_end;
-mod retellings;
 mod scene;
-mod script;
-mod server;
-mod service;
 mod settings;
 #[doc(hidden)]
-pub mod state;
-#[doc(hidden)]
 pub mod story;
-mod stream;
 #[cfg(test)]
 mod tests;
 mod text;
-mod trade_offs;
-#[doc(hidden)]
-pub mod timings;
-mod verdicts;
-#[doc(hidden)]
-pub mod voters;
 
 #[doc(hidden)]
+pub use checks::{calls, deliveries, guarantees, history, measures, paper, timings};
+#[doc(hidden)]
 pub use compat::*;
+#[doc(hidden)]
+pub use engine::{algorithm, lease, log, machine, message, protocol, rules, state, voters};
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
@@ -141,9 +84,9 @@ use crate::lesson::{
 };
 use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, Span, World};
-use about::ABOUT;
-use experiments::PRESETS;
-use message::{Command, Message, Note, Timer};
+use activities::experiments::PRESETS;
+use engine::message::{Command, Message, Note, Timer};
+use text::about::ABOUT;
 
 pub use settings::{Mistake, Raft, ReadsBy, Replication, Workload};
 
@@ -157,23 +100,23 @@ impl Lesson for Raft {
     }
 
     fn phrases() -> Phrases {
-        Phrases { elsewhere: story::ALTERNATE_ANSWERS, ..text::PHRASES }
+        Phrases { elsewhere: story::adaptive::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {
-        include_str!("exercises.txt")
+        include_str!("activities/exercises.txt")
     }
 
     fn worksheet() -> &'static str {
-        include_str!("worksheet.txt")
+        include_str!("activities/worksheet.txt")
     }
 
     fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
-        trade_offs::TRADE_OFFS
+        activities::trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {
-        verdicts::STATEMENTS
+        checks::verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {
@@ -185,15 +128,15 @@ impl Lesson for Raft {
     }
 
     fn study() -> Study {
-        experiments::study()
+        activities::experiments::study()
     }
 
     fn sweeps() -> &'static [Sweep] {
-        experiments::SWEEPS
+        activities::experiments::SWEEPS
     }
 
     fn checks() -> &'static [Check] {
-        model_checks::CHECKS
+        checks::model_checks::CHECKS
     }
 
     fn checker_covers(&self, _guarantee: &str) -> bool {
@@ -240,19 +183,19 @@ impl Lesson for Raft {
     }
 
     fn algorithm(&self) -> Algorithm {
-        pseudocode::algorithm(self)
+        text::pseudocode::algorithm(self)
     }
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
-        pseudocode::PART_LINES
+        text::pseudocode::PART_LINES
     }
 
     fn retellings() -> Retellings {
-        retellings::RETELLINGS
+        story::retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {
-        Some(&chapters::STORYBOARD)
+        Some(&story::chapters::STORYBOARD)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -264,23 +207,23 @@ impl Lesson for Raft {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        script::script(self)
+        story::script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        compat::with_predictions(story::parts(self))
+        compat::with_predictions(story::adaptive::parts(self))
     }
 
     fn narration(&self) -> Narration<Self> {
-        story::narration()
+        story::adaptive::narration()
     }
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        chapter_scripts::script(chapter, values)
+        story::changed_chapters::script(chapter, values)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
-        commands::specs(self)
+        engine::commands::specs(self)
     }
 
     fn usual_node(&self, verb: &str) -> Option<NodeId> {
@@ -288,11 +231,11 @@ impl Lesson for Raft {
     }
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
-        commands::parse(self, verb, args)
+        engine::commands::parse(self, verb, args)
     }
 
     fn adapt_act(_: &Act, same: Option<Act>, [_, now]: [&Values; 2]) -> Option<Act> {
-        free_play::adapt(&Raft::new(now), same?)
+        activities::free_play::adapt(&Raft::new(now), same?)
     }
 
     fn is_routine(message: &Message) -> bool {
@@ -313,11 +256,11 @@ impl Lesson for Raft {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::caption(moment)
+        story::adaptive::caption(moment)
     }
 
     fn tell_note(&self, _: &World<Self>, note: &Note) -> String {
-        story::note(self, note)
+        story::adaptive::note(self, note)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
@@ -325,7 +268,7 @@ impl Lesson for Raft {
     }
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        corrections::is_corrected(moment)
+        compat::corrections::is_corrected(moment)
     }
 
     /// A request begins when its client sends it, and completes when the client receives the reply.
@@ -342,7 +285,7 @@ impl Lesson for Raft {
     }
 
     fn sending_parts() -> &'static [&'static str] {
-        story::SENDING_PARTS
+        story::adaptive::SENDING_PARTS
     }
 
     fn fact(&self, note: &Note) -> &'static str {
@@ -354,23 +297,23 @@ impl Lesson for Raft {
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
-        cards::badge(self, world, node)
+        text::cards::badge(self, world, node)
     }
 
     fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
-        cards::lasting(self, world, node)
+        text::cards::lasting(self, world, node)
     }
 
     fn awaits(&self, world: &World<Self>, node: NodeId) -> Option<Timer> {
-        cards::awaits(world, node)
+        text::cards::awaits(world, node)
     }
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
-        cards::card(self, world, node)
+        text::cards::card(self, world, node)
     }
 
     fn glance(&self, world: &World<Self>, node: NodeId) -> Card {
-        cards::summary_card(self, world, node)
+        text::cards::summary_card(self, world, node)
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {

@@ -2,8 +2,8 @@
 //! from the minimum election timeout: the heartbeat interval, the maximum election timeout and a
 //! client's retry interval. The labels and help texts are in `text/settings.rs`.
 
-use super::algorithm::{self, Line};
 use super::text::{MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD};
+use crate::engine::algorithm::{self, Line};
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::phrase_by_id;

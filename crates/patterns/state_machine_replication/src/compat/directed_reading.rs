@@ -3,9 +3,9 @@
 //! `Command` cannot gain a variant, so the node of a directed reading travels in the reading's
 //! value until the sensor receives the command. No message or log entry has such a value.
 
-use crate::client::Order;
-use crate::machine::Action;
-use crate::message::Command;
+use crate::engine::client::Order;
+use crate::engine::machine::Action;
+use crate::engine::message::Command;
 use crate::sim::NodeId;
 
 /// The value of a reading of 0 for Node A.
@@ -42,7 +42,7 @@ fn directed_reading(action: Action) -> Option<Order> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::machine::Quantity;
+    use crate::engine::machine::Quantity;
 
     #[test]
     fn an_order_survives_its_command() {

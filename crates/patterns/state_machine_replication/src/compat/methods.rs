@@ -2,7 +2,7 @@
 //! no longer used.
 
 mod deliveries {
-    use crate::deliveries::Deliveries;
+    use crate::checks::deliveries::Deliveries;
     use crate::sim::NodeId;
 
     impl Deliveries {
@@ -15,7 +15,7 @@ mod deliveries {
 }
 
 mod machine {
-    use crate::machine::View;
+    use crate::engine::machine::View;
 
     impl View {
         #[doc(hidden)]
@@ -41,8 +41,8 @@ mod settings {
 }
 
 mod state {
-    use crate::log::Position;
-    use crate::state::Server;
+    use crate::engine::log::Position;
+    use crate::engine::state::Server;
 
     impl Server {
         #[doc(hidden)]
@@ -54,8 +54,8 @@ mod state {
 }
 
 mod timings {
+    use crate::checks::timings::Timings;
     use crate::sim::Time;
-    use crate::timings::Timings;
 
     impl Timings {
         #[doc(hidden)]

@@ -1,18 +1,19 @@
 //! Provides the paths and names from earlier releases, so that old code still works. The project
 //! itself uses only the new paths and names, and the conversions of `directed_reading.rs`.
 
+pub(crate) mod corrections;
 mod directed_reading;
 mod methods;
 mod predictions;
 
 pub(crate) use predictions::with_predictions;
 
-pub use super::timings as figures;
+pub use crate::checks::timings as figures;
 
 /// Re-exports of items that moved to `message`.
 #[deprecated(note = "now in `message`")]
 pub mod note {
-    pub use crate::message::{Note, Source, Why};
+    pub use crate::engine::message::{Note, Source, Why};
 }
 
 /// Re-exports of items that moved to `state_machine_replication`.
@@ -33,7 +34,7 @@ pub mod presets {
 /// Re-exports of `guarantees` under its name from the first release.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
-    pub use crate::guarantees::{
+    pub use crate::checks::guarantees::{
         APPEND_ONLY, COMMITTED, COMPLETE, DURABLE, FORWARD, IN_ORDER, LED, LINEARIZABLE, MATCHING,
         ONCE, ONE_LEADER, ONE_VOTE, PUBLISHED, SAME, STOPPED, TAKEN,
     };
@@ -42,7 +43,7 @@ pub mod properties {
 /// Re-exports of items that moved to `measures`.
 #[deprecated(note = "now in `measures`")]
 pub mod theory {
-    pub use crate::measures::{at_least, commit_ms, quorum_round_trip, split_vote};
+    pub use crate::checks::measures::{at_least, commit_ms, quorum_round_trip, split_vote};
 }
 
 /// Display names of nodes.
@@ -58,43 +59,43 @@ pub mod inspect {}
 /// The released names of renamed items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod history {
-        pub use crate::history::{HighWaterMarks as Reached, Violation as Wrong};
+        pub use crate::checks::history::{HighWaterMarks as Reached, Violation as Wrong};
     }
 
     pub mod lease {
-        pub use crate::lease::lease_duration as lasts;
+        pub use crate::engine::lease::lease_duration as lasts;
     }
 
     pub mod log {
-        pub use crate::log::Payload as What;
+        pub use crate::engine::log::Payload as What;
     }
 
     pub mod machine {
-        pub use crate::machine::{
+        pub use crate::engine::machine::{
             Action as Ask, Occurrence as Turn, QUANTITIES as SENSED, Quantity as Sensed,
         };
     }
 
     pub mod message {
-        pub use crate::message::ChangeStatus as Course;
+        pub use crate::engine::message::ChangeStatus as Course;
     }
 
     pub mod rules {
-        pub use crate::rules::{AppendCheck as Fit, LeaderContact as Hears};
+        pub use crate::engine::rules::{AppendCheck as Fit, LeaderContact as Hears};
     }
 
     pub mod state {
-        pub use crate::state::{
+        pub use crate::engine::state::{
             LeaderState as Lead, Operators as Desk, PendingRead as Reading, PendingRequest as Open,
             ProbeSent as Sent, ProgressState as Pace, Subscription as Wants,
         };
     }
 
     pub mod timings {
-        pub use crate::timings::{ElectionOutcome as First, Timings as Figures};
+        pub use crate::checks::timings::{ElectionOutcome as First, Timings as Figures};
     }
 
     pub mod voters {
-        pub use crate::voters::{HashIfSet as Rare, MembershipStatus as Seat};
+        pub use crate::engine::voters::{HashIfSet as Rare, MembershipStatus as Seat};
     }
 }

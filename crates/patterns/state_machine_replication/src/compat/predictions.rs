@@ -1,16 +1,16 @@
 //! The released `Beat::predict` of the story's parts, frozen for programs that call it. The lab
-//! asks the questions of `story/questions.rs` instead.
+//! asks the questions of `story/adaptive/questions.rs` instead.
 
 use crate::Raft;
+use crate::engine::message::{Message, Note};
 use crate::kit::story::{Question, add_predictions};
 use crate::lesson::Beat;
-use crate::message::{Message, Note};
 use crate::sim::NodeId;
-use crate::story::Now;
-use crate::story::crashes::{caught_up_index, elected, has_all_committed};
-use crate::story::elections::voters_of;
-use crate::story::logs::known_replicas;
-use crate::story::requests::applied_by;
+use crate::story::adaptive::Now;
+use crate::story::adaptive::crashes::{caught_up_index, elected, has_all_committed};
+use crate::story::adaptive::elections::voters_of;
+use crate::story::adaptive::logs::known_replicas;
+use crate::story::adaptive::requests::applied_by;
 
 pub(crate) fn with_predictions(beats: Vec<Beat<Raft>>) -> Vec<Beat<Raft>> {
     add_predictions(beats, |beat| match beat.title {

@@ -4,9 +4,9 @@
 use super::row::{Window, inner};
 use super::{SceneContext, cue, footer_lines};
 use crate::draw::{Color, Item, Rect, Shape};
+use crate::engine::log::Position;
+use crate::engine::message::Message;
 use crate::kit::words::listed;
-use crate::log::Position;
-use crate::message::Message;
 use crate::sim::NodeId;
 use crate::text::letter;
 

@@ -6,7 +6,7 @@ use super::factory_state::{Condition, FactoryState};
 use super::{GUIDED, SceneContext, cue};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, things};
-use crate::machine::{Action, Quantity};
+use crate::engine::machine::{Action, Quantity};
 use crate::text::names;
 
 /// SVG path of a gear of radius 10.

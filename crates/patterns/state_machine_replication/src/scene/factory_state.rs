@@ -9,11 +9,11 @@
 //! request. The machine overheats from the moment a sensor sends an alert until any alert takes
 //! effect. An alert that another sensor contradicts may be false, so it shows no heat.
 
-use crate::alerts::ColdReading;
+use crate::checks::alerts::ColdReading;
 use crate::draw::Color;
+use crate::engine::machine::{Action, Occurrence, Status, View};
+use crate::engine::message::{Item, Note};
 use crate::lesson::Shot;
-use crate::machine::{Action, Occurrence, Status, View};
-use crate::message::{Item, Note};
 use crate::sim::{Span, Time};
 use crate::text::names;
 use crate::{Raft, Replication};

@@ -8,15 +8,15 @@ use super::cue::{APPENDING, ODD_SIZE, OVERWRITTEN};
 use super::factory_state::Condition;
 use super::node::has_successor;
 use crate::draw::{Color, Sign};
+use crate::engine::log::{Entry, Payload};
+use crate::engine::machine::Action;
+use crate::engine::message::Note;
+use crate::engine::rules::Answer;
+use crate::engine::state::{Role, Server};
+use crate::engine::voters::Voters;
 use crate::kit::words::listed;
-use crate::log::{Entry, Payload};
-use crate::machine::Action;
-use crate::message::Note;
-use crate::rules::Answer;
 use crate::sim::{NodeId, Span};
-use crate::state::{Role, Server};
 use crate::text::{self, letter, names};
-use crate::voters::Voters;
 
 /// The time for which free play, whose clock does not stop at an event, reports a truncation.
 const TRUNCATION_SHOWN: Span = Span::ms(60);

@@ -20,12 +20,12 @@ mod tally;
 mod tests;
 mod timer_chart;
 
-use super::log::Log;
-use super::state::{Role, Server};
-use super::voters::Voters;
 use super::{Raft, Replication, text};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
+use crate::engine::log::Log;
+use crate::engine::state::{Role, Server};
+use crate::engine::voters::Voters;
 use crate::lesson::Shot;
 use crate::sim::{NodeId, Status};
 use factory_state::{Condition, FactoryState};

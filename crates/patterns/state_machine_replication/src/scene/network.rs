@@ -5,9 +5,9 @@
 use super::footer_lines::ReplicaCount;
 use super::{BACKGROUND, GUIDED, SceneContext, observers};
 use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape, Sign, Track, things};
+use crate::engine::state::Role;
 use crate::kit::words::pluralize;
 use crate::sim::NodeId;
-use crate::state::Role;
 
 /// With more cut connections than this, only those of leaders and candidates are drawn.
 const IDLE_CUTS_MAX: usize = 10;

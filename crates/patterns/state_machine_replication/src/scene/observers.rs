@@ -10,9 +10,9 @@ use super::{GUIDED, SceneContext, factory};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
-use crate::message::Item as Event;
+use crate::engine::message::Item as Event;
+use crate::engine::state::{Node, Server, Subscription};
 use crate::sim::NodeId;
-use crate::state::{Node, Server, Subscription};
 use crate::text::names;
 
 const HELMET: &str = "M-16-42c0-17 32-17 32 0h3v3h-38v-3z";

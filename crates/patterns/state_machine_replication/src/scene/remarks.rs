@@ -9,9 +9,9 @@ use super::tally::Tally;
 use super::{GUIDED, SceneContext, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Item, Rect, Shape};
-use crate::log::{Entry, Payload};
+use crate::engine::log::{Entry, Payload};
+use crate::engine::state::Server;
 use crate::sim::NodeId;
-use crate::state::Server;
 use crate::text::letter;
 
 /// The cues that select a remark. Some also change the rest of the scene.

@@ -9,10 +9,10 @@ use super::node::{CROWN, crown_color};
 use super::{SceneContext, factory, remarks, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
-use crate::log::{Entry, Log, Payload};
-use crate::machine::Action;
+use crate::engine::log::{Entry, Log, Payload};
+use crate::engine::machine::Action;
+use crate::engine::state::{Role, Server};
 use crate::sim::NodeId;
-use crate::state::{Role, Server};
 use crate::text::{letter, names};
 use std::ops::Range;
 

@@ -5,8 +5,8 @@
 use super::{SceneContext, cue};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Rect, Shape};
-use crate::message::{Message, Note};
-use crate::rules::{Answer, Round};
+use crate::engine::message::{Message, Note};
+use crate::engine::rules::{Answer, Round};
 use crate::sim::NodeId;
 use crate::text::{letter, names};
 

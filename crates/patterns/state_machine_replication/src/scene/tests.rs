@@ -1,11 +1,13 @@
 //! Tests that the scenes agree with the text of their chapters, show optional state such as a
 //! snapshot or a lease, and can be laid out for every cluster size.
 
-use crate::chapters::STORYBOARD;
+use crate::Raft;
+use crate::checks::paper;
 use crate::draw::{self, Color, Item, Room, Scene};
+use crate::engine::lease;
 use crate::lesson::{Direction, Lesson};
 use crate::run::Trace;
-use crate::{Raft, lease, paper};
+use crate::story::chapters::STORYBOARD;
 use testing::run;
 use view::stage;
 

@@ -4,7 +4,7 @@
 use super::{SceneContext, cue};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
-use crate::message::{Message, Note};
+use crate::engine::message::{Message, Note};
 use crate::sim::{NodeId, Time};
 use crate::text::letter;
 

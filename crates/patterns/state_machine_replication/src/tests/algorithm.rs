@@ -2,7 +2,7 @@
 
 use super::run;
 use crate::Raft;
-use crate::algorithm::RULES;
+use crate::engine::algorithm::RULES;
 use crate::lesson::Lesson;
 use testing::listing::{Listing, assert_listed_only};
 use testing::rules;

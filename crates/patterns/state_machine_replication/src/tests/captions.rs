@@ -5,15 +5,15 @@
 use super::narration::{GRAMMAR_ERRORS, PREMISES, Premise, one_of_each_kind};
 use super::nemesis::NemesisRun;
 use super::run;
-use crate::algorithm::{ALL_RULES, Line, disabled_rule_names};
+use crate::engine::algorithm::{ALL_RULES, Line, disabled_rule_names};
+use crate::engine::message::Command;
+use crate::engine::message::Note;
+use crate::engine::state::Role;
 use crate::lesson::Lesson;
-use crate::message::Command;
-use crate::message::Note;
 use crate::sim::NodeId;
 use crate::sim::random::{Random, Tag, below};
-use crate::state::Role;
-use crate::story::{self, Now};
-use crate::text::story as text;
+use crate::story::adaptive::wording as text;
+use crate::story::adaptive::{self, Now};
 use crate::text::{command_caption, needs_no_repair};
 use std::collections::BTreeSet;
 use testing::wording::{common_suffix, difference};
@@ -165,7 +165,7 @@ fn captions_are_true_under_the_nemesis_with_several_rules_off() {
             if now.step.index > CHECKED_STEPS {
                 return;
             }
-            let mut texts: Vec<String> = story::caption(now).into_iter().collect();
+            let mut texts: Vec<String> = adaptive::caption(now).into_iter().collect();
             texts.extend(now.notes().map(|(_, note)| note.to_string()));
             let mut fail = |what: &str, text: &str| {
                 failures.push(format!("“{what}”: {text} (storm {number}, {})", now.step.time));

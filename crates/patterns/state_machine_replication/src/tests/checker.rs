@@ -13,13 +13,13 @@
 //! off: they depend on time, which this model lacks, and they only ever suppress messages.
 
 use crate::Raft;
-use crate::guarantees::{
+use crate::checks::guarantees::{
     COMMITTED, COMPLETE, FORWARD, IN_ORDER, LED, MATCHING, ONE_LEADER, ONE_VOTE, SAME, STOPPED,
 };
+use crate::engine::machine::Action;
+use crate::engine::message::Command;
 use crate::lesson::Lesson;
 use crate::link::Link;
-use crate::machine::Action;
-use crate::message::Command;
 use crate::sim::{Checker, Explored, NodeId};
 use testing::checker::coded_moves;
 

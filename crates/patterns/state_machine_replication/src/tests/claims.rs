@@ -3,15 +3,15 @@
 
 use super::{Observed, announces, has_part, link, run};
 use crate::Raft;
-use crate::guarantees::*;
+use crate::checks::guarantees::*;
+use crate::checks::measures;
+use crate::engine::machine::{Action, Quantity, Status};
+use crate::engine::message::{Item, Note, Source, Why};
 use crate::lesson::Latency;
-use crate::machine::{Action, Quantity, Status};
-use crate::measures;
-use crate::message::{Item, Note, Source, Why};
 use crate::run::Trace;
 use crate::run::trace::{Bar, PropertyStatus};
 use crate::sim::NodeId;
-use crate::text::cards as words;
+use crate::text::cards::wording as words;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, mean, metric, promised, property_status,
 };

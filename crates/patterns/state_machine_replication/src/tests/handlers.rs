@@ -6,12 +6,12 @@
 //! test.
 
 use super::harness::TestNode;
-use crate::log::{Log, Position};
-use crate::machine::{Action, Machine};
-use crate::message::{Message, Snapshot, Timer};
-use crate::rules::{Answer, Round};
+use crate::engine::log::{Log, Position};
+use crate::engine::machine::{Action, Machine};
+use crate::engine::message::{Message, Snapshot, Timer};
+use crate::engine::rules::{Answer, Round};
+use crate::engine::state::{ProbeSent, ProgressState, Role};
 use crate::sim::{Effect, Input, NodeId, Span};
-use crate::state::{ProbeSent, ProgressState, Role};
 use std::rc::Rc;
 
 const B: NodeId = NodeId(1);

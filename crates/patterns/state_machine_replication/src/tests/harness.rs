@@ -3,12 +3,12 @@
 
 use super::raft;
 use crate::Raft;
-use crate::log::Log;
-use crate::message::{Message, Timer};
-use crate::rules::{Answer, Round};
+use crate::engine::log::Log;
+use crate::engine::message::{Message, Timer};
+use crate::engine::rules::{Answer, Round};
+use crate::engine::state::{Node, Server};
 use crate::sim::random::{Random, Tag};
 use crate::sim::{Context, Effect, Input, LocalTime, NodeId, Protocol, Span};
-use crate::state::{Node, Server};
 
 /// A server under test, with the effects of its last step.
 pub(super) struct TestNode {

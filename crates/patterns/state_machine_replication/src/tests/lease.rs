@@ -7,14 +7,14 @@
 use super::harness::TestNode;
 use super::{Observed, announces, has_part, link, run};
 use crate::Raft;
-use crate::algorithm::{LEASE_RULES, RULES};
-use crate::guarantees::{ALONE, LINEARIZABLE};
-use crate::lease::lease_duration;
+use crate::checks::guarantees::{ALONE, LINEARIZABLE};
+use crate::engine::algorithm::{LEASE_RULES, RULES};
+use crate::engine::lease::lease_duration;
+use crate::engine::log::Position;
+use crate::engine::machine::{Action, Status as Machine};
+use crate::engine::message::{Command, Message, Note, Timer};
+use crate::engine::rules::Refusal;
 use crate::lesson::Lesson;
-use crate::log::Position;
-use crate::machine::{Action, Status as Machine};
-use crate::message::{Command, Message, Note, Timer};
-use crate::rules::Refusal;
 use crate::run::Trace;
 use crate::run::limits::limits;
 use crate::sim::random::{Tag, below};
@@ -23,8 +23,8 @@ use crate::sim::{
     Effect, Fault, Input, Intervention, LocalTime, MessageFault, MessageName, NodeId, Property,
     Protocol, Random, Simulation, Span, Time,
 };
-use crate::text::cards as words;
-use crate::text::story;
+use crate::story::adaptive::wording;
+use crate::text::cards::wording as words;
 use testing::{assert_holds, assert_no_violations, assert_violated, metric, promised, rules};
 
 const B: NodeId = NodeId(1);
@@ -197,7 +197,7 @@ fn a_slow_clock_makes_a_read_stale_unless_the_lease_allows_for_it() {
         parts.find(|part| part.name == "late-lease").map(|part| part.text.clone())
     };
     let text = late(&slow).expect("the part occurs");
-    assert_eq!(text, story::late_lease((C, 400_000), (NodeId(3), 2), Machine::ShutDown));
+    assert_eq!(text, wording::late_lease((C, 400_000), (NodeId(3), 2), Machine::ShutDown));
     assert_eq!(late(&allowed), None);
     for guarantee in [ALONE, LINEARIZABLE] {
         assert_violated(&slow, guarantee);

@@ -5,8 +5,8 @@
 //! on each such table names the original test, which is in `raft_test.go`, `raft_paper_test.go`,
 //! `log_test.go` or `progress_test.go`. The rows are rewritten for this crate's functions.
 
-use crate::log::{Log, Position};
-use crate::rules::{AppendCheck, append_entries, conflict_hint, next_index};
+use crate::engine::log::{Log, Position};
+use crate::engine::rules::{AppendCheck, append_entries, conflict_hint, next_index};
 
 fn at(term: u32, index: u32) -> Position {
     Position::new(term, index)

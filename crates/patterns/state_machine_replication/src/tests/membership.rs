@@ -4,21 +4,21 @@
 use super::harness::TestNode;
 use super::{Observed, announces, has_part, link, raft, run};
 use crate::Raft;
-use crate::algorithm::RULES;
-use crate::guarantees::{COMPLETE, COPIED, NOT_DEPOSED, SAME};
+use crate::checks::guarantees::{COMPLETE, COPIED, NOT_DEPOSED, SAME};
+use crate::engine::algorithm::RULES;
+use crate::engine::log::{Entry, Payload, Position};
+use crate::engine::machine::Action;
+use crate::engine::message::{ChangeStatus, Command, Message, Note, Why};
+use crate::engine::message::{Snapshot, Timer};
+use crate::engine::voters::{Change, Voters};
 use crate::lesson::{CheckResult, Lesson, Tone};
 use crate::link::Link;
-use crate::log::{Entry, Payload, Position};
-use crate::machine::Action;
-use crate::message::{ChangeStatus, Command, Message, Note, Why};
-use crate::message::{Snapshot, Timer};
 use crate::run::limits::limits;
 use crate::sim::random::Tag;
 use crate::sim::simulation::Priority;
 use crate::sim::{
     Fault, Input, Intervention, NodeId, Property, Protocol, Random, Simulation, Span, Time, When,
 };
-use crate::voters::{Change, Voters};
 use std::rc::Rc;
 use testing::{assert_holds, assert_no_violations, assert_violated, promised};
 
@@ -143,7 +143,7 @@ fn a_configuration_applies_until_its_entry_is_truncated() {
     node.receive(B, append(2, 1, entries(2, &[None])));
     assert_eq!(voters(&node), three);
     // The snapshot's configuration applies when the log has none.
-    let mut machine = crate::machine::Machine::default();
+    let mut machine = crate::engine::machine::Machine::default();
     machine.voters.0 = Some(four);
     let snapshot = Rc::new(Snapshot { last: Position::new(2, 9), machine });
     node.receive(B, Message::Install { term: 2, snapshot, round: 2 });

@@ -29,7 +29,7 @@ mod votes;
 mod verdicts;
 
 use super::Raft;
-use super::message::Note;
+use crate::engine::message::Note;
 use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::run::Trace;

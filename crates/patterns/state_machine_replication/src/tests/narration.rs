@@ -9,18 +9,18 @@
 //! `settings` lists them.
 
 use super::stepper::Script;
-use crate::algorithm::Line;
-use crate::guarantees::{COMPLETE, all};
+use crate::checks::guarantees::{COMPLETE, all};
+use crate::engine::algorithm::Line;
+use crate::engine::machine::Status;
+use crate::engine::message::{Item, Message, Note};
+use crate::engine::rules::{Answer, Round};
+use crate::engine::state::{Health, Server};
 use crate::kit::faults::crashed;
 use crate::lesson::Lesson;
 use crate::lesson::phrase::phrase_by_id;
-use crate::machine::Status;
-use crate::message::{Item, Message, Note};
-use crate::rules::{Answer, Round};
 use crate::sim::{DeliveryStatus, NodeId};
-use crate::state::{Health, Server};
-use crate::story::Now;
-use crate::text::story::{self as text, PARTS};
+use crate::story::adaptive::Now;
+use crate::story::adaptive::wording::{self as text, PARTS};
 use crate::{Raft, Replication};
 use std::collections::BTreeSet;
 use testing::wording::assert_only_in;

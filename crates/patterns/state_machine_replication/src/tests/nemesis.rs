@@ -7,17 +7,17 @@
 //! leader together with the client that sends the reads. Every run ends with all faults healed.
 
 use crate::Raft;
+use crate::engine::machine::Action;
+use crate::engine::message::{Command, Message, Note};
+use crate::engine::voters::Change;
 use crate::lesson::Lesson;
-use crate::machine::Action;
-use crate::message::{Command, Message, Note};
 use crate::run::limits::limits;
 use crate::sim::random::{Tag, below};
 use crate::sim::simulation::{End, Priority};
 use crate::sim::{
     Fault, Intervention, MessageFault, MessageName, NodeId, Random, Simulation, Span, Time, World,
 };
-use crate::story::Now;
-use crate::voters::Change;
+use crate::story::adaptive::Now;
 use rand_pcg::Pcg32;
 
 /// Length of the fault injection phase, in election timeouts.

@@ -3,16 +3,17 @@
 //! have received every change of the factory machine's status.
 
 use super::nemesis::NemesisRun;
-use crate::guarantees::LINEARIZABLE;
+use crate::Raft;
+use crate::checks::guarantees::LINEARIZABLE;
+use crate::engine::machine::Action;
+use crate::engine::message::{ChangeStatus, Message, Note};
+use crate::engine::voters::Change;
 use crate::kit::faults::crashed;
-use crate::machine::Action;
-use crate::message::{ChangeStatus, Message, Note};
 use crate::sim::simulation::End;
 use crate::sim::{NodeId, Protocol, When, World};
-use crate::story::Now;
+use crate::story::adaptive;
+use crate::story::adaptive::Now;
 use crate::text::Forgotten;
-use crate::voters::Change;
-use crate::{Raft, story};
 use std::collections::{BTreeMap, VecDeque};
 use testing::wording::common_suffix;
 
@@ -134,7 +135,7 @@ fn changes_are_accounted_for(now: &Now<'_>, queued: &mut [usize]) -> Result<(), 
         let is_reported = || {
             let [one, other] =
                 [0, 1].map(|id| Forgotten::Changes(&[Change::Add(NodeId(id))]).to_string());
-            story::caption(now).is_some_and(|it| it.contains(common_suffix(&one, &other)))
+            adaptive::caption(now).is_some_and(|it| it.contains(common_suffix(&one, &other)))
         };
         let settles = |(_, note): &(NodeId, &Note)| {
             matches!(note, Note::Counts { .. } | Note::Reconfigures { .. })

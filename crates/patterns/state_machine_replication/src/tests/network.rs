@@ -8,12 +8,12 @@
 //! test of that name.
 
 use super::harness::TestNode;
-use crate::log::{Log, Position};
-use crate::machine::Action;
-use crate::message::{Message, Timer};
-use crate::rules::{Answer, Round};
+use crate::engine::log::{Log, Position};
+use crate::engine::machine::Action;
+use crate::engine::message::{Message, Timer};
+use crate::engine::rules::{Answer, Round};
+use crate::engine::state::{Role, Server};
 use crate::sim::{Input, NodeId, Span};
-use crate::state::{Role, Server};
 use std::collections::VecDeque;
 
 const A: NodeId = NodeId(0);

@@ -2,10 +2,10 @@
 //! The letters (a) to (f) refer to the logs in Figure 7 and to the panels of Figure 8.
 
 use super::stepper::Script;
-use crate::guarantees::{COMPLETE, DURABLE, SAME};
-use crate::message::Note;
-use crate::paper::{FIGURE_7, FIGURE_8_D, FIGURE_8_E, FIGURE_8_MISTAKE};
-use crate::rules::Refusal;
+use crate::checks::guarantees::{COMPLETE, DURABLE, SAME};
+use crate::checks::paper::{FIGURE_7, FIGURE_8_D, FIGURE_8_E, FIGURE_8_MISTAKE};
+use crate::engine::message::Note;
+use crate::engine::rules::Refusal;
 use crate::sim::NodeId;
 use crate::text::broken;
 use testing::{assert_no_violations, assert_violated, promised};

@@ -3,10 +3,10 @@
 //! delayed. Clocks drift, and disks are slow or damaged.
 
 use crate::Raft;
-use crate::guarantees::{COMPLETE, DURABLE, IN_ORDER, LINEARIZABLE, ONCE, ONE_VOTE};
+use crate::checks::guarantees::{COMPLETE, DURABLE, IN_ORDER, LINEARIZABLE, ONCE, ONE_VOTE};
+use crate::engine::machine::{Action, QUANTITIES};
+use crate::engine::message::Command;
 use crate::lesson::Lesson;
-use crate::machine::{Action, QUANTITIES};
-use crate::message::Command;
 use crate::run::limits::limits;
 use crate::sim::random::Tag;
 use crate::sim::simulation::Priority;

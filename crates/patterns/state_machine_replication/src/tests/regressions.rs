@@ -3,18 +3,18 @@
 
 use super::harness::TestNode;
 use super::{Observed, run};
-use crate::guarantees::{LINEARIZABLE, STOPPED};
-use crate::log::Position;
-use crate::machine::{Action, Status};
-use crate::message::{ChangeStatus, Message, Note};
-use crate::rules::{Answer, Round};
+use crate::checks::guarantees::{LINEARIZABLE, STOPPED};
+use crate::engine::log::Position;
+use crate::engine::machine::{Action, Status};
+use crate::engine::message::{ChangeStatus, Message, Note};
+use crate::engine::rules::{Answer, Round};
+use crate::engine::voters::Change;
 use crate::run::Trace;
 use crate::run::digest::{DigestMatch, compare};
 use crate::run::trace::PropertyStatus;
 use crate::sim::simulation::End;
 use crate::sim::{NodeId, Span, Time};
 use crate::text::Forgotten;
-use crate::voters::Change;
 use testing::{assert_holds, assert_no_violations, metric, property_status};
 
 const BASE_QUERY: &str = "latency=constant&skip=all";

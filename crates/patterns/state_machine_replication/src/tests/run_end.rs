@@ -1,7 +1,7 @@
 //! Tests that an election that can still succeed keeps a run going, in the lab and in a program.
 
-use super::super::guarantees::ELECTED;
 use super::{raft, run};
+use crate::checks::guarantees::ELECTED;
 use crate::lesson::Lesson;
 use crate::run::digest::{DigestMatch, compare};
 use crate::run::limits::limits;

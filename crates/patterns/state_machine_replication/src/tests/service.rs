@@ -3,13 +3,13 @@
 
 use super::stepper::Script;
 use super::{announces, run};
-use crate::guarantees::{ONCE, STOPPED, TAKEN};
-use crate::machine::Status;
-use crate::message::Note;
-use crate::message::{Command, Item};
+use crate::checks::guarantees::{ONCE, STOPPED, TAKEN};
+use crate::engine::machine::Status;
+use crate::engine::message::Note;
+use crate::engine::message::{Command, Item};
+use crate::engine::state::{Role, Subscriber};
 use crate::run::trace::PropertyStatus;
 use crate::sim::NodeId;
-use crate::state::{Role, Subscriber};
 use testing::{assert_holds, assert_no_violations, metric, property_status};
 
 /// A fault-free cluster. Node A's clock is fast, so its election timer fires first and it becomes

@@ -2,15 +2,15 @@
 //! keeps this pattern's own types, so a test can inspect any node's state.
 
 use crate::Raft;
+use crate::engine::message::Note;
+use crate::engine::state::Server;
 use crate::lesson::Lesson;
 use crate::lesson::intervention::parse;
 use crate::link::Link;
-use crate::message::Note;
 use crate::run::limits::limits;
 use crate::run::trace::Actor;
 use crate::sim::simulation::Priority;
 use crate::sim::{Effect, NodeId, Protocol, Simulation, Step};
-use crate::state::Server;
 
 /// A parsed link query: the pattern with the query's settings, and the interventions to play.
 pub(super) struct Script {

@@ -3,16 +3,17 @@
 
 use super::Observed;
 use crate::Raft;
-use crate::guarantees::LINEARIZABLE;
+use crate::checks::guarantees::LINEARIZABLE;
+use crate::checks::measures::split_vote;
+use crate::engine::log::Position;
+use crate::engine::message::Note;
+use crate::engine::rules::Round;
+use crate::engine::voters::Voters;
 use crate::lesson::Lesson;
-use crate::log::Position;
-use crate::measures::split_vote;
-use crate::message::Note;
-use crate::rules::Round;
 use crate::sim::NodeId;
-use crate::text::story::RefusalReason;
-use crate::text::{self, Cluster, story};
-use crate::voters::Voters;
+use crate::story::adaptive::wording;
+use crate::story::adaptive::wording::RefusalReason;
+use crate::text::{self, Cluster};
 use std::collections::BTreeSet;
 use testing::{assert_holds, mean, run};
 
@@ -47,12 +48,12 @@ fn the_crash_that_leaves_no_majority_is_narrated() {
     let three = too_few(&format!("latency=constant&skip=all&nodes=3&{crashes}"));
     assert_eq!(
         three,
-        Some(story::too_few(NodeId(0), 1, Cluster::new(Voters::first(3), 3))),
+        Some(wording::too_few(NodeId(0), 1, Cluster::new(Voters::first(3), 3))),
         "one of three is left"
     );
     assert_eq!(too_few(&format!("latency=constant&skip=all&{crashes}")), None, "3 of 5 are");
     let more = too_few(&format!("latency=constant&skip=all&{crashes}~2s.crash.E"));
-    assert_eq!(more, Some(story::too_few(NodeId(4), 2, Cluster::new(Voters::first(5), 5))));
+    assert_eq!(more, Some(wording::too_few(NodeId(4), 2, Cluster::new(Voters::first(5), 5))));
     assert_eq!(too_few("skip=all&nodes=2&do=1s.crash.A"), None, "the first has its own part");
 }
 
@@ -61,7 +62,7 @@ fn the_crash_that_leaves_no_majority_is_narrated() {
 #[test]
 fn a_refused_prevote_is_narrated_as_hypothetical() {
     let [a, b] = [NodeId(0), NodeId(1)];
-    let expected = story::rejected(a, b, (2, Round::Pre), RefusalReason::Voted(a));
+    let expected = wording::rejected(a, b, (2, Round::Pre), RefusalReason::Voted(a));
     assert!(expected.ends_with("to itself."), "{expected}");
     assert_eq!(part("", "rejected"), Some(expected));
 }
@@ -72,7 +73,7 @@ fn a_refused_prevote_is_narrated_as_hypothetical() {
 #[test]
 fn a_missing_entry_may_be_in_flight() {
     for (query, who, hint, is_in_flight) in [("", 1, 3, true), ("latency=constant", 4, 2, false)] {
-        let expected = story::mismatch(NodeId(who), Position::new(1, 4), hint, is_in_flight);
+        let expected = wording::mismatch(NodeId(who), Position::new(1, 4), hint, is_in_flight);
         assert_eq!(part(query, "lacks"), Some(expected), "{query}");
     }
 }

@@ -1,8 +1,8 @@
 //! Checks that the story of state machine replication neither denies nor omits anything that
 //! happened.
 
+use crate::engine::message::Why;
 use crate::lesson::Tone;
-use crate::message::Why;
 use crate::run::Trace;
 use crate::run::trace::{Announcement, Ending, StretchKind};
 use crate::sim::{Loss, NodeId};

@@ -1,8 +1,8 @@
-//! Compares the formulas in `measures.rs` with published values and with simulated runs.
+//! Compares the formulas in `checks/measures.rs` with published values and with simulated runs.
 
 use crate::Raft;
+use crate::checks::measures::{self, commit_ms, quorum_round_trip, split_vote};
 use crate::lesson::Latency;
-use crate::measures::{self, commit_ms, quorum_round_trip, split_vote};
 use testing::mean;
 
 #[test]

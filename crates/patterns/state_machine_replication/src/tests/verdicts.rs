@@ -2,8 +2,8 @@
 
 use super::run;
 use crate::Raft;
-use crate::algorithm::RULES;
-use crate::guarantees::{DURABLE, ELECTED, HEARD, TAKEN};
+use crate::checks::guarantees::{DURABLE, ELECTED, HEARD, TAKEN};
+use crate::engine::algorithm::RULES;
 use crate::run::trace::PropertyStatus;
 use testing::{assert_holds, assert_not_judged, excuse, property_status, rules};
 

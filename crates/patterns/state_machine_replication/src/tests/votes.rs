@@ -6,8 +6,8 @@
 //! `raft_paper_test.go`, `log_test.go` or `quorum/testdata`. The rows are rewritten for this
 //! crate's functions.
 
-use crate::log::{Log, Position};
-use crate::rules::{
+use crate::engine::log::{Log, Position};
+use crate::engine::rules::{
     Answer, Candidacy, LeaderContact, Refusal, Round, Tally, Voter, acknowledged, commit_index,
     keeps_quorum, majority, tally, up_to_date, vote,
 };

@@ -1,13 +1,13 @@
 //! Formats a count of nodes or voters as text, such as "3 of 5 nodes".
 
-use crate::voters::Voters;
+use crate::engine::voters::Voters;
 
 /// The group of nodes that a count refers to, as in "3 of 5 nodes". The text says "voters" instead
 /// of "nodes" if some servers in the run do not vote.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Cluster {
-    pub(super) size: usize,
-    pub(super) noun: &'static str,
+    pub(crate) size: usize,
+    pub(crate) noun: &'static str,
 }
 
 impl Cluster {
@@ -28,7 +28,7 @@ impl Cluster {
     }
 
     /// Like `of`, followed by a verb that agrees: "1 of 5 nodes has", "3 of 5 nodes have".
-    pub(super) fn subject(self, count: usize, [singular, plural]: [&str; 2]) -> String {
+    pub(crate) fn subject(self, count: usize, [singular, plural]: [&str; 2]) -> String {
         format!("{} {}", self.of(count), if count > 1 { plural } else { singular })
     }
 }

@@ -1,8 +1,8 @@
 //! Text for commands: button labels, argument labels, captions and error messages.
 
-use crate::client::Order;
-use crate::machine::{Action, Quantity};
-use crate::message::Command;
+use crate::engine::client::Order;
+use crate::engine::machine::{Action, Quantity};
+use crate::engine::message::Command;
 
 pub const WHAT: &str = "what";
 pub const VALUE: &str = "value";

@@ -4,14 +4,14 @@
 
 use super::names::{self, nodes};
 use super::{entries, letter, letters, node};
-use crate::client::Order;
+use crate::engine::client::Order;
+use crate::engine::machine::{Action, Occurrence, Status};
+use crate::engine::message::{ChangeStatus, Command, Item, Message, Note, Source, Timer, Why};
+use crate::engine::rules::{Answer, Refusal, Round};
+use crate::engine::state::{Health, Subscription};
+use crate::engine::voters::Change;
 use crate::kit::words::{listed, pluralize};
-use crate::machine::{Action, Occurrence, Status};
-use crate::message::{ChangeStatus, Command, Item, Message, Note, Source, Timer, Why};
-use crate::rules::{Answer, Refusal, Round};
 use crate::sim::NodeId;
-use crate::state::{Health, Subscription};
-use crate::voters::Change;
 use std::fmt;
 
 /// Requests that a node kept only in memory when it crashed.

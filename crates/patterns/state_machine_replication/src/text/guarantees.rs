@@ -197,11 +197,11 @@ pub mod open {
 
 /// Descriptions of violations.
 pub mod broken {
-    use crate::calls::Call;
+    use crate::checks::calls::Call;
+    use crate::engine::log::Position;
+    use crate::engine::machine::{Action, Transition};
+    use crate::engine::message::Item;
     use crate::kit::words::pluralize;
-    use crate::log::Position;
-    use crate::machine::{Action, Transition};
-    use crate::message::Item;
     use crate::sim::NodeId;
     use crate::text::{alerts, node};
 

@@ -5,7 +5,9 @@
 //! may. Text that depends on a run comes from functions, which take the relevant facts as
 //! arguments. The callers of those functions decide when a text is shown.
 
-pub mod cards;
+pub(crate) mod about;
+pub(crate) mod cards;
+pub(crate) mod pseudocode;
 mod cluster;
 mod commands;
 mod events;
@@ -16,9 +18,9 @@ pub mod names;
 mod obstacles;
 mod rules;
 mod settings;
-pub mod story;
 
 use crate::lesson::Phrases;
+use crate::story::adaptive::wording;
 
 pub use cluster::Cluster;
 pub use commands::{
@@ -40,7 +42,7 @@ pub use settings::{MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD};
 
 pub const PHRASES: Phrases = Phrases {
     guarantees: guarantees::GUARANTEES,
-    parts: story::PARTS,
+    parts: wording::PARTS,
     experiments: EXPERIMENTS,
     checks: guarantees::CHECKS,
     exported: guarantees::EXPORTED,

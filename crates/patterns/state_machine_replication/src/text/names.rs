@@ -2,15 +2,15 @@
 //! states and servers, such as "Heartbeat", "ALERT" or "shut down". The names in the list of a
 //! run's nodes are in `../cast.rs`.
 
+use crate::engine::log::{Entry, Payload};
+use crate::engine::machine::{Action, Status};
+use crate::engine::message::{Item, Message};
+use crate::engine::rules::{Answer, Round};
+use crate::engine::state::Subscription;
+use crate::engine::voters::{Change, Voters};
 use crate::kit::names as cast;
 use crate::kit::words::{listed, pluralize};
-use crate::log::{Entry, Payload};
-use crate::machine::{Action, Status};
-use crate::message::{Item, Message};
-use crate::rules::{Answer, Round};
 use crate::sim::NodeId;
-use crate::state::Subscription;
-use crate::voters::{Change, Voters};
 
 /// Returns the short name of a request: "71 °C", "ALERT".
 pub fn request(action: Action) -> String {
@@ -52,7 +52,7 @@ pub fn entry_wordings(log_entry: &Entry) -> Vec<String> {
 }
 
 /// Returns the name of a state of the factory machine. If you change a name, also check the colored
-/// words in `chapters.rs`, which include two of these names.
+/// words in `story/chapters.rs`, which include two of these names.
 pub const fn status(status: Status) -> &'static str {
     match status {
         Status::Running => "running",

@@ -1,7 +1,7 @@
 //! The wording of the reasons why no node wins an election, for verdicts and for the story.
 
 use crate::Raft;
-use crate::leaderless::Obstacle;
+use crate::checks::leaderless::Obstacle;
 
 /// Returns a clause such as ", because no node reaches a majority", or nothing without a reason.
 pub fn because(raft: &Raft, why: Option<Obstacle>) -> String {

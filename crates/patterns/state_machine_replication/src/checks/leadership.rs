@@ -1,0 +1,58 @@
+//! An observer's view of who can commit: the leaders, and the largest group of connected voters.
+//! The scene's status labels and the feed of free play both use it, so they agree.
+
+use crate::Raft;
+use crate::engine::run_end::{connected, working_server};
+use crate::engine::state::Server;
+use crate::sim::{NodeId, Status, World};
+
+impl Raft {
+    /// Returns the nodes that consider themselves leaders, including paused ones.
+    pub(crate) fn leaders<'w>(
+        &self,
+        world: &'w World<Raft>,
+    ) -> impl Iterator<Item = (NodeId, &'w Server)> + use<'w> {
+        let servers = self.servers().filter_map(|id| Some((id, world.node(id).server()?)));
+        servers.filter(|(id, it)| it.lead().is_some() && world.slot(*id).status != Status::Down)
+    }
+
+    /// Returns the leader with the highest term.
+    pub(crate) fn newest_leader(&self, world: &World<Raft>) -> Option<NodeId> {
+        self.leaders(world).max_by_key(|(_, server)| server.term).map(|(id, _)| id)
+    }
+
+    /// Returns the leader that can commit: it reaches a majority that has seen no higher term.
+    pub(crate) fn working_leader<'w>(
+        &self,
+        world: &'w World<Raft>,
+    ) -> Option<(NodeId, &'w Server)> {
+        let can_commit = |(id, leader): &(NodeId, &Server)| {
+            let voters = self.voters(leader);
+            let accepts = |other: &NodeId| {
+                working_server(world, *other).is_some_and(|it| it.term <= leader.term)
+                    && connected(world, *id, *other)
+            };
+            voters.iter().filter(accepts).count() >= voters.majority()
+        };
+        self.leaders(world).filter(can_commit).max_by_key(|(_, server)| server.term)
+    }
+
+    /// Returns the number of working voters that `id` is connected to, including itself.
+    pub(crate) fn voters_reached(&self, world: &World<Raft>, id: NodeId) -> usize {
+        let is_reached =
+            |it: &NodeId| working_server(world, *it).is_some() && connected(world, id, *it);
+        self.latest_voters(world).iter().filter(is_reached).count()
+    }
+
+    /// Returns the most voters that any working voter is connected to.
+    pub(crate) fn largest_group(&self, world: &World<Raft>) -> usize {
+        let voters = self.latest_voters(world).iter();
+        let working = voters.filter(|id| working_server(world, *id).is_some());
+        working.map(|id| self.voters_reached(world, id)).max().unwrap_or(0)
+    }
+
+    /// Whether some working voter is connected to a majority.
+    pub(crate) fn has_majority(&self, world: &World<Raft>) -> bool {
+        self.largest_group(world) >= self.latest_voters(world).majority()
+    }
+}

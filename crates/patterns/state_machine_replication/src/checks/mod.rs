@@ -1,0 +1,15 @@
+//! The checks of a run: its history, guarantees and metrics, and the model checks.
+
+pub(crate) mod alerts;
+pub mod calls;
+pub mod deliveries;
+pub mod guarantees;
+pub mod history;
+pub(crate) mod leaderless;
+pub(crate) mod leadership;
+pub(crate) mod lease_runs;
+pub mod measures;
+pub(crate) mod model_checks;
+pub mod paper;
+pub mod timings;
+pub(crate) mod verdicts;

@@ -1,0 +1,60 @@
+//! Helps explain why a link from an earlier release now produces a different run.
+//!
+//! A shared link contains a digest (a hash) of its run. A bug fix in the engine can change the run,
+//! so that the digest no longer matches. This module detects the simulation steps that such a fix
+//! affects. If the mismatch begins at such a step, it can be attributed to the fix.
+
+use crate::Raft;
+use crate::engine::message::{Message, Note};
+use crate::engine::rules::{Refusal, Round};
+use crate::lesson::Moment;
+use crate::sim::{Event, Fault};
+
+/// Whether this step takes a path that has been fixed since an earlier release.
+pub(crate) fn is_corrected(now: &Moment<'_, Raft>) -> bool {
+    let Some((_, to, message)) = now.arrived() else {
+        let is_restart = matches!(now.step.event, Some(Event::Fault(Fault::Restart(_))));
+        return is_restart && sends_subscription(now);
+    };
+    let Some(server) = now.world.node(to).server() else {
+        return matches!(message, Message::Noted { .. }) && sends_subscription(now);
+    };
+    match message {
+        // Released versions echoed the heartbeat round when they rejected a message from an earlier
+        // term. That shows in the follower's outbox, or when a leader receives the rejection.
+        Message::Append { term, round, .. } | Message::Install { term, round, .. } => {
+            !now.protocol.uses_leases() && *term < server.term && *round > 0
+        }
+        Message::Rejected { term, round: 0, .. } => {
+            *term == server.term && server.lead().is_some() && rejects_old_round(now, *term)
+        }
+        // Released versions granted a vote in the voter's current term even while a leader's lease
+        // relied on that voter. Such a vote is now refused.
+        Message::Vote { term, round: Round::Real, .. } if *term == server.term => {
+            now.notes().any(|(_, note)| {
+                matches!(note, Note::Refuses { why: Refusal::HearsLeader | Refusal::Restarted, .. })
+            })
+        }
+        _ => false,
+    }
+}
+
+/// Released versions repeated a subscription only on a timer, which a crash or an earlier
+/// acknowledgment had canceled.
+fn sends_subscription(now: &Moment<'_, Raft>) -> bool {
+    let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize].message);
+    sent.any(|message| matches!(message, Message::Subscribe { .. } | Message::Unsubscribe))
+}
+
+/// Whether the leader of `term` has sent a heartbeat round of an earlier term to the node whose
+/// rejection it receives in this step.
+fn rejects_old_round(now: &Moment<'_, Raft>, term: u32) -> bool {
+    let Some((follower, leader, _)) = now.arrived() else { return false };
+    let mut sent = now.flights.iter().filter(|it| (it.name.from, it.name.to) == (leader, follower));
+    !now.protocol.uses_leases()
+        && sent.any(|envelope| match envelope.message {
+            Message::Append { term: old, round, .. }
+            | Message::Install { term: old, round, .. } => old < term && round > 0,
+            _ => false,
+        })
+}

@@ -1,0 +1,26 @@
+//! The protocol.
+
+pub mod algorithm;
+pub(crate) mod cast;
+pub(crate) mod client;
+pub(crate) mod commands;
+pub(crate) mod disk;
+pub(crate) mod election;
+pub(crate) mod fingerprint;
+pub(crate) mod follower;
+pub(crate) mod leader;
+pub mod lease;
+pub mod log;
+pub mod machine;
+pub(crate) mod membership;
+pub mod message;
+pub mod protocol;
+pub(crate) mod read_index;
+pub(crate) mod recovery;
+pub mod rules;
+pub(crate) mod run_end;
+pub(crate) mod server;
+pub(crate) mod service;
+pub mod state;
+pub(crate) mod stream;
+pub mod voters;

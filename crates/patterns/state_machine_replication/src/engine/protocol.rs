@@ -1,0 +1,173 @@
+//! Connects Raft's nodes to the simulator: boots each node and passes it its inputs. Sets which
+//! node a client asks first, and who initially subscribes to the event stream. Marks routine
+//! messages and timers as background activity, so that a run can end despite them.
+//!
+//! `cast.rs` lists the nodes of a run.
+//!
+//! A node can be driven without a cluster: it takes one input at a time and returns its effects.
+//!
+//! ```
+//! # testing::facade!(state_machine_replication);
+//! use patternscope::lesson::{Lesson, Link};
+//! use patternscope::patterns::state_machine_replication::Raft;
+//! use patternscope::patterns::state_machine_replication::log::{Log, Position};
+//! use patternscope::patterns::state_machine_replication::message::Message;
+//! use patternscope::patterns::state_machine_replication::state::{Node, Server};
+//! use patternscope::sim::random::Tag;
+//! use patternscope::sim::{Effect, Input, Context, LocalTime, NodeId, Protocol, Random};
+//!
+//! // Three nodes whose disks take no time.
+//! let link = Link::parse("state-machine-replication?nodes=3&force=off");
+//! let raft = Raft::new(&Raft::params().resolve(&link.params).0);
+//! let (a, b) = (NodeId(0), NodeId(1));
+//!
+//! // Node A starts with what its disk holds: term 2, and a log whose entries are of terms 1 and 2.
+//! let mut server = Server::new();
+//! (server.disk.term, server.disk.log) = (2, Log::of_terms(&[1, 2]));
+//! let mut node = raft.boot(a, Some(&Node::Server(Box::new(server))));
+//!
+//! // Node B leads term 3 and assumes an entry of term 1 at index 2, which A does not have.
+//! let mut random = Random::Seeded(Random::stream(1, Tag::Test, [0; 3]));
+//! let mut io = Context::new(a, LocalTime(0), &mut random);
+//! let prev = Position::new(1, 2);
+//! let message = Message::Append { term: 3, prev, entries: vec![], commit: 0, round: 1 };
+//! raft.step(&mut node, Input::Message { from: b, message }, &mut io);
+//!
+//! let hint = Position::new(1, 1);
+//! let message = Message::Rejected { term: 3, at: 2, hint, round: 1 };
+//! assert!(io.finish().0.contains(&Effect::Send { to: b, message }));
+//! assert_eq!(node.server().map(|server| server.term), Some(3));
+//! ```
+
+use super::algorithm::{Line, switched_off};
+use super::message::{Command, Message, Note, Timer};
+use super::state::{Client, Node, Operators, Stream, Subscriber, Subscription};
+use crate::checks::guarantees;
+use crate::checks::history::History;
+use crate::sim::fingerprint::fingerprint;
+use crate::sim::{
+    Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Time,
+    World,
+};
+
+pub use crate::Raft;
+
+impl Protocol for Raft {
+    type Node = Node;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Command;
+    type Note = Note;
+    type History = History;
+
+    fn cast(&self) -> Vec<Role> {
+        self.roles()
+    }
+
+    fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
+        match before {
+            Some(Node::Server(server)) => Node::Server(Box::new(self.reboot(server))),
+            Some(Node::Sensor(client)) => Node::Sensor(client.reboot()),
+            Some(Node::Desk(operators)) => {
+                let mut operators = operators.clone();
+                operators.update_client(|client| *client = client.reboot());
+                Node::Desk(operators)
+            }
+            Some(node @ (Node::Stream(_) | Node::Database(_))) => node.clone(),
+            None => self.first_boot(me),
+        }
+    }
+
+    fn fingerprint(node: &Node) -> u64 {
+        fingerprint(node)
+    }
+
+    fn step(&self, node: &mut Node, input: Input<Self>, io: &mut Context<'_, Self>) {
+        match node {
+            Node::Server(server) => self.step_server(server, input, io),
+            Node::Sensor(client) => self.step_client(client, input, io),
+            Node::Stream(stream) => self.step_stream(stream, input, io),
+            Node::Database(subscriber) => self.step_subscriber(subscriber, input, io),
+            Node::Desk(operators) => self.step_operators(operators, input, io),
+        }
+    }
+
+    fn switched_off(&self) -> Lines {
+        switched_off(self)
+    }
+
+    fn announces(history: &mut History) {
+        history.begin_step();
+    }
+
+    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
+        history.record(now, who, note);
+    }
+
+    fn befalls(history: &mut History, now: Time, fault: &Fault) {
+        history.record_fault(now, fault);
+    }
+
+    fn properties(&self) -> Vec<Property<Self>> {
+        guarantees::for_settings(self)
+    }
+
+    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
+        guarantees::excuse(self, world, property)
+    }
+
+    fn rests(&self, world: &World<Raft>) -> Option<Span> {
+        self.wait_to_end(world).filter(|_| !self.lacks_leader(world))
+    }
+
+    fn rests_if_stuck(&self, world: &World<Raft>) -> Option<Span> {
+        self.wait_to_end(world)
+    }
+
+    /// Traffic among servers, the event stream and subscribers never stops. It therefore counts as
+    /// background activity, which does not keep a run going. A client's retries also count as
+    /// background activity once it has waited a long time (`Timer::Persist`).
+    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+        match activity {
+            PendingActivity::Timer(timer) => !matches!(timer, Timer::Fail | Timer::Retry),
+            PendingActivity::Message(
+                Message::Request { .. } | Message::Reply { .. } | Message::Reconfigure { .. },
+            ) => false,
+            PendingActivity::Message(_) => true,
+        }
+    }
+}
+
+impl Raft {
+    /// Whether this line of the algorithm is on.
+    pub(crate) fn is_enabled(&self, line: Line) -> bool {
+        !switched_off(self).meets(line.into())
+    }
+
+    /// Whether all rules that Leader Completeness depends on are on.
+    pub(crate) fn preserves_committed_entries(&self) -> bool {
+        use Line::{CommitFirst, CompareLogs, CutOnConflict, DiskFirst, EntryBefore};
+        use Line::{OneChange, OwnTerm, VoteOnDisk};
+        [VoteOnDisk, OwnTerm, CompareLogs, DiskFirst, CutOnConflict, EntryBefore]
+            .into_iter()
+            .chain([CommitFirst, OneChange])
+            .all(|line| self.is_enabled(line))
+    }
+
+    fn first_boot(&self, me: NodeId) -> Node {
+        let client =
+            Client { sequence: 0, open: None, queue: Vec::new(), leader: NodeId(0), told: None };
+        let subscriber = Subscriber { wants: Subscription::Events, next: 1, last: None };
+        let stream = self.stream();
+        match me {
+            _ if me.0 < self.nodes => Node::Server(Box::default()),
+            _ if me < stream => Node::Sensor(client),
+            _ if me == stream => Node::Stream(Stream {
+                subscribers: [(self.database(), 1), (self.operators(), 1)].into(),
+                ..Stream::default()
+            }),
+            _ if me == self.database() => Node::Database(subscriber),
+            _ => Node::Desk(Operators { client, subscriber }),
+        }
+    }
+}

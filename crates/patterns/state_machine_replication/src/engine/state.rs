@@ -1,0 +1,412 @@
+//! The state of each kind of node in a Raft run: servers, clients, the event stream and its
+//! subscribers. A server's state includes its role and its disk.
+
+use super::lease::Lease;
+use super::log::{Log, Position};
+use super::machine::{Action, Machine, Quantity, Request, View};
+use super::message::{Item, Message, Snapshot};
+use super::rules::Answer;
+use super::voters::{Changes, HashIfSet};
+use crate::sim::sorted::SortedMap;
+use crate::sim::{LocalTime, NodeId};
+use std::rc::Rc;
+
+#[doc(hidden)]
+pub use crate::compat::renamed::state::*;
+
+/// Whether the log disk is readable.
+#[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Health {
+    /// The disk is intact.
+    #[default]
+    Sound,
+    /// The disk fails its checksums.
+    Damaged,
+}
+
+/// A server's persistent state. The term, the vote and the log's last position are on a separate
+/// small disk, so that a lost log is not mistaken for an empty one.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Disk {
+    /// The persisted currentTerm.
+    pub term: u32,
+    /// The persisted votedFor.
+    pub vote: Option<NodeId>,
+    /// The log.
+    pub log: Log,
+    /// The snapshot at the base of the log.
+    pub snapshot: Rc<Snapshot>,
+    /// Whether the snapshot and the log are readable.
+    pub health: Health,
+    /// The last position of a lost log, kept until the new log is at least as up-to-date.
+    pub lost: Option<Position>,
+    /// Number of times that the node has found its log unreadable. Its reports to the event stream
+    /// carry this count as their sequence number.
+    pub reports: u32,
+}
+
+/// A disk write in progress.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Write {
+    /// The term to persist.
+    pub term: u32,
+    /// The vote to persist.
+    pub vote: Option<NodeId>,
+    /// The snapshot to persist.
+    pub snapshot: Rc<Snapshot>,
+    /// The first log index to overwrite.
+    pub from: u32,
+    /// The entries that replace the log from `from` on.
+    pub entries: Vec<super::log::Entry>,
+}
+
+/// A candidate's responses by voter, including its own vote.
+pub type Votes = SortedMap<NodeId, Answer>;
+
+/// A server's current role.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Role {
+    /// A follower, with its leader if known.
+    Follower(Option<NodeId>),
+    /// Running a PreVote round for the next term.
+    PreCandidate(Votes),
+    /// Campaigning in its current term.
+    Candidate(Votes),
+    /// The leader of its current term.
+    Leader(Box<LeaderState>),
+    /// Unable to read its log, and waiting for manual repair.
+    Halted,
+}
+
+/// The flow control state for a follower (`StateType` in etcd's raft).
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum ProgressState {
+    /// One message at a time, until the leader finds where the logs diverge. The value says whether
+    /// a probe is in flight.
+    Probe(ProbeSent),
+    /// Entries are pipelined without waiting for responses (`StateReplicate` in etcd's raft).
+    Stream,
+    /// A snapshot up to this index is in flight.
+    Snapshot(u32),
+}
+
+/// Whether a probe is in flight.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum ProbeSent {
+    /// A probe is in flight.
+    Yes,
+    /// No probe is in flight.
+    No,
+}
+
+/// A leader's view of one follower (`Progress` in etcd's raft).
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Peer {
+    /// nextIndex: the index of the next entry to send.
+    pub next: u32,
+    /// matchIndex: the highest index known to be on the follower's disk, or `None` before its first
+    /// acknowledgment.
+    pub matched: Option<u32>,
+    /// The flow control state.
+    pub pace: ProgressState,
+    /// The last heartbeat round that the follower has responded to.
+    pub round: u32,
+    /// Whether the follower has responded since the last CheckQuorum.
+    pub heard: Answer,
+}
+
+impl Peer {
+    /// Creates the state for a follower whose log is unknown. Probing starts at index `next`.
+    pub(crate) fn new(next: u32) -> Peer {
+        let pace = ProgressState::Probe(ProbeSent::No);
+        Peer { next, matched: None, pace, round: 0, heard: Answer::Yes }
+    }
+}
+
+/// A pending ReadIndex read.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct PendingRead {
+    /// The client that sent the read.
+    pub client: NodeId,
+    /// The client's sequence number.
+    pub sequence: u32,
+    /// The read index: commitIndex when the read arrived. `None` until the leader has committed an
+    /// entry of its term.
+    pub index: Option<u32>,
+    /// The heartbeat round that a majority must acknowledge.
+    pub round: u32,
+}
+
+/// A leader's volatile state.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct LeaderState {
+    /// The replication targets: the other voters and any learner.
+    pub peers: SortedMap<NodeId, Peer>,
+    /// The number of the latest heartbeat round.
+    pub round: u32,
+    /// Pending reads.
+    pub reads: Vec<PendingRead>,
+    /// Each client's last request in the log, whether this leader appended or inherited it.
+    pub taken: SortedMap<NodeId, Request>,
+    /// The number of the next machine status change that the event stream expects, counted from 1.
+    /// `None` until the stream has responded to this leader.
+    pub published: Option<u32>,
+    /// Pending membership changes.
+    pub changes: HashIfSet<Changes>,
+    /// The lease, which stays empty unless reads use leases.
+    pub lease: HashIfSet<Lease>,
+}
+
+/// A Raft server: a node with a copy of the log and the state machine.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Server {
+    /// The paper's currentTerm.
+    pub term: u32,
+    /// The paper's votedFor.
+    pub vote: Option<NodeId>,
+    /// The in-memory log.
+    pub log: Log,
+    /// The snapshot at the base of the log.
+    pub snapshot: Rc<Snapshot>,
+    /// The state that survives a crash.
+    pub disk: Disk,
+    /// The write in progress.
+    pub writing: Option<Write>,
+    /// The first log index that has changed since the last write started, or `u32::MAX` if only the
+    /// term, vote or snapshot has changed. `None` if nothing has.
+    pub unsaved: Option<u32>,
+    /// The last log index that is durable.
+    pub saved: u32,
+    /// Outgoing messages that are held back until the write in progress completes.
+    pub waiting: Vec<(NodeId, Message)>,
+    /// Outgoing messages that are held back until the next write completes.
+    pub later: Vec<(NodeId, Message)>,
+    /// The current role.
+    pub role: Role,
+    /// The paper's commitIndex: the highest index known to be committed.
+    pub commit: u32,
+    /// The paper's lastApplied: the highest index applied to the state machine.
+    pub applied: u32,
+    /// The state machine.
+    pub machine: Machine,
+    /// Monotonic time at which the election timer was last reset.
+    pub waits_since: LocalTime,
+    /// Monotonic time of the last message from the leader of the current term.
+    pub heard: Option<LocalTime>,
+    /// Monotonic time of the last restart. Set only with lease reads: a lease relies on followers
+    /// remembering when they last heard from the leader, and a restart erases that.
+    pub restarted: HashIfSet<Option<LocalTime>>,
+}
+
+/// A client's pending request.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct PendingRequest {
+    /// The sequence number.
+    pub sequence: u32,
+    /// The operation.
+    pub ask: Action,
+    /// Number of retries so far.
+    pub tries: u8,
+}
+
+/// A client: a sensor or the operators.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Client {
+    /// The sequence number of the last request. It survives a crash. The model assumes that the
+    /// client reserves numbers on disk in advance, so no disk write is simulated for it.
+    pub sequence: u32,
+    /// The pending request.
+    pub open: Option<PendingRequest>,
+    /// Operations waiting to be sent. While the operators' subscription is unacknowledged, their
+    /// queue ends with a marker: a temperature reading of `i32::MIN`, which is never sent.
+    pub queue: Vec<Action>,
+    /// The node that the client believes is the leader.
+    pub leader: NodeId,
+    /// The last reply.
+    pub told: Option<View>,
+}
+
+/// A consumer of the event stream. All of its state is durable.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Subscriber {
+    /// Whether it is subscribed.
+    pub wants: Subscription,
+    /// The number of the next event to consume.
+    pub next: u32,
+    /// The last event consumed.
+    pub last: Option<Item>,
+}
+
+/// A subscriber's desired subscription state.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Subscription {
+    /// Subscribed.
+    Events,
+    /// Unsubscribed.
+    Nothing,
+}
+
+/// The operators, who are both a client and a subscriber.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Operators {
+    /// Their state as a client.
+    pub client: Client,
+    /// Their state as a subscriber.
+    pub subscriber: Subscriber,
+}
+
+/// The last item of the operators' queue while [`Operators::awaits_noted`] holds. It is not an
+/// operation: no command has this value, and it is never sent.
+///
+/// `Operators` and all its members are released types with only public fields, so none of them can
+/// gain a field for this flag. A timer cannot replace it, because a crash clears timers. Nor can
+/// the operators repeat their request after every restart, because stored links would change.
+const AWAITS_NOTED: Action = Action::Reading(Quantity::Temperature, i32::MIN);
+
+impl Client {
+    /// Returns the operations waiting to be sent.
+    pub(crate) fn queued(&self) -> &[Action] {
+        self.queue.strip_suffix(&[AWAITS_NOTED]).unwrap_or(&self.queue)
+    }
+}
+
+impl Operators {
+    /// Whether the event stream has yet to acknowledge their subscription or its end. Durable.
+    pub(crate) fn awaits_noted(&self) -> bool {
+        self.client.queue.last() == Some(&AWAITS_NOTED)
+    }
+
+    pub(crate) fn await_noted(&mut self) {
+        if !self.awaits_noted() {
+            self.client.queue.push(AWAITS_NOTED);
+        }
+    }
+
+    pub(crate) fn stop_awaiting_noted(&mut self) {
+        if self.awaits_noted() {
+            self.client.queue.pop();
+        }
+    }
+
+    /// Calls `update` with the client, whose queue then holds only operations.
+    pub(crate) fn update_client(&mut self, update: impl FnOnce(&mut Client)) {
+        let awaits_noted = self.awaits_noted();
+        self.stop_awaiting_noted();
+        update(&mut self.client);
+        if awaits_noted {
+            self.await_noted();
+        }
+    }
+}
+
+/// The event stream, a node that notifies subscribers when the factory machine's status changes or
+/// a log is lost. All of its state is durable.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Stream {
+    /// Every event, oldest first. Event numbers start at 1.
+    pub items: Vec<Item>,
+    /// Number of events that are changes of the factory machine's status.
+    pub transitions: u32,
+    /// The number of each node's last report of an unreadable log.
+    pub reports: SortedMap<NodeId, u32>,
+    /// The subscribers, each with the number of the next event that it needs.
+    pub subscribers: SortedMap<NodeId, u32>,
+}
+
+/// Any participant in a run.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Node {
+    /// A Raft server.
+    Server(Box<Server>),
+    /// A sensor.
+    Sensor(Client),
+    /// The event stream.
+    Stream(Stream),
+    /// The database, which stores the machine's latest status.
+    Database(Subscriber),
+    /// The operators.
+    Desk(Operators),
+}
+
+impl Node {
+    /// Returns the server state, if this node is a server.
+    pub fn server(&self) -> Option<&Server> {
+        match self {
+            Node::Server(server) => Some(server),
+            _ => None,
+        }
+    }
+
+    /// Returns the client state, if this node sends requests.
+    pub fn client(&self) -> Option<&Client> {
+        match self {
+            Node::Sensor(client) => Some(client),
+            Node::Desk(operators) => Some(&operators.client),
+            _ => None,
+        }
+    }
+
+    /// Returns the subscriber state, if this node consumes events.
+    pub fn subscriber(&self) -> Option<&Subscriber> {
+        match self {
+            Node::Database(subscriber) => Some(subscriber),
+            Node::Desk(operators) => Some(&operators.subscriber),
+            _ => None,
+        }
+    }
+}
+
+impl Server {
+    /// Creates a server with an empty log.
+    pub fn new() -> Server {
+        Server {
+            term: 0,
+            vote: None,
+            log: Log::default(),
+            snapshot: Rc::default(),
+            disk: Disk::default(),
+            writing: None,
+            unsaved: None,
+            saved: 0,
+            waiting: Vec::new(),
+            later: Vec::new(),
+            role: Role::Follower(None),
+            commit: 0,
+            applied: 0,
+            machine: Machine::default(),
+            waits_since: LocalTime(0),
+            heard: None,
+            restarted: HashIfSet(None),
+        }
+    }
+
+    /// Returns the leader state, if this server is a leader.
+    pub fn lead(&self) -> Option<&LeaderState> {
+        match &self.role {
+            Role::Leader(lead) => Some(lead),
+            _ => None,
+        }
+    }
+
+    /// Returns the leader of the current term, if this server knows it.
+    pub fn leader(&self, me: NodeId) -> Option<NodeId> {
+        match &self.role {
+            Role::Follower(leader) => *leader,
+            Role::Leader(_) => Some(me),
+            Role::PreCandidate(_) | Role::Candidate(_) | Role::Halted => None,
+        }
+    }
+
+    /// Returns the position that a candidate's log is compared against. Normally that is the end of
+    /// this server's log. If the server has lost a log, it is the end of the lost log, until the
+    /// new log has caught up.
+    pub fn last_for_voting(&self) -> Position {
+        self.log.last().max(self.disk.lost.unwrap_or_default())
+    }
+}
+
+impl Default for Server {
+    fn default() -> Server {
+        Server::new()
+    }
+}

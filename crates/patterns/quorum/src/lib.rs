@@ -48,56 +48,26 @@
 
 use ::lesson::*;
 
-mod about;
-pub mod algorithm;
-mod anti_entropy;
-mod cards;
-mod changed_chapters;
-mod chapters;
-mod chart;
+mod activities;
+mod checks;
 mod compat;
-mod completeness;
-pub mod coordinator;
-mod experiments;
-mod fingerprint;
-mod free_play;
-pub mod guarantees;
+mod engine;
 #[doc(hidden)]
 pub mod guide;
-mod hinted_handoff;
-pub mod history;
-mod latency;
-mod linearizability;
-pub mod measures;
-pub mod message;
-mod model_checks;
-mod note;
-mod predictions;
-mod pseudocode;
-mod read_repair;
-pub mod record;
-pub mod replica;
-mod retellings;
 mod scene;
-mod script;
-#[doc(hidden)]
-pub mod protocol;
-mod commands;
 mod settings;
 #[doc(hidden)]
 pub mod story;
-mod story_adds;
-mod story_ending;
-mod story_questions;
-mod symmetry;
 #[cfg(test)]
 mod tests;
 mod text;
-mod trade_offs;
-mod verdicts;
 
+pub use checks::{guarantees, history, measures};
 #[doc(hidden)]
 pub use compat::*;
+#[doc(hidden)]
+pub use engine::protocol;
+pub use engine::{algorithm, coordinator, message, record, replica};
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
@@ -112,17 +82,17 @@ use crate::lesson::{
 use crate::link::intervention::OptionalCommand;
 use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, Span, World};
-use algorithm::Line;
-use experiments::PRESETS;
-use message::{Command, Message, Note};
+use activities::experiments::PRESETS;
+use engine::algorithm::Line;
+use engine::message::{Command, Message, Note};
 use text::EXPERIMENTS;
 
-pub use latency::Latency;
+pub use engine::latency::Latency;
 pub use settings::{Conflict, Contact, Handoff, Mistake, Quorum, Workload};
 
 impl Lesson for Quorum {
     fn about() -> About {
-        about::ABOUT
+        text::about::ABOUT
     }
 
     fn params() -> Params {
@@ -132,23 +102,23 @@ impl Lesson for Quorum {
     }
 
     fn phrases() -> Phrases {
-        Phrases { elsewhere: story_questions::ALTERNATE_ANSWERS, ..text::PHRASES }
+        Phrases { elsewhere: story::adaptive::questions::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {
-        include_str!("exercises.txt")
+        include_str!("activities/exercises.txt")
     }
 
     fn worksheet() -> &'static str {
-        include_str!("worksheet.txt")
+        include_str!("activities/worksheet.txt")
     }
 
     fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
-        trade_offs::TRADE_OFFS
+        activities::trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {
-        verdicts::STATEMENTS
+        checks::verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {
@@ -160,15 +130,15 @@ impl Lesson for Quorum {
     }
 
     fn study() -> Study {
-        experiments::STUDY
+        activities::experiments::STUDY
     }
 
     fn sweeps() -> &'static [Sweep] {
-        experiments::SWEEPS
+        activities::experiments::SWEEPS
     }
 
     fn checks() -> &'static [Check] {
-        model_checks::CHECKS
+        checks::model_checks::CHECKS
     }
 
     fn new(values: &Values) -> Quorum {
@@ -181,7 +151,7 @@ impl Lesson for Quorum {
 
     fn network(&self) -> Network {
         Network {
-            legs: latency::leg_delays(self.latency, self.delay),
+            legs: engine::latency::leg_delays(self.latency, self.delay),
             ..Network::calm(Delay::Constant(Span(0)))
         }
     }
@@ -195,24 +165,24 @@ impl Lesson for Quorum {
     }
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        coordinator::keeps_write_for_handoff(moment)
-            || hinted_handoff::keeps_undelivered_sibling(moment)
+        engine::coordinator::keeps_write_for_handoff(moment)
+            || engine::hinted_handoff::keeps_undelivered_sibling(moment)
     }
 
     fn algorithm(&self) -> Algorithm {
-        pseudocode::listing(self)
+        text::pseudocode::listing(self)
     }
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
-        pseudocode::PART_LINES
+        text::pseudocode::PART_LINES
     }
 
     fn retellings() -> Retellings {
-        retellings::RETELLINGS
+        story::retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {
-        Some(&chapters::STORYBOARD)
+        Some(&story::chapters::STORYBOARD)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -224,23 +194,23 @@ impl Lesson for Quorum {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        script::script(self)
+        story::script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        compat::with_predictions(story::parts(self))
+        compat::with_predictions(story::adaptive::parts(self))
     }
 
     fn narration(&self) -> Narration<Self> {
-        story::narration()
+        story::adaptive::narration()
     }
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        changed_chapters::script(chapter, Quorum::set(values).n)
+        story::changed_chapters::script(chapter, Quorum::set(values).n)
     }
 
     fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
-        free_play::adapt_act(old, same, values.map(Quorum::set))
+        activities::free_play::adapt_act(old, same, values.map(Quorum::set))
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
@@ -252,7 +222,11 @@ impl Lesson for Quorum {
     }
 
     fn optional_command() -> Option<OptionalCommand> {
-        Some(OptionalCommand { verb: "add", replaces: "write", guarantee: guarantees::COMPLETE })
+        Some(OptionalCommand {
+            verb: "add",
+            replaces: "write",
+            guarantee: checks::guarantees::COMPLETE,
+        })
     }
 
     fn look(message: &Message) -> MessageRole {
@@ -264,7 +238,7 @@ impl Lesson for Quorum {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::caption(moment)
+        story::adaptive::caption(moment)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
@@ -280,7 +254,7 @@ impl Lesson for Quorum {
     }
 
     fn sending_parts() -> &'static [&'static str] {
-        text::SENDING_PARTS
+        story::adaptive::wording::SENDING_PARTS
     }
 
     fn fact(&self, note: &Note) -> &'static str {
@@ -292,22 +266,22 @@ impl Lesson for Quorum {
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
-        cards::badge(self, world, node)
+        text::cards::badge(self, world, node)
     }
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
-        cards::card(self, world, node)
+        text::cards::card(self, world, node)
     }
 
     fn outlines(&self, world: &World<Self>) -> Vec<Outline> {
-        cards::outlines(self, world)
+        text::cards::outlines(self, world)
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        measures::metrics(self, run)
+        checks::measures::metrics(self, run)
     }
 
     fn theory(&self) -> Vec<Theory> {
-        predictions::expected(self)
+        checks::theory::expected(self)
     }
 }

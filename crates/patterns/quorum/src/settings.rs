@@ -1,11 +1,11 @@
 //! The quorum pattern's settings, such as N, R, W and the timeout, with their ranges and defaults.
 //! Also derives whether quorums overlap, and whether versions carry timestamps. Labels and help
-//! texts are in `text/settings.rs`. The retry interval of hinted handoff is in `hinted_handoff.rs`.
+//! texts are in `text/settings.rs`. The retry interval of hinted handoff is in `engine/hinted_handoff.rs`.
 
 use super::Latency;
-use super::algorithm::{self, Line};
-use super::message::OpKind;
 use super::text::{CONFLICT, CONTACT, HANDOFF, MISTAKE, SETTINGS, WORKLOAD};
+use crate::engine::algorithm::{self, Line};
+use crate::engine::message::OpKind;
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
 use crate::lesson::{Choice, Group, Param, Switch, Value, Values, choice};

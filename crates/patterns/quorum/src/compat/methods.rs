@@ -2,7 +2,7 @@
 //! the method that replaced it.
 
 mod history {
-    use crate::history::History;
+    use crate::checks::history::History;
 
     impl History {
         #[doc(hidden)]

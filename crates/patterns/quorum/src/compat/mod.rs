@@ -9,7 +9,7 @@ pub(crate) use predictions::with_predictions;
 /// The former name of `guarantees`, kept for compatibility with the first release.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
-    pub use crate::guarantees::{
+    pub use crate::checks::guarantees::{
         ANSWERED, CONVERGED, DURABLE, FRESH, LINEARIZABLE, NEWEST, PROGRESS,
     };
 }
@@ -35,7 +35,7 @@ pub mod presets {
 /// The former location of the models that are now in `measures`.
 #[deprecated(note = "now in `measures`")]
 pub mod theory {
-    pub use crate::measures::{Wars, miss_probability as miss, wars};
+    pub use crate::checks::measures::{Wars, miss_probability as miss, wars};
 }
 
 /// An empty module, kept so that imports of it compile.
@@ -45,28 +45,30 @@ pub mod inspect {}
 /// The released names of renamed or moved items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod history {
-        pub use crate::history::Outcome as Ended;
+        pub use crate::checks::history::Outcome as Ended;
     }
 
     pub mod measures {
-        pub use crate::measures::miss_probability as miss;
+        pub use crate::checks::measures::miss_probability as miss;
     }
 
     pub mod message {
-        pub use crate::message::OpKind as Ask;
+        pub use crate::engine::message::OpKind as Ask;
     }
 
     pub mod protocol {
         pub use crate::Quorum;
-        pub use crate::coordinator::{Op, Phase};
-        pub use crate::replica::{Clinic, FALLBACK_NODES as STAND_INS};
+        pub use crate::engine::coordinator::{Op, Phase};
+        pub use crate::engine::replica::{Clinic, FALLBACK_NODES as STAND_INS};
     }
 
     pub mod record {
-        pub use crate::record::{INITIAL_VALUE as OPENING_VALUE, INITIAL_VERSION as OPENING};
+        pub use crate::engine::record::{
+            INITIAL_VALUE as OPENING_VALUE, INITIAL_VERSION as OPENING,
+        };
     }
 
     pub mod replica {
-        pub use crate::replica::FALLBACK_NODES as STAND_INS;
+        pub use crate::engine::replica::FALLBACK_NODES as STAND_INS;
     }
 }

@@ -1,12 +1,12 @@
 //! The released `Beat::predict` of the story's parts, frozen for programs that call it. The lab
-//! asks the questions of `story_questions.rs` instead.
+//! asks the questions of `story/adaptive/questions.rs` instead.
 
 use crate::Quorum;
+use crate::engine::message::{Message, Note, OpKind};
 use crate::kit::story::{Question, add_predictions};
 use crate::lesson::Beat;
-use crate::message::{Message, Note, OpKind};
 use crate::sim::Status;
-use crate::story::{A, Now, has_version};
+use crate::story::adaptive::{A, Now, has_version};
 
 pub(crate) fn with_predictions(beats: Vec<Beat<Quorum>>) -> Vec<Beat<Quorum>> {
     add_predictions(beats, |beat| match beat.title {

@@ -4,13 +4,13 @@
 use super::cue::{NO_QUORUMS, RESTARTS};
 use super::labels::{self, capitalized, first_fitting};
 use super::{READ, SceneContext, WRITE};
-use crate::chart::{self, ChartEntry};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
-use crate::record::{Copy, clinic as name, letter};
+use crate::engine::chart::{self, ChartEntry};
+use crate::engine::record::{Copy, clinic as name, letter};
 use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, Status};
-use crate::text::adds::entry_count;
+use crate::text::names::entry_count;
 
 /// Minimum width at which a clinic has a window and a door.
 const FULL_WIDTH: f64 = 140.0;

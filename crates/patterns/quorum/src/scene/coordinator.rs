@@ -5,11 +5,11 @@ use super::cue::NO_QUORUMS;
 use super::labels::version;
 use super::requests::{Request, State};
 use super::{SceneContext, color};
-use crate::algorithm::Line;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Rect, Room, Shape, things};
-use crate::message::OpKind;
-use crate::record::letter;
+use crate::engine::algorithm::Line;
+use crate::engine::message::OpKind;
+use crate::engine::record::letter;
 use crate::sim::Status;
 
 pub(super) fn coordinator(ctx: &SceneContext<'_>, side: OpKind, key: &str) -> Item {

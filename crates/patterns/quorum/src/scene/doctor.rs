@@ -7,13 +7,13 @@ use super::entries::Listing;
 use super::labels::{allergies, capitalized, is_blank, version};
 use super::requests::{Request, State};
 use super::{SceneContext, color};
-use crate::chart::{self, ChartEntry};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Point, Rect, Room, Shape};
-use crate::message::OpKind;
-use crate::record::{Copy, clinic};
-use crate::text::adds::entry_count;
+use crate::engine::chart::{self, ChartEntry};
+use crate::engine::message::OpKind;
+use crate::engine::record::{Copy, clinic};
+use crate::text::names::entry_count;
 
 /// A doctor's speech bubble, with alternative wordings from long to short. The last one is the
 /// fallback, so it contains no user-entered text, which could be too long.
@@ -24,7 +24,7 @@ pub(super) struct Speech {
 }
 
 /// Returns the name of the doctor who writes or reads. If you change a name, also change it in the
-/// text of `chapters.rs`.
+/// text of `story/chapters.rs`.
 pub(super) fn name(side: OpKind) -> &'static str {
     match side {
         OpKind::Write => "Doctor 1",

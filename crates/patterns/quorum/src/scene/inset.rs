@@ -13,9 +13,9 @@ use super::{READ, SceneContext, WRITE, repair};
 use crate::Handoff;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
+use crate::engine::message::{Message, OpKind};
+use crate::engine::record::{Copy, letter};
 use crate::kit::words::pluralize;
-use crate::message::{Message, OpKind};
-use crate::record::{Copy, letter};
 use crate::sim::{NodeId, SortedSet, Status};
 
 /// The title of the row of an add that is still reading the chart.

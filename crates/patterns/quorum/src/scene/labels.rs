@@ -1,11 +1,11 @@
 //! Text labels for a copy of the patient's medical chart: its allergies and its version.
 
-use crate::chart;
 use crate::draw::text::{self, MIN_SIZE};
+use crate::engine::chart;
+use crate::engine::record::{Copy, INITIAL_VERSION, letter};
 use crate::kit::words::listed;
-use crate::record::{Copy, INITIAL_VERSION, letter};
 use crate::sim::NodeId;
-use crate::text::adds::entry_count;
+use crate::text::names::entry_count;
 
 pub(super) fn is_blank(copy: &Copy) -> bool {
     copy.newest() == INITIAL_VERSION

@@ -6,7 +6,7 @@
 //! both quorums therefore stands out, with two marks in its column.
 
 use crate::draw::{Point, Rect, Room, Track};
-use crate::message::OpKind;
+use crate::engine::message::OpKind;
 use crate::sim::NodeId;
 
 /// Maximum number of clinics in the presenting and narrow layouts.

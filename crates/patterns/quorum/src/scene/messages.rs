@@ -6,11 +6,11 @@ use super::cue::{NO_QUORUMS, NO_REPAIR};
 use super::labels::{allergies, capitalized, contents, first_fitting, short_version, version};
 use super::{SceneContext, WRITE, color};
 use crate::Quorum;
-use crate::chart::is_chart;
 use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene, Track};
+use crate::engine::chart::is_chart;
+use crate::engine::message::{Message, OpKind};
+use crate::engine::record::{Copy, letter};
 use crate::lesson::SentMessage;
-use crate::message::{Message, OpKind};
-use crate::record::{Copy, letter};
 use crate::sim::{NodeId, OpId};
 
 pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {

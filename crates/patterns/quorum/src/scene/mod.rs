@@ -28,9 +28,9 @@ mod summary;
 mod tests;
 
 use super::Quorum;
-use super::message::OpKind;
-use super::record::Copy;
 use crate::draw::{Color, Room, Scene};
+use crate::engine::message::OpKind;
+use crate::engine::record::Copy;
 use crate::lesson::Shot;
 use crate::sim::NodeId;
 use cue::{NO_QUORUMS, REPAIR, SETUP, TRADE_OFF};

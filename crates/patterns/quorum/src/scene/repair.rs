@@ -8,8 +8,8 @@ use super::cue::REPAIR;
 use super::requests::Request;
 use super::{READ, SceneContext};
 use crate::draw::{Scene, Shape, things};
-use crate::message::{Message, OpKind};
-use crate::record::Copy;
+use crate::engine::message::{Message, OpKind};
+use crate::engine::record::Copy;
 use crate::sim::NodeId;
 
 /// Draws an arrow from the coordinator of the read to each clinic that it has repaired.

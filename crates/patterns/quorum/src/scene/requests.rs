@@ -7,12 +7,12 @@
 
 use super::cue::TWO_WRITERS;
 use crate::Quorum;
-use crate::algorithm::Line;
-use crate::chart::{is_add, is_chart};
-use crate::history::Entry;
+use crate::checks::history::Entry;
+use crate::engine::algorithm::Line;
+use crate::engine::chart::{is_add, is_chart};
+use crate::engine::message::{Message, Note, OpKind};
+use crate::engine::record::{Copy, Version};
 use crate::lesson::Shot;
-use crate::message::{Message, Note, OpKind};
-use crate::record::{Copy, Version};
 use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, OpId};
 

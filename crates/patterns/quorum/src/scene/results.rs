@@ -8,10 +8,11 @@ use super::inset::{Row, too_few, written_back};
 use super::labels::{self, first_fitting};
 use super::requests::{Request, State};
 use super::{READ, SceneContext, WRITE};
+use crate::Quorum;
 use crate::draw::{Anchor, Color, Item, Point, Shape};
+use crate::engine::chart;
 use crate::sim::NodeId;
-use crate::text::adds::entry_count;
-use crate::{Quorum, chart};
+use crate::text::names::entry_count;
 
 /// Returns a cause and its effect: how the clinics have merged conflicting charts if that decided
 /// the answer to `read`, and otherwise how R + W compares with N.

@@ -6,7 +6,7 @@ use super::{READ, SceneContext, WRITE};
 use crate::Quorum;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Point, Room, Shape, Sign, things};
-use crate::message::OpKind;
+use crate::engine::message::OpKind;
 use crate::sim::NodeId;
 
 /// Compares majorities with R = 1 and W = N.

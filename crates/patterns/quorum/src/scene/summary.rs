@@ -2,8 +2,8 @@
 
 use super::{SceneContext, doctor, labels};
 use crate::draw::things;
-use crate::message::OpKind;
-use crate::record::clinic;
+use crate::engine::message::OpKind;
+use crate::engine::record::clinic;
 use crate::sim::NodeId;
 
 impl SceneContext<'_> {

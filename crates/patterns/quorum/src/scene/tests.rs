@@ -2,10 +2,10 @@
 //! The tested scenes show the rules panel, the write-back, a slow write and a partition.
 
 use crate::Quorum;
-use crate::chapters::STORYBOARD;
 use crate::draw::{Form, Item, Room, Scene};
 use crate::lesson::Direction;
 use crate::sim::Time;
+use crate::story::chapters::STORYBOARD;
 use testing::{metric, run, scenes};
 use view::stage;
 

@@ -4,16 +4,17 @@
 //! That judge compares values, and knows neither versions nor what an add has read.
 
 use super::{answers, lesson, part_text, run};
+use crate::Quorum;
+use crate::checks::guarantees::{COMPLETE, FRESH, LINEARIZABLE, NEWEST};
 use crate::draw::{Color, Room};
-use crate::guarantees::{COMPLETE, FRESH, LINEARIZABLE, NEWEST};
+use crate::engine::chart;
+use crate::engine::message::Note;
+use crate::engine::record::{INITIAL_VALUE, Version};
 use crate::lesson::Direction;
-use crate::message::Note;
-use crate::record::{INITIAL_VALUE, Version};
 use crate::run::trace::PropertyStatus;
 use crate::run::{Trace, watch};
 use crate::sim::OpId;
 use crate::sim::random::below;
-use crate::{Quorum, chart};
 use std::collections::BTreeMap;
 use testing::free_play::Game;
 use testing::support::{link, pick, seeded_rng, violated_guarantee};

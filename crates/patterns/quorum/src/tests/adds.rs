@@ -3,12 +3,12 @@
 
 use super::{answers, lesson, part_text, run, run_experiment};
 use crate::Quorum;
-use crate::chart::{self, ENTRIES_MAX};
+use crate::checks::guarantees::{COMPLETE, FRESH};
 use crate::draw::{Color, Room};
-use crate::guarantees::{COMPLETE, FRESH};
+use crate::engine::chart::{self, ENTRIES_MAX};
+use crate::engine::message::Note;
 use crate::lesson::{Arg, Direction, Lesson};
 use crate::link::Link;
-use crate::message::Note;
 use crate::run::trace::PropertyStatus;
 use testing::free_play::Game;
 use testing::support::nemesis::with_faults;

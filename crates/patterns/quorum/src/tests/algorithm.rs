@@ -2,7 +2,7 @@
 
 use super::run;
 use crate::Quorum;
-use crate::algorithm::{Line, RULES};
+use crate::engine::algorithm::{Line, RULES};
 use crate::lesson::Lesson;
 use crate::run::trace::{Record, RecordKind};
 use crate::sim::Lines;

@@ -4,9 +4,10 @@
 
 use super::{part_text, run};
 use crate::Quorum;
+use crate::engine::record::{Version, clinic};
 use crate::lesson::Lesson;
-use crate::record::{Version, clinic};
 use crate::sim::NodeId;
+use crate::story::adaptive::wording;
 use crate::text;
 use testing::wording::difference;
 use testing::{badges, rules};
@@ -18,7 +19,7 @@ fn the_story_says_whether_a_writer_had_read_the_write_that_is_lost() {
     let slow = "read_repair=off&do=0.delay.A-B.1.60ms~0.delay.A-C.1.60ms~5ms.write.A.latex";
     let write = ("iodine", Version { time: None, counter: 1, clinic: 1 });
     let [with, without] =
-        [Some((NodeId(1), "latex")), None].map(|it| text::lost_update(write, write, (3, 3), it));
+        [Some((NodeId(1), "latex")), None].map(|it| wording::lost_update(write, write, (3, 3), it));
     let had_read = difference(&with, &without);
     assert!(had_read.contains(&clinic(NodeId(1))) && had_read.contains("latex"), "{with}");
     for (read, has_read) in [("~12ms.read.B", true), ("~12ms.read.C", false), ("", false)] {

@@ -1,11 +1,12 @@
 //! Model checks of quorum reads and writes: proofs and shortest counterexamples.
 
-use crate::chart::{ChartEntry, Value};
+use crate::checks::guarantees;
+use crate::engine::chart::{ChartEntry, Value};
+use crate::engine::message::Command;
 use crate::lesson::Lesson;
 use crate::link::Link;
-use crate::message::Command;
 use crate::sim::{Checker, Explored, NodeId};
-use crate::{Mistake, Quorum, guarantees};
+use crate::{Mistake, Quorum};
 
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);

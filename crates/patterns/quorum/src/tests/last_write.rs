@@ -5,9 +5,9 @@
 //! depend on how the protocol orders versions.
 
 use crate::Quorum;
+use crate::engine::message::Note;
 use crate::lesson::{AnyLesson, Moment};
 use crate::link::Link;
-use crate::message::Note;
 use crate::run::watch;
 use crate::sim::OpId;
 use crate::sim::random::below;

@@ -17,15 +17,16 @@ mod sweep_results;
 mod versions;
 mod verdicts;
 
-use super::guarantees::{CONVERGED, DURABLE, FRESH, LINEARIZABLE, NEWEST};
-use super::message::{Note, OpKind};
-use super::record::{Copy, Item, Version};
-use super::{Quorum, text};
+use super::Quorum;
+use crate::checks::guarantees::{CONVERGED, DURABLE, FRESH, LINEARIZABLE, NEWEST};
+use crate::engine::message::{Note, OpKind};
+use crate::engine::record::{Copy, Item, Version};
 use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
 use crate::sim::{NodeId, SortedSet, Time};
+use crate::story::adaptive::wording;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, experiment, means, metric, notes,
     promised, property_status, samples,
@@ -84,7 +85,7 @@ fn claim_2_a_write_times_out_but_may_still_take_effect() {
     assert_eq!(failed, Some((Time(106_000), 2, 3, true)), "in time: 6 ms + 20 delays of 5 ms");
     assert_eq!(answers(query), ["penicillin"], "it shows later all the same");
     let trace = run(query);
-    assert_eq!(part_text(&trace, "write-fails"), Some(text::write_fails(2, 3, true)));
+    assert_eq!(part_text(&trace, "write-fails"), Some(wording::write_fails(2, 3, true)));
     assert_eq!(metric(&trace, "writes"), Some(0.0));
 }
 
@@ -137,15 +138,20 @@ fn claim_4_a_fresh_read_without_overlap_is_called_not_guaranteed() {
     let old = Copy::default();
     assert_eq!(
         part_text(&run(""), "answer"),
-        Some(text::answer(&quorum(5, 3, 3), &new, None, false))
+        Some(wording::answer(&quorum(5, 3, 3), &new, None, false))
     );
     assert_eq!(
         part_text(&run("r=1&w=1"), "answer"),
-        Some(text::answer(&quorum(5, 1, 1), &new, None, false))
+        Some(wording::answer(&quorum(5, 1, 1), &new, None, false))
     );
     assert_eq!(
         part_text(&run_experiment("stale"), "answer"),
-        Some(text::answer(&quorum(3, 1, 1), &old, Some(text::MissReason::NotInReplies(1)), false))
+        Some(wording::answer(
+            &quorum(3, 1, 1),
+            &old,
+            Some(wording::MissReason::NotInReplies(1)),
+            false
+        ))
     );
 }
 

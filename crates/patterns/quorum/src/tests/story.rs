@@ -7,17 +7,20 @@
 
 use super::add_reads::outdated_add;
 use super::{part_text, run};
+use crate::checks::completeness;
+use crate::engine::chart;
+use crate::engine::message::{Command, Message, Note, Timer};
+use crate::engine::record::{Copy, INITIAL_VERSION, Version};
 use crate::kit::faults::{crashed, restarted};
 use crate::lesson::narration::ENDING;
 use crate::lesson::{Lesson, Moment};
-use crate::message::{Command, Message, Note, Timer};
-use crate::record::{Copy, INITIAL_VERSION, Version};
 use crate::run::watch;
 use crate::sim::simulation::DeliveryStatus;
 use crate::sim::{Event, NodeId, OpId, Outcome, Protocol, Status, Time};
-use crate::text::adds::{self, Basis};
-use crate::text::{self, CrashLoss, MissReason, Unconfirmed};
-use crate::{Handoff, Line, Quorum, chart, completeness};
+use crate::story::adaptive::wording::adds::{self, Basis};
+use crate::story::adaptive::wording::{self, CrashLoss, MissReason, Unconfirmed};
+use crate::text;
+use crate::{Handoff, Line, Quorum};
 use std::collections::{BTreeMap, BTreeSet};
 use testing::support::nemesis::schedule;
 use testing::support::{
@@ -101,7 +104,7 @@ impl Oracle {
         self.valid_texts.clear();
         let quorum = now.protocol;
         match &now.step.event {
-            Some(Event::Start) => self.allow("record", text::record(quorum)),
+            Some(Event::Start) => self.allow("record", wording::record(quorum)),
             Some(Event::Command { node, command }) => self.command(now, *node, command),
             Some(Event::Timer { node, timer: Timer::Deadline(number) }) => {
                 let op = OpId { at: *node, number: *number };
@@ -114,10 +117,10 @@ impl Oracle {
                 if self.adds.contains_key(&op) && !sent {
                     self.allow("write-fails", adds::add_fails(received, needs));
                 } else {
-                    self.allow("write-fails", text::write_fails(received, needs, sent));
+                    self.allow("write-fails", wording::write_fails(received, needs, sent));
                 }
                 let noun = if sent { "acknowledgement" } else { "answer" };
-                self.allow("read-fails", text::read_fails(*node, received, needs, noun));
+                self.allow("read-fails", wording::read_fails(*node, received, needs, noun));
                 self.timed_out.insert(op);
             }
             _ => {}
@@ -136,14 +139,16 @@ impl Oracle {
                     (true, true) => vec![CrashLoss::Nothing],
                     (true, false) => vec![CrashLoss::Copy],
                 };
-            loses.into_iter().for_each(|loses| self.allow("crash", text::crash(clinic_id, loses)));
+            loses
+                .into_iter()
+                .for_each(|loses| self.allow("crash", wording::crash(clinic_id, loses)));
         }
         if let Some(clinic_id) = restarted(now) {
             let copy = &now.world.node(clinic_id).copy;
             let saved = self.copies.get(clinic_id.index()) == Some(copy);
-            self.allow("restart", text::restart(clinic_id, copy, saved));
+            self.allow("restart", wording::restart(clinic_id, copy, saved));
             if *copy == Copy::default() {
-                self.allow("restart", text::restart(clinic_id, copy, false));
+                self.allow("restart", wording::restart(clinic_id, copy, false));
             }
         }
         self.compare(now);
@@ -176,10 +181,10 @@ impl Oracle {
             self.adds.insert(op, value.clone());
         }
         if *command == Command::Read && crashed(now) == Some(node) {
-            self.allow("read", text::read_crashes(node));
+            self.allow("read", wording::read_crashes(node));
         } else if *command == Command::Read {
             let own = now.protocol.is_replica(node).then_some(&clinic.copy);
-            self.allow("read", text::read(now.protocol, node, own));
+            self.allow("read", wording::read(now.protocol, node, own));
         }
     }
 
@@ -204,7 +209,7 @@ impl Oracle {
                     self.sent_chart(now.protocol, *op, &write);
                     self.writes.insert(*op, write.clone());
                     let acks = now.protocol.acks_needed();
-                    let text = text::write(op.at, &write.value, version, to as u16, acks);
+                    let text = wording::write(op.at, &write.value, version, to as u16, acks);
                     self.allow("write", text);
                     if acks == 0 {
                         self.confirm(now, *op);
@@ -217,7 +222,7 @@ impl Oracle {
                         .iter()
                         .filter(|(at, from, _)| (*at, *from) == (reader, owner));
                     let texts: Vec<String> = replies
-                        .map(|(.., stale)| text::repair(reader, owner, stale, copy))
+                        .map(|(.., stale)| wording::repair(reader, owner, stale, copy))
                         .collect();
                     texts.into_iter().for_each(|text| self.allow("repair", text));
                 }
@@ -302,7 +307,7 @@ impl Oracle {
             if missed.is_empty() {
                 texts = self.answers_without_confirmation(now.protocol, op, copy);
             }
-            let sees = |miss| text::answer(now.protocol, copy, miss, has_clock_skew);
+            let sees = |miss| wording::answer(now.protocol, copy, miss, has_clock_skew);
             if texts.is_empty() || self.returns_only_confirmed(copy) {
                 texts.extend(misses.into_iter().map(sees));
             }
@@ -361,8 +366,8 @@ impl Oracle {
         let newer = self.results.iter().filter(|(seen, step)| {
             *step < self.invoked_step[&read] && !copy.covers(seen.newest(), quorum.conflict)
         });
-        let older = newer.map(|(seen, _)| text::older_answer(copy, seen));
-        older.chain(kinds.map(|(_, kind)| text::unconfirmed_answer(copy, kind))).collect()
+        let older = newer.map(|(seen, _)| wording::older_answer(copy, seen));
+        older.chain(kinds.map(|(_, kind)| wording::unconfirmed_answer(copy, kind))).collect()
     }
 
     /// Returns the valid explanations of how the read `op`, which returned `copy`, missed
@@ -428,7 +433,7 @@ impl Oracle {
             .min();
         self.allow(
             "confirmed",
-            text::confirmed(op.at, version, now.protocol.acks_needed(), lacking, late),
+            wording::confirmed(op.at, version, now.protocol.acks_needed(), lacking, late),
         );
     }
 
@@ -447,11 +452,11 @@ impl Oracle {
                     let read = self.read_before(winner, lost).or(self.read_before(loser, kept));
                     texts.push((
                         "at-once",
-                        text::lost_update(gone, stays, (holders, quorum.n), read),
+                        wording::lost_update(gone, stays, (holders, quorum.n), read),
                     ));
                 }
                 if before(kept, lost) && kept.version > lost.version {
-                    texts.push(("clocks", text::lost_to_clock_skew(gone, stays)));
+                    texts.push(("clocks", wording::lost_to_clock_skew(gone, stays)));
                 }
             }
         }
@@ -461,7 +466,7 @@ impl Oracle {
         }
         let copy = |id| copy_at(now, id);
         if newest[0] != INITIAL_VERSION && quorum.replicas().all(|id| copy(id) == copy(NodeId(0))) {
-            texts.push(("converged", text::converged(quorum.n, &copy(NodeId(0)))));
+            texts.push(("converged", wording::converged(quorum.n, &copy(NodeId(0)))));
             for rivals in self.rivals(newest[0]) {
                 let text =
                     if rivals[0].1 == newest[0] { adds::rival_follows } else { adds::kept_chart };
@@ -507,7 +512,7 @@ fn story_texts_match_the_facts_of_the_run() {
             let told = trace.beats.iter().filter(|part| part.at == Some(now.step.index));
             for part in told.filter(|part| part.name != ENDING) {
                 *seen.entry(part.name).or_insert(0) += 1;
-                if now.is_interrupted() && text::SENDING_PARTS.contains(&part.name) {
+                if now.is_interrupted() && wording::SENDING_PARTS.contains(&part.name) {
                     assert!(part.text.contains("crashes in the middle"), "{link}\n{}", part.text);
                     continue;
                 }
@@ -534,9 +539,9 @@ fn story_texts_match_the_facts_of_the_run() {
 #[test]
 fn a_write_that_failed_has_an_unknown_outcome() {
     let unsent = run("write_back=on&n=3&skip=all&do=1ms.crash.B~2ms.crash.C~6ms.write.A.latex");
-    assert_eq!(part_text(&unsent, "write-fails"), Some(text::write_fails(1, 2, false)));
+    assert_eq!(part_text(&unsent, "write-fails"), Some(wording::write_fails(1, 2, false)));
     let sent = run("n=3&skip=all&do=1ms.crash.B~2ms.crash.C~6ms.write.A.latex");
-    assert_eq!(part_text(&sent, "write-fails"), Some(text::write_fails(1, 2, true)));
+    assert_eq!(part_text(&sent, "write-fails"), Some(wording::write_fails(1, 2, true)));
 }
 
 /// The story part "confirmed" mentions other clinics only if some of them lack the write.
@@ -547,7 +552,7 @@ fn the_story_says_how_many_lack_a_write() {
         [("", 3, 2), ("n=3&w=3&skip=all&do=5ms.write.A.penicillin", 3, 0), ("n=1", 1, 0)]
     {
         let text =
-            text::confirmed(NodeId(0), version, w, lacking, (lacking > 0).then_some(NodeId(3)));
+            wording::confirmed(NodeId(0), version, w, lacking, (lacking > 0).then_some(NodeId(3)));
         assert_eq!(part_text(&run(query), "confirmed"), Some(text), "{query}");
     }
 }

@@ -2,8 +2,8 @@
 
 use super::run;
 use crate::Quorum;
-use crate::algorithm::RULES;
-use crate::guarantees::{ANSWERED, CONVERGED, FRESH, LINEARIZABLE};
+use crate::checks::guarantees::{ANSWERED, CONVERGED, FRESH, LINEARIZABLE};
+use crate::engine::algorithm::RULES;
 use crate::run::digest::{DigestMatch, compare};
 use testing::{assert_holds, assert_not_judged, excuse, rules};
 

@@ -2,9 +2,11 @@
 //! event captions agree with the cards that show the clinics' state.
 
 use super::{answers, assert_holds, assert_violated, metric, part_text, promised, run};
-use crate::guarantees::{CONVERGED, FRESH, LINEARIZABLE};
-use crate::record::Version;
+use crate::checks::guarantees::{CONVERGED, FRESH, LINEARIZABLE};
+use crate::engine::record::Version;
 use crate::sim::NodeId;
+use crate::story::adaptive::wording;
+use crate::text::names;
 use crate::{Quorum, text};
 use testing::{experiment, moments};
 
@@ -39,7 +41,7 @@ fn a_wrong_clock_loses_the_last_write_and_the_story_says_so() {
     assert!(promised(&trace, FRESH).is_err_and(|why| why == text::unless::clock_skew(NodeId(0))));
     assert_eq!(metric(&trace, "stale_reads"), Some(1.0));
     let (iodine, latex) = (("iodine", v2_by(1)), ("latex", v2_by(3)));
-    assert_eq!(part_text(&trace, "clocks"), Some(text::lost_to_clock_skew(iodine, latex)));
+    assert_eq!(part_text(&trace, "clocks"), Some(wording::lost_to_clock_skew(iodine, latex)));
     // A write stamped by a clock that is 1 s ahead beats the write that follows it.
     let ahead = format!(
         "skip=all&latency=constant&do=1ms.clock.C.1s,100%~{}",
@@ -118,7 +120,7 @@ fn the_story_reports_a_lost_concurrent_write() {
         let (lost, kept) = ((lost, writer(lost)), (kept, writer(kept)));
         let story = part_text(&trace, "at-once").expect(query);
         let all = (holders..=usize::from(n))
-            .map(|holders| text::lost_update(lost, kept, (holders, n), None));
+            .map(|holders| wording::lost_update(lost, kept, (holders, n), None));
         assert!(all.into_iter().any(|text| text == story), "{story}");
         let both = format!("conflict=siblings&{query}");
         assert!(answers(&both)[0].contains(" | "), "the setting that it names keeps both");
@@ -153,8 +155,8 @@ fn events_and_cards_agree() {
                     written.iter().any(|it| it.counter == own.counter && it.clinic != own.clinic)
                 };
                 let names_clinic = matches!(copy.items(), [one] if has_twin(one.version));
-                assert_eq!(shown.badge, text::badge(copy, |_| names_clinic), "{query}");
-                with_clinic += usize::from(shown.badge != text::badge(copy, |_| false));
+                assert_eq!(shown.badge, names::badge(copy, |_| names_clinic), "{query}");
+                with_clinic += usize::from(shown.badge != names::badge(copy, |_| false));
                 let caption = &trace.record(now.step.index).text;
                 let captions = [true, false]
                     .map(|newer| text::own_message(now.protocol, to, message, copy, newer));

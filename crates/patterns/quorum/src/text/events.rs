@@ -2,15 +2,13 @@
 //! such as "W = 3". Also has the labels of the commands, and the values that their forms
 //! suggest.
 
-use super::adds::{change_text, chart_is_full, value_text};
-use super::names::{contents, copy_label, read_result, version_label};
-use super::story::timeout_clause;
-use crate::chart::{added, is_add, is_chart};
+use super::names::{change_text, contents, copy_label, read_result, value_text, version_label};
+use crate::engine::chart::{ENTRIES_MAX, added, is_add, is_chart};
+use crate::engine::message::{Command, Message, Note, OpKind, Timer};
+use crate::engine::record::{Copy, Version, clinic};
 use crate::kit::names::letter;
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::text::{capitalize, in_sentence};
-use crate::message::{Command, Message, Note, OpKind, Timer};
-use crate::record::{Copy, Version, clinic};
 use crate::sim::NodeId;
 use crate::{Line, Quorum};
 use std::fmt;
@@ -307,5 +305,18 @@ pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
         Note::WritingBack { needs: 1.., .. } => &["writes"],
         Note::Stale { .. } => &["is sent"],
         _ => &[],
+    }
+}
+
+pub(crate) fn chart_is_full() -> String {
+    format!("A chart holds at most {} entries, so one more is rejected.", ENTRIES_MAX)
+}
+
+/// Returns a clause such as "Only 1 of 3 answers came in time" or "No answer came in time".
+/// `prefix` goes before the number needed: "W = " gives "Only 1 of W = 3 …".
+pub(crate) fn timeout_clause(received: u16, prefix: &str, needs: u16, noun: &str) -> String {
+    match received {
+        0 => format!("No {noun} came in time"),
+        _ => format!("Only {received} of {prefix}{} came in time", pluralize(needs, noun)),
     }
 }

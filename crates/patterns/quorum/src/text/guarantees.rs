@@ -3,11 +3,11 @@
 
 use super::names::{origin, origins};
 use crate::Quorum;
-use crate::completeness::Add;
-use crate::history::Read;
+use crate::checks::completeness::Add;
+use crate::checks::history::Read;
+use crate::engine::record::{Copy, Version, clinic};
 use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};
-use crate::record::{Copy, Version, clinic};
 use crate::sim::{NodeId, Time};
 
 // Guarantees: a statement and an explanation.

@@ -20,32 +20,28 @@
 //! | `free_play` | Outcomes in the feed of free play |
 //! | `metrics` | Labels of the metrics |
 //!
-//! The pattern's `about.rs`, `chapters.rs`, `verdicts.rs` and `scene` folder hold their own text.
+//! The pattern's `about.rs`, `story/chapters.rs`, `checks/verdicts.rs` and `scene` folder hold their own text.
 
-pub(super) mod adds;
-pub(super) mod cards;
-pub(super) mod ending;
+pub(crate) mod about;
+pub(crate) mod cards;
 mod events;
 mod experiments;
-pub(crate) mod free_play;
 mod guarantees;
 mod metrics;
-mod names;
-pub(super) mod questions;
+pub(crate) mod names;
+pub(crate) mod pseudocode;
 mod rules;
 mod settings;
-mod story;
 
 pub(super) use events::*;
 pub(super) use experiments::*;
 pub(super) use guarantees::*;
 pub(super) use metrics::*;
-pub(super) use names::*;
 pub(super) use rules::*;
 pub(super) use settings::*;
-pub(super) use story::*;
 
 use crate::lesson::Phrases;
+use crate::story::adaptive::wording::PARTS;
 
 pub(super) const PHRASES: Phrases = Phrases {
     guarantees: GUARANTEES,

@@ -1,18 +1,19 @@
-//! Labels for the versions and copies of the patient record, such as "v2 from Clinic A". The
-//! clinics' names are in `../record.rs`, and the doctors' are in `../scene/doctor.rs`.
+//! Labels for the versions, copies and values of the patient record, such as "v2 from Clinic A".
+//! The clinics' names are in `engine/record.rs`, and the doctors' are in `scene/doctor.rs`.
 
-use super::adds::value_text;
+use crate::engine::chart::{self, ChartEntry, Value};
+use crate::engine::record::{Copy, Item, Version, clinic};
 use crate::kit::words::listed;
-use crate::record::{Copy, Item, Version, clinic};
 use crate::sim::NodeId;
+use std::fmt;
 
 /// Returns "v2". The scene and the event lines leave out the clinic that wrote a version.
-pub(super) fn version_label(version: Version) -> String {
+pub(crate) fn version_label(version: Version) -> String {
     format!("v{}", version.counter)
 }
 
 /// Returns a label such as "v2", or "2 siblings" if the copy holds conflicting versions.
-pub(super) fn copy_label(copy: &Copy) -> String {
+pub(crate) fn copy_label(copy: &Copy) -> String {
     match copy.items() {
         [one] => version_label(one.version),
         siblings => format!("{} siblings", siblings.len()),
@@ -21,7 +22,7 @@ pub(super) fn copy_label(copy: &Copy) -> String {
 
 /// Lists the values of a copy with their version numbers, such as “latex” (v2). The number alone
 /// would be ambiguous, because two values can share it. The initial copy is just "v1".
-pub(super) fn contents(copy: &Copy) -> String {
+pub(crate) fn contents(copy: &Copy) -> String {
     if *copy == Copy::default() {
         return copy_label(copy);
     }
@@ -31,12 +32,12 @@ pub(super) fn contents(copy: &Copy) -> String {
 }
 
 /// Like `contents`, but spells out the initial copy as "no allergies (v1)".
-pub(super) fn read_result(copy: &Copy) -> String {
+pub(crate) fn read_result(copy: &Copy) -> String {
     if *copy == Copy::default() { "no allergies (v1)".to_string() } else { contents(copy) }
 }
 
 /// Returns "v2 from Clinic A", for texts that compare versions with the same number.
-pub(super) fn origin(version: Version) -> String {
+pub(crate) fn origin(version: Version) -> String {
     // `clinic` counts from 1. It is 0 for the initial version, which no clinic wrote.
     match version.clinic {
         0 => version_label(version),
@@ -45,7 +46,7 @@ pub(super) fn origin(version: Version) -> String {
 }
 
 /// Returns the [`origin`] of each sibling.
-pub(super) fn origins(copy: &Copy) -> String {
+pub(crate) fn origins(copy: &Copy) -> String {
     listed(&copy.items().iter().map(|item| origin(item.version)).collect::<Vec<_>>())
 }
 
@@ -56,4 +57,31 @@ pub(crate) fn badge(copy: &Copy, is_ambiguous: impl Fn(Version) -> bool) -> Stri
         [one] if is_ambiguous(one.version) => origin(one.version),
         _ => copy_label(copy),
     }
+}
+
+impl fmt::Display for ChartEntry<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.kind, self.text)
+    }
+}
+
+/// Returns a value as text: a plain value as it is, and a chart as a list of its latest entries.
+pub(crate) fn value_text(value: &str) -> String {
+    let all: Vec<String> = match Value::parse(value) {
+        Value::Plain(allergy) => return allergy.to_string(),
+        Value::Chart(entries) => entries.iter().map(ChartEntry::to_string).collect(),
+    };
+    match &all[..] {
+        [earlier @ .., last] if all.len() > 3 => format!("{last}, and {} more", earlier.len()),
+        _ => all.join(", "),
+    }
+}
+
+/// Returns what a write brings: the entry of an add, or else its value.
+pub(crate) fn change_text(value: &str) -> String {
+    chart::added(value).map_or_else(|| value.to_string(), |entry| entry.to_string())
+}
+
+pub(crate) fn entry_count(count: usize) -> String {
+    if count == 1 { "1 entry".to_string() } else { format!("{count} entries") }
 }

@@ -1,0 +1,212 @@
+//! Checks the guarantees of a quorum store, for example that writes are durable and that copies
+//! converge. Also decides when a guarantee is not promised, for example with a sloppy quorum or a
+//! skewed clock. `history.rs` decides what counts as a stale read. The model checks are in
+//! `model_checks.rs`.
+//!
+//! An add is a read followed by a write, so every guarantee about reads covers that read too.
+
+use crate::engine::chart::is_add;
+use crate::engine::record::Version;
+use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
+use crate::sim::When::{Always, Sometimes};
+use crate::sim::{NodeId, Property, Status, World};
+use crate::text::{broken, unless};
+use crate::{Conflict, Handoff, Quorum};
+
+/// A read returns the latest confirmed write. This is the purpose of R + W > N.
+pub const FRESH: &str = "fresh";
+/// A weaker form of freshness: a read returns the newest of the replies that it received.
+pub const NEWEST: &str = "newest";
+/// A confirmed write is stored on at least W replicas.
+pub const DURABLE: &str = "durable";
+/// The store is linearizable. Requires write-back.
+pub const LINEARIZABLE: &str = "linearizable";
+/// Replicas eventually converge, through read repair and anti-entropy.
+pub const CONVERGED: &str = "converged";
+/// Every request eventually gets a result or an error.
+pub const ANSWERED: &str = "answered";
+/// At least one write is confirmed.
+pub const PROGRESS: &str = "progress";
+/// A read shows every entry that was added and confirmed before it began. Requires siblings.
+pub const COMPLETE: &str = "complete";
+
+pub(crate) fn all() -> Vec<Property<Quorum>> {
+    vec![
+        guarantee(FRESH, Always, fresh).of_history().given(has_overlapping_quorums),
+        guarantee(NEWEST, Always, newest),
+        guarantee(DURABLE, Always, durable).given(no_hints_counted),
+        guarantee(LINEARIZABLE, Always, linearizable)
+            .of_history()
+            .given(has_write_back)
+            .within(|_, world| world.history().within_limits()),
+        final_guarantee!(CONVERGED, converged).given(has_anti_entropy),
+        final_guarantee!(ANSWERED, answered),
+        guarantee(PROGRESS, Sometimes, progress).of_history(),
+        guarantee(COMPLETE, Always, complete).of_history().given(has_siblings),
+    ]
+}
+
+fn has_overlapping_quorums(quorum: &Quorum) -> Result<(), String> {
+    match quorum.handoff {
+        _ if !quorum.quorums_overlap() => Err(unless::quorums_can_miss(quorum)),
+        Handoff::Sloppy => Err(unless::SLOPPY_READS.to_string()),
+        Handoff::Off | Handoff::Hints => Ok(()),
+    }
+}
+
+fn no_hints_counted(quorum: &Quorum) -> Result<(), String> {
+    match quorum.handoff {
+        Handoff::Sloppy => Err(unless::SLOPPY_WRITES.to_string()),
+        Handoff::Off | Handoff::Hints => Ok(()),
+    }
+}
+
+fn has_write_back(quorum: &Quorum) -> Result<(), String> {
+    has_overlapping_quorums(quorum)?;
+    match (quorum.conflict, quorum.write_back) {
+        (Conflict::Siblings, _) => Err(unless::SIBLINGS.to_string()),
+        (Conflict::LastWriterWins, true) => Ok(()),
+        (Conflict::LastWriterWins, false) => Err(unless::NO_WRITE_BACK.to_string()),
+    }
+}
+
+fn has_siblings(quorum: &Quorum) -> Result<(), String> {
+    has_overlapping_quorums(quorum)?;
+    require(quorum.keeps_siblings(), unless::NO_SIBLINGS)
+}
+
+fn has_anti_entropy(quorum: &Quorum) -> Result<(), String> {
+    quorum.anti_entropy.map(|_| ()).ok_or_else(|| unless::NO_ANTI_ENTROPY.to_string())
+}
+
+/// Excuses `FRESH` if a write got its timestamp from a skewed clock, and returns the reason.
+///
+/// Two writes are ordered only by their timestamps, unless writes first query a read quorum. So a
+/// skewed clock can make the later write lose. A stale read is excused only if that happened to
+/// every write that it missed.
+pub(crate) fn excuse(quorum: &Quorum, world: &World<Quorum>, guarantee: &str) -> Option<String> {
+    let history = world.history();
+    let first_skewed = history.skewed().filter(|_| guarantee == FRESH)?;
+    let Some(read) = history.read_to_judge().filter(|_| fresh(quorum, world).is_err()) else {
+        return Some(unless::clock_skew(first_skewed));
+    };
+    let copy = read.copy;
+    let missed = history.missed_by(&read, quorum.conflict);
+    if !missed.iter().all(|version| copy.covers(*version, quorum.conflict)) {
+        return None;
+    }
+    // Either the returned write is stamped too late, or the missed one too early.
+    let skew = |version: Version| {
+        let (time, write) = (i128::from(version.time?.0), history.write_of(version)?);
+        // An add is stamped after its read, at some time before it ends.
+        let ended = write.ended.as_ref().filter(|_| is_add(&write.value));
+        let latest = ended.map_or(write.began_at, |(_, at, _)| *at);
+        Some(time - time.clamp(write.began_at.0.into(), latest.0.into()))
+    };
+    let ahead = Some(copy.newest()).filter(|it| skew(*it).is_some_and(|skew| skew > 0));
+    let behind = missed.first().copied().filter(|it| skew(*it).is_some_and(|skew| skew < 0));
+    let wrong = ahead.into_iter().chain(behind).max_by_key(|it| skew(*it).map(i128::abs))?;
+    Some(unless::clock_skew(NodeId(wrong.clinic - 1)))
+}
+
+fn fresh(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
+    let history = world.history();
+    let Some(read) = history.read_to_judge() else { return Ok(()) };
+    match history.missed_by(&read, quorum.conflict).first() {
+        None => Ok(()),
+        Some(missed) => {
+            let by_clocks = read.copy.covers(*missed, quorum.conflict);
+            Err(broken::fresh(&read, *missed, by_clocks))
+        }
+    }
+}
+
+fn complete(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
+    let history = world.history();
+    let Some(read) = history.read_to_judge() else { return Ok(()) };
+    let missing = history.missing(read.copy, read.request.began, quorum.conflict);
+    missing.first().map_or(Ok(()), |add| Err(broken::complete(&read, add)))
+}
+
+fn newest(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
+    let history = world.history();
+    let Some(read) = history.read_to_judge() else { return Ok(()) };
+    // Only the coordinator knows the replies to an add.
+    let of_add = || world.node(read.op.at).ops.get(&read.op.number)?.newest.as_ref();
+    let of_read = history.last_read().map(|(.., newest)| newest);
+    let Some(newest) = of_read.or_else(of_add) else { return Ok(()) };
+    if newest.items().iter().all(|item| read.copy.covers(item.version, quorum.conflict)) {
+        return Ok(());
+    }
+    Err(broken::newest(&read, newest))
+}
+
+/// Returns the confirmed versions that an up-to-date copy must hold or supersede. Under
+/// last-writer-wins, it is enough to check the highest one.
+pub(crate) fn required_versions(
+    quorum: &Quorum,
+    world: &World<Quorum>,
+) -> impl Iterator<Item = Version> {
+    let history = world.history();
+    let (highest, all) = match quorum.conflict {
+        Conflict::LastWriterWins => (history.highest(), &[][..]),
+        Conflict::Siblings => (None, history.saved()),
+    };
+    highest.into_iter().chain(all.iter().map(|(version, _)| *version))
+}
+
+fn durable(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
+    for version in required_versions(quorum, world) {
+        let holds = |id: &NodeId| world.node(*id).copy.covers(version, quorum.conflict);
+        let holders = quorum.replicas().filter(holds).take(quorum.w.into()).count();
+        if holders < usize::from(quorum.w) {
+            return Err(broken::durable(version, holders, quorum.w));
+        }
+    }
+    Ok(())
+}
+
+fn converged(quorum: &Quorum, world: &World<Quorum>) -> FinalFinding {
+    let copy = |id: NodeId| &world.node(id).copy;
+    let live: Vec<NodeId> =
+        quorum.replicas().filter(|id| world.slot(*id).status != Status::Down).collect();
+    let pairs = || live.iter().flat_map(|a| live.iter().map(|b| (*a, *b)));
+    let differing = || pairs().filter(|(a, b)| copy(*a) != copy(*b));
+    let is_connected = |(a, b): &(NodeId, NodeId)| {
+        world.is_up(*a) && world.is_up(*b) && world.reaches(*a, *b) && world.reaches(*b, *a)
+    };
+    if let Some((a, b)) = differing().find(is_connected) {
+        return Err(Unmet::Broken(broken::converged(a, copy(a), b, copy(b))));
+    }
+    if let Some((a, b)) = differing().next() {
+        return Err(Unmet::NotJudged(unless::cannot_exchange(a, b)));
+    }
+    if live.len() < 2 && quorum.replicas().any(|id| copy(id) != copy(NodeId(0))) {
+        return Err(Unmet::NotJudged(unless::TOO_FEW_LIVE.to_string()));
+    }
+    Ok(())
+}
+
+fn answered(_: &Quorum, world: &World<Quorum>) -> FinalFinding {
+    let mut finding = Ok(());
+    for (op, entry) in world.history().entries().filter(|(_, entry)| entry.ended.is_none()) {
+        // A coordinator cannot answer if it is down or paused, or has forgotten the operation in a
+        // crash.
+        let (slot, request) = (world.slot(op.at), (op.at, entry.began_at));
+        let obstacle = match (slot.status, slot.node.ops.contains_key(&op.number)) {
+            (Status::Up, true) => return Err(Unmet::Broken(broken::answered(request))),
+            (Status::Paused, true) => "was paused",
+            (Status::Down, _) | (_, false) => "crashed",
+        };
+        finding = finding.and(Err(Unmet::NotJudged(unless::interrupted(request, obstacle))));
+    }
+    finding
+}
+
+fn linearizable(_: &Quorum, world: &World<Quorum>) -> Result<(), String> {
+    world.history().linearizable()
+}
+
+fn progress(_: &Quorum, world: &World<Quorum>) -> Result<(), String> {
+    if world.history().saved().is_empty() { Err(broken::PROGRESS.to_string()) } else { Ok(()) }
+}

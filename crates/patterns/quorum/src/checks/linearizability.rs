@@ -1,0 +1,189 @@
+//! Checks whether a run is linearizable: whether the store behaved like a single copy, allowing for
+//! failed and unfinished requests. A history with more than `MAX_CHECKED_OPS` requests is not
+//! checked. That limit is in `lesson/src/kit/linearizability.rs`.
+//!
+//! An add is a read and then a write, and both take effect between its start and its end. Other
+//! writes may come between the two, so a single copy can lose one of two overlapping adds too.
+
+use super::history::{Entry, History, Outcome};
+use crate::engine::chart::has_chart;
+use crate::engine::message::OpKind;
+use crate::engine::record::{Copy, INITIAL_VERSION};
+use crate::kit::history::{MAX_CHECKED_OPS, SHORT, judged, non_linearizable_ops};
+use crate::lesson::text::{not_linearizable, too_long};
+use crate::sim::Time;
+use crate::sim::linearizable::{Model, Operation, Register, RegisterCall};
+use crate::sim::sorted::{SortedSet, sort_by_key};
+use crate::text;
+
+/// An operation in the form that the linearizability checker takes, with versions mapped to
+/// integers.
+type RegisterOp = Operation<Call, Option<u32>>;
+/// The register, whose initial record has the integer 0.
+const REGISTER: Register<u32> = Register { start: 0 };
+
+#[derive(Clone)]
+struct Call {
+    access: RegisterCall<u32>,
+    /// The logical start time of the add to which this call belongs.
+    add: Option<u32>,
+}
+
+/// The sequential specification: a register on which no add reads after its own write.
+struct SingleCopy;
+
+impl Model for SingleCopy {
+    /// The register's value, and the adds that have written.
+    type State = (u32, SortedSet<u32>);
+    type Call = Call;
+    type Answer = Option<u32>;
+
+    fn start(&self) -> Self::State {
+        (REGISTER.start, SortedSet::new())
+    }
+
+    fn step(&self, (value, written): &Self::State, call: &Call) -> (Self::State, Option<u32>) {
+        let (value, answer) = REGISTER.step(value, &call.access);
+        let is_too_late = call.add.is_some_and(|add| written.contains(&add));
+        let mut written = written.clone();
+        written.extend(call.add.filter(|_| !self.only_looks(call)));
+        ((value, written), answer.filter(|_| !is_too_late))
+    }
+
+    fn explains(&self, call: &Call, answer: &Option<u32>) -> bool {
+        REGISTER.explains(&call.access, answer)
+    }
+
+    fn only_looks(&self, call: &Call) -> bool {
+        REGISTER.only_looks(&call.access)
+    }
+}
+
+/// One read or write of a request.
+#[derive(Copy, Clone)]
+struct Access<'h> {
+    request: &'h Entry,
+    /// The result, if this is a read.
+    read: Option<&'h Copy>,
+    is_in_add: bool,
+}
+
+impl History {
+    /// Checks that the history is linearizable. The error describes a small set of operations that
+    /// has no valid order.
+    ///
+    /// Also returns `Ok` if the history is too large to check.
+    /// [`within_limits`](History::within_limits) reports that case.
+    pub fn linearizable(&self) -> Result<(), String> {
+        // Skip the check unless an operation just completed, because an invocation cannot break
+        // linearizability. Also skip a history that is too long: its prefix was checked earlier.
+        if self.just_ended.is_none() || self.entries.len() > MAX_CHECKED_OPS {
+            return Ok(());
+        }
+        let accesses = self.accesses();
+        let set = non_linearizable_ops(&SingleCopy, &operations(&accesses));
+        let descriptions: Vec<String> = set.iter().map(|at| accesses[*at].describe()).collect();
+        if descriptions.is_empty() { Ok(()) } else { Err(not_linearizable(&descriptions)) }
+    }
+
+    /// Whether the whole history could be checked. The error names the limit that was reached.
+    pub fn within_limits(&self) -> Result<(), String> {
+        if self.all_reads().iter().any(|read| has_several_charts(read.copy)) {
+            return Err(text::unless::SEVERAL_CHARTS.to_string());
+        }
+        match self.entries.len() {
+            count if count + self.read_by_adds.len() <= SHORT => Ok(()),
+            count if count > MAX_CHECKED_OPS => Err(too_long(MAX_CHECKED_OPS)),
+            _ => judged(&SingleCopy, &operations(&self.accesses())),
+        }
+    }
+
+    /// Returns the reads and writes that matter for linearizability, sorted by invocation.
+    fn accesses(&self) -> Vec<Access<'_>> {
+        let mut accesses = self.binding_reads();
+        for (op, request) in self.entries().filter(|(_, it)| it.ask == OpKind::Write) {
+            // A write that has failed before it was sent constrains nothing.
+            if request.version.is_some() || request.ended.is_none() {
+                let is_in_add = self.read_by_adds.contains_key(&op);
+                accesses.push(Access { request, read: None, is_in_add });
+            }
+        }
+        sort_by_key(&mut accesses, |it| (it.request.began, it.read.is_none()));
+        accesses
+    }
+
+    /// Returns the reads that a single copy must explain. An unconfirmed add may never have
+    /// happened, so its read counts only if another of these reads has returned its chart.
+    fn binding_reads(&self) -> Vec<Access<'_>> {
+        let mut reads = self.all_reads();
+        reads.retain(|read| !has_several_charts(read.copy));
+        let (mut binding, mut unconfirmed): (Vec<_>, Vec<_>) =
+            reads.into_iter().partition(|read| read.request.latency().is_some());
+        let mut accesses = Vec::new();
+        while let Some(read) = binding.pop() {
+            let (request, copy) = (read.request, read.copy);
+            let is_seen =
+                |add: &Entry| copy.items().iter().any(|it| Some(it.version) == add.version);
+            binding.extend(unconfirmed.extract_if(.., |add| is_seen(add.request)));
+            accesses.push(Access { request, read: Some(copy), is_in_add: read.is_in_add() });
+        }
+        accesses
+    }
+}
+
+/// Whether `copy` consists of sibling charts. The check compares versions, so it cannot tell
+/// whether a single chart could have had all their entries.
+fn has_several_charts(copy: &Copy) -> bool {
+    copy.items().len() > 1 && has_chart(copy)
+}
+
+/// Returns `accesses` as input for the checker.
+fn operations(accesses: &[Access<'_>]) -> Vec<RegisterOp> {
+    // Values may repeat, so identify a read's result by its set of versions. Intern the sets as
+    // integers, which compare quickly.
+    let mut interned = vec![vec![INITIAL_VERSION.id()]];
+    let mut intern = |versions: Vec<(u32, u16)>| {
+        let known = interned.iter().position(|set| *set == versions);
+        known.unwrap_or_else(|| {
+            interned.push(versions);
+            interned.len() - 1
+        }) as u32
+    };
+    accesses.iter().map(|access| access.operation(&mut intern)).collect()
+}
+
+impl Access<'_> {
+    /// Returns the logical and the simulated time at which the request succeeded.
+    fn success(&self) -> Option<(u32, Time)> {
+        let (position, at, outcome) = self.request.ended.as_ref()?;
+        (*outcome != Outcome::Refused).then_some((*position, *at))
+    }
+
+    fn operation(&self, intern: &mut impl FnMut(Vec<(u32, u16)>) -> u32) -> RegisterOp {
+        let end = self.success().map(|(position, _)| position);
+        let (access, returned) = match self.read {
+            Some(copy) => {
+                let result = intern(copy.items().iter().map(|it| it.version.id()).collect());
+                // An unconfirmed add sets its read no deadline.
+                (RegisterCall::Read, Some((end.unwrap_or(u32::MAX), Some(result))))
+            }
+            None => {
+                // A write that has not been sent has no version, so no read can have seen it. Give
+                // it a value that no read returns.
+                let value = self.request.version.map_or(u32::MAX, |it| intern(vec![it.id()]));
+                (RegisterCall::Write(value), end.map(|position| (position, None)))
+            }
+        };
+        let invoked = self.request.began;
+        Operation {
+            call: Call { access, add: self.is_in_add.then_some(invoked) },
+            invoked,
+            returned,
+        }
+    }
+
+    fn describe(&self) -> String {
+        let ended_at = self.success().map(|(_, at)| at);
+        text::broken::operation(self.read, self.request.version, self.request.began_at, ended_at)
+    }
+}

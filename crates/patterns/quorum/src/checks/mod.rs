@@ -1,0 +1,11 @@
+//! The checks of a run: its history, guarantees and metrics, and the model checks.
+
+pub(crate) mod completeness;
+pub mod guarantees;
+pub mod history;
+pub(crate) mod linearizability;
+pub mod measures;
+pub(crate) mod model_checks;
+pub(crate) mod symmetry;
+pub(crate) mod theory;
+pub(crate) mod verdicts;

@@ -1,0 +1,195 @@
+//! The ids of the pseudocode's lines, and the rules. A rule is a line that the learner can switch
+//! off, directly or through a setting such as "Broken rule". Each rule names the guarantee that it
+//! protects, and an example run. The pseudocode itself is in `text/pseudocode.rs`.
+
+use crate::checks::guarantees::{ANSWERED, CONVERGED, DURABLE, FRESH, LINEARIZABLE};
+use crate::kit::tables::{CRASH, Rules, shortest};
+use crate::lesson::algorithm::rule_options;
+use crate::lesson::{Bounds, Rule, lines};
+use crate::sim::Lines;
+use crate::{Handoff, Mistake, Quorum, text};
+
+lines! {
+    /// The named lines of the pseudocode, in the order that exports and links use.
+    pub enum Line {
+        OnWrite = "on-write",
+        AskFirst = "ask-first",
+        NewVersion = "new-version",
+        NumberOnce = "number-once",
+        SendWrite = "send-write",
+        WaitForW = "wait-for-w",
+        KeepHint = "keep-hint",
+        Confirm = "confirm",
+        OnRead = "on-read",
+        SendRead = "send-read",
+        WaitForR = "wait-for-r",
+        NewestCopy = "newest-copy",
+        WriteBack = "write-back",
+        ReadRepair = "read-repair",
+        CountOnce = "count-once",
+        GiveUp = "give-up",
+        OnCopy = "on-copy",
+        KeepNewest = "keep-newest",
+        BreakTies = "break-ties",
+        SaveFirst = "save-first",
+        SendAck = "send-ack",
+        SendCopy = "send-copy",
+        Compare = "compare",
+    }
+}
+
+impl Quorum {
+    /// Whether this line of the algorithm is enabled.
+    pub(crate) fn is_enabled(&self, line: Line) -> bool {
+        !switched_off(self).meets(line.into())
+    }
+
+    /// Whether every rule that the R + W > N guarantee relies on is enabled. If one is off, a read
+    /// can miss a confirmed write even though the quorums overlap.
+    pub(crate) fn overlap_rules_enabled(&self) -> bool {
+        use Line::{
+            BreakTies, CountOnce, KeepNewest, NewestCopy, NumberOnce, SaveFirst, WaitForR, WaitForW,
+        };
+        [WaitForW, WaitForR, NewestCopy, CountOnce, KeepNewest, BreakTies, NumberOnce, SaveFirst]
+            .into_iter()
+            .all(|line| self.is_enabled(line))
+    }
+}
+
+/// Returns the lines that are disabled, whether by the `off` setting, by the `mistake` setting, or
+/// because an optional feature such as read repair is turned off.
+pub(crate) fn switched_off(quorum: &Quorum) -> Lines {
+    let mistake = match quorum.mistake {
+        Mistake::None => Lines::NONE,
+        Mistake::CountDuplicates => Line::CountOnce.into(),
+        Mistake::FirstReply => Line::NewestCopy.into(),
+        Mistake::ArrivalOrder => Line::KeepNewest.into(),
+        Mistake::Forgetful => Line::SaveFirst.into(),
+    };
+    let unless = |on: bool, line: Line| if on { Lines::NONE } else { line.into() };
+    quorum
+        .off
+        .with(mistake)
+        .with(unless(quorum.read_repair, Line::ReadRepair))
+        .with(unless(quorum.write_back, Line::AskFirst))
+        .with(unless(quorum.write_back, Line::WriteBack))
+        .with(unless(quorum.handoff != Handoff::Off, Line::KeepHint))
+        .with(unless(quorum.anti_entropy.is_some(), Line::Compare))
+}
+
+/// The values that the `off` parameter accepts in links.
+pub(crate) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
+
+/// A run in which Clinic C misses a write, and its own stale copy is the first reply to a read.
+const STALE_FIRST_REPLY: &str = "n=3&latency=constant&skip=all&do=0.hold.A-C.1~0.delay.A-C.2.20ms~\
+                    0.delay.B-C.1.15ms~5ms.write.A.latex~30ms.read.C";
+
+const WRITE: &[&str] = &["write.A.latex"];
+const WRITE_READ: &[&str] = &["write.A.latex", "read.B"];
+const TWO_WRITES: &[&str] = &["write.A.latex", "write.A.iodine"];
+
+const WHY: Rules = Rules(text::RULES);
+
+/// Every line that can be switched off. A rule's index is its bit in the value of the `off`
+/// setting, so the order must never change.
+pub(crate) static RULES: [Rule; 14] = [
+    Rule {
+        on: Some(("write_back", "on")),
+        ..WHY.rule(
+            "ask-first",
+            LINEARIZABLE,
+            "write_back=on&latency=constant&skip=all&do=1ms.clock.A.-1s,100%~0.delay.C-A.1.80ms~\
+             0.delay.C-A.2.80ms~5ms.write.C.latex~40ms.write.A.iodine~120ms.read.B",
+        )
+    },
+    WHY.rule(
+        "number-once",
+        CONVERGED,
+        "n=2&latency=constant&skip=all&do=0.delay.A-B.1.20ms~5ms.write.A.latex~5ms.write.A.iodine",
+    ),
+    Rule {
+        check: shortest("n=3&off=wait-for-w", WRITE, Bounds::CALM, DURABLE, 1),
+        ..WHY.rule("wait-for-w", DURABLE, "skip=all&do=5ms.write.A.latex")
+    },
+    Rule {
+        on: Some(("handoff", "hints")),
+        ..WHY.rule(
+            "keep-hint",
+            CONVERGED,
+            "n=3&handoff=hints&read_repair=off&skip=all&\
+             do=1ms.crash.C~5ms.write.A.latex~60ms.restart.C",
+        )
+    },
+    Rule {
+        check: shortest("n=2&w=1&r=2&off=wait-for-r", WRITE_READ, Bounds::CALM, FRESH, 6),
+        ..WHY.rule("wait-for-r", FRESH, STALE_FIRST_REPLY)
+    },
+    Rule {
+        off: Some(("mistake", "first-reply")),
+        check: shortest("n=2&w=1&r=2&off=newest-copy", WRITE_READ, Bounds::CALM, FRESH, 8),
+        ..WHY.rule("newest-copy", FRESH, STALE_FIRST_REPLY)
+    },
+    Rule {
+        on: Some(("write_back", "on")),
+        ..WHY.rule(
+            "write-back",
+            LINEARIZABLE,
+            "n=3&read_repair=off&write_back=on&latency=constant&skip=all&do=0.hold.A-B.2~\
+             0.hold.A-C.2~0.hold.A-C.4~5ms.write.A.latex~30ms.read.A~60ms.read.C~\
+             85ms.deliver.A-B.2",
+        )
+    },
+    Rule { off: Some(("read_repair", "off")), ..WHY.rule("read-repair", CONVERGED, "n=3") },
+    Rule {
+        off: Some(("mistake", "count-duplicates")),
+        check: shortest(
+            "n=3&off=count-once",
+            WRITE,
+            Bounds { duplicates: 1, ..Bounds::CALM },
+            DURABLE,
+            5,
+        ),
+        ..WHY.rule(
+            "count-once",
+            DURABLE,
+            "n=2&skip=all&do=0.dup.A-A.1~1ms.crash.B~5ms.write.A.latex",
+        )
+    },
+    Rule {
+        check: shortest("n=2&off=give-up", WRITE, CRASH, ANSWERED, 6),
+        ..WHY.rule("give-up", ANSWERED, "n=2&skip=all&do=1ms.crash.B~5ms.write.A.latex")
+    },
+    Rule {
+        off: Some(("mistake", "arrival-order")),
+        check: shortest("n=1&off=keep-newest", TWO_WRITES, Bounds::CALM, DURABLE, 5),
+        ..WHY.rule(
+            "keep-newest",
+            DURABLE,
+            "n=1&latency=constant&skip=all&do=0.delay.A-A.1.20ms~5ms.write.A.latex~\
+             6ms.write.A.iodine",
+        )
+    },
+    WHY.rule(
+        "break-ties",
+        CONVERGED,
+        "n=2&latency=constant&skip=all&do=0.delay.A-B.1.9ms~5ms.write.A.latex~5ms.write.B.iodine",
+    ),
+    Rule {
+        off: Some(("mistake", "forgetful")),
+        check: shortest("n=2&r=1&w=2&off=save-first", WRITE, CRASH, DURABLE, 7),
+        ..WHY.rule(
+            "save-first",
+            DURABLE,
+            "n=1&skip=all&do=5ms.write.A.latex~20ms.crash.A~30ms.restart.A",
+        )
+    },
+    Rule {
+        on: Some(("anti_entropy", "40ms")),
+        ..WHY.rule(
+            "compare",
+            CONVERGED,
+            "read_repair=off&anti_entropy=40ms&skip=all&do=2ms.split.A,B,C.D,E~\
+             6ms.write.A.latex~90ms.heal",
+        )
+    },
+];

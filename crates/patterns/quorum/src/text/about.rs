@@ -1,0 +1,57 @@
+//! Holds the pattern's title and the text of **About**. That text explains the idea and its
+//! trade-offs, says what the model leaves out, and cites the sources.
+
+use crate::kit::tables::{bad, cited, good};
+use crate::lesson::{About, TradeOff};
+
+const TITLE: &str = "Quorum reads and writes";
+const SCENARIO: &str = "Patient records";
+const IDEA: &str = "\
+A doctor records an allergy while one of five clinics is offline, and a colleague elsewhere opens \
+the file a moment later. Choose how many clinics must answer, and find out when a read can be out \
+of date.";
+const OMITTED: &str = "\
+There is one record, and the set of clinics is fixed. A copy is on disk when its message arrives: \
+the forced write is part of the message's delay and is not counted among the costs. With \
+siblings, a write replaces the versions that its clinic knows of, whether or not the doctor has \
+read them. In Dynamo it replaces only what the client has read. An add takes the union of the \
+entries that it has read, so it cannot remove an entry, and a chart holds at most 32.";
+
+const TRADE_OFFS: &[TradeOff] = &[
+    good(1, "Reads and writes succeed while some clinics are down or slow"),
+    good(3, "If R + W > N, a read returns the latest confirmed write"),
+    good(4, "R, W and N trade speed against up-to-date reads"),
+    good(5, "A read brings the old copies that it finds up to date"),
+    bad(2, "With too few clinics a request fails, and a failed write may still show up"),
+    bad(7, "A larger quorum waits for slower clinics"),
+    bad(8, "A sloppy quorum gives up the overlap"),
+    bad(9, "Of two writes at once, one is lost unless both are kept"),
+    bad(10, "Without write-back, the clinics do not behave like a single copy"),
+    bad(12, "Without siblings, an added entry can be lost although R + W > N"),
+];
+
+pub(crate) const ABOUT: About = About {
+    name: "quorum",
+    title: TITLE,
+    scenario: SCENARIO,
+    idea: IDEA,
+    omitted: OMITTED,
+    trade_offs: TRADE_OFFS,
+    sources: &[
+        cited("Gifford", "Weighted voting for replicated data", 1979),
+        cited("Attiya, Bar-Noy, Dolev", "Sharing memory robustly in message-passing systems", 1995),
+        cited(
+            "Lynch, Shvartsman",
+            "Robust emulation of shared memory using dynamic quorum-acknowledged broadcasts",
+            1997,
+        ),
+        cited("DeCandia and others", "Dynamo: Amazon's highly available key-value store", 2007),
+        cited(
+            "Bailis, Venkataraman, Franklin, Hellerstein, Stoica",
+            "Probabilistically bounded staleness for practical partial quorums",
+            2012,
+        ),
+        cited("Wing, Gong", "Testing and verifying concurrent objects", 1993),
+        cited("Lowe", "Testing for linearizability", 2017),
+    ],
+};

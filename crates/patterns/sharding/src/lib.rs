@@ -21,40 +21,17 @@
 
 use ::lesson::*;
 
-mod about;
-mod algorithm;
-mod app_server;
-mod cards;
-mod changed_chapters;
-mod chapters;
-mod commands;
-mod coordinator;
-mod experiments;
-mod fingerprint;
-mod free_play;
-mod guarantees;
+mod activities;
+mod checks;
+mod engine;
 #[doc(hidden)]
 pub mod guide;
-mod history;
-mod measures;
-mod model_checks;
-mod pseudocode;
-mod script;
-mod message;
-mod placement;
-mod protocol;
-mod retellings;
 mod scene;
 mod settings;
-mod shard;
 mod story;
-mod story_ending;
-mod story_questions;
 #[cfg(test)]
 mod tests;
 mod text;
-mod trade_offs;
-mod verdicts;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
@@ -68,8 +45,8 @@ use crate::lesson::{
 };
 use crate::live::Act;
 use crate::sim::{Context, Delay, Event, Network, NodeId, Span, World};
-use message::{Command, Message, Note, Origin, Timer};
-use placement::Hashing;
+use engine::message::{Command, Message, Note, Origin, Timer};
+use engine::placement::Hashing;
 use settings::Settings;
 use std::rc::Rc;
 
@@ -87,7 +64,7 @@ const DELAYS: [Span; 2] = [Span::ms(10), Span::ms(100)];
 
 impl Lesson for Sharding {
     fn about() -> About {
-        about::ABOUT
+        text::about::ABOUT
     }
 
     fn params() -> Params {
@@ -120,27 +97,27 @@ impl Lesson for Sharding {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        script::script(self)
+        story::script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        story::parts()
+        story::adaptive::parts()
     }
 
     fn narration(&self) -> Narration<Self> {
-        story::narration()
+        story::adaptive::narration()
     }
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        changed_chapters::script(&Sharding::new(values), chapter)
+        story::changed_chapters::script(&Sharding::new(values), chapter)
     }
 
     fn adapt_act(old: &Act, _: Option<Act>, values: [&Values; 2]) -> Option<Act> {
-        free_play::adapt_act(old, values.map(Sharding::new))
+        activities::free_play::adapt_act(old, values.map(Sharding::new))
     }
 
     fn presets() -> &'static [Preset] {
-        experiments::PRESETS
+        activities::experiments::PRESETS
     }
 
     fn topics() -> &'static [Phrase] {
@@ -148,27 +125,27 @@ impl Lesson for Sharding {
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
-        commands::specs(self)
+        engine::commands::specs(self)
     }
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
-        commands::parse(verb, args)
+        engine::commands::parse(verb, args)
     }
 
     fn usual_node(&self, verb: &str) -> Option<NodeId> {
-        commands::suggested_node(self, verb)
+        engine::commands::suggested_node(self, verb)
     }
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
-        cards::card(world, node)
+        text::cards::card(world, node)
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
-        cards::badge(world, node)
+        text::cards::badge(world, node)
     }
 
     fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
-        cards::lasting(world, node)
+        text::cards::lasting(world, node)
     }
 
     fn look(message: &Message) -> MessageRole {
@@ -184,7 +161,7 @@ impl Lesson for Sharding {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::caption(moment)
+        story::adaptive::caption(moment)
     }
 
     fn sending_verbs(note: &Note) -> &'static [&'static str] {
@@ -192,7 +169,7 @@ impl Lesson for Sharding {
     }
 
     fn sending_parts() -> &'static [&'static str] {
-        text::SENDING_PARTS
+        story::adaptive::wording::SENDING_PARTS
     }
 
     fn fact(&self, note: &Note) -> &'static str {
@@ -204,19 +181,19 @@ impl Lesson for Sharding {
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        measures::metrics(self, run)
+        checks::measures::metrics(self, run)
     }
 
     fn theory(&self) -> Vec<Theory> {
-        measures::theory(self)
+        checks::measures::theory(self)
     }
 
     fn sweeps() -> &'static [Sweep] {
-        experiments::SWEEPS
+        activities::experiments::SWEEPS
     }
 
     fn study() -> Study {
-        experiments::study()
+        activities::experiments::study()
     }
 
     fn phrases() -> Phrases {
@@ -224,31 +201,31 @@ impl Lesson for Sharding {
     }
 
     fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
-        trade_offs::TRADE_OFFS
+        activities::trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {
-        verdicts::STATEMENTS
+        checks::verdicts::STATEMENTS
     }
 
     fn algorithm(&self) -> Algorithm {
-        pseudocode::algorithm(&self.settings)
+        text::pseudocode::algorithm(&self.settings)
     }
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
-        pseudocode::PART_LINES
+        text::pseudocode::PART_LINES
     }
 
     fn checks() -> &'static [Check] {
-        model_checks::CHECKS
+        checks::model_checks::CHECKS
     }
 
     fn retellings() -> Retellings {
-        retellings::RETELLINGS
+        story::retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {
-        Some(&chapters::STORYBOARD)
+        Some(&story::chapters::STORYBOARD)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -260,10 +237,10 @@ impl Lesson for Sharding {
     }
 
     fn exercises() -> &'static str {
-        include_str!("exercises.txt")
+        include_str!("activities/exercises.txt")
     }
 
     fn worksheet() -> &'static str {
-        include_str!("worksheet.txt")
+        include_str!("activities/worksheet.txt")
     }
 }

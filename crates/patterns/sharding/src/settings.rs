@@ -2,9 +2,9 @@
 //! fixed hashes. A run with more carts, nodes or virtual nodes than that table covers gets random
 //! hashes. The labels and help texts are in `text/settings.rs`.
 
-use super::algorithm::{self, Line};
-use super::placement::KEY_MAX;
 use super::text::SETTINGS;
+use crate::engine::algorithm::{self, Line};
+use crate::engine::placement::KEY_MAX;
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
 use crate::lesson::{Choice, Group, Latency, Param, Params, Value, Values, choice};

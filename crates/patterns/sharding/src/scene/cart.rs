@@ -4,7 +4,7 @@
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
-use crate::placement::Key;
+use crate::engine::placement::Key;
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub(super) enum Style {

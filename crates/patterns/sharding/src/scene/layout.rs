@@ -2,7 +2,7 @@
 //! is a layout for each scene size: wide, presenting and narrow.
 
 use crate::draw::{Point, Rect, Room, Track};
-use crate::placement::{APP, COORDINATOR, FIRST_SHARD};
+use crate::engine::placement::{APP, COORDINATOR, FIRST_SHARD};
 use crate::sim::NodeId;
 
 pub(super) struct Layout {

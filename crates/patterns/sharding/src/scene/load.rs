@@ -5,9 +5,9 @@ use super::cart::{Cart, Size, Style, flame};
 use super::{EVEN, View, color, fitting_label};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
-use crate::placement::{letter, name};
-use crate::protocol::app;
-use crate::shard::CAPACITY;
+use crate::engine::placement::{letter, name};
+use crate::engine::protocol::app;
+use crate::engine::shard::CAPACITY;
 use crate::sim::NodeId;
 
 const LIMIT: f64 = CAPACITY as f64;

@@ -5,11 +5,11 @@ use super::load::Load;
 use super::{EVEN, NO_MOVE, SHOW_ANSWER, View};
 use crate::Sharding;
 use crate::draw::{CapsuleContent, Color, Progress, Scene};
+use crate::engine::message::{Message, contents, describe_carts, keys};
+use crate::engine::placement::{APP, COORDINATOR, letter};
+use crate::engine::protocol::{coordinator, shards};
 use crate::kit::words::capitalize;
 use crate::lesson::Lesson;
-use crate::message::{Message, contents, describe_carts, keys};
-use crate::placement::{APP, COORDINATOR, letter};
-use crate::protocol::{coordinator, shards};
 use crate::sim::NodeId;
 
 pub(super) fn add(view: &View<'_>, scene: &mut Scene) {

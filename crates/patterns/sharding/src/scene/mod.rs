@@ -18,11 +18,11 @@ mod shopper;
 mod mod_n_table;
 
 use super::Sharding;
-use super::placement::{FIRST_SHARD, Key, Map, name};
-use super::protocol::{app, coordinator, shards};
 use super::settings::Placement;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Item, Point, Room, Scene, Shape, things};
+use crate::engine::placement::{FIRST_SHARD, Key, Map, name};
+use crate::engine::protocol::{app, coordinator, shards};
 use crate::lesson::{Shot, pluralize};
 use crate::sim::NodeId;
 use layout::Layout;

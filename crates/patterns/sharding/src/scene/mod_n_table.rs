@@ -3,12 +3,12 @@
 //! move.
 
 use super::{View, color};
-use crate::algorithm::Line;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Point, Rect, Shape, Sign};
+use crate::engine::algorithm::Line;
+use crate::engine::placement::{Key, NodeSet, letter};
+use crate::engine::protocol::moving_carts;
 use crate::lesson::pluralize;
-use crate::placement::{Key, NodeSet, letter};
-use crate::protocol::moving_carts;
 use crate::settings::Hashes;
 
 /// Maximum number of carts in the table.

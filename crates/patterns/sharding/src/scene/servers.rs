@@ -8,11 +8,11 @@ use super::{EVEN, MISPLACED, NO_MOVE, ONE_SERVER, View, color, fitting_label, lo
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, TITLE_HEIGHT};
 use crate::draw::{Color, Dash, Item, Rect, Shape, Sign};
+use crate::engine::placement::{APP, COORDINATOR, Key, letter, name};
+use crate::engine::protocol::{app, coordinator, shards};
+use crate::engine::shard::{CAPACITY, Shard};
 use crate::lesson::pluralize;
-use crate::placement::{APP, COORDINATOR, Key, letter, name};
-use crate::protocol::{app, coordinator, shards};
 use crate::settings::{Hashes, Placement};
-use crate::shard::{CAPACITY, Shard};
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Status};
 

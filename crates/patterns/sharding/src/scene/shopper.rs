@@ -6,11 +6,11 @@ use super::{View, fitting_label};
 use crate::Sharding;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Track};
+use crate::engine::message::{BOOK, Items, Note, Origin, Request, contents};
+use crate::engine::placement::{APP, Key};
+use crate::engine::protocol::{app, shards};
 use crate::kit::words::capitalize;
 use crate::lesson::{Shot, pluralize};
-use crate::message::{BOOK, Items, Note, Origin, Request, contents};
-use crate::placement::{APP, Key};
-use crate::protocol::{app, shards};
 use crate::sim::{NodeId, Status};
 
 const ANA: (Color, Outfit) = (Color::Id(3), Outfit::Casual);

@@ -2,9 +2,9 @@
 //! carts". Also chooses the line's color.
 
 use crate::Sharding;
+use crate::checks::guarantees::is_blocked;
 use crate::draw::Color;
-use crate::guarantees::is_blocked;
-use crate::protocol::{coordinator, moving_carts};
+use crate::engine::protocol::{coordinator, moving_carts};
 use crate::settings::Placement;
 use crate::sim::World;
 

@@ -5,8 +5,8 @@ use super::ring::{RingGeometry, arcs, points};
 use super::{View, color};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Shape};
+use crate::engine::placement::{Hashing, letter};
 use crate::lesson::pluralize;
-use crate::placement::{Hashing, letter};
 use crate::settings::Settings;
 
 pub(super) fn inset(view: &View<'_>) -> (Item, String) {

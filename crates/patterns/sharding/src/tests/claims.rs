@@ -3,11 +3,11 @@
 
 use super::{count, row};
 use crate::Sharding;
-use crate::guarantees::{FRESH, KEPT, MINIMAL, SETTLED};
+use crate::checks::guarantees::{FRESH, KEPT, MINIMAL, SETTLED};
+use crate::engine::message::Note;
+use crate::engine::placement::{NodeSet, letter};
 use crate::lesson::Lesson;
 use crate::link::Link;
-use crate::message::Note;
-use crate::placement::{NodeSet, letter};
 use crate::run::Trace;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, experiment, mean, metric, notes,

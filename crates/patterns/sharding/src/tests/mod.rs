@@ -10,8 +10,8 @@ mod sweep_results;
 mod verdicts;
 
 use super::Sharding;
-use super::algorithm::{Line, RULES};
-use super::guarantees::SETTLED;
+use crate::checks::guarantees::SETTLED;
+use crate::engine::algorithm::{Line, RULES};
 use crate::link::Link;
 use crate::run::Trace;
 use crate::sim::End;

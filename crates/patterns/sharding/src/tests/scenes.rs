@@ -3,8 +3,8 @@
 
 use crate::Sharding;
 use crate::draw::{Color, Geometry, Room, Scene};
+use crate::engine::placement::COORDINATOR;
 use crate::lesson::Direction;
-use crate::placement::COORDINATOR;
 use testing::{run, scenes};
 use view::stage;
 

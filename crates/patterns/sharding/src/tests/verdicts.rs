@@ -1,7 +1,7 @@
 //! Tests which outages excuse a move that does not finish.
 
 use crate::Sharding;
-use crate::guarantees::SETTLED;
+use crate::checks::guarantees::SETTLED;
 
 /// In this run, Node D joins, and only Node C hands it a cart.
 const JOIN: &str = "latency=constant&skip=all&do=200ms.join.K.D";

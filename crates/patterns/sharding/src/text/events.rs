@@ -1,9 +1,9 @@
 //! The names of messages, and the captions of timers, commands and notes.
 
+use crate::engine::message::{Change, Command, Message, Note, Request, Timer};
+use crate::engine::message::{contents, describe_carts, keys};
+use crate::engine::placement::name;
 use crate::kit::words::{listed, pluralize};
-use crate::message::{Change, Command, Message, Note, Request, Timer};
-use crate::message::{contents, describe_carts, keys};
-use crate::placement::name;
 use std::fmt::{self, Display, Formatter};
 
 impl Display for Request {

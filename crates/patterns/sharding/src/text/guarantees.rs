@@ -1,6 +1,6 @@
 //! The titles and explanations of the guarantees, and their names in exports.
 
-use crate::guarantees::{FRESH, KEPT, MINIMAL, ONE_OWNER, SETTLED};
+use crate::checks::guarantees::{FRESH, KEPT, MINIMAL, ONE_OWNER, SETTLED};
 use crate::lesson::{Phrase, phrase};
 
 pub(crate) const GUARANTEES: &[Phrase] = &[

@@ -1,0 +1,213 @@
+//! Free play of sharding: its buttons, clicks, Traffic and Chaos. `free_play/observer.rs` writes
+//! the feed, the scoreboard and the tasks.
+
+mod observer;
+
+use crate::Sharding;
+use crate::engine::message::{Change, Command};
+use crate::engine::placement::{APP, COORDINATOR, Key, NodeSet, letter, name};
+use crate::engine::protocol::coordinator;
+use crate::lesson::{Arg, Moment, Shot};
+use crate::live::{
+    Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
+};
+use crate::scene::cart_on_phone;
+use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
+use observer::Observer;
+
+/// The items that shoppers add, in order.
+const ITEMS: [&str; 6] = ["tea", "socks", "lamp", "mug", "pen", "soap"];
+
+/// The pattern's part of free play.
+#[derive(Clone, Default)]
+pub(crate) struct FreePlay {
+    observer: Observer,
+}
+
+impl Play<Sharding> for FreePlay {
+    const SETUP: Setup = Setup {
+        query: "skip=all&latency=constant&timeout=150ms&resend=150ms",
+        opens_at: Time(0),
+        slowdown_tenths: 600,
+        greeting: "The store is open.",
+        traffic: Some((4, "Other shoppers now view a cart or add an item every {}.")),
+        tasks: observer::TASKS,
+        scores: observer::SCORES,
+        requests: "Wait for each request",
+    };
+
+    fn buttons(store: &Sharding, shot: &Shot<'_, Sharding>) -> Vec<Button> {
+        let (world, key) = (shot.world, cart_on_phone(store, shot));
+        let request = |button: Button, action: Act, target: String| {
+            if shot.status(APP) == Status::Down {
+                return button.unavailable("app server is down");
+            }
+            button.does(action, target)
+        };
+        let add = Button::new("add", "Add an item", Style::Request);
+        let view = Button::new("view", "View the cart", Style::Read);
+        let owner = store.hashing.owner(coordinator(world).map.nodes, key);
+        let crash = Button::new("crash", "Crash the cart’s node", Style::Crash);
+        vec![
+            request(add, add_item(world, key), format!("{} to cart {key}", next_item(world, key))),
+            request(view, view_cart(key), format!("cart {key}")),
+            resize_button(store, world),
+            if shot.status(owner) == Status::Down {
+                crash.unavailable(format!("{} is down", name(owner)))
+            } else {
+                crash.does(Act::crash(owner_role(key)), name(owner))
+            },
+        ]
+    }
+
+    fn click(store: &Sharding, shot: &Shot<'_, Sharding>, key: &str) -> Option<Click> {
+        let view = |cart: Key| Click::Act(format!("View cart {cart}"), view_cart(cart));
+        let mut words = key.split('-');
+        match (words.next()?, words.next()) {
+            ("ana", None) => {
+                let cart = cart_on_phone(store, shot);
+                Some(Click::Act(format!("Add an item to cart {cart}"), add_item(shot.world, cart)))
+            }
+            ("shopper", None) => Some(view(cart_on_phone(store, shot))),
+            ("cart" | "tag" | "row", Some(cart)) => cart.parse().ok().map(view),
+            ("point", Some(node)) => Some(Click::Menu(NodeId(node.parse().ok()?))),
+            ("node", Some(code)) => {
+                let node =
+                    unused_nodes(store, shot.world).find(|it| code.starts_with(letter(*it)))?;
+                Some(Click::Act(format!("Add {}", name(node)), change("join", node)))
+            }
+            _ => None,
+        }
+    }
+
+    /// The coordinator takes these commands, but the learner looks for them at the node.
+    fn menu(store: &Sharding, shot: &Shot<'_, Sharding>, node: NodeId) -> Vec<Click> {
+        let members = planned_nodes(shot.world);
+        let (label, verb) = if unused_nodes(store, shot.world).any(|it| it == node) {
+            ("Add", "join")
+        } else if members.len() > 1 && members.iter().any(|it| it == node) {
+            ("Remove", "leave")
+        } else {
+            return Vec::new();
+        };
+        vec![Click::Act(format!("{label} {}", name(node)), change(verb, node))]
+    }
+
+    /// `owner63` is the node that owns cart 63 in the newest map.
+    fn role(store: &Sharding, world: &World<Sharding>, role: &str) -> Option<NodeId> {
+        Some(store.hashing.owner(coordinator(world).map.nodes, owned_cart(role)?))
+    }
+
+    fn title(_: &Sharding, _: &World<Sharding>, action: &Intervention<Sharding>) -> Option<String> {
+        Some(match action {
+            Intervention::Command(_, command) => match command {
+                Command::View(key) => format!("viewed cart {key}"),
+                Command::Add(key, item) => format!("added “{item}” to cart {key}"),
+                Command::Change(Change::Join(node)) => format!("added {}", name(*node)),
+                Command::Change(Change::Leave(node)) => format!("removed {}", name(*node)),
+            },
+            Intervention::Fault(Fault::Crash(APP)) => "crashed the app server".to_string(),
+            Intervention::Fault(Fault::Crash(COORDINATOR)) => "crashed the coordinator".to_string(),
+            _ => return None,
+        })
+    }
+
+    fn traffic(&mut self, store: &Sharding, world: &World<Sharding>, dice: &mut Dice) -> Vec<Act> {
+        let Some(&key) = dice.pick(&store.hashing.carts) else { return Vec::new() };
+        vec![if dice.one_in(4) { add_item(world, key) } else { view_cart(key) }]
+    }
+
+    fn chaos(store: &Sharding, world: &World<Sharding>, dice: &mut Dice) -> Vec<(Span, Act)> {
+        let members = planned_nodes(world);
+        let running: Vec<NodeId> = members.iter().filter(|node| world.is_up(*node)).collect();
+        let Some(&victim) = dice.pick(&running) else { return Vec::new() };
+        let can_change = world.is_up(COORDINATOR) && coordinator(world).pending.is_empty();
+        if !can_change || dice.one_in(2) {
+            return fault_and_repair(&Self::SETUP, Act::crash(victim), dice);
+        }
+        let act = match unused_nodes(store, world).next() {
+            Some(node) => change("join", node),
+            None => change("leave", victim),
+        };
+        vec![(Span(0), act)]
+    }
+
+    fn observe(&mut self, moment: &Moment<'_, Sharding>, journal: &mut Journal) {
+        self.observer.observe(moment, journal);
+    }
+}
+
+/// Returns the counterpart of `old` under other settings. The spare node stays the spare one, and
+/// each cart keeps its part.
+pub(crate) fn adapt_act(old: &Act, [before, now]: [Sharding; 2]) -> Option<Act> {
+    let cart = |key: Key| before.hashing.counterpart(key, &now.hashing);
+    let (old_spare, spare) = (before.grown_map().joined()?, now.grown_map().joined()?);
+    let mut act = old.map_targets(&|target| match target {
+        Target::Node(node) if *node == old_spare => Some(spare.into()),
+        Target::Node(node) => (*node < spare).then(|| target.clone()),
+        Target::Role(role) => {
+            Some(owned_cart(role).map_or_else(|| target.clone(), |key| owner_role(cart(key))))
+        }
+    })?;
+    if let Act::Command(_, _, args) = &mut act
+        && let Some(Arg::Number(key)) = args.first_mut()
+    {
+        *key = cart(*key as Key).into();
+    }
+    Some(act)
+}
+
+fn owner_role(key: Key) -> Target {
+    Target::Role(format!("owner{key}").into())
+}
+
+fn owned_cart(role: &str) -> Option<Key> {
+    role.strip_prefix("owner")?.parse().ok()
+}
+
+/// Returns the first item that the cart `key` lacks. A cart with all of them gets a repeat.
+fn next_item(world: &World<Sharding>, key: Key) -> &'static str {
+    let is_new = |item: &&str| !world.history().confirmed.contains(&(key, item.to_string()));
+    ITEMS.into_iter().find(is_new).unwrap_or(ITEMS[0])
+}
+
+fn add_item(world: &World<Sharding>, key: Key) -> Act {
+    Act::command(APP, "add", [Arg::Number(key.into()), Arg::Word(next_item(world, key).into())])
+}
+
+fn view_cart(key: Key) -> Act {
+    Act::command(APP, "view", [Arg::Number(key.into())])
+}
+
+/// Returns the command `join` or `leave` for `node`.
+fn change(verb: &'static str, node: NodeId) -> Act {
+    Act::command(COORDINATOR, verb, [Arg::Node(node)])
+}
+
+/// Returns the nodes of the map once the postponed changes are made.
+fn planned_nodes(world: &World<Sharding>) -> NodeSet {
+    let coordinator = coordinator(world);
+    coordinator.changes.iter().fold(coordinator.map.nodes, |nodes, change| match *change {
+        Change::Join(node) => nodes.with(node),
+        Change::Leave(node) if nodes.len() > 1 => nodes.without(node),
+        Change::Leave(_) => nodes,
+    })
+}
+
+fn unused_nodes(store: &Sharding, world: &World<Sharding>) -> impl Iterator<Item = NodeId> + use<> {
+    NodeSet(store.all_nodes().0 & !planned_nodes(world).0).iter()
+}
+
+/// Returns the button that adds an unused node or, if there is none, removes the newest.
+fn resize_button(store: &Sharding, world: &World<Sharding>) -> Button {
+    let newest = || coordinator(world).map.joined().or(store.all_nodes().iter().last());
+    let (label, verb, node) = match unused_nodes(store, world).next() {
+        Some(node) => ("Add a node", "join", Some(node)),
+        None => ("Remove a node", "leave", newest()),
+    };
+    let button = Button::new("resize", label, Style::Request);
+    match node.filter(|_| world.slot(COORDINATOR).status != Status::Down) {
+        Some(node) => button.does(change(verb, node), name(node)),
+        None => button.unavailable("no coordinator"),
+    }
+}

@@ -1,0 +1,153 @@
+//! Checks the sharding guarantees, such as one owner per cart, and describes each violation. Also
+//! decides when a move of carts counts as blocked. The titles are in `text/guarantees.rs`.
+
+use super::history::AnsweredView;
+use crate::Sharding;
+use crate::engine::algorithm::Line;
+use crate::engine::message::BOOK;
+use crate::engine::placement::{COORDINATOR, Key, name};
+use crate::engine::protocol::{coordinator, shards};
+use crate::engine::shard::Shard;
+use crate::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
+use crate::settings::Placement;
+use crate::sim::When::Always;
+use crate::sim::{NodeId, Property, World};
+
+pub(crate) const ONE_OWNER: &str = "one_owner";
+pub(crate) const FRESH: &str = "fresh";
+pub(crate) const KEPT: &str = "kept";
+pub(crate) const MINIMAL: &str = "minimal";
+pub(crate) const SETTLED: &str = "settled";
+
+pub(crate) fn all() -> Vec<Property<Sharding>> {
+    vec![
+        guarantee(ONE_OWNER, Always, one_owner),
+        guarantee(FRESH, Always, fresh).of_history(),
+        guarantee(KEPT, Always, kept),
+        guarantee(MINIMAL, Always, minimal).of_history().given(has_ring),
+        final_guarantee!(SETTLED, settled),
+    ]
+}
+
+fn has_ring(store: &Sharding) -> Finding {
+    let is_ring = store.settings.placement == Placement::Ring;
+    require(is_ring, "with hash mod N, a new N can change any cart's owner")
+}
+
+fn one_owner(store: &Sharding, world: &World<Sharding>) -> Finding {
+    // Two nodes can disagree about a cart's owner only if one of them has an outdated map.
+    let newest = shards(world).map(|(_, shard)| shard.map.version).max().unwrap_or(0);
+    let serves = |id: NodeId, shard: &Shard, key: Key| {
+        store.hashing.owner(shard.map.nodes, key) == id
+            && !(store.is_on(Line::WaitForCart) && shard.awaited_from(store, id, key).is_some())
+    };
+    let is_behind =
+        |(id, it): &(NodeId, &Shard)| it.map.version < newest && it.map.nodes.contains(*id);
+    for (id, shard) in shards(world).filter(is_behind) {
+        for &key in shard.carts.keys().filter(|key| serves(id, shard, **key)) {
+            let mut newer = shards(world).filter(|(_, it)| it.map.version > shard.map.version);
+            if let Some((rival, _)) = newer.find(|(other, it)| serves(*other, it, key)) {
+                let (one, other) = (name(id), name(rival));
+                return Err(format!("{one} and {other} would both answer for cart {key}"));
+            }
+        }
+    }
+    Ok(())
+}
+
+pub(crate) fn fresh(store: &Sharding, world: &World<Sharding>) -> Finding {
+    let Some(view) = &world.history().last_view else { return Ok(()) };
+    missing_item(store, view).map_or(Ok(()), |item| {
+        Err(format!("{} returned cart {} without “{item}”", name(view.by), view.key))
+    })
+}
+
+/// Returns an initial or confirmed item that `view` should have shown, but did not.
+pub(crate) fn missing_item<'v>(store: &Sharding, view: &'v AnsweredView) -> Option<&'v str> {
+    let first = store.hashing.is_initial_cart(view.key).then_some(BOOK);
+    let mut expected = first.into_iter().chain(view.expected.iter().map(String::as_str));
+    expected.find(|item| !view.shown.contains(*item))
+}
+
+fn kept(store: &Sharding, world: &World<Sharding>) -> Finding {
+    let lost = lost_item(store, world);
+    lost.map_or(Ok(()), |(key, item)| Err(format!("no disk has “{item}” in cart {key}")))
+}
+
+/// Returns an initial or confirmed item that is on no node's disk, with its cart.
+pub(crate) fn lost_item<'w>(
+    store: &Sharding,
+    world: &'w World<Sharding>,
+) -> Option<(Key, &'w str)> {
+    let stored = || shards(world).flat_map(|(_, shard)| shard.stored());
+    // Every initial cart starts with a book. There may be a thousand carts, so find all their books
+    // in one pass over the disks.
+    let mut has_book = vec![false; usize::from(*store.hashing.keys.end()) + 1];
+    stored().for_each(|(key, items)| has_book[usize::from(*key)] |= items.contains(BOOK));
+    let book = store.hashing.carts.iter().find(|key| !has_book[usize::from(**key)]);
+    let is_lost = |(key, item): &&(Key, String)| {
+        !stored().any(|(other, items)| other == key && items.contains(item))
+    };
+    let added = world.history().confirmed.iter().find(is_lost);
+    book.map(|key| (*key, BOOK)).or(added.map(|(key, item)| (*key, item.as_str())))
+}
+
+/// Checks that carts move only to a node that joins, or from a node that leaves.
+fn minimal(_: &Sharding, world: &World<Sharding>) -> Finding {
+    world.history().needless_move.map_or(Ok(()), |(key, from, to)| {
+        let (from, to) = (name(from), name(to));
+        Err(format!("{from} handed cart {key} to {to}, although neither joined or left"))
+    })
+}
+
+fn settled(store: &Sharding, world: &World<Sharding>) -> FinalFinding {
+    let coordinator = coordinator(world);
+    for (id, shard) in shards(world) {
+        if coordinator.pending.contains(id) || !shard.is_done() {
+            return Err(Unmet::Broken(format!("the coordinator is left waiting for {}", name(id))));
+        }
+        let owner = |key: Key| store.hashing.owner(coordinator.map.nodes, key);
+        if let Some(&key) = shard.carts.keys().find(|key| owner(**key) != id) {
+            let why = format!("{} stores cart {key}, which {} owns", name(id), name(owner(key)));
+            return Err(Unmet::Broken(why));
+        }
+    }
+    Ok(())
+}
+
+/// Returns the connections over which the unfinished move still has to send a message, each as
+/// (from, to).
+fn needed_connections(world: &World<Sharding>) -> Vec<(NodeId, NodeId)> {
+    let coordinator = coordinator(world);
+    let mut needed = Vec::new();
+    for (id, shard) in shards(world).filter(|(id, _)| coordinator.pending.contains(*id)) {
+        // A node that is done repeats its report only when it gets the map again.
+        if shard.map.version < coordinator.map.version || shard.is_done() {
+            needed.push((COORDINATOR, id));
+        }
+        needed.extend(shard.expected.iter().map(|from| (from, id)));
+        needed.extend(shard.outgoing.keys().flat_map(|(to, _)| [(id, *to), (*to, id)]));
+        needed.push((id, COORDINATOR));
+    }
+    needed
+}
+
+/// Returns the outage that keeps the move from finishing, as an excuse for `SETTLED`.
+pub(crate) fn excuse(world: &World<Sharding>, guarantee: &str) -> Option<String> {
+    if guarantee != SETTLED {
+        return None;
+    }
+    let name = |id: NodeId| if id == COORDINATOR { "the coordinator".into() } else { name(id) };
+    let needed = needed_connections(world);
+    let mut nodes = needed.iter().flat_map(|(from, to)| [*from, *to]);
+    if let Some(stopped) = nodes.find(|id| !world.is_up(*id)) {
+        return Some(format!("the move cannot finish while {} is not running", name(stopped)));
+    }
+    let (from, to) = needed.iter().find(|(from, to)| !world.reaches(*from, *to))?;
+    Some(format!("the move cannot finish while {} cannot reach {}", name(*from), name(*to)))
+}
+
+/// Whether the current move is stuck, because a node or connection that it needs is out.
+pub(crate) fn is_blocked(world: &World<Sharding>) -> bool {
+    excuse(world, SETTLED).is_some()
+}

@@ -1,0 +1,115 @@
+//! The metrics of a run, such as how many carts moved and how evenly they are spread, with their
+//! labels and the formulas that predict them.
+//!
+//! The formulas give averages over random hashes, and use three symbols. N is the number of nodes
+//! before a new node joins. V is the number of points that each node has on the hash ring. K is the
+//! number of carts.
+
+use crate::Sharding;
+use crate::engine::algorithm::Line;
+use crate::engine::message::{Message, Origin};
+use crate::engine::placement::{Key, Map};
+use crate::engine::protocol::{is_open, shards};
+use crate::lesson::{Metric, Run, Theory};
+use crate::settings::{Hashes, Placement};
+use crate::sim::{DeliveryStatus, SortedSet};
+
+pub(crate) fn metrics(store: &Sharding, run: &Run<'_, Sharding>) -> Vec<Metric> {
+    let history = run.world.history();
+    let first_join = history.first_change.filter(|map| map.joined().is_some());
+    let at_join = first_join.map(|map| moved_percent(store, run, map));
+    let moved: u32 = history.moved.values().sum();
+    let fullest = shards(run.world).map(|(_, shard)| shard.carts.len() as f64).fold(0.0, f64::max);
+    // A crash of the app server loses its open requests without a timeout.
+    let lost = history.pending.keys().filter(|id| !is_open(run.world, **id)).count();
+    let unanswered = history.unanswered + lost as u32;
+    let points = store.settings.nodes * store.settings.vnodes;
+    vec![
+        Metric::new("moved", "carts moved", Some(moved.into())),
+        Metric::new("moved_percent", "carts moved at the first join (%)", at_join),
+        Metric::new("fullest", "carts on the fullest node", Some(fullest)),
+        Metric::new("variance", "variance of the nodes' shares at first", Some(variance(store))),
+        Metric::new(
+            "hot_node_percent",
+            "traffic to the hot cart's node (%)",
+            hot_node_percent(store, run),
+        ),
+        Metric::new("slowest_ms", "slowest answer (ms)", history.slowest.map(|it| it.as_ms())),
+        Metric::new("unanswered", "requests without an answer", Some(unanswered.into())),
+        Metric::new("virtual_nodes", "points on the ring at first", Some(points.into())),
+    ]
+}
+
+/// Returns the percentage of the carts that the first change, `map`, has moved. The base is the
+/// carts that existed when the change began, and those that were created in time to move with it.
+fn moved_percent(store: &Sharding, run: &Run<'_, Sharding>, map: Map) -> f64 {
+    let published = run.flights.iter().find(|it| matches!(it.message, Message::NewMap(_)));
+    let began = published.map_or(u32::MAX, |it| it.sent_by);
+    let added = run.flights.iter().filter_map(|it| match (&it.message, it.journey) {
+        (Message::Ask { request, .. }, DeliveryStatus::Arrived(at)) if at < began => {
+            request.item.as_ref().map(|_| request.key)
+        }
+        _ => None,
+    });
+    let carts: SortedSet<Key> = store.hashing.carts.iter().copied().chain(added).collect();
+    let moved = run.world.history().moved.get(&map.version).map_or(0, |count| *count as usize);
+    let created_later = moved.saturating_sub(store.hashing.moved_count(map, carts.as_slice()));
+    100.0 * moved as f64 / (carts.len() + created_later) as f64
+}
+
+/// Returns the variance of the nodes' initial cart counts, each divided by the fair share K / N.
+fn variance(store: &Sharding) -> f64 {
+    let nodes = store.first_map().nodes;
+    let fair = f64::from(store.settings.carts) / f64::from(nodes.len());
+    let deviation = |node| store.hashing.owned(nodes, node).count() as f64 / fair - 1.0;
+    nodes.iter().map(deviation).map(|it| it * it).sum::<f64>() / f64::from(nodes.len())
+}
+
+/// Returns the percentage of the traffic that went to the owner of the most requested cart. Counts
+/// only requests that were routed with the initial shard map.
+fn hot_node_percent(store: &Sharding, run: &Run<'_, Sharding>) -> Option<f64> {
+    let owner = store.hashing.owner(store.first_map().nodes, store.hashing.hot_cart);
+    let (mut all, mut to_owner) = (0_u32, 0_u32);
+    for envelope in run.flights.iter().filter(|envelope| envelope.copy_of.is_none()) {
+        if let Message::Ask { request, version: 1 } = &envelope.message
+            && request.origin == Origin::Traffic
+        {
+            all += 1;
+            to_owner += u32::from(envelope.name.to == owner);
+        }
+    }
+    (all > 0).then(|| 100.0 * f64::from(to_owner) / f64::from(all))
+}
+
+pub(crate) fn theory(store: &Sharding) -> Vec<Theory> {
+    let settings = &store.settings;
+    if settings.hashes == Hashes::Story || !store.is_on(Line::HandOff) {
+        return Vec::new();
+    }
+    let [n, v, k] = [settings.nodes, settings.vnodes, settings.carts].map(f64::from);
+    // `arc_variance` is the variance of a node's share of the hashes, relative to the fair share.
+    let (moved, formula, arc_variance) = match settings.placement {
+        Placement::Ring => (1.0 / (n + 1.0), "1 / (N + 1)", (n - 1.0) / (n * v + 1.0)),
+        Placement::Mod => (n / (n + 1.0), "N / (N + 1)", 0.0),
+    };
+    let mut all = vec![
+        Theory { metric: "moved_percent", mean: 100.0 * moved, source: formula },
+        Theory {
+            metric: "variance",
+            mean: arc_variance + (n - 1.0 - arc_variance) / k,
+            source: "a + (N − 1 − a) / K, where a is (N − 1) / (NV + 1) on a ring and otherwise 0",
+        },
+    ];
+    let views = store.traffic_total();
+    if views > 0 {
+        let is_hot = |index: &u32| store.traffic_key(*index) == store.hashing.hot_cart;
+        let hot_share = (0..views).filter(is_hot).count() as f64 / f64::from(views);
+        all.push(Theory {
+            metric: "hot_node_percent",
+            // Any other cart is on the hot cart's node with probability (1 + `arc_variance`) / N.
+            mean: 100.0 * (hot_share + (1.0 - hot_share) * (1.0 + arc_variance) / n),
+            source: "the hot cart's own share, plus about 1 / N of the rest",
+        });
+    }
+    all
+}

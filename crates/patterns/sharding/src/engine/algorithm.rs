@@ -1,0 +1,97 @@
+//! The ids of the pseudocode's lines, and the rules that the learner can switch off. Each rule has
+//! a reason, a guarantee that it protects, and an example run that breaks this guarantee when the
+//! rule is off.
+
+use crate::checks::guarantees::{FRESH, KEPT, ONE_OWNER, SETTLED};
+use crate::checks::model_checks::{ADD, DUPLICATING, JOIN, JOINING, LEAVE_VIEW, VIEW, small};
+use crate::kit::tables::{Rules, shortest};
+use crate::lesson::algorithm::rule_options;
+use crate::lesson::{Bounds, Rule, lines};
+use crate::text;
+
+lines! {
+    /// The named lines of the listing, in the order that exports and links use.
+    pub(crate) enum Line {
+        OnRequest = "on-request",
+        Owner = "owner",
+        Route = "route",
+        OnCart = "on-cart",
+        OnMoved = "on-moved",
+        UpdateMap = "update-map",
+        RouteAgain = "route-again",
+        GiveUp = "give-up",
+        OnChange = "on-change",
+        OnDone = "on-done",
+        OneAtATime = "one-at-a-time",
+        SendMap = "send-map",
+        OnGet = "on-get",
+        WaitForMap = "wait-for-map",
+        CheckOwner = "check-owner",
+        WaitForCart = "wait-for-cart",
+        Apply = "apply",
+        Reply = "reply",
+        OnMap = "on-map",
+        HandOff = "hand-off",
+        SendHandoff = "send-handoff",
+        OnHandoff = "on-handoff",
+        ImportOnce = "import-once",
+        Import = "import",
+        SendAck = "send-ack",
+        KeepUntilAck = "keep-until-ack",
+        Done = "done",
+        Resend = "resend",
+        FetchMap = "fetch-map",
+        OnGetMap = "on-get-map",
+        FromCache = "from-cache",
+        FillCache = "fill-cache",
+    }
+}
+
+pub(crate) const RULE_OPTIONS: &[(&str, &str)] = &rule_options(&RULES);
+
+const WHY: Rules = Rules(text::RULES);
+
+/// The rules. Each `check` is a model check with the rule switched off. The last argument of
+/// `shortest` is the length of the shortest counterexample.
+pub(crate) static RULES: [Rule; 7] = [
+    Rule {
+        check: shortest(small!("one-at-a-time"), LEAVE_VIEW, JOINING, FRESH, 11),
+        ..WHY.rule(
+            "one-at-a-time",
+            FRESH,
+            "skip=all&do=200ms.join.K.D~230ms.leave.K.D~800ms.view.R.63",
+        )
+    },
+    Rule {
+        check: shortest(small!("check-owner"), VIEW, JOINING, FRESH, 7),
+        ..WHY.rule("check-owner", FRESH, "skip=all&do=0.drop.K-R.1~200ms.join.K.D~500ms.view.R.63")
+    },
+    Rule {
+        check: shortest(small!("wait-for-cart"), JOIN, JOINING, ONE_OWNER, 4),
+        ..WHY.rule("wait-for-cart", ONE_OWNER, "skip=all&do=0.delay.K-C.1.90ms~200ms.join.K.D")
+    },
+    Rule {
+        check: shortest(small!("hand-off"), VIEW, JOINING, FRESH, 8),
+        ..WHY.rule("hand-off", FRESH, "skip=all&do=200ms.join.K.D~500ms.view.R.63")
+    },
+    Rule {
+        check: shortest(small!("import-once"), ADD, DUPLICATING, KEPT, 12),
+        ..WHY.rule(
+            "import-once",
+            KEPT,
+            "skip=all&do=0.drop.D-C.1~200ms.join.K.D~450ms.add.R.63.tea",
+        )
+    },
+    Rule {
+        check: shortest(small!("keep-until-ack"), JOIN, JOINING, KEPT, 4),
+        ..WHY.rule(
+            "keep-until-ack",
+            KEPT,
+            "skip=all&do=0.drop.C-D.1~200ms.join.K.D~900ms.view.R.63",
+        )
+    },
+    Rule {
+        check: shortest(small!("resend"), JOIN, Bounds { drops: 1, ..JOINING }, SETTLED, 6),
+        ..WHY.rule("resend", SETTLED, "skip=all&do=0.drop.K-C.1~200ms.join.K.D")
+    },
+];

@@ -39,45 +39,17 @@
 
 use ::lesson::*;
 
-mod about;
-mod address;
-mod algorithm;
-mod cards;
-mod cast;
-mod chapters;
-mod experiments;
-mod feed;
-mod fingerprint;
-mod free_play;
-mod guarantees;
+mod activities;
+mod checks;
+mod engine;
 #[doc(hidden)]
 pub mod guide;
-mod history;
-mod manager;
-mod measures;
-mod message;
-mod note;
-mod position;
-mod protocol;
-mod replica;
-mod retellings;
 mod scene;
-mod pseudocode;
-mod missed_save;
-mod model_checks;
-mod verdicts;
-mod commands;
-mod script;
 mod settings;
 mod story;
-mod story_ending;
-mod story_questions;
-mod tasks;
 #[cfg(test)]
 mod tests;
 mod text;
-mod trade_offs;
-mod user;
 
 pub use settings::LeaderFollower;
 
@@ -92,15 +64,15 @@ use crate::lesson::{
     Tone, Values,
 };
 use crate::sim::{Delay, Event, Network, NodeId, Span, World};
-use message::{Command, Message, Timer};
-use note::Note;
+use engine::message::{Command, Message, Timer};
+use engine::note::Note;
 
 /// The one-way delay of every message except `Replicate`, whose delay comes from the `lag` setting.
 const HOP: Span = Span::ms(10);
 
 impl Lesson for LeaderFollower {
     fn about() -> About {
-        about::ABOUT
+        text::about::ABOUT
     }
 
     fn params() -> Params {
@@ -150,27 +122,27 @@ impl Lesson for LeaderFollower {
     // Teaching
 
     fn retellings() -> Retellings {
-        retellings::RETELLINGS
+        story::retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {
-        Some(&chapters::STORYBOARD)
+        Some(&story::chapters::STORYBOARD)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        script::script(self)
+        story::script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        story::parts()
+        story::adaptive::parts()
     }
 
     fn narration(&self) -> Narration<Self> {
-        story::narration()
+        story::adaptive::narration()
     }
 
     fn presets() -> &'static [Preset] {
-        experiments::PRESETS
+        activities::experiments::PRESETS
     }
 
     fn topics() -> &'static [Phrase] {
@@ -178,19 +150,19 @@ impl Lesson for LeaderFollower {
     }
 
     fn algorithm(&self) -> Algorithm {
-        pseudocode::listing(self)
+        text::pseudocode::listing(self)
     }
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
-        pseudocode::PART_LINES
+        text::pseudocode::PART_LINES
     }
 
     fn exercises() -> &'static str {
-        include_str!("exercises.txt")
+        include_str!("activities/exercises.txt")
     }
 
     fn worksheet() -> &'static str {
-        include_str!("worksheet.txt")
+        include_str!("activities/worksheet.txt")
     }
 
     // Wording
@@ -200,15 +172,15 @@ impl Lesson for LeaderFollower {
     }
 
     fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
-        trade_offs::TRADE_OFFS
+        activities::trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {
-        verdicts::STATEMENTS
+        checks::verdicts::STATEMENTS
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::caption(moment)
+        story::adaptive::caption(moment)
     }
 
     fn sending_verbs(note: &Note) -> &'static [&'static str] {
@@ -230,15 +202,15 @@ impl Lesson for LeaderFollower {
     }
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
-        cards::card(self, world, node)
+        text::cards::card(self, world, node)
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
-        cards::badge(world, node)
+        text::cards::badge(world, node)
     }
 
     fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
-        cards::lasting(world, node)
+        text::cards::lasting(world, node)
     }
 
     fn flag(&self, note: &Note) -> Option<String> {
@@ -252,7 +224,7 @@ impl Lesson for LeaderFollower {
     // Checks and measurements
 
     fn checks() -> &'static [Check] {
-        model_checks::CHECKS
+        checks::model_checks::CHECKS
     }
 
     fn bytes(message: &Message) -> u64 {
@@ -264,18 +236,18 @@ impl Lesson for LeaderFollower {
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        measures::metrics(run.world)
+        checks::measures::metrics(run.world)
     }
 
     fn theory(&self) -> Vec<Theory> {
-        measures::theory(self)
+        checks::measures::theory(self)
     }
 
     fn sweeps() -> &'static [Sweep] {
-        experiments::SWEEPS
+        activities::experiments::SWEEPS
     }
 
     fn study() -> Study {
-        experiments::study()
+        activities::experiments::study()
     }
 }

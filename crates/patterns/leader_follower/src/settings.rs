@@ -2,9 +2,9 @@
 //! followers must acknowledge a write, and how often the leader resends its log. The labels and
 //! help texts are in `text/settings.rs`.
 
-use super::algorithm;
-use super::algorithm::Line;
 use super::text::SETTINGS;
+use crate::engine::algorithm;
+use crate::engine::algorithm::Line;
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
 use crate::lesson::{Group, Latency, Param, Value, Values, choice};

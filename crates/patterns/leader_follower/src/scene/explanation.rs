@@ -5,14 +5,14 @@ use super::icons::{self, coin_width};
 use super::{
     CAP_CHOICE, DISCARDS, EPOCH_FIRST, FENCING, NO_WAIT, POSITIONS, ROLES, SECOND_COPY, View, inset,
 };
-use crate::cast::{ANA, BEN, FIRST_LEADER, letter, name};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Item, Point, Rect, Shape, Sign, things};
-use crate::message::Message;
-use crate::note::Note;
-use crate::position::Position;
-use crate::protocol::Node;
-use crate::replica::Replica;
+use crate::engine::cast::{ANA, BEN, FIRST_LEADER, letter, name};
+use crate::engine::message::Message;
+use crate::engine::note::Note;
+use crate::engine::position::Position;
+use crate::engine::protocol::Node;
+use crate::engine::replica::Replica;
 use crate::settings::Replication;
 use crate::sim::NodeId;
 

@@ -5,17 +5,17 @@
 use super::View;
 use super::icons::{self, coin_width};
 use super::timeline::timeline;
-use crate::algorithm::Line;
-use crate::cast::{USERS, letter, name};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
+use crate::engine::algorithm::Line;
+use crate::engine::cast::{USERS, letter, name};
+use crate::engine::message::Message;
+use crate::engine::note::Note;
+use crate::engine::position::Position;
+use crate::engine::protocol::{Node, replicas};
+use crate::engine::replica::{PendingRequest, Replica};
 use crate::kit::words::{listed, pluralize};
 use crate::live::duration;
-use crate::message::Message;
-use crate::note::Note;
-use crate::position::Position;
-use crate::protocol::{Node, replicas};
-use crate::replica::{PendingRequest, Replica};
 use crate::sim::{NodeId, Span, Status};
 
 /// A fact about the run, and a chip (a small label) that names its consequence.

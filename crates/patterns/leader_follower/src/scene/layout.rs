@@ -6,8 +6,8 @@
 //! small screens, arranges the same three groups in rows.
 
 use crate::LeaderFollower;
-use crate::cast::{USERS, index, replica};
 use crate::draw::{Point, Rect, Room, Track};
+use crate::engine::cast::{USERS, index, replica};
 use crate::sim::NodeId;
 
 pub(super) struct Layout {

@@ -4,12 +4,12 @@
 
 use super::{CAP_CHOICE, FENCING, LOSS_AFTER_RELOAD, ROLES, SECOND_COPY, View, icons};
 use crate::LeaderFollower;
-use crate::cast::{ANA, USERS, letter};
 use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene};
+use crate::engine::cast::{ANA, USERS, letter};
+use crate::engine::message::Message;
+use crate::engine::position::Position;
+use crate::engine::protocol::replicas;
 use crate::lesson::SentMessage;
-use crate::message::Message;
-use crate::position::Position;
-use crate::protocol::replicas;
 use crate::settings::{Reads, Replication};
 use crate::sim::NodeId;
 

@@ -4,16 +4,16 @@
 
 use super::icons::{self, BUILDING_HEIGHT};
 use super::{Obstacle, ROLES, View, explanation, users};
-use crate::address::Address;
-use crate::cards::manager_status;
-use crate::cast::letter;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, TITLE_HEIGHT};
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign};
-use crate::manager::Manager;
-use crate::position::Position;
-use crate::replica::Replica;
+use crate::engine::address::Address;
+use crate::engine::cast::letter;
+use crate::engine::manager::Manager;
+use crate::engine::position::Position;
+use crate::engine::replica::Replica;
 use crate::sim::{NodeId, Status};
+use crate::text::cards::manager_status;
 
 /// The font size of a server's title.
 const TITLE_SIZE: f64 = 15.0;

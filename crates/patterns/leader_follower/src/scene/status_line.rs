@@ -2,8 +2,8 @@
 //! store a write before it counts as saved, and whether reads may have to wait.
 
 use crate::LeaderFollower;
-use crate::algorithm::{Line, switched_off};
 use crate::draw::Color;
+use crate::engine::algorithm::{Line, switched_off};
 use crate::kit::words::pluralize;
 use crate::settings::Reads;
 

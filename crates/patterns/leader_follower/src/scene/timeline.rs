@@ -3,13 +3,13 @@
 //! reload (a shopper's read). The time axis grows with the run. In free play, it scrolls instead.
 
 use super::{View, icons};
-use crate::address::Address;
-use crate::cast::{index, letter};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
+use crate::engine::address::Address;
+use crate::engine::cast::{index, letter};
+use crate::engine::message::Message;
+use crate::engine::note::Note;
 use crate::live::duration;
-use crate::message::Message;
-use crate::note::Note;
 use crate::run::trace::StretchKind;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Span, Time};

@@ -2,7 +2,7 @@
 
 use super::{replies, run};
 use crate::LeaderFollower;
-use crate::guarantees::{CONVERGED, DURABLE, FRESH, OWN_WRITES};
+use crate::checks::guarantees::{CONVERGED, DURABLE, FRESH, OWN_WRITES};
 use testing::{self, assert_holds, assert_violated, badges, metric};
 
 fn link(id: &str) -> &'static str {

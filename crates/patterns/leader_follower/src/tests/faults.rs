@@ -3,8 +3,8 @@
 
 use super::replies;
 use crate::LeaderFollower;
+use crate::engine::protocol::replicas;
 use crate::link::Link;
-use crate::protocol::replicas;
 use crate::sim::End;
 use crate::sim::random::below;
 use rand_pcg::Pcg32;

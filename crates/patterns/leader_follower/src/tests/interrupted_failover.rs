@@ -3,8 +3,8 @@
 
 use super::{replies, run};
 use crate::LeaderFollower;
-use crate::message::Message;
-use crate::protocol::Node;
+use crate::engine::message::Message;
+use crate::engine::protocol::Node;
 use crate::run::digest::{DigestMatch, compare};
 use crate::sim::End;
 use testing::{assert_no_violations, moments, times_of};

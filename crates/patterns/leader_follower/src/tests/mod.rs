@@ -15,8 +15,8 @@ mod theory;
 mod verdicts;
 
 use super::LeaderFollower;
-use super::cast::name;
-use super::note::Note;
+use crate::engine::cast::name;
+use crate::engine::note::Note;
 use crate::run::Trace;
 
 testing::use_library!(leader_follower);

@@ -2,7 +2,7 @@
 //! guarantee.
 
 use crate::LeaderFollower;
-use crate::algorithm::{Line, RULES};
+use crate::engine::algorithm::{Line, RULES};
 use testing::listing::Listing;
 use testing::rules;
 

@@ -1,6 +1,6 @@
 //! Tests that captions, notes and story parts are true of their run.
 
-use super::super::guarantees::OWN_WRITES;
+use crate::checks::guarantees::OWN_WRITES;
 use crate::run::Trace;
 use testing::{assert_violated, narration};
 

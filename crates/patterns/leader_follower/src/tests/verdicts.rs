@@ -2,7 +2,7 @@
 
 use super::run;
 use crate::LeaderFollower;
-use crate::guarantees::{CONVERGED, FRESH, MONOTONIC, OWN_WRITES};
+use crate::checks::guarantees::{CONVERGED, FRESH, MONOTONIC, OWN_WRITES};
 use testing::{assert_holds, assert_not_judged, metric};
 
 const PLAIN: &str = "latency=constant&skip=all";

@@ -1,11 +1,11 @@
 //! The names of messages, and the captions of timers, commands and notes.
 
-use crate::address::Address;
-use crate::cast::name;
+use crate::engine::address::Address;
+use crate::engine::cast::name;
+use crate::engine::message::{Command, Message, Timer};
+use crate::engine::note::Note;
+use crate::engine::position::Position;
 use crate::kit::words::listed;
-use crate::message::{Command, Message, Timer};
-use crate::note::Note;
-use crate::position::Position;
 use std::fmt;
 
 impl fmt::Display for Message {

@@ -1,6 +1,6 @@
 //! The titles and explanations of the guarantees, and their names in exports.
 
-use crate::guarantees::{CONVERGED, DURABLE, FRESH, MONOTONIC, OWN_WRITES};
+use crate::checks::guarantees::{CONVERGED, DURABLE, FRESH, MONOTONIC, OWN_WRITES};
 use crate::lesson::{Phrase, phrase};
 
 pub(crate) const GUARANTEES: &[Phrase] = &[

@@ -4,14 +4,14 @@
 //! on a run comes from functions that take the relevant facts as arguments. The callers decide when
 //! a text is shown.
 
-pub(super) mod ending;
+pub(crate) mod about;
+pub(crate) mod cards;
 mod events;
 mod experiments;
 mod guarantees;
-pub(super) mod questions;
+pub(crate) mod pseudocode;
 mod rules;
 mod settings;
-pub(super) mod story;
 
 pub(super) use events::*;
 pub(super) use experiments::*;
@@ -20,10 +20,11 @@ pub(super) use rules::*;
 pub(super) use settings::*;
 
 use crate::lesson::Phrases;
+use crate::story::adaptive::wording;
 
 pub(super) const PHRASES: Phrases = Phrases {
     guarantees: GUARANTEES,
-    parts: story::PARTS,
+    parts: wording::PARTS,
     experiments: EXPERIMENTS,
     ..Phrases::exported(EXPORTED)
 };

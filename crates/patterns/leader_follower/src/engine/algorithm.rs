@@ -1,0 +1,177 @@
+//! The ids of the pseudocode lines, and the rules. A rule is a line that the learner can switch
+//! off. Each has an explanation and an example run. The **Replication** and **Reads** settings can
+//! switch rules off too.
+
+use crate::LeaderFollower;
+use crate::checks::guarantees::{CONVERGED, DURABLE, MONOTONIC, OWN_WRITES};
+use crate::kit::tables::{Commands, Rules, shortest};
+use crate::lesson::algorithm::rule_options;
+use crate::lesson::{Bounds, Rule, lines};
+use crate::settings::{Reads, Replication};
+use crate::sim::Lines;
+use crate::text;
+
+lines! {
+    /// The pseudocode lines that the engine reports. If a step runs several lines, the page
+    /// highlights the one that comes last in this enum.
+    pub(crate) enum Line {
+        SendWrite = "send-write",
+        OnSaved = "on-saved",
+        RememberWrite = "remember-write",
+        SendRead = "send-read",
+        OnValue = "on-value",
+        RememberRead = "remember-read",
+        FollowLeader = "follow-leader",
+        GiveUp = "give-up",
+        FindLeader = "find-leader",
+        SkipOldWrite = "skip-old-write",
+        Append = "append",
+        WaitForAcks = "wait-for-acks",
+        OnAck = "on-ack",
+        Confirm = "confirm",
+        Resend = "resend",
+        Fence = "fence",
+        OnlyNewer = "only-newer",
+        Apply = "apply",
+        SendAck = "send-ack",
+        WaitForPosition = "wait-for-position",
+        SendValue = "send-value",
+        OnEpoch = "on-epoch",
+        StepDown = "step-down",
+        OnPromote = "on-promote",
+        NewEpoch = "new-epoch",
+        Collect = "collect",
+        PromoteNewest = "promote-newest",
+        Promote = "promote",
+        Repeat = "repeat",
+    }
+}
+
+const SAVE_AND_RELOAD: Commands = &["save.Ana.elm", "reload.Ana.C"];
+const SAVE_AND_FAIL_OVER: Commands = &["save.Ana.elm", "failover.M"];
+/// The setting `reads=any`. It switches off the rules that make up a user's session:
+/// `remember-write`, `remember-read` and `wait-for-position`.
+const NO_SESSIONS: Option<(&str, &str)> = Some(("reads", "any"));
+
+const WHY: Rules = Rules(text::RULES);
+
+/// The rules that can be switched off. Each comes with an example run, which keeps a guarantee
+/// while the rule is on and breaks it while the rule is off.
+pub(crate) static RULES: [Rule; 8] = [
+    Rule {
+        check: shortest("off=remember-write", SAVE_AND_RELOAD, Bounds::CALM, OWN_WRITES, 6),
+        off: NO_SESSIONS,
+        ..WHY.rule(
+            "remember-write",
+            OWN_WRITES,
+            "latency=constant&skip=all&do=100ms.save.Ana.elm~150ms.reload.Ana.C",
+        )
+    },
+    Rule {
+        check: shortest(
+            "off=remember-read",
+            &["save.Ana.elm", "reload.Ben.B", "reload.Ben.C"],
+            Bounds::CALM,
+            MONOTONIC,
+            9,
+        ),
+        off: NO_SESSIONS,
+        ..WHY.rule("remember-read", MONOTONIC, "latency=constant")
+    },
+    Rule {
+        check: shortest(
+            "replication=semi&off=wait-for-acks",
+            SAVE_AND_FAIL_OVER,
+            Bounds::CALM,
+            DURABLE,
+            9,
+        ),
+        on: Some(("replication", "semi")),
+        ..WHY.rule(
+            "wait-for-acks",
+            DURABLE,
+            "replication=semi&latency=constant&skip=all&\
+              do=100ms.save.Ana.elm~150ms.split.A~200ms.failover.M",
+        )
+    },
+    Rule {
+        // The model checker ends a run once only resends are left, so it cannot judge this rule.
+        check: None,
+        ..WHY.rule(
+            "resend",
+            CONVERGED,
+            "latency=constant&skip=all&do=0.drop.A-C.1~100ms.save.Ana.elm",
+        )
+    },
+    Rule {
+        check: shortest(
+            "replication=semi&off=fence",
+            SAVE_AND_FAIL_OVER,
+            Bounds::CALM,
+            DURABLE,
+            11,
+        ),
+        ..WHY.rule(
+            "fence",
+            DURABLE,
+            "replication=semi&latency=constant&skip=all&\
+              do=50ms.cut.M-A~100ms.failover.M~100ms.save.Ana.elm",
+        )
+    },
+    Rule {
+        check: shortest(
+            "nodes=2&off=only-newer",
+            &["save.Ana.elm", "save.Ana.pine"],
+            Bounds::CALM,
+            CONVERGED,
+            10,
+        ),
+        ..WHY.rule(
+            "only-newer",
+            CONVERGED,
+            "latency=constant&skip=all&\
+              do=0.delay.A-C.1.500ms~100ms.save.Ana.elm~200ms.save.Ana.pine",
+        )
+    },
+    Rule {
+        check: shortest("off=wait-for-position", SAVE_AND_RELOAD, Bounds::CALM, OWN_WRITES, 6),
+        off: NO_SESSIONS,
+        ..WHY.rule(
+            "wait-for-position",
+            OWN_WRITES,
+            "latency=constant&skip=all&do=100ms.save.Ana.elm~150ms.reload.Ana.C",
+        )
+    },
+    Rule {
+        check: shortest(
+            "replication=semi&off=promote-newest",
+            SAVE_AND_FAIL_OVER,
+            Bounds::CALM,
+            DURABLE,
+            11,
+        ),
+        ..WHY.rule(
+            "promote-newest",
+            DURABLE,
+            "replication=semi&latency=constant&skip=all&\
+              do=0.drop.A-B.1~100ms.save.Ana.elm~350ms.crash.A~400ms.failover.M",
+        )
+    },
+];
+
+/// The options of the `off` setting.
+pub(crate) static RULE_OPTIONS: &[(&str, &str)] = &rule_options(&RULES);
+
+/// Returns the rules that are off, either through the `off` setting or as a consequence of the
+/// `replication` and `reads` settings.
+pub(crate) fn switched_off(config: &LeaderFollower) -> Lines {
+    let mut off = config.off;
+    if config.replication == Replication::Async {
+        off = off.with(Line::WaitForAcks.into());
+    }
+    if config.reads == Reads::Any {
+        let session_rules = [Line::RememberWrite, Line::RememberRead, Line::WaitForPosition];
+        off = session_rules.into_iter().map(Lines::from).fold(off, Lines::with);
+    }
+    off
+}

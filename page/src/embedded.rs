@@ -1,7 +1,7 @@
 //! Lays out a run that is embedded in another page's iframe. The layout has the stage and, for an
 //! exercise, the task. It can also show the diagram, the story or the algorithm. The values of the
-//! `embed=` parameter are in `crates/session/src/embed.rs`. `share/embed.rs` writes the iframe
-//! code.
+//! `embed=` parameter are in `crates/session/src/opening/embed.rs`. `share/embed.rs` writes the
+//! iframe code.
 
 use crate::lazy::{Lazy, LazyView, lazy, trade_off};
 use crate::playback_controls::embedded_bar;

@@ -12,6 +12,9 @@
 //! ```
 //!
 //! A narrow screen stacks the same regions, and on a phone the drawer takes the text's place.
+//!
+//! State sets a class, and CSS does not search for it with `:has()`. A tab of the drawer lays
+//! itself out with container queries.
 
 use crate::drawer::{self, Drawer, shown_place};
 use crate::lazy::{LazyView, lazy, trade_off};

@@ -1,6 +1,6 @@
 //! The playback bar: a timeline with a limited number of marks for faults and violations, play and
 //! step buttons, the current event, the speed, and the drawer's button. An embedded run gets "Open
-//! in patternscope" instead. The available speeds are in `crates/session/src/playback.rs`.
+//! in patternscope" instead. The available speeds are in `crates/session/src/playback/mod.rs`.
 
 use crate::browser::href;
 use crate::drawer::DrawerButton;

@@ -1,5 +1,5 @@
-//! Saves the reader's progress in stories and free play. `crates/session/src/progress.rs` decides
-//! what is recorded, and `session::ownership` for whom. `app/mod.rs` turns off saving in an
+//! Saves the reader's progress in stories and free play. `crates/session/src/progress/mod.rs`
+//! decides what is recorded, and `session::ownership` for whom. `app/mod.rs` turns off saving in an
 //! embedded run.
 
 use crate::chunks::{LATER, is_loaded};

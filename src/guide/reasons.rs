@@ -1,5 +1,5 @@
 //! The reasons for which the glossary and "Which pattern when?" open a run. A link names its reason
-//! by id (see `crates/session/src/reason.rs`), and the page shows the text beside the run.
+//! by id (see `crates/session/src/opening/reason.rs`), and the page shows the text beside the run.
 
 use super::pages::anchor;
 use super::read::{Item, sections};

@@ -2,7 +2,7 @@
 //! `--scene`. `--svg` has a fixed width, and `--scene` is wide by default. Also prints the results
 //! and error messages of `--seeds`, `--sweep` and `--variants`.
 //!
-//! `crates/session/src/scene.rs` chooses what `--scene` shows, and
+//! `crates/session/src/inspection/scene.rs` chooses what `--scene` shows, and
 //! `crates/lesson/src/lesson/algorithm.rs` formats the output of `--algorithm`.
 
 use super::break_it::break_it;

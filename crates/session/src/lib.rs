@@ -6,87 +6,30 @@
 //! selection and the cursor (the current event). The pure function `Session::update` applies an
 //! action and returns the next session.
 //!
-//! `open.rs` builds a session from a link, `action.rs` lists the actions, and `update.rs` applies
-//! them. Each of the other files adds the methods for one feature.
+//! `opening/` builds a session from a link, and `reducer/` lists the actions and applies them. Each
+//! of the other folders adds the methods for one job.
 
+mod acting;
 mod compat;
-pub mod page_names;
+mod inspection;
+mod measure;
+mod opening;
+#[doc(hidden)]
+pub mod ownership;
+mod playback;
+pub mod progress;
+mod reducer;
+mod settings;
+mod story;
+mod teaching;
+#[cfg(test)]
+mod tests;
+#[doc(hidden)]
+pub mod trade_offs;
 
 use ::lesson::*;
 #[cfg(test)]
 use test_catalog as patterns;
-
-mod action;
-pub mod alternatives;
-pub mod blame;
-mod branch;
-mod canonical_link;
-mod card_changes;
-mod causality;
-mod cell_origin;
-pub mod change;
-mod changed_story;
-mod chapters;
-pub mod columns;
-mod consequence;
-mod crash_points;
-pub mod draft;
-mod embed;
-mod exercise;
-mod exercise_budget;
-mod exercise_progress;
-mod exercise_setup;
-mod experiments;
-pub mod found_run;
-mod free_play;
-mod further_run;
-mod hint;
-mod interventions;
-#[doc(hidden)]
-pub mod code_grading;
-pub mod jobs;
-mod mode;
-mod on_demand;
-mod open;
-mod origin;
-mod placement;
-#[doc(hidden)]
-pub mod ownership;
-mod playback;
-mod pseudocode;
-pub mod notes;
-mod pace;
-mod selection;
-mod settings;
-mod shared_view;
-#[doc(hidden)]
-pub mod showing;
-mod stale_ids;
-mod coming_part;
-mod story_panel;
-mod story_parts;
-pub mod target_text;
-mod tasks;
-pub mod predictions;
-pub mod progress;
-mod imported;
-mod reason;
-mod rerun;
-mod result_playback;
-mod scene;
-pub mod survey;
-#[cfg(test)]
-mod tests;
-pub mod time_left;
-pub mod tour;
-#[doc(hidden)]
-pub mod trade_offs;
-mod undo;
-mod update;
-pub mod variants;
-pub mod verdict;
-mod view_state;
-mod worksheet;
 
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{About, AnyLesson, CommandSpec, Params, Preset, Study, Values};
@@ -96,41 +39,52 @@ use crate::run::cut::Cut;
 use crate::run::digest::{self, DigestMatch};
 use crate::sim::sorted::SortedMap;
 use course::exercise::Exercise;
-use exercise_progress::Authorship;
-use further_run::FurtherRun;
-use notes::Note;
-use pace::Pace;
+use playback::pace::Pace;
 use std::rc::Rc;
+use story::further_run::FurtherRun;
+use teaching::exercise::progress::Authorship;
+use teaching::notes::Note;
 use view::Target;
 
 pub use crate::sim::simulation::{End, Loss};
 pub use crate::sim::time::{LocalTime, NodeId, Span, Time, parse_us};
 pub use crate::sim::world::Status;
 
-pub use action::{Action, Guess, Kind};
+pub use inspection::{blame, columns, verdict};
+pub use measure::{alternatives, found_run, jobs, survey, time_left, variants};
+pub use opening::{page_names, target_text};
+pub use settings::change;
+pub use story::{predictions, tour};
+pub use teaching::{draft, notes};
 #[doc(hidden)]
-pub use branch::CRAWL;
-pub use canonical_link::canonical_link;
-pub use causality::{Agreement, Clocks, Related};
+pub use {settings::showing, teaching::code_grading};
+
 #[doc(hidden)]
-pub use changed_story::Passage;
-pub use columns::{Column, Pair};
-pub use crash_points::CrashPoint;
-pub use embed::Embed;
-pub use free_play::LiveClock;
-pub use open::Route;
+pub use acting::branch::CRAWL;
+pub use acting::crash_points::CrashPoint;
+pub use acting::free_play::LiveClock;
+pub use inspection::causality::{Agreement, Clocks, Related};
+pub use inspection::columns::{Column, Pair};
+pub use inspection::selection::Emphasis;
+pub use opening::canonical_link::canonical_link;
+pub use opening::embed::Embed;
+pub use opening::open::Route;
 pub use playback::SPEEDS;
-pub use rerun::first_difference;
-pub use selection::Emphasis;
+pub use reducer::action::{Action, Guess, Kind};
+pub use reducer::rerun::first_difference;
+#[doc(hidden)]
+pub use story::changed_story::Passage;
 
 #[doc(hidden)]
 pub use crate::compat::{renamed::session::*, rounds};
 #[doc(hidden)]
-pub use reason::Reason;
+pub use acting::tasks::{Authors, Credit};
 #[doc(hidden)]
-pub use shared_view::SharedView;
+pub use opening::reason::Reason;
 #[doc(hidden)]
-pub use {mode::Mode, tasks::Authors, tasks::Credit, undo::Undo};
+pub use opening::shared_view::SharedView;
+#[doc(hidden)]
+pub use reducer::{mode::Mode, undo::Undo};
 
 /// The value of `at` that stands for the end of the story: `at=end`.
 const END: &str = "end";
@@ -227,12 +181,12 @@ pub struct Session {
     /// Set if this run is the further run of one of the chapter's parts.
     further: Option<FurtherRun>,
     /// The chapter or experiment that this run is, or that the reader has changed into this run.
-    origin: Option<origin::Origin>,
+    origin: Option<story::origin::Origin>,
     /// Whether this is not the own run of its origin.
     is_changed: bool,
     /// The chapter as the reader's changed run tells it. An unchanged further run keeps that of
     /// the run before it.
-    placed: Option<Rc<placement::Placed>>,
+    placed: Option<Rc<story::placement::Placed>>,
     /// The index of the written part at which the reader was until a change removed it, and the
     /// event that they were taken to.
     awaited_part: Option<(usize, u32)>,
@@ -254,9 +208,9 @@ pub struct Session {
     /// Whether the run is shown in presentation mode.
     is_presented: bool,
     /// The times at which the clicker has stopped in this live run.
-    stops: SortedMap<Time, consequence::Cause>,
+    stops: SortedMap<Time, acting::consequence::Cause>,
     /// The moment at which the running clock of a presented live run stops.
-    stop: Option<consequence::Stop>,
+    stop: Option<acting::consequence::Stop>,
     /// Whether the reader has paused playback between two stops, and has not moved since.
     is_paused_midway: bool,
     /// The prepared experiment that this run belongs to.
@@ -313,7 +267,7 @@ impl Session {
     /// already implies, such as its initial settings.
     pub fn address(&self) -> Link {
         match &self.exercise {
-            Some(exercise) => (on_demand::later().brief)(exercise, &self.link),
+            Some(exercise) => (reducer::on_demand::later().brief)(exercise, &self.link),
             None => self.link.clone(),
         }
     }

@@ -3,6 +3,10 @@
 //!
 //! A development build is one file, but withholds each chunk until it is asked for. A call that
 //! comes too early therefore stops both pages, with the same message.
+//!
+//! The chunk `later` loads with every chunk except a pattern's story. It has small views, and the
+//! code behind `crates/session/src/reducer/on_demand.rs`. `static/boot.js` prefetches the likeliest
+//! chunks one at a time. The service worker then stores all files, the smallest first.
 
 mod notice;
 mod wait;

@@ -1,6 +1,6 @@
 //! The diagram's toolbar: the findings, the options with the legend and a hint, and the zoom
 //! buttons. In a small drawer the buttons stand beside the lanes, and one of them unfolds the
-//! options. The hint's text is in `crates/session/src/hint.rs`.
+//! options. The hint's text is in `crates/session/src/acting/hint.rs`.
 
 use super::Render;
 use super::legend::legend;

@@ -3,6 +3,8 @@
 //! the scene.
 //!
 //! A chart renders its `.measure-tools`, which stand beside the list, and its `.measure-chart`.
+//!
+//! The chosen chart is the drawer's section. Only it runs jobs, and the others keep their results.
 
 mod all_values;
 mod chart;

@@ -1,7 +1,7 @@
 //! The drawer's tab Guarantees. It lists the guarantees that the settings promise and those that
 //! they do not, each with its status at the current event, and leads to **Break it** and the
-//! proofs. A broken one is expanded and shows where it broke. `crates/session/src/verdict.rs`
-//! computes the status.
+//! proofs. A broken one is expanded and shows where it broke.
+//! `crates/session/src/inspection/verdict.rs` computes the status.
 
 use super::model_checks::Checks;
 use crate::break_it::search::offer;

@@ -1,6 +1,6 @@
 //! The banner above the scene that reports a broken guarantee, except in an embedded run. If a
 //! switched-off rule is to blame, the banner offers "Switch the rule back on". `blame.rs` finds
-//! that rule, and `crates/session/src/verdict.rs` picks the guarantee to report.
+//! that rule, and `crates/session/src/inspection/verdict.rs` picks the guarantee to report.
 
 use super::blame;
 use crate::algorithm::disabled_lines;

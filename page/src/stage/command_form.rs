@@ -1,6 +1,6 @@
 //! The form in which the user sends a command, such as a write, to a node. A node's menu shows a
 //! short version. The fields are prefilled, and typed text has a maximum length. The suggested
-//! numbers come from `crates/session/src/exercise.rs`.
+//! numbers come from `crates/session/src/teaching/exercise/mod.rs`.
 //!
 //! The fields are generated from the command's declaration (`CommandSpec`).
 

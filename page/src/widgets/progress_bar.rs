@@ -1,5 +1,6 @@
 //! The progress bar of a long job, such as "Many runs" or grading. The remaining time appears
-//! beside the bar. `crates/session/src/time_left.rs` estimates that time and formats it as text.
+//! beside the bar. `crates/session/src/measure/time_left.rs` estimates that time and formats it as
+//! text.
 
 use js_sys::Date;
 use patternscope::session::time_left::time_left;

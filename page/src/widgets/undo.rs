@@ -1,5 +1,5 @@
 //! The Undo button, and the context that it shares with Redo. Their keyboard shortcuts are in
-//! `shortcuts.rs`. `crates/session/src/undo.rs` decides what counts as one step.
+//! `shortcuts.rs`. `crates/session/src/reducer/undo.rs` decides what counts as one step.
 
 use crate::widgets::icon::icon;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 //! leaving. It saves each finished item and each attempt, and says "Solution saved" or "Seen".
 //! In practice, it says that nothing is handed in, and leads back to the worksheet.
 //! It also gives **Test it** the item's version of a challenge's test.
-//! `crates/session/src/worksheet.rs` decides when an item counts as solved or seen.
+//! `crates/session/src/teaching/worksheet.rs` decides when an item counts as solved or seen.
 
 use crate::app::reopen;
 use crate::browser::href;

@@ -26,7 +26,7 @@ mod session_imported {
 }
 
 mod session_jobs {
-    use crate::jobs::{Report, Request, Scheduler};
+    use crate::measure::jobs::{Report, Request, Scheduler};
 
     impl Request {
         #[doc(hidden)]
@@ -58,7 +58,7 @@ mod session_progress {
 }
 
 mod session_survey {
-    use crate::survey::{Batch, Survey, Tally};
+    use crate::measure::survey::{Batch, Survey, Tally};
 
     impl Survey {
         #[doc(hidden)]
@@ -77,7 +77,7 @@ mod session_survey {
 
 mod session_variants {
     use crate::link::Link;
-    use crate::variants::{Outcome, Variants};
+    use crate::measure::variants::{Outcome, Variants};
 
     impl Variants {
         #[doc(hidden)]
@@ -96,8 +96,8 @@ mod session_variants {
 
 mod session_verdict {
     use crate::Session;
+    use crate::inspection::verdict::GuaranteeStatus;
     use crate::run::trace::Verdict;
-    use crate::verdict::GuaranteeStatus;
 
     impl Session {
         #[doc(hidden)]

@@ -11,23 +11,23 @@ pub mod session {
 }
 
 pub mod session_jobs {
-    pub use crate::jobs::{
+    pub use crate::measure::jobs::{
         Report as News, Request as Order, Scheduler as Desk, SolveResult as Sought,
     };
 }
 
 pub mod session_notes {
-    pub use crate::notes::CHARS_MAX as LETTERS_MAX;
+    pub use crate::teaching::notes::CHARS_MAX as LETTERS_MAX;
 }
 
 pub mod session_survey {
-    pub use crate::survey::{Batch as Parcel, VariedParam as Over};
+    pub use crate::measure::survey::{Batch as Parcel, VariedParam as Over};
 }
 
 pub mod session_tour {
-    pub use crate::tour::GradedAnswer as Judged;
+    pub use crate::story::tour::GradedAnswer as Judged;
 }
 
 pub mod session_verdict {
-    pub use crate::verdict::GuaranteeStatus as Now;
+    pub use crate::inspection::verdict::GuaranteeStatus as Now;
 }

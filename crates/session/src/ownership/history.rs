@@ -7,7 +7,7 @@
 use super::{Slot, Tab};
 use crate::link::Link;
 use crate::live::is_live;
-use crate::page_names::{CHALLENGES, EXERCISES};
+use crate::opening::page_names::{CHALLENGES, EXERCISES};
 use crate::progress::hash;
 use course::challenge;
 use course::worksheet::{NAME, Sheet};

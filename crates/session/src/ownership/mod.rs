@@ -3,6 +3,11 @@
 //!
 //! `students.rs` asks who is there, `history.rs` gives each entry of the browser's history its
 //! owner, and `progress.rs`, `drafts.rs`, `answers.rs` and `replies.rs` save that owner's work.
+//!
+//! An original is erased only after its copy is stored, and keys that belong together are written
+//! all or none (`Tab::try_set_all`). Refused work stays in the tab, with a warning. Saved JSON
+//! keeps unknown fields at any depth (`crates/course/src/unknown_fields.rs`). Data that is damaged
+//! or from a newer version is left in place or put aside, unless the user replaces it.
 
 mod answers;
 mod builder;

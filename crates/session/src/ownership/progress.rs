@@ -1,5 +1,13 @@
 //! Stores an owner's progress, which is spread over three keys. Reading joins them.
 //!
+//! | Key | Content |
+//! |---|---|
+//! | `patternscope-progress` | Stories, exercises, tasks and code |
+//! | `patternscope-replies` | Interview answers. Any in the key above are moved here |
+//! | `patternscope-positions` | Parts read before the chunk `later` has loaded, as plain text |
+//!
+//! Damaged progress that an imported file replaces is kept as `patternscope-damaged-HASH-progress`.
+//!
 //! Versions up to 0.6.0 rewrite the main key without the fields that they do not know, and their
 //! tabs may still be open. A new kind of work therefore gets a key of its own.
 

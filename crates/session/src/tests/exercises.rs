@@ -3,7 +3,7 @@
 
 use super::*;
 use crate::link::intervention::Act;
-use crate::notes::{NOTES_MAX, Note};
+use crate::teaching::notes::{NOTES_MAX, Note};
 
 fn refused(session: &Session) -> Option<&str> {
     session.refused.as_deref()

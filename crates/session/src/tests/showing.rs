@@ -1,7 +1,7 @@
 //! Tests the link of **Show me**, and the pace and the marks of its playback.
 
 use super::*;
-use crate::showing::Subject;
+use crate::settings::showing::Subject;
 use crate::trade_offs::Playback;
 
 const PRICE: &str = "quorum?w=5&at=13&with=price~w:3";

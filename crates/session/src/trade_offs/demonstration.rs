@@ -6,7 +6,7 @@ use crate::Session;
 use crate::kit::words::listed;
 use crate::link::Link;
 use crate::run::Trace;
-use crate::showing::{Showing, Subject};
+use crate::settings::showing::{Showing, Subject};
 use crate::sim::time::Time;
 use std::rc::Rc;
 

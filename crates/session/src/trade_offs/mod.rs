@@ -28,10 +28,10 @@ pub use sheet::{Assumed, Cell, Control, Offer, Sheet};
 pub use timeline::{Mark, MarkKind, SIDES};
 
 use crate::Session;
-use crate::change::{setting_label, value_name};
 use crate::kit::words::listed;
 use crate::lesson::{AnyLesson, Params, Values};
 use crate::link::Link;
+use crate::settings::change::{setting_label, value_name};
 
 /// The settings that belong to the learner's run, and not to the design that is compared.
 const CIRCUMSTANCES: [&str; 4] = ["seed", "loss", "dup", "workload"];

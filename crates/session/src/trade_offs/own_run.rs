@@ -212,7 +212,7 @@ fn script_times(before: &Trace, now: &Trace) -> Vec<String> {
             && let Some(index) = theirs.iter().position(|other| other.text == act.text)
         {
             skips.push(match theirs.remove(index).time {
-                Some(time) => format!("{line}.{}", crate::free_play::time_text(time)),
+                Some(time) => format!("{line}.{}", crate::acting::free_play::time_text(time)),
                 None => line.to_string(),
             });
         }

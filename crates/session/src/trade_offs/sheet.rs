@@ -4,12 +4,12 @@ use super::{
     CIRCUMSTANCES, Column, Measurements, Need, Picture, Probe, Reading, Setting, design, is_valid,
     named_value, with_query,
 };
-use crate::change::value_name;
 use crate::kit::words::listed;
 use crate::lesson::{AnyLesson, Kind, Param, Params, Value, Values, setting_change};
 use crate::link::Link;
+use crate::measure::survey::values_to_try;
+use crate::settings::change::value_name;
 use crate::sim::sorted::sort_by_key;
-use crate::survey::values_to_try;
 use std::rc::Rc;
 
 /// The [assumptions](super::Assumption) that the learner has changed, as (name, value) pairs.

@@ -1,6 +1,6 @@
 //! The Notes tab of the exercise editor, where the author adds, edits, moves and removes notes on
 //! events. The tab has the checkboxes "Stop the run here" and "Hide the built-in story". Pressing
-//! Ctrl+Enter adds a note. The limit on notes is in `crates/session/src/notes.rs`.
+//! Ctrl+Enter adds a note. The limit on notes is in `crates/session/src/teaching/notes.rs`.
 
 use super::controls::{checked, problem, remove_button, value};
 use super::drafts::Form;

@@ -3,9 +3,9 @@
 use super::browser::Memory;
 use super::replies::{KEY, open, shown, write};
 use super::{start, store, stored_answers, work_as};
-use crate::draft::Drafts;
 use crate::ownership::{Area, Import, Slot, Storage, Tab};
 use crate::progress::Attempt;
+use crate::teaching::draft::Drafts;
 use serde_json::{Value, json};
 
 /// Returns progress with every field of version 0.6.0. Earlier versions have some of them.

@@ -3,10 +3,10 @@
 use crate::draw::Room;
 use crate::link::Link;
 use crate::live::{Act, Click, Dice};
-use crate::notes::Note;
 use crate::run::cut::Cut;
-use crate::showing::{Showing, Subject};
+use crate::settings::showing::{Showing, Subject};
 use crate::sim::fault::MessageFault;
+use crate::teaching::notes::Note;
 use crate::{Action, Guess, Kind, NodeId, Session, Span, Time};
 use view::Target;
 

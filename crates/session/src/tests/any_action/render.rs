@@ -2,9 +2,10 @@
 
 use super::input::Input;
 use crate::draw::Room;
-use crate::stale_ids::exists;
+use crate::opening::target_text;
+use crate::reducer::stale_ids::exists;
 use crate::trade_offs::Playback;
-use crate::{Guess, Session, target_text};
+use crate::{Guess, Session};
 use view::{Ghost, Point, SpacetimeOptions, Target, TopologyOptions};
 
 pub(super) fn render(input: &mut Input<'_>) {

@@ -1,0 +1,205 @@
+//! The ways between a story and free play. Acting on a story branches off into a live run that has
+//! the story's settings and past, but none of its later commands and faults. Each side remembers
+//! where the learner left the other.
+
+use super::free_play::time_text;
+use crate::link::Link;
+use crate::live::{self, FeedItem, MODE, Outcome, Style};
+use crate::run::trace::Source;
+use crate::sim::time::Time;
+use crate::{SPEEDS, Session};
+use std::rc::Rc;
+
+/// A branch plays so slowly that its whole story would take this long on the screen, in ms.
+const STORY_MS: u64 = 12_000;
+/// The speed, in percent, for a story that is too quick even at the lowest of `SPEEDS`.
+#[doc(hidden)]
+pub const CRAWL: u16 = 10;
+
+const GREETING: &str = "Free play took over from the story.";
+const GREETING_DETAIL: &str = "The story’s later requests and faults do not happen here.";
+
+impl Session {
+    /// Whether acting on the scene leads to free play. Otherwise it changes this run.
+    #[doc(hidden)]
+    pub fn can_branch(&self) -> bool {
+        self.follows() && !self.embedded() && !self.trace.is_imported()
+    }
+
+    /// Whether this is a live run that branched off from a story.
+    #[doc(hidden)]
+    pub fn is_branch(&self) -> bool {
+        self.inherited.is_some()
+    }
+
+    /// Returns the live link whose run equals this one up to `event`, and has no commands or faults
+    /// after it.
+    #[doc(hidden)]
+    pub fn live_until(&self, event: u32) -> Link {
+        let now = self.trace.record(event).time;
+        let mut link = Link { at: Some(time_text(now)), ..Link::of(&self.link.pattern) };
+        link.params.clone_from(&self.link.params);
+        let mut is_script_used = false;
+        for planned in &self.trace.acts {
+            // A command that waits at a paused node has been given, though its event comes later.
+            let is_past = planned.event.is_some_and(|at| at <= event)
+                || planned.time.is_some_and(|time| time < now) && !planned.skipped;
+            match planned.source {
+                Source::Script(_) if is_past => is_script_used = true,
+                Source::Script(line) => link.skips.push(line.to_string()),
+                _ if !is_past => {}
+                Source::Given(index) => link.acts.push(self.link.given[index as usize].clone()),
+                Source::Link(index) => link.acts.push(self.link.acts[index as usize].clone()),
+            }
+        }
+        if !is_script_used {
+            link.skips = vec!["all".to_string()];
+        }
+        link.with_param(MODE.0, Some(MODE.1))
+    }
+
+    /// Returns the link that branches off at the cursor, with `intervention` at `time`.
+    #[doc(hidden)]
+    pub fn branch(&self, time: Time, intervention: &str) -> Link {
+        let mut link = self.live_until(self.cursor);
+        link.acts.push(format!("{}.{intervention}", time.exact()));
+        link
+    }
+
+    /// Returns the link at which the learner left free play, if they have been there.
+    #[doc(hidden)]
+    pub fn left_play(&self) -> Option<&Link> {
+        self.left_play.as_deref().map(|(link, _)| link)
+    }
+
+    /// Returns the link at which the learner left the story for free play.
+    pub(crate) fn left_story(&self) -> Link {
+        self.left_story.as_deref().cloned().unwrap_or_else(|| self.story_link())
+    }
+
+    /// Returns at most `most` entries of free play's feed, newest first. In a branch, the story is
+    /// named as the author of the interventions that came with it.
+    #[doc(hidden)]
+    pub fn feed(&self, most: usize) -> Vec<FeedItem> {
+        let Some(run) = self.trace.live() else { return Vec::new() };
+        let feed = |most| run.journal.feed_at(self.cursor, self.act_time(), most);
+        if self.found_verdict().is_some() {
+            return self.credit_others(feed(most));
+        }
+        let Some(inherited) = self.inherited else { return feed(most) };
+        let mut items = feed(usize::MAX);
+        items.retain(|item| item.id > 0);
+        let actions = items.iter_mut().rev().filter(|item| item.is_own());
+        for item in actions.take(inherited) {
+            item.credit("The story");
+        }
+        let own = items.iter().rposition(FeedItem::is_own);
+        if let Some(index) = own {
+            let greeting = FeedItem {
+                id: 0,
+                time: items[index].time,
+                style: Style::Notice,
+                title: GREETING.into(),
+                outcomes: vec![Outcome::Told(GREETING_DETAIL.into())],
+                earlier: 0,
+                own_action: None,
+            };
+            items.insert(index + 1, greeting);
+        }
+        items.truncate(most);
+        items
+    }
+
+    /// Returns how many of a live link's interventions come from a chapter or an experiment with
+    /// the same settings. Returns `None` if there is no such run, or if nothing has been done.
+    pub(crate) fn count_inherited(&self) -> Option<usize> {
+        let Link { pattern, acts, .. } = &self.link;
+        self.live.filter(|_| !acts.is_empty())?;
+        let chapters = self.storyboard.iter().flat_map(|storyboard| storyboard.chapters);
+        let experiments = self.declared.presets.iter().map(|preset| preset.opening(pattern));
+        let prepared = chapters.map(|chapter| chapter.link(pattern)).chain(experiments);
+        let shared = |story: Link| acts.iter().take_while(|act| story.acts.contains(act)).count();
+        let count = prepared.filter(|story| has_settings_of(&self.link, story)).map(shared).max();
+        count.filter(|count| *count > 0 || !self.has_setup_of_free_play())
+    }
+
+    /// Whether this run starts as free play opens. A pattern's story may have the same settings.
+    fn has_setup_of_free_play(&self) -> bool {
+        let Some(run) = self.trace.live() else { return false };
+        let opening = live::opening_link(&self.link.pattern, run.setup.query);
+        self.link.skips == opening.skips
+            && has_settings_of(&self.link, &opening.with_param(MODE.0, None))
+    }
+
+    /// Returns this session, which follows `before`, with the ways back to the story and to free
+    /// play, and with a speed that suits its run.
+    pub(crate) fn with_ways_back(mut self, before: &Session) -> Session {
+        self.left_play.clone_from(&before.left_play);
+        self.left_story.clone_from(&before.left_story);
+        let has_actions = !self.link.acts.is_empty();
+        match (before.live, self.live) {
+            (Some(_), None) => self.left_play = Some(Rc::new((before.place(), before.speed))),
+            (None, Some(_)) => {
+                let is_own = before.can_branch() && !before.is_prepared();
+                self.left_story = is_own.then(|| Rc::new(before.place()));
+                if before.can_branch() && has_actions && has_settings_of(&self.link, &before.link) {
+                    self.inherited.get_or_insert(0);
+                    self.left_part = Some(Rc::new(before.place()));
+                    self.speed = self.speed_to_follow(before);
+                }
+                let left = before.left_play.as_deref();
+                if let Some((_, speed)) = left.filter(|(it, _)| it.same_experiment(&self.link)) {
+                    self.speed = *speed;
+                }
+            }
+            (Some(_), Some(_)) if before.is_branch() && !self.is_branch() => {
+                if has_actions && self.link.skips == before.link.skips {
+                    self.inherited = before.inherited;
+                } else {
+                    self.speed = 100;
+                }
+            }
+            _ => {}
+        }
+        self
+    }
+
+    /// Returns the link to this moment, without a selection, whose menu would open again.
+    fn place(&self) -> Link {
+        Link { select: None, with: None, run: None, ..self.link.clone() }
+    }
+
+    /// Returns the highest speed, up to the usual one, at which `story` can be followed. Its delays
+    /// are often much shorter than those that free play's speed was chosen for.
+    fn speed_to_follow(&self, story: &Session) -> u16 {
+        let Some(live::LiveRun { setup, .. }) = self.trace.live() else { return self.speed };
+        let length = story.trace.record(story.trace.last()).time;
+        let is_slow_enough = |speed: &u16| {
+            *speed <= 100 && setup.screen_ms(STORY_MS * u64::from(*speed) / 100).0 <= length.0
+        };
+        SPEEDS.into_iter().rfind(is_slow_enough).unwrap_or(CRAWL)
+    }
+}
+
+/// Whether the live link `link` has exactly the settings of `story`.
+fn has_settings_of(link: &Link, story: &Link) -> bool {
+    link.params.len() == story.params.len() + 1
+        && story.params.iter().all(|param| link.params.contains(param))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::patterns::catalog;
+
+    #[test]
+    fn free_play_with_an_action_is_no_branch() {
+        let catalog = catalog();
+        for lesson in catalog.iter() {
+            let mut link = lesson.free_play();
+            let first = Session::open(&catalog, link.clone()).expect("a session");
+            link.acts.push(format!("20s.crash.{}", first.trace.cast[0].code));
+            assert!(!Session::open(&catalog, link.clone()).unwrap().is_branch(), "{link}");
+        }
+    }
+}

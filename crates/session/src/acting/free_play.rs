@@ -1,0 +1,180 @@
+//! The clock of free play, and the actions that behave differently while it runs.
+//!
+//! The page decides how far the clock has moved. The trace always reaches a little further, and is
+//! continued when the clock gets near its end. An action happens at the time on the screen, and
+//! discards the actions after that time.
+
+use crate::link::intervention::split_time;
+use crate::link::{Complaint, Link};
+use crate::live::{self, LOOKAHEAD_S, LiveRun};
+use crate::reducer::on_demand;
+use crate::run::Trace;
+use crate::sim::time::Time;
+use crate::{Action, Session};
+use course::catalog::Catalog;
+use std::rc::Rc;
+
+/// The position in a live run.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct LiveClock {
+    /// The time on the screen.
+    pub now: Time,
+    /// The latest time that the run has reached. It is after `now` only after a rewind.
+    pub present: Time,
+}
+
+impl LiveClock {
+    /// Returns the clock with which `link` opens.
+    pub(crate) fn opening(run: &LiveRun, link: &Link) -> LiveClock {
+        let now = live::shown_time(link).unwrap_or(run.setup.opens_at);
+        LiveClock { now, present: now.max(run.last_action) }
+    }
+
+    /// Whether the screen shows the past.
+    pub fn is_rewound(&self) -> bool {
+        self.now < self.present
+    }
+}
+
+impl Session {
+    /// Whether the clock has reached a limit of the run, so that it cannot go on.
+    pub fn is_full(&self) -> bool {
+        let both = self.trace.live().zip(self.live);
+        both.is_some_and(|(run, clock)| run.is_full && clock.now >= run.horizon)
+    }
+
+    /// Returns the link that starts free play again with the same settings. A branch has a
+    /// story's settings, which may switch the pattern off, so it starts with the usual ones.
+    pub fn start_over(&self) -> Link {
+        match self.trace.live().filter(|_| self.is_branch()) {
+            Some(run) => live::opening_link(&self.link.pattern, run.setup.query),
+            None => Link { acts: Vec::new(), ..self.link.experiment() },
+        }
+    }
+
+    /// Returns the earliest time to which free play can be rewound.
+    #[doc(hidden)]
+    pub fn live_start(&self) -> Time {
+        let run = self.trace.live().filter(|_| !self.is_branch());
+        run.map_or(Time(0), |run| run.setup.opens_at.min(self.act_time()))
+    }
+
+    /// Returns the session after `action`, or `None` if free play does not treat it specially.
+    pub(crate) fn update_live(&self, catalog: &Catalog, action: &Action) -> Option<Session> {
+        let clock = self.live?;
+        if let Some(next) = self.is_presented.then(|| self.update_presented(action)).flatten() {
+            return Some(next);
+        }
+        let paused = || Session { playing: false, ..self.clone() };
+        Some(match action {
+            Action::Advance(time) if self.playing => self.clone().at_time((*time).max(clock.now)),
+            Action::Seek(time) => paused().at_time((*time).min(clock.present)),
+            Action::Home => paused().at_time(self.live_start()),
+            Action::End => self.clone().at_time(clock.present),
+            Action::TogglePlay | Action::Onward => {
+                Session { playing: !self.playing && !self.is_full(), ..self.clone() }
+            }
+            Action::Tick if self.playing => {
+                let next = self.clone().with_cursor(self.cursor + 1);
+                Session { playing: next.cursor > self.cursor, ..next }
+            }
+            Action::Beat(by) => paused().at_time(self.adjacent_entry(clock, *by)?),
+            Action::AddAct(text) => Session { cue: None, ..self.acted(catalog, clock, text) },
+            _ => return None,
+        })
+    }
+
+    /// Returns the time of the feed's next entry (`by` is 1) or of its previous one (−1).
+    fn adjacent_entry(&self, clock: LiveClock, by: i32) -> Option<Time> {
+        let run = self.trace.live()?;
+        let mut times = run.journal.marks(clock.present).map(|(time, _)| time);
+        Some(if by > 0 {
+            times.find(|time| *time > clock.now).unwrap_or(clock.present)
+        } else {
+            times.rfind(|time| *time < clock.now).unwrap_or(self.live_start())
+        })
+    }
+
+    /// Returns the link with `intervention` at the time on the screen, and without later actions.
+    pub(crate) fn with_live_action(&self, clock: LiveClock, intervention: &str) -> Link {
+        let mut link = Link { at: Some(time_text(clock.now)), run: None, ..self.link.clone() };
+        link.acts.retain(|text| split_time(text).is_none_or(|(time, _)| time <= clock.now));
+        link.acts.push(format!("{}.{intervention}", clock.now.exact()));
+        link
+    }
+
+    fn acted(&self, catalog: &Catalog, clock: LiveClock, intervention: &str) -> Session {
+        let link = self.with_live_action(clock, intervention);
+        // After a rewind, the page has already derived the run, in slices.
+        let continued = if clock.is_rewound() { None } else { self.trace.continued(&link) };
+        let Some(trace) = continued.or_else(|| catalog.run(&link)) else { return self.clone() };
+        let live = Some(LiveClock { present: clock.now, ..clock });
+        let next = Session { link, live, previous: None, shared: None, ..self.clone() };
+        let next = next.without_note().with_trace(trace).at_time(clock.now);
+        // A message of the discarded future may no longer exist.
+        if clock.is_rewound() { next.with_selection(None).with_cut(None) } else { next }
+    }
+
+    pub(crate) fn with_trace(self, trace: Trace) -> Session {
+        trace.replaces(self.trace.clone());
+        Session { trace: Rc::new(trace), hovered: None, ..self }.without_stale_view()
+    }
+
+    /// Moves the clock to `time`, and the cursor to the last event before it.
+    pub(crate) fn at_time(mut self, time: Time) -> Session {
+        self = self.with_clock(time);
+        self.previous_cursor = self.cursor;
+        self.cursor = self.trace.event_at(self.live.map_or(time, |clock| clock.now));
+        self
+    }
+
+    /// Moves the clock to `time`, and continues the trace if that time is near its end.
+    pub(crate) fn with_clock(self, time: Time) -> Session {
+        if self.live.is_some() { (on_demand::later().with_clock)(self, time) } else { self }
+    }
+
+    pub(crate) fn with_live_clock(mut self, time: Time) -> Session {
+        let (Some(run), Some(clock)) = (self.trace.live(), self.live) else { return self };
+        let margin = run.setup.screen_ms(LOOKAHEAD_S * 1_000 / 3);
+        if !run.is_full && time.after(margin) > run.horizon {
+            let link = Link { at: Some(time_text(time)), ..self.link.clone() };
+            if let Some(trace) = self.trace.continued(&link) {
+                self = self.with_trace(trace);
+            }
+        }
+        let now = self.trace.live().map_or(time, |run| time.min(run.horizon));
+        self.live = Some(LiveClock { now, present: clock.present.max(now) });
+        self.link.at = Some(time_text(now));
+        self.playing &= !self.is_full();
+        self
+    }
+
+    /// Sets the clock from the link, and complains if its `at` is not a time.
+    pub(crate) fn with_opening_clock(mut self) -> Session {
+        let Some(run) = self.trace.live() else { return self };
+        let (clock, typed) = (LiveClock::opening(run, &self.link), self.link.at.clone());
+        if let Some(text) = typed.as_ref().filter(|_| live::shown_time(&self.link).is_none()) {
+            let why = "free play needs a time of at most a day, such as 1.5s; the start is shown";
+            self.complaints.push(Complaint::new(&format!("at={text}"), why));
+        }
+        self.live = Some(clock);
+        let mut next = self.at_time(clock.now);
+        next.live = next
+            .live
+            .zip(next.trace.live())
+            .map(|(clock, run)| LiveClock { present: clock.present.min(run.horizon), ..clock });
+        next.link.at = typed;
+        next
+    }
+
+    /// Returns this newly opened session with the clock of `before`, whose settings were changed.
+    pub(crate) fn with_clock_of(self, before: &Session) -> Session {
+        let Some(clock) = before.live.filter(|_| self.live.is_some()) else { return self };
+        Session { cue: before.cue, ..self.at_time(clock.present).at_time(clock.now) }
+    }
+}
+
+/// Formats a time for `at`. Even zero has a unit, which tells it from an event's number.
+pub(crate) fn time_text(time: Time) -> String {
+    if time.0 == 0 { "0ms".to_string() } else { time.exact().to_string() }
+}

@@ -1,0 +1,138 @@
+//! Adds, edits and removes the user's interventions (commands and faults) in the link. Also skips
+//! or restores the interventions of the story's script. A new intervention happens at the current
+//! time, and the cursor moves to its effect. Dragging a message's arrowhead in the diagram adds a
+//! message delay, of at least 1 µs.
+//!
+//! Dragging the same arrowhead again replaces the earlier intervention. So does setting the same
+//! clock again at the same moment.
+
+use crate::link::Link;
+use crate::link::intervention::Act;
+use crate::run::trace::{RecordKind, Source};
+use crate::sim::fault::MessageFault;
+use crate::sim::time::{NodeId, Span, Time};
+use crate::{Action, Session};
+use course::catalog::Catalog;
+
+impl Session {
+    /// Returns the action that makes the intervention `act` at the current moment.
+    #[doc(hidden)]
+    pub fn add(&self, act: &Act) -> Action {
+        Action::AddAct(act.text(&self.trace.cast))
+    }
+
+    pub(crate) fn with_edited_intervention(&self, index: u32, text: Option<String>) -> Link {
+        let mut link = self.link.clone();
+        match text {
+            Some(text) => link.acts[index as usize] = text,
+            None => drop(link.acts.remove(index as usize)),
+        }
+        link
+    }
+
+    pub(crate) fn with_skip(&self, line: u32) -> Link {
+        let mut link = self.without_skip(line);
+        link.skips.push(line.to_string());
+        link
+    }
+
+    /// Returns a link that no longer skips this `line` of the story's script. `skip=all` becomes a
+    /// list of all the other lines.
+    pub(crate) fn without_skip(&self, line: u32) -> Link {
+        let mut link = self.link.clone();
+        let text = line.to_string();
+        if link.skips.iter().any(|typed| typed == "all") {
+            let script =
+                self.trace.acts.iter().filter_map(|intervention| match intervention.source {
+                    Source::Script(line) => Some(line.to_string()),
+                    Source::Link(_) | Source::Given(_) => None,
+                });
+            link.skips = script.collect();
+        }
+        link.skips.retain(|typed| *typed != text);
+        link
+    }
+
+    /// Prepares `intervention` for the current time. Returns the index that it will have in
+    /// `link.acts`, and its text with the time prepended.
+    pub(crate) fn intervention(&self, intervention: &str) -> (usize, String) {
+        (self.link.acts.len(), format!("{}.{intervention}", self.act_time().exact()))
+    }
+
+    /// Prepares an intervention that sets the clock of `node` now. Returns its index in `link.acts`
+    /// and its text. It replaces any intervention that sets the same clock at the same moment.
+    pub(crate) fn clock_intervention(
+        &self,
+        node: NodeId,
+        offset_us: i64,
+        rate_ppm: u32,
+    ) -> (usize, String) {
+        let time = self.act_time();
+        let index = self.position_of(&|at, act| {
+            at == time && matches!(act, Act::Clock(target, ..) if target.node() == Some(node))
+        });
+        (index, Act::Clock(node.into(), offset_us, rate_ppm).text_at(time, &self.trace.cast))
+    }
+
+    /// Returns the index of the link's first intervention that `is_wanted` accepts, or else the
+    /// index that a new one would get.
+    pub(crate) fn position_of(&self, is_wanted: &dyn Fn(Time, &Act) -> bool) -> usize {
+        let matches = |text: &String| {
+            let parsed = Act::parse(&self.declared.commands, &self.trace.cast, text);
+            parsed.is_ok_and(|(time, act)| is_wanted(time, &act))
+        };
+        self.link.acts.iter().position(matches).unwrap_or(self.link.acts.len())
+    }
+
+    /// Returns the link with `intervention` at position `index` of its interventions. It replaces
+    /// the intervention there, or is appended if there is none.
+    pub(crate) fn with_intervention(&self, (index, intervention): (usize, String)) -> Link {
+        let mut link = self.link.clone();
+        match link.acts.get_mut(index) {
+            Some(old) => *old = intervention,
+            None => link.acts.push(intervention),
+        }
+        link
+    }
+
+    /// Applies an intervention and moves to its effect: the intervention's own event, or the
+    /// arrival of a message that it released.
+    pub(crate) fn intervened(&self, catalog: &Catalog, intervention: (usize, String)) -> Session {
+        let index = intervention.0 as u32;
+        let next = self.rerun(catalog, self.with_intervention(intervention));
+        let planned = &next.trace.acts;
+        let own = planned.iter().find(|intervention| intervention.source == Source::Link(index));
+        let Some(event) = own.and_then(|intervention| intervention.event) else {
+            return next;
+        };
+        let (record, after) = (next.trace.record(event), next.trace.record(event + 1));
+        let arrives = record.message.is_some()
+            && after.kind == RecordKind::Deliver
+            && (record.message, record.time) == (after.message, after.time);
+        next.with_cursor(event + u32::from(arrives))
+    }
+
+    /// Returns the time that a new intervention would get.
+    pub fn act_time(&self) -> Time {
+        self.live.map_or(self.trace.record(self.cursor).time, |clock| clock.now)
+    }
+
+    /// Returns the link with `intervention` appended. The text already includes its time.
+    pub(crate) fn with_appended_intervention(&self, intervention: String) -> Link {
+        let mut link = self.link.clone();
+        link.acts.push(intervention);
+        link
+    }
+
+    /// Returns a link in which the message with index `message` arrives at `time`, but no sooner
+    /// than 1 µs after it is sent. An existing `delay` intervention for that message is replaced.
+    pub(crate) fn with_arrival(&self, message: u32, time: Time) -> Link {
+        let message = &self.trace.letters[message as usize];
+        let delay = MessageFault::Delay(Span(time.since(message.sent).0.max(1)));
+        let index = self.position_of(&|_, act| {
+            matches!(act, Act::Message(name, MessageFault::Delay(_)) if *name == message.name)
+        });
+        let text = Act::Message(message.name, delay).text_at(message.sent, &self.trace.cast);
+        self.with_intervention((index, text))
+    }
+}

@@ -1,0 +1,117 @@
+//! Decides who completed a task of free play. A task is ticked unless the story or **Break it**
+//! completed it. It is saved only if the learner did, and not the author of a link.
+
+use crate::link::Link;
+use crate::live::Task;
+use crate::run::trace::Source;
+use crate::{Action, Session};
+
+/// Maximum number of runs whose author is remembered.
+const RUNS_MAX: usize = 100;
+
+/// The parts of a live link's actions, each given as the index of its first action.
+#[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
+pub struct Authors {
+    /// The actions of any person. Those before them come from the story or from the search.
+    pub person: usize,
+    /// The actions of this learner, if they have changed the run.
+    pub learner: Option<usize>,
+}
+
+/// Remembers which runs the learner made, and which the search found. A run is known by the first
+/// action of that author, because later actions, Undo and most settings leave it as it is.
+#[derive(Debug, Default)]
+pub struct Credit {
+    own: Vec<String>,
+    found: Vec<String>,
+}
+
+impl Credit {
+    /// Records that `next` has another run than `before`. `action` is `None` for a visit.
+    pub fn follow(&mut self, before: Option<&Session>, next: &Session, action: Option<&Action>) {
+        if next.live.is_none() {
+            return;
+        }
+        let link = &next.link;
+        if next.found_verdict().is_some() {
+            remember(&mut self.found, link, link.acts.first().cloned());
+        }
+        let Some(before) = before.filter(|_| self.first_own(link).is_none()) else { return };
+        let mark = match action {
+            None | Some(Action::Open(_)) => {
+                next.before_branch_from(before).and(link.acts.last().cloned())
+            }
+            Some(Action::AddAct(_) | Action::Insert(_)) => link.acts.last().cloned(),
+            Some(_) if link.acts.is_empty() => Some(link.experiment().to_string()),
+            Some(_) => self.first_own(&before.link).and_then(|it| link.acts.get(it).cloned()),
+        };
+        remember(&mut self.own, link, mark);
+    }
+
+    /// Returns the authors of the run of `session`.
+    pub fn authors(&self, session: &Session) -> Authors {
+        let (acts, learner) = (&session.link.acts, self.first_own(&session.link));
+        let is_found = acts.first().is_some_and(|it| self.found.contains(&key(&session.link, it)));
+        let others = if is_found { acts.len() } else { session.inherited.unwrap_or(0) };
+        let is_prepared = is_found || session.is_branch();
+        Authors { person: learner.filter(|_| is_prepared).unwrap_or(others), learner }
+    }
+
+    fn first_own(&self, link: &Link) -> Option<usize> {
+        if link.acts.is_empty() {
+            return self.own.contains(&key(link, &link.experiment().to_string())).then_some(0);
+        }
+        link.acts.iter().position(|act| self.own.contains(&key(link, act)))
+    }
+
+    /// Returns the text that [`read`](Self::read) reads.
+    pub fn text(&self) -> String {
+        format!("{}\n{}", self.own.join("\t"), self.found.join("\t"))
+    }
+
+    /// Reads the result of [`text`](Self::text).
+    pub fn read(text: &str) -> Credit {
+        let (own, found) = text.split_once('\n').unwrap_or_default();
+        let list = |line: &str| line.split_terminator('\t').map(str::to_string).collect();
+        Credit { own: list(own), found: list(found) }
+    }
+}
+
+/// Returns the text under which `mark` is remembered. It has no tabs or line breaks.
+fn key(link: &Link, mark: &str) -> String {
+    format!("{} {}", link.pattern, mark.escape_default())
+}
+
+fn remember(list: &mut Vec<String>, link: &Link, mark: Option<String>) {
+    list.extend(mark.map(|mark| key(link, &mark)).filter(|key| !list.contains(key)));
+    list.drain(..list.len().saturating_sub(RUNS_MAX));
+}
+
+#[doc(hidden)]
+impl Session {
+    /// Returns the tasks that the run has completed so far, whoever caused it.
+    pub fn completed_tasks(&self) -> Vec<Task> {
+        let run = self.trace.live().filter(|_| self.found_verdict().is_none());
+        let Some(run) = run else { return Vec::new() };
+        let is_done = |it: &Task| run.journal.completed_by(*it).is_some_and(|at| at <= self.cursor);
+        run.setup.tasks.iter().copied().filter(is_done).collect()
+    }
+
+    /// Returns the completed tasks that the run would not complete without the actions from the
+    /// index `first` on. This may simulate the run again.
+    pub fn tasks_completed_from(&self, first: usize) -> Vec<Task> {
+        let mut tasks = self.completed_tasks();
+        let mut planned = self.trace.acts.iter();
+        let has_script = planned.any(|it| matches!(it.source, Source::Script(_)) && !it.skipped);
+        if tasks.is_empty() || first == 0 && !has_script {
+            return tasks;
+        }
+        let mut link = self.link.clone();
+        link.acts.truncate(first);
+        let trace = self.lesson.map(|lesson| lesson.run(&link));
+        if let Some(run) = trace.as_ref().and_then(|trace| trace.live()) {
+            tasks.retain(|task| run.journal.completed_by(*task).is_none());
+        }
+        tasks
+    }
+}

@@ -1,0 +1,66 @@
+//! Finds the event that wrote a value in a node's state. The page needs that event when the user
+//! clicks the value's cell in the inspector.
+
+use crate::Session;
+use crate::lesson::Cell;
+use crate::sim::time::NodeId;
+
+impl Session {
+    /// Returns the last event up to the cursor that changed a cell on a node's card. The cell is
+    /// identified by its row's name and its own label.
+    pub fn origin(&self, node: NodeId, row: &str, cell: &str) -> Option<u32> {
+        if !self.has_node(node) {
+            return None;
+        }
+        let stage = self.trace.stage();
+        let find = |at: u32| -> Option<Cell> {
+            let card = stage.card(at, node);
+            let row = card.rows.iter().find(|one| one.name == row)?;
+            row.cells.iter().find(|one| one.label == cell).cloned()
+        };
+        let current = find(self.cursor)?;
+        // A node's state changes only in its own events, so skip all others except the start.
+        let is_own = |at: &u32| {
+            let record = self.trace.record(*at);
+            record.node == Some(node) || *at == 0
+        };
+        let mut origin = None;
+        for at in (0..=self.cursor).rev().filter(is_own) {
+            match find(at) {
+                Some(earlier) if earlier.has_same_content(&current) => origin = Some(at),
+                _ => break,
+            }
+        }
+        origin
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::link::Link;
+    use crate::patterns::catalog;
+    use crate::{Action, Route};
+
+    fn open(link: &str) -> Session {
+        match Route::open(&catalog(), Link::parse(link)) {
+            Route::Lesson(session) => (*session).clone(),
+            Route::Home(..) => panic!("{link} does not open"),
+        }
+    }
+
+    #[test]
+    fn a_cell_leads_to_the_event_that_wrote_it() {
+        let session = open("vector-clock?at=11");
+        let node = NodeId(1);
+        // Server S2 counts its own like in event 2. It learns the counter of S1 in event 4.
+        for (cell, event) in [("S2", 2), ("S1", 4)] {
+            assert_eq!(session.origin(node, "version vector", cell), Some(event), "{cell}");
+        }
+        assert_eq!(session.origin(node, "version vector", "S9"), None);
+        assert_eq!(session.origin(node, "no such row", "S1"), None);
+        let asked = Action::Origin(node, "version vector".to_string(), "S1".to_string());
+        let session = session.update(&catalog(), asked);
+        assert_eq!(session.selected, Some(view::Target::Event(4)));
+    }
+}

@@ -1,0 +1,48 @@
+//! The pattern's scene at the current event, as shapes or as an SVG file for export. Without a
+//! scene, the file shows the ring of cards. The drawing itself is in each pattern's folder.
+
+use crate::Session;
+use crate::draw::{Room, Scene};
+use view::{Sheet, TopologyOptions, stage, svg, topology};
+
+impl Session {
+    /// Returns the scene at this moment, or `None` if the pattern draws none.
+    pub fn scene(&self, room: Room) -> Option<Scene> {
+        match self.live {
+            Some(clock) => self.trace.cued_live_scene((self.cursor, clock.now), room, self.cue),
+            None => stage::scene(&self.trace, self.cursor, room, &self.direction()),
+        }
+    }
+
+    /// Whether the story has just left one run for another: at the opening of a later chapter, or
+    /// anywhere in a part's further run.
+    #[doc(hidden)]
+    pub fn starts_over(&self) -> bool {
+        let (Some((index, chapter)), Some(part)) = (self.chapter(), self.part()) else {
+            return false;
+        };
+        let is_opening = part.id == chapter.parts[0].id && part.event == self.cursor;
+        self.further.is_some() || (index > 0 && is_opening)
+    }
+
+    /// Returns the scene at this moment as a standalone SVG file. `css` is the text of
+    /// `static/drawing.css`.
+    ///
+    /// A missing presenting scene falls back to the wide one. Without a scene, the file shows the
+    /// ring of cards.
+    pub fn scene_svg(&self, room: Room, css: &str) -> String {
+        let wide_fallback = || self.scene(Room::Wide).filter(|_| room == Room::Presenting);
+        if let Some(scene) = self.scene(room).or_else(wide_fallback) {
+            return stage::to_svg(&scene, css);
+        }
+        let options = TopologyOptions { selected: self.selected, ..TopologyOptions::default() };
+        let options = match room {
+            Room::Wide | Room::Presenting => options,
+            Room::Narrow => {
+                let area = room.area();
+                TopologyOptions { width: area.width, height: area.height, compact: true, ..options }
+            }
+        };
+        svg(&topology(&self.trace, self.cursor, &options), Sheet::Stage, css)
+    }
+}

@@ -1,0 +1,124 @@
+//! The status of each guarantee at the current event, as an icon and a text such as "Holds so far".
+//! The status does not reveal how the run ends. Also picks the broken guarantee, if any, for the
+//! banner above the scene.
+
+use super::blame::Blame;
+use crate::Session;
+use crate::lesson::text::capitalize;
+use crate::run::trace::{PropertyStatus, Verdict};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::session_verdict::*;
+
+/// The status icon beside a guarantee.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Sign {
+    /// The guarantee holds. If it asks that some state is reached, the run has reached that state.
+    Holds,
+    /// The guarantee is broken.
+    Broken,
+    /// The guarantee is still undecided.
+    Open,
+}
+
+/// The status of a guarantee at the current event.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GuaranteeStatus {
+    /// The status icon.
+    pub sign: Sign,
+    /// The status in a few words.
+    pub words: String,
+    /// The event at which it was broken or reached.
+    pub event: Option<u32>,
+}
+
+/// A broken guarantee, as the banner above the scene reports it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Violation {
+    /// The plain statement of what happened.
+    pub headline: String,
+    /// The details of the violation in this run, as a sentence.
+    pub reason: String,
+    /// The event that broke the guarantee.
+    pub event: u32,
+    /// The reason why these settings do not promise the guarantee, if they do not.
+    pub unpromised: Option<String>,
+    /// The id of a switched-off pseudocode line that is to blame: with that line switched on, the
+    /// run keeps the guarantee.
+    pub culprit: Option<&'static str>,
+}
+
+impl Session {
+    /// Whether the story reports violations in its own words, as an unchanged chapter does.
+    #[doc(hidden)]
+    pub fn tells_violations(&self) -> bool {
+        self.part().is_some() && !self.is_changed
+    }
+
+    /// Returns the most important guarantee that is broken at the cursor, preferring one that
+    /// `blame` attributes to a switched-off line. Returns `None` in unchanged chapters and in
+    /// exercises, which report violations in their own words.
+    pub fn violation(&self, blame: &Blame) -> Option<Violation> {
+        if self.tells_violations() || self.exercise.is_some() {
+            return None;
+        }
+        let statements = self.trace.statements();
+        let broken = self.trace.verdicts.iter().filter_map(|verdict| match &verdict.standing {
+            PropertyStatus::Broken(event, why) if *event <= self.cursor => {
+                Some((verdict, *event, why))
+            }
+            _ => None,
+        });
+        let (verdict, event, why) = broken.min_by_key(|(verdict, ..)| {
+            (blame.culprit(verdict).is_none(), statements.rank(verdict.name))
+        })?;
+        Some(Violation {
+            headline: statements.headline(verdict),
+            reason: format!("{}.", capitalize(why.trim_end_matches('.'))),
+            event,
+            unpromised: verdict.promised.clone().err(),
+            culprit: blame.culprit(verdict),
+        })
+    }
+
+    /// Returns the status of `verdict` at the cursor.
+    pub fn guarantee_status(&self, verdict: &Verdict) -> GuaranteeStatus {
+        let is_at_end = self.cursor == self.trace.last() && self.live.is_none();
+        let reached = |event: u32| event <= self.cursor;
+        let statements = self.trace.statements();
+        let happened =
+            |fallback: &str| capitalize(statements.happened(verdict.name).unwrap_or(fallback));
+        let absent =
+            |fallback: &str| capitalize(statements.absent(verdict.name).unwrap_or(fallback));
+        let not_yet = |fallback: &str| match statements.absent(verdict.name) {
+            Some(absent) => format!("{} yet", capitalize(absent)),
+            None => fallback.to_string(),
+        };
+        let (sign, text, event) = match (&verdict.standing, verdict.when) {
+            (PropertyStatus::Broken(event, why), _) if reached(*event) => {
+                (Sign::Broken, why.clone(), Some(*event))
+            }
+            (PropertyStatus::Reached(event), _) if reached(*event) => {
+                (Sign::Holds, happened("Reached"), Some(*event))
+            }
+            // A "sometimes" guarantee only has to be reached in some run, so missing it in this run
+            // is not a violation.
+            (PropertyStatus::NeverReached, _) if is_at_end => {
+                (Sign::Open, absent("Not in this run"), None)
+            }
+            (_, "sometimes") => (Sign::Open, not_yet("Not reached yet"), None),
+            (PropertyStatus::Unjudged(why), _) if is_at_end => {
+                (Sign::Open, format!("This run cannot be judged: {why}"), None)
+            }
+            (PropertyStatus::Held, "finally") if is_at_end => {
+                (Sign::Holds, absent("Holds at the end"), None)
+            }
+            (_, "finally") => (Sign::Open, "Judged at the end".into(), None),
+            (PropertyStatus::Unjudged(_), _) => (Sign::Open, "Not broken so far".into(), None),
+            _ if is_at_end => (Sign::Holds, absent("Held at every event"), None),
+            _ => (Sign::Holds, not_yet("Holds so far"), None),
+        };
+        GuaranteeStatus { sign, words: text, event }
+    }
+}

@@ -1,0 +1,174 @@
+//! The explanation of a run that **Break it** found, and the settings under which that run is safe.
+//! Such a link names the broken guarantee in a note, as in `note=breaks.fresh`.
+
+use crate::kit::words::listed;
+use crate::lesson::text::capitalize;
+use crate::lesson::{AnyLesson, Group, Param};
+use crate::link::Link;
+use crate::link::intervention::split_time;
+use crate::live::{FaultName, FeedItem, Style};
+use crate::run::trace::{PropertyStatus, Source, Verdict};
+use crate::sim::time::Time;
+use crate::{SPEEDS, Session};
+use fault_search::{FOUND, Scenario, promised_by};
+
+/// The preferred length of a replay on the screen, in milliseconds.
+const REPLAY_MS: u64 = 12_000;
+
+/// The explanation of a found run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FoundRun {
+    /// The heading, such as "One fault breaks it".
+    pub title: String,
+    /// The faults and their consequence.
+    pub text: String,
+}
+
+impl Session {
+    /// Returns the verdict of the guarantee that the link says it breaks.
+    pub fn found_verdict(&self) -> Option<&Verdict> {
+        let name = self.link.notes.iter().find_map(|note| note.strip_prefix(FOUND))?;
+        self.trace.verdicts.iter().find(|verdict| verdict.name == name)
+    }
+
+    /// Returns the time at which the run breaks that guarantee.
+    pub fn found_time(&self) -> Option<Time> {
+        match self.found_verdict()?.standing {
+            PropertyStatus::Broken(event, _) => Some(self.trace.record(event).time),
+            _ => None,
+        }
+    }
+
+    /// Whether free play shows the moment of that violation, at which a found link opens.
+    pub fn is_at_finding(&self) -> bool {
+        let both = self.live.zip(self.found_time());
+        both.is_some_and(|(clock, time)| clock.now == time.max(Time(1)))
+    }
+
+    /// Takes the actions before the violation off the learner: a user made the requests, and the
+    /// lab made the faults.
+    pub(crate) fn credit_others(&self, mut items: Vec<FeedItem>) -> Vec<FeedItem> {
+        let Some(end) = self.found_time() else { return items };
+        for item in items.iter_mut().filter(|it| it.time <= end) {
+            let is_request = matches!(item.style, Style::Request | Style::Read);
+            let author = if is_request { "A user" } else { "The lab" };
+            item.credit(author);
+        }
+        items
+    }
+
+    /// Explains the run, if it is one that the search found.
+    pub fn found_run(&self, lesson: &dyn AnyLesson) -> Option<FoundRun> {
+        let (verdict, statements) = (self.found_verdict()?, self.trace.statements());
+        let Some(time) = self.found_time() else {
+            let kept = statements.absent(verdict.name).unwrap_or("the guarantee holds");
+            let text = format!("In this run, {kept}.");
+            return Some(FoundRun { title: "Now it holds".to_string(), text });
+        };
+        let mut run = Scenario::parse(lesson, &self.link, &self.trace.cast);
+        run.acts.retain(|(at, _)| *at <= time);
+        let (faults, acts) = (run.faults(lesson), run.acts);
+        let broken = statements.violation(verdict.name, verdict.title);
+        let is_scripted = self.trace.acts.iter().any(|it| {
+            let has_happened = it.event.is_some_and(|event| self.trace.record(event).time <= time);
+            matches!(it.source, Source::Script(_)) && has_happened
+        });
+        let (title, cause) = match faults.len() {
+            _ if is_scripted && acts.is_empty() => {
+                ("The story breaks it".to_string(), "the events of the story are".to_string())
+            }
+            _ if is_scripted => {
+                let cause = "the events of the story and the added interventions are";
+                ("This run breaks it".to_string(), cause.to_string())
+            }
+            0 => ("It breaks without a fault".to_string(), "bad timing is".to_string()),
+            1 => ("One fault breaks it".to_string(), format!("{} is", counted(&faults))),
+            count => {
+                let title = format!("{} faults break it", capitalize(&number_word(count)));
+                (title, format!("{} are", counted(&faults)))
+            }
+        };
+        let cause = if acts.is_empty() && !is_scripted { "waiting is" } else { &cause };
+        let mut text = format!("With your settings, {cause} enough: {broken}.");
+        if let Err(excuse) = &verdict.promised
+            && promised_by(lesson, &self.link).contains(&verdict.name)
+        {
+            let excuse = excuse.trim_end_matches('.');
+            text += &format!(" Your settings do not allow for this case: {excuse}.");
+        }
+        Some(FoundRun { title, text })
+    }
+
+    /// Returns the start of the replay of a found run in free play, and a speed at which it is
+    /// easy to follow.
+    pub fn replay(&self) -> Option<(Time, u16)> {
+        let setup = self.trace.live()?.setup;
+        let times = || self.link.acts.iter().filter_map(|text| Some(split_time(text)?.0));
+        let end = self.found_time().or(times().max())?;
+        let start = times().chain([setup.opens_at, end]).min()?;
+        let percent = end.since(start).0 * 100 / setup.screen_ms(REPLAY_MS).0;
+        let speed = SPEEDS.into_iter().find(|speed| u64::from(*speed) >= percent);
+        Some((Time(start.0.saturating_sub(1)), speed.unwrap_or(SPEEDS[SPEEDS.len() - 1])))
+    }
+
+    /// Returns the same run with the fewest settings reset that make it keep its guarantee, and
+    /// those settings as text: "W = 3".
+    pub fn remedy(&self, lesson: &dyn AnyLesson) -> Option<(String, Link)> {
+        let (name, time) = (self.found_verdict()?.name, self.found_time()?);
+        let usual = Link::parse(&format!("{}?{}", self.link.pattern, lesson.play_setup().query));
+        let is_own = |it: &&Param| {
+            self.link.param(it.name).is_some_and(|text| Some(text) != usual.param(it.name))
+        };
+        let own: Vec<&Param> = self.declared.params.iter().filter(is_own).collect();
+        let pairs = (0..own.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
+        let singles = own.iter().map(|param| vec![*param]);
+        let at = self.live.map(|_| time.max(Time(1)).exact().to_string()).or(self.link.at.clone());
+        let attempt = |reset: Vec<&Param>| {
+            let start = Link { at: at.clone(), run: None, ..self.link.clone() };
+            let link = reset.iter().fold(start, |link, it| link.with_param(it.name, None));
+            let is_rule = reset.iter().any(|it| it.group == Group::Mistake);
+            let gains_promise = self.found_verdict()?.promised.is_err()
+                && promised_by(lesson, &link).contains(&name);
+            let trace = (is_rule || gains_promise).then(|| lesson.run(&link))?;
+            let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name)?;
+            let holds = !matches!(verdict.standing, PropertyStatus::Broken(..));
+            // A run that still has the excuse holds only by chance.
+            let is_safe = holds && (is_rule || verdict.promised.is_ok());
+            (is_safe && trace.complaints.is_empty())
+                .then(|| (self.settings_text(&reset, &link), link))
+        };
+        singles.chain(pairs.map(|(first, second)| vec![own[first], own[second]])).find_map(attempt)
+    }
+
+    fn settings_text(&self, params: &[&Param], link: &Link) -> String {
+        let values = self.declared.params.resolve(&link.params).0;
+        let setting = |param: &&Param| {
+            if param.group == Group::Mistake {
+                return "every rule on".to_string();
+            }
+            let value = self.value_name(param, values.get(param.name));
+            format!("{} = {value}", self.setting_label(param))
+        };
+        listed(&params.iter().map(setting).collect::<Vec<_>>())
+    }
+}
+
+/// Lists faults by kind: "one crash and two lost messages".
+fn counted(faults: &[FaultName]) -> String {
+    let mut kinds: Vec<(FaultName, usize)> = Vec::new();
+    for fault in faults {
+        match kinds.iter_mut().find(|(kind, _)| kind == fault) {
+            Some((_, count)) => *count += 1,
+            None => kinds.push((*fault, 1)),
+        }
+    }
+    let text = |((one, many), count): &(FaultName, usize)| {
+        format!("{} {}", number_word(*count), if *count == 1 { one } else { many })
+    };
+    listed(&kinds.iter().map(text).collect::<Vec<_>>())
+}
+
+fn number_word(count: usize) -> String {
+    let words = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+    words.get(count).map_or_else(|| count.to_string(), |word| word.to_string())
+}

@@ -1,0 +1,110 @@
+//! The session for a run that was imported from a log ("Your own log"). It opens at the first
+//! event, and allows only actions that change the view.
+
+use crate::lesson::{About, Params, Study, Values};
+use crate::link::Link;
+use crate::playback::pace::Pace;
+use crate::run::Trace;
+use crate::run::imported::NAME;
+use crate::settings::Choices;
+use crate::sim::sorted::SortedMap;
+use crate::{Action, Declarations, Session};
+use std::rc::Rc;
+
+/// Placeholder metadata, since an imported log has no pattern.
+const ABOUT: About = About {
+    name: NAME,
+    title: "Your own log",
+    scenario: "",
+    idea: "",
+    omitted: "",
+    trade_offs: &[],
+    sources: &[],
+};
+
+impl Session {
+    /// Opens an imported run at its first event, with the whole run revealed.
+    pub fn of_log(trace: Rc<Trace>) -> Session {
+        let link = Link::of(NAME);
+        let declared = Declarations {
+            about: ABOUT,
+            params: Params::new(Vec::new()),
+            presets: &[],
+            study: Study::default(),
+            commands: Vec::new(),
+            values: Values::default(),
+        };
+        Session {
+            lesson: None,
+            storyboard: None,
+            part_lines: &[],
+            chapter: None,
+            further: None,
+            before: None,
+            lacks_promise: false,
+            cue: None,
+            shown_values: None,
+            shown_operator: None,
+            origin: None,
+            is_changed: false,
+            placed: None,
+            awaited_part: None,
+            has_left_changes: false,
+            left_part: None,
+            left_play: None,
+            left_story: None,
+            choices: Choices::default(),
+            inherited: None,
+            is_held: false,
+            awaits_result: false,
+            is_presented: false,
+            is_paused_midway: false,
+            stops: Default::default(),
+            stop: None,
+            experiment: None,
+            pending_parts: 0,
+            declared: Rc::new(declared),
+            cursor: trace.last().min(1),
+            previous_cursor: trace.last(),
+            furthest_seen: trace.last(),
+            playing: false,
+            speed: 100,
+            selected: None,
+            hovered: None,
+            guesses: SortedMap::new(),
+            shared: None,
+            previous: None,
+            ghost: false,
+            compared: None,
+            beside: None,
+            cut: None,
+            // A log has no story, so start in free play. `story` holds the link at which the user
+            // left the story, so `Some` means free play.
+            story: Some(Rc::new(link.clone())),
+            live: None,
+            exercise: None,
+            refused: None,
+            authorship: crate::Authorship::Opened,
+            notes: Vec::new(),
+            answered: Vec::new(),
+            complaints: Vec::new(),
+            pace: Pace::of(&trace),
+            trace,
+            link,
+        }
+    }
+}
+
+impl Action {
+    /// Whether the action only changes the view, and neither plays nor changes the run.
+    pub fn is_read_only(&self) -> bool {
+        use Action::{
+            Compare, CompareHere, Cut, End, Escape, Go, Home, Hover, Next, Select, SelectHere,
+            Step, ToggleClocks, ToggleCut,
+        };
+        let navigates =
+            matches!(self, Go(_) | Step(_) | Home | End | Select(_) | Hover(_) | Next(_));
+        let compares = matches!(self, Compare(_) | CompareHere | SelectHere | Escape);
+        navigates || compares || matches!(self, Cut(_) | ToggleCut | ToggleClocks)
+    }
+}

@@ -1,0 +1,13 @@
+//! Opens a link or an imported log as a session, and reads and writes the view state in a link.
+//!
+//! Start with `open.rs`.
+
+pub(crate) mod canonical_link;
+pub(crate) mod embed;
+pub(crate) mod imported;
+pub(crate) mod open;
+pub mod page_names;
+pub(crate) mod reason;
+pub(crate) mod shared_view;
+pub mod target_text;
+pub(crate) mod view_state;

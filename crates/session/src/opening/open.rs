@@ -1,0 +1,202 @@
+//! Opens a link as a session, or as the home page if it names no known pattern. A run opens paused,
+//! with "Previous run" off. Events are normally revealed step by step. A link with the reader's own
+//! interventions reveals them all at once.
+
+use super::canonical_link::canonical_link;
+use super::page_names::is_page;
+use crate::lesson::AnyLesson;
+use crate::link::{Complaint, Link};
+use crate::playback::pace::Pace;
+use crate::run::Trace;
+use crate::run::digest;
+use crate::settings::Choices;
+use crate::sim::sorted::SortedMap;
+use crate::story::experiments;
+use crate::story::further_run::FurtherRun;
+use crate::story::origin::Origin;
+use crate::story::placement::{Placed, place};
+use crate::teaching::exercise::progress::Authorship;
+use crate::teaching::notes;
+use crate::{Declarations, LiveClock, Session};
+use course::catalog::Catalog;
+use export::narrator;
+use std::rc::Rc;
+
+/// The route that a link resolves to.
+#[derive(Clone)]
+pub enum Route {
+    /// The home page or a page of the guide. Holds the link that led here, and a complaint if that
+    /// link names an unknown pattern.
+    Home(Box<Link>, Option<Complaint>),
+    /// A pattern.
+    Lesson(Rc<Session>),
+}
+
+impl Route {
+    /// Resolves `link`. An unknown pattern leads to the home page, with a complaint.
+    pub fn open(catalog: &Catalog, link: Link) -> Route {
+        if link.pattern.is_empty() || is_page(&link.pattern) {
+            return Route::Home(Box::new(link), None);
+        }
+        match Session::open(catalog, link.clone()) {
+            Some(session) => Route::Lesson(Rc::new(session)),
+            None => {
+                let complaint = catalog.unknown(&link.pattern);
+                Route::Home(Box::new(link), Some(complaint))
+            }
+        }
+    }
+}
+
+impl Session {
+    /// Runs `link`. Returns `None` if its pattern is not in the catalog.
+    pub fn open(catalog: &Catalog, link: Link) -> Option<Session> {
+        let link = catalog.normalize(link);
+        let lesson = catalog.get(&link.pattern)?;
+        let params = lesson.params();
+        let (values, _) = params.resolve(&link.params);
+        let mut trace = catalog.run(&link)?;
+        let digest = link.run.as_deref().filter(|_| trace.live().is_none());
+        let shared = digest.map(|run| digest::compare(run, &trace));
+        let pace = Pace::of(&trace);
+        let commands = lesson.commands(&values);
+        let link = canonical_link(&params, &commands, &trace, link);
+        let (storyboard, exercise) = (lesson.storyboard(), catalog.exercise(&link).map(Rc::new));
+        let origin = Origin::of(lesson, &link);
+        let is_changed = origin.is_some_and(|origin| origin.is_changed_in(lesson, &link));
+        let (mut chapter, mut further, mut placed, mut experiment) = (None, None, None, None);
+        match origin {
+            Some(Origin::Chapter(index, part)) => {
+                chapter = Some(index);
+                (placed, further) = tell_chapter(lesson, (index, part), &link, &mut trace)?;
+            }
+            Some(Origin::Experiment(preset)) => {
+                experiment = Some(preset).filter(|_| !is_changed);
+                tell_experiment(lesson, &mut trace);
+            }
+            None => add_narrator(&mut trace),
+        }
+        let promised = fault_search::promised_by(lesson, &Link::of(&link.pattern));
+        let mut unpromised = trace.verdicts.iter().filter(|verdict| verdict.promised.is_err());
+        let lacks_promise = unpromised.any(|verdict| promised.contains(&verdict.name));
+        let hides_story = link.notes.iter().any(|text| notes::is_reserved(text));
+        let is_prepared = origin.is_some() || hides_story;
+        let session = Session {
+            declared: Rc::new(Declarations {
+                about: lesson.about(),
+                params,
+                presets: lesson.presets(),
+                study: lesson.study(),
+                commands,
+                values,
+            }),
+            cursor: 0,
+            previous_cursor: 0,
+            // If the link has the reader's own interventions, count the whole run as seen, so that
+            // their outcome is visible at once.
+            furthest_seen: if link.acts.is_empty() || is_prepared { 0 } else { trace.last() },
+            playing: false,
+            is_paused_midway: false,
+            speed: if trace.live().is_some() { 100 } else { pace.speed(&trace) },
+            selected: None,
+            hovered: None,
+            guesses: SortedMap::new(),
+            shared,
+            previous: None,
+            ghost: false,
+            compared: None,
+            beside: None,
+            cut: None,
+            live: trace.live().map(|run| LiveClock::opening(run, &link)),
+            story: None,
+            exercise,
+            refused: None,
+            authorship: Authorship::Opened,
+            notes: Vec::new(),
+            answered: Vec::new(),
+            complaints: Vec::new(),
+            pace,
+            lesson: Some(lesson),
+            storyboard,
+            part_lines: lesson.part_lines(),
+            chapter,
+            further,
+            before: None,
+            lacks_promise,
+            cue: None,
+            shown_values: None,
+            shown_operator: None,
+            origin,
+            is_changed,
+            placed,
+            awaited_part: None,
+            has_left_changes: false,
+            left_part: None,
+            left_play: None,
+            left_story: None,
+            choices: Choices::default(),
+            inherited: None,
+            is_held: false,
+            awaits_result: false,
+            is_presented: false,
+            stops: Default::default(),
+            stop: None,
+            experiment,
+            pending_parts: 0,
+            trace: Rc::new(trace),
+            link,
+        };
+        let session = Session { inherited: session.count_inherited(), ..session };
+        Some(Session { choices: session.choices_in_link(), ..session }.with_view_state())
+    }
+}
+
+/// Replaces the adaptive story of `trace`, the run of `link`, by the chapter with this index.
+/// `part` is given for a further run.
+fn tell_chapter(
+    lesson: &'static dyn AnyLesson,
+    (index, part): (usize, Option<usize>),
+    link: &Link,
+    trace: &mut Trace,
+) -> Option<(Option<Rc<Placed>>, Option<FurtherRun>)> {
+    let is_changed = Origin::Chapter(index, part).is_changed_in(lesson, link);
+    let mut placed = None;
+    if is_changed {
+        add_narrator(trace);
+        placed = place(lesson, (index, part), link, trace);
+    }
+    let written = &lesson.storyboard()?.chapters[index];
+    let further = part.and_then(|part| {
+        let (_, own_event) = written.parts[part].further_run(&link.pattern)?;
+        let event = placed.as_ref().map_or(own_event, |it| it.chapter.parts[part].event);
+        Some(FurtherRun::new(lesson, written, (part, event), trace))
+    });
+    trace.beats = match (&placed, further) {
+        (Some(placed), _) => placed.narrated.clone(),
+        (None, Some(run)) => run.narrated(written),
+        (None, None) => written.narrated(),
+    };
+    Some((placed.map(Rc::new), further))
+}
+
+/// Adds the shared narrator's parts to the adaptive story of `trace`.
+pub(crate) fn add_narrator(trace: &mut Trace) {
+    let outcomes = narrator::outcomes(trace);
+    narrator::insert(&mut trace.beats, outcomes);
+    let faults = narrator::faults(trace, &trace.beats);
+    narrator::insert(&mut trace.beats, faults);
+}
+
+/// Like [`add_narrator`], but leaves out what an experiment does not need.
+fn tell_experiment(lesson: &dyn AnyLesson, trace: &mut Trace) {
+    let outcomes = narrator::outcomes(trace);
+    narrator::insert(&mut trace.beats, outcomes);
+    if lesson.storyboard().is_some() {
+        experiments::drop_repeats(trace, &lesson.run(&Link::of(trace.pattern)));
+    }
+    // An experiment opens with its instructions, which an earlier part would replace.
+    let first = experiments::first_told_event(trace);
+    let mut faults = narrator::faults(trace, &trace.beats);
+    faults.retain(|part| part.at >= Some(first));
+    narrator::insert(&mut trace.beats, faults);
+}

@@ -1,0 +1,41 @@
+//! The reason for which the guide opened a run, such as a glossary term.
+//!
+//! `note=why.cap-theorem.22` names the reason, and the event that shows it. The reason replaces the
+//! story, so the run opens at event 0, and playback stops at that event. A teacher's note starts
+//! with an event number, so the two cannot clash.
+
+use crate::Session;
+
+const PREFIX: &str = "why.";
+
+/// A reference to an entry of the guide that a run demonstrates.
+#[doc(hidden)]
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct Reason<'l> {
+    /// The id of the entry.
+    pub id: &'l str,
+    /// The event that shows it.
+    pub event: u32,
+}
+
+impl Reason<'_> {
+    /// Parses a value of `note=`.
+    pub(crate) fn parse(typed: &str) -> Option<Reason<'_>> {
+        let (id, event) = typed.strip_prefix(PREFIX)?.split_once('.')?;
+        Some(Reason { id, event: event.parse().ok()? })
+    }
+
+    /// Formats the reason as a value of `note=`.
+    pub fn typed(self) -> String {
+        format!("{PREFIX}{}.{}", self.id, self.event)
+    }
+}
+
+impl Session {
+    /// Returns the reason in the link. Its event is limited to the last one of the run.
+    #[doc(hidden)]
+    pub fn guide_reason(&self) -> Option<Reason<'_>> {
+        let reason = self.link.notes.iter().find_map(|typed| Reason::parse(typed))?;
+        Some(Reason { event: reason.event.min(self.trace.last()), ..reason })
+    }
+}

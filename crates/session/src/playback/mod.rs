@@ -1,0 +1,91 @@
+//! The playback controls: play, pause, seek, the speeds, and moving to the story's next part or
+//! closing page. Pressing Play skips an unanswered question. Pressing it at the end of a run starts
+//! over. `pace.rs` computes how long playback stays on each event.
+
+pub(crate) mod pace;
+pub(crate) mod result_playback;
+
+use super::{END, Guess, Session};
+
+/// The playback speeds, in percent.
+pub const SPEEDS: [u16; 7] = [25, 50, 100, 200, 400, 800, 1600];
+
+impl Session {
+    pub(super) fn seek(mut self, cursor: u32) -> Session {
+        self.playing = false;
+        self.with_cursor(cursor)
+    }
+
+    pub(super) fn with_cursor(mut self, cursor: u32) -> Session {
+        (self.previous_cursor, self.pending_parts) = (self.cursor, 0);
+        self.is_paused_midway = false;
+        self.cursor = cursor.min(self.trace.last());
+        self.furthest_seen = self.furthest_seen.max(self.cursor);
+        self.link.at = (self.cursor != self.opening()).then(|| self.cursor.to_string());
+        self.complaints.retain(|complaint| !complaint.part.starts_with("at="));
+        let time = self.trace.record(self.cursor).time;
+        self.with_clock(time)
+    }
+
+    /// Moves past the last event to the story's closing page, with its recap and next steps.
+    pub(super) fn closed(self) -> Session {
+        let last = self.trace.last();
+        let mut closed = self.seek(last);
+        if closed.follows() && closed.embed().is_none() {
+            closed.link.at = Some(END.to_string());
+        }
+        closed
+    }
+
+    /// Whether the story's closing page is shown instead of an event.
+    pub fn is_closed(&self) -> bool {
+        self.story.is_none() && self.link.at.as_deref() == Some(END) && !self.hides_story()
+    }
+
+    pub(super) fn toggle_play(mut self) -> Session {
+        self.is_paused_midway = self.playing && !self.stops_at(self.cursor);
+        self.playing = !self.playing;
+        if self.playing {
+            // Resuming playback skips an open question.
+            if let Some((beat, _)) = self.question() {
+                let beat = beat.name;
+                self.guesses.insert(beat, Guess::Skipped);
+            }
+            if self.cursor == self.trace.last() {
+                return self.with_cursor(0);
+            }
+        }
+        self
+    }
+
+    pub(super) fn tick(mut self) -> Session {
+        if !self.playing {
+            return self;
+        }
+        let next = self.cursor + 1;
+        self = self.with_cursor(next).at_first_part();
+        if self.cursor == self.trace.last()
+            || self.follows() && self.stops_at(self.cursor)
+            || self.has_stopping_note(self.cursor)
+        {
+            self.playing = false;
+        }
+        self
+    }
+
+    /// Returns the event of the next story part (`by` is 1) or the previous one (−1). If the link
+    /// hides the story, returns the event of the teacher's next or previous note instead.
+    pub(super) fn adjacent_part(&self, by: i32) -> u32 {
+        let events: Vec<u32> = if self.hides_story() {
+            self.notes.iter().map(|note| note.at).collect()
+        } else {
+            self.trace.beats.iter().filter_map(|part| part.at).collect()
+        };
+        let mut events = events.into_iter();
+        if by > 0 {
+            events.find(|at| *at > self.cursor).unwrap_or(self.trace.last())
+        } else {
+            events.take_while(|at| *at < self.cursor).last().unwrap_or(0)
+        }
+    }
+}

@@ -1,0 +1,43 @@
+//! The playback around an intervention in a recorded run. A menu holds the playback while it is
+//! open. In an exercise, an intervention plays its result, and the verdict waits for that result.
+
+use crate::{Action, Session};
+use view::Target;
+
+impl Session {
+    /// Whether the learner has changed an exercise's run and has not seen the result yet. The page
+    /// withholds the verdict until then.
+    #[doc(hidden)]
+    pub fn awaits_result(&self) -> bool {
+        self.awaits_result
+    }
+
+    /// Returns this session, which `action` made of `before`, with its playback held or resumed.
+    pub(crate) fn with_playback_after(mut self, before: &Session, action: &Action) -> Session {
+        if self.live.is_some() {
+            return self;
+        }
+        let has_menu = matches!(self.selected, Some(Target::Node(_) | Target::Letter(_)));
+        match action {
+            Action::Select(_) | Action::Next(_) | Action::Escape => {
+                let runs = before.playing || before.is_held;
+                (self.playing, self.is_held) = (runs && !has_menu, runs && has_menu);
+            }
+            Action::Hover(_) => {}
+            _ => self.is_held = false,
+        }
+        if self.exercise.is_none() {
+            return self;
+        }
+        if self.link.acts != before.link.acts {
+            let is_own = !matches!(action, Action::Open(_)) && !self.link.acts.is_empty();
+            self.awaits_result = is_own;
+            let is_new = matches!(action, Action::AddAct(_) | Action::Insert(_));
+            self.playing = is_own && is_new && self.is_before_result();
+        }
+        if self.awaits_result && !self.is_before_result() {
+            (self.awaits_result, self.playing) = (false, false);
+        }
+        self
+    }
+}

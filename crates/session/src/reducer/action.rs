@@ -1,0 +1,140 @@
+//! Lists the actions that change a session (the learner's state in the lab). Actions come from the
+//! user or from automatic playback. `update.rs` defines what each action does.
+
+use crate::link::Link;
+use crate::run::cut::Cut;
+use crate::settings::showing::Showing;
+use crate::sim::time::{NodeId, Time};
+use crate::teaching::notes::Note;
+use view::Target;
+
+/// A kind of item that the selection can cycle through.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// The messages in flight.
+    Letter,
+    /// The nodes.
+    Node,
+}
+
+/// The learner's answer to a question in the story.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Guess {
+    /// The option with this index.
+    Chose(usize),
+    /// The learner skipped the question, and the run continues.
+    Skipped,
+}
+
+/// A change to a session, requested by the user or by automatic playback.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Action {
+    /// Go to this event, or to the last one if the run is shorter.
+    Go(u32),
+    /// Move this many events forward, or back if negative.
+    Step(i32),
+    /// Go to the next story part (1) or the previous one (−1).
+    Beat(i32),
+    /// Go to the start.
+    Home,
+    /// Go to the end.
+    End,
+    /// Play, or stop playing.
+    TogglePlay,
+    /// Play until the next story part. If already playing, jump there.
+    Onward,
+    /// Advance to the next event during playback.
+    Tick,
+    /// Play at this speed, in percent.
+    Speed(u16),
+    /// Set or clear the selection.
+    Select(Option<Target>),
+    /// Set or clear the hovered target.
+    Hover(Option<Target>),
+    /// Compare the selected event with this one, or stop comparing. If no event is selected, the
+    /// current event is selected first.
+    Compare(Option<u32>),
+    /// Select a node, and set or clear the node to compare it with.
+    Beside(NodeId, Option<NodeId>),
+    /// Select the event that gave a cell on a node's card its current value. The fields are the
+    /// node, the row's name and the cell's label.
+    Origin(NodeId, String, String),
+    /// Show or hide the logical clock beside each event.
+    ToggleClocks,
+    /// Select the current event.
+    SelectHere,
+    /// Compare the selected event with the current event.
+    CompareHere,
+    /// Clear the selection or, if nothing is selected, remove the cut.
+    Escape,
+    /// Select the next message in flight, or the next node.
+    Next(Kind),
+    /// Set or remove the cut: a line across the diagram's lanes that selects a global state.
+    Cut(Option<Cut>),
+    /// Place a cut right after the current event, or remove the cut.
+    ToggleCut,
+    /// Show or hide the run from before the last edit, behind the current one.
+    Ghost(bool),
+    /// Show the current run without its story.
+    Explore,
+    /// Return to the story's run, at the point where the user left it.
+    BackToStory,
+    /// Narrate the current run again.
+    Tell,
+    /// Answer the question of the story part with this name.
+    Guess(&'static str, Guess),
+    /// Set a parameter, or reset it to its default.
+    SetParam(&'static str, Option<String>),
+    /// Switch the pseudocode line with this id on (true) or off (false).
+    Switch(&'static str, bool),
+    /// Add an intervention at the current time. The text has no time prefix: `crash.E`.
+    AddAct(String),
+    /// Set a node's clock at the current moment. The fields are the node, the offset in
+    /// microseconds, and the rate in parts per million. Setting it again at the same moment
+    /// replaces the earlier setting.
+    SetClock(NodeId, i64, u32),
+    /// Add an intervention at the time given in the text: `12ms.crash.E`.
+    Insert(String),
+    /// Deliver a message (an index into the trace's `letters`) at this time.
+    Arrive(u32, Time),
+    /// Replace the link's intervention at this index with this text, which includes the time.
+    EditAct(u32, String),
+    /// Remove the link's intervention at this index.
+    RemoveAct(u32),
+    /// Leave out the line of the story's script with this number, from 1.
+    Skip(u32),
+    /// Restore the skipped script line with this number.
+    Unskip(u32),
+    /// Leave the whole script out.
+    SkipScript,
+    /// Replace the run's notes (a teacher's annotations) with these.
+    Notes(Vec<Note>),
+    /// Reset all parameters and interventions to the defaults, or to the exercise's starting state.
+    Reset,
+    /// Discard the previous run, which ends the comparison with it.
+    Settle,
+    /// Open another link of this pattern.
+    Open(Box<Link>),
+    /// Move the running clock of free play on to this time.
+    Advance(Time),
+    /// Pause free play at this time, which it has already reached.
+    Seek(Time),
+    /// Give the scene of free play this cue, until the next action.
+    #[doc(hidden)]
+    Cue(&'static str),
+    /// Select this node, and show the rows of the operator with this index in place of its menu.
+    #[doc(hidden)]
+    ShowRows(NodeId, usize),
+    /// Set several parameters as one change. The fields are (name, value) pairs.
+    #[doc(hidden)]
+    SetParams(Vec<(&'static str, String)>),
+    /// Open a demonstration over the run, or close it.
+    #[doc(hidden)]
+    Show(Option<Showing>),
+    /// Open **All values** for the setting with this name, or close it.
+    #[doc(hidden)]
+    ShowValues(Option<&'static str>),
+    /// Enter presentation mode (true), or leave it (false).
+    #[doc(hidden)]
+    Present(bool),
+}

@@ -1,0 +1,73 @@
+//! The modes of a pattern: its story, an experiment, an exercise and free play. Each visit to a
+//! mode is one entry of the browser's history, and each mode has its own undo steps.
+
+use super::on_demand;
+use crate::link::Link;
+use crate::live::is_live;
+use crate::story::origin::Origin;
+use crate::{END, Session};
+use challenges::PATTERN as CHALLENGES;
+
+/// The name of a mode, such as `quorum story`. It has no tabs or line breaks.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Mode(pub String);
+
+impl Mode {
+    /// Whether this is the story or an experiment of `pattern`.
+    pub(crate) fn is_told(&self, pattern: &str) -> bool {
+        let mut words = self.0.split(' ');
+        words.next() == Some(pattern) && matches!(words.next(), Some("story" | "experiment"))
+    }
+}
+
+impl Session {
+    /// Returns the mode of `link`, which belongs to this pattern. A changed run that does not
+    /// name its origin stays in `current`.
+    pub(crate) fn mode_of(&self, link: &Link, current: &Mode) -> Mode {
+        let Link { pattern, exercise, given, task, .. } = link;
+        let name = if is_live(link) {
+            let challenge =
+                (pattern == CHALLENGES).then(|| (on_demand::later().challenge_name)(link));
+            format!("play {}", challenge.unwrap_or_default())
+        } else if exercise.is_some() {
+            format!("exercise {}", Link { exercise: exercise.clone(), ..Link::of(pattern) })
+        } else if link.goal.is_some() {
+            let (given, task) = (given.clone(), task.clone());
+            format!("exercise {}", Link { given, task, ..Link::of(pattern) })
+        } else if let Some(origin) = self.lesson.and_then(|it| Origin::of(it, link)) {
+            match origin {
+                Origin::Chapter(..) => "story".to_string(),
+                Origin::Experiment(preset) => format!("experiment {}", preset.opening(pattern)),
+            }
+        } else if current.is_told(pattern) {
+            return current.clone();
+        } else {
+            "story".to_string()
+        };
+        Mode(format!("{pattern} {name}"))
+    }
+
+    /// Whether following `link` from this session, which is in `mode`, is a change for Undo to take
+    /// back. Any other link is a visit, from which the browser's Back returns.
+    #[doc(hidden)]
+    pub fn is_changed_by(&self, link: &Link, mode: &Mode) -> bool {
+        let is_closing = self.is_closed() || link.at.as_deref() == Some(END);
+        let notes = link.narrating_notes();
+        let has_own_text = !notes.is_empty() && notes != self.link.narrating_notes();
+        let is_jump = self.live.is_none() && link.same_experiment(&self.link);
+        // A challenge's links differ in their code, and a visit keeps each version within reach.
+        link.pattern == self.link.pattern
+            && link.pattern != CHALLENGES
+            && !(is_closing || has_own_text || is_jump)
+            && self.mode_of(link, mode) == *mode
+    }
+
+    /// Returns this run without its last action, if that action branched off from `story`.
+    pub(crate) fn before_branch_from(&self, story: &Session) -> Option<Link> {
+        let stem = (self.live.is_some() && story.live.is_none() && story.can_branch())
+            .then(|| (on_demand::later().live_until_now)(story))?;
+        let mut link = self.link.clone();
+        link.acts.pop()?;
+        link.same_experiment(&stem).then_some(stem)
+    }
+}

@@ -1,0 +1,125 @@
+//! The entry points into the session's code for exercises, free play and interventions. Reading a
+//! story never calls them, so a release page keeps that code in the chunk `later`. The page loads
+//! it before it opens a link or applies an action that needs it.
+//!
+//! The session's released methods cannot report a missing chunk, so [`later`] panics then. Call it
+//! only with an exercise, a live run or such an action at hand. `tests/any_action/` checks that.
+
+use crate::chunk;
+use crate::link::Link;
+use crate::live::is_live;
+use crate::split::Chunk;
+use crate::{Action, Session, Time};
+use course::catalog::Catalog;
+use course::exercise::{Attempt, Exercise};
+
+impl Session {
+    /// Returns the names of the chunks that opening `link` needs. An alias must be resolved first.
+    #[doc(hidden)]
+    pub fn chunks_for(link: &Link) -> Vec<String> {
+        let mut chunks = vec![link.pattern.clone()];
+        if is_live(link) || link.pattern == challenges::PATTERN {
+            chunks.push(format!("{}-live", link.pattern));
+        }
+        if Session::needs_later_code(link) {
+            chunks.push(LATER.name());
+        }
+        chunks
+    }
+
+    /// Whether `link` opens an exercise, free play or a challenge, or may open a demonstration.
+    #[doc(hidden)]
+    pub fn needs_later_code(link: &Link) -> bool {
+        let is_exercise = link.exercise.is_some() || link.goal.is_some();
+        is_exercise || link.with.is_some() || is_live(link) || link.pattern == challenges::PATTERN
+    }
+}
+
+impl Action {
+    /// Returns the names of the chunks that this action needs, besides those of the open run.
+    #[doc(hidden)]
+    pub fn chunks(&self) -> Vec<String> {
+        match self {
+            Action::Open(link) => Session::chunks_for(link),
+            _ if self.needs_later_code() => vec![LATER.name()],
+            _ => Vec::new(),
+        }
+    }
+
+    /// Whether this action does more than read a story or change its settings.
+    #[doc(hidden)]
+    pub fn needs_later_code(&self) -> bool {
+        !matches!(
+            self,
+            Action::Go(_)
+                | Action::Step(_)
+                | Action::Beat(_)
+                | Action::Home
+                | Action::End
+                | Action::TogglePlay
+                | Action::Onward
+                | Action::Tick
+                | Action::Speed(_)
+                | Action::Select(_)
+                | Action::Hover(_)
+                | Action::ToggleClocks
+                | Action::Escape
+                | Action::Ghost(_)
+                | Action::BackToStory
+                | Action::Guess(..)
+                | Action::SetParam(..)
+                | Action::SetParams(_)
+                | Action::Show(_)
+                | Action::ShowValues(_)
+                | Action::Advance(_)
+                | Action::Seek(_)
+                | Action::Present(_)
+                | Action::Cue(_)
+                | Action::Open(_)
+        )
+    }
+}
+
+/// The session's functions in the chunk `later`.
+pub(crate) struct Later {
+    pub explore: fn(&Session, &Catalog, &Action) -> Session,
+    pub edited_link: fn(&Session, &Action) -> Option<Link>,
+    pub judge: fn(&Session, &Exercise) -> Attempt,
+    pub refusal: fn(&Session, &Session) -> Option<String>,
+    pub setup_end: fn(&Session, &Exercise) -> Option<u32>,
+    pub start_of: fn(&Session, &Exercise) -> Link,
+    pub brief: fn(&Exercise, &Link) -> Link,
+    pub unknown_exercise: fn(&str) -> String,
+    pub update_live: fn(&Session, &Catalog, &Action) -> Option<Session>,
+    pub with_live_stop: fn(Session, &Session, &Action) -> Session,
+    pub with_clock: fn(Session, Time) -> Session,
+    pub restored: fn(&Session, &str) -> Result<Session, &'static str>,
+    pub live_until_now: fn(&Session) -> Link,
+    pub challenge_name: fn(&Link) -> &'static str,
+}
+
+const LATER: Chunk<Later> = chunk!(
+    "later__session",
+    Later,
+    Later {
+        explore: Session::explore,
+        edited_link: Session::edited_link,
+        judge: Session::judge,
+        refusal: Session::refusal,
+        setup_end: Session::setup_end,
+        start_of: Session::link_to_start,
+        brief: Exercise::brief,
+        unknown_exercise: crate::opening::view_state::unknown_exercise,
+        update_live: Session::update_live,
+        with_live_stop: Session::with_live_stop,
+        with_clock: Session::with_live_clock,
+        restored: Session::restored,
+        live_until_now: |session| session.live_until(session.cursor),
+        challenge_name: |link| challenges::challenge_of(link).name(),
+    }
+);
+
+/// Returns the functions, and panics if their chunk has not loaded.
+pub(crate) fn later() -> Later {
+    LATER.require()
+}

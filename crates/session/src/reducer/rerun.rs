@@ -1,0 +1,210 @@
+//! Reruns the simulation after an intervention, a changed setting, a reset, or the browser's Back
+//! or Forward. Decides what a reset clears, and whether the current moment, the selection and the
+//! reader's answers carry over. Finds where the new run first differs from the previous one.
+
+use super::on_demand;
+use crate::link::Link;
+use crate::live;
+use crate::opening::target_text;
+use crate::run::Trace;
+use crate::settings::chosen;
+use crate::sim::sorted::SortedMap;
+use crate::{Action, Authorship, Guess, Session};
+use course::catalog::Catalog;
+use std::rc::Rc;
+
+/// Number of earlier runs for which the reader's answers to the story's questions are kept.
+const RUNS_REMEMBERED: usize = 20;
+
+impl Session {
+    /// Returns the link that `action` would run, or `None` if the action needs no new run.
+    pub fn leads_to(&self, action: &Action) -> Option<Link> {
+        Some(match action {
+            _ if self.is_stale(action) => return None,
+            Action::SetParam(name, text) => self.applied(&[(name, text.as_deref())])?.link,
+            Action::SetParams(all) => self.applied(&chosen(all))?.link,
+            Action::BackToStory => match (&self.story, &self.exercise) {
+                (Some(link), _) => (**link).clone(),
+                (None, Some(_)) => self.story_link(),
+                (None, None) if self.live.is_some() => self.with_choices(self.left_story()),
+                (None, None) => return None,
+            },
+            Action::Onward => self.part_elsewhere(action).or_else(|| self.link_after_chapter())?,
+            Action::Beat(_) => self.part_elsewhere(action)?,
+            Action::Open(link) if !link.same_experiment(&self.link) => (**link).clone(),
+            _ if action.needs_later_code() => (on_demand::later().edited_link)(self, action)?,
+            _ => return None,
+        })
+    }
+
+    /// Returns the link with the rule or the intervention that `action` changes.
+    pub(crate) fn edited_link(&self, action: &Action) -> Option<Link> {
+        Some(match action {
+            Action::Switch(line, on) => self.switched(line, *on),
+            Action::AddAct(text) => match self.live {
+                None => self.with_intervention(self.intervention(text)),
+                Some(clock) if clock.is_rewound() => self.with_live_action(clock, text),
+                // The run is continued, which is quick.
+                Some(_) => return None,
+            },
+            Action::SetClock(node, offset_us, rate_ppm) => {
+                self.with_intervention(self.clock_intervention(*node, *offset_us, *rate_ppm))
+            }
+            Action::Insert(text) => self.with_appended_intervention(text.clone()),
+            Action::Arrive(message, time) => self.with_arrival(*message, *time),
+            Action::EditAct(index, text) => {
+                self.with_edited_intervention(*index, Some(text.clone()))
+            }
+            Action::RemoveAct(index) => self.with_edited_intervention(*index, None),
+            Action::Skip(line) => self.with_skip(*line),
+            Action::SkipScript => Link { skips: vec!["all".to_string()], ..self.link.clone() },
+            Action::Unskip(line) => self.without_skip(*line),
+            Action::Reset if self.exercise.is_some() => self.starting_link()?,
+            Action::Reset if self.live.is_some() => {
+                live::opening_link(&self.link.pattern, self.trace.live()?.setup.query)
+            }
+            Action::Reset => {
+                let (clocks, embed) = (self.link.clocks.clone(), self.link.embed.clone());
+                Link { clocks, embed, ..Link::of(&self.link.pattern) }
+            }
+            _ => return None,
+        })
+    }
+
+    /// Runs `link`, an edit of this run that stays in its chapter or experiment.
+    pub(crate) fn rerun(&self, catalog: &Catalog, link: Link) -> Session {
+        self.rerun_as_is(catalog, self.with_own_origin(link))
+    }
+
+    /// Runs `link`, keeping the current moment and selection.
+    pub(crate) fn rerun_as_is(&self, catalog: &Catalog, link: Link) -> Session {
+        let link = Link { run: None, ..link };
+        let (select, keeps_time) = (self.link.select.clone(), link.at.is_some());
+        let Some(fresh) = Session::open(catalog, link) else {
+            return self.clone();
+        };
+        let fresh = fresh.without_lost_view(self);
+        let has_exercise = self.exercise.is_some() || fresh.exercise.is_some();
+        if has_exercise && let Some(why) = (on_demand::later().refusal)(self, &fresh) {
+            return Session { refused: Some(why), ..self.clone() };
+        }
+        let authorship = self.authorship_of(&fresh);
+        let next = Session { authorship, ..self.carry_over(fresh) };
+        if next.live.is_some() {
+            return if keeps_time { next.with_clock_of(self) } else { next };
+        }
+        let differs = next.previous.as_ref().and_then(|(_, differs)| *differs);
+        let cursor = match differs {
+            Some(first) if self.cursor >= first => {
+                let now = self.trace.record(self.cursor).time;
+                next.trace.event_at(now)
+            }
+            _ => self.cursor,
+        };
+        // Deselect once an exercise's budget is spent, so that the selection's menu does not hide
+        // the result.
+        let was_last = next.link.acts.len() > self.link.acts.len() && next.is_budget_spent();
+        let select = select.filter(|_| !was_last);
+        let selected = select.and_then(|text| target_text::read(&next.trace, &text));
+        let cut = next.cut.clone();
+        // After a change by the user, reveal the whole run.
+        let next = Session { furthest_seen: next.trace.last(), ..next };
+        next.with_cursor(cursor).with_selection(selected).with_cut(cut)
+    }
+
+    /// Returns the newly opened session `fresh`, with the state that carries over from this one:
+    /// the speed, the revealed events, the reader's answers and the previous run.
+    pub(crate) fn carry_over(&self, fresh: Session) -> Session {
+        let differs = first_difference(&self.trace, &fresh.trace);
+        let until = differs.unwrap_or(u32::MAX);
+        let known = self.furthest_seen.min(until.saturating_sub(1)).min(fresh.trace.last());
+        let is_asked_before_change = |name: &str| {
+            let part = fresh.trace.beats.iter().find(|part| part.name == name);
+            part.and_then(|part| part.at).is_some_and(|at| at < until)
+        };
+        // Do not grade an answer again if the reader has seen its outcome, and that part of the run
+        // has now changed. Mark the answer as skipped instead.
+        let has_stale_outcome = |name: &str| {
+            let part = self.trace.beats.iter().find(|part| part.name == name);
+            let answer = part.and_then(|part| part.predict.as_ref()?.answer);
+            answer.is_some_and(|(_, event)| event >= until && event <= self.furthest_seen)
+        };
+        let kept = self.guesses.iter().filter(|(name, _)| is_asked_before_change(name)).map(
+            |(name, guess)| (name, if has_stale_outcome(name) { &Guess::Skipped } else { guess }),
+        );
+        let mut guesses: SortedMap<&'static str, Guess> =
+            kept.map(|(name, guess)| (*name, *guess)).collect();
+        // Remember the answers of each run by its digest, so that undoing a change restores the
+        // answers given before it.
+        let mut answered = self.answered.clone();
+        answered.retain(|(run, _)| *run != self.trace.digest());
+        let before = answered.iter().find(|(run, _)| *run == fresh.trace.digest());
+        guesses.extend(before.iter().flat_map(|(_, all)| all).map(|(name, guess)| (*name, *guess)));
+        answered.push((self.trace.digest(), self.guesses.clone()));
+        answered.drain(..answered.len().saturating_sub(RUNS_REMEMBERED));
+        Session {
+            speed: self.speed_for(&fresh),
+            furthest_seen: fresh.furthest_seen.max(known),
+            guesses,
+            answered,
+            // Free play has no end, so it is not compared with another run.
+            previous: (self.live.or(fresh.live).is_none()).then(|| (self.trace.clone(), differs)),
+            playing: self.playing && self.live.and(fresh.live).is_some(),
+            ghost: self.ghost,
+            shown_values: fresh
+                .shown_values
+                .or(self.shown_values)
+                .filter(|_| fresh.exercise.is_none()),
+            story: self.story.clone(),
+            choices: self.choices_for(&fresh),
+            left_part: self.last_part_link(),
+            ..fresh
+        }
+    }
+
+    /// Opens another link of this pattern, after the address was edited or Back was pressed.
+    pub(crate) fn opened(&self, catalog: &Catalog, link: Link) -> Session {
+        let is_same_story = link.same_experiment(&self.link) && link.origin() == self.link.origin();
+        if is_same_story && link.run == self.link.run {
+            let exercise = catalog.exercise(&link).map(Rc::new);
+            let is_same = exercise == self.exercise;
+            let authorship = if is_same { self.authorship } else { Authorship::Opened };
+            let playing = self.playing && self.live.is_some();
+            let mut next = Session { link, exercise, authorship, playing, ..self.clone() };
+            if next.exercise.is_some() {
+                (next.before, next.shown_values) = (None, None);
+            }
+            return next.with_view_state();
+        }
+        let fresh =
+            Session::open(catalog, link).map(|it| it.with_change_of(self).with_parts_of(self));
+        fresh.map_or_else(
+            || self.clone(),
+            |fresh| {
+                // Switching to another exercise or another run of the story is not an edit, so
+                // there is no previous run to compare with.
+                let is_other = (fresh.chapter, fresh.further) != (self.chapter, self.further);
+                if self.chapter.is_some() && fresh.chapter.is_some() && is_other {
+                    Session {
+                        previous: None,
+                        furthest_seen: fresh.furthest_seen,
+                        has_left_changes: self.placed.is_some() && !fresh.is_changed,
+                        ..self.carry_over(fresh)
+                    }
+                } else if fresh.exercise != self.exercise {
+                    Session { previous: None, ..self.carry_over(fresh) }
+                } else {
+                    self.carry_over(fresh)
+                }
+            },
+        )
+    }
+}
+
+/// Returns the first event at which two runs differ, or `None` if they are identical.
+pub fn first_difference(a: &Trace, b: &Trace) -> Option<u32> {
+    let pairs = a.records.iter().zip(&b.records);
+    let same = pairs.take_while(|(a, b)| a.chain == b.chain).count();
+    let all = same == a.records.len() && same == b.records.len();
+    (!all).then_some(same as u32)
+}

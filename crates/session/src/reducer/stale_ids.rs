@@ -1,0 +1,82 @@
+//! Checks ids against the current run. A click, a drag or a queued action may still carry a node, a
+//! message or an event of the run before, which the session then ignores.
+
+use crate::run::Trace;
+use crate::run::cut::Cut;
+use crate::run::trace::{Question, Source};
+use crate::{Action, Guess, NodeId, Session};
+use view::Target;
+
+/// Whether `trace` has this node, message or event.
+pub(crate) fn exists(trace: &Trace, target: Target) -> bool {
+    match target {
+        Target::Node(node) => node.index() < trace.cast.len(),
+        Target::Event(event) => event <= trace.last(),
+        Target::Letter(message) => (message as usize) < trace.letters.len(),
+    }
+}
+
+/// Whether `guess` is a possible answer to `question`.
+pub(crate) fn is_answer_to(question: &Question, guess: Guess) -> bool {
+    match guess {
+        Guess::Chose(option) => option < question.options.len(),
+        Guess::Skipped => true,
+    }
+}
+
+impl Session {
+    pub(crate) fn has_node(&self, node: NodeId) -> bool {
+        exists(&self.trace, Target::Node(node))
+    }
+
+    /// Whether `name` is a setting, or another value in the link, such as a challenge's code.
+    fn has_setting(&self, name: &str) -> bool {
+        self.declared.params.get(name).is_some() || self.link.param(name).is_some()
+    }
+
+    /// Whether `action` refers to something that this run does not have.
+    pub(crate) fn is_stale(&self, action: &Action) -> bool {
+        let trace = &self.trace;
+        let lacks = |target| !exists(trace, target);
+        match action {
+            Action::Select(Some(target)) | Action::Hover(Some(target)) => lacks(*target),
+            Action::Compare(Some(event)) => lacks(Target::Event(*event)),
+            Action::Arrive(message, _) => lacks(Target::Letter(*message)),
+            Action::Beside(node, other) => {
+                !self.has_node(*node) || other.is_some_and(|other| !self.has_node(other))
+            }
+            Action::Origin(node, ..) | Action::SetClock(node, ..) | Action::ShowRows(node, _) => {
+                !self.has_node(*node)
+            }
+            Action::Cut(Some(cut)) => Cut::read(trace, &cut.text()).as_ref() != Some(cut),
+            Action::Guess(name, guess) => {
+                let parts = trace.beats.iter().filter(|part| part.name == *name);
+                let mut questions = parts.filter_map(|part| part.predict.as_ref());
+                !questions.any(|question| is_answer_to(question, *guess))
+            }
+            Action::EditAct(index, _) | Action::RemoveAct(index) => {
+                *index as usize >= self.link.acts.len()
+            }
+            Action::Skip(line) => trace.acts.iter().all(|it| it.source != Source::Script(*line)),
+            Action::SetParam(name, _) => !self.has_setting(name),
+            Action::SetParams(all) => !all.iter().all(|(name, _)| self.has_setting(name)),
+            Action::ShowValues(Some(name)) => self.declared.params.get(name).is_none(),
+            _ => false,
+        }
+    }
+
+    /// Returns this session, whose trace was replaced, without a selection, a comparison or a cut
+    /// that the new trace lacks.
+    pub(crate) fn without_stale_view(mut self) -> Session {
+        if self.is_stale(&Action::Select(self.selected)) {
+            self = self.with_selection(None);
+        }
+        if self.is_stale(&Action::Compare(self.compared)) {
+            self = self.with_compared_event(None);
+        }
+        if self.is_stale(&Action::Cut(self.cut.clone())) {
+            self = self.with_cut(None);
+        }
+        self
+    }
+}

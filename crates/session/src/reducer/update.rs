@@ -1,0 +1,160 @@
+//! The reducer `Session::update`, which applies an `Action` to a session. Most actions are
+//! delegated to other modules. This file decides what Esc clears first, and whether **Next part**
+//! plays, jumps ahead or ends the story. It also leaves the story and returns to it.
+
+use super::on_demand;
+use crate::settings::chosen;
+use crate::{Action, Session};
+use course::catalog::Catalog;
+use std::rc::Rc;
+use view::Target;
+
+impl Session {
+    /// Returns the session that results from `action`. An action has no effect if it refers to a
+    /// node, a message, an event or an answer that this run does not have.
+    pub fn update(&self, catalog: &Catalog, action: Action) -> Session {
+        if self.is_stale(&action) {
+            return self.clone();
+        }
+        let next = self.reduce(catalog, action.clone());
+        next.with_ways_back(self).with_playback_after(self, &action).with_stop_after(self, &action)
+    }
+
+    fn reduce(&self, catalog: &Catalog, action: Action) -> Session {
+        if self.refused.is_some() && !matches!(action, Action::Hover(_)) {
+            return Session { refused: None, ..self.clone() }.reduce(catalog, action);
+        }
+        if let Some(next) =
+            self.live.and_then(|_| (on_demand::later().update_live)(self, catalog, &action))
+        {
+            return next;
+        }
+        if let Some(next) = self.update_further_run(catalog, &action) {
+            return next;
+        }
+        // Several story parts can share one event. The first two arms step through them without
+        // moving the cursor. `pending_parts` counts those that have not been shown yet.
+        match action {
+            Action::Onward | Action::TogglePlay | Action::Beat(1..) if self.pending_parts > 0 => {
+                self.clone().with_pending_parts(self.pending_parts - 1)
+            }
+            Action::Beat(..=-1) if self.pending_parts + 1 < self.parts_at(self.cursor) => {
+                self.clone().with_pending_parts(self.pending_parts + 1)
+            }
+            Action::Onward if self.link_after_chapter().is_some() => self
+                .link_after_chapter()
+                .map_or_else(|| self.clone(), |link| self.opened(catalog, link)),
+            Action::Go(at) => self.clone().seek(at),
+            Action::Step(by) => self.clone().seek(self.cursor.saturating_add_signed(by)),
+            // At either end of the run, seeking would start over with the parts of that event.
+            Action::Beat(1..) if self.cursor == self.trace.last() => self.clone().seek(self.cursor),
+            Action::Beat(..=-1) if self.cursor == 0 => self.clone().seek(0).at_first_part(),
+            Action::Beat(by @ 1..) => self.clone().seek(self.adjacent_part(by)).at_first_part(),
+            Action::Beat(by) => self.clone().seek(self.adjacent_part(by)),
+            Action::Home => self.clone().seek(0),
+            Action::End => self.clone().seek(self.trace.last()),
+            Action::TogglePlay => self.clone().toggle_play(),
+            Action::Onward if self.playing => self.clone().seek(self.next_stop()).at_first_part(),
+            Action::Onward if self.cursor == self.trace.last() => self.clone().closed(),
+            Action::Onward => self.clone().toggle_play(),
+            Action::Tick => self.clone().tick(),
+            Action::Speed(speed) => Session { speed, ..self.clone() },
+            Action::Select(target) => self.clone().with_selection(target).with_compared_event(None),
+            Action::Hover(hovered) => Session { hovered, ..self.clone() },
+            Action::ToggleClocks => self.clone().with_clocks(!self.clocks()),
+            Action::Escape if self.showing().is_some() => self.clone().with_showing(None),
+            Action::Escape if self.selected.is_some() => self.clone().with_selection(None),
+            Action::Escape if self.shown_values.is_some() => {
+                Session { shown_values: None, ..self.clone() }
+            }
+            Action::Escape => self.clone().with_cut(None),
+            Action::Ghost(ghost) => Session { ghost, ..self.clone() },
+            Action::BackToStory if self.live.is_some() && self.story.is_none() => {
+                self.switched_to(catalog, self.left_story())
+            }
+            Action::BackToStory => match self.leads_to(&action) {
+                Some(link) => Session { story: None, ..self.opened(catalog, link) },
+                None if self.showing().is_some() => self.clone().with_showing(None),
+                None => self.clone(),
+            },
+            Action::Guess(beat, guess) => {
+                let mut next = self.clone();
+                next.guesses.insert(beat, guess);
+                next
+            }
+            Action::SetParam(name, text) => self.with_setting(catalog, name, text.as_deref()),
+            Action::SetParams(all) => self.with_settings(catalog, &chosen(&all)).without_note(),
+            Action::Show(showing) => self.clone().with_showing(showing.as_ref()),
+            Action::ShowValues(_) if self.exercise.is_some() => self.clone(),
+            Action::ShowValues(shown_values) if self.showing().is_some() => {
+                Session { shown_values, ..self.clone().with_showing(None) }
+            }
+            Action::ShowValues(shown_values) => Session { shown_values, ..self.clone() },
+            Action::Advance(_) | Action::Seek(_) | Action::Present(_) => self.clone(),
+            Action::Cue(cue) => Session { cue: Some(cue), ..self.clone().with_selection(None) },
+            Action::Open(link) => self.visited(catalog, catalog.normalize(*link)),
+            _ => (on_demand::later().explore)(self, catalog, &action),
+        }
+    }
+
+    /// Applies an action that [needs later code](Action::needs_later_code).
+    pub(crate) fn explore(&self, catalog: &Catalog, action: &Action) -> Session {
+        assert!(action.needs_later_code(), "the page would not have loaded this code");
+        match action.clone() {
+            Action::Compare(event) => self.clone().with_compared_event(event),
+            Action::SelectHere => {
+                let here = Target::Event(self.cursor);
+                self.clone().with_selection(Some(here)).with_compared_event(None)
+            }
+            Action::CompareHere => self.clone().with_compared_event(Some(self.cursor)),
+            Action::Beside(node, other) => self.clone().with_compared_node(node, other),
+            Action::Origin(node, row, cell) => match self.origin(node, &row, &cell) {
+                Some(event) => self.clone().with_selection(Some(Target::Event(event))),
+                None => self.clone(),
+            },
+            Action::ToggleCut => self.clone().with_cut_toggled(),
+            Action::Next(kind) => self.clone().select_next(kind),
+            Action::Cut(cut) => self.clone().with_cut(cut),
+            Action::Explore if self.story.is_some() => self.clone(),
+            Action::Explore => {
+                let free = match &self.exercise {
+                    Some(_) => self.opened(catalog, self.without_exercise()),
+                    None => self.clone(),
+                };
+                Session { story: Some(Rc::new(self.own_link())), pending_parts: 0, ..free }
+            }
+            Action::Tell => Session { story: None, ..self.opened(catalog, self.link.clone()) },
+            Action::Notes(notes) => self.clone().with_notes(&notes),
+            Action::AddAct(text) => self.intervened(catalog, self.intervention(&text)),
+            Action::Insert(text) if self.exercise.is_some() => {
+                self.intervened(catalog, (self.link.acts.len(), text))
+            }
+            Action::SetClock(node, offset_us, rate_ppm) => {
+                self.intervened(catalog, self.clock_intervention(node, offset_us, rate_ppm))
+            }
+            Action::Reset if self.exercise.is_some() => self.restarted(catalog),
+            Action::Switch(..)
+            | Action::Insert(_)
+            | Action::Arrive(..)
+            | Action::EditAct(..)
+            | Action::RemoveAct(_)
+            | Action::Skip(_)
+            | Action::Unskip(_)
+            | Action::SkipScript
+            | Action::Reset => match self.leads_to(action) {
+                Some(link) if matches!(action, Action::Reset) => self.rerun_as_is(catalog, link),
+                Some(link) => self.rerun(catalog, link),
+                None => self.clone(),
+            },
+            Action::ShowRows(node, operator) => {
+                let next = self.clone().with_selection(Some(Target::Node(node)));
+                Session { shown_operator: Some(operator), ..next }
+            }
+            Action::Settle => {
+                let next = Session { previous: None, before: None, shared: None, ..self.clone() };
+                next.with_showing_of(self)
+            }
+            _ => self.clone(),
+        }
+    }
+}

@@ -1,0 +1,356 @@
+//! The latest change of settings: what the learner changed, what moved with it, and the run before
+//! it. `trade_offs/` says what the change buys and costs.
+
+mod place;
+
+use crate::Session;
+use crate::kit::words::listed;
+use crate::lesson::setting_change::Applied;
+use crate::lesson::storyboard::Storyboard;
+use crate::lesson::{Group, Kind, Param, Value, Values};
+use crate::link::Link;
+use crate::live::{Figure, Score};
+use crate::run::trace::{Source, Trace, Verdict};
+use crate::sim::time::Time;
+use course::catalog::Catalog;
+use std::rc::Rc;
+
+/// In free play, the run before a change reaches this many milliseconds on the screen beyond it.
+const REACH_MS: u64 = 1_000;
+
+/// The run before a setting was changed.
+#[derive(Clone)]
+pub(crate) struct Before {
+    pub(crate) link: Link,
+    pub(crate) values: Values,
+    pub(crate) trace: Rc<Trace>,
+    /// The run right after the latest change. The change is shown only while that run is open.
+    after: Link,
+    /// The names of the settings that the learner changed. The others moved with them.
+    typed: Vec<&'static str>,
+    /// The descriptions of the learner's actions that no longer apply.
+    pub(crate) removed: Vec<String>,
+    /// Number of their actions that the latest change replaced by counterparts.
+    pub(crate) adapted: usize,
+    /// The time on the screen right after the latest change.
+    pub(crate) changed_at: Time,
+    /// The event right after the latest change, if that change interrupted a question.
+    interrupted_at: Option<u32>,
+}
+
+/// A change of settings, in words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Change {
+    /// The settings that the learner changed.
+    pub settings: Vec<Changed>,
+    /// The names of the settings that moved with them.
+    pub moved: Vec<&'static str>,
+    /// A sentence that names the change, followed by `aside`.
+    pub title: String,
+    /// Sentences about the settings that moved and the actions that were adapted. Often empty.
+    pub aside: String,
+    /// The link to the run before.
+    pub undo: Link,
+}
+
+/// One changed setting.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Changed {
+    /// Its name in links.
+    pub name: &'static str,
+    pub label: &'static str,
+    /// The display names of its values.
+    pub from: String,
+    pub to: String,
+    /// Whether it is one of several options.
+    pub is_choice: bool,
+}
+
+impl Before {
+    /// Says what became of the learner's actions, unless they are unchanged.
+    fn actions_sentence(&self) -> Option<String> {
+        let adapted = match self.adapted {
+            0 => String::new(),
+            1 => " One of your actions was adapted to it.".to_string(),
+            count => format!(" {count} of your actions were adapted to it."),
+        };
+        let removed = match &self.removed[..] {
+            [] => String::new(),
+            [only] => format!(" Your action “{only}” no longer applies, so it was removed."),
+            all => format!(" {} of your actions no longer apply, so they were removed.", all.len()),
+        };
+        Some(adapted + &removed).filter(|it| !it.is_empty())
+    }
+}
+
+impl Session {
+    /// Returns this session, which resulted from changing a setting in `earlier`. Consecutive
+    /// changes of one setting are all compared with the run before the first.
+    pub(crate) fn with_change_from(
+        mut self,
+        catalog: &Catalog,
+        earlier: &Session,
+        names: &[&'static str],
+        applied: &Applied,
+    ) -> Session {
+        if self.exercise.is_some() {
+            return self;
+        }
+        if self.declared.values == earlier.declared.values {
+            let kept = |it: &Before| Before { after: self.link.experiment(), ..it.clone() };
+            self.before = earlier.before().map(kept).map(Rc::new);
+            return self;
+        }
+        self = self.with_place_of(earlier);
+        let is_interrupted = earlier.is_asking() || earlier.withholds_outcome();
+        let interrupted_at = is_interrupted.then_some(self.cursor);
+        let first = earlier.before().filter(|before| {
+            before.values != self.declared.values
+                && names.iter().any(|it| before.typed.contains(it))
+        });
+        let (mut link, values, mut trace) = match first {
+            Some(first) => (first.link.clone(), first.values.clone(), first.trace.clone()),
+            None => (earlier.link.clone(), earlier.declared.values.clone(), earlier.trace.clone()),
+        };
+        link.with = None;
+        if let Some(run) = trace.live() {
+            link.at.clone_from(&self.link.at);
+            if self.act_time().after(run.setup.screen_ms(REACH_MS)) > run.horizon {
+                trace =
+                    trace.continued(&link).or_else(|| catalog.run(&link)).map_or(trace, Rc::new);
+            }
+        }
+        let (mut typed, mut removed) =
+            first.map(|it| (it.typed.clone(), it.removed.clone())).unwrap_or_default();
+        typed.extend(names);
+        let is_removed =
+            |source| applied.removed.iter().any(|it| source == Source::Link(*it as u32));
+        let gone = earlier.trace.acts.iter().filter(|it| is_removed(it.source));
+        removed.extend(gone.map(|it| it.text.clone()));
+        let is_adapted = self.has_other_script(&link) || self.has_other_script(&earlier.link);
+        let comparable = is_adapted.then(|| self.with_own_script(catalog, &link));
+        let trace = comparable.flatten().unwrap_or(trace);
+        let (after, changed_at) = (self.link.experiment(), self.act_time());
+        let adapted = applied.adapted;
+        let before = Before {
+            link,
+            values,
+            trace,
+            after,
+            typed,
+            removed,
+            adapted,
+            changed_at,
+            interrupted_at,
+        };
+        self.before = Some(Rc::new(before));
+        self
+    }
+
+    /// Returns this session as if the learner had just changed `typed` in the run of `link`.
+    pub(crate) fn with_before(mut self, mut link: Link, typed: Vec<&'static str>) -> Session {
+        let Some(lesson) = self.lesson else { return self };
+        let params = &self.declared.params;
+        let values = params.resolve(&link.params).0;
+        link.params = params.canonicalize(&link.params);
+        if let Some(scope) = lesson.scope(&values).filter(|_| self.live.is_none()) {
+            scope.retain_valid(&mut link);
+        }
+        self.before = Some(Rc::new(Before {
+            trace: Rc::new(lesson.run(&link)),
+            link,
+            values,
+            after: self.link.experiment(),
+            typed,
+            removed: Vec::new(),
+            adapted: 0,
+            changed_at: self.act_time(),
+            interrupted_at: None,
+        }));
+        self
+    }
+
+    /// Whether a change of settings adapted the script, which was that of `earlier`.
+    fn has_other_script(&self, earlier: &Link) -> bool {
+        let is_same = earlier.acts == self.link.acts && earlier.skips == self.link.skips;
+        self.live.is_none() && !is_same
+    }
+
+    /// Runs this run's adapted script under the settings of `earlier`, so that a comparison shows
+    /// the effect of the settings alone. Returns `None` if the script does not fit them.
+    fn with_own_script(&self, catalog: &Catalog, earlier: &Link) -> Option<Rc<Trace>> {
+        let (acts, skips) = (self.link.acts.clone(), self.link.skips.clone());
+        let link = Link { acts, skips, ..earlier.clone() };
+        catalog.run(&link).filter(|trace| trace.complaints.is_empty()).map(Rc::new)
+    }
+
+    pub(crate) fn before(&self) -> Option<&Before> {
+        self.before.as_deref().filter(|before| before.after.same_experiment(&self.link))
+    }
+
+    /// Returns this newly opened session with the latest change of `earlier`, so that Redo or Back
+    /// shows it again. A prepared run explains itself.
+    pub(crate) fn with_change_of(mut self, earlier: &Session) -> Session {
+        let is_prepared = self.is_prepared();
+        let is_hidden = |it: &Rc<Before>| is_prepared && it.after.same_experiment(&self.link);
+        let kept = earlier.before.clone().filter(|it| self.exercise.is_none() && !is_hidden(it));
+        self.before = self.before.or(kept);
+        self
+    }
+
+    /// Whether both sessions have the same settings, and show the same change of them or none.
+    #[doc(hidden)]
+    pub fn has_same_change(&self, other: &Session) -> bool {
+        let [ours, theirs] = [self, other].map(|it| it.before().map(std::ptr::from_ref));
+        Rc::ptr_eq(&self.declared, &other.declared) && ours == theirs
+    }
+
+    /// Whether the latest edit of the run was a change of settings.
+    pub fn has_changed_setting(&self) -> bool {
+        self.before().is_some()
+    }
+
+    /// Whether the outcome of the run must not be told yet, because it could answer a question that
+    /// is pending, or that was pending at this event when a setting changed.
+    #[doc(hidden)]
+    pub fn withholds_outcome(&self) -> bool {
+        let interrupted_at = self.before().and_then(|before| before.interrupted_at);
+        self.cursor < self.trace.last()
+            && (self.is_asking() || interrupted_at.is_some_and(|at| self.cursor <= at))
+    }
+
+    /// Describes the latest change of settings.
+    pub fn change(&self) -> Option<Change> {
+        let before = self.before()?;
+        let (typed, moved) = self.changed_settings(before);
+        let moves = |params: &[&Param]| self.moves(params, &before.values);
+        let (typed, moved) = if typed.is_empty() { (moved, typed) } else { (typed, moved) };
+        let mut aside = String::new();
+        if !moved.is_empty() {
+            aside = format!(" That moved {}.", moves(&moved));
+        }
+        match before.actions_sentence() {
+            Some(sentence) => aside.push_str(&sentence),
+            None if self.has_other_script(&before.link) => {
+                aside.push_str(" The chapter's requests and faults were adjusted to fit.");
+            }
+            None => {}
+        }
+        let what = if typed.is_empty() { "a setting".to_string() } else { moves(&typed) };
+        let changed = |param: &&Param| Changed {
+            name: param.name,
+            label: self.setting_label(param),
+            from: self.value_name(param, before.values.get(param.name)),
+            to: self.value_name(param, self.declared.values.get(param.name)),
+            is_choice: matches!(param.kind, Kind::Choice(_)),
+        };
+        Some(Change {
+            settings: typed.iter().map(changed).collect(),
+            moved: moved.iter().map(|param| param.name).collect(),
+            title: format!("You changed {what}.{aside}"),
+            aside: aside.trim_start().to_string(),
+            undo: Link { run: None, ..before.link.clone() },
+        })
+    }
+
+    /// Returns the figures on the scoreboard of the run before, if they differed at the time of
+    /// the change. The others are `None`.
+    pub fn scores_before(&self) -> Vec<Option<String>> {
+        let Some(before @ Before { changed_at, .. }) = self.before() else { return Vec::new() };
+        let pairs = self.score_pairs(before);
+        let was = |(then, now): (Score, Score)| {
+            let text = then.text(*changed_at).0;
+            (then.figure != Figure::None && text != now.text(*changed_at).0).then_some(text)
+        };
+        pairs.map(was).collect()
+    }
+
+    /// Whether this run lacks a promise that the default settings make, or that the settings before
+    /// the latest change made.
+    pub fn lacks_promise(&self) -> bool {
+        let earlier = self.before().map_or(&[][..], |before| &before.trace.verdicts[..]);
+        let is_lost = |now: &Verdict| {
+            now.promised.is_err()
+                && now.when != "sometimes"
+                && earlier.iter().any(|then| then.name == now.name && then.promised.is_ok())
+        };
+        self.lacks_promise || self.trace.verdicts.iter().any(is_lost)
+    }
+
+    /// Names the settings in which the link query `query` differs from this run, as in "N = 3".
+    /// Returns `None` if it differs only in its timing and workload.
+    pub fn other_settings(&self, query: &str) -> Option<String> {
+        let link = Link::parse(&format!("{}?{query}", self.link.pattern));
+        let (own, params) = (&self.declared.values, &self.declared.params);
+        let theirs = params.resolve(&link.params).0;
+        let matters =
+            |it: &&Param| it.group != Group::Network && !["seed", "workload"].contains(&it.name);
+        let differing = params.applying(&theirs).filter(matters);
+        let differing = differing.filter(|it| theirs.get(it.name) != own.get(it.name));
+        let text = |it: &Param| {
+            format!("{} = {}", self.setting_label(it), self.value_name(it, theirs.get(it.name)))
+        };
+        let all: Vec<String> = differing.map(text).collect();
+        (!all.is_empty()).then(|| listed(&all))
+    }
+
+    /// Returns the settings that the learner changed, and those that moved with them.
+    pub(crate) fn changed_settings(&self, before: &Before) -> (Vec<&Param>, Vec<&Param>) {
+        let values = &self.declared.values;
+        let differs = |it: &&Param| before.values.get(it.name) != values.get(it.name);
+        let changed = self.declared.params.iter().filter(differs);
+        // A setting that has only begun to apply is news if the link had to move it.
+        let is_written = |it: &Param| before.link.param(it.name) != self.link.param(it.name);
+        let changed = changed
+            .filter(|it| it.applies(values) && (it.applies(&before.values) || is_written(it)));
+        changed.partition(|it| before.typed.contains(&it.name))
+    }
+
+    /// Lists changes, as in "R and W from 3 to 1".
+    fn moves(&self, params: &[&Param], before: &Values) -> String {
+        let mut groups: Vec<(Vec<&str>, String)> = Vec::new();
+        for param in params {
+            let [from, to] = [before, &self.declared.values].map(|it| it.get(param.name));
+            let how =
+                format!("from {} to {}", self.value_name(param, from), self.value_name(param, to));
+            match groups.iter_mut().find(|(_, other)| *other == how) {
+                Some((labels, _)) => labels.push(self.setting_label(param)),
+                None => groups.push((vec![self.setting_label(param)], how)),
+            }
+        }
+        let group = |(labels, how): &(Vec<&str>, String)| format!("{} {how}", listed(labels));
+        listed(&groups.iter().map(group).collect::<Vec<_>>())
+    }
+
+    pub(crate) fn setting_label(&self, param: &Param) -> &'static str {
+        setting_label(self.storyboard, param)
+    }
+
+    pub(crate) fn value_name(&self, param: &Param, value: Value) -> String {
+        value_name(self.storyboard, param, value)
+    }
+
+    /// Returns each figure of the scoreboard at the time of the change, before it and now.
+    fn score_pairs(&self, before: &Before) -> impl Iterator<Item = (Score, Score)> {
+        let score = |trace: &Trace, name| {
+            Some(trace.live()?.journal.score_at(name, trace.event_at(before.changed_at)))
+        };
+        let names = self.trace.live().map_or(&[][..], |run| run.setup.scores).iter();
+        names.filter_map(move |it| score(&before.trace, *it).zip(score(&self.trace, *it)))
+    }
+}
+
+/// Returns the label of a setting: the short one, if it is shown above the scene.
+pub fn setting_label(storyboard: Option<&Storyboard>, param: &Param) -> &'static str {
+    let all = storyboard.map_or(&[][..], |storyboard| storyboard.settings);
+    let short = all.iter().find(|(name, _)| *name == param.name);
+    // A label may end in a unit, as in "Amount, $".
+    short.map_or(param.label, |(_, label)| label).trim_end_matches(", $")
+}
+
+/// Returns the name under which a value is shown above the scene.
+pub fn value_name(storyboard: Option<&Storyboard>, param: &Param, value: Value) -> String {
+    let (text, all) = (param.text(value), storyboard.map(|it| it.value_names));
+    let name = all.unwrap_or_default().iter().find(|(typed, _)| *typed == text);
+    name.map_or(text, |(_, name)| name.to_string())
+}

@@ -1,0 +1,270 @@
+//! Changes a setting for the learner, and remembers what they asked for. A setting that had to move
+//! can then return, and their choices follow them between the story and free play.
+//!
+//! `change/` remembers the run before a change, and `showing.rs` has the link of **Show me**.
+
+pub mod change;
+pub mod showing;
+
+use super::{Declarations, Session};
+use crate::lesson::Param;
+use crate::lesson::setting_change::{self, Applied};
+use crate::link::Link;
+use crate::live::is_live;
+use course::catalog::Catalog;
+use std::rc::Rc;
+
+/// The learner's choices of settings.
+#[derive(Clone, Default)]
+pub(super) struct Choices {
+    /// The names of the settings that the learner has changed.
+    touched: Vec<&'static str>,
+    /// The result of the latest change.
+    latest: Option<Rc<Applied>>,
+    /// The reason why the latest value was not used as it was typed.
+    pub(super) note: Option<Rc<str>>,
+    /// The name of the setting that the note is about.
+    noted: &'static str,
+}
+
+type Changes<'c> = [(&'static str, Option<&'c str>)];
+
+impl Session {
+    /// Returns the reason why the value that the learner typed last was not used as it was typed.
+    #[doc(hidden)]
+    pub fn setting_note(&self) -> Option<&str> {
+        self.choices.note.as_deref()
+    }
+
+    /// Returns the name of the setting that [`setting_note`](Self::setting_note) is about.
+    #[doc(hidden)]
+    pub fn noted_setting(&self) -> &'static str {
+        self.choices.noted
+    }
+
+    /// Returns the names of the settings that have another value because the learner chose it.
+    #[doc(hidden)]
+    pub fn own_settings(&self) -> Vec<&'static str> {
+        let base = match &self.exercise {
+            Some(exercise) => exercise.start.clone(),
+            None => self.base_of(&self.link, self.chapter),
+        };
+        let theirs = self.declared.params.resolve(&base.params).0;
+        let Declarations { params, values, .. } = &*self.declared;
+        let differs =
+            |name: &&str| params.get(name).is_some() && theirs.get(name) != values.get(name);
+        self.choices.touched.iter().copied().filter(differs).collect()
+    }
+
+    /// Returns the prepared link that `link` is based on: the opening of free play, its chapter, or
+    /// the defaults. `chapter` is given if it is known.
+    fn base_of(&self, link: &Link, chapter: Option<usize>) -> Link {
+        if let Some(lesson) = self.lesson.filter(|_| is_live(link)) {
+            return lesson.free_play();
+        }
+        let chapter = self.storyboard.zip(chapter.or_else(|| self.chapter_behind(link)));
+        chapter.map(|(all, index)| all.chapters[index].link(&link.pattern)).unwrap_or_default()
+    }
+
+    /// Returns the session with the setting `name` set to `text`, or to its default for `None`.
+    pub(super) fn with_setting(
+        &self,
+        catalog: &Catalog,
+        name: &'static str,
+        text: Option<&str>,
+    ) -> Session {
+        let mut next = self.with_settings(catalog, &[(name, text)]);
+        let typed = self.declared.params.get(name).zip(text);
+        next.choices.noted = name;
+        next.choices.note = typed.and_then(|(param, text)| self.note_about(param, text));
+        next
+    }
+
+    pub(super) fn without_note(mut self) -> Session {
+        self.choices.note = None;
+        self
+    }
+
+    pub(super) fn with_settings(&self, catalog: &Catalog, changes: &Changes<'_>) -> Session {
+        let Some(applied) = self.applied(changes).map(Rc::new) else { return self.clone() };
+        let mut next = self.rerun(catalog, applied.link.clone());
+        next.choices.latest = Some(applied.clone());
+        let names: Vec<&str> = changes.iter().map(|(name, _)| *name).collect();
+        next.choices.touch(&names);
+        next.shown_values = next.shown_values.and(names.first().copied());
+        next.with_change_from(catalog, self, &names, &applied).with_showing_of(self)
+    }
+
+    fn note_about(&self, param: &Param, text: &str) -> Option<Rc<str>> {
+        let (values, label) = (&self.declared.values, self.setting_label(param));
+        param.parse(text, values).err()?;
+        let (least, most) = param.range_for(values);
+        let note = match param.nearest(text, values) {
+            Ok(it) if it == param.of(most) => format!("{label} can be at most {}.", param.text(it)),
+            Ok(it) if it == param.of(least) => {
+                format!("{label} must be at least {}.", param.text(it))
+            }
+            Ok(it) => format!("{label} was rounded to {}.", param.text(it)),
+            Err(why) => format!("{label} stays {}: {why}.", param.text(values.get(param.name))),
+        };
+        Some(note.into())
+    }
+
+    fn latest_change(&self) -> Option<&Applied> {
+        self.choices.latest.as_deref().filter(|it| it.link.params == self.link.params)
+    }
+
+    /// Returns a link with the settings as the learner asked for them, before any had to move.
+    pub(super) fn wanted_link(&self) -> &Link {
+        self.latest_change().map_or(&self.link, |it| &it.wanted)
+    }
+
+    /// Returns the result of changing this run's settings, or `None` if a text is not a value.
+    pub(super) fn applied(&self, changes: &Changes<'_>) -> Option<Applied> {
+        // A live link keeps the spelling in which it was typed.
+        let params = self.declared.params.canonicalize(&self.link.params);
+        let with = self.link.with.clone().filter(|_| self.showing().is_none());
+        let link = Link { params, with, ..self.link.clone() };
+        let wanted = self.latest_change().map_or(&link, |it| &it.wanted);
+        let mut applied = setting_change::apply(self.lesson?, (&link, wanted), changes).ok()?;
+        if self.exercise.is_some() {
+            // An exercise judges each changed setting, so no other one may move. It also gives an
+            // omitted setting its own value, so even a default is written.
+            let (params, values) = (&self.declared.params, &self.declared.values);
+            applied.link = self.link.clone();
+            for (name, text) in changes {
+                let param = params.get(name)?;
+                let value = text.and_then(|text| param.nearest(text, values).ok());
+                let text = param.text(value.unwrap_or_else(|| param.default_for(values)));
+                applied.link = applied.link.with_param(name, Some(&text));
+            }
+        } else if self.live.is_none() {
+            self.adapt_chapter_script(&self.link, self.chapter, &mut applied);
+        }
+        Some(applied)
+    }
+
+    /// Returns the link that opens free play: where the learner left it, and with their settings.
+    #[doc(hidden)]
+    pub fn free_play_link(&self) -> Option<Link> {
+        let opening = self.lesson?.free_play();
+        Some(self.with_choices(self.left_play().cloned().unwrap_or(opening)))
+    }
+
+    /// Returns `link`, which belongs to the other mode, with the settings that the learner chose.
+    pub(super) fn with_choices(&self, link: Link) -> Link {
+        let texts = self.choices_missing_from(&link);
+        let apply = |lesson| setting_change::apply(lesson, (&link, &link), &borrowed(&texts)).ok();
+        let Some(mut applied) = self.lesson.filter(|_| !texts.is_empty()).and_then(apply) else {
+            return link;
+        };
+        if !is_live(&link) {
+            self.adapt_chapter_script(&link, None, &mut applied);
+        }
+        applied.link
+    }
+
+    /// Opens `link`, which belongs to the other mode, and applies the learner's choices.
+    pub(super) fn switched_to(&self, catalog: &Catalog, link: Link) -> Session {
+        let texts = self.choices_missing_from(&link);
+        let other = Session { story: None, ..self.opened(catalog, link) };
+        let mut next =
+            if texts.is_empty() { other } else { other.with_settings(catalog, &borrowed(&texts)) };
+        next.choices.touch(&self.choices.touched);
+        next
+    }
+
+    /// Opens `link`. If it returns to free play with settings that affect the learner's earlier
+    /// actions, the change is shown as if it had been made there.
+    pub(super) fn visited(&self, catalog: &Catalog, link: Link) -> Session {
+        let is_switch = self.live.is_none()
+            && is_live(&link)
+            && self.free_play_link().is_some_and(|it| it.same_experiment(&link));
+        if let Some(left) = self.left_play().filter(|left| is_switch && left.acts != link.acts) {
+            return self.switched_to(catalog, left.clone());
+        }
+        let mut next = self.opened(catalog, link);
+        let mut edited = next.choices_in_link().touched;
+        edited.retain(|it| !is_switch && next.link.param(it) != self.link.param(it));
+        next.choices.touch(&edited);
+        next
+    }
+
+    /// Returns the changes that give `link`, a link of the other mode, the learner's choices.
+    /// A setting that they have put back goes back there too, to the value of that mode.
+    fn choices_missing_from(&self, link: &Link) -> Vec<(&'static str, Option<String>)> {
+        if self.choices.touched.is_empty() || self.exercise.is_some() {
+            return Vec::new();
+        }
+        let (params, own) = (&self.declared.params, &self.declared.values);
+        let theirs = params.resolve(&link.params).0;
+        let own_base = self.base_of(&self.link, self.chapter);
+        let their_base = self.base_of(link, None);
+        let change = |param @ Param { name, .. }: &Param| {
+            if self.is_branch() || self.link.param(name) != own_base.param(name) {
+                let value = own.get(name);
+                return (theirs.get(name) != value).then(|| (*name, Some(param.text(value))));
+            }
+            let text = their_base.param(name);
+            (link.param(name) != text).then(|| (*name, text.map(String::from)))
+        };
+        params
+            .iter()
+            .filter(|it| self.choices.touched.contains(&it.name))
+            .filter_map(change)
+            .collect()
+    }
+
+    /// Returns the choices of this newly opened session: the settings in which its link differs
+    /// from the chapter or the opening that it is based on. Prepared runs have none.
+    pub(super) fn choices_in_link(&self) -> Choices {
+        if self.is_prepared()
+            || self.is_branch()
+            || self.lesson.is_none()
+            || self.exercise.is_some()
+        {
+            return Choices::default();
+        }
+        let (params, own) = (&self.declared.params, &self.declared.values);
+        let base = self.base_of(&self.link, self.chapter);
+        let theirs = params.resolve(&base.params).0;
+        let is_own =
+            |name: &&str| self.link.param(name).is_some() && theirs.get(name) != own.get(name);
+        let touched = params.iter().map(|param| param.name).filter(is_own).collect();
+        Choices { touched, ..Choices::default() }
+    }
+
+    /// Returns the choices of the newly opened session `fresh`, which follows this one.
+    pub(super) fn choices_for(&self, fresh: &Session) -> Choices {
+        let mut choices = Choices { note: None, ..self.choices.clone() };
+        if fresh.live.is_some() == self.live.is_some() {
+            if fresh.chapter.is_some() && fresh.chapter != self.chapter {
+                return Choices::default();
+            }
+            let is_same = |it: &&'static str| fresh.link.param(it) == self.link.param(it);
+            let is_opened = fresh.experiment.is_some() || fresh.exercise.is_some();
+            choices.touched.retain(|it| !is_opened || is_same(it));
+        }
+        choices
+    }
+}
+
+impl Choices {
+    fn touch(&mut self, names: &[&'static str]) {
+        self.touched.retain(|name| !names.contains(name));
+        self.touched.extend(names);
+    }
+}
+
+fn borrowed<'t>(
+    texts: &'t [(&'static str, Option<String>)],
+) -> Vec<(&'static str, Option<&'t str>)> {
+    texts.iter().map(|(name, text)| (*name, text.as_deref())).collect()
+}
+
+/// Returns the changes of `Action::SetParams`.
+pub(super) fn chosen<'t>(
+    all: &'t [(&'static str, String)],
+) -> Vec<(&'static str, Option<&'t str>)> {
+    all.iter().map(|(name, text)| (*name, Some(text.as_str()))).collect()
+}

@@ -1,0 +1,263 @@
+//! Navigation in a story that has chapters. Finds the current chapter and part, and decides when a
+//! chapter ends. Builds the links to the previous chapter, to the next one and back to the story.
+//! Also counts the parts and the right answers.
+//!
+//! A chapter is one run with a list of parts. A part is one step of the narration, and is tied to
+//! an event of the run. Several parts can share an event, and are then shown one after another. In
+//! a link, `at=4.1` is the first part at event 4, and `at=4` is the last.
+
+use super::tour::Page;
+use crate::lesson::Direction;
+use crate::lesson::storyboard::{Chapter, Part, Storyboard};
+use crate::link::Link;
+use crate::{END, Guess, Session};
+use std::rc::Rc;
+
+impl Session {
+    /// Returns the storyboard, if the pattern draws a scene.
+    pub fn storyboard(&self) -> Option<&'static Storyboard> {
+        self.storyboard
+    }
+
+    /// Returns the chapter that this run belongs to, with its index. After a change, it has the
+    /// parts, texts and events of the changed run.
+    pub fn chapter(&self) -> Option<(usize, &'static Chapter)> {
+        let placed = self.placed.as_ref().map(|placed| placed.chapter);
+        self.chapter.zip(placed.or(self.written_chapter()))
+    }
+
+    pub(crate) fn written_chapter(&self) -> Option<&'static Chapter> {
+        Some(&self.storyboard?.chapters[self.chapter?])
+    }
+
+    /// Returns the index of the written part that the chapter's part with this index stands for.
+    #[doc(hidden)]
+    pub fn origin_of(&self, index: usize) -> Option<usize> {
+        self.placed.as_ref().map_or(Some(index), |placed| *placed.origins.get(index)?)
+    }
+
+    /// Returns the index of the latest written part that the reader has reached.
+    pub(crate) fn written_part(&self) -> usize {
+        match self.written_chapter().filter(|_| self.ends_chapter()) {
+            Some(chapter) => chapter.parts.len() - 1,
+            None => (0..self.parts_shown()).rev().find_map(|it| self.origin_of(it)).unwrap_or(0),
+        }
+    }
+
+    /// Returns the link to the reader's place in the chapter's own run.
+    #[doc(hidden)]
+    pub fn written_part_link(&self) -> Option<Link> {
+        Some(self.written_chapter()?.part_link(&self.link.pattern, self.written_part()))
+    }
+
+    /// Returns, for each written part that a changed run lacks, the number of listed stops before
+    /// its place.
+    #[doc(hidden)]
+    pub fn missing_parts(&self) -> &[usize] {
+        self.placed.as_ref().map_or(&[], |placed| &placed.missing)
+    }
+
+    /// Returns the number of the part on `page` and the number of parts. Both count the parts that
+    /// a changed run lacks, so that the others keep their numbers.
+    #[doc(hidden)]
+    pub fn part_count(&self, page: &Page) -> (usize, usize) {
+        let passed = self.missing_parts().iter().filter(|place| **place < page.number).count();
+        (page.number + passed, page.of + self.missing_parts().len())
+    }
+
+    /// Says that the reader's changes do not apply here, or will not apply after **Next**.
+    #[doc(hidden)]
+    pub fn own_settings_note(&self) -> Option<&'static str> {
+        let is_changed = self.is_changed && !self.playing;
+        if is_changed && self.next_chapter().is_some() {
+            Some("The next chapter opens with its own settings.")
+        } else if is_changed && self.has_next_part_elsewhere() {
+            Some("The next part is another run, with its own settings.")
+        } else if self.has_left_changes && self.further.is_some() {
+            Some("This part is another run, with its own settings.")
+        } else if self.has_left_changes && self.part().is_some() && self.parts_shown() == 1 {
+            Some("This chapter opens with its own settings.")
+        } else {
+            None
+        }
+    }
+
+    /// Returns the link back to the story: to the part that the reader saw last, or to the default
+    /// run if the reader has not been in a chapter.
+    pub fn story_link(&self) -> Link {
+        match self.last_part_link() {
+            Some(link) => Link { run: None, ..Link::clone(&link) },
+            None => Link::of(&self.link.pattern),
+        }
+    }
+
+    /// Returns the link to the chapter's part that is showing, or else to the one shown last.
+    pub(crate) fn last_part_link(&self) -> Option<Rc<Link>> {
+        if self.chapter.is_none() || self.exercise.is_some() {
+            return self.left_part.clone();
+        }
+        Some(self.story.clone().unwrap_or_else(|| Rc::new(self.own_link())))
+    }
+
+    /// Returns the link to the last part of the previous chapter, if the current chapter's first
+    /// part is showing.
+    pub fn before_chapter(&self) -> Option<Link> {
+        let (index, _) = self.chapter().filter(|_| self.follows() && self.parts_shown() == 1)?;
+        let previous = self.storyboard?.chapters[index.checked_sub(1)?];
+        let pattern = &self.link.pattern;
+        let link = match previous.parts.last()?.further_run(pattern) {
+            Some((link, _)) => link,
+            None => previous.part_link(pattern, previous.parts.len() - 1),
+        };
+        Some(Link { embed: self.link.embed.clone(), ..link })
+    }
+
+    /// Returns the chapter's current part.
+    pub fn part(&self) -> Option<&'static Part> {
+        let (_, chapter) = self.chapter().filter(|_| self.follows())?;
+        if let Some(id) = self.coming_part() {
+            return chapter.parts.iter().find(|part| part.id == id);
+        }
+        chapter.parts.get(self.parts_shown().checked_sub(1)?)
+    }
+
+    /// Returns the chapter that "Next" leads to, once the current chapter has reached its last
+    /// part.
+    pub fn next_chapter(&self) -> Option<&'static Chapter> {
+        let (index, _) = self.chapter().filter(|_| self.ends_chapter())?;
+        self.storyboard?.chapters.get(index + 1)
+    }
+
+    /// Returns whether the last part of a chapter is showing.
+    pub fn ends_chapter(&self) -> bool {
+        let is_last = |(_, chapter): (usize, &Chapter)| self.parts_shown() == chapter.parts.len();
+        if self.further.is_some_and(|run| self.cursor < run.event) {
+            return false;
+        }
+        // Going to the next chapter opens another link, which drops the notes that a teacher
+        // attached to this one. So the chapter does not end until all notes have been shown.
+        self.follows() && self.chapter().is_some_and(is_last) && self.next_note().is_none()
+    }
+
+    /// Returns whether another part follows at the current event before the run continues.
+    pub fn has_another_part_here(&self) -> bool {
+        self.pending_parts > 0
+    }
+
+    /// Returns a link such as `at=4.1` to the part with this id, if there is one. Returns `None`
+    /// for an event's last part, since `at=4` already selects it. A part that is shown in another
+    /// run always has a link.
+    pub fn link_to_part(&self, id: &str) -> Option<Link> {
+        let parts = self.chapter()?.1.parts;
+        let index = parts.iter().position(|part| part.id == id)?;
+        if let Some(link) = self.link_to_other_run(index) {
+            return Some(link);
+        }
+        let event = parts[index].event;
+        parts.get(index + 1).filter(|next| next.event == event)?;
+        let number = parts[..=index].iter().filter(|part| part.event == event).count();
+        Some(Link { at: Some(format!("{event}.{number}")), ..self.link.clone() })
+    }
+
+    /// Returns the display options (cues and highlights) that the story gives the scene at this
+    /// moment.
+    pub fn direction(&self) -> Direction {
+        let at_rest = || self.direction_at(self.cursor, self.part().map_or("", |part| part.id));
+        self.coming_direction().unwrap_or_else(at_rest)
+    }
+
+    /// Returns the scene's display options at `event`. If several story parts share the event,
+    /// `part` is the id of the one to use. The default is the first. An event without parts uses
+    /// the latest earlier part.
+    pub fn direction_at(&self, event: u32, part: &str) -> Direction {
+        match (self.storyboard, self.chapter().filter(|_| self.follows())) {
+            (Some(storyboard), Some((_, chapter))) => match self.further {
+                Some(run) => run.direction(storyboard, chapter, event),
+                None => self.with_named_nodes(storyboard.direction(chapter, event, part), event),
+            },
+            _ => Direction::default(),
+        }
+    }
+
+    /// Returns the position of the current part, counted from 1 across all chapters, and the total
+    /// number of parts.
+    pub fn place_in_story(&self) -> Option<(usize, usize)> {
+        let (index, _) = self.chapter().filter(|_| self.follows())?;
+        let counts = self.storyboard?.chapters.iter().map(|chapter| chapter.parts.len());
+        Some((counts.clone().take(index).sum::<usize>() + self.written_part() + 1, counts.sum()))
+    }
+
+    /// Returns, for each question that the reader has answered in any chapter, whether the answer
+    /// was right.
+    pub fn chapter_answers(&self) -> Vec<bool> {
+        let chapters = self.storyboard.map_or(&[][..], |storyboard| storyboard.chapters);
+        let judge = |part: &Part| {
+            let earlier = self.answered.iter().rev().map(|(_, guesses)| guesses);
+            match std::iter::once(&self.guesses).chain(earlier).find_map(|it| it.get(part.id))? {
+                Guess::Chose(option) => Some(*option == part.quiz?.answer),
+                Guess::Skipped => None,
+            }
+        };
+        chapters.iter().flat_map(|chapter| chapter.parts).filter_map(judge).collect()
+    }
+
+    /// Returns the link that follows the last part of a chapter. It leads to the next chapter or,
+    /// after the last chapter, to the story's closing page. An embedded page has no closing page.
+    pub(crate) fn link_after_chapter(&self) -> Option<Link> {
+        if !self.ends_chapter() || self.is_closed() {
+            return None;
+        }
+        let pattern = &self.link.pattern;
+        match self.next_chapter() {
+            Some(next) => Some(Link { embed: self.link.embed.clone(), ..next.link(pattern) }),
+            None if self.embedded() => None,
+            None => Some(Link { at: Some(END.to_string()), ..Link::of(pattern) }),
+        }
+    }
+
+    /// Returns the number of the chapter's parts at this event.
+    pub(crate) fn parts_at(&self, event: u32) -> usize {
+        let here = self.trace.beats.iter().filter(|part| part.at == Some(event));
+        if self.chapter.is_some() && self.follows() { here.count() } else { 0 }
+    }
+
+    /// Shows the first of the parts at the current event.
+    pub(crate) fn at_first_part(self) -> Session {
+        let pending_parts = self.parts_at(self.cursor).saturating_sub(1);
+        self.with_pending_parts(pending_parts)
+    }
+
+    /// Shows the part that has `pending_parts` more parts after it at the current event.
+    pub(crate) fn with_pending_parts(self, pending_parts: usize) -> Session {
+        let (cursor, from) = (self.cursor, self.previous_cursor);
+        let mut next = Session { pending_parts, previous_cursor: from, ..self.with_cursor(cursor) };
+        if pending_parts > 0 {
+            next.link.at = Some(format!("{cursor}.{}", next.parts_at(cursor) - pending_parts));
+        }
+        next
+    }
+
+    /// Parses an `at` value such as `4.1`. Returns the event, and the number of parts at that event
+    /// that come after the selected one.
+    pub(crate) fn parse_part(&self, text: &str) -> Option<(u32, usize)> {
+        let (event, number) = split_part(text)?;
+        let here = self.trace.beats.iter().filter(|part| part.at == Some(event));
+        let exists = self.chapter.is_some() && here.count() >= number;
+        exists.then(|| (event, self.parts_at(event).saturating_sub(number)))
+    }
+
+    /// Returns the number of the chapter's parts up to and including the current one.
+    pub(crate) fn parts_shown(&self) -> usize {
+        if let Some(run) = self.further {
+            return run.part + 1;
+        }
+        let parts = self.chapter().map_or(&[][..], |(_, chapter)| chapter.parts);
+        parts.iter().filter(|part| part.event <= self.cursor).count() - self.pending_parts
+    }
+}
+
+/// Splits `4.1` into the event (4) and the 1-based position of a part at that event (1).
+pub(crate) fn split_part(text: &str) -> Option<(u32, usize)> {
+    let (event, number) = text.split_once('.')?;
+    Some((event.parse().ok()?, number.parse().ok().filter(|number| *number > 0)?))
+}

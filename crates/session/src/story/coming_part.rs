@@ -1,0 +1,43 @@
+//! Shows a story part while playback is still on its way there, so that the reader knows what to
+//! watch. The part's question, and the cues that assert something, wait until playback arrives.
+
+use crate::lesson::Direction;
+use crate::run::trace::NarratedPart;
+use crate::{Guess, Session};
+
+impl Session {
+    /// Returns the index of the stop that playback is heading for. Returns `None` at rest, and if
+    /// that stop could give away the answer to a question that the reader has taken a guess at.
+    pub(crate) fn coming_stop(&self) -> Option<usize> {
+        let is_under_way = self.playing || self.is_paused_midway;
+        if !is_under_way || !self.follows() || self.further.is_some() {
+            return None;
+        }
+        let event = self.next_stop();
+        let is_decided_on_the_way = |part: &NarratedPart| {
+            let answer = part.predict.as_ref().and_then(|question| question.answer);
+            matches!(self.guesses.get(part.name), Some(Guess::Chose(_)))
+                && answer.is_some_and(|(_, decided)| self.cursor < decided && decided <= event)
+        };
+        if event <= self.cursor || self.trace.beats.iter().any(is_decided_on_the_way) {
+            return None;
+        }
+        self.stops().iter().position(|stop| stop.at == event)
+    }
+
+    /// Returns the id of the first part of the [coming stop](Self::coming_stop).
+    pub(crate) fn coming_part(&self) -> Option<&'static str> {
+        let index = self.coming_stop()?;
+        Some(self.stops()[index].parts.first()?.name)
+    }
+
+    /// Returns the scene's display options on the way to a part: its highlights, its layout, and
+    /// those of its other cues that are set already.
+    pub(crate) fn coming_direction(&self) -> Option<Direction> {
+        let mut direction = self.direction_at(self.next_stop(), self.coming_part()?);
+        let present = self.direction_at(self.cursor, self.beat_now().map_or("", |part| part.name));
+        let layouts = self.lesson?.retellings().layout_cues;
+        direction.cues.retain(|cue| layouts.contains(cue) || present.cues.contains(cue));
+        Some(direction)
+    }
+}

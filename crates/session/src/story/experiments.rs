@@ -1,0 +1,218 @@
+//! Presents an experiment, one of a pattern's prepared runs. It opens just before its first command
+//! or fault (`at=setup`), omits the story parts that repeat the default run, and ends with a result
+//! such as "No guarantee was broken in this run."
+
+use crate::Session;
+use crate::lesson::narration::ENDING;
+use crate::lesson::{AnyLesson, Preset};
+use crate::link::Link;
+use crate::run::Trace;
+use crate::run::trace::{NarratedPart, PropertyStatus, RecordKind, Source};
+use export::narrator::is_about_faults;
+
+/// Returns the experiment that has the same run as `link`, if any.
+pub(crate) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Preset> {
+    let is_match = |preset: &&Preset| preset.opening(&link.pattern).same_experiment(link);
+    // If `link` has no interventions, skip the experiments that have some, without parsing them.
+    // This runs at each step of a slider, and parsing them all would be slow.
+    let has_interventions =
+        |preset: &Preset| preset.link.split('&').any(|part| part.starts_with("do="));
+    let may_match =
+        |it: &&Preset| !(it.link.is_empty() || link.acts.is_empty() && has_interventions(it));
+    lesson.presets().iter().filter(may_match).find(is_match)
+}
+
+/// Returns the event of the link's first command or fault, or of the first violation if that is
+/// earlier. Returns `None` if the link has no command or fault. Message faults do not count.
+fn first_own_event(trace: &Trace) -> Option<u32> {
+    let own = trace.acts.iter().filter(|planned| matches!(planned.source, Source::Link(_)));
+    let is_visible = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
+    let first = own.filter_map(|planned| planned.event).filter(is_visible).min()?;
+    Some(first_violation(trace).map_or(first, |broken| broken.min(first)))
+}
+
+/// Returns the first event that an experiment plays.
+pub(crate) fn first_told_event(trace: &Trace) -> u32 {
+    let parts = trace.beats.iter().filter(|part| part.name != ENDING && !is_about_faults(part));
+    let first_part = parts.filter_map(|part| part.at).chain(first_violation(trace));
+    first_own_event(trace).or(first_part.min()).unwrap_or(0)
+}
+
+fn first_violation(trace: &Trace) -> Option<u32> {
+    (0..=trace.last()).find(|at| !trace.record(*at).breaks.is_empty())
+}
+
+/// Removes the story parts that add nothing to an experiment: those before `first_own_event`, and
+/// those that repeat the default run `story`. A repeat has the same text and correct answer.
+/// The ending always stays.
+pub(crate) fn drop_repeats(trace: &mut Trace, story: &Trace) {
+    let first = first_own_event(trace).unwrap_or(0);
+    trace.beats.retain(|part| part.at.is_none_or(|at| at >= first));
+    let answer = |part: &NarratedPart| part.predict.as_ref()?.answer;
+    let is_repeat = |part: &NarratedPart| {
+        story.beats.iter().filter(|it| it.at.is_some() && it.name != ENDING).any(|original| {
+            let right = |part| answer(part).map(|(option, _)| option);
+            (original.name, &original.text, right(original)) == (part.name, &part.text, right(part))
+        })
+    };
+    // Keep a repeated part if its event reveals the answer to another part's question, because its
+    // text explains that answer.
+    let own = trace.beats.iter().filter(|part| !is_repeat(part));
+    let answers: Vec<u32> = own.filter_map(answer).map(|(_, event)| event).collect();
+    trace.beats.retain(|part| !is_repeat(part) || part.at.is_some_and(|at| answers.contains(&at)));
+}
+
+impl Session {
+    /// Returns the experiment that this run belongs to. A chapter is not an experiment.
+    pub fn experiment(&self) -> Option<&'static Preset> {
+        self.experiment
+    }
+
+    /// Returns the result of an experiment in a sentence, once it has been played to its end.
+    pub fn experiment_result(&self) -> Option<String> {
+        self.experiment.filter(|_| self.cursor == self.trace.last())?;
+        let (statements, verdicts) = (self.trace.statements(), self.trace.verdicts.iter());
+        let broken = verdicts.filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
+        let unjudged = self.trace.verdicts.iter().find_map(|it| match &it.standing {
+            PropertyStatus::Unjudged(why) => Some((it.title, why)),
+            _ => None,
+        });
+        Some(match (statements.most_important(broken), unjudged) {
+            (Some(verdict), _) => format!("{}.", statements.headline(verdict)),
+            (None, Some((title, why))) => {
+                format!("No guarantee was broken in this run. “{title}” is not judged: {why}.")
+            }
+            (None, None) => "No guarantee was broken in this run.".to_string(),
+        })
+    }
+
+    /// Like [`Session::experiment_result`], but with the story's ending, which tells each broken
+    /// guarantee and each failed request.
+    #[doc(hidden)]
+    pub fn experiment_ending(&self) -> Option<String> {
+        let result = self.experiment_result()?;
+        let Some(ending) = self.trace.beats.iter().find(|part| part.name == ENDING) else {
+            return Some(result);
+        };
+        Some(match first_violation(&self.trace) {
+            Some(_) => ending.text.clone(),
+            None if ending.text.contains(&result) => ending.text.clone(),
+            None if result.starts_with(&ending.text) => result,
+            None => format!("{} {result}", ending.text),
+        })
+    }
+
+    /// Returns the event at which an experiment opens, which is just before the link's first
+    /// command or fault. If the link has neither, the experiment opens just before the first story
+    /// part. It never opens past a violation.
+    pub(crate) fn setup(&self) -> u32 {
+        first_told_event(&self.trace).saturating_sub(1).max(self.opening())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Action;
+    use crate::patterns::catalog;
+
+    fn open(link: Link) -> Session {
+        Session::open(&catalog(), link).expect("a known pattern")
+    }
+
+    /// Checks that `experiment` keeps the story parts that are new and omits those that repeat the
+    /// default run `story`. `whole` is the experiment's run with all of its parts. Returns the
+    /// number of omitted parts.
+    fn assert_keeps_only_new_parts(experiment: &Session, whole: &Trace, story: &Trace) -> usize {
+        let (kept, link) = (&experiment.trace.beats, &experiment.link);
+        let answer = |part: &NarratedPart| part.predict.as_ref()?.answer;
+        let option = |part: &NarratedPart| answer(part).map(|(option, _)| option);
+        let mut dropped = 0;
+        for (part, at) in whole.beats.iter().filter_map(|part| Some((part, part.at?))) {
+            let mut originals =
+                story.beats.iter().filter(|it| it.at.is_some() && it.name != ENDING);
+            let original = originals.find(|it| it.name == part.name && it.text == part.text);
+            let is_new =
+                original.is_none_or(|it| it.text != part.text || option(it) != option(part));
+            if kept.iter().any(|it| (it.name, it.at) == (part.name, part.at)) {
+                let explains = kept.iter().filter_map(answer).any(|(_, event)| event == at);
+                assert!(is_new || explains, "{link} repeats {}", part.name);
+            } else {
+                assert!(!is_new || at <= experiment.setup(), "{link} omits {}", part.name);
+                dropped += 1;
+            }
+        }
+        dropped
+    }
+
+    #[test]
+    fn suggested_experiments_open_before_anything_breaks_and_end_with_their_result() {
+        let (mut skipped, mut dropped) = (0, 0);
+        for lesson in catalog().iter() {
+            let (name, story) = (lesson.about().name, lesson.run(&Link::of(lesson.about().name)));
+            for id in lesson.storyboard().map_or(&[][..], |storyboard| storyboard.suggested) {
+                let preset = lesson.experiment(id).expect("an experiment");
+                let session = open(preset.opening(name));
+                assert_eq!(session.experiment().map(|it| it.link), Some(preset.link));
+                assert_eq!(session.complaints().count(), 0, "{id}");
+                let past = &session.trace.records[..=session.cursor as usize];
+                assert!(past.iter().all(|record| record.breaks.is_empty()), "{id}");
+                assert_eq!(session.experiment_result(), None, "{id}");
+                assert!(session.update(&catalog(), Action::End).experiment_result().is_some());
+                assert_ne!(session.share().at.as_deref(), Some(crate::lesson::SETUP), "{id}");
+                skipped += session.cursor;
+
+                let stored = open(Link { at: None, ..preset.opening(name) });
+                assert_eq!(stored.cursor, stored.trace.opening, "a stored link keeps its moment");
+                dropped += assert_keeps_only_new_parts(&stored, &lesson.run(&stored.link), &story);
+            }
+        }
+        assert!(dropped > 24, "{dropped} parts");
+        assert!(skipped > 100, "{skipped} events");
+    }
+
+    #[test]
+    fn only_the_parts_that_differ_from_the_story_are_kept() {
+        let lesson = catalog().get("quorum").expect("a pattern");
+        let (story, link) =
+            (lesson.run(&Link::of("quorum")), Link::parse("quorum?read_repair=off"));
+        let (mut same, mut other) = (lesson.run(&Link::of("quorum")), lesson.run(&link));
+        drop_repeats(&mut same, &story);
+        assert!(same.beats.iter().all(|part| part.at.is_none() || part.name == ENDING));
+        let all = other.beats.len();
+        drop_repeats(&mut other, &story);
+        assert!((1..all).contains(&other.beats.len()), "{} of {all}", other.beats.len());
+    }
+
+    #[test]
+    fn the_way_back_to_the_story_leads_to_the_part_that_was_left() {
+        let catalog = catalog();
+        let visit = |from: &Session, link| from.update(&catalog, Action::Open(Box::new(link)));
+        for lesson in catalog.iter() {
+            let (name, Some(storyboard)) = (lesson.about().name, lesson.storyboard()) else {
+                continue;
+            };
+            let experiments = storyboard.suggested.iter().filter_map(|id| lesson.experiment(id));
+            let links = experiments.map(|preset| preset.opening(name));
+            let links: Vec<Link> = links.filter(|it| storyboard.chapter_of(it).is_none()).collect();
+            let Some(first) = links.first() else { continue };
+            assert_eq!(open(first.clone()).story_link(), Link::of(name));
+            for chapter in storyboard.chapters {
+                let left = open(chapter.link(name)).update(&catalog, Action::Beat(1));
+                let away = links.iter().fold(left.clone(), |it, link| visit(&it, link.clone()));
+                let back = visit(&away, away.story_link());
+                assert_eq!(back.place_in_story(), left.place_in_story(), "{}", left.link);
+            }
+        }
+    }
+
+    #[test]
+    fn a_changed_chapter_is_remembered_until_the_run_is_reset() {
+        let catalog = catalog();
+        let crash = |session: &Session| session.update(&catalog, Action::AddAct("crash.B".into()));
+        let changed = crash(&open(Link::parse("quorum?at=10")));
+        assert_eq!(changed.chapter().map(|(index, _)| index), Some(1));
+        assert_eq!(crash(&changed).link.origin(), Some("chapter.2"));
+        assert!(!changed.update(&catalog, Action::Reset).is_changed());
+    }
+}

@@ -1,0 +1,156 @@
+//! Plays a part's further run, such as the remedy for the problem that its chapter has shown.
+//! Decides when **Next part** and **Back** change between that run and the chapter's own.
+//!
+//! A further run is an ordinary link. A session that opens it belongs to the chapter, and shows the
+//! one part at every event. In the chapter's own run, the same part offers the run as a button.
+
+use crate::lesson::storyboard::{Chapter, Part, Storyboard};
+use crate::lesson::{AnyLesson, Direction};
+use crate::link::Link;
+use crate::run::Trace;
+use crate::run::trace::NarratedPart;
+use crate::{Action, Session, first_difference};
+use course::catalog::Catalog;
+use std::rc::Rc;
+
+/// The largest number of events that are played before the part's picture.
+const PLAYED_EVENTS_MAX: u32 = 32;
+
+/// The place of a further run in its story.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(crate) struct FurtherRun {
+    /// The index of the part in the chapter.
+    pub part: usize,
+    /// The event at which playback starts.
+    pub start: u32,
+    /// The event that shows the part's picture.
+    pub event: u32,
+}
+
+impl FurtherRun {
+    /// Returns the indexes of the chapter and the part whose further run is `link`.
+    pub fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<(usize, usize)> {
+        let has_run = |part: &Part| {
+            part.further_run(&link.pattern).is_some_and(|(own, _)| own.same_run_in_any_order(link))
+        };
+        let mut chapters = lesson.storyboard()?.chapters.iter().enumerate();
+        chapters.find_map(|(index, it)| Some((index, it.parts.iter().position(has_run)?)))
+    }
+
+    /// Places the run `trace`, which shows a part of `chapter` at `event`.
+    pub fn new(
+        lesson: &dyn AnyLesson,
+        chapter: &Chapter,
+        (part, event): (usize, u32),
+        trace: &Trace,
+    ) -> FurtherRun {
+        let differs = first_difference(&lesson.run(&chapter.link(trace.pattern)), trace);
+        let shared = differs.filter(|first| *first <= event).unwrap_or(0).saturating_sub(1);
+        let start = shared.max(event.saturating_sub(PLAYED_EVENTS_MAX)).max(trace.opening);
+        FurtherRun { part, start, event }
+    }
+
+    /// Returns the chapter's parts. Only the run's own part has an event.
+    pub fn narrated(self, chapter: &Chapter) -> Vec<NarratedPart> {
+        let place = |part: NarratedPart| {
+            let at = (part.place as usize == self.part).then_some(self.event);
+            NarratedPart { at, predict: None, ..part }
+        };
+        chapter.narrated().into_iter().map(place).collect()
+    }
+
+    /// Returns the scene's display options at `event`.
+    pub fn direction(self, storyboard: &Storyboard, chapter: &Chapter, event: u32) -> Direction {
+        let part = &chapter.parts[self.part];
+        let own = storyboard.direction(chapter, part.event, part.id);
+        let has_cues = event == self.event || part.is_lasting;
+        let cues = if has_cues { own.cues.clone() } else { chapter.cues.to_vec() };
+        Direction { cues, losses_after: Some(self.start), ..own }
+    }
+}
+
+impl Session {
+    /// Returns whether **Next part** opens another run of this chapter.
+    #[doc(hidden)]
+    pub fn has_next_part_elsewhere(&self) -> bool {
+        self.part_elsewhere(&Action::Onward).is_some()
+    }
+
+    /// Returns the runs that `part` offers as buttons, without the one that is open.
+    #[doc(hidden)]
+    pub fn offered_runs(&self, part: &Part) -> &'static [(&'static str, &'static str)] {
+        part.runs.get(usize::from(self.further.is_some())..).unwrap_or_default()
+    }
+
+    /// Returns the link to the part that `action` leads to, if that part is in another run of this
+    /// chapter.
+    pub(crate) fn part_elsewhere(&self, action: &Action) -> Option<Link> {
+        // Another link would drop the notes that a teacher attached to this one.
+        let (_, chapter) = self.chapter().filter(|_| self.follows() && self.notes.is_empty())?;
+        let current = self.parts_shown().checked_sub(1)?;
+        let event = self.further.map_or(chapter.parts[current].event, |run| run.event);
+        let index = match action {
+            Action::Onward if self.playing => return None,
+            Action::Onward | Action::Beat(1..) if self.cursor >= event => current + 1,
+            Action::Beat(..=-1) if self.cursor <= event => current.checked_sub(1)?,
+            _ => return None,
+        };
+        self.link_to_other_run(index)
+    }
+
+    /// Returns the link to the chapter's part with this index, if it is shown in another run.
+    pub(crate) fn link_to_other_run(&self, index: usize) -> Option<Link> {
+        let (chapter, pattern) = (self.chapter()?.1, &self.link.pattern);
+        let further = chapter.parts.get(index)?.further_run(pattern);
+        let link = match (further, self.further) {
+            (Some((link, _)), _) => link,
+
+            (None, Some(_)) => match self.placed.as_ref().filter(|_| !self.is_changed) {
+                Some(placed) => {
+                    Link { at: chapter.part_link(pattern, index).at, ..placed.link.clone() }
+                }
+                None => self.written_chapter()?.part_link(pattern, index),
+            },
+            (None, None) => return None,
+        };
+        Some(Link { embed: self.link.embed.clone(), ..link })
+    }
+
+    /// Returns this newly opened session. If it is a further run that follows a changed run of its
+    /// chapter, it lists the parts of that run, and Back returns there.
+    pub(crate) fn with_parts_of(mut self, earlier: &Session) -> Session {
+        let is_own = earlier.further.is_none() || !earlier.is_changed;
+        let is_next = is_own && self.chapter == earlier.chapter && !self.is_changed;
+        let (Some(run), Some(placed)) = (self.further.filter(|_| is_next), &earlier.placed) else {
+            return self;
+        };
+        let part = placed.origins.iter().position(|origin| *origin == Some(run.part));
+        if let Some((part, trace)) = part.zip(Rc::get_mut(&mut self.trace)) {
+            let run = FurtherRun { part, ..run };
+            trace.beats = run.narrated(placed.chapter);
+            (self.further, self.placed) = (Some(run), Some(placed.clone()));
+        }
+        self
+    }
+
+    /// Applies `action` if it opens another run of this chapter. **Next part** and the part's own
+    /// button play a further run from its start. Other actions go straight to its picture.
+    pub(crate) fn update_further_run(&self, catalog: &Catalog, action: &Action) -> Option<Session> {
+        let (link, plays) = match action {
+            Action::Open(link) => {
+                let (own, _) = self.part()?.further_run(&self.link.pattern)?;
+                let is_button = self.further.is_none() && own == **link;
+                (is_button.then_some(own)?, true)
+            }
+            _ => (self.part_elsewhere(action)?, matches!(action, Action::Onward)),
+        };
+        let next = self.opened(catalog, link);
+        Some(match next.further.filter(|run| plays && run.start < run.event) {
+            Some(FurtherRun { start, .. }) => {
+                let rewound = next.with_cursor(start);
+                Session { playing: true, previous_cursor: start, furthest_seen: start, ..rewound }
+            }
+            None => next,
+        })
+    }
+}

@@ -1,0 +1,110 @@
+//! The chapter or experiment that a run belongs to. A changed run names it in its link, as in
+//! `note=chapter.2`, `note=chapter.3.6` for a part's further run, or `note=experiment.sloppy`. That
+//! outranks any other chapter or experiment with the same run.
+
+use super::experiments;
+use super::further_run::FurtherRun;
+use crate::Session;
+use crate::lesson::{AnyLesson, Preset};
+use crate::link::Link;
+use crate::live::is_live;
+use crate::teaching::notes;
+
+#[derive(Copy, Clone)]
+pub(crate) enum Origin {
+    /// The index of a chapter, and that of a part if the run is its further run.
+    Chapter(usize, Option<usize>),
+    Experiment(&'static Preset),
+}
+
+impl Origin {
+    pub fn of(lesson: &dyn AnyLesson, link: &Link) -> Option<Origin> {
+        Origin::named(lesson, link).or_else(|| Origin::matching(lesson, link))
+    }
+
+    /// Returns the origin that `link` names, if the pattern has it and the link tells a story.
+    pub fn named(lesson: &dyn AnyLesson, link: &Link) -> Option<Origin> {
+        let is_exercise = link.exercise.is_some() || link.goal.is_some();
+        let hides_story = link.notes.iter().any(|note| notes::is_reserved(note));
+        let note = link.origin().filter(|_| !(is_exercise || hides_story || is_live(link)))?;
+        let index = |number: &str| number.parse::<usize>().ok()?.checked_sub(1);
+        let origin = match note.split('.').collect::<Vec<_>>()[..] {
+            ["experiment", id] => Origin::Experiment(lesson.experiment(id)?),
+            ["chapter", chapter] => Origin::Chapter(index(chapter)?, None),
+            ["chapter", chapter, part] => Origin::Chapter(index(chapter)?, Some(index(part)?)),
+            _ => return None,
+        };
+        origin.link(lesson).map(|_| origin)
+    }
+
+    /// Returns the chapter or experiment whose own run is that of `link`.
+    fn matching(lesson: &dyn AnyLesson, link: &Link) -> Option<Origin> {
+        let chapter = lesson.storyboard().and_then(|it| it.chapter_of(link));
+        (chapter.map(|index| Origin::Chapter(index, None)))
+            .or_else(|| {
+                FurtherRun::find(lesson, link).map(|(at, it)| Origin::Chapter(at, Some(it)))
+            })
+            .or_else(|| experiments::find(lesson, link).map(Origin::Experiment))
+    }
+
+    /// Returns the link of the origin's own run.
+    pub fn link(self, lesson: &dyn AnyLesson) -> Option<Link> {
+        let pattern = lesson.about().name;
+        let chapter = |index: usize| lesson.storyboard()?.chapters.get(index);
+        Some(match self {
+            Origin::Chapter(index, None) => chapter(index)?.link(pattern),
+            Origin::Chapter(index, Some(part)) => {
+                chapter(index)?.parts.get(part)?.further_run(pattern)?.0
+            }
+            Origin::Experiment(preset) => preset.opening(pattern),
+        })
+    }
+
+    /// Whether `link` has another run than the origin's own.
+    pub fn is_changed_in(self, lesson: &dyn AnyLesson, link: &Link) -> bool {
+        self.link(lesson).is_none_or(|own| !own.same_run_in_any_order(link))
+    }
+
+    fn note(self, lesson: &dyn AnyLesson) -> Option<String> {
+        Some(match self {
+            Origin::Chapter(index, None) => format!("chapter.{}", index + 1),
+            Origin::Chapter(index, Some(part)) => format!("chapter.{}.{}", index + 1, part + 1),
+            Origin::Experiment(preset) => {
+                let mut phrases = lesson.phrases().experiments.iter();
+                format!("experiment.{}", phrases.find(|it| it.title == preset.title)?.id)
+            }
+        })
+    }
+}
+
+impl Session {
+    /// Returns `link`, an edit of this run, with the note that keeps it in this run's chapter or
+    /// experiment. It needs none if the edit restores their own run.
+    pub(crate) fn with_own_origin(&self, link: Link) -> Link {
+        let (Some(lesson), Some(origin)) = (self.lesson, self.origin) else { return link };
+        let is_story = self.exercise.is_none() && !self.hides_story() && !is_live(&link);
+        let is_needed = is_story && origin.is_changed_in(lesson, &link);
+        link.with_origin(origin.note(lesson).filter(|_| is_needed))
+    }
+
+    /// Whether the reader has changed the run of a chapter or an experiment.
+    #[doc(hidden)]
+    pub fn is_changed(&self) -> bool {
+        self.is_changed
+    }
+
+    /// Whether this is the unchanged run of a chapter or an experiment, which explains itself.
+    #[doc(hidden)]
+    pub fn is_prepared(&self) -> bool {
+        self.origin.is_some() && !self.is_changed
+    }
+
+    /// Returns the experiment that this run is, or that the reader has changed into this run.
+    #[doc(hidden)]
+    pub fn original_experiment(&self) -> Option<&'static Preset> {
+        match self.origin? {
+            Origin::Experiment(preset) => Some(preset),
+            Origin::Chapter(..) => None,
+        }
+    }
+}

@@ -1,0 +1,174 @@
+//! The contents of the story panel at the current event: the story parts, the question, and the
+//! graded answers with their explanations. Newly graded answers are listed apart from earlier ones.
+
+use super::predictions::Question;
+use crate::run::trace::NarratedPart;
+use crate::{Guess, Session};
+
+/// A graded answer.
+#[derive(Clone, Debug)]
+pub struct GradedAnswer<'s> {
+    /// The question, with the reader's answer and the correct one.
+    pub question: Question<'s>,
+    /// The explanation of the correct answer, or `None` if the current story part gives it.
+    pub reason: Option<String>,
+}
+
+impl GradedAnswer<'_> {
+    /// If the reader's answer is wrong, returns another run in which that answer would be right.
+    /// The run is given as a link's query, without the pattern's name. It comes from the pattern's
+    /// `ALTERNATE_ANSWERS` table.
+    pub fn elsewhere(&self) -> Option<&'static str> {
+        let Some(Guess::Chose(chosen)) = self.question.guess else { return None };
+        let runs = &self.question.puzzle.elsewhere;
+        let own = runs.iter().find(|(answer, _)| *answer == chosen);
+        own.map(|(_, run)| *run).filter(|_| self.question.verdict() == Some(false))
+    }
+}
+
+/// The content of the story panel at one event.
+#[derive(Clone, Debug, Default)]
+pub struct Page<'s> {
+    /// The number of the current stop, counted from 1, or 0 before the first. A stop is a point at
+    /// which the story pauses to show its text.
+    pub number: usize,
+    /// The total number of stops.
+    pub of: usize,
+    /// The parts to show.
+    pub parts: Vec<&'s NarratedPart>,
+    /// The answers graded during the reader's last move, or since the current stop.
+    pub judged: Vec<GradedAnswer<'s>>,
+    /// The question that the reader has yet to answer, or that the run has yet to decide.
+    pub question: Option<Question<'s>>,
+    /// The answers graded earlier.
+    pub earlier: Vec<GradedAnswer<'s>>,
+}
+
+impl Session {
+    /// Returns the current content of the story panel. During playback, it has the parts that come
+    /// next, unless they would give away an answer.
+    pub fn page(&self) -> Page<'_> {
+        let mut page = self.page_at_rest();
+        if let Some(index) = self.coming_stop() {
+            page.number = index + 1;
+            page.parts = self.stops().swap_remove(index).parts;
+            page.earlier.append(&mut page.judged);
+            page.question.take_if(|question| question.guess.is_none());
+        }
+        page
+    }
+
+    fn page_at_rest(&self) -> Page<'_> {
+        let stops = self.listed_stops();
+        let reached = stops.iter().take_while(|stop| stop.at <= self.cursor).count();
+        let number = self.further.map_or(reached - self.pending_parts, |run| run.part + 1);
+        let here = number.checked_sub(1).map(|at| &stops[at]);
+        let since = here.map_or(0, |stop| stop.at);
+        let mut page = Page {
+            number,
+            of: stops.len(),
+            parts: here.map(|stop| stop.parts.clone()).unwrap_or_default(),
+            ..Page::default()
+        };
+        let shown = self.predictions();
+        let mut answered = shown.judged;
+        match shown.now {
+            Some(question) if question.answer.is_some() => answered.push(question),
+            pending => page.question = pending.filter(|it| it.guess != Some(Guess::Skipped)),
+        }
+        for question in answered.into_iter().filter(|it| it.guess.is_some()) {
+            let Some((_, event)) = question.answer else { continue };
+            if let Some(reason) = self.quiz_reason(question.told) {
+                // In a chapter, the verdict is new only in the part right after the question.
+                // `place` counts from 0 and `number` from 1, so that part's number is `place + 2`.
+                let is_next = question.told.place as usize + 2 == number;
+                let judged = GradedAnswer { question, reason: Some(reason.to_string()) };
+                if is_next { &mut page.judged } else { &mut page.earlier }.push(judged);
+            } else if event > self.previous_cursor || event >= since {
+                let reason = self.reason(question.told, event, &mut page.parts);
+                page.judged.push(GradedAnswer { question, reason });
+            } else {
+                let reason = self.reason(question.told, event, &mut Vec::new());
+                page.earlier.push(GradedAnswer { question, reason });
+            }
+        }
+        page
+    }
+
+    /// Returns the reason that a chapter gives for the answer to this part's question.
+    fn quiz_reason(&self, part: &NarratedPart) -> Option<&'static str> {
+        let (_, chapter) = self.chapter()?;
+        Some(chapter.parts.get(part.place as usize)?.quiz?.reason)
+    }
+
+    /// Returns the explanation of the answer to the question of `asking`, decided at `event`.
+    ///
+    /// Never repeats a text in `shown`, the story parts on the page. If the explanation is one of
+    /// several parts there, it is removed from `shown`. If it is the only one, it stays and the
+    /// result is `None`.
+    fn reason(
+        &self,
+        asking: &NarratedPart,
+        event: u32,
+        shown: &mut Vec<&NarratedPart>,
+    ) -> Option<String> {
+        let reason = match self.trace.explanation(asking) {
+            Some(reason) => reason.to_string(),
+            None => self.text_at(event)?,
+        };
+        match shown.iter().position(|part| part.text == reason) {
+            Some(at) => (shown.len() > 1).then(|| shown.remove(at).text.clone()),
+            None => Some(reason),
+        }
+    }
+
+    /// Returns the text of the first story part at `event`, or else the event's notes. They explain
+    /// the answer to a question that was declared without explanations.
+    fn text_at(&self, event: u32) -> Option<String> {
+        let parts = self.trace.beats.iter().filter(|part| part.at == Some(event));
+        if let Some(part) = parts.min_by_key(|part| part.place) {
+            return Some(part.text.clone());
+        }
+        let notes: Vec<&str> = self.trace.record(event).notes.iter().map(|it| &*it.text).collect();
+        (!notes.is_empty()).then(|| notes.join(" "))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Action;
+    use crate::link::Link;
+    use crate::patterns::catalog;
+
+    fn open(link: &str) -> Session {
+        Session::open(&catalog(), Link::parse(link)).expect("a known pattern")
+    }
+
+    #[test]
+    fn an_answer_is_judged_with_its_reason() {
+        let catalog = catalog();
+        for (chosen, elsewhere) in [(0, false), (1, true), (2, true)] {
+            let mut session = open("quorum?seed=1&at=12");
+            let (part, question) = session.question().expect("what will the doctor see?");
+            let name = part.name;
+            assert_eq!(question.options.len(), 4);
+            session = session.update(&catalog, Action::Guess(name, Guess::Chose(chosen)));
+            let page = session.page();
+            assert!(page.judged.is_empty(), "not before it is seen");
+            assert_eq!(page.question.map(|it| it.told.name), Some(name), "it waits for the run");
+            let event = session.next_stop();
+            session = session.update(&catalog, Action::Go(event));
+            let page = session.page();
+            let judged = page.judged.last().expect("a verdict");
+            assert_eq!(judged.question.verdict(), Some(chosen == 0));
+            let reason = judged.reason.as_deref().unwrap_or_default();
+            assert!(reason.len() > 40 && !page.parts.is_empty(), "{reason}");
+            assert!(page.parts.iter().all(|part| part.text != reason), "nothing is shown twice");
+            assert_eq!(judged.elsewhere().is_some(), elsewhere);
+            // Later it is one of the earlier answers.
+            let end = session.update(&catalog, Action::Step(1)).update(&catalog, Action::End);
+            assert_eq!(end.page().earlier.len(), 1, "{chosen}");
+        }
+    }
+}

@@ -1,0 +1,244 @@
+//! The story's questions, which ask the reader to predict what happens next. Decides which question
+//! is shown, in what order its options appear, and whether an answer was right.
+//!
+//! The story asks a question, and the reader answers. A later event of the run decides the
+//! question, by showing which option is correct. From that event on, the page shows the verdict:
+//! whether the reader was right or wrong.
+//!
+//! A verdict depends only on the answer and the current event, not on how the reader got to that
+//! event. The verdict is therefore shown even if the story has since asked another question. It is
+//! also shown if the reader jumped over the deciding event.
+
+use crate::reducer::stale_ids::is_answer_to;
+use crate::run::trace::{self, NarratedPart};
+use crate::sim::sorted::sort_by_key;
+use crate::{Guess, Session};
+
+/// A question that the story has reached.
+#[derive(Copy, Clone, Debug)]
+pub struct Question<'s> {
+    /// The story part that asks the question.
+    pub told: &'s NarratedPart,
+    /// The question's text and options.
+    pub puzzle: &'s trace::Question,
+    /// The reader's answer.
+    pub guess: Option<Guess>,
+    /// The index of the correct option, and the event that decides the question. `None` until the
+    /// cursor has reached that event.
+    pub answer: Option<(usize, u32)>,
+}
+
+impl Question<'_> {
+    /// Whether the reader was right. `None` if the reader has not chosen an option, or the cursor
+    /// has not reached the deciding event.
+    pub fn verdict(&self) -> Option<bool> {
+        match (self.guess?, self.answer?) {
+            (Guess::Chose(chosen), (right, _)) => Some(chosen == right),
+            (Guess::Skipped, _) => None,
+        }
+    }
+}
+
+/// The questions and answers to display.
+#[derive(Clone, Debug, Default)]
+pub struct Predictions<'s> {
+    /// The question that is shown with its options.
+    pub now: Option<Question<'s>>,
+    /// The other questions that have a verdict, oldest first.
+    pub judged: Vec<Question<'s>>,
+}
+
+impl Session {
+    /// Returns the open question, if any. A question is open until the reader answers it, the run
+    /// reveals its answer, or the story moves past it.
+    pub fn question(&self) -> Option<(&NarratedPart, &trace::Question)> {
+        let now = self.predictions().now.filter(|_| self.follows())?;
+        (now.answer.is_none() && now.guess.is_none()).then_some((now.told, now.puzzle))
+    }
+
+    /// Whether a question is open and the run has events left to answer it.
+    pub fn has_open_question(&self) -> bool {
+        self.cursor < self.trace.last() && self.question().is_some()
+    }
+
+    /// Returns the questions and answers to display at the current event.
+    pub fn predictions(&self) -> Predictions<'_> {
+        let mut reached: Vec<Question> = self.reached().collect();
+        // Show the first of these that exists:
+        // 1. An open question that is asked at the current event.
+        // 2. The latest open question.
+        // 3. The latest question that the reader has answered but the run has not decided yet.
+        // 4. The question that was decided last, unless the story has since reached a new part.
+        let here = |question: &Question| question.told.at == Some(self.cursor);
+        // A question is open only while its part is current, so moving on without an answer skips
+        // it.
+        let open = |question: &Question| {
+            question.answer.is_none()
+                && question.guess.is_none()
+                && self.is_current_part(question.told)
+        };
+        let is_undecided =
+            |question: &Question| question.answer.is_none() && question.guess.is_some();
+        let now = reached.iter().position(|question| open(question) && here(question));
+        let now = now.or_else(|| reached.iter().rposition(open));
+        let now = now.or_else(|| reached.iter().rposition(is_undecided));
+        let now = now.or_else(|| {
+            let decided_at = |question: &Question| question.answer.map(|(_, event)| event);
+            let last = (0..reached.len()).max_by_key(|at| decided_at(&reached[*at]))?;
+            let part_event = self.beat_now().and_then(|part| part.at);
+            (part_event <= decided_at(&reached[last])).then_some(last)
+        });
+        let now = now.map(|at| reached.remove(at));
+        reached.retain(|question| question.verdict().is_some());
+        sort_by_key(&mut reached, |question| question.answer.map(|(_, event)| event));
+        Predictions { now, judged: reached }
+    }
+
+    /// Returns the indexes of a question's options in the order in which they are shown.
+    ///
+    /// The adaptive story's questions tend to declare the usual answer first. To avoid giving it
+    /// away, their options are rotated by an amount that depends only on the question's text.
+    pub fn option_order(&self, question: &trace::Question) -> Vec<usize> {
+        let count = question.options.len();
+        let checksum: usize = question.question.bytes().map(usize::from).sum();
+        let parts = self.chapter().map_or(&[][..], |(_, chapter)| chapter.parts);
+        let is_quiz =
+            parts.iter().filter_map(|it| it.quiz).any(|it| it.question == question.question);
+        let shift = if is_quiz { 0 } else { checksum };
+        (0..count).map(|index| (index + shift) % count).collect()
+    }
+
+    /// Returns the number of answers that have a verdict.
+    pub fn verdicts(&self) -> usize {
+        self.reached().filter(|question| question.verdict().is_some()).count()
+    }
+
+    /// Returns the questions reached so far, in order.
+    fn reached(&self) -> impl Iterator<Item = Question<'_>> {
+        let seen = |event: u32| event <= self.cursor;
+        let past = self.trace.beats.iter().filter(move |part| part.at.is_some_and(seen));
+        past.filter_map(move |part| {
+            let puzzle = part.predict.as_ref()?;
+            let guess = self.guesses.get(part.name).copied();
+            // After a change of the run, a part of the same name may have fewer options.
+            let guess = guess.filter(|guess| is_answer_to(puzzle, *guess));
+            let answer = puzzle.answer.filter(|(_, event)| seen(*event));
+            Some(Question { told: part, puzzle, guess, answer })
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Action;
+    use crate::link::Link;
+    use crate::patterns::catalog;
+    use course::catalog::Catalog;
+
+    /// Calls `each` with the default story and the experiments of every pattern.
+    fn stories(each: impl Fn(&Catalog, &str)) {
+        let catalog = catalog();
+        for lesson in catalog.iter() {
+            let name = lesson.about().name;
+            each(&catalog, name);
+            each(&catalog, &format!("{name}?seed=1"));
+            for preset in lesson.presets() {
+                each(&catalog, &format!("{name}?{}", preset.link));
+            }
+        }
+    }
+
+    fn open(catalog: &Catalog, link: &str) -> Session {
+        Session::open(catalog, Link::parse(link)).expect("a known pattern")
+    }
+
+    /// Answers every open question, varying the option so that some answers are wrong.
+    fn answered(catalog: &Catalog, mut session: Session) -> Session {
+        while let Some((part, puzzle)) = session.question() {
+            let shown = session.predictions().now.expect("what is asked is shown").told.name;
+            assert_eq!(shown, part.name, "{}: another question is shown", session.link);
+            let chosen = session.guesses.iter().count() % puzzle.options.len();
+            let guess = Action::Guess(part.name, Guess::Chose(chosen));
+            session = session.update(catalog, guess);
+        }
+        session
+    }
+
+    /// A navigation method: its name, and a function that picks the next action.
+    type Navigation = (&'static str, fn(&Session) -> Action);
+
+    /// At every event, each answer that the run has decided so far has a verdict, however the
+    /// reader navigated there.
+    #[test]
+    fn every_answer_gets_its_verdict() {
+        let ways: [Navigation; 4] = [
+            ("by steps", |_| Action::Step(1)),
+            ("playing", |session| if session.playing { Action::Tick } else { Action::TogglePlay }),
+            ("by parts of the story", |_| Action::Beat(1)),
+            ("by jumps", |session| {
+                if session.cursor.is_multiple_of(7) { Action::Step(5) } else { Action::Beat(1) }
+            }),
+        ];
+        stories(|catalog, link| {
+            // At the quick level, each link is read in only one of the ways.
+            let turn = ways.into_iter().cycle().skip(link.len() % ways.len());
+            for (way, next) in turn.take(effort::by_level(1, ways.len(), ways.len())) {
+                let mut session = answered(catalog, open(catalog, link));
+                let guess_count = |session: &Session| session.guesses.iter().count();
+                while session.cursor < session.trace.last() {
+                    session = answered(catalog, session.update(catalog, next(&session)));
+                    let shown = session.predictions();
+                    let graded = shown.judged.iter().chain(&shown.now);
+                    let graded = graded.filter(|question| question.verdict().is_some()).count();
+                    let due = session.trace.beats.iter().filter(|part| {
+                        let answer = part.predict.as_ref().and_then(|puzzle| puzzle.answer);
+                        session.guesses.contains_key(part.name)
+                            && answer.is_some_and(|(_, event)| event <= session.cursor)
+                    });
+                    let due = due.count();
+                    assert_eq!(graded, due, "{way}: {link} at {}", session.cursor);
+                    assert_eq!(session.verdicts(), due, "{way}: {link}");
+                }
+                assert_eq!(session.verdicts(), guess_count(&session), "{way}: {link} at its end");
+                let asked = session.trace.beats.iter().filter(|part| part.predict.is_some());
+                if way != "by jumps" {
+                    assert_eq!(
+                        guess_count(&session),
+                        asked.count(),
+                        "{way}: {link}: all are asked"
+                    );
+                }
+            }
+        });
+    }
+
+    /// Covers runs in which one event decides a question and asks the next, or decides two at once.
+    #[test]
+    fn a_new_question_does_not_hide_an_earlier_verdict() {
+        let catalog = catalog();
+        for link in ["vector-clock?at=3", "two-phase-commit?at=4", "quorum?at=11"] {
+            // Add `seed=1` so that the link matches no chapter. A chapter's parts would replace the
+            // ones tested here. The run stays the same, because 1 is the default seed.
+            let session = open(&catalog, &format!("{link}&seed=1"));
+            assert!(session.question().is_some(), "{link}: nothing is asked");
+            let mut session = answered(&catalog, session);
+            let part_name = *session.guesses.iter().next().expect("an answer").0;
+            let part = session.trace.beats.iter().find(|part| part.name == part_name);
+            let answer = part.and_then(|part| part.predict.as_ref()?.answer);
+            let (_, event) = answer.expect("the run answers");
+            let verdict = |session: &Session| {
+                let shown = session.predictions();
+                let mut all = shown.judged.iter().chain(&shown.now);
+                all.any(|question| question.told.name == part_name && question.verdict().is_some())
+            };
+            while session.cursor < session.trace.last() {
+                assert_eq!(verdict(&session), session.cursor >= event, "{link}");
+                session = session.update(&catalog, Action::Step(1));
+            }
+            assert!(verdict(&session), "{link}: at the end");
+            let before = session.update(&catalog, Action::Go(event - 1));
+            assert!(!verdict(&before), "{link}: nothing is shown before it is seen");
+        }
+    }
+}

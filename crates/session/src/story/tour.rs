@@ -1,0 +1,238 @@
+//! Leads the reader through the story: where playback stops, how much of the run the diagram
+//! reveals, and which events it zooms in on. Also says whether the reader is following the story at
+//! all. The text at each stop comes from `panel.rs`.
+//!
+//! A story is a sequence of parts. Each part is a text that is tied to an event of the run.
+//! Playback stops at each part. A part may ask the reader to predict what happens next. Once the
+//! reader has answered, playback also stops at the event that decides the question. The page then
+//! shows whether the answer was right and why.
+
+use super::placement::ELSEWHERE;
+use crate::run::trace::NarratedPart;
+use crate::sim::sorted::sort_by_key;
+use crate::{Guess, Session};
+
+pub use super::panel::{GradedAnswer, Page};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::session_tour::*;
+
+/// A stop of the tour: one or more story parts at the same event.
+#[derive(Clone, Debug)]
+pub struct Stop<'s> {
+    /// The event.
+    pub at: u32,
+    /// The parts, in declared order.
+    pub parts: Vec<&'s NarratedPart>,
+}
+
+impl Session {
+    /// Whether the reader follows the story. False in free play, in an exercise, in a link that
+    /// hides the story, and in an embedded page that has no story panel.
+    pub fn follows(&self) -> bool {
+        self.is_guided() && !self.hides_story()
+    }
+
+    /// Whether the reader is led through the run, by the story or by a teacher's notes in the link.
+    fn is_guided(&self) -> bool {
+        let is_in_story = self.story.is_none() && self.exercise.is_none() && self.live.is_none();
+        is_in_story && self.embed().is_none_or(|part| part == crate::Embed::Story)
+    }
+
+    /// Whether the user has changed the run since leaving the story.
+    pub fn is_own_run(&self) -> bool {
+        let left = self.story.as_ref().filter(|_| self.exercise.is_none());
+        left.is_some_and(|left| !left.same_experiment(&self.link))
+    }
+
+    /// Returns the story's stops, in order. In a chapter, every part is a stop of its own.
+    pub fn stops(&self) -> Vec<Stop<'_>> {
+        let mut parts: Vec<(u32, &NarratedPart)> =
+            self.trace.beats.iter().filter_map(|part| Some((part.at?, part))).collect();
+        sort_by_key(&mut parts, |(at, part)| (*at, part.place));
+        let mut stops: Vec<Stop<'_>> = Vec::new();
+        for (at, part) in parts {
+            match stops.last_mut().filter(|stop| stop.at == at && self.chapter.is_none()) {
+                Some(stop) => stop.parts.push(part),
+                None => stops.push(Stop { at, parts: vec![part] }),
+            }
+        }
+        stops
+    }
+
+    /// Returns the stops that the story's progress bar shows. These include the chapter's parts
+    /// that are shown in other runs, which [`Session::link_to_part`] leads to.
+    #[doc(hidden)]
+    pub fn listed_stops(&self) -> Vec<Stop<'_>> {
+        if self.chapter.is_none() {
+            return self.stops();
+        }
+        let at = |part: &NarratedPart| self.further.map(|run| run.event).or(part.at);
+        let stop = |part| Stop { at: at(part).unwrap_or(ELSEWHERE), parts: vec![part] };
+        self.trace.beats.iter().map(stop).collect()
+    }
+
+    /// Whether playback stops at this event, for a note, a story part or a graded answer.
+    pub(crate) fn stops_at(&self, at: u32) -> bool {
+        self.has_stopping_note(at)
+            || !self.hides_story()
+                && self.trace.beats.iter().any(|part| {
+                    let answer = part.predict.as_ref().and_then(|question| question.answer);
+                    let guessed = matches!(self.guesses.get(part.name), Some(Guess::Chose(_)));
+                    part.at == Some(at) || guessed && answer.is_some_and(|(_, event)| event == at)
+                })
+    }
+
+    /// Returns the next event at which playback stops.
+    pub fn next_stop(&self) -> u32 {
+        let last = self.trace.last();
+        let parts = self.trace.beats.iter().flat_map(|part| {
+            let answer = part.predict.as_ref().and_then(|question| question.answer);
+            [part.at, answer.map(|(_, event)| event)]
+        });
+        let candidates = parts.flatten().chain(self.notes.iter().map(|note| note.at));
+        let candidates = candidates.chain(self.guide_reason().map(|reason| reason.event));
+        candidates.filter(|at| *at > self.cursor && self.stops_at(*at)).fold(last, u32::min)
+    }
+
+    /// Returns the first and the last event of the story part that is playing. The range runs from
+    /// the last stop before the cursor to the next stop.
+    ///
+    /// The range starts earlier if that is needed to show where its last message was sent.
+    pub fn part_range(&self) -> Option<(u32, u32)> {
+        let stops = self.trace.beats.iter().filter_map(|part| part.at);
+        stops.clone().next().filter(|_| self.follows())?;
+        // While a question is open, the range is the part that led up to the question.
+        let asked_at = self.question().and_then(|(part, _)| part.at);
+        let from = stops.clone().filter(|event| *event < asked_at.unwrap_or(self.cursor)).max();
+        let next = stops.filter(|event| *event >= self.cursor).min();
+        let to = asked_at.map(|_| self.cursor).or(next);
+        let start = self.further.map_or(0, |run| run.start.min(self.cursor));
+        let (from, to) = (from.unwrap_or(start), to.unwrap_or(self.trace.last()));
+        let arrival = (from..=to).rev().find_map(|event| self.trace.record(event).message);
+        let sent = arrival.map_or(from, |id| self.trace.letters[id as usize].sent_by);
+        Some((from.min(sent), to))
+    }
+
+    /// Returns the last event that the diagram reveals, or `None` for the whole run. A reader who
+    /// follows the story sees only as far as they have been, and never past an open question.
+    /// Free play never reveals the future.
+    pub fn until(&self) -> Option<u32> {
+        if let Some(clock) = self.live {
+            return Some(self.trace.event_at(clock.present));
+        }
+        let seen = if self.has_open_question() { self.cursor } else { self.furthest_seen };
+        (self.is_guided() && seen < self.trace.last()).then_some(seen)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Action;
+    use crate::link::Link;
+    use crate::patterns::catalog;
+
+    fn open(link: &str) -> Session {
+        Session::open(&catalog(), Link::parse(link)).expect("a known pattern")
+    }
+
+    /// Pressing Next repeatedly shows every part that occurs exactly once.
+    #[test]
+    fn the_tour_shows_every_part_once() {
+        let catalog = catalog();
+        for lesson in catalog.iter() {
+            let name = lesson.about().name;
+            // `seed=1` keeps the default run, but opens the story without chapters.
+            let mut session = open(&format!("{name}?seed=1"));
+            let stops = session.stops().len();
+            // Each part of a stop is on the page, either by itself or as the explanation of an
+            // answer.
+            let check_page = |session: &Session| {
+                let page = session.page();
+                let reasons = || page.judged.iter().filter_map(|one| one.reason.as_deref());
+                let here = page.number.checked_sub(1).map(|at| session.stops()[at].parts.clone());
+                for part in here.unwrap_or_default() {
+                    let is_shown = page.parts.iter().any(|it| it.name == part.name);
+                    let both = is_shown && reasons().any(|reason| reason == part.text);
+                    assert!(!both, "{name}: {} is shown twice", part.name);
+                    assert!(
+                        is_shown || reasons().any(|it| it == part.text),
+                        "{name}: {}",
+                        part.name
+                    );
+                }
+                page.number
+            };
+            let mut number = check_page(&session);
+            while session.cursor < session.trace.last() {
+                // The first press starts playback, and the second jumps to the next stop.
+                session = session.update(&catalog, Action::Onward);
+                assert!(session.playing, "{name} at {}", session.cursor);
+                session = session.update(&catalog, Action::Onward);
+                assert!(!session.playing, "{name} at {}", session.cursor);
+                let now = check_page(&session);
+                assert!(now == number || now == number + 1, "{name}: {number}, then {now}");
+                number = now;
+            }
+            assert_eq!(number, stops, "{name}");
+            let end = session.update(&catalog, Action::Onward);
+            assert_eq!((end.cursor, end.playing), (session.cursor, false), "{name}: the end");
+        }
+    }
+
+    #[test]
+    fn the_run_is_hidden_beyond_what_the_reader_has_seen() {
+        let catalog = catalog();
+        let first = open("quorum");
+        assert_eq!(first.until(), Some(0));
+        let later = first.update(&catalog, Action::Go(9));
+        let back = later.update(&catalog, Action::Go(3));
+        assert_eq!(back.until(), Some(9), "what was seen is known");
+        assert_eq!(back.update(&catalog, Action::Explore).until(), None, "free play");
+        let adaptive = open("quorum?seed=1&at=3");
+        let changed = adaptive.update(&catalog, Action::AddAct("crash.C".to_string()));
+        let (asking, _) = changed.question().expect("the changed run asks a question");
+        assert_eq!(changed.until(), Some(changed.cursor), "nothing ahead of an open question");
+        let skipped = changed.update(&catalog, Action::Guess(asking.name, Guess::Skipped));
+        assert_eq!(skipped.until(), None, "the outcome of the reader's own change is shown");
+        for link in ["quorum?do=12ms.crash.B", "quorum?embed=1", "quorum?at=26"] {
+            assert_eq!(open(link).until(), None, "{link}");
+        }
+        assert_eq!(open("quorum?embed=story&at=2").until(), Some(2));
+    }
+
+    #[test]
+    fn an_experiment_does_not_show_its_outcome_in_advance() {
+        for lesson in catalog().iter() {
+            let disturbed = lesson.presets().iter().filter(|preset| preset.link.contains("do="));
+            for preset in disturbed.take(3) {
+                let session = open(&format!("{}?{}", lesson.about().name, preset.link));
+                let is_over = session.cursor == session.trace.last();
+                assert!(is_over || session.until() == Some(session.cursor), "{}", preset.link);
+            }
+        }
+    }
+
+    #[test]
+    fn the_right_answer_is_not_usually_the_first_one_shown() {
+        let mut position_counts = [0; 4];
+        for lesson in catalog().iter() {
+            let session = open(&format!("{}?seed=1", lesson.about().name));
+            for question in session.trace.beats.iter().filter_map(|part| part.predict.as_ref()) {
+                let (order, Some((right, _))) = (session.option_order(question), question.answer)
+                else {
+                    continue;
+                };
+                assert!((0..question.options.len()).all(|option| order.contains(&option)));
+                position_counts
+                    [order.iter().position(|option| *option == right).expect("shown")] += 1;
+            }
+        }
+        let all: usize = position_counts.iter().sum();
+        assert!(
+            all >= 16 && position_counts.iter().all(|count| count * 5 <= all * 3),
+            "{position_counts:?}"
+        );
+    }
+}

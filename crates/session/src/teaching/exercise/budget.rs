@@ -1,0 +1,79 @@
+//! Enforces an exercise's budget, the limit on what the learner may change. Decides which
+//! interventions the menus offer, which changes are refused, and when the budget is spent.
+//! Adjusting an earlier message delay or clock change costs nothing extra.
+
+use crate::Session;
+use crate::link::Link;
+use crate::link::intervention::Act;
+use crate::sim::fault::MessageFault::Delay;
+use course::exercise::Vocabulary;
+
+impl Session {
+    /// Returns the reason why the exercise forbids changing this session into `next`, or `None` if
+    /// it allows the change. If the current link already has a change that the exercise forbids,
+    /// every change is allowed, so that the user can undo it.
+    pub(crate) fn refusal(&self, next: &Session) -> Option<String> {
+        let refused = |session: &Session| {
+            let attempt = session.attempt()?;
+            attempt.spent.refused.into_iter().next()
+        };
+        // Check a custom exercise against its definition before the change. It takes its starting
+        // settings from its own link, so `next` would mistake a changed setting for a starting
+        // value.
+        let custom_refusal = || {
+            let exercise = self.exercise.as_ref().filter(|it| it.is_custom())?;
+            let (params, commands) = (&next.declared.params, &next.declared.commands);
+            let vocabulary = Vocabulary { params, commands, cast: &next.trace.cast };
+            let fixes_link = self.trace.complaints.len() > next.trace.complaints.len();
+            exercise
+                .spent(&next.link, &vocabulary)
+                .refused
+                .into_iter()
+                .next()
+                .filter(|_| !fixes_link)
+        };
+        refused(next).or_else(custom_refusal).filter(|_| refused(self).is_none())
+    }
+
+    /// Whether the page should offer interventions with this verb. An exercise may forbid them.
+    pub fn offers(&self, verb: &str) -> bool {
+        self.exercise.as_ref().is_none_or(|exercise| exercise.allows(verb))
+    }
+
+    /// Whether the exercise's budget has room for `act`. Outside an exercise, it always has.
+    pub fn accepts(&self, act: &Act) -> bool {
+        let Some(exercise) = &self.exercise else { return true };
+        // Adjusting a clock or a delay replaces the earlier intervention, which costs nothing.
+        let is_adjusted = |_, earlier: &Act| match (earlier, act) {
+            (Act::Clock(one, ..), Act::Clock(other, ..)) => one == other,
+            (Act::Message(one, Delay(_)), Act::Message(other, Delay(_))) => one == other,
+            _ => false,
+        };
+        if self.position_of(&is_adjusted) < self.link.acts.len() {
+            return true;
+        }
+        let (params, commands) = (&self.declared.params, &self.declared.commands);
+        let vocabulary = Vocabulary { params, commands, cast: &self.trace.cast };
+        let refusals = |link: &Link| exercise.spent(link, &vocabulary).refused.len();
+        let text = act.text_at(self.act_time(), &self.trace.cast);
+        refusals(&self.with_appended_intervention(text)) <= refusals(&self.link)
+    }
+
+    /// Whether the exercise's budget has room for another intervention with this verb.
+    #[doc(hidden)]
+    pub fn has_room_for(&self, verb: &str) -> bool {
+        self.exercise.as_ref().zip(self.attempt()).is_none_or(|(exercise, attempt)| {
+            let mut entries = exercise.may.iter().zip(attempt.spent.each);
+            entries.any(|(it, used)| it.verb == verb && it.most.is_none_or(|most| used < most))
+        })
+    }
+
+    /// Whether this is an exercise whose budget is used up. Interventions that repair a fault, such
+    /// as `restart`, may still be possible.
+    pub fn is_budget_spent(&self) -> bool {
+        self.exercise.as_ref().zip(self.attempt()).is_some_and(|(exercise, attempt)| {
+            let mut entries = exercise.may.iter().zip(attempt.spent.each);
+            entries.all(|(allowed, used)| allowed.most.is_some_and(|most| used >= most))
+        })
+    }
+}

@@ -1,0 +1,107 @@
+//! The learner's side of an exercise: the links that hand it in, restart it and leave it. The forms
+//! for commands and settings get their initial values here, chosen so as not to give the answer
+//! away. Grading is in `crates/course/src/exercise/`.
+
+pub(crate) mod budget;
+pub(crate) mod progress;
+pub(crate) mod setup;
+
+use crate::lesson::{Param, Value};
+use crate::link::Link;
+use crate::reducer::on_demand;
+use crate::run::trace::PropertyStatus;
+use crate::{NodeId, Session};
+use course::catalog::Catalog;
+use course::exercise::altered::goal_without_record;
+use course::exercise::{Attempt, Exercise, Goal, Vocabulary};
+
+impl Session {
+    /// Evaluates the current attempt, if the run belongs to an exercise.
+    pub fn attempt(&self) -> Option<Attempt> {
+        let exercise = self.exercise.as_ref()?;
+        Some((on_demand::later().judge)(self, exercise))
+    }
+
+    pub(crate) fn judge(&self, exercise: &Exercise) -> Attempt {
+        let (params, commands) = (&self.declared.params, &self.declared.commands);
+        let vocabulary = Vocabulary { params, commands, cast: &self.trace.cast };
+        exercise.judge(&self.link, &self.trace, &vocabulary)
+    }
+
+    /// Returns the value of `param` at the start of the exercise, or `None` outside an exercise. A
+    /// form resets `param` to this value, because the pattern's default often gives away the
+    /// answer.
+    pub fn starting_value(&self, param: &Param) -> Option<Value> {
+        let (values, _) = self.declared.params.resolve(&self.exercise.as_ref()?.start.params);
+        Some(values.get(param.name))
+    }
+
+    /// Returns the initial value of a number field in a command's form. That is normally `usual`. A
+    /// built-in exercise uses the minimum instead, because the usual value may give away the
+    /// answer.
+    pub fn suggested_number(&self, least: i64, usual: i64) -> i64 {
+        if self.progress_key().is_some() { least } else { usual }
+    }
+
+    /// Like [`suggested_number`](Self::suggested_number), but limited to the largest number that
+    /// `node` would accept for the command `verb` at the current event.
+    pub fn suggested_number_at(&self, node: NodeId, verb: &str, (least, usual): (i64, i64)) -> i64 {
+        let node = Some(node).filter(|node| self.has_node(*node));
+        let largest = node.and_then(|it| self.trace.stage().largest_number(self.cursor, it, verb));
+        self.suggested_number(least, largest.map_or(usual, |it| usual.min(it).max(least)))
+    }
+
+    /// Whether the cursor has yet to reach the result that the exercise asks for. A broken
+    /// guarantee shows at its event, and any other goal at the end of the run.
+    pub fn is_before_result(&self) -> bool {
+        let is_past = |goal: &Goal| {
+            let Goal::Break(name) = goal else { return false };
+            self.trace.verdicts.iter().any(|it| {
+                (it.id == Some(name.as_str()) || it.name == name.as_str())
+                    && matches!(it.standing, PropertyStatus::Broken(event, _)
+                        if event <= self.cursor)
+            })
+        };
+        self.cursor < self.trace.last()
+            && self.exercise.as_ref().is_some_and(|it| !it.goals.iter().all(is_past))
+    }
+
+    /// Returns the link that a student hands in. It holds only the exercise and the student's
+    /// changes.
+    pub fn hand_in(&self) -> Link {
+        let Link { pattern, exercise, params, given, acts, skips, goal, may, task, .. } =
+            self.address();
+        let rest = Link::default();
+        Link { pattern, exercise, params, given, acts, skips, goal, may, task, ..rest }
+    }
+
+    /// Returns the link to the exercise's starting state.
+    pub(crate) fn starting_link(&self) -> Option<Link> {
+        let exercise = self.exercise.as_ref()?;
+        Some((on_demand::later().start_of)(self, exercise))
+    }
+
+    pub(crate) fn link_to_start(&self, exercise: &Exercise) -> Link {
+        let (params, acts, skips) = (Vec::new(), Vec::new(), Vec::new());
+        let (at, goal) = (None, goal_without_record(&self.link));
+        exercise.run(&Link { params, acts, skips, at, goal, ..self.link.clone() })
+    }
+
+    /// Undoes all of the learner's changes in the exercise, and moves to the event at which the
+    /// exercise opens.
+    pub(crate) fn restarted(&self, catalog: &Catalog) -> Session {
+        let Some(link) = self.starting_link() else { return self.clone() };
+        let next = self.rerun(catalog, link);
+        let opening = next.opening();
+        next.seek(opening)
+    }
+
+    /// Returns the same run without its exercise, for free play.
+    pub(crate) fn without_exercise(&self) -> Link {
+        let Link { given, acts, .. } = self.link.clone();
+        let acts = given.into_iter().chain(acts).collect();
+        let (exercise, goal, may, task) = (None, None, None, None);
+        let at = (self.cursor != self.trace.opening).then(|| self.cursor.to_string());
+        Link { acts, given: Vec::new(), at, exercise, goal, may, task, ..self.link.clone() }
+    }
+}

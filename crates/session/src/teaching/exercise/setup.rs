@@ -1,0 +1,133 @@
+//! Finds the event at which a run opens. An exercise opens after its setup: the commands and faults
+//! that come with the exercise, and their effects. A student's variant opens near its action.
+
+use crate::link::intervention::Act;
+use crate::reducer::on_demand;
+use crate::run::trace::{RecordKind, Source};
+use crate::sim::fault::MessageFault::Delay;
+use crate::{Session, Time, parse_us};
+use course::exercise::assignment::{reference_solution, student_of};
+use course::exercise::{Allowed, Exercise};
+
+impl Session {
+    /// Returns the event that is shown first if the link does not name one with `at=`.
+    ///
+    /// A student's variant opens before its action. Otherwise, an unmodified exercise opens at the
+    /// end of its setup, if that leaves something to do. The setup is not skipped for:
+    ///
+    /// - A hand-in, so that stored hand-ins open where they always did.
+    /// - A link with notes, because a note may be within the setup.
+    pub(crate) fn opening(&self) -> u32 {
+        let exercise = self.exercise.as_deref().filter(|_| self.link.notes.is_empty());
+        let setup = exercise.and_then(|it| (on_demand::later().setup_end)(self, it));
+        setup.unwrap_or(0).max(if self.hides_story() { 0 } else { self.trace.opening })
+    }
+
+    /// Returns the last event of `exercise` that the learner need not watch, if there is one.
+    pub(crate) fn setup_end(&self, exercise: &Exercise) -> Option<u32> {
+        let is_untouched = self.link.same_experiment(&exercise.start);
+        self.before_action(exercise).or_else(|| is_untouched.then(|| self.start_of(exercise)))
+    }
+
+    /// Returns the times that the task of a student's variant names, as in "at 45 s" or "from 3 s
+    /// to 4.5 s", in the task's order.
+    #[doc(hidden)]
+    pub fn task_times(&self) -> Vec<Time> {
+        let variant = self.exercise.iter().filter(|it| student_of(&it.id).is_some());
+        let words: Vec<&str> = variant.flat_map(|it| it.task.split_whitespace()).collect();
+        let time = |at: usize| {
+            let is_moment = match words[at - 1] {
+                "at" | "At" | "from" => true,
+                "to" => at >= 4 && words[at - 4] == "from",
+                "after" => at >= 2 && words[at - 2] == "right",
+                _ => false,
+            };
+            let unit = words.get(at + 1).filter(|_| is_moment)?.trim_end_matches(['.', ',', ';']);
+            parse_us(&format!("{}{unit}", words[at])).map(Time)
+        };
+        (1..words.len()).filter_map(time).collect()
+    }
+
+    /// Returns the last event before the first time that a variant's task names, if the student
+    /// injects faults, has not acted earlier, and can still solve the variant from there.
+    fn before_action(&self, exercise: &Exercise) -> Option<u32> {
+        let event = self.before_task_times().filter(|_| self.allows_faults(exercise))?;
+        let solution = reference_solution(exercise)?;
+        let is_late = self.is_past(&solution.acts, event) || self.is_past(&self.link.acts, event);
+        (!is_late).then_some(event)
+    }
+
+    fn before_task_times(&self) -> Option<u32> {
+        let first = self.task_times().into_iter().min()?;
+        Some(self.trace.event_at(Time(first.0.checked_sub(1)?)))
+    }
+
+    /// Whether `event` comes too late for one of the interventions `acts`.
+    fn is_past(&self, acts: &[String], event: u32) -> bool {
+        let trace = &self.trace;
+        let time = |text: &String| match Act::parse(&self.declared.commands, &trace.cast, text) {
+            Ok((_, Act::Message(name, _))) => {
+                trace.letters.iter().find(|it| it.name == name).map(|it| it.sent)
+            }
+            other => other.ok().map(|(time, _)| time),
+        };
+        acts.iter().filter_map(time).any(|time| time < trace.record(event).time)
+    }
+
+    /// Returns the event at which an untouched exercise opens. That is the end of its setup, unless
+    /// it is too late to act there, or the whole run is setup and only settings may change.
+    fn start_of(&self, exercise: &Exercise) -> u32 {
+        let setup = self.setup_events(exercise);
+        let is_command = |event: &u32| self.trace.record(*event).kind == RecordKind::Command;
+        let first_command = (0..=self.trace.last()).find(is_command).unwrap_or(u32::MAX);
+        let before_commands = setup.iter().copied().rfind(|event| *event < first_command);
+        // A fault must still be able to affect the first command.
+        let end =
+            if self.allows_faults(exercise) { before_commands } else { setup.last().copied() };
+
+        let solution = reference_solution(exercise).map_or_else(Vec::new, |it| it.acts);
+        let only_sets = exercise.may.iter().all(|allowed| allowed.verb == "set");
+        let is_over = |event: u32| only_sets && event == self.trace.last();
+        let is_early = |event: &u32| !is_over(*event) && !self.is_past(&solution, *event);
+        let earlier = [self.before_task_times(), before_commands].into_iter().flatten();
+        end.map_or(0, |end| [end].into_iter().chain(earlier).find(is_early).unwrap_or(0))
+    }
+
+    fn allows_faults(&self, exercise: &Exercise) -> bool {
+        let is_fault = |allowed: &Allowed| {
+            allowed.verb != "set" && self.declared.commands.iter().all(|it| it.verb != allowed.verb)
+        };
+        exercise.may.iter().any(is_fault)
+    }
+
+    /// Returns the events of the exercise's setup: its given interventions, and the messages and
+    /// disk writes that they cause. The setup ends before a delayed message arrives, because the
+    /// learner is meant to act during that delay.
+    fn setup_events(&self, exercise: &Exercise) -> Vec<u32> {
+        let trace = &self.trace;
+        let is_given = |index: u32| matches!(trace.acts[index as usize].source, Source::Given(_));
+        let delayed = |text: &String| match Act::parse(&[], &trace.cast, text) {
+            Ok((_, Act::Message(name, Delay(_)))) => Some(name),
+            _ => None,
+        };
+        let delayed: Vec<_> = exercise.start.given.iter().filter_map(delayed).collect();
+        let is_delayed = |message: u32| delayed.contains(&trace.letters[message as usize].name);
+        let mut setup: Vec<u32> = Vec::new();
+        for (event, record) in (0..).zip(&trace.records) {
+            let belongs = match record.kind {
+                RecordKind::Deliver if record.message.is_some_and(is_delayed) => break,
+                RecordKind::Deliver | RecordKind::Lost | RecordKind::Forced => {
+                    record.cause.is_some_and(|cause| setup.binary_search(&cause).is_ok())
+                }
+                // Injecting a message fault shows nothing by itself, so it does not extend the
+                // setup. Its effect comes in a later event.
+                RecordKind::Fate => false,
+                _ => record.act.is_some_and(is_given),
+            };
+            if belongs {
+                setup.push(event);
+            }
+        }
+        setup
+    }
+}

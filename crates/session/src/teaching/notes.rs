@@ -1,0 +1,130 @@
+//! The notes that a teacher attaches to a run's events (`note=` in a link): their syntax, the
+//! limits on their number and length, the warnings about invalid ones, and how long each stays on
+//! screen.
+//!
+//! For example, `note=17.Why+does+D+wait%3F` attaches a question to event 17.
+//!
+//! Playback stops at a note's event, unless a `-` follows the event number: `note=17-.…`. The value
+//! `note=no-story` is reserved and is not a note. It hides the pattern's built-in story, so that
+//! the notes are the only narration. `opening/reason.rs`, `measure/found_run.rs` and
+//! `story/origin.rs` read the other reserved values.
+
+use crate::link::Complaint;
+use crate::{Reason, Session};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::session_notes::*;
+
+/// Maximum number of notes in a link.
+pub const NOTES_MAX: usize = 20;
+/// Maximum number of characters in a note.
+pub const CHARS_MAX: usize = 280;
+
+/// The value of `note=` that hides the story. A real note starts with an event number, so this
+/// value cannot clash with a note in an existing link.
+pub(crate) const NO_STORY: &str = "no-story";
+
+/// Whether this value of `note=` is reserved. Each reserved value hides the story.
+pub(crate) fn is_reserved(typed: &str) -> bool {
+    typed == NO_STORY || Reason::parse(typed).is_some()
+}
+
+/// An annotation on an event.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Note {
+    /// The event that it is attached to.
+    pub at: u32,
+    /// Its text.
+    pub text: String,
+    /// Whether playback stops at its event.
+    pub stops: bool,
+}
+
+impl Note {
+    /// Parses a note from a link. Returns `None` if the event or the text is missing.
+    pub(crate) fn parse(typed: &str) -> Option<Note> {
+        let (event, text) = typed.split_once('.')?;
+        let (event, stops) = match event.strip_suffix('-') {
+            Some(event) => (event, false),
+            None => (event, true),
+        };
+        let (at, text) = (event.trim().parse().ok()?, text.trim());
+        (!text.is_empty()).then(|| Note { at, text: text.to_string(), stops })
+    }
+
+    /// Formats the note for a link, truncating a text that is too long.
+    pub fn typed(&self) -> String {
+        let text: String = self.text.chars().take(CHARS_MAX).collect();
+        format!("{}{}.{}", self.at, if self.stops { "" } else { "-" }, text.trim())
+    }
+}
+
+/// Parses the `note=` values of a link, for a run whose last event is `last`. Returns the usable
+/// notes in event order, and complaints about those that were dropped or truncated.
+pub(crate) fn parse(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) {
+    let (mut notes, mut complaints) = (Vec::new(), Vec::new());
+    let is_note = |text: &&String| !is_reserved(text) && !text.starts_with(fault_search::FOUND);
+    for (index, text) in typed.iter().filter(is_note).enumerate() {
+        let why = match Note::parse(text) {
+            None => "a note needs an event number and a text, as in note=17.Why?".to_string(),
+            Some(note) if note.at > last => format!("the last event is {last}"),
+            Some(_) if index >= NOTES_MAX => format!("a link can have at most {NOTES_MAX} notes"),
+            Some(note) if note.text.chars().count() > CHARS_MAX => {
+                notes.push(Note { text: note.text.chars().take(CHARS_MAX).collect(), ..note });
+                format!("a note can have at most {CHARS_MAX} characters; the rest is left out")
+            }
+            Some(note) => {
+                notes.push(note);
+                continue;
+            }
+        };
+        complaints.push(Complaint::new(&format!("note={text}"), &why));
+    }
+    crate::lesson::sort_by_key(&mut notes, |note| note.at);
+    (notes, complaints)
+}
+
+impl Session {
+    /// Returns the run's notes, in event order.
+    pub fn notes(&self) -> &[Note] {
+        &self.notes
+    }
+
+    /// Whether the link hides the pattern's story, so that its notes are the only narration.
+    pub fn hides_story(&self) -> bool {
+        self.link.notes.iter().any(|text| is_reserved(text))
+    }
+
+    /// Returns the first note after the current event.
+    pub fn next_note(&self) -> Option<&Note> {
+        self.notes.iter().find(|note| note.at > self.cursor)
+    }
+
+    /// Whether a note or the reason stops playback at this event.
+    pub(crate) fn has_stopping_note(&self, at: u32) -> bool {
+        self.notes.iter().any(|note| note.at == at && note.stops)
+            || self.guide_reason().is_some_and(|reason| reason.event == at)
+    }
+
+    /// Returns the notes to show now: those of the latest annotated event up to the cursor. Returns
+    /// none if the story has since moved on to a new part.
+    pub fn notes_now(&self) -> &[Note] {
+        let reached = self.notes.partition_point(|note| note.at <= self.cursor);
+        let Some(last) = self.notes[..reached].last() else { return &[] };
+        let part_event = self.beat_now().and_then(|part| part.at).filter(|_| self.follows());
+        if part_event.is_some_and(|at| at > last.at) {
+            return &[];
+        }
+        let first = self.notes.partition_point(|note| note.at < last.at);
+        &self.notes[first..reached]
+    }
+
+    /// Replaces the session's notes, and drops its reason.
+    pub(crate) fn with_notes(mut self, notes: &[Note]) -> Session {
+        let origin = self.link.origin().map(String::from);
+        self.link.notes.retain(|text| text == NO_STORY || Some(text) == origin.as_ref());
+        self.link.notes.extend(notes.iter().take(NOTES_MAX).map(Note::typed));
+        self.notes = parse(&self.link.narrating_notes(), self.trace.last()).0;
+        self
+    }
+}

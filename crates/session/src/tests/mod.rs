@@ -1,0 +1,244 @@
+//! Tests of sessions, written as sequences of actions on the quorum pattern.
+
+mod all_values;
+#[cfg(not(target_arch = "wasm32"))]
+mod any_action;
+mod branches;
+mod exercises;
+mod free_play;
+mod interaction;
+mod part_keys;
+mod showing;
+mod stale_ids;
+mod undo;
+mod verdicts;
+
+use super::*;
+use crate::patterns::catalog;
+
+fn open(text: &str) -> Session {
+    Session::open(&catalog(), Link::parse(text)).expect("a known pattern")
+}
+
+fn after(text: &str, actions: &[Action]) -> Session {
+    let catalog = catalog();
+    let first = open(text);
+    actions.iter().fold(first, |session, action| session.update(&catalog, action.clone()))
+}
+
+#[test]
+fn an_unknown_pattern_leads_home_with_a_complaint() {
+    match Route::open(&catalog(), Link::parse("#/nothing?n=3")) {
+        Route::Home(link, Some(complaint)) => {
+            assert_eq!(link.to_string(), "/nothing?n=3", "what was typed is kept");
+            assert_eq!(complaint.part, "nothing");
+        }
+        _ => panic!("home was expected"),
+    }
+    assert!(matches!(Route::open(&catalog(), Link::parse("")), Route::Home(_, None)));
+}
+
+#[test]
+fn view_state_is_parsed_and_errors_are_reported() {
+    for (text, cursor, selected, complaints) in [
+        ("quorum", 0, None, 0),
+        ("quorum?at=4", 4, None, 0),
+        ("quorum?at=4&select=B", 4, Some(Target::Node(NodeId(1))), 0),
+        ("quorum?select=event.3", 0, Some(Target::Event(3)), 0),
+        ("quorum?at=soon", 0, None, 1),
+        ("quorum?at=-1&select=Z", 0, None, 2),
+        ("quorum?select=event.99999", 0, None, 1),
+        ("quorum?n=0&at=2", 2, None, 1),
+    ] {
+        let session = open(text);
+        assert_eq!(session.cursor, cursor, "{text}");
+        assert_eq!(session.selected, selected, "{text}");
+        assert_eq!(session.complaints().count(), complaints, "{text}");
+        assert_eq!(session.link, Link::parse(text), "nothing typed is lost");
+    }
+    let beyond = open("quorum?at=99999");
+    assert_eq!(beyond.cursor, beyond.trace.last());
+    assert_eq!(beyond.complaints().count(), 1);
+}
+
+#[test]
+fn view_changes_update_the_link_without_a_rerun() {
+    let first = open("quorum?n=4");
+    let catalog = catalog();
+    for (action, link) in [
+        (Action::Go(3), "/quorum?n=4&at=3"),
+        (Action::Step(1), "/quorum?n=4&at=1"),
+        (Action::Step(-1), "/quorum?n=4"),
+        (Action::Select(Some(Target::Node(NodeId(2)))), "/quorum?n=4&select=C"),
+        (Action::Select(Some(Target::Event(2))), "/quorum?n=4&select=event.2"),
+        (Action::Hover(Some(Target::Node(NodeId(2)))), "/quorum?n=4"),
+        (Action::Speed(400), "/quorum?n=4"),
+    ] {
+        let next = first.update(&catalog, action.clone());
+        assert_eq!(next.link.to_string(), link, "{action:?}");
+        assert!(Rc::ptr_eq(&next.trace, &first.trace), "{action:?}");
+    }
+    let end = first.update(&catalog, Action::End);
+    assert_eq!(end.cursor, first.trace.last());
+    assert_eq!(end.update(&catalog, Action::Step(1)).cursor, end.cursor);
+}
+
+#[test]
+fn message_names_round_trip() {
+    let session = open("quorum?dup=50%");
+    for at in 0..session.trace.letters.len() as u32 {
+        let text = target_text::text(&session.trace, Target::Letter(at));
+        let read = target_text::read(&session.trace, &text);
+        assert_eq!(read, Some(Target::Letter(at)), "{text}");
+    }
+}
+
+#[test]
+fn a_change_keeps_the_moment_and_finds_the_first_difference() {
+    let before = after("quorum", &[Action::Go(9)]);
+    let now = before.trace.record(9).time;
+    let changed = before.update(&catalog(), Action::SetParam("w", Some("5".to_string())));
+    assert_eq!(changed.link.param("w"), Some("5"));
+    let (_, differs) = changed.previous.clone().expect("there was a run before");
+    let differs = differs.expect("waiting for five is not waiting for three");
+    assert_eq!(Some(differs), first_difference(&before.trace, &changed.trace));
+    assert!(changed.trace.record(changed.cursor).time <= now);
+    let same = changed.update(&catalog(), Action::SetParam("w", Some("5".to_string())));
+    assert_eq!(same.previous.map(|(_, differs)| differs), Some(None));
+}
+
+#[test]
+fn undoing_a_change_restores_earlier_answers() {
+    let catalog = catalog();
+    let asked = open("quorum?seed=1&at=2");
+    let (part, _) = asked.question().expect("a question");
+    let part = part.name;
+    let answered = asked.update(&catalog, Action::Guess(part, Guess::Chose(1)));
+    assert_eq!(answered.guesses.get(part), Some(&Guess::Chose(1)));
+    let other = answered.update(&catalog, Action::SetParam("n", Some("4".to_string())));
+    assert_eq!(other.guesses.get(part), None, "another run asks anew");
+    let back = other.update(&catalog, Action::SetParam("n", None));
+    assert_eq!(back.guesses.get(part), Some(&Guess::Chose(1)));
+}
+
+#[test]
+fn an_intervention_is_made_now_and_changes_nothing_before() {
+    let catalog = catalog();
+    let first = open("quorum?skip=all&do=6ms.write.A.penicillin");
+    for at in 0..=first.trace.last() {
+        let before = first.update(&catalog, Action::Go(at));
+        let intervention = Action::AddAct("crash.C".to_string());
+        let after = before.update(&catalog, intervention);
+        let diverges = first_difference(&before.trace, &after.trace).expect("C crashes");
+        assert!(diverges > at, "at event {at} the past changed from {diverges} on");
+        assert_eq!(after.link.acts.len(), 2);
+        let record = after.trace.record(after.cursor);
+        assert_eq!(record.node, after.trace.node("C"), "the crash itself is shown");
+        let back = after.update(&catalog, Action::RemoveAct(1));
+        assert_eq!(first_difference(&before.trace, &back.trace), None);
+    }
+}
+
+#[test]
+fn an_intervention_at_a_script_line_comes_after_it() {
+    let catalog = catalog();
+    let first = open("quorum");
+    for at in 0..=first.trace.last() {
+        let before = first.update(&catalog, Action::Go(at));
+        let after = before.update(&catalog, Action::AddAct("pause.B".to_string()));
+        let diverges = first_difference(&before.trace, &after.trace);
+        assert!(diverges.is_some_and(|diverges| diverges > at), "event {at}: {diverges:?}");
+    }
+}
+
+#[test]
+fn script_lines_are_left_out_and_put_back() {
+    let session = after("quorum", &[Action::Skip(2), Action::Skip(1)]);
+    assert_eq!(session.link.to_string(), "/quorum?skip=2~1&note=chapter.2");
+    let session = session.update(&catalog(), Action::Unskip(2));
+    assert_eq!(session.link.to_string(), "/quorum?skip=1&note=chapter.2");
+    let none = open("quorum?skip=all");
+    assert_eq!(none.trace.acts.iter().filter(|intervention| intervention.skipped).count(), 5);
+    let one = none.update(&catalog(), Action::Unskip(3));
+    assert_eq!(one.link.to_string(), "/quorum?skip=1~2~4~5");
+    assert_eq!(session.update(&catalog(), Action::Reset).link, Link::of("quorum"));
+}
+
+#[test]
+fn the_player_stops_at_story_parts_and_at_the_end() {
+    let catalog = catalog();
+    let mut session = after("quorum?seed=1", &[Action::TogglePlay]);
+    let last = session.trace.last();
+    let expected = session.stops().iter().filter(|stop| (1..last).contains(&stop.at)).count();
+    let mut stops = 0;
+    for _ in 0..2 * session.trace.last() {
+        session = session.update(&catalog, Action::Tick);
+        if !session.playing && session.cursor < session.trace.last() {
+            assert!(session.trace.beats.iter().any(|part| part.at == Some(session.cursor)));
+            stops += 1;
+            session = session.update(&catalog, Action::TogglePlay);
+        }
+    }
+    assert!(expected >= 5 && stops == expected, "{stops} stops where {expected} are expected");
+    assert_eq!((session.cursor, session.playing), (session.trace.last(), false));
+    let again = session.update(&catalog, Action::TogglePlay);
+    assert_eq!((again.cursor, again.playing), (0, true));
+}
+
+#[test]
+fn a_shared_link_reports_whether_its_run_is_reproduced() {
+    let session = after("quorum?seed=7", &[Action::Go(5)]);
+    let shared = session.share();
+    let opened = open(&shared.to_string());
+    assert_eq!(opened.shared, Some(DigestMatch::Yes));
+    assert_eq!(opened.cursor, 5);
+    let other = shared.with_param("seed", Some("8"));
+    assert!(matches!(open(&other.to_string()).shared, Some(DigestMatch::Differs(..))));
+    assert_eq!(open("quorum?run=x").shared, Some(DigestMatch::Unreadable));
+}
+
+#[test]
+fn back_and_forward_change_only_what_they_must() {
+    let catalog = catalog();
+    let before = after("quorum", &[Action::Go(9)]);
+    let looked = before.update(&catalog, Action::Open(Box::new(Link::parse("quorum?at=3"))));
+    assert!(Rc::ptr_eq(&before.trace, &looked.trace));
+    assert_eq!(looked.cursor, 3);
+    let other = looked.update(&catalog, Action::Open(Box::new(Link::parse("quorum?seed=9&at=2"))));
+    assert!(!Rc::ptr_eq(&before.trace, &other.trace));
+    assert_eq!(other.cursor, 2);
+}
+
+#[test]
+fn a_guarantee_does_not_reveal_its_final_verdict_early() {
+    use crate::inspection::verdict::Sign;
+    let catalog = catalog();
+    let session = after(
+        "quorum?n=3&r=1&w=1&workload=probe&latency=exponential\
+        &read_repair=off&seed=2",
+        &[],
+    );
+    let end = session.update(&catalog, Action::End);
+    for verdict in &session.trace.verdicts {
+        assert_ne!(session.guarantee_status(verdict).sign, Sign::Broken, "{}", verdict.name);
+    }
+    let broken = end.trace.verdicts.iter().filter(|v| end.guarantee_status(v).sign == Sign::Broken);
+    assert!(broken.count() > 0, "a stale read breaks something");
+}
+
+#[test]
+fn gaps_on_the_screen_are_bounded() {
+    let catalog = catalog();
+    let mut session = open("quorum?latency=yammer&workload=busy&timeout=2s");
+    for at in 0..session.trace.last().min(300) {
+        session = session.update(&catalog, Action::Go(at));
+        let has_part = session.trace.beats.iter().any(|part| part.at == Some(at));
+        let reads = !has_part && !session.trace.record(at).notes.is_empty();
+        let most = if reads { 4_200.0 } else { 1_200.0 };
+        assert!((120.0..=most).contains(&session.gap_ms()), "event {at}");
+        let free = session.update(&catalog, Action::Explore);
+        assert_eq!(free.gap_ms() < session.gap_ms(), reads, "event {at}: time to read");
+    }
+    let fast = session.update(&catalog, Action::Speed(400));
+    assert!(fast.gap_ms() < session.gap_ms());
+}

@@ -10,6 +10,12 @@ use crate::run::trace::{Ending, Message, NarratedPart, StretchKind, Trace};
 use crate::sim::simulation::Loss;
 use crate::sim::sorted::sort_by_key;
 
+/// The id of the narrator's own part about a crash.
+const CRASH: &str = "fault-crash";
+
+/// The ids that adaptive stories give to a part about a crash.
+const CRASH_PARTS: [&str; 4] = ["crash", "crash-between", "leader-crash", "member-crash"];
+
 /// A fault or a repair, at the event at which it took effect.
 #[derive(Copy, Clone)]
 struct Fault {
@@ -70,7 +76,7 @@ fn is_told(trace: &Trace, shown: &[NarratedPart], fault: Fault) -> bool {
     let mut parts = parts_at(shown, fault.event);
     // If a node crashes in the middle of a step, a part may be about the step alone.
     if fault.kind == FaultKind::Crash && trace.fault_kind(fault.event) != Some(FaultKind::Crash) {
-        return parts.any(|part| part.name.contains("crash"));
+        return parts.any(|part| part.name == CRASH || CRASH_PARTS.contains(&part.name));
     }
     parts.next().is_some()
 }
@@ -94,7 +100,7 @@ fn after_open_question(shown: &[NarratedPart], event: u32) -> u32 {
 /// Returns the id and the title of a part.
 fn heading(trace: &Trace, kind: FaultKind, event: u32) -> (&'static str, &'static str) {
     match kind {
-        FaultKind::Crash => ("fault-crash", "A crash"),
+        FaultKind::Crash => (CRASH, "A crash"),
         FaultKind::Restart => ("fault-restart", "A restart"),
         FaultKind::Pause => ("fault-pause", "A pause"),
         FaultKind::Resume => ("fault-resume", "The pause ends"),
@@ -168,5 +174,26 @@ fn cut(trace: &Trace, event: u32) -> String {
             trace.name(node)
         ),
         _ => format!("{} Messages that cross the cut are lost.", trace.record(event).text),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::CRASH_PARTS;
+    use crate::link::Link;
+    use crate::patterns::catalog;
+
+    #[test]
+    fn each_crash_part_is_in_a_story() {
+        let traces = [
+            "lease?skip=all&do=1s.update.A.95~1.1s.pause.A~4.9s.crash.A",
+            "state-machine-replication",
+            "failure-detector?detector=swim",
+        ]
+        .map(|text| catalog().run(&Link::parse(text)).expect("a known pattern"));
+        for id in CRASH_PARTS {
+            let mut parts = traces.iter().flat_map(|trace| &trace.beats);
+            assert!(parts.any(|part| part.name == id), "{id}");
+        }
     }
 }

@@ -2,16 +2,8 @@
 //! This file implements `Lesson` for the pattern. It sets how long a run continues after the last
 //! intervention, so that stale copies can catch up through anti-entropy and hint delivery.
 //!
-//! The record has N replicas, one at each clinic. The clinic that receives a doctor's request
-//! coordinates it and sends it to all N replicas. A write then waits for only W replies (a write
-//! quorum), and a read for only R replies (a read quorum). In this example, the clinics are A to E,
-//! so N = 5, and both R and W are 3:
-//!
-//! 1. A doctor writes at clinic A, which sends `Write` to all five replicas, including its own.
-//! 2. A, B and C reply with `Ack`. The third reply confirms the write, although E has missed it.
-//! 3. A doctor reads at clinic D, which sends `Read` to all five replicas.
-//! 4. C, D and E reply first, each with its copy (`Has`). D returns the newest copy.
-//! 5. E replied with a stale copy, so D sends it the newest one (`Repair`).
+//! The record has N replicas. A write waits for only W of them (a write quorum), and a read for
+//! only R (a read quorum). `engine/mod.rs` introduces the protocol.
 //!
 //! With R + W > N, every read quorum intersects every write quorum (Gifford 1979). That does not
 //! make the store linearizable: an unconfirmed write may be seen by one read and missed by the
@@ -29,22 +21,6 @@
 //! is durable as soon as its message arrives, and no fsync is counted. The disk time is instead
 //! part of the write message's delay, as in the measurements of Probabilistically Bounded Staleness
 //! (PBS, Bailis and others 2012).
-//!
-//! This file connects the other files to the lab:
-//!
-//! | Part | Files |
-//! |---|---|
-//! | Vocabulary | `settings`, `latency`, `record`, `chart`, `message`, `commands`, `note` |
-//! | Engine | `protocol`, `coordinator`, `replica`, `algorithm` |
-//! | Catching up | `read_repair`, `hinted_handoff`, `anti_entropy` |
-//! | Judging a run | `history`, `guarantees`, `completeness`, `linearizability` |
-//! | Summing up a run | `measures`, `verdicts` |
-//! | Gains and prices | `trade_offs` |
-//! | Judging all runs | `model_checks`, `symmetry`, `predictions` |
-//! | Teaching | `about`, `chapters`, `retellings`, `changed_chapters`, `script`, `experiments` |
-//! | Narration | `story`, `story_adds`, `story_questions`, `story_ending` |
-//! | Free play | `free_play` |
-//! | Display | `scene`, `cards`, `pseudocode`, `text`, `guide` |
 
 use ::lesson::*;
 
@@ -72,25 +48,31 @@ pub use engine::{algorithm, coordinator, message, record, replica};
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
 use crate::lesson::retelling::Retellings;
-use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, Check, CommandSpec, Cue, Lesson, MessageRole, Metric,
-    Milestone, Moment, Outline, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory,
-    Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
+    Moment, Outline, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
 };
 use crate::link::intervention::OptionalCommand;
 use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, Span, World};
-use activities::experiments::PRESETS;
 use engine::algorithm::Line;
 use engine::message::{Command, Message, Note};
-use text::EXPERIMENTS;
+use pieces::Tables;
 
 pub use engine::latency::Latency;
 pub use settings::{Conflict, Contact, Handoff, Mistake, Quorum, Workload};
 
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    .checks(checks::model_checks::CHECKS)
+    .quantities(checks::measures::QUANTITIES)
+    .parts(story::adaptive::wording::PARTS)
+    .elsewhere(story::adaptive::questions::ALTERNATE_ANSWERS);
+
 impl Lesson for Quorum {
+    pieces::forward! { tables: TABLES }
+
     fn about() -> About {
         text::about::ABOUT
     }
@@ -99,10 +81,6 @@ impl Lesson for Quorum {
         Quorum::settings()
             .working("timeout", settings::working_timeout)
             .working("anti_entropy", settings::working_anti_entropy)
-    }
-
-    fn phrases() -> Phrases {
-        Phrases { elsewhere: story::adaptive::questions::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {
@@ -117,16 +95,8 @@ impl Lesson for Quorum {
         activities::trade_offs::TRADE_OFFS
     }
 
-    fn statements() -> Statements {
-        checks::verdicts::STATEMENTS
-    }
-
-    fn presets() -> &'static [Preset] {
-        PRESETS
-    }
-
     fn topics() -> &'static [Phrase] {
-        text::TOPICS
+        activities::experiments::TOPICS
     }
 
     fn study() -> Study {
@@ -135,10 +105,6 @@ impl Lesson for Quorum {
 
     fn sweeps() -> &'static [Sweep] {
         activities::experiments::SWEEPS
-    }
-
-    fn checks() -> &'static [Check] {
-        checks::model_checks::CHECKS
     }
 
     fn new(values: &Values) -> Quorum {

@@ -1,6 +1,7 @@
 //! The quorum pattern's settings, such as N, R, W and the timeout, with their ranges and defaults.
 //! Also derives whether quorums overlap, and whether versions carry timestamps. Labels and help
-//! texts are in `text/settings.rs`. The retry interval of hinted handoff is in `engine/hinted_handoff.rs`.
+//! texts are in `text/settings.rs`. The retry interval of hinted handoff is in
+//! `engine/hinted_handoff.rs`.
 
 use super::Latency;
 use super::text::{CONFLICT, CONTACT, HANDOFF, MISTAKE, SETTINGS, WORKLOAD};

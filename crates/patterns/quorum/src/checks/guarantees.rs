@@ -1,17 +1,18 @@
-//! Checks the guarantees of a quorum store, for example that writes are durable and that copies
-//! converge. Also decides when a guarantee is not promised, for example with a sloppy quorum or a
-//! skewed clock. `history.rs` decides what counts as a stale read. The model checks are in
-//! `model_checks.rs`.
+//! Declares and checks the guarantees of a quorum store, for example that writes are durable and
+//! that copies converge. Also decides when a guarantee is not promised, for example with a sloppy
+//! quorum or a skewed clock. `history.rs` decides what counts as a stale read. The model checks are
+//! in `model_checks.rs`.
 //!
 //! An add is a read followed by a write, so every guarantee about reads covers that read too.
 
+use super::violations::{broken, unless};
 use crate::engine::chart::is_add;
 use crate::engine::record::Version;
 use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
 use crate::sim::When::{Always, Sometimes};
-use crate::sim::{NodeId, Property, Status, World};
-use crate::text::{broken, unless};
+use crate::sim::{NodeId, Status, World};
 use crate::{Conflict, Handoff, Quorum};
+use pieces::{Guarantee, Guarantees, guarantees};
 
 /// A read returns the latest confirmed write. This is the purpose of R + W > N.
 pub const FRESH: &str = "fresh";
@@ -30,21 +31,102 @@ pub const PROGRESS: &str = "progress";
 /// A read shows every entry that was added and confirmed before it began. Requires siblings.
 pub const COMPLETE: &str = "complete";
 
-pub(crate) fn all() -> Vec<Property<Quorum>> {
-    vec![
-        guarantee(FRESH, Always, fresh).of_history().given(has_overlapping_quorums),
-        guarantee(NEWEST, Always, newest),
-        guarantee(DURABLE, Always, durable).given(no_hints_counted),
-        guarantee(LINEARIZABLE, Always, linearizable)
+/// The guarantees, ranked by how directly a user would notice a violation. Their titles in exports
+/// never change. `--seeds` sorts those, so a new one must come last in the alphabet.
+pub(crate) const GUARANTEES: Guarantees<Quorum> = guarantees![
+    Guarantee::new(
+        FRESH,
+        "A read returns the latest confirmed write, or a newer one",
+        "Only writes that were confirmed before the read began count. R + W > N guarantees this: \
+         any R clinics and any W clinics have one in common. Clocks must be right, too, because \
+         they say which write is the latest, unless write-back is on. The read inside an add is \
+         judged like any other.",
+    )
+    .reported("a doctor saw an outdated chart", "no doctor has seen an outdated chart")
+    .checked(|id| guarantee(id, Always, fresh).of_history().given(has_overlapping_quorums))
+    .excused(excuse_clock_skew)
+    .exported_as("A read sees the last confirmed write")
+    .ranked(1),
+    Guarantee::new(
+        NEWEST,
+        "A read returns the newest version among its answers",
+        "Of the R answers that a read waits for, it returns the newest one.",
+    )
+    .reported("a read ignored a newer answer", "no read has ignored a newer answer")
+    .checked(|id| guarantee(id, Always, newest))
+    .exported_as("A read returns the newest of its answers")
+    .ranked(4),
+    Guarantee::new(
+        DURABLE,
+        "A confirmed write is on disk at W clinics or more",
+        "A version that has replaced the write counts as well. The copies survive crashes.",
+    )
+    .reported("a confirmed write had too few copies", "no confirmed write has had too few copies")
+    .checked(|id| guarantee(id, Always, durable).given(no_hints_counted))
+    .exported_as("A confirmed write is on at least W clinics")
+    .ranked(3),
+    Guarantee::new(
+        LINEARIZABLE,
+        "The clinics behave like a single copy (linearizable)",
+        "One order of all operations explains every answer, and it respects which operation ended \
+         before another began. The recorded history is checked (Wing and Gong 1993, Lowe 2017).",
+    )
+    .reported(
+        "doctors got answers that a single chart could not give",
+        "no answer has differed from what a single chart could give"
+    )
+    .checked(|id| {
+        guarantee(id, Always, linearizable)
             .of_history()
             .given(has_write_back)
-            .within(|_, world| world.history().within_limits()),
-        final_guarantee!(CONVERGED, converged).given(has_anti_entropy),
-        final_guarantee!(ANSWERED, answered),
-        guarantee(PROGRESS, Sometimes, progress).of_history(),
-        guarantee(COMPLETE, Always, complete).of_history().given(has_siblings),
-    ]
-}
+            .within(|_, world| world.history().within_limits())
+    })
+    .exported_as("The store behaves like one copy (linearizable)")
+    .ranked(5),
+    Guarantee::new(
+        CONVERGED,
+        "All live copies end up equal",
+        "When nothing more happens, all clinics that are up and can reach each other have the same \
+         version.",
+    )
+    .reported(
+        "the clinics ended up with different charts",
+        "connected clinics ended up with the same chart"
+    )
+    .checked(|id| final_guarantee!(id, converged).given(has_anti_entropy))
+    .exported_as("In the end all live copies are equal")
+    .ranked(7),
+    Guarantee::new(
+        ANSWERED,
+        "Every request ends with an answer or an error",
+        "Only a crash of the clinic that was asked may leave a doctor without either. Such a run \
+         is not judged.",
+    )
+    .reported("a doctor was left waiting for an answer", "no running clinic left a doctor waiting")
+    .checked(|id| final_guarantee!(id, answered))
+    .exported_as("Every request is answered or refused")
+    .ranked(6),
+    Guarantee::new(
+        PROGRESS,
+        "A write is confirmed",
+        "At some moment W clinics have acknowledged a write.",
+    )
+    .reported("a write was confirmed", "no write has been confirmed")
+    .checked(|id| guarantee(id, Sometimes, progress).of_history())
+    .ranked(8),
+    Guarantee::new(
+        COMPLETE,
+        "A read shows every entry that was added and confirmed",
+        "Only entries confirmed before the read began count, and none that a doctor has replaced \
+         on purpose. A recorded allergy counts if an add overwrites it. R + W > N is not enough: \
+         two clinics can read the same chart, and each write a new one without the other's entry. \
+         Siblings keep both charts.",
+    )
+    .reported("a confirmed entry was missing from the chart", "no read has lacked an added entry")
+    .checked(|id| guarantee(id, Always, complete).of_history().given(has_siblings))
+    .exported_as("Whatever was added and confirmed is in every later read")
+    .ranked(2),
+];
 
 fn has_overlapping_quorums(quorum: &Quorum) -> Result<(), String> {
     match quorum.handoff {
@@ -84,9 +166,9 @@ fn has_anti_entropy(quorum: &Quorum) -> Result<(), String> {
 /// Two writes are ordered only by their timestamps, unless writes first query a read quorum. So a
 /// skewed clock can make the later write lose. A stale read is excused only if that happened to
 /// every write that it missed.
-pub(crate) fn excuse(quorum: &Quorum, world: &World<Quorum>, guarantee: &str) -> Option<String> {
+fn excuse_clock_skew(quorum: &Quorum, world: &World<Quorum>) -> Option<String> {
     let history = world.history();
-    let first_skewed = history.skewed().filter(|_| guarantee == FRESH)?;
+    let first_skewed = history.skewed()?;
     let Some(read) = history.read_to_judge().filter(|_| fresh(quorum, world).is_err()) else {
         return Some(unless::clock_skew(first_skewed));
     };

@@ -6,6 +6,7 @@
 //! writes may come between the two, so a single copy can lose one of two overlapping adds too.
 
 use super::history::{Entry, History, Outcome};
+use super::violations::{broken, unless};
 use crate::engine::chart::has_chart;
 use crate::engine::message::OpKind;
 use crate::engine::record::{Copy, INITIAL_VERSION};
@@ -14,7 +15,6 @@ use crate::lesson::text::{not_linearizable, too_long};
 use crate::sim::Time;
 use crate::sim::linearizable::{Model, Operation, Register, RegisterCall};
 use crate::sim::sorted::{SortedSet, sort_by_key};
-use crate::text;
 
 /// An operation in the form that the linearizability checker takes, with versions mapped to
 /// integers.
@@ -89,7 +89,7 @@ impl History {
     /// Whether the whole history could be checked. The error names the limit that was reached.
     pub fn within_limits(&self) -> Result<(), String> {
         if self.all_reads().iter().any(|read| has_several_charts(read.copy)) {
-            return Err(text::unless::SEVERAL_CHARTS.to_string());
+            return Err(unless::SEVERAL_CHARTS.to_string());
         }
         match self.entries.len() {
             count if count + self.read_by_adds.len() <= SHORT => Ok(()),
@@ -184,6 +184,6 @@ impl Access<'_> {
 
     fn describe(&self) -> String {
         let ended_at = self.success().map(|(_, at)| at);
-        text::broken::operation(self.read, self.request.version, self.request.began_at, ended_at)
+        broken::operation(self.read, self.request.version, self.request.began_at, ended_at)
     }
 }

@@ -3,6 +3,8 @@
 
 use super::history::{Outcome, Read};
 use crate::engine::message::OpKind;
+use crate::lesson::statement::Unit::Count;
+use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Metric, Run};
 use crate::sim::sorted::sort_by_key;
 use crate::{Quorum, text};
@@ -10,6 +12,18 @@ use crate::{Quorum, text};
 pub use super::theory::{Means, Wars, miss_probability, wars, wars_means};
 #[doc(hidden)]
 pub use crate::compat::renamed::measures::*;
+
+/// The sentences with which exercises report a metric.
+pub(crate) const QUANTITIES: &[Quantity] = &[
+    quantity("writes", Count("write", "writes"), "the clinics confirmed {}")
+        .if_zero("no write has been confirmed yet"),
+    quantity("reads", Count("read", "reads"), "the clinics answered {}")
+        .if_zero("no read has been answered yet"),
+    quantity("stale_reads", Count("read", "reads"), "{} returned an outdated chart")
+        .if_zero("no doctor has seen an outdated chart yet"),
+    quantity("refused", Count("request", "requests"), "{} failed")
+        .if_zero("no request has failed yet"),
+];
 
 /// Returns the metrics of a run. Latencies are those of the first successful write and read. The
 /// read inside an add counts only among the stale reads, because it is no request of its own.

@@ -8,4 +8,4 @@ pub mod measures;
 pub(crate) mod model_checks;
 pub(crate) mod symmetry;
 pub(crate) mod theory;
-pub(crate) mod verdicts;
+pub(crate) mod violations;

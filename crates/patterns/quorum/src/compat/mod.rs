@@ -23,13 +23,14 @@ pub mod params {
 /// The former location of the experiments, which `Lesson` now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
+    use crate::activities::experiments::EXPERIMENTS;
     use crate::lesson::Preset;
     use crate::lesson::phrase::phrase_by_id;
 
     /// All experiments.
-    pub const ALL: &[Preset] = crate::PRESETS;
+    pub const ALL: &[Preset] = EXPERIMENTS.presets;
     /// The title of the experiment that shows a stale read with R + W ≤ N.
-    pub const STALE: &str = phrase_by_id("stale", crate::EXPERIMENTS).title;
+    pub const STALE: &str = phrase_by_id("stale", EXPERIMENTS.phrases).title;
 }
 
 /// The former location of the models that are now in `measures`.

@@ -3,11 +3,12 @@
 //! protects, and an example run. The pseudocode itself is in `text/pseudocode.rs`.
 
 use crate::checks::guarantees::{ANSWERED, CONVERGED, DURABLE, FRESH, LINEARIZABLE};
-use crate::kit::tables::{CRASH, Rules, shortest};
+use crate::kit::tables::{CRASH, shortest};
 use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Bounds, Rule, lines};
 use crate::sim::Lines;
-use crate::{Handoff, Mistake, Quorum, text};
+use crate::{Handoff, Mistake, Quorum};
+use pieces::rule;
 
 lines! {
     /// The named lines of the pseudocode, in the order that exports and links use.
@@ -88,58 +89,91 @@ const WRITE: &[&str] = &["write.A.latex"];
 const WRITE_READ: &[&str] = &["write.A.latex", "read.B"];
 const TWO_WRITES: &[&str] = &["write.A.latex", "write.A.iodine"];
 
-const WHY: Rules = Rules(text::RULES);
-
 /// Every line that can be switched off. A rule's index is its bit in the value of the `off`
 /// setting, so the order must never change.
 pub(crate) static RULES: [Rule; 14] = [
     Rule {
         on: Some(("write_back", "on")),
-        ..WHY.rule(
+        ..rule(
             "ask-first",
             LINEARIZABLE,
+            "A coordinator that goes by its clock numbers a write too low when the clock is \
+             behind, and the later write loses (Lynch and Shvartsman 1997).",
             "write_back=on&latency=constant&skip=all&do=1ms.clock.A.-1s,100%~0.delay.C-A.1.80ms~\
              0.delay.C-A.2.80ms~5ms.write.C.latex~40ms.write.A.iodine~120ms.read.B",
         )
     },
-    WHY.rule(
+    rule(
         "number-once",
         CONVERGED,
+        "Two values under one version cannot be told apart, so each clinic keeps the one that came \
+         first. Riak lost data when counters were used again (riak_kv issue 679, 2013).",
         "n=2&latency=constant&skip=all&do=0.delay.A-B.1.20ms~5ms.write.A.latex~5ms.write.A.iodine",
     ),
     Rule {
         check: shortest("n=3&off=wait-for-w", WRITE, Bounds::CALM, DURABLE, 1),
-        ..WHY.rule("wait-for-w", DURABLE, "skip=all&do=5ms.write.A.latex")
+        ..rule(
+            "wait-for-w",
+            DURABLE,
+            "A confirmation that waits for too few copies is lost with them: MongoDB 2.4 dropped \
+             acknowledged writes this way (Kingsbury 2013).",
+            "skip=all&do=5ms.write.A.latex",
+        )
     },
     Rule {
         on: Some(("handoff", "hints")),
-        ..WHY.rule(
+        ..rule(
             "keep-hint",
             CONVERGED,
+            "A clinic that was down missed the write. The hint brings it the write without waiting \
+             for a read (DeCandia and others 2007).",
             "n=3&handoff=hints&read_repair=off&skip=all&\
              do=1ms.crash.C~5ms.write.A.latex~60ms.restart.C",
         )
     },
     Rule {
         check: shortest("n=2&w=1&r=2&off=wait-for-r", WRITE_READ, Bounds::CALM, FRESH, 6),
-        ..WHY.rule("wait-for-r", FRESH, STALE_FIRST_REPLY)
+        ..rule(
+            "wait-for-r",
+            FRESH,
+            "Only if R + W is more than N do the R clinics that answer a read include one that has \
+             the latest confirmed write (Gifford 1979). The first answer alone may miss it.",
+            STALE_FIRST_REPLY,
+        )
     },
     Rule {
         off: Some(("mistake", "first-reply")),
         check: shortest("n=2&w=1&r=2&off=newest-copy", WRITE_READ, Bounds::CALM, FRESH, 8),
-        ..WHY.rule("newest-copy", FRESH, STALE_FIRST_REPLY)
+        ..rule(
+            "newest-copy",
+            FRESH,
+            "If the quorums overlap, one of the R answers has the new version. Only its version \
+             number tells which one (Gifford 1979).",
+            STALE_FIRST_REPLY,
+        )
     },
     Rule {
         on: Some(("write_back", "on")),
-        ..WHY.rule(
+        ..rule(
             "write-back",
             LINEARIZABLE,
+            "Otherwise one doctor sees a new allergy and the next doctor does not (Attiya, Bar-Noy \
+             and Dolev 1995).",
             "n=3&read_repair=off&write_back=on&latency=constant&skip=all&do=0.hold.A-B.2~\
              0.hold.A-C.2~0.hold.A-C.4~5ms.write.A.latex~30ms.read.A~60ms.read.C~\
              85ms.deliver.A-B.2",
         )
     },
-    Rule { off: Some(("read_repair", "off")), ..WHY.rule("read-repair", CONVERGED, "n=3") },
+    Rule {
+        off: Some(("read_repair", "off")),
+        ..rule(
+            "read-repair",
+            CONVERGED,
+            "A clinic that missed a write has an old copy. The next read finds it and brings it up \
+             to date (DeCandia and others 2007).",
+            "n=3",
+        )
+    },
     Rule {
         off: Some(("mistake", "count-duplicates")),
         check: shortest(
@@ -149,45 +183,61 @@ pub(crate) static RULES: [Rule; 14] = [
             DURABLE,
             5,
         ),
-        ..WHY.rule(
+        ..rule(
             "count-once",
             DURABLE,
+            "A quorum is a number of clinics, not of messages, and networks deliver messages twice \
+             (Gifford 1979).",
             "n=2&skip=all&do=0.dup.A-A.1~1ms.crash.B~5ms.write.A.latex",
         )
     },
     Rule {
         check: shortest("n=2&off=give-up", WRITE, CRASH, ANSWERED, 6),
-        ..WHY.rule("give-up", ANSWERED, "n=2&skip=all&do=1ms.crash.B~5ms.write.A.latex")
+        ..rule(
+            "give-up",
+            ANSWERED,
+            "With too few clinics in reach a consistent store cannot answer, so it has to say so \
+             (Gilbert and Lynch 2002).",
+            "n=2&skip=all&do=1ms.crash.B~5ms.write.A.latex",
+        )
     },
     Rule {
         off: Some(("mistake", "arrival-order")),
         check: shortest("n=1&off=keep-newest", TWO_WRITES, Bounds::CALM, DURABLE, 5),
-        ..WHY.rule(
+        ..rule(
             "keep-newest",
             DURABLE,
+            "A slow message must not undo a later one. The rule is known as the Thomas write rule \
+             (Thomas 1979).",
             "n=1&latency=constant&skip=all&do=0.delay.A-A.1.20ms~5ms.write.A.latex~\
              6ms.write.A.iodine",
         )
     },
-    WHY.rule(
+    rule(
         "break-ties",
         CONVERGED,
+        "When two writes have the same version, every clinic must pick the same one, so the name \
+         of the clinic decides (Lamport 1978).",
         "n=2&latency=constant&skip=all&do=0.delay.A-B.1.9ms~5ms.write.A.latex~5ms.write.B.iodine",
     ),
     Rule {
         off: Some(("mistake", "forgetful")),
         check: shortest("n=2&r=1&w=2&off=save-first", WRITE, CRASH, DURABLE, 7),
-        ..WHY.rule(
+        ..rule(
             "save-first",
             DURABLE,
+            "An acknowledgement must survive a crash. For 20 years PostgreSQL took a failed flush \
+             to disk for a good one and could lose confirmed data (Rebello and others 2020).",
             "n=1&skip=all&do=5ms.write.A.latex~20ms.crash.A~30ms.restart.A",
         )
     },
     Rule {
         on: Some(("anti_entropy", "40ms")),
-        ..WHY.rule(
+        ..rule(
             "compare",
             CONVERGED,
+            "Copies that nobody reads are compared as well, so all become equal in the end (Demers \
+             and others 1987).",
             "read_repair=off&anti_entropy=40ms&skip=all&do=2ms.split.A,B,C.D,E~\
              6ms.write.A.latex~90ms.heal",
         )

@@ -13,9 +13,7 @@ use crate::Handoff;
 use crate::checks::history::History;
 use crate::checks::{guarantees, symmetry};
 use crate::sim::fingerprint::fingerprint;
-use crate::sim::{
-    Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Symmetry, Time, World,
-};
+use crate::sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Symmetry, Time};
 
 #[doc(hidden)]
 pub use crate::compat::renamed::protocol::*;
@@ -84,13 +82,7 @@ impl Protocol for Quorum {
         symmetry::of(self)
     }
 
-    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
-        guarantees::excuse(self, world, property)
-    }
-
-    fn properties(&self) -> Vec<Property<Self>> {
-        guarantees::all()
-    }
+    pieces::forward! { guarantees: guarantees::GUARANTEES }
 
     /// Returns the index of the message's delay distribution: 0 for writes and other transfers of a
     /// copy, 1 for acknowledgments, 2 for reads and 3 for read replies. Indexes 4 to 7 are the same

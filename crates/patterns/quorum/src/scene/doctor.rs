@@ -24,7 +24,7 @@ pub(super) struct Speech {
 }
 
 /// Returns the name of the doctor who writes or reads. If you change a name, also change it in the
-/// text of `story/chapters.rs`.
+/// texts of the chapters.
 pub(super) fn name(side: OpKind) -> &'static str {
     match side {
         OpKind::Write => "Doctor 1",

@@ -3,6 +3,7 @@
 
 use super::{answers, assert_holds, assert_violated, metric, part_text, promised, run};
 use crate::checks::guarantees::{CONVERGED, FRESH, LINEARIZABLE};
+use crate::checks::violations::unless;
 use crate::engine::record::Version;
 use crate::sim::NodeId;
 use crate::story::adaptive::wording;
@@ -38,7 +39,7 @@ fn a_wrong_clock_loses_the_last_write_and_the_story_says_so() {
     assert_eq!(answers(query), ["latex"]);
     let trace = run(query);
     assert_violated(&trace, FRESH);
-    assert!(promised(&trace, FRESH).is_err_and(|why| why == text::unless::clock_skew(NodeId(0))));
+    assert!(promised(&trace, FRESH).is_err_and(|why| why == unless::clock_skew(NodeId(0))));
     assert_eq!(metric(&trace, "stale_reads"), Some(1.0));
     let (iodine, latex) = (("iodine", v2_by(1)), ("latex", v2_by(3)));
     assert_eq!(part_text(&trace, "clocks"), Some(wording::lost_to_clock_skew(iodine, latex)));

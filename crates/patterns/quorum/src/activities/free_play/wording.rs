@@ -1,5 +1,5 @@
 //! The sentences of free play's feed: the outcomes of requests, and the effects of faults on the
-//! doctors. `../free_play.rs` decides when each one is shown.
+//! doctors. `mod.rs` decides when each one is shown.
 
 use crate::checks::completeness::Add;
 use crate::checks::guarantees::required_versions;

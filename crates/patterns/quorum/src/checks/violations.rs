@@ -1,81 +1,11 @@
-//! The wording of each guarantee: what it states, why it may not apply, and how it was violated.
-//! The titles of the model checks are here too.
+//! The sentences that say why a guarantee does not apply, or how it was violated.
 
-use super::names::{origin, origins};
 use crate::Quorum;
 use crate::checks::completeness::Add;
 use crate::checks::history::Read;
 use crate::engine::record::{Copy, Version, clinic};
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Phrase, phrase};
 use crate::sim::{NodeId, Time};
-
-// Guarantees: a statement and an explanation.
-
-pub(crate) const GUARANTEES: &[Phrase] = &[
-    phrase(
-        "fresh",
-        "A read returns the latest confirmed write, or a newer one",
-        "Only writes that were confirmed before the read began count. R + W > N guarantees this: \
-         any R clinics and any W clinics have one in common. Clocks must be right, too, because \
-         they say which write is the latest, unless write-back is on. The read inside an add is \
-         judged like any other.",
-    ),
-    phrase(
-        "newest",
-        "A read returns the newest version among its answers",
-        "Of the R answers that a read waits for, it returns the newest one.",
-    ),
-    phrase(
-        "durable",
-        "A confirmed write is on disk at W clinics or more",
-        "A version that has replaced the write counts as well. The copies survive crashes.",
-    ),
-    phrase(
-        "linearizable",
-        "The clinics behave like a single copy (linearizable)",
-        "One order of all operations explains every answer, and it respects which operation ended \
-         before another began. The recorded history is checked (Wing and Gong 1993, Lowe 2017).",
-    ),
-    phrase(
-        "converged",
-        "All live copies end up equal",
-        "When nothing more happens, all clinics that are up and can reach each other have the same \
-         version.",
-    ),
-    phrase(
-        "answered",
-        "Every request ends with an answer or an error",
-        "Only a crash of the clinic that was asked may leave a doctor without either. Such a run \
-         is not judged.",
-    ),
-    phrase(
-        "progress",
-        "A write is confirmed",
-        "At some moment W clinics have acknowledged a write.",
-    ),
-    phrase(
-        "complete",
-        "A read shows every entry that was added and confirmed",
-        "Only entries confirmed before the read began count, and none that a doctor has replaced \
-         on purpose. A recorded allergy counts if an add overwrites it. R + W > N is not enough: \
-         two clinics can read the same chart, and each write a new one without the other's entry. \
-         Siblings keep both charts.",
-    ),
-];
-
-/// The guarantees' titles in exports, which never change. `--seeds` sorts them, so a new one must
-/// come last in the alphabet.
-pub(crate) const EXPORTED: &[(&str, &str)] = &[
-    ("fresh", "A read sees the last confirmed write"),
-    ("newest", "A read returns the newest of its answers"),
-    ("durable", "A confirmed write is on at least W clinics"),
-    ("linearizable", "The store behaves like one copy (linearizable)"),
-    ("converged", "In the end all live copies are equal"),
-    ("answered", "Every request is answered or refused"),
-    ("progress", "A write is confirmed"),
-    ("complete", "Whatever was added and confirmed is in every later read"),
-];
+use crate::text::names::{origin, origins};
 
 /// Reasons why a guarantee does not apply under the current settings.
 pub(crate) mod unless {
@@ -186,23 +116,4 @@ pub(crate) mod broken {
             None => format!("{description} (from {began_at} on, never confirmed)"),
         }
     }
-}
-
-// Titles of the model checks.
-
-pub(crate) const CHECKS: &[Phrase] = &[
-    phrase("fresh-in-every-order", "R + W > N: no read is out of date, whatever the order", ""),
-    phrase("fresh-despite-loss", "R + W > N: no read is out of date when a message is lost", ""),
-    phrase("fresh-twice", "R + W > N: no read is out of date when a message comes twice", ""),
-    phrase("durable-crash", "A crash and a restart lose no confirmed write", ""),
-    phrase("write-back", "With write-back, two clinics behave like a single copy", ""),
-    phrase("stale", "R + W ≤ N: a read misses the confirmed write", ""),
-    phrase("new-then-old", "Without write-back, one read sees what the next one misses", ""),
-    phrase("save-first", "Broken rule: acknowledged before it is on disk", ""),
-    phrase("count-once", "Broken rule: a second acknowledgement counts again", ""),
-];
-
-/// Returns the title of the check with this id.
-pub(crate) const fn check(id: &str) -> &'static str {
-    phrase_by_id(id, CHECKS).title
 }

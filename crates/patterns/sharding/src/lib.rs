@@ -2,17 +2,8 @@
 //! connects the pattern to the lab, and sets the mean message delays and how long a run waits for
 //! carts to finish moving.
 //!
-//! A versioned map says which storage node owns each cart. A coordinator publishes a new map when a
-//! node joins or leaves. The old owners then hand the affected carts off to the new owners. An app
-//! server routes requests by its own copy of the map, and that copy may be stale. In this example,
-//! node D joins and takes over cart 63 from node C:
-//!
-//! 1. The coordinator sends `NewMap` to every node. In the new map, D owns cart 63.
-//! 2. C sends the cart to D in a `Handoff`. C stops answering for the cart, but keeps a copy.
-//! 3. The app server, whose map is stale, sends an `Add` for the cart to C. C replies `Moved`, with
-//!    the new map.
-//! 4. The app server sends the `Add` to D, where it waits until the handoff has arrived.
-//! 5. D acknowledges the handoff, and C deletes its copy. Both report `Done` to the coordinator.
+//! Each cart is stored at one node, which its hash determines. When a node joins or leaves, carts
+//! have to move, and a hash ring keeps their number small. `engine/mod.rs` introduces the protocol.
 //!
 //! The hash ring, on which each node has several points (virtual nodes), follows Dynamo (DeCandia
 //! and others 2007). Two rules follow Redis Cluster. First, a node redirects requests for carts
@@ -36,17 +27,16 @@ mod text;
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
 use crate::lesson::retelling::Retellings;
-use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, Check, CommandSpec, Cue, Lasting, Lesson, MessageRole,
-    Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory,
-    Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
+    Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
 };
 use crate::live::Act;
 use crate::sim::{Context, Delay, Event, Network, NodeId, Span, World};
 use engine::message::{Command, Message, Note, Origin, Timer};
 use engine::placement::Hashing;
+use pieces::{ModelChecks, Tables};
 use settings::Settings;
 use std::rc::Rc;
 
@@ -62,7 +52,16 @@ type Io<'a> = Context<'a, Sharding>;
 /// The mean delay of an ordinary message, and that of a handoff. `Protocol::leg` picks one.
 const DELAYS: [Span; 2] = [Span::ms(10), Span::ms(100)];
 
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    // These model checks have no ids, and so no phrases.
+    .checks(ModelChecks { checks: checks::model_checks::CHECKS, phrases: &[] })
+    .quantities(checks::measures::QUANTITIES)
+    .parts(story::adaptive::wording::PARTS);
+
 impl Lesson for Sharding {
+    pieces::forward! { tables: TABLES }
+
     fn about() -> About {
         text::about::ABOUT
     }
@@ -116,12 +115,8 @@ impl Lesson for Sharding {
         activities::free_play::adapt_act(old, values.map(Sharding::new))
     }
 
-    fn presets() -> &'static [Preset] {
-        activities::experiments::PRESETS
-    }
-
     fn topics() -> &'static [Phrase] {
-        text::TOPICS
+        activities::experiments::TOPICS
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
@@ -196,16 +191,8 @@ impl Lesson for Sharding {
         activities::experiments::study()
     }
 
-    fn phrases() -> Phrases {
-        text::PHRASES
-    }
-
     fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
         activities::trade_offs::TRADE_OFFS
-    }
-
-    fn statements() -> Statements {
-        checks::verdicts::STATEMENTS
     }
 
     fn algorithm(&self) -> Algorithm {
@@ -214,10 +201,6 @@ impl Lesson for Sharding {
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
         text::pseudocode::PART_LINES
-    }
-
-    fn checks() -> &'static [Check] {
-        checks::model_checks::CHECKS
     }
 
     fn retellings() -> Retellings {

@@ -1,36 +1,102 @@
 //! The sharding experiments and sweeps. An experiment is a prepared run, and a sweep measures many
 //! runs while varying one setting. The defaults for **Compare settings** and **Many runs** are here
-//! too. The experiments' titles and hints are in `text/experiments.rs`.
+//! too.
 
-use crate::kit::tables::Experiments;
-use crate::lesson::{Plot, Preset, Setting, Spacing, Study, Sweep};
-use crate::text;
+use crate::lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use pieces::{Experiment, Experiments, experiments};
 
-const EXPERIMENTS: Experiments = Experiments(text::EXPERIMENTS);
-
-pub(crate) const PRESETS: &[Preset] = &[
-    EXPERIMENTS.claim(1, "careful-mod", "placement=mod&skip=all&do=200ms.join.K.D"),
-    EXPERIMENTS.claim(1, "remove-node", "nodes=4&skip=all&do=200ms.leave.K.B"),
-    EXPERIMENTS.claim(1, "thousand-carts", "vnodes=128&carts=1000&skip=all&do=200ms.join.K.D"),
-    EXPERIMENTS.claim(2, "one-point", "vnodes=1&skip=all&do=200ms.join.K.D"),
-    EXPERIMENTS.claim(
+pub(crate) const EXPERIMENTS: Experiments = experiments![
+    Experiment::claim(
+        1,
+        "careful-mod",
+        "Mod N with handoffs still moves most carts",
+        "Watch the table when Node D joins. Nothing is lost, but 9 of the 12 carts move, 6 of them \
+         between nodes that were there before.",
+        "placement=mod&skip=all&do=200ms.join.K.D",
+    ),
+    Experiment::claim(
+        1,
+        "remove-node",
+        "A node leaves, and only its own carts move",
+        "Watch Node B. It hands carts 22 and 88 to Node C, and cart 55 to Node D. Every other cart \
+         stays where it is.",
+        "nodes=4&skip=all&do=200ms.leave.K.B",
+    ),
+    Experiment::claim(
+        1,
+        "thousand-carts",
+        "With 1,000 carts, a fourth node takes about a quarter",
+        "Watch the counts when Node D joins. With 128 points each, all three old nodes hand over a \
+         similar number of carts.",
+        "vnodes=128&carts=1000&skip=all&do=200ms.join.K.D",
+    ),
+    Experiment::claim(
+        2,
+        "one-point",
+        "With one point each, the nodes are uneven",
+        "Nodes A, B and C start with 9, 1 and 2 carts. Node D takes 5, and all of them come from \
+         Node A.",
+        "vnodes=1&skip=all&do=200ms.join.K.D",
+    ),
+    Experiment::claim(
         3,
         "crash-in-move",
+        "A crash during the move loses no cart",
+        "Node D crashes before the carts arrive, so Ana gets no answer. Watch the old owners keep \
+         their copies and send them again after the restart.",
         "skip=all&do=200ms.join.K.D~250ms.crash.D~400ms.view.R.63~600ms.restart.D~2.5s.view.R.63",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         4,
         "no-replication",
+        "Sharding is not replication",
+        "Node C has crashed. Cart 5 loads from Node A, but Ana's cart does not, because no other \
+         node has a copy of it.",
         "skip=all&do=100ms.crash.C~200ms.view.R.5~300ms.view.R.63",
     ),
-    EXPERIMENTS.claim(5, "hot-key", "nodes=7&vnodes=16&carts=100&traffic=24&hot=50%"),
-    EXPERIMENTS.claim(5, "even-traffic", "nodes=4&traffic=24"),
-    EXPERIMENTS.broken("stale-map", "off=check-owner"),
-    EXPERIMENTS.broken("answer-early", "off=wait-for-cart"),
-    EXPERIMENTS.broken(
+    Experiment::claim(
+        5,
+        "hot-key",
+        "A hot key overloads one node out of seven",
+        "Watch the bars. The other nodes have room to spare, but every request for cart 1 goes to \
+         one node, whose queue keeps growing.",
+        "nodes=7&vnodes=16&carts=100&traffic=24&hot=50%",
+    ),
+    Experiment::claim(
+        5,
+        "even-traffic",
+        "Without a hot key, four nodes keep up",
+        "Watch the bars. The same 24 requests a second now visit all carts in turn, so each node \
+         gets 6 and stays below its limit.",
+        "nodes=4&traffic=24",
+    ),
+    Experiment::mistake(
+        "stale-map",
+        "A node that trusts a stale map starts a second cart",
+        "Watch Node C accept the tea for a cart that it has given away. Ana then sees only the \
+         tea, while her book is on Node D.",
+        "off=check-owner",
+    ),
+    Experiment::mistake(
+        "answer-early",
+        "Answering before the cart arrives loses an item",
+        "Watch Node D confirm the tea while Ana's cart is on its way. The handoff then replaces \
+         the cart, and the tea is gone.",
+        "off=wait-for-cart",
+    ),
+    Experiment::mistake(
         "delete-early",
+        "Deleting on sending loses a cart",
+        "Node C deletes cart 63 as it sends it, and that message is lost. Watch the second \
+         handoff arrive empty.",
         "off=keep-until-ack&skip=all&do=0.drop.C-D.1~200ms.join.K.D~900ms.view.R.63",
     ),
+];
+
+pub(crate) const TOPICS: &[Phrase] = &[
+    phrase("careful-mod", "Placing the carts", "How much moves, and how even the nodes are"),
+    phrase("crash-in-move", "Crashes", "What a crash costs, during a move and at rest"),
+    phrase("hot-key", "Load", "Even shares of carts are not even shares of requests"),
 ];
 
 const NODES: &[&str] = &["2", "3", "4", "5", "6", "7"];

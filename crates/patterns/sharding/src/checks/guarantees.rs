@@ -1,5 +1,5 @@
-//! Checks the sharding guarantees, such as one owner per cart, and describes each violation. Also
-//! decides when a move of carts counts as blocked. The titles are in `text/guarantees.rs`.
+//! Declares and checks the sharding guarantees, such as one owner per cart, and describes each
+//! violation. Also decides when a move of carts counts as blocked.
 
 use super::history::AnsweredView;
 use crate::Sharding;
@@ -11,7 +11,8 @@ use crate::engine::shard::Shard;
 use crate::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
 use crate::settings::Placement;
 use crate::sim::When::Always;
-use crate::sim::{NodeId, Property, World};
+use crate::sim::{NodeId, World};
+use pieces::{Guarantee, Guarantees, guarantees};
 
 pub(crate) const ONE_OWNER: &str = "one_owner";
 pub(crate) const FRESH: &str = "fresh";
@@ -19,15 +20,62 @@ pub(crate) const KEPT: &str = "kept";
 pub(crate) const MINIMAL: &str = "minimal";
 pub(crate) const SETTLED: &str = "settled";
 
-pub(crate) fn all() -> Vec<Property<Sharding>> {
-    vec![
-        guarantee(ONE_OWNER, Always, one_owner),
-        guarantee(FRESH, Always, fresh).of_history(),
-        guarantee(KEPT, Always, kept),
-        guarantee(MINIMAL, Always, minimal).of_history().given(has_ring),
-        final_guarantee!(SETTLED, settled),
-    ]
-}
+/// The guarantees. Exports name each one by its id.
+pub(crate) const GUARANTEES: Guarantees<Sharding> = guarantees![
+    Guarantee::new(
+        ONE_OWNER,
+        "At most one node would answer for a cart",
+        "No two nodes act as the owner of one cart. During its handoff, a cart has no owner.",
+    )
+    .reported("a cart had two owners at once", "no cart has had two owners")
+    .checked(|id| guarantee(id, Always, one_owner))
+    .exported_as(ONE_OWNER)
+    .ranked(3),
+    Guarantee::new(
+        FRESH,
+        "A view shows every item that was confirmed before it began",
+        "This includes the book that each cart holds at first.",
+    )
+    .reported(
+        "a shopper saw a cart with an item missing",
+        "no shopper has seen a cart with an item missing"
+    )
+    .checked(|id| guarantee(id, Always, fresh).of_history())
+    .exported_as(FRESH)
+    .ranked(2),
+    Guarantee::new(
+        KEPT,
+        "Every confirmed item is on some node's disk",
+        "A message does not count as a copy, because it can be lost.",
+    )
+    .reported("a confirmed item was on no disk", "no confirmed item has been lost")
+    .checked(|id| guarantee(id, Always, kept))
+    .exported_as(KEPT)
+    .ranked(1),
+    Guarantee::new(
+        MINIMAL,
+        "Carts move only to a node that joins or from a node that leaves",
+        "The nodes that stay exchange no carts, so a change moves as little as possible.",
+    )
+    .reported(
+        "a cart moved between two nodes that both stayed",
+        "no cart has moved between two nodes that both stayed"
+    )
+    .checked(|id| guarantee(id, Always, minimal).of_history().given(has_ring))
+    .exported_as(MINIMAL)
+    .ranked(5),
+    Guarantee::new(
+        SETTLED,
+        "Every move finishes, and each cart is stored only at its owner",
+        "This is judged at the end of a run. It needs the nodes of the move to be up and \
+         connected.",
+    )
+    .reported("a move was left unfinished", "every move finished, with each cart at its owner")
+    .checked(|id| final_guarantee!(id, settled))
+    .excused(|_, world| blocking_outage(world))
+    .exported_as(SETTLED)
+    .ranked(4),
+];
 
 fn has_ring(store: &Sharding) -> Finding {
     let is_ring = store.settings.placement == Placement::Ring;
@@ -133,10 +181,7 @@ fn needed_connections(world: &World<Sharding>) -> Vec<(NodeId, NodeId)> {
 }
 
 /// Returns the outage that keeps the move from finishing, as an excuse for `SETTLED`.
-pub(crate) fn excuse(world: &World<Sharding>, guarantee: &str) -> Option<String> {
-    if guarantee != SETTLED {
-        return None;
-    }
+fn blocking_outage(world: &World<Sharding>) -> Option<String> {
     let name = |id: NodeId| if id == COORDINATOR { "the coordinator".into() } else { name(id) };
     let needed = needed_connections(world);
     let mut nodes = needed.iter().flat_map(|(from, to)| [*from, *to]);
@@ -149,5 +194,5 @@ pub(crate) fn excuse(world: &World<Sharding>, guarantee: &str) -> Option<String>
 
 /// Whether the current move is stuck, because a node or connection that it needs is out.
 pub(crate) fn is_blocked(world: &World<Sharding>) -> bool {
-    excuse(world, SETTLED).is_some()
+    blocking_outage(world).is_some()
 }

@@ -10,9 +10,22 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Origin};
 use crate::engine::placement::{Key, Map};
 use crate::engine::protocol::{is_open, shards};
+use crate::lesson::statement::Unit::{Count, Millis};
+use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Metric, Run, Theory};
 use crate::settings::{Hashes, Placement};
 use crate::sim::{DeliveryStatus, SortedSet};
+
+/// The sentences with which exercises report a metric.
+pub(crate) const QUANTITIES: &[Quantity] = &[
+    quantity("moved", Count("cart", "carts"), "the nodes handed off {}")
+        .if_zero("no cart has moved yet"),
+    quantity("fullest", Count("cart", "carts"), "the fullest node ended with {}"),
+    quantity("unanswered", Count("request", "requests"), "{} got no answer")
+        .if_zero("no request has timed out yet"),
+    quantity("slowest_ms", Millis, "the slowest answer took {}")
+        .if_unmeasured("no request has been answered yet"),
+];
 
 pub(crate) fn metrics(store: &Sharding, run: &Run<'_, Sharding>) -> Vec<Metric> {
     let history = run.world.history();

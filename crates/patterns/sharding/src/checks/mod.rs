@@ -4,4 +4,3 @@ pub(crate) mod guarantees;
 pub(crate) mod history;
 pub(crate) mod measures;
 pub(crate) mod model_checks;
-pub(crate) mod verdicts;

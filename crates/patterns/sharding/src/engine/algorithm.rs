@@ -4,10 +4,10 @@
 
 use crate::checks::guarantees::{FRESH, KEPT, ONE_OWNER, SETTLED};
 use crate::checks::model_checks::{ADD, DUPLICATING, JOIN, JOINING, LEAVE_VIEW, VIEW, small};
-use crate::kit::tables::{Rules, shortest};
+use crate::kit::tables::shortest;
 use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Bounds, Rule, lines};
-use crate::text;
+use pieces::rule;
 
 lines! {
     /// The named lines of the listing, in the order that exports and links use.
@@ -49,49 +49,70 @@ lines! {
 
 pub(crate) const RULE_OPTIONS: &[(&str, &str)] = &rule_options(&RULES);
 
-const WHY: Rules = Rules(text::RULES);
-
 /// The rules. Each `check` is a model check with the rule switched off. The last argument of
 /// `shortest` is the length of the shortest counterexample.
 pub(crate) static RULES: [Rule; 7] = [
     Rule {
         check: shortest(small!("one-at-a-time"), LEAVE_VIEW, JOINING, FRESH, 11),
-        ..WHY.rule(
+        ..rule(
             "one-at-a-time",
             FRESH,
+            "A node cannot pass on a cart that has not reached it yet",
             "skip=all&do=200ms.join.K.D~230ms.leave.K.D~800ms.view.R.63",
         )
     },
     Rule {
         check: shortest(small!("check-owner"), VIEW, JOINING, FRESH, 7),
-        ..WHY.rule("check-owner", FRESH, "skip=all&do=0.drop.K-R.1~200ms.join.K.D~500ms.view.R.63")
+        ..rule(
+            "check-owner",
+            FRESH,
+            "The app server's map may be stale, so the node has the last word",
+            "skip=all&do=0.drop.K-R.1~200ms.join.K.D~500ms.view.R.63",
+        )
     },
     Rule {
         check: shortest(small!("wait-for-cart"), JOIN, JOINING, ONE_OWNER, 4),
-        ..WHY.rule("wait-for-cart", ONE_OWNER, "skip=all&do=0.delay.K-C.1.90ms~200ms.join.K.D")
+        ..rule(
+            "wait-for-cart",
+            ONE_OWNER,
+            "The old owner may still be answering, and the items are not here yet",
+            "skip=all&do=0.delay.K-C.1.90ms~200ms.join.K.D",
+        )
     },
     Rule {
         check: shortest(small!("hand-off"), VIEW, JOINING, FRESH, 8),
-        ..WHY.rule("hand-off", FRESH, "skip=all&do=200ms.join.K.D~500ms.view.R.63")
+        ..rule(
+            "hand-off",
+            FRESH,
+            "A new map changes where requests go, so the carts have to follow",
+            "skip=all&do=200ms.join.K.D~500ms.view.R.63",
+        )
     },
     Rule {
         check: shortest(small!("import-once"), ADD, DUPLICATING, KEPT, 12),
-        ..WHY.rule(
+        ..rule(
             "import-once",
             KEPT,
+            "A repeated handoff would replace the cart with its older contents",
             "skip=all&do=0.drop.D-C.1~200ms.join.K.D~450ms.add.R.63.tea",
         )
     },
     Rule {
         check: shortest(small!("keep-until-ack"), JOIN, JOINING, KEPT, 4),
-        ..WHY.rule(
+        ..rule(
             "keep-until-ack",
             KEPT,
+            "A message can be lost, so it must never hold the only copy",
             "skip=all&do=0.drop.C-D.1~200ms.join.K.D~900ms.view.R.63",
         )
     },
     Rule {
         check: shortest(small!("resend"), JOIN, Bounds { drops: 1, ..JOINING }, SETTLED, 6),
-        ..WHY.rule("resend", SETTLED, "skip=all&do=0.drop.K-C.1~200ms.join.K.D")
+        ..rule(
+            "resend",
+            SETTLED,
+            "One lost message would otherwise stall the move forever",
+            "skip=all&do=0.drop.K-C.1~200ms.join.K.D",
+        )
     },
 ];

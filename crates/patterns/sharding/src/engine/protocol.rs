@@ -15,8 +15,7 @@ use crate::checks::history::History;
 use crate::lesson::pluralize;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
-    Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, SortedSet, Span, Status, Time,
-    World,
+    Input, Lines, NodeId, PendingActivity, Protocol, Role, SortedSet, Span, Status, Time, World,
 };
 use crate::{Io, Sharding};
 
@@ -147,13 +146,7 @@ impl Protocol for Sharding {
         fingerprint(node)
     }
 
-    fn properties(&self) -> Vec<Property<Self>> {
-        guarantees::all()
-    }
-
-    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
-        guarantees::excuse(world, property)
-    }
+    pieces::forward! { guarantees: guarantees::GUARANTEES }
 
     fn leg(&self, message: &Message) -> usize {
         usize::from(matches!(message, Message::Handoff { .. }))

@@ -1,4 +1,4 @@
-//! The sentences of the story's last part. `../story_ending.rs` picks them.
+//! The sentences of the story's last part. `adaptive/ending.rs` picks them.
 
 use super::cart_range;
 use crate::engine::message::Request;

@@ -2,40 +2,10 @@
 //! connects the pattern to the lab. It also sets the network delay and the default node for Reload.
 //!
 //! The leader takes every write and appends it to its log. The followers copy that log and answer
-//! reads. The code uses these terms:
-//!
-//! - A *position* says how much of the leader's log a node has.
-//!
-//! - A user's *session* is the highest position that the user has written or read.
-//!
-//! - An *epoch* is a numbered period with at most one leader.
-//!
-//! - A *failover* starts a new epoch with a new leader. It also *fences* the old leader: the other
-//!   nodes then reject that leader's writes.
-//!
-//! In this example, Ana is a user, A is the leader, and B and C are followers:
-//!
-//! 1. Ana sends `Write` to A. A appends the write to its log, and sends `Replicate` to B and C.
-//! 2. A replies `Saved` once enough followers have acknowledged the write: none, one or all,
-//!    depending on the settings.
-//! 3. Ana sends `Read` to C, with her session. C answers once it has reached that position.
-//! 4. In a failover, the failover manager sends `NewEpoch` to A, B and C, which fences A. It then
-//!    sends `Promote` to the node with the highest position.
+//! reads. `engine/mod.rs` introduces the protocol.
 //!
 //! A follower's log lags behind the leader's, so their positions can differ. Positions decide
 //! whether a read may be answered, when a write counts as saved, and who leads next.
-//!
-//! The pattern's files:
-//!
-//! | Part | Files |
-//! |---|---|
-//! | Vocabulary | `settings`, `cast`, `position`, `address`, `message`, `commands`, `note` |
-//! | Engine | `protocol`, a file for each role (`user`, `replica`, `manager`), `algorithm` |
-//! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
-//! | Gains and prices | `trade_offs` |
-//! | Teaching | `about`, `chapters`, `retellings`, `script`, `story*`, `experiments`, `text` |
-//! | Free play | `free_play`, `feed`, `tasks` |
-//! | Display | `scene`, `cards`, `pseudocode`, `guide` |
 
 use ::lesson::*;
 
@@ -56,21 +26,29 @@ pub use settings::LeaderFollower;
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
 use crate::lesson::retelling::Retellings;
-use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, Check, CommandSpec, Cue, Lasting, Lesson, MessageRole,
-    Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory,
-    Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
+    Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
 };
 use crate::sim::{Delay, Event, Network, NodeId, Span, World};
 use engine::message::{Command, Message, Timer};
 use engine::note::Note;
+use pieces::{ModelChecks, Tables};
 
 /// The one-way delay of every message except `Replicate`, whose delay comes from the `lag` setting.
 const HOP: Span = Span::ms(10);
 
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    // These model checks have no ids, and so no phrases.
+    .checks(ModelChecks { checks: checks::model_checks::CHECKS, phrases: &[] })
+    .quantities(checks::measures::QUANTITIES)
+    .parts(story::adaptive::wording::PARTS);
+
 impl Lesson for LeaderFollower {
+    pieces::forward! { tables: TABLES }
+
     fn about() -> About {
         text::about::ABOUT
     }
@@ -141,12 +119,8 @@ impl Lesson for LeaderFollower {
         story::adaptive::narration()
     }
 
-    fn presets() -> &'static [Preset] {
-        activities::experiments::PRESETS
-    }
-
     fn topics() -> &'static [Phrase] {
-        text::TOPICS
+        activities::experiments::TOPICS
     }
 
     fn algorithm(&self) -> Algorithm {
@@ -167,16 +141,8 @@ impl Lesson for LeaderFollower {
 
     // Wording
 
-    fn phrases() -> Phrases {
-        text::PHRASES
-    }
-
     fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
         activities::trade_offs::TRADE_OFFS
-    }
-
-    fn statements() -> Statements {
-        checks::verdicts::STATEMENTS
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
@@ -222,10 +188,6 @@ impl Lesson for LeaderFollower {
     }
 
     // Checks and measurements
-
-    fn checks() -> &'static [Check] {
-        checks::model_checks::CHECKS
-    }
 
     fn bytes(message: &Message) -> u64 {
         message.bytes()

@@ -1,51 +1,88 @@
 //! The prepared runs: the experiments, the parameter sweeps of **Many runs**, and the defaults of
-//! **Measure**. The experiments' titles and hints are in `text/experiments.rs`.
+//! **Measure**.
 
-use crate::kit::tables::Experiments;
-use crate::lesson::{Plot, Preset, Setting, Spacing, Study, Sweep};
-use crate::text;
+use crate::lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use pieces::{Experiment, Experiments, experiments};
 
-const EXPERIMENTS: Experiments = Experiments(text::EXPERIMENTS);
-
-pub(crate) const PRESETS: &[Preset] = &[
-    EXPERIMENTS.claim(
+pub(crate) const EXPERIMENTS: Experiments = experiments![
+    Experiment::claim(
         1,
         "other-user",
+        "A session protects only its own user",
+        "Both users reload at Node C before the change arrives. Ana’s read waits for Elm St, but \
+         Ben gets Oak St at once.",
         "latency=constant&skip=all&do=100ms.save.Ana.elm~150ms.reload.Ana.C~200ms.reload.Ben.C",
     ),
-    EXPERIMENTS.claim(2, "leader-reads", "reads=leader"),
-    EXPERIMENTS.claim(
+    Experiment::claim(
+        2,
+        "leader-reads",
+        "Every read goes to the leader",
+        "All three reloads return Elm St after 20 ms, but the followers take none of the load.",
+        "reads=leader",
+    ),
+    Experiment::claim(
         2,
         "wait-for-all",
+        "The leader waits for every follower",
+        "Ben sees Elm St without a session. Watch Ana’s phone: because Node C is slow, saving \
+         takes 530 ms instead of 20 ms.",
         "replication=sync&reads=any&latency=constant&skip=all&\
          do=0.delay.A-C.1.500ms~100ms.save.Ana.elm~700ms.reload.Ben.C",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         2,
         "follower-down",
+        "One crashed follower stops synchronous writes",
+        "Nodes A and B store Elm St, but the leader waits for Node C, so Ana gets no answer. With \
+         semi-synchronous replication, saving would take 230 ms.",
         "replication=sync&latency=constant&skip=all&do=50ms.crash.C~100ms.save.Ana.elm",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         2,
         "safe-but-stale",
+        "A change is on two nodes, and a read still misses it",
+        "The leader confirms Elm St once Node B has it. Ben then asks Node C and sees Oak St.",
         "replication=semi&latency=constant&skip=all&\
          do=0.delay.A-C.1.500ms~100ms.save.Ana.elm~400ms.reload.Ben.C",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         3,
         "safe-failover",
+        "With a second copy, a failover loses nothing",
+        "Only Node C gets Elm St before the leader crashes. It reports the highest position, so \
+         the manager promotes it, and Ana sees Elm St.",
         "replication=semi&latency=constant&skip=all&\
          do=0.drop.A-B.1~100ms.save.Ana.elm~350ms.crash.A~400ms.failover.M~700ms.reload.Ana.B",
     ),
-    EXPERIMENTS.claim(4, "stay-available", STAY_AVAILABLE),
-    EXPERIMENTS.claim(4, "stay-consistent", STAY_CONSISTENT),
-    EXPERIMENTS.broken(
+    Experiment::claim(
+        4,
+        "stay-available",
+        "In a partition, two leaders both confirm a write",
+        "Both users hear “Saved”, because an asynchronous leader waits for no follower. Watch \
+         Node A after the network heals: it discards Elm St.",
+        STAY_AVAILABLE,
+    ),
+    Experiment::claim(
+        4,
+        "stay-consistent",
+        "In a partition, the old leader cannot confirm",
+        "Node A reaches no follower, so Ana gets no answer, and only Ben hears “Saved”. No saved \
+         change is lost, but reads on Ana’s side could still be stale.",
+        STAY_CONSISTENT,
+    ),
+    Experiment::mistake(
         "no-fencing",
+        "Without fencing, a follower serves two leaders",
+        "Node A misses the new epoch, and Node C still acknowledges its write. Both users hear \
+         “Saved”, but the new leader never gets Elm St.",
         "replication=semi&latency=constant&off=fence&skip=all&\
          do=50ms.cut.M-A~100ms.failover.M~100ms.save.Ana.elm~200ms.save.Ben.pine",
     ),
-    EXPERIMENTS.broken(
+    Experiment::mistake(
         "first-reply",
+        "Promoting the first node to reply loses a change",
+        "Only Node C gets Elm St before the leader crashes. Node B replies first and is promoted, \
+         so Node C has to discard the change.",
         "replication=semi&latency=constant&off=promote-newest&skip=all&\
          do=0.drop.A-B.1~100ms.save.Ana.elm~350ms.crash.A~400ms.failover.M~700ms.reload.Ana.B",
     ),
@@ -57,6 +94,12 @@ pub(crate) const STAY_AVAILABLE: &str = "latency=constant&skip=all&\
     do=50ms.split.A,Ana~100ms.failover.M~200ms.save.Ana.elm~200ms.save.Ben.pine~600ms.heal";
 pub(crate) const STAY_CONSISTENT: &str = "replication=semi&latency=constant&skip=all&\
     do=50ms.split.A,Ana~100ms.failover.M~200ms.save.Ana.elm~200ms.save.Ben.pine~600ms.heal";
+
+/// The headings in the list of experiments. Each has the id of the first experiment under it.
+pub(crate) const TOPICS: &[Phrase] = &[
+    phrase("other-user", "Stale reads", "Who sees a change, and what does that cost?"),
+    phrase("safe-failover", "Failover and partitions", "Which saved changes survive?"),
+];
 
 const MODES: &[Setting] = &[
     Setting { name: "asynchronous", link: "replication=async" },

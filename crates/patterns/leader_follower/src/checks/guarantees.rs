@@ -1,5 +1,5 @@
-//! The guarantees, such as read-your-writes: their checks, the settings that promise each one, and
-//! when a failover excuses a violation. The titles are in `text/guarantees.rs`.
+//! The guarantees, such as read-your-writes: their wording and checks, the settings that promise
+//! each one, and when a failover excuses a violation.
 
 use super::history::{PageLoad, Reply};
 use crate::LeaderFollower;
@@ -7,8 +7,9 @@ use crate::engine::cast::name;
 use crate::engine::protocol::{Cluster, can_communicate, newest_leader, replicas};
 use crate::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
 use crate::settings::{Reads, Replication};
+use crate::sim::NodeId;
 use crate::sim::When::Always;
-use crate::sim::{NodeId, Property};
+use pieces::{Guarantee, Guarantees, guarantees};
 
 pub(crate) const OWN_WRITES: &str = "own_writes";
 pub(crate) const MONOTONIC: &str = "monotonic";
@@ -16,15 +17,64 @@ pub(crate) const FRESH: &str = "fresh";
 pub(crate) const DURABLE: &str = "durable";
 pub(crate) const CONVERGED: &str = "converged";
 
-pub(crate) fn all() -> Vec<Property<LeaderFollower>> {
-    vec![
-        guarantee(OWN_WRITES, Always, own_writes).of_history().given(promises_own_writes),
-        guarantee(MONOTONIC, Always, monotonic).of_history().given(has_sessions),
-        guarantee(FRESH, Always, fresh).of_history().given(promises_fresh),
-        guarantee(DURABLE, Always, durable).given(waits_for_a_follower),
-        final_guarantee!(CONVERGED, converged),
-    ]
-}
+/// The guarantees, ranked by how serious a violation is. Exports name each one by its id.
+pub(crate) const GUARANTEES: Guarantees<LeaderFollower> = guarantees![
+    Guarantee::new(
+        OWN_WRITES,
+        "Users see their own saved changes (read-your-writes)",
+        "A reload includes every change that the same user had been told is saved.",
+    )
+    .reported(
+        "a user’s own change was missing after a reload",
+        "no user has missed their own change"
+    )
+    .checked(|id| guarantee(id, Always, own_writes).of_history().given(promises_own_writes))
+    .excused(|config, world| excuse(config, world, OWN_WRITES))
+    .exported_as(OWN_WRITES)
+    .ranked(2),
+    Guarantee::new(
+        MONOTONIC,
+        "A user never sees the address go back in time (monotonic reads)",
+        "A reload includes every change that the same user’s previous reload included.",
+    )
+    .reported("the address went back in time", "no address has gone back in time")
+    .checked(|id| guarantee(id, Always, monotonic).of_history().given(has_sessions))
+    .excused(|config, world| excuse(config, world, MONOTONIC))
+    .exported_as(MONOTONIC)
+    .ranked(3),
+    Guarantee::new(
+        FRESH,
+        "A reload includes every saved change",
+        "This covers the changes of all users, if they were confirmed before the reload began.",
+    )
+    .reported("a user saw an outdated address", "no user has seen an outdated address")
+    .checked(|id| guarantee(id, Always, fresh).of_history().given(promises_fresh))
+    .excused(|config, world| excuse(config, world, FRESH))
+    .exported_as(FRESH)
+    .ranked(4),
+    Guarantee::new(
+        DURABLE,
+        "The newest leader has every saved change",
+        "A change that a user was told is saved survives every failover.",
+    )
+    .reported("a saved change was lost", "no saved change has been lost")
+    .checked(|id| guarantee(id, Always, durable).given(waits_for_a_follower))
+    .exported_as(DURABLE)
+    .ranked(1),
+    Guarantee::new(
+        CONVERGED,
+        "Followers end up with the leader’s log",
+        "At the end, every node has the newest leader’s log. This is not judged if a node lacks it \
+         and no leader can reach that node.",
+    )
+    .reported(
+        "a follower ended up without the leader’s log",
+        "connected followers ended up with the leader’s log"
+    )
+    .checked(|id| final_guarantee!(id, converged))
+    .exported_as(CONVERGED)
+    .ranked(5),
+];
 
 // The settings that promise each guarantee
 
@@ -63,7 +113,7 @@ fn promises_fresh(config: &LeaderFollower) -> Finding {
 
 /// Returns how a failover made the latest reload violate the guarantee `id`. Returns `None` if the
 /// reload does not violate it, or if no failover explains that.
-pub(crate) fn excuse(config: &LeaderFollower, world: &Cluster, id: &str) -> Option<String> {
+fn excuse(config: &LeaderFollower, world: &Cluster, id: &str) -> Option<String> {
     let history = world.history();
     let page = history.pages.last()?;
     let missed = match id {

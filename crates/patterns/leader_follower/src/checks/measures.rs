@@ -3,10 +3,22 @@
 
 use super::history::Reply;
 use crate::engine::protocol::{Cluster, newest_leader};
+use crate::lesson::statement::Unit::{Count, Millis};
+use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Latency, Metric, Theory};
 use crate::settings::{Reads, Replication, Workload};
 use crate::story::script::{THINK_TIME, WRITE_INTERVAL, WRITE_PERIOD};
 use crate::{HOP, LeaderFollower};
+
+/// The sentences with which exercises report a metric.
+pub(crate) const QUANTITIES: &[Quantity] = &[
+    quantity("saved", Count("change", "changes"), "the leader confirmed {}")
+        .if_zero("no change has been confirmed yet"),
+    quantity("lost_writes", Count("saved change", "saved changes"), "the store lost {}")
+        .if_zero("no saved change has been lost yet"),
+    quantity("save_latency_ms", Millis, "the first save took {}")
+        .if_unmeasured("no change has been confirmed yet"),
+];
 
 pub(crate) fn metrics(world: &Cluster) -> Vec<Metric> {
     let history = world.history();

@@ -5,4 +5,3 @@ pub(crate) mod history;
 pub(crate) mod measures;
 pub(crate) mod missed_save;
 pub(crate) mod model_checks;
-pub(crate) mod verdicts;

@@ -4,12 +4,12 @@
 
 use crate::LeaderFollower;
 use crate::checks::guarantees::{CONVERGED, DURABLE, MONOTONIC, OWN_WRITES};
-use crate::kit::tables::{Commands, Rules, shortest};
+use crate::kit::tables::{Commands, shortest};
 use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Bounds, Rule, lines};
 use crate::settings::{Reads, Replication};
 use crate::sim::Lines;
-use crate::text;
+use pieces::rule;
 
 lines! {
     /// The pseudocode lines that the engine reports. If a step runs several lines, the page
@@ -53,17 +53,16 @@ const SAVE_AND_FAIL_OVER: Commands = &["save.Ana.elm", "failover.M"];
 /// `remember-write`, `remember-read` and `wait-for-position`.
 const NO_SESSIONS: Option<(&str, &str)> = Some(("reads", "any"));
 
-const WHY: Rules = Rules(text::RULES);
-
 /// The rules that can be switched off. Each comes with an example run, which keeps a guarantee
 /// while the rule is on and breaks it while the rule is off.
 pub(crate) static RULES: [Rule; 8] = [
     Rule {
         check: shortest("off=remember-write", SAVE_AND_RELOAD, Bounds::CALM, OWN_WRITES, 6),
         off: NO_SESSIONS,
-        ..WHY.rule(
+        ..rule(
             "remember-write",
             OWN_WRITES,
+            "A later read can wait for the user’s write only if the app knows its position.",
             "latency=constant&skip=all&do=100ms.save.Ana.elm~150ms.reload.Ana.C",
         )
     },
@@ -76,7 +75,12 @@ pub(crate) static RULES: [Rule; 8] = [
             9,
         ),
         off: NO_SESSIONS,
-        ..WHY.rule("remember-read", MONOTONIC, "latency=constant")
+        ..rule(
+            "remember-read",
+            MONOTONIC,
+            "The next read may go to a node that is further behind than the last one.",
+            "latency=constant",
+        )
     },
     Rule {
         check: shortest(
@@ -87,9 +91,10 @@ pub(crate) static RULES: [Rule; 8] = [
             9,
         ),
         on: Some(("replication", "semi")),
-        ..WHY.rule(
+        ..rule(
             "wait-for-acks",
             DURABLE,
+            "A change that only the leader has is lost if another node takes over.",
             "replication=semi&latency=constant&skip=all&\
               do=100ms.save.Ana.elm~150ms.split.A~200ms.failover.M",
         )
@@ -97,9 +102,10 @@ pub(crate) static RULES: [Rule; 8] = [
     Rule {
         // The model checker ends a run once only resends are left, so it cannot judge this rule.
         check: None,
-        ..WHY.rule(
+        ..rule(
             "resend",
             CONVERGED,
+            "A follower that misses the last change would stay behind until the next write.",
             "latency=constant&skip=all&do=0.drop.A-C.1~100ms.save.Ana.elm",
         )
     },
@@ -111,9 +117,11 @@ pub(crate) static RULES: [Rule; 8] = [
             DURABLE,
             11,
         ),
-        ..WHY.rule(
+        ..rule(
             "fence",
             DURABLE,
+            "The old leader may still be running. It must not collect acknowledgments for a change \
+             that the new leader lacks.",
             "replication=semi&latency=constant&skip=all&\
               do=50ms.cut.M-A~100ms.failover.M~100ms.save.Ana.elm",
         )
@@ -126,9 +134,10 @@ pub(crate) static RULES: [Rule; 8] = [
             CONVERGED,
             10,
         ),
-        ..WHY.rule(
+        ..rule(
             "only-newer",
             CONVERGED,
+            "Messages can overtake each other, so a late log may be older than the node’s own.",
             "latency=constant&skip=all&\
               do=0.delay.A-C.1.500ms~100ms.save.Ana.elm~200ms.save.Ana.pine",
         )
@@ -136,9 +145,10 @@ pub(crate) static RULES: [Rule; 8] = [
     Rule {
         check: shortest("off=wait-for-position", SAVE_AND_RELOAD, Bounds::CALM, OWN_WRITES, 6),
         off: NO_SESSIONS,
-        ..WHY.rule(
+        ..rule(
             "wait-for-position",
             OWN_WRITES,
+            "A node that is behind the session lacks something that the user wrote or saw.",
             "latency=constant&skip=all&do=100ms.save.Ana.elm~150ms.reload.Ana.C",
         )
     },
@@ -150,9 +160,11 @@ pub(crate) static RULES: [Rule; 8] = [
             DURABLE,
             11,
         ),
-        ..WHY.rule(
+        ..rule(
             "promote-newest",
             DURABLE,
+            "A saved change may be on only one follower, and the new leader’s log replaces all \
+             others.",
             "replication=semi&latency=constant&skip=all&\
               do=0.drop.A-B.1~100ms.save.Ana.elm~350ms.crash.A~400ms.failover.M",
         )

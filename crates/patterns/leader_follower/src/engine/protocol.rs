@@ -13,7 +13,7 @@ use crate::checks::guarantees;
 use crate::checks::history::History;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
-    Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Time, World,
+    Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Time, World,
 };
 
 pub(crate) type Io<'a> = Context<'a, LeaderFollower>;
@@ -97,13 +97,7 @@ impl Protocol for LeaderFollower {
         history.record(now, node, note);
     }
 
-    fn properties(&self) -> Vec<Property<Self>> {
-        guarantees::all()
-    }
-
-    fn excuse(&self, world: &Cluster, property: &'static str) -> Option<String> {
-        guarantees::excuse(self, world, property)
-    }
+    pieces::forward! { guarantees: guarantees::GUARANTEES }
 
     fn leg(&self, message: &Message) -> usize {
         usize::from(matches!(message, Message::Replicate { .. }))

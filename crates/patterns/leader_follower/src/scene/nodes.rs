@@ -1,6 +1,6 @@
 //! Draws the failover manager and the replicas. A replica has a title, such as "Leader A, epoch 2",
 //! and up to two log entries, which are marked if lost, unconfirmed or missing ("not yet" or
-//! "cut off"). The text of the manager's progress is in `../cards.rs`.
+//! "cut off"). The text of the manager's progress is in `text/cards.rs`.
 
 use super::icons::{self, BUILDING_HEIGHT};
 use super::{Obstacle, ROLES, View, explanation, users};

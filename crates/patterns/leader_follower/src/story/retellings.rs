@@ -1,4 +1,4 @@
-//! Checks the claims of each text in `chapters.rs` against a changed run, and swaps its numbers.
+//! Checks the claims of each chapter's texts against a changed run, and swaps their numbers.
 
 use crate::LeaderFollower;
 use crate::engine::address::Address;

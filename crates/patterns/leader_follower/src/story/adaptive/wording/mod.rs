@@ -1,4 +1,4 @@
-//! The titles and sentences of the story parts. `../story.rs` decides when each one is shown.
+//! The titles and sentences of the story parts. `adaptive/mod.rs` decides when each one is shown.
 
 pub(crate) mod ending;
 pub(crate) mod questions;

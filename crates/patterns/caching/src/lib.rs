@@ -3,86 +3,70 @@
 //! Two web servers read the price from a shared cache. After a miss, a server queries the database
 //! and fills the cache (cache-aside). After a write, it deletes the cache's copy. Leases, as in
 //! Facebook's memcache, keep a slow fill from undoing that Delete, and a crowd from querying at
-//! once. The engine is `server.rs`, `cache.rs` and `database.rs`.
+//! once. The engine is `engine/server.rs`, `engine/cache.rs` and `engine/database.rs`.
 
 use ::lesson::*;
 
-mod about;
-mod algorithm;
-mod cache;
-mod cards;
-mod chapters;
-mod commands;
-mod database;
-mod excuses;
-mod experiments;
-mod free_play;
-mod guarantees;
+mod activities;
+mod checks;
+mod engine;
 #[doc(hidden)]
 pub mod guide;
-mod history;
-mod measures;
-mod message;
-mod model_checks;
-mod open_reads;
-mod outcomes;
-mod protocol;
-mod retellings;
 mod scene;
-mod server;
 mod settings;
+mod story;
 #[cfg(test)]
 mod tests;
-mod trade_offs;
+mod text;
 
 pub use settings::Caching;
 
 use crate::lesson::{Lesson, Shot, Study};
 use crate::sim::{Delay, Network, Span};
-use message::{Message, Note};
+use engine::message::{Message, Note};
 use pieces::Tables;
 
 impl Lesson for Caching {
     pieces::forward! {
-        about: about::ABOUT,
+        about: text::about::ABOUT,
         params: Caching::settings,
         new: Caching::set,
         looks_at_seed: false,
         rests_on_time: true,
         network: |_| Network::calm(Delay::Constant(Span::ms(10))),
-        linked: |_, a, b| protocol::is_server(a) != protocol::is_server(b),
+        linked: |_, a, b| engine::protocol::is_server(a) != engine::protocol::is_server(b),
 
-        commands: commands::specs,
-        command: commands::parse,
+        commands: engine::commands::specs,
+        command: engine::commands::parse,
         bulk_commands: &["rush", "browse"],
-        script: commands::script,
+        script: story::script::script,
         notes: Note::describe,
-        tell_note: message::tell_note,
+        tell_note: engine::message::tell_note,
         messages: Message::describe,
-        algorithm: algorithm::listing,
-        tables: Tables::new(guarantees::GUARANTEES)
-            .experiments(experiments::EXPERIMENTS)
-            .checks(model_checks::CHECKS)
-            .facts(message::FACTS)
-            .quantities(measures::QUANTITIES),
+        algorithm: text::pseudocode::algorithm,
+        tables: Tables::new(checks::guarantees::GUARANTEES)
+            .experiments(activities::experiments::EXPERIMENTS)
+            .checks(checks::model_checks::CHECKS)
+            .facts(engine::message::FACTS)
+            .quantities(checks::measures::QUANTITIES),
 
         beats: Vec::new,
-        storyboard: &chapters::STORYBOARD,
-        retellings: retellings::RETELLINGS,
+        storyboard: &story::chapters::STORYBOARD,
+        retellings: story::retellings::RETELLINGS,
         scene: scene::draw,
         poster: scene::poster,
-        card: cards::card,
-        badge: cards::badge,
-        awaits: cards::awaits,
+        card: text::cards::card,
+        badge: text::cards::badge,
+        awaits: text::cards::awaits,
 
-        metrics: measures::metrics,
+        metrics: checks::measures::metrics,
         study: Study { compare: Some("on_write"), measure: "" },
-        trade_offs: trade_offs::TRADE_OFFS,
-        exercises: include_str!("exercises.txt"),
+        trade_offs: activities::trade_offs::TRADE_OFFS,
+        exercises: include_str!("activities/exercises.txt"),
     }
 
     fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {
-        outcomes::failed(end)
+        story::outcomes::failed(end)
     }
 
     fn doubts_each_fault() -> bool {

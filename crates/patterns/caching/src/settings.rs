@@ -1,6 +1,6 @@
 //! The settings, with their labels, ranges and defaults.
 
-use crate::algorithm::{Line, OFF_VALUES, RULES};
+use crate::engine::algorithm::{Line, OFF_VALUES, RULES};
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
 use crate::lesson::{Choice, Param, Phrase, Switch, Value, Values, choice, phrase};

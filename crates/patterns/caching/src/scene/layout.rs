@@ -2,7 +2,7 @@
 //! between the two servers, so that no tracks cross.
 
 use crate::draw::{Point, Rect, Room, Track};
-use crate::protocol::SERVER_A;
+use crate::engine::protocol::SERVER_A;
 use crate::sim::NodeId;
 
 pub struct Layout {

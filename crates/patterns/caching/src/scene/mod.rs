@@ -7,12 +7,12 @@ mod stores;
 mod timeline;
 
 use crate::Caching;
+use crate::checks::history::Tally;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{CapsuleContent, Color, Item, POSTER, Point, Room, Scene};
-use crate::history::Tally;
+use crate::engine::message::{Message, Note};
+use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, cache, database};
 use crate::lesson::{Shot, pluralize};
-use crate::message::{Message, Note};
-use crate::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, cache, database};
 use crate::sim::Status;
 use layout::Layout;
 use pieces::scene::{Connection, outages};

@@ -1,16 +1,16 @@
 //! Draws a server with its last eight reads, and its shopper, who speaks for the newest one.
 
 use super::{ANA_COLOR, BEN_COLOR, View};
-use crate::cards::activity;
+use crate::checks::history::Outcome;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Rect, Room, Shape};
-use crate::history::Outcome;
+use crate::engine::message::Source;
+use crate::engine::protocol::{self, SERVER_A, database};
+use crate::engine::server::Phase;
 use crate::kit::names::letter;
-use crate::message::Source;
-use crate::protocol::{self, SERVER_A, database};
-use crate::server::Phase;
 use crate::sim::{NodeId, OpId, Span, Status};
+use crate::text::cards::activity;
 use pieces::scene::{Grid, Tile};
 
 const READS_SHOWN: usize = 8;

@@ -2,12 +2,12 @@
 //! the database with its line of queries.
 
 use super::View;
-use crate::algorithm::Line;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Rect, Shape, Sign, things};
+use crate::engine::algorithm::Line;
+use crate::engine::message::{Note, Price};
+use crate::engine::protocol::{self, CACHE, DATABASE};
 use crate::kit::names::letter;
-use crate::message::{Note, Price};
-use crate::protocol::{self, CACHE, DATABASE};
 use crate::sim::Status;
 use pieces::scene::{Grid, Icon, Tile};
 

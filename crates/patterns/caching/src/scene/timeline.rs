@@ -2,12 +2,12 @@
 //! last two things that happened to the copy, so that a late Set is seen behind its Delete.
 
 use super::View;
-use crate::database::FIRST_PRICE;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, things};
+use crate::engine::database::FIRST_PRICE;
+use crate::engine::message::{Note, Price, Token};
+use crate::engine::protocol::CACHE;
 use crate::lesson::sort_by_key;
-use crate::message::{Note, Price, Token};
-use crate::protocol::CACHE;
 use crate::run::trace::StretchKind;
 use crate::sim::{Span, Time};
 use pieces::scene::Tile;

@@ -5,8 +5,8 @@ mod experiments;
 mod verdicts;
 
 use crate::Caching;
-use crate::algorithm::RULES;
-use crate::guarantees::BOUNDED;
+use crate::checks::guarantees::BOUNDED;
+use crate::engine::algorithm::RULES;
 use claims::Claim;
 use testing::{excuse, free_play, rules};
 

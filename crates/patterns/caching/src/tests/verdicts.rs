@@ -2,8 +2,8 @@
 
 use super::run;
 use crate::Caching;
-use crate::algorithm::RULES;
-use crate::guarantees::{ANSWERED, BOUNDED, ONE_FILL};
+use crate::checks::guarantees::{ANSWERED, BOUNDED, ONE_FILL};
+use crate::engine::algorithm::RULES;
 
 const HOLDER_CRASHES: &str = "100ms.read.A~150ms.crash.A~200ms.restart.A~1s.read.B~10s.read.B";
 

@@ -1,12 +1,12 @@
 //! The faults and loads that excuse a violation. None excuses the harm of a rule that is off.
 
+use super::open_reads::Journey;
 use crate::Caching;
-use crate::algorithm::Line;
-use crate::cache::LEASE;
-use crate::database::QUERY_TIME;
-use crate::open_reads::Journey;
-use crate::protocol::{DATABASE, cache};
-use crate::server::READ_TIMEOUT;
+use crate::engine::algorithm::Line;
+use crate::engine::cache::LEASE;
+use crate::engine::database::QUERY_TIME;
+use crate::engine::protocol::{DATABASE, cache};
+use crate::engine::server::READ_TIMEOUT;
 use crate::sim::{Span, Status, Time, World};
 
 /// The longest time from a Wait to a price, if the next Get is lost and the database is idle.

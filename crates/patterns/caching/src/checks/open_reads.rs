@@ -1,6 +1,6 @@
 //! Follows each open read through the cache and the database, so that a timeout can be explained.
 
-use crate::message::Note;
+use crate::engine::message::Note;
 use crate::sim::{NodeId, OpId, SortedMap, Time};
 
 /// The steps of a read so far.

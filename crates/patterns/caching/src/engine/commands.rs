@@ -1,11 +1,8 @@
-//! The commands that a server accepts, and those of the default run.
+//! The commands that a server accepts.
 
+use super::message::Dollars;
 use crate::Caching;
-use crate::kit::story::command_at;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec, Cue};
-use crate::message::Dollars;
-use crate::protocol::{SERVER_A, SERVER_B};
-use crate::sim::Span;
+use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use std::fmt::{self, Display};
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -52,14 +49,4 @@ pub fn parse(_: &Caching, verb: &str, args: &[Arg]) -> Result<Command, String> {
         ("browse", &[Arg::Number(count)]) => Ok(Command::Browse(count as u32)),
         _ => Err(format!("there is no command “{verb}”")),
     }
-}
-
-/// Returns the default run: a miss, a crowd of hits, a sale and another miss.
-pub fn script(_: &Caching) -> Vec<Cue<Caching>> {
-    vec![
-        command_at(Span::ms(100), SERVER_A, Command::Read),
-        command_at(Span::ms(500), SERVER_B, Command::Rush(8)),
-        command_at(Span::ms(1_000), SERVER_B, Command::Write(30)),
-        command_at(Span::ms(1_500), SERVER_A, Command::Read),
-    ]
 }

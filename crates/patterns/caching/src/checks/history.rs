@@ -1,10 +1,10 @@
 //! The record of a run that no node can see: every price, and how each read ended. The guarantees,
 //! the metrics and the scene read it.
 
+use super::open_reads::OpenReads;
+use crate::engine::message::{Note, Price, Source};
+use crate::engine::protocol::CACHE;
 use crate::kit::history::DisplayOnly;
-use crate::message::{Note, Price, Source};
-use crate::open_reads::OpenReads;
-use crate::protocol::CACHE;
 use crate::sim::{Fault, OpId, SortedMap, SortedSet, Span, Time};
 
 /// A write that the database has saved.

@@ -1,10 +1,10 @@
 //! The guarantees: their wording, their checks, and the settings that promise them.
 
+use super::excuses;
 use crate::Caching;
-use crate::cache::LEASE;
-use crate::excuses;
+use crate::engine::cache::LEASE;
+use crate::engine::protocol::cache;
 use crate::kit::guarantees::{Finding, guarantee, require};
-use crate::protocol::cache;
 use crate::settings::OnWrite;
 use crate::sim::When::Always;
 use crate::sim::World;

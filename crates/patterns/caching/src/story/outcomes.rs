@@ -1,10 +1,10 @@
 //! Tells the reads that got no price, and the price changes that were not saved or not confirmed.
 
 use crate::Caching;
-use crate::history::Outcome;
+use crate::checks::history::Outcome;
+use crate::engine::message::{Dollars, Message, Note};
+use crate::engine::protocol::{SERVER_A, SERVER_B, shopper};
 use crate::lesson::{Shot, pluralize};
-use crate::message::{Dollars, Message, Note};
-use crate::protocol::{SERVER_A, SERVER_B, shopper};
 use crate::run::trace::{RecordKind, StretchKind};
 use crate::sim::{NodeId, OpId};
 

@@ -1,14 +1,14 @@
 //! Free play: its buttons, clicks and Traffic, and its feed, scoreboard and tasks.
 
 use crate::Caching;
-use crate::commands::Command;
+use crate::engine::commands::Command;
+use crate::engine::message::{Dollars, Note, Source};
+use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, database};
 use crate::kit::names::named;
 use crate::lesson::{Arg, Moment, Shot, Tone};
 use crate::live::{
     Act, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Task, duration,
 };
-use crate::message::{Dollars, Note, Source};
-use crate::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, database};
 use crate::sim::{Intervention, NodeId, Span, Status, Time, World};
 use pieces::free_play::{Observer, Verdict, Wording, unless_down};
 

@@ -1,8 +1,8 @@
 //! The messages, timers and notes, each with its wording.
 
+use super::protocol::database;
 use crate::Caching;
 use crate::lesson::{Phrase, Tone, phrase};
-use crate::protocol::database;
 use crate::sim::{OpId, Span, World};
 use pieces::{MessageKind, NoteKind, answer, describe, fact, question, request};
 use std::fmt::{self, Display};

@@ -1,14 +1,14 @@
 //! Connects the servers, the cache and the database to the simulator.
 
+use super::cache::Cache;
+use super::commands::Command;
+use super::database::Database;
+use super::message::{Message, Note, Timer};
+use super::server::Server;
 use crate::Caching;
-use crate::cache::Cache;
-use crate::commands::Command;
-use crate::database::Database;
-use crate::guarantees::GUARANTEES;
-use crate::history::History;
-use crate::message::{Message, Note, Price, Timer};
-use crate::server::{Phase, Server};
-use crate::sim::fingerprint::{fingerprint, fingerprints};
+use crate::checks::guarantees::GUARANTEES;
+use crate::checks::history::History;
+use crate::sim::fingerprint::fingerprint;
 use crate::sim::{Context, Fault, Input, Lines, NodeId, Protocol, Role, Status, Time, World};
 
 pub const SERVER_A: NodeId = NodeId(0);
@@ -25,16 +25,6 @@ pub enum Node {
     Server(Server),
     Database(Database),
     Cache(Cache),
-}
-
-// The fields that the digests in shared links hash. Once released, these lists must not change.
-fingerprints! {
-    enum Node { Server(server), Database(database), Cache(cache) }
-    struct Server { requests, reads, writes }
-    enum Phase { Asking, Waiting, Querying(token) }
-    struct Database { price, applied, queue }
-    struct Cache { entry, tokens, last_token }
-    struct Price { dollars, version }
 }
 
 pub fn is_server(id: NodeId) -> bool {

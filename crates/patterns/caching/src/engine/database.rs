@@ -1,9 +1,9 @@
 //! The database, which holds the price. It runs one query at a time, and saves a write at once.
 
+use super::algorithm::Line;
+use super::message::{Dollars, Message, Note, Price, Timer};
+use super::protocol::Io;
 use crate::Caching;
-use crate::algorithm::Line;
-use crate::message::{Dollars, Message, Note, Price, Timer};
-use crate::protocol::Io;
 use crate::sim::{Input, OpId, SortedSet, Span};
 use std::collections::VecDeque;
 

@@ -1,10 +1,10 @@
 //! The cache, which holds a copy of one price in memory until its TTL ends. Each miss gets a token.
 //! With leases, there is only one token at a time, and only a Set that has it is stored.
 
+use super::algorithm::Line;
+use super::message::{Message, Note, Price, Timer, Token};
+use super::protocol::Io;
 use crate::Caching;
-use crate::algorithm::Line;
-use crate::message::{Message, Note, Price, Timer, Token};
-use crate::protocol::Io;
 use crate::sim::{Input, OpId, SortedSet, Span};
 
 /// How long a token is valid.

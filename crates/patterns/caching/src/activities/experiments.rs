@@ -1,4 +1,5 @@
-//! The experiments: prepared runs, each of which shows one claim of `about.rs` or a broken rule.
+//! The experiments: prepared runs, each of which shows one claim of `text/about.rs` or a broken
+//! rule.
 
 use pieces::{Experiment, Experiments, experiments};
 

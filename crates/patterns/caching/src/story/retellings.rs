@@ -1,11 +1,11 @@
-//! Keeps the texts of `chapters.rs` true when the learner changes a setting above the scene. A part
+//! Keeps the texts of the chapters true when the learner changes a setting above the scene. A part
 //! stays only if its claims hold at its moment, with other words where they have to change.
 
 use crate::Caching;
+use crate::engine::message::{Note, Source};
+use crate::engine::protocol::{SERVER_A, SERVER_B, cache, database};
 use crate::lesson::Shot;
 use crate::lesson::retelling::{Retellings, Retold};
-use crate::message::{Note, Source};
-use crate::protocol::{SERVER_A, SERVER_B, cache, database};
 use crate::settings::OnWrite;
 use crate::sim::{OpId, Span};
 

@@ -1,10 +1,10 @@
 //! Each node's state as text, for the inspector and the diagram.
 
 use crate::Caching;
+use crate::engine::message::Timer;
+use crate::engine::protocol::{CACHE, Node, cache};
+use crate::engine::server::Phase;
 use crate::lesson::{Card, Row, Tone};
-use crate::message::Timer;
-use crate::protocol::{CACHE, Node, cache};
-use crate::server::Phase;
 use crate::sim::{NodeId, World};
 use pieces::cards::{self, recent};
 use std::fmt::Display;

@@ -1,6 +1,6 @@
 //! The model checks (**All orderings** in the lab), with their bounds.
 
-use crate::guarantees::{NO_STALE_SET, ONE_FILL};
+use super::guarantees::{NO_STALE_SET, ONE_FILL};
 use crate::kit::tables::{CRASH, Commands, breaks, holds};
 use crate::lesson::{Bounds, Timers};
 use pieces::{ModelChecks, model_checks};

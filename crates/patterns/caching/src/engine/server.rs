@@ -1,11 +1,11 @@
 //! A web server. A read asks the cache first, and fills it from the database after a miss. A write
 //! goes to the database, and then tells the cache. Nothing that is lost is sent again.
 
+use super::algorithm::Line;
+use super::commands::Command;
+use super::message::{Dollars, Message, Note, Price, Shoppers, Source, Timer, Token};
+use super::protocol::{CACHE, DATABASE, Io};
 use crate::Caching;
-use crate::algorithm::Line;
-use crate::commands::Command;
-use crate::message::{Dollars, Message, Note, Price, Shoppers, Source, Timer, Token};
-use crate::protocol::{CACHE, DATABASE, Io};
 use crate::settings::OnWrite;
 use crate::sim::{Input, OpId, SortedMap, Span};
 

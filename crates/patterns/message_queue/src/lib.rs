@@ -10,78 +10,64 @@
 
 use ::lesson::*;
 
-mod algorithm;
-mod broker;
-mod cards;
-mod chapters;
-mod dock;
-mod excuses;
-mod experiments;
-mod free_play;
-mod guarantees;
+mod activities;
+mod checks;
+mod engine;
 #[doc(hidden)]
 pub mod guide;
-mod history;
-mod measures;
-mod message;
-mod note;
-mod outcomes;
-mod packer;
-mod progress;
-mod protocol;
-mod retellings;
 mod scene;
 mod settings;
-mod shop;
+mod story;
 #[cfg(test)]
 mod tests;
-mod trade_offs;
+mod text;
 
 pub use settings::MessageQueue;
 
 use crate::lesson::{Lesson, Shot, Study};
 use crate::sim::{Delay, Network, Span};
-use message::{Command, Message};
+use engine::commands::Command;
+use engine::message::Message;
 use pieces::Tables;
 
 impl Lesson for MessageQueue {
     pieces::forward! {
-        about: experiments::ABOUT,
+        about: text::about::ABOUT,
         params: MessageQueue::settings,
         new: MessageQueue::set,
-        network: |_| Network::calm(Delay::Constant(protocol::DELAY)),
+        network: |_| Network::calm(Delay::Constant(engine::protocol::DELAY)),
         linked: MessageQueue::are_linked,
-        script: settings::script,
+        script: story::script::script,
         beats: Vec::new,
         commands: |_| Command::specs(),
         command: |_, verb, args| Command::parse(verb, args),
         bulk_commands: &["rush"],
-        card: cards::card,
-        badge: cards::badge,
-        lasting: cards::lasting,
-        metrics: measures::metrics,
-        notes: note::Note::describe,
+        card: text::cards::card,
+        badge: text::cards::badge,
+        lasting: text::cards::lasting,
+        metrics: checks::measures::metrics,
+        notes: engine::note::Note::describe,
         messages: Message::describe,
-        tables: Tables::new(guarantees::GUARANTEES)
-            .experiments(experiments::EXPERIMENTS)
-            .checks(guarantees::CHECKS)
-            .facts(note::FACTS)
-            .quantities(measures::QUANTITIES),
-        algorithm: algorithm::algorithm,
-        storyboard: &chapters::STORYBOARD,
-        retellings: retellings::RETELLINGS,
+        tables: Tables::new(checks::guarantees::GUARANTEES)
+            .experiments(activities::experiments::EXPERIMENTS)
+            .checks(checks::model_checks::CHECKS)
+            .facts(engine::note::FACTS)
+            .quantities(checks::measures::QUANTITIES),
+        algorithm: text::pseudocode::algorithm,
+        storyboard: &story::chapters::STORYBOARD,
+        retellings: story::retellings::RETELLINGS,
         scene: scene::draw,
         poster: scene::poster,
-        trade_offs: trade_offs::TRADE_OFFS,
-        exercises: include_str!("exercises.txt"),
+        trade_offs: activities::trade_offs::TRADE_OFFS,
+        exercises: include_str!("activities/exercises.txt"),
         study: Study { compare: Some("packers"), measure: "" },
-        // In effect no limit, because `progress.rs` ends a run that cannot get further.
+        // In effect no limit, because `engine/progress.rs` ends a run that cannot get further.
         settle: Span::seconds(86_400),
         looks_at_seed: false,
     }
 
     fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {
-        outcomes::failed(end)
+        story::outcomes::failed(end)
     }
 
     fn doubts_each_fault() -> bool {
@@ -90,6 +76,6 @@ impl Lesson for MessageQueue {
 
     /// The checker treats heartbeats and polls as idle, so it would stop before a takeover.
     fn checker_covers(&self, guarantee: &str) -> bool {
-        guarantee != guarantees::HANDLED
+        guarantee != checks::guarantees::HANDLED
     }
 }

@@ -1,13 +1,10 @@
-//! The pattern's settings, with their labels, ranges and defaults, and the default run.
+//! The pattern's settings, with their labels, ranges and defaults.
 
-use crate::algorithm::{Line, OFF_VALUES, RULES};
+use crate::engine::algorithm::{Line, OFF_VALUES, RULES};
 use crate::kit::settings::settings;
-use crate::kit::story::command_at;
 use crate::lesson::algorithm::off;
-use crate::lesson::{Choice, Cue, Param, Phrase, Switch, Value, Values, choice, phrase};
-use crate::message::{Command, Customer, PackerId};
-use crate::protocol::SHOP;
-use crate::sim::{Fault, Intervention, Lines, Span, Time};
+use crate::lesson::{Choice, Param, Phrase, Switch, Value, Values, choice, phrase};
+use crate::sim::{Lines, Span};
 
 const LABELS: &[Phrase] = &[
     phrase("queue", "Queue", "Whether a broker stands between the shop and the packers"),
@@ -59,16 +56,4 @@ impl MessageQueue {
     pub(crate) fn commits_before(&self) -> bool {
         self.queue && self.commit == Commit::Before
     }
-}
-
-/// Returns the default run, in which three orders are placed while Packer 1 is down.
-pub fn script(settings: &MessageQueue) -> Vec<Cue<MessageQueue>> {
-    let crash = Intervention::Fault(Fault::Crash(settings.node_of(PackerId(1))));
-    let order = |ms, customer| command_at(Span::ms(ms), SHOP, Command::Order(customer));
-    vec![
-        Cue::at(Time(100_000), crash),
-        order(200, Customer::Ana),
-        order(400, Customer::Ben),
-        order(600, Customer::Ana),
-    ]
 }

@@ -2,11 +2,11 @@
 //! colored line from each partition to its owner.
 
 use super::{View, customer_color, order_tile, packer_color};
-use crate::broker::{Broker, Partition};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, TITLE_HEIGHT};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign, Track};
-use crate::protocol::BROKER;
+use crate::engine::broker::{Broker, Partition};
+use crate::engine::protocol::BROKER;
 use crate::sim::Status;
 use pieces::scene::{Grid, Tile};
 

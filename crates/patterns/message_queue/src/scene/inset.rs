@@ -1,12 +1,12 @@
 //! Draws the inset, which works out the lag, or else the latest rebalance or rejected commit.
 
 use super::{KEY, View};
-use crate::broker::Broker;
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Color, Item, Shape};
+use crate::engine::broker::Broker;
+use crate::engine::note::{Cause, Note};
+use crate::engine::protocol::{BROKER, Cluster};
 use crate::kit::words::listed;
-use crate::note::{Cause, Note};
-use crate::protocol::{BROKER, Cluster};
 use pieces::scene::panel;
 
 /// A title, the full and the short wording of the line below it, and their color.

@@ -3,7 +3,7 @@
 
 use crate::MessageQueue;
 use crate::draw::{Point, Rect, Room, Track};
-use crate::message::PackerId;
+use crate::engine::message::PackerId;
 
 pub struct Layout {
     pub room: Room,

@@ -3,9 +3,9 @@
 use super::{View, customer_color, order_tile};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Rect, Shape, things};
-use crate::message::Order;
-use crate::note::Note;
-use crate::protocol::{Cluster, SHOP};
+use crate::engine::message::Order;
+use crate::engine::note::Note;
+use crate::engine::protocol::{Cluster, SHOP};
 use crate::sim::NodeId;
 use pieces::scene::{Grid, Tile};
 

@@ -8,13 +8,13 @@ mod lists;
 mod people;
 
 use crate::MessageQueue;
-use crate::algorithm::Line;
 use crate::draw::{CapsuleContent, Color, Item, Point, Rect, Room, Scene, Sign, Track, things};
+use crate::engine::algorithm::Line;
+use crate::engine::message::{Customer, Message, Order, PackerId};
+use crate::engine::note::Note;
+use crate::engine::protocol::{BROKER, Cluster, SHOP};
 use crate::lesson::{Shot, pluralize};
-use crate::message::{Customer, Message, Order, PackerId};
-use crate::note::Note;
-use crate::outcomes::lost;
-use crate::protocol::{BROKER, Cluster, SHOP};
+use crate::story::outcomes::lost;
 use layout::Layout;
 use pieces::scene::{Connection, Icon, Tile, outages};
 

@@ -4,11 +4,11 @@ use super::{View, customer_color, order_tile, packer_color};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Point, Rect, Shape, Sign};
+use crate::engine::message::{Customer, Order, PackerId};
+use crate::engine::note::Note;
+use crate::engine::packer::{Job, Stage, TRIES};
+use crate::engine::protocol::Cluster;
 use crate::lesson::pluralize;
-use crate::message::{Customer, Order, PackerId};
-use crate::note::Note;
-use crate::packer::{Job, Stage, TRIES};
-use crate::protocol::Cluster;
 use pieces::scene::{Icon, Tile, casing};
 
 const HELMET: &str = "M-16-42c0-17 32-17 32 0h3v3h-38v-3z";

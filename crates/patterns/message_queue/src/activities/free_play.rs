@@ -1,14 +1,15 @@
 //! Free play of message queues: its buttons, Traffic, feed, scoreboard and tasks.
 
 use crate::MessageQueue;
-use crate::guarantees::is_kept;
+use crate::checks::guarantees::is_kept;
+use crate::engine::commands::Command;
+use crate::engine::message::{Customer, Message, Order};
+use crate::engine::note::Note;
+use crate::engine::protocol::{Cluster, Node, SHOP};
 use crate::lesson::{Arg, Moment, Shot, Tone};
 use crate::live::{
     Act, Button, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Task, duration,
 };
-use crate::message::{Command, Customer, Message, Order};
-use crate::note::Note;
-use crate::protocol::{Cluster, Node, SHOP};
 use crate::run::Trace;
 use crate::sim::{
     DeliveryStatus, Intervention, MessageFault, NodeId, OpId, Span, Status, Time, World,

@@ -1,22 +1,24 @@
 //! Connects the shop, the broker, the packers and the dock to the simulator: names the nodes,
-//! passes each input to its node, and says what survives a crash and what a digest covers.
+//! passes each input to its node, and says what survives a crash.
 
-use crate::algorithm::Line;
-use crate::broker::{Broker, Partition};
-use crate::dock::Dock;
-use crate::guarantees::GUARANTEES;
-use crate::history::History;
+use super::algorithm::Line;
+use super::broker::Broker;
+use super::commands::Command;
+use super::dock::Dock;
+use super::message::{Message, PackerId, Timer};
+use super::note::Note;
+use super::packer::{Job, Packer};
+use super::progress;
+use super::shop::Shop;
+use crate::MessageQueue;
+use crate::checks::guarantees::GUARANTEES;
+use crate::checks::history::History;
 use crate::lesson::Lesson;
-use crate::message::{Command, Customer, Message, Order, PackerId, Position, Timer};
-use crate::note::Note;
-use crate::packer::{Job, Packer, Stage};
-use crate::shop::Shop;
-use crate::sim::fingerprint::{fingerprint, fingerprints};
+use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
     Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, SortedMap, Span, Status, Time,
     World,
 };
-use crate::{MessageQueue, progress};
 
 pub const SHOP: NodeId = NodeId(0);
 /// The broker, if there is a queue. The packers follow, and the dock is last.
@@ -36,22 +38,6 @@ pub enum Node {
     Broker(Broker),
     Packer(Packer),
     Dock(Dock),
-}
-
-// Stored links depend on these lists, so leave new fields out and list new variants last.
-fingerprints! {
-    enum Node { Shop(shop), Broker(broker), Packer(packer), Dock(dock) }
-    struct Shop { orders, confirmed }
-    struct Broker { partitions, members, generation, dead_letters, turns, polls }
-    struct Partition { log, offset, owner, since }
-    struct Packer { turn, job, inbox }
-    struct Job { order, position, stage, failures }
-    enum Stage { Packing, Shipping, Committing }
-    struct Dock { parcels, turns }
-    struct Order { number, customer, nth, is_poison }
-    enum Customer { Ana, Ben, Cy }
-    struct Position { partition, offset, generation }
-    struct PackerId { 0 }
 }
 
 /// Typed access to the nodes of a world.

@@ -1,10 +1,10 @@
 //! The dock, where an order takes effect: it ships a parcel, unless it recognizes a repeat.
 
+use super::algorithm::Line;
+use super::message::{Message, Order};
+use super::note::Note;
+use super::protocol::Io;
 use crate::MessageQueue;
-use crate::algorithm::Line;
-use crate::message::{Message, Order};
-use crate::note::Note;
-use crate::protocol::Io;
 use crate::sim::{Input, NodeId, SortedMap};
 
 /// The dock's state, which is all on disk.

@@ -2,11 +2,11 @@
 //! dock, and commits its offset before or after that work. It repeats a request until the reply
 //! comes, and gives up on a poison message after three tries.
 
+use super::algorithm::Line;
+use super::message::{Message, Order, Position, Timer};
+use super::note::Note;
+use super::protocol::{BROKER, HEARTBEAT, Io, RESEND};
 use crate::MessageQueue;
-use crate::algorithm::Line;
-use crate::message::{Message, Order, Position, Timer};
-use crate::note::Note;
-use crate::protocol::{BROKER, HEARTBEAT, Io, RESEND};
 use crate::sim::Input;
 use std::collections::VecDeque;
 

@@ -1,6 +1,5 @@
-//! The orders, and the messages, timers and commands of the pattern, with their labels.
+//! The orders, and the messages and timers of the pattern, with their labels.
 
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use pieces::{MessageKind, answer, describe, request};
 use std::fmt;
 
@@ -135,56 +134,6 @@ impl fmt::Display for Timer {
             Timer::Resend => f.write_str("a request has had no reply for a second"),
             Timer::Pack | Timer::PackAgain => f.write_str("the time to pack is over"),
             Timer::Session(packer) => write!(f, "{packer}'s session has expired"),
-        }
-    }
-}
-
-/// A command for the shop.
-#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Command {
-    Order(Customer),
-    /// Places an order with a bad address.
-    Poison(Customer),
-    /// Places this many orders at once, for each customer in turn.
-    Rush(u32),
-}
-
-impl fmt::Display for Command {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Command::Order(customer) => write!(f, "take an order from {}", customer.name()),
-            Command::Poison(customer) => {
-                write!(f, "take an order with a bad address from {}", customer.name())
-            }
-            Command::Rush(count) => write!(f, "take {count} orders at once"),
-        }
-    }
-}
-
-impl Command {
-    pub fn specs() -> Vec<CommandSpec> {
-        const NAME: ArgKind = ArgKind::Row("customer", "Ana");
-        const CUSTOMER: &[ArgSpec] = &[ArgSpec { label: "Customer", kind: NAME }];
-        const COUNT: &[ArgSpec] =
-            &[ArgSpec { label: "Number of orders", kind: ArgKind::Number(2, 12, 6) }];
-        let spec = |verb, label, args| CommandSpec { verb, label, to: "shop", args };
-        vec![
-            spec("order", "Place an order", CUSTOMER),
-            spec("poison", "Send a bad address", CUSTOMER),
-            spec("rush", "Start a rush", COUNT),
-        ]
-    }
-
-    pub fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
-        let customer = |name: &str| {
-            let found = Customer::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(name));
-            found.ok_or("the customer must be Ana, Ben or Cy")
-        };
-        match (verb, args) {
-            ("order", [Arg::Word(name)]) => Ok(Command::Order(customer(name)?)),
-            ("poison", [Arg::Word(name)]) => Ok(Command::Poison(customer(name)?)),
-            ("rush", [Arg::Number(count)]) => Ok(Command::Rush(*count as u32)),
-            _ => Err(format!("there is no command “{verb}”")),
         }
     }
 }

@@ -1,12 +1,12 @@
 //! Tells the orders that got no parcel: dead letters, lost orders, and those that still wait.
 
 use crate::MessageQueue;
-use crate::guarantees::{is_kept, missing};
+use crate::checks::guarantees::{is_kept, missing};
+use crate::engine::message::Order;
+use crate::engine::note::Note;
+use crate::engine::protocol::Cluster;
 use crate::kit::words::listed;
 use crate::lesson::Shot;
-use crate::message::Order;
-use crate::note::Note;
-use crate::protocol::Cluster;
 
 /// Maximum number of orders that a sentence names. More are only counted.
 const NAMED_MAX: usize = 3;

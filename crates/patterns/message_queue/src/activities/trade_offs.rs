@@ -1,8 +1,8 @@
 //! The gain and the price of each setting above the scene, the runs that demonstrate them, and the
 //! pictures of **All values**.
 
+use super::free_play::loses_order;
 use crate::MessageQueue;
-use crate::free_play::loses_order;
 use crate::kit::trade_offs::{
     Change, Effect, Effects, Happening, Picture, Setting, TradeOffs, has_fact,
 };

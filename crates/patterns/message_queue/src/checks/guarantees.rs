@@ -1,14 +1,13 @@
-//! The guarantees, such as "No order ships twice", with their checks and their model checks.
+//! The guarantees, such as "No order ships twice", with their wording and their checks.
 
+use super::excuses;
+use crate::MessageQueue;
+use crate::engine::message::Order;
+use crate::engine::protocol::{Cluster, Node};
 use crate::kit::guarantees::{Finding, guarantee, require};
-use crate::kit::tables::{Commands, breaks, holds};
-use crate::lesson::{Bounds, Check, Timers};
-use crate::message::Order;
-use crate::protocol::{Cluster, Node};
 use crate::sim::When::{Always, Finally};
 use crate::sim::{Status, World};
-use crate::{MessageQueue, excuses};
-use pieces::{Guarantee, Guarantees, ModelChecks, guarantees, model_checks};
+use pieces::{Guarantee, Guarantees, guarantees};
 
 pub const HANDLED: &str = "handled";
 pub const ONCE: &str = "once";
@@ -95,44 +94,3 @@ fn check_forward(_: &MessageQueue, world: &World<MessageQueue>) -> Finding {
         Err(format!("the offset of partition {partition} moved from {from} back to {to}"))
     })
 }
-
-pub const TWO_ORDERS: Commands = &["order.S.Ana", "order.S.Ana"];
-
-/// Returns the bounds of a search that starts once both orders are in the log, and Packer 1 has got
-/// the first one and made `moves`. Three timers let a session expire and two orders be packed.
-///
-/// A counterexample becomes a link only if each node's timers can fire in its order. So Packer 2's
-/// session starts last, and the checks that expect one pack faster than a heartbeat.
-macro_rules! takeover {
-    ($($moves:expr),+) => {{
-        let opening = &[
-            "deliver.P1-B.Poll",
-            "command.S", "deliver.S-B.Order", "deliver.B-S.Stored", "deliver.B-P1.Record",
-            "command.S", "deliver.S-B.Order", "deliver.B-S.Stored",
-            $($moves,)+
-            "deliver.P2-B.Poll",
-        ];
-        Bounds { opening, crashes: 1, timers: Timers::AtMost(3), ..Bounds::CALM }
-    }};
-}
-
-const PACKS: &str = "Packer 1, timer: the time to pack is over";
-pub const PACKED: Bounds = takeover!(PACKS);
-pub const COMMITTED: Bounds =
-    takeover!(PACKS, "deliver.P1-D.Ship", "deliver.D-P1.ACK", "deliver.P1-B.Commit");
-const CLAIMED: Bounds = takeover!("deliver.P1-B.Commit", "deliver.B-P1.Committed", PACKS);
-
-const fn survives(title: &'static str, guarantee: &'static str) -> Check {
-    holds(title, "partitions=1", TWO_ORDERS, PACKED, guarantee, 44_945)
-}
-
-const fn commit_first(title: &'static str) -> Check {
-    breaks(title, "commit=before&partitions=1&work=100ms", TWO_ORDERS, CLAIMED, IN_ORDER, 19)
-}
-
-pub const CHECKS: ModelChecks = model_checks![
-    ("once", survives("One parcel despite a takeover and a crash", ONCE)),
-    ("in-order", survives("Parcels stay in order despite a takeover and a crash", IN_ORDER)),
-    ("forward", survives("No offset moves back despite a takeover and a crash", FORWARD)),
-    ("commit-first", commit_first("Committing first lets a later order overtake")),
-];

@@ -1,11 +1,12 @@
 //! The shop (the producer). It numbers its orders, and resends them until the broker has stored
 //! them. Without a queue, it sends each order once, straight to the packer.
 
+use super::algorithm::Line;
+use super::commands::Command;
+use super::message::{Customer, Message, Order, PackerId, Timer};
+use super::note::Note;
+use super::protocol::{BROKER, Io, RESEND};
 use crate::MessageQueue;
-use crate::algorithm::Line;
-use crate::message::{Command, Customer, Message, Order, PackerId, Timer};
-use crate::note::Note;
-use crate::protocol::{BROKER, Io, RESEND};
 use crate::sim::Input;
 
 /// Maximum number of orders that are resent at once, so that a long outage causes no flood.

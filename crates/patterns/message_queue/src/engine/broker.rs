@@ -2,11 +2,11 @@
 //! partition's owner, and keeps the committed offsets and the dead letters. It also coordinates the
 //! consumer group: sessions, rebalances and generations.
 
+use super::algorithm::Line;
+use super::message::{Message, Order, PackerId, Position, Timer};
+use super::note::{Cause, Note};
+use super::protocol::{Io, SHOP};
 use crate::MessageQueue;
-use crate::algorithm::Line;
-use crate::message::{Message, Order, PackerId, Position, Timer};
-use crate::note::{Cause, Note};
-use crate::protocol::{Io, SHOP};
 use crate::sim::{Input, SortedMap, SortedSet};
 use std::cmp::Reverse;
 

@@ -1,8 +1,8 @@
 //! The events that nodes report, each with its fact, its sentence and its flag in the diagram.
 
+use super::message::{Order, PackerId};
+use super::protocol::SHOP;
 use crate::lesson::{Phrase, Tone, phrase};
-use crate::message::{Order, PackerId};
-use crate::protocol::SHOP;
 use crate::sim::OpId;
 use pieces::{NoteKind, describe, fact};
 

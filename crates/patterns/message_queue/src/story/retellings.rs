@@ -1,13 +1,13 @@
-//! Checks the claims of each text in `chapters.rs` against a changed run, and swaps the words that
+//! Checks the claims of each text in the chapters against a changed run, and swaps the words that
 //! have to change.
 
 use crate::MessageQueue;
-use crate::guarantees::missing;
+use crate::checks::guarantees::missing;
+use crate::engine::message::{Customer, PackerId};
+use crate::engine::note::{Cause, Note};
+use crate::engine::protocol::Cluster;
 use crate::lesson::Shot;
 use crate::lesson::retelling::{Retellings, Retold};
-use crate::message::{Customer, PackerId};
-use crate::note::{Cause, Note};
-use crate::protocol::Cluster;
 
 pub const RETELLINGS: Retellings = Retellings {
     retell: |part, trace, event| {

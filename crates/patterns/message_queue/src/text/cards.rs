@@ -1,12 +1,12 @@
 //! Each node's state as text: its badge, its rows in the inspector, and its bar in the diagram.
 
 use crate::MessageQueue;
-use crate::broker::Broker;
+use crate::engine::broker::Broker;
+use crate::engine::message::Customer;
+use crate::engine::packer::{Packer, Stage};
+use crate::engine::protocol::{Cluster, Node};
+use crate::engine::shop::Shop;
 use crate::lesson::{Card, Lasting, Row, Tone, pluralize};
-use crate::message::Customer;
-use crate::packer::{Packer, Stage};
-use crate::protocol::{Cluster, Node};
-use crate::shop::Shop;
 use crate::sim::{NodeId, World};
 use pieces::cards::{self, recent};
 

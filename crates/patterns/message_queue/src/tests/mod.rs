@@ -2,8 +2,8 @@
 //! and free play.
 
 use crate::MessageQueue;
-use crate::algorithm::RULES;
-use crate::guarantees::{FORWARD, HANDLED, IN_ORDER, ONCE};
+use crate::checks::guarantees::{FORWARD, HANDLED, IN_ORDER, ONCE};
+use crate::engine::algorithm::RULES;
 use claims::Claim;
 use testing::{excuse, free_play, rules};
 
@@ -197,7 +197,7 @@ fn an_unknown_customer_gets_a_complaint() {
 
 #[test]
 fn free_play_completes_its_tasks_and_survives_chaos() {
-    free_play::check_script(lesson(), include_str!("../tests/free_play.txt"));
+    free_play::check_script(lesson(), include_str!("../../tests/free_play.txt"));
     for settings in ["", "queue=off", "commit=before&partitions=3&packers=3"] {
         free_play::check_controls(lesson(), settings);
         free_play::check_chaos(lesson(), settings, effort::cases(5));

@@ -1,13 +1,13 @@
 //! The metrics of a run, such as its peak lag, with the sentences that report them.
 
+use super::guarantees::missing;
 use crate::MessageQueue;
-use crate::broker::Broker;
-use crate::guarantees::missing;
+use crate::engine::broker::Broker;
+use crate::engine::message::Order;
+use crate::engine::protocol::Cluster;
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Unit, quantity};
 use crate::lesson::{Metric, Run};
-use crate::message::Order;
-use crate::protocol::Cluster;
 use crate::sim::Time;
 
 const ORDERS: Unit = Count("order", "orders");

@@ -1,9 +1,9 @@
 //! The facts about a run that no node keeps: the first violation of each guarantee, and the counts
 //! for the metrics.
 
+use crate::engine::message::Order;
+use crate::engine::note::Note;
 use crate::kit::history::DisplayOnly;
-use crate::message::Order;
-use crate::note::Note;
 use crate::sim::{SortedSet, Time};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -1,12 +1,12 @@
 //! Decides when a run ends. Heartbeats, polls and resends never stop, so a run ends once no work is
 //! left and every recovered packer has rejoined, or once faults or a poison message block the rest.
 
+use super::algorithm::Line;
+use super::broker::Broker;
+use super::message::PackerId;
+use super::packer::Stage;
+use super::protocol::{BROKER, Cluster, HEARTBEAT, SHOP};
 use crate::MessageQueue;
-use crate::algorithm::Line;
-use crate::broker::Broker;
-use crate::message::PackerId;
-use crate::packer::Stage;
-use crate::protocol::{BROKER, Cluster, HEARTBEAT, SHOP};
 use crate::sim::{NodeId, Span, World};
 
 /// How long a blocked run continues after the last intervention, so that its retries can be seen.

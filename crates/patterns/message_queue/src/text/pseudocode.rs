@@ -1,43 +1,10 @@
-//! The pseudocode that is shown beside a run, and its rules: the lines that the learner can switch
-//! off, each with a run and a model check that show why it is needed.
+//! The pseudocode that is shown beside a run, adapted to the run's settings.
 
 use crate::MessageQueue;
-use crate::guarantees::{COMMITTED, FORWARD, HANDLED, IN_ORDER, ONCE, PACKED, TWO_ORDERS};
-use crate::kit::tables::shortest;
-use crate::lesson::algorithm::{Pseudocode, rule_options};
-use crate::lesson::{Algorithm, Rule, lines};
+use crate::engine::algorithm::{Line, RULES};
+use crate::lesson::Algorithm;
+use crate::lesson::algorithm::Pseudocode;
 use crate::sim::Lines;
-use pieces::rule;
-
-lines! {
-    /// The named lines of the pseudocode, in the order that exports and links use.
-    pub enum Line {
-        SendOrder = "send-order",
-        OnStored = "on-stored",
-        ResendOrders = "resend-orders",
-        ByKey = "by-key",
-        SendStored = "send-stored",
-        OnPoll = "on-poll",
-        Join = "join",
-        SendRecord = "send-record",
-        Fence = "fence",
-        SetOffset = "set-offset",
-        AddDeadLetter = "add-dead-letter",
-        SendResult = "send-result",
-        Rebalance = "rebalance",
-        Assign = "assign",
-        Heartbeat = "heartbeat",
-        Poll = "poll",
-        Pack = "pack",
-        DeadLetter = "dead-letter",
-        Drop = "drop",
-        SendShip = "send-ship",
-        Commit = "commit",
-        Dedup = "dedup",
-        ShipParcel = "ship",
-        SendAck = "send-ack",
-    }
-}
 
 /// `crates/lesson/src/lesson/algorithm/pseudocode.rs` explains the tags, such as `# +id`.
 const SHOP_AND_BROKER: &str = "
@@ -120,46 +87,3 @@ pub fn algorithm(settings: &MessageQueue) -> Algorithm {
     let replies = [Line::SendStored, Line::SendRecord, Line::SendResult, Line::SendAck];
     code.finish(replies.into_iter().fold(Lines::NONE, |all, line| all.with(line.into())))
 }
-
-/// The values that the `off` parameter accepts in links.
-pub const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
-
-/// A rule's index is its bit in the value of the `off` setting, so the order must never change.
-pub static RULES: [Rule; 5] = [
-    rule(
-        "by-key",
-        IN_ORDER,
-        "Records keep their sequence only within a partition.",
-        "skip=all&do=100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~1.5s.resume.P1",
-    ),
-    Rule {
-        check: shortest("partitions=1&work=100ms&off=fence", TWO_ORDERS, COMMITTED, FORWARD, 21),
-        ..rule(
-            "fence",
-            FORWARD,
-            "A replaced packer may still be running, and its commit is out of date.",
-            "skip=all&do=100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~5s.resume.P1",
-        )
-    },
-    rule(
-        "rebalance",
-        HANDLED,
-        "A partition has only one owner, so its orders wait for as long as that packer is down.",
-        "skip=all&do=100ms.crash.P1~200ms.order.S.Ana",
-    ),
-    rule(
-        "dead-letter",
-        HANDLED,
-        "An order that always fails would block every order behind it.",
-        "skip=all&do=100ms.poison.S.Ana~200ms.rush.S.6",
-    ),
-    Rule {
-        check: shortest("partitions=1&work=100ms&off=dedup", TWO_ORDERS, PACKED, ONCE, 15),
-        ..rule(
-            "dedup",
-            ONCE,
-            "An order that has shipped but is not committed is handed out again.",
-            "skip=all&do=100ms.order.S.Ana~975ms.crash.P1",
-        )
-    },
-];

@@ -1,12 +1,12 @@
 //! The lasting faults that excuse an order that has not shipped. A fault counts only if it is in
 //! that order's way, and none excuses the harm of a rule that is off.
 
+use super::guarantees::missing;
 use crate::MessageQueue;
-use crate::algorithm::Line;
-use crate::guarantees::missing;
-use crate::message::Order;
-use crate::progress::{can_talk, has_flapping_member, is_heard};
-use crate::protocol::{BROKER, Cluster, SHOP};
+use crate::engine::algorithm::Line;
+use crate::engine::message::Order;
+use crate::engine::progress::{can_talk, has_flapping_member, is_heard};
+use crate::engine::protocol::{BROKER, Cluster, SHOP};
 use crate::sim::{NodeId, World};
 
 type Reason = Option<&'static str>;

@@ -1,0 +1,24 @@
+//! The pattern's title and the text of **About**: the idea, its trade-offs, what the model leaves
+//! out, and its sources.
+
+use crate::kit::tables::{bad, cited, good};
+use crate::lesson::About;
+
+pub const ABOUT: About = About {
+    name: "message-queue",
+    title: "Message queues",
+    scenario: "Orders and parcels",
+    idea: "A log keeps work until a consumer can do it, and a bookmark records the progress. If \
+           the bookmark moves early, a crash loses work. If it moves late, a crash repeats work.",
+    omitted: "The broker has no replicas, and keeps its records forever. Several groups, batches, \
+              transactions, and queues that acknowledge single messages are left out. Kafka's \
+              consumers track their own position, commit periodically by default, and can commit \
+              before they give up a partition. Its classic protocol rejects every older \
+              generation, and ours only for partitions that have moved. Its consumer groups leave \
+              dead letters to the application.",
+    trade_offs: &[
+        bad(1, "A crash loses work if the offset is committed first, and repeats work otherwise."),
+        good(2, "Partitions let consumers work in parallel, but only one for each partition."),
+    ],
+    sources: &[cited("Apache Kafka", "KafkaConsumer, API documentation", 2015)],
+};

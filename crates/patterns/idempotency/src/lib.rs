@@ -17,58 +17,38 @@
 
 use ::lesson::*;
 
-mod about;
-mod algorithm;
-mod cards;
-mod chapters;
-mod experiments;
-mod fingerprint;
-mod free_play;
-mod guarantees;
+mod activities;
+mod checks;
+mod engine;
 #[doc(hidden)]
 pub mod guide;
-mod measures;
-mod commands;
-mod history;
-mod model_checks;
-mod pseudocode;
-mod script;
-mod message;
-mod phone;
-mod protocol;
-mod retellings;
 mod scene;
-mod service;
 mod settings;
 mod story;
-mod story_ending;
-mod story_questions;
 #[cfg(test)]
 mod tests;
 mod text;
-mod trade_offs;
-mod warehouse;
 
 pub use settings::Idempotency;
 
 use crate::lesson::Lesson;
 use crate::sim::{Delay, Network, Span};
-use message::{Message, Note};
+use engine::message::{Message, Note};
+use engine::protocol::{ANA, SERVICE};
 use pieces::Tables;
-use protocol::{ANA, SERVICE};
 
 /// The one-way delay of every message.
 const DELAY: Span = Span::ms(50);
 
-const TABLES: Tables = Tables::new(guarantees::GUARANTEES)
-    .experiments(experiments::EXPERIMENTS)
-    .checks(model_checks::CHECKS)
-    .quantities(measures::QUANTITIES)
-    .parts(text::story::PARTS);
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    .checks(checks::model_checks::CHECKS)
+    .quantities(checks::measures::QUANTITIES)
+    .parts(story::adaptive::wording::PARTS);
 
 impl Lesson for Idempotency {
     pieces::forward! {
-        about: about::ABOUT,
+        about: text::about::ABOUT,
         params: settings::params,
         new: Idempotency::set,
         network: |_| Network::calm(Delay::Constant(DELAY)),
@@ -76,37 +56,37 @@ impl Lesson for Idempotency {
         notes: Note::describe,
         messages: Message::describe,
         message_title: |settings, _, message| Some(message.full_title(settings)),
-        commands: commands::specs,
-        command: commands::parse,
+        commands: engine::commands::specs,
+        command: engine::commands::parse,
         bulk_commands: &["rush"],
 
-        script: script::script,
-        beats: story::parts,
-        narration: story::narration,
-        tell: story::caption,
-        tell_note: story::note,
-        sending_parts: text::story::SENDING_PARTS,
-        storyboard: &chapters::STORYBOARD,
-        retellings: retellings::RETELLINGS,
+        script: story::script::script,
+        beats: story::adaptive::parts,
+        narration: story::adaptive::narration,
+        tell: story::adaptive::caption,
+        tell_note: story::adaptive::note,
+        sending_parts: story::adaptive::wording::SENDING_PARTS,
+        storyboard: &story::chapters::STORYBOARD,
+        retellings: story::retellings::RETELLINGS,
 
         scene: scene::draw,
         poster: scene::poster,
-        card: cards::card,
-        badge: cards::badge,
-        lasting: cards::lasting,
+        card: text::cards::card,
+        badge: text::cards::badge,
+        lasting: text::cards::lasting,
         linked: |_, a, b| a == SERVICE || b == SERVICE,
         awaits: |_, world, node| world.slot(node).timers.last().copied().filter(|_| node == ANA),
-        algorithm: pseudocode::algorithm,
-        part_lines: pseudocode::PART_LINES,
+        algorithm: text::pseudocode::algorithm,
+        part_lines: text::pseudocode::PART_LINES,
 
-        topics: experiments::TOPICS,
-        trade_offs: trade_offs::TRADE_OFFS,
-        exercises: include_str!("exercises.txt"),
-        worksheet: include_str!("worksheet.txt"),
-        metrics: measures::metrics,
-        theory: measures::theory,
-        study: experiments::STUDY,
-        sweeps: experiments::SWEEPS,
+        topics: activities::experiments::TOPICS,
+        trade_offs: activities::trade_offs::TRADE_OFFS,
+        exercises: include_str!("activities/exercises.txt"),
+        worksheet: include_str!("activities/worksheet.txt"),
+        metrics: checks::measures::metrics,
+        theory: checks::theory::theory,
+        study: activities::experiments::STUDY,
+        sweeps: activities::experiments::SWEEPS,
         looks_at_seed: false,
         // In effect, forever: `Protocol::rests` ends the run once resending can change nothing.
         settle: Span::seconds(86_400),

@@ -1,9 +1,9 @@
 //! The pattern's settings, with their options, ranges and defaults. They determine how long retries
 //! can go on (the retry window), and whether keys expire too soon. The backoff before each retry is
-//! computed in `phone.rs`.
+//! computed in `engine/phone.rs`.
 
-use super::algorithm;
-use super::algorithm::Line;
+use crate::engine::algorithm;
+use crate::engine::algorithm::Line;
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
 use crate::lesson::{Choice, Group, Param, Params, Phrase, Switch, Value, Values, choice, phrase};
@@ -49,9 +49,9 @@ settings! {
         off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
     }
     so {
-        /// The network's loss rate in thousandths. Only the formulas in `measures.rs` read it.
+        /// The network's loss rate in thousandths. Only the formulas in `checks/theory.rs` read it.
         loss: u32 = |values: &Values| values.count("loss");
-        /// The network's duplication rate in thousandths. Only `measures.rs` reads it.
+        /// The network's duplication rate in thousandths. Only `checks/theory.rs` reads it.
         duplication: u32 = |values: &Values| values.count("dup");
     }
 }

@@ -6,11 +6,11 @@ use super::{ANA_COLOR, View};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
+use crate::engine::message::PRICE;
+use crate::engine::phone::Phase;
+use crate::engine::protocol::{self, ANA, CROWD};
 use crate::kit::words::dollars;
 use crate::live::CUE;
-use crate::message::PRICE;
-use crate::phone::Phase;
-use crate::protocol::{self, ANA, CROWD};
 use pieces::scene::{Icon, Tile, casing};
 
 pub(super) fn items(view: &View<'_>) -> Vec<Item> {

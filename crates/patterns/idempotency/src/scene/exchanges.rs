@@ -5,8 +5,8 @@
 //! service handles it like any other.
 
 use super::View;
-use crate::message::{Answer, Message, Request};
-use crate::protocol::SERVICE;
+use crate::engine::message::{Answer, Message, Request};
+use crate::engine::protocol::SERVICE;
 use crate::run::trace::{Ending, StretchKind};
 
 /// One request and its replies so far.

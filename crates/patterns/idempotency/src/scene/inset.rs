@@ -7,9 +7,9 @@
 use super::{ONCE, View, icons, tables};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
+use crate::engine::message::Message;
+use crate::engine::phone::Phase;
 use crate::lesson::pluralize;
-use crate::message::Message;
-use crate::phone::Phase;
 use crate::sim::{Span, Time};
 
 pub(super) fn item(view: &View<'_>) -> Item {

@@ -13,8 +13,8 @@ use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{
     CapsuleContent, Color, Flight, Item, Point, Progress, Scene, Shape, Sign, Track, things,
 };
-use crate::message::{Answer, Message, PRICE, Request};
-use crate::protocol::{ANA, CROWD, SERVICE, WAREHOUSE};
+use crate::engine::message::{Answer, Message, PRICE, Request};
+use crate::engine::protocol::{ANA, CROWD, SERVICE, WAREHOUSE};
 use crate::run::trace::{self, Ending};
 use crate::sim::NodeId;
 use pieces::scene::merge;

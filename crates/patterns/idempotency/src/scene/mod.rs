@@ -17,12 +17,12 @@ mod service;
 mod warehouse;
 
 use super::Idempotency;
-use super::algorithm::Line;
-use super::message::{ChargeId, Message, Note};
-use super::phone::{Phase, Purchase};
-use super::protocol::{self, ANA, SERVICE, WAREHOUSE};
-use super::service::Service;
 use crate::draw::{Color, Item, Room, Scene};
+use crate::engine::algorithm::Line;
+use crate::engine::message::{ChargeId, Message, Note};
+use crate::engine::phone::{Phase, Purchase};
+use crate::engine::protocol::{self, ANA, SERVICE, WAREHOUSE};
+use crate::engine::service::Service;
 use crate::lesson::{Shot, pluralize};
 use crate::sim::{NodeId, Span, Status, Time};
 use exchanges::Exchange;

@@ -4,13 +4,13 @@
 
 use super::icons::BILL;
 use super::{ONLY_CHARGES, STORAGE, TRANSACTION, View};
-use crate::algorithm::Line;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
+use crate::engine::algorithm::Line;
+use crate::engine::message::{Key, Note};
+use crate::engine::protocol::SERVICE;
+use crate::engine::service::WORKERS;
 use crate::kit::words::{capitalize, pluralize};
-use crate::message::{Key, Note};
-use crate::protocol::SERVICE;
-use crate::service::WORKERS;
 use pieces::scene::{Icon, Tile};
 
 /// The index of the memory in `Rows::slots`.

@@ -2,8 +2,8 @@
 //! such as "A purchase can be charged twice".
 
 use super::View;
-use crate::algorithm::Line;
 use crate::draw::Color;
+use crate::engine::algorithm::Line;
 
 /// Returns the scene's verdict: one line on what the settings mean for Ana's payment. The line
 /// changes once a key has expired.

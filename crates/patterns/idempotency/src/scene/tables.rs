@@ -5,11 +5,11 @@
 use super::{
     BACKOFF, CHOICES, EXPIRY, LOOKUP, OUTBOX, SAME_KEY, STORAGE, TWO_WRITES, UNKNOWNS, View,
 };
-use crate::algorithm::Line;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Rect, Shape, Sign};
-use crate::message::Note;
-use crate::protocol::SERVICE;
+use crate::engine::algorithm::Line;
+use crate::engine::message::Note;
+use crate::engine::protocol::SERVICE;
 use crate::run::trace::StretchKind;
 use pieces::scene::panel;
 

@@ -4,9 +4,9 @@
 use super::{View, icons};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Item, Rect, Shape, things};
+use crate::engine::message::Note;
+use crate::engine::protocol::{self, WAREHOUSE};
 use crate::lesson::pluralize;
-use crate::message::Note;
-use crate::protocol::{self, WAREHOUSE};
 use crate::sim::Status;
 use pieces::scene::casing;
 

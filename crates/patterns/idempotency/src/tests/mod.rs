@@ -10,8 +10,8 @@ mod theory;
 mod verdicts;
 
 use super::Idempotency;
-use super::algorithm::RULES;
-use super::guarantees::{ONCE, PAID, SHIPPED};
+use crate::checks::guarantees::{ONCE, PAID, SHIPPED};
+use crate::engine::algorithm::RULES;
 use crate::run::trace::Trace;
 use crate::sim::Time;
 use testing::{assert_holds, assert_no_violations, assert_violated, promised, rules, times_of};

@@ -2,9 +2,9 @@
 //! parcel open.
 
 use crate::Idempotency;
-use crate::algorithm::RULES;
-use crate::guarantees::{GUARANTEES, PAID, SHIPPED};
-use crate::message::Note;
+use crate::checks::guarantees::{GUARANTEES, PAID, SHIPPED};
+use crate::engine::algorithm::RULES;
+use crate::engine::message::Note;
 use testing::{excuse, moments, rules};
 
 #[test]

@@ -1,8 +1,8 @@
 //! Describes the messages and the notes, and has the captions of timers and commands.
 
+use crate::engine::message::{Answer, Message, Note, PRICE, Pay, RUSH, Request, Timer};
+use crate::engine::protocol::CROWD;
 use crate::lesson::{Tone, pluralize};
-use crate::message::{Answer, Message, Note, PRICE, Pay, RUSH, Request, Timer};
-use crate::protocol::CROWD;
 use crate::sim::{OpId, Span};
 use pieces::{MessageKind, NoteKind, answer, describe, fact, request};
 use std::fmt::{self, Display};

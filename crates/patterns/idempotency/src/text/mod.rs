@@ -1,6 +1,6 @@
-//! The wording of the adaptive story, and of messages, notes, timers and commands.
+//! The captions, the cards, the pseudocode and About.
 
-pub(super) mod ending;
+pub(crate) mod about;
+pub(crate) mod cards;
 mod events;
-pub(super) mod questions;
-pub(super) mod story;
+pub(crate) mod pseudocode;

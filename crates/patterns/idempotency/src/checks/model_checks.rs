@@ -1,0 +1,102 @@
+//! The idempotency pattern's model checks (**All orderings** in the lab), with their bounds.
+
+use super::guarantees::{ONCE, ONE_PARCEL, SHIPPED};
+use crate::kit::tables::{CRASH, Commands, LOSS, TWICE, breaks, holds};
+use crate::lesson::{Bounds, DeliveryMode, Timers};
+use pieces::{ModelChecks, model_checks};
+
+pub(crate) const PAY: Commands = &["pay.Ana"];
+
+/// Lets timers fire at any moment, so that a result holds for every timeout and every backoff. The
+/// number of firings needs a bound, because the timer that resends the outbox is periodic.
+pub(crate) const fn with_timers(bounds: Bounds) -> Bounds {
+    Bounds { timers: Timers::AtMost(5), ..bounds }
+}
+
+/// Any message may be lost, delayed or delivered any number of times, and one node may crash.
+const ANY_NETWORK: Bounds = Bounds { mail: DeliveryMode::Kept, timers: Timers::Any, ..CRASH };
+pub(crate) const LOSS_AND_CRASH: Bounds = Bounds { drops: 1, timers: Timers::AtMost(4), ..CRASH };
+/// The search starts after a purchase has shipped, with a copy of its request still in flight.
+const LATE_COPY: Bounds = Bounds {
+    opening: &[
+        "Ana's phone: pay $40",
+        "Ana's phone → Payment service: CHARGE 7f3a try 1 is doubled",
+        "Ana's phone → Payment service: CHARGE 7f3a try 1 arrives",
+        "Payment service, timer: the work on a request is done",
+        "Payment service → Warehouse: ORDER-PAID 1 arrives",
+        "Warehouse → Payment service: ACK 1 arrives",
+    ],
+    ..with_timers(TWICE)
+};
+const THREE_ATTEMPTS: &str = "attempts=3&backoff=none&key_ttl=off";
+
+/// The model checks. Each ends in an expected number: the states that `holds` visits, or the length
+/// of the shortest counterexample that `breaks` finds.
+pub(crate) const CHECKS: ModelChecks = model_checks![
+    (
+        "once",
+        holds(
+            "One charge despite any losses, any duplicates and a crash",
+            THREE_ATTEMPTS,
+            PAY,
+            ANY_NETWORK,
+            ONCE,
+            10_053
+        )
+    ),
+    (
+        "one-parcel",
+        holds(
+            "One parcel despite any losses, any duplicates and a crash",
+            THREE_ATTEMPTS,
+            PAY,
+            ANY_NETWORK,
+            ONE_PARCEL,
+            10_053
+        )
+    ),
+    (
+        "shipped",
+        holds(
+            "Every charge ships or is still being resent, despite a loss and a crash",
+            "attempts=2&backoff=none&key_ttl=off",
+            PAY,
+            LOSS_AND_CRASH,
+            SHIPPED,
+            9_507,
+        )
+    ),
+    (
+        "no-keys",
+        breaks(
+            "Without keys, a retry charges twice",
+            "keys=off&backoff=none",
+            PAY,
+            with_timers(LOSS),
+            ONCE,
+            6
+        )
+    ),
+    (
+        "duplicate",
+        breaks(
+            "Without keys, even a single attempt can charge twice",
+            "keys=off&attempts=1",
+            PAY,
+            with_timers(TWICE),
+            ONCE,
+            6
+        )
+    ),
+    (
+        "expiry",
+        breaks(
+            "If keys expire, a late enough request charges twice",
+            "attempts=1&timeout=10s&key_ttl=1s",
+            PAY,
+            LATE_COPY,
+            ONCE,
+            9
+        )
+    ),
+];

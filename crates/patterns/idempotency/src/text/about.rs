@@ -1,0 +1,34 @@
+//! Holds the pattern's title and the text of **About**: the idea, its trade-offs, what the model
+//! leaves out, and the cited sources.
+
+use crate::kit::tables::{bad, cited, good};
+use crate::lesson::About;
+
+pub(crate) const ABOUT: About = About {
+    name: "idempotency",
+    title: "Retries and idempotency",
+    scenario: "Card payments",
+    idea: "A sender cannot tell a lost request from a lost reply, so it repeats the request. An \
+           idempotency key lets the receiver recognize the repeat. The message may arrive many \
+           times, but its effect happens once.",
+    omitted: "A charge is a row in the service's own database; a call to a bank would need a key \
+              of its own. There is one copy of the service. Declined cards, a key reused with \
+              another amount, message brokers, retry budgets and circuit breakers are left out. \
+              Rejecting a request costs nothing, so a retry storm never slows the service down. \
+              Real systems often keep keys for a day or more.",
+    trade_offs: &[
+        good(1, "Retries make up for lost messages, which a single attempt cannot."),
+        good(2, "With keys, a request can be repeated safely, even while the first one runs."),
+        bad(3, "Keys take space, and a retry that comes after its key has expired runs again."),
+        bad(
+            4,
+            "Retries add load when the service is busiest, unless backoff and jitter spread it.",
+        ),
+        bad(5, "An outbox delivers at least once, so its receiver must recognize repeats too."),
+    ],
+    sources: &[
+        cited("Birrell, Nelson", "Implementing remote procedure calls", 1984),
+        cited("Helland", "Idempotence is not a medical condition", 2012),
+        cited("Brooker", "Exponential backoff and jitter", 2015),
+    ],
+};

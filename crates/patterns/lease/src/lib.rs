@@ -4,15 +4,7 @@
 //!
 //! A lease is a right that expires (Gray and Cheriton 1989). Its holder may write, and may serve
 //! its cached copy of the price, without further coordination. If the holder goes silent, the
-//! others only have to wait.
-//!
-//! A node requests the lease from a server called the coordinator. The `deadline` setting says how
-//! long the node may use the lease, counted from its request. The `lease` setting says how long the
-//! coordinator reserves the lease, counted from the grant. The difference, `lease` minus
-//! `deadline`, is the safety margin.
-//!
-//! Each new lease comes with a higher number, called a fencing token. The price is kept in a store.
-//! Once the store has seen a token, it rejects writes with lower ones.
+//! others only have to wait. `engine/mod.rs` describes the protocol.
 //!
 //! The holder and the coordinator each measure durations on their own clocks. Clock offsets
 //! therefore do not matter, but clock rates do. Let `c` be the fastest rate of the coordinator's
@@ -34,23 +26,8 @@
 //! reserved on disk in advance, in batches. The fsyncs for those reservations take no time and are
 //! not counted in the costs, for any kind of coordinator.
 //!
-//! With the setting `coordinator=replicated`, there are three coordinators, which do not
-//! communicate with each other. To hold the lease, a node needs grants from two of them. Acquiring
-//! a new lease also takes a second round of messages, which makes the new token higher than all
-//! earlier ones. This is not state machine replication: there is no leader and no log, membership
-//! is fixed, and the nodes contact all three coordinators themselves.
-//!
-//! The pattern's files:
-//!
-//! | Part | Files |
-//! |---|---|
-//! | Vocabulary | `settings`, `roles`, `message`, `commands`, `note`, `safety_margin` |
-//! | Engine | `protocol`, `client`, `price`, `coordinator`, `store`, `trader`, `algorithm` |
-//! | Judging a run | `history`, `ledger`, `guarantees`, `model_checks`, `measures`, `verdicts` |
-//! | Teaching | `about`, `chapters`, `retellings`, `script`, `story`, `story_*`, `experiments` |
-//! | Display | `scene`, `cards`, `pseudocode`, `text`, `guide` |
-//! | Free play | `free_play` |
-//! | Gains and prices of settings | `trade_offs` |
+//! The setting `coordinator=replicated` is not state machine replication: there is no leader and no
+//! log, membership is fixed, and the nodes contact all three coordinators themselves.
 
 use ::lesson::*;
 
@@ -79,30 +56,34 @@ pub use settings::{Coordination, Keeping, Lease, Mistake, Workload};
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
 use crate::lesson::retelling::Retellings;
-use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Lasting, Lesson,
-    MessageRole, Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study,
-    Sweep, Theory, Tone, Values,
+    MessageRole, Metric, Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
+    Values,
 };
 use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, Span, World};
-use activities::experiments::PRESETS;
 use engine::algorithm::Line;
 use engine::message::{Command, Message, Note, Timer};
+use pieces::Tables;
+
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    .checks(checks::model_checks::CHECKS)
+    .quantities(checks::measures::QUANTITIES)
+    .parts(story::adaptive::wording::PARTS)
+    .elsewhere(story::adaptive::questions::ALTERNATE_ANSWERS);
 
 impl Lesson for Lease {
+    pieces::forward! { tables: TABLES }
+
     fn about() -> About {
         text::about::ABOUT
     }
 
     fn params() -> Params {
         settings::working_ranges::declare(Lease::settings())
-    }
-
-    fn phrases() -> Phrases {
-        Phrases { elsewhere: story::adaptive::questions::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {
@@ -117,16 +98,8 @@ impl Lesson for Lease {
         activities::trade_offs::TRADE_OFFS
     }
 
-    fn statements() -> Statements {
-        checks::verdicts::STATEMENTS
-    }
-
-    fn presets() -> &'static [Preset] {
-        PRESETS
-    }
-
     fn topics() -> &'static [Phrase] {
-        text::TOPICS
+        activities::experiments::TOPICS
     }
 
     fn study() -> Study {
@@ -139,10 +112,6 @@ impl Lesson for Lease {
 
     fn rests_on_time() -> bool {
         true
-    }
-
-    fn checks() -> &'static [Check] {
-        checks::model_checks::CHECKS
     }
 
     fn begin_check(check: &Check) -> Box<dyn Checking> {

@@ -1,17 +1,18 @@
-//! Checks the guarantees, such as "Never two lease holders at the same time". Each applies only
-//! under certain settings, and some are waived if clocks drift too much. The wording is in
-//! `text/guarantees.rs`, and the model checks are in `model_checks.rs`.
+//! The guarantees, such as "Never two lease holders at the same time", with their wording and their
+//! checks. Each applies only under certain settings, and some are waived if clocks drift too much.
+//! The sentences for violations are in `violations.rs`.
 
 use super::history::{StaleTrade, StaleWrite};
+use super::violations::{broken, unless};
 use crate::engine::client::Holding;
 use crate::engine::coordinator::{Coordinator, LeaseRecord};
 use crate::engine::safety_margin::drift_safe;
 use crate::kit::guarantees::guarantee;
 use crate::sim::When::{Always, Sometimes};
 use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{NodeId, Property, Protocol, Status, World};
-use crate::text::{broken, unless};
+use crate::sim::{NodeId, Protocol, Status, World};
 use crate::{Coordination, Lease};
+use pieces::{Guarantee, Guarantees, guarantees};
 
 /// Mutual exclusion: at most one node uses the lease at a time.
 pub const ONE: &str = "one";
@@ -30,20 +31,112 @@ pub const TAKEOVER: &str = "takeover";
 /// A node starts an update only while it holds the lease.
 pub const HOLDER: &str = "holder";
 
-/// Returns all guarantees. Each is checked only when the history changes.
-pub(crate) fn all() -> Vec<Property<Lease>> {
-    let all = vec![
-        guarantee(ONE, Always, one).given(leased),
-        guarantee(COVERED, Always, covered).given(leased),
-        guarantee(TOKENS, Always, tokens).given(leased),
-        guarantee(ORDER, Always, order).given(fenced),
-        guarantee(HIGHEST, Always, highest).given(fenced),
-        guarantee(FRESH, Always, fresh).given(fenced),
-        guarantee(TAKEOVER, Sometimes, takeover).given(leased),
-        guarantee(HOLDER, Always, holder).given(leased),
-    ];
-    all.into_iter().map(Property::of_history).collect()
-}
+/// The guarantees, ranked by how directly a user would notice a violation. `TAKEOVER` is a goal, so
+/// its statements mean "reached" and "not reached".
+pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
+    Guarantee::new(
+        ONE,
+        "Never two lease holders at the same time",
+        "The leases of two nodes, each counted on the node's own clock, never overlap in true \
+         time. A paused node holds its lease until that has expired, because its clock runs on.",
+    )
+    .exported_as("At most one valid holder at a time")
+    .reported(
+        "two nodes held the lease at the same time",
+        "no two nodes have held the lease at the same time"
+    )
+    .ranked(2)
+    .checked(|id| guarantee(id, Always, one).of_history().given(leased))
+    .excused(excess_drift),
+    Guarantee::new(
+        COVERED,
+        "The coordinator's timer outlasts the holder's",
+        "As long as a node uses the lease, the coordinator keeps it for that node; of three, a \
+         majority does. One that is down or waits after a crash grants nothing either.",
+    )
+    .exported_as("What a holder believes, the coordinator believes")
+    .reported(
+        "a node used a lease that was no longer reserved for it",
+        "no node has used a lease that was no longer reserved for it"
+    )
+    .ranked(6)
+    .checked(|id| guarantee(id, Always, covered).of_history().given(leased))
+    .excused(excess_drift),
+    Guarantee::new(
+        TOKENS,
+        "Every new holder gets a higher token",
+        "Tokens grow in the order in which nodes get the lease. A renewal keeps its token.",
+    )
+    .exported_as("Every new holder has a higher token")
+    .reported(
+        "a new lease holder did not get a higher token",
+        "no new lease holder has received an old token"
+    )
+    .ranked(7)
+    .checked(|id| guarantee(id, Always, tokens).of_history().given(leased))
+    .excused(excess_drift),
+    Guarantee::new(
+        ORDER,
+        "The store accepts writes in the order of their tokens",
+        "Once a write with a token was accepted, none with a lower one is, however long a node was \
+         paused or a message on its way.",
+    )
+    .exported_as("Writes are accepted in the order of their tokens")
+    .reported(
+        "an outdated write overwrote a newer price",
+        "no outdated write has overwritten a newer price"
+    )
+    .ranked(3)
+    .checked(|id| guarantee(id, Always, order).of_history().given(fenced)),
+    Guarantee::new(
+        HIGHEST,
+        "The store rejects tokens lower than the highest it has seen",
+        "A new holder shows its token to the store before it relies on the price. An equal token \
+         belongs to the same holder.",
+    )
+    .exported_as("No write is accepted below the highest token seen")
+    .reported(
+        "the store accepted a write without a current token",
+        "no write has passed a higher token at the store"
+    )
+    .ranked(4)
+    .checked(|id| guarantee(id, Always, highest).of_history().given(fenced)),
+    Guarantee::new(
+        FRESH,
+        "No trader buys at an outdated price",
+        "Every trade is made at a price that was the current one at some moment since the trader \
+         asked.",
+    )
+    .exported_as("No trade is made at a stale price")
+    .reported("a trader bought at an outdated price", "no trader has bought at an outdated price")
+    .ranked(1)
+    .checked(|id| guarantee(id, Always, fresh).of_history().given(fenced))
+    .excused(excess_drift),
+    Guarantee::new(
+        TAKEOVER,
+        "Another node takes over from a failed holder",
+        "After the holder has crashed, paused or been cut off, another node gets the lease.",
+    )
+    .exported_as("Another node takes over from a holder that fails")
+    .reported(
+        "another node took over from a failed lease holder",
+        "no node has taken over from a failed lease holder"
+    )
+    .ranked(8)
+    .checked(|id| guarantee(id, Sometimes, takeover).of_history().given(leased)),
+    Guarantee::new(
+        HOLDER,
+        "Only the lease holder starts to set the price",
+        "A node checks its lease before it starts. It may still be paused after that check, so \
+         the store needs fencing, too.",
+    )
+    .reported(
+        "a node started a write without the lease",
+        "no node has started a write without the lease"
+    )
+    .ranked(5)
+    .checked(|id| guarantee(id, Always, holder).of_history().given(leased)),
+];
 
 fn leased(lease: &Lease) -> Result<(), String> {
     match lease.coordination {
@@ -57,13 +150,9 @@ fn fenced(lease: &Lease) -> Result<(), String> {
     if lease.fencing { Ok(()) } else { Err(unless::NOT_FENCED.to_string()) }
 }
 
-/// Returns a reason to waive `guarantee` for this run, if there is one. Guarantees that depend on
-/// clocks are waived if the clock rates exceeded the drift that the lease tolerates. The rates may
-/// come from the settings or from an intervention.
-pub(crate) fn excuse(lease: &Lease, world: &World<Lease>, guarantee: &str) -> Option<String> {
-    if !matches!(guarantee, ONE | COVERED | TOKENS | FRESH) {
-        return None;
-    }
+/// Excuses a guarantee that depends on clocks, if the clock rates exceeded the drift that the lease
+/// tolerates. The rates may come from the settings or from an intervention.
+fn excess_drift(lease: &Lease, world: &World<Lease>) -> Option<String> {
     let rates = |id: NodeId| world.history().rates(id, lease.dial(id).rate_ppm());
     let fastest = lease.coordinator_ids().map(|id| rates(id).1).max().unwrap_or(TRUE_RATE_PPM);
     let slowest = lease.clients().map(|id| rates(id).0).min().unwrap_or(TRUE_RATE_PPM);

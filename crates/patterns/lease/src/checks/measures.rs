@@ -3,9 +3,20 @@
 
 use crate::engine::roles::Node;
 use crate::engine::safety_margin::margin_us;
+use crate::lesson::statement::Unit::{Count, Dollars, Millis};
+use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Metric, Run, Theory};
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::{Keeping, Lease, Mistake, Workload, text};
+
+/// The sentences that state the value of a metric in a verdict.
+pub(crate) const QUANTITIES: &[Quantity] = &[
+    quantity("unavailable_ms", Millis, "the longest wait for the next lease holder was {}")
+        .if_unmeasured("no node has acquired the lease after a crash yet"),
+    quantity("price", Dollars, "the store ends with a price of {}"),
+    quantity("accepted", Count("write", "writes"), "the store accepted {}")
+        .if_zero("the store has not accepted a write yet"),
+];
 
 /// Returns the metrics of a run.
 pub(crate) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {

@@ -1,5 +1,5 @@
 //! The model checks of **All orderings**, with their bounds on time steps (ticks), clock rates,
-//! delays, pauses and crashes. Their titles are in `text/guarantees.rs`.
+//! delays, pauses and crashes.
 //!
 //! The model checks use discrete time, in ticks of 100 ms. The coordinator reserves a lease for six
 //! ticks. The holder stops using the lease at its deadline, after four ticks. The lease therefore
@@ -11,9 +11,9 @@
 
 use super::guarantees::{FRESH, ONE, ORDER};
 use crate::kit::tables::{breaks, holds};
-use crate::lesson::{Bounds, Check, Pace, Timers};
+use crate::lesson::{Bounds, Pace, Timers};
 use crate::sim::Span;
-use crate::text::check;
+use pieces::{ModelChecks, model_checks};
 
 /// Expands to link parameters in which all durations are whole ticks, followed by `$more`.
 macro_rules! ticking {
@@ -54,56 +54,104 @@ pub(crate) const CRASH_RESTART: Bounds = Bounds { crashes: 2, restarts: 2, ..tim
 
 /// The model checks. Those that stay within the lease's assumptions must hold in every
 /// interleaving. Those that break one assumption or rule must find a shortest counterexample.
-pub(crate) const CHECKS: &[Check] = &[
-    holds(check("drift"), ticking!("renew=600ms"), &[], timed(&DRIFTING), ONE, 12_294),
-    breaks(check("slow-clock"), ticking!("renew=600ms"), &[], timed(&EXCESS_DRIFT), ONE, 18),
-    breaks(
-        check("pause"),
-        ticking!("renew=600ms&work=0&fencing=off"),
-        &["update.A.95", "update.B.96"],
-        timed(&PAUSED),
-        ORDER,
-        24,
+pub(crate) const CHECKS: ModelChecks = model_checks![
+    (
+        "drift",
+        holds(
+            "Never two holders while clock speeds differ within the ratio",
+            ticking!("renew=600ms"),
+            &[],
+            timed(&DRIFTING),
+            ONE,
+            12_294
+        )
     ),
-    holds(
-        check("pause-fenced"),
-        ticking!("renew=600ms&work=0"),
-        &["update.A.95", "update.B.96"],
-        timed(&PAUSED),
-        ORDER,
-        33_022,
+    (
+        "slow-clock",
+        breaks(
+            "A clock that is too slow makes two holders",
+            ticking!("renew=600ms"),
+            &[],
+            timed(&EXCESS_DRIFT),
+            ONE,
+            18
+        )
     ),
-    holds(
-        check("pause-fresh"),
-        ticking!("renew=600ms&work=0"),
-        &["update.B.96", "read.T1.A"],
-        timed(&PAUSED),
-        FRESH,
-        42_000,
+    (
+        "pause",
+        breaks(
+            "Without fencing, a paused node overwrites a newer price",
+            ticking!("renew=600ms&work=0&fencing=off"),
+            &["update.A.95", "update.B.96"],
+            timed(&PAUSED),
+            ORDER,
+            24,
+        )
     ),
-    holds(check("forgets"), ticking!("renew=600ms"), &[], CRASH_RESTART, ONE, 35_272),
-    breaks(
-        check("wait-after-crash"),
-        ticking!("renew=600ms&mistake=no-wait"),
-        &[],
-        CRASH_RESTART,
-        ONE,
-        8,
+    (
+        "pause-fenced",
+        holds(
+            "With fencing, no write of a paused node comes too late",
+            ticking!("renew=600ms&work=0"),
+            &["update.A.95", "update.B.96"],
+            timed(&PAUSED),
+            ORDER,
+            33_022,
+        )
     ),
-    breaks(
-        check("count-from-request"),
-        ticking!("renew=600ms&mistake=from-answer"),
-        &[],
-        timed(&LATE),
-        ONE,
-        13,
+    (
+        "pause-fresh",
+        holds(
+            "A holder that was paused shows no outdated price",
+            ticking!("renew=600ms&work=0"),
+            &["update.B.96", "read.T1.A"],
+            timed(&PAUSED),
+            FRESH,
+            42_000,
+        )
     ),
-    breaks(
-        check("no-late-renewal"),
-        ticking!("renew=300ms&mistake=renew-expired"),
-        &[],
-        timed(&LATE),
-        ONE,
-        17,
+    (
+        "forgets",
+        holds(
+            "Never two holders, though the coordinator forgets its table",
+            ticking!("renew=600ms"),
+            &[],
+            CRASH_RESTART,
+            ONE,
+            35_272
+        )
+    ),
+    (
+        "wait-after-crash",
+        breaks(
+            "Broken rule: a coordinator forgets and does not wait",
+            ticking!("renew=600ms&mistake=no-wait"),
+            &[],
+            CRASH_RESTART,
+            ONE,
+            8,
+        )
+    ),
+    (
+        "count-from-request",
+        breaks(
+            "Broken rule: the holder counts from the grant",
+            ticking!("renew=600ms&mistake=from-answer"),
+            &[],
+            timed(&LATE),
+            ONE,
+            13,
+        )
+    ),
+    (
+        "no-late-renewal",
+        breaks(
+            "Broken rule: an expired lease is renewed",
+            ticking!("renew=300ms&mistake=renew-expired"),
+            &[],
+            timed(&LATE),
+            ONE,
+            17,
+        )
     ),
 ];

@@ -60,7 +60,7 @@ pub mod presets {
     use crate::lesson::Preset;
 
     /// All experiments.
-    pub const ALL: &[Preset] = crate::PRESETS;
+    pub const ALL: &[Preset] = crate::activities::experiments::EXPERIMENTS.presets;
 }
 
 /// Re-exports of items that moved to `timing`, `store` and `coordinator`.

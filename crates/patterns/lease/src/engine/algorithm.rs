@@ -1,6 +1,6 @@
-//! The ids of the pseudocode lines, and the rules. A rule is a line that the user can switch off,
-//! with the `off` setting or the legacy `mistake` setting. The pseudocode is in `text/pseudocode.rs`,
-//! and the rules' explanations are in `text/rules.rs`.
+//! The ids of the pseudocode lines, and the rules with their reasons. A rule is a line that the
+//! user can switch off, with the `off` setting or the legacy `mistake` setting. The pseudocode is
+//! in `text/pseudocode.rs`.
 //!
 //! Each rule names the guarantee that breaks without it, and has an example run. Most also have a
 //! model check, which finds the shortest such run.
@@ -9,11 +9,12 @@ use crate::checks::guarantees::{FRESH, HIGHEST, HOLDER, ONE, TOKENS};
 use crate::checks::model_checks::{
     BASE_PACE, CRASH_RESTART, CRASHING, LATE, PAUSED, SLOW, ticking, timed,
 };
-use crate::kit::tables::{Rules, shortest};
+use crate::kit::tables::shortest;
 use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Bounds, Rule, lines};
 use crate::sim::Lines;
-use crate::{Coordination, Lease, Mistake, text};
+use crate::{Coordination, Lease, Mistake};
+use pieces::rule;
 
 lines! {
     /// The pseudocode lines that the protocol reports as it executes them. Exports and links list
@@ -91,16 +92,16 @@ const CUT_OFF: &str = "latency=constant&skip=all&do=1s.cut.A-L";
 const PAUSED_HOLDER: &str = "latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~8s.resume.A~\
                       9s.read.T1.B";
 
-const RULE_REASONS: Rules = Rules(text::RULES);
-
 /// Every line that can be switched off, in the order of the pseudocode.
 pub(crate) static RULES: [Rule; 12] = [
     Rule {
         off: Some(("mistake", "from-answer")),
         check: shortest(ticking!("renew=600ms&off=count-from-request"), &[], timed(&LATE), ONE, 13),
-        ..RULE_REASONS.rule(
+        ..rule(
             "count-from-request",
             ONE,
+            "The holder cannot know how long the Grant was on its way, so it counts from a moment \
+             that was surely earlier (Gray and Cheriton 1989).",
             "latency=constant&skip=all&do=0.delay.L-A.1.2.5s~30ms.cut.A-L",
         )
     },
@@ -113,24 +114,60 @@ pub(crate) static RULES: [Rule; 12] = [
             ONE,
             17,
         ),
-        ..RULE_REASONS.rule("own-clock", ONE, "offset=-3s&latency=constant&skip=all&do=1s.cut.A-L")
+        ..rule(
+            "own-clock",
+            ONE,
+            "Two clocks may show different times, and they jump: a leap second broke a part of \
+             Cloudflare's DNS in 2017 (Graham-Cumming 2017). So each side measures a duration.",
+            "offset=-3s&latency=constant&skip=all&do=1s.cut.A-L",
+        )
     },
     Rule {
         check: shortest(ticking!("renew=600ms&off=margin"), &[], timed(&SLOW), ONE, 18),
-        ..RULE_REASONS.rule("margin", ONE, "skew=-5%&latency=constant&skip=all&do=1s.cut.A-L")
+        ..rule(
+            "margin",
+            ONE,
+            "No two clocks run equally fast, so the holder stops using the lease early. In \
+             Kubernetes that is after 10 s of 15 s (client-go, leaderelection).",
+            "skew=-5%&latency=constant&skip=all&do=1s.cut.A-L",
+        )
     },
-    RULE_REASONS.rule("show-new-token", FRESH, PAUSED_HOLDER),
+    rule(
+        "show-new-token",
+        FRESH,
+        "The store can reject a late write of an earlier holder only after it has seen a higher \
+         token. So a new holder first shows its own (Kleppmann 2016).",
+        PAUSED_HOLDER,
+    ),
     Rule {
         check: shortest(ticking!("renew=600ms&off=step-down"), &[], timed(&BASE_PACE), ONE, 18),
-        ..RULE_REASONS.rule("step-down", ONE, CUT_OFF)
+        ..rule(
+            "step-down",
+            ONE,
+            "A holder that is cut off cannot be told that its time is up, so it has to stop using \
+             the lease by itself (Gray and Cheriton 1989).",
+            CUT_OFF,
+        )
     },
     Rule {
         check: shortest("off=check-first", &["update.B.97"], Bounds::CALM, HOLDER, 1),
-        ..RULE_REASONS.rule("check-first", HOLDER, "skip=all&do=1s.update.B.97")
+        ..rule(
+            "check-first",
+            HOLDER,
+            "This stops every node that knows that it has no lease. Fencing stops the others, \
+             which were paused after this check (Kleppmann 2016).",
+            "skip=all&do=1s.update.B.97",
+        )
     },
     Rule {
         check: shortest(ticking!("renew=600ms&off=one-at-a-time"), &[], timed(&BASE_PACE), ONE, 8),
-        ..RULE_REASONS.rule("one-at-a-time", ONE, "skip=all&do=1s.update.A.95")
+        ..rule(
+            "one-at-a-time",
+            ONE,
+            "This line is the lock itself: while one node has the lease, no other node gets it \
+             (Gray and Cheriton 1989).",
+            "skip=all&do=1s.update.A.95",
+        )
     },
     Rule {
         off: Some(("mistake", "same-token")),
@@ -141,21 +178,35 @@ pub(crate) static RULES: [Rule; 12] = [
             TOKENS,
             14,
         ),
-        ..RULE_REASONS.rule("growing-token", TOKENS, "skip=all&do=1s.crash.A")
+        ..rule(
+            "growing-token",
+            TOKENS,
+            "The store tells an old holder from a new one by the number, so no number may come \
+             twice. Chubby has one in its sequencers (Burrows 2006).",
+            "skip=all&do=1s.crash.A",
+        )
     },
     Rule {
         off: Some(("mistake", "renew-expired")),
         check: shortest(ticking!("renew=300ms&off=no-late-renewal"), &[], timed(&LATE), ONE, 17),
-        ..RULE_REASONS.rule(
+        ..rule(
             "no-late-renewal",
             ONE,
+            "When a lease has expired, another node may hold it. So only a new request with a new \
+             token is safe (Gray and Cheriton 1989).",
             "renew=3s&retry=2.7s&latency=constant&skip=all&do=0.delay.A-L.2.2.5s~0.drop.A-L.3",
         )
     },
     Rule {
         off: Some(("mistake", "no-wait")),
         check: shortest(ticking!("renew=600ms&off=wait-after-crash"), &[], CRASH_RESTART, ONE, 8),
-        ..RULE_REASONS.rule("wait-after-crash", ONE, "skip=all&do=5s.crash.L~5s.restart.L")
+        ..rule(
+            "wait-after-crash",
+            ONE,
+            "A crash does not take a promise back. A coordinator that has forgotten its table can \
+             still wait until every lease has expired (Gray and Cheriton 1989).",
+            "skip=all&do=5s.crash.L~5s.restart.L",
+        )
     },
     Rule {
         check: shortest(
@@ -165,9 +216,11 @@ pub(crate) static RULES: [Rule; 12] = [
             TOKENS,
             22,
         ),
-        ..RULE_REASONS.rule(
+        ..rule(
             "token-survives",
             TOKENS,
+            "A coordinator may forget which node holds the lease, because it can wait. If it \
+             forgets the highest token, it grants one twice (Burrows 2006).",
             "skip=all&do=1s.crash.A~1s.crash.L~1s.restart.L",
         )
     },
@@ -180,6 +233,12 @@ pub(crate) static RULES: [Rule; 12] = [
             HIGHEST,
             17,
         ),
-        ..RULE_REASONS.rule("reject-lower", HIGHEST, PAUSED_HOLDER)
+        ..rule(
+            "reject-lower",
+            HIGHEST,
+            "No clock helps a node that is paused between its check and its write. HBase had this \
+             fault (Kleppmann 2016).",
+            PAUSED_HOLDER,
+        )
     },
 ];

@@ -10,14 +10,13 @@ use super::roles::{Boot, Node};
 use super::store::Store;
 use super::trader::Trader;
 use crate::Coordination;
-use crate::checks::guarantees;
+use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
 use crate::kit::names::letter;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{
-    Clock, Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Time,
-    World,
+    Clock, Context, Fault, Input, Lines, NodeId, PendingActivity, Protocol, Role, Time, World,
 };
 use crate::text::role;
 
@@ -123,13 +122,7 @@ impl Protocol for Lease {
         }
     }
 
-    fn properties(&self) -> Vec<Property<Self>> {
-        guarantees::all()
-    }
-
-    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
-        guarantees::excuse(self, world, property)
-    }
+    pieces::forward! { guarantees: GUARANTEES }
 
     /// Nodes never stop requesting and renewing the lease. Those timers and messages therefore
     /// count as background activity, which does not keep a run from ending.

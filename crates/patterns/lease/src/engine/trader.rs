@@ -1,6 +1,6 @@
 //! Implements a trader. A trader asks a node for the price and then buys. If no answer arrives in
-//! time, the trader gives up. The timeout is in `settings/mod.rs`, and the number of shares per trade
-//! is in `message.rs`.
+//! time, the trader gives up. The timeout is in `settings/mod.rs`, and the number of shares per
+//! trade is in `message.rs`.
 
 use super::message::{Command, Message, Note, Timer};
 use crate::Lease;

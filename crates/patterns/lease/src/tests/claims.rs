@@ -1,9 +1,10 @@
 //! Tests of normal operation and basic failures. They cover claims 1 to 5, 10 and 11, as numbered
-//! in the pattern's list of experiments (`PRESETS`).
+//! in the pattern's list of experiments (`EXPERIMENTS`).
 
 use super::{bars, observe, observe_experiment, run};
 use crate::Lease;
 use crate::checks::guarantees::{FRESH, HIGHEST, ONE, ORDER, TAKEOVER};
+use crate::checks::violations::broken;
 use crate::engine::message::{Note, Tenure};
 use crate::engine::roles::{A, B};
 use crate::lesson::Picture;
@@ -11,7 +12,7 @@ use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
 use crate::sim::{End, Span, Status, Time};
 use crate::text::cards::wording;
-use crate::text::{self, broken};
+use crate::text::{self};
 use testing::wording::common_suffix;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, metric, moments, promised, property_status,

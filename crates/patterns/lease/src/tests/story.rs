@@ -128,7 +128,7 @@ fn the_store_card_reflects_the_token_policy() {
     let highest = |query: &str, at: u32| {
         let observed = observe(&format!("latency=constant&skip=all&{query}"));
         let card = observed.stage().cards(at.min(observed.last())).swap_remove(3);
-        let row = card.rows.into_iter().find(|row| row.name == text::cards::HIGHEST);
+        let row = card.rows.into_iter().find(|row| row.name == text::cards::wording::HIGHEST);
         row.expect("the store tells it").value
     };
     assert_eq!(highest("do=1s.update.A.95", u32::MAX), "33, rejects lower ones");

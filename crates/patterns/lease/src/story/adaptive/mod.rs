@@ -1,6 +1,6 @@
 //! The narration outside the three chapters, for example in an experiment. Decides which event
-//! triggers each story part, and which parts are told again. The wording is in `wording/mod.rs`, the
-//! questions are in `questions.rs`, and the last part is in `ending.rs`.
+//! triggers each story part, and which parts are told again. The wording is in `wording/mod.rs`,
+//! the questions are in `questions.rs`, and the last part is in `ending.rs`.
 //!
 //! A part is a short caption. It depends only on what happens in the run, not on the story's
 //! scripted commands and faults, so it can narrate any run.

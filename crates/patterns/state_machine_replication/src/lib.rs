@@ -6,22 +6,15 @@
 //! The replicas must agree on the machine's state: either all of them consider it shut down or none
 //! does.
 //!
-//! For example, a sensor sends an alert to the leader. The leader appends the alert to its log and
-//! replicates the alert to the other nodes. Once the alert is committed, every node applies it and
-//! shuts the machine down. The leader publishes such status changes to an event stream. A database
-//! and the machine's operators subscribe to that stream.
-//!
 //! A deterministic state machine reaches the same state on every node, under two conditions. All
 //! nodes must start in the same state, and they must apply the same requests in the same order
 //! (Schneider 1990). The nodes use Raft to agree on that order, which they record in a log (Ongaro
-//! and Ousterhout 2014; Ongaro's thesis 2014). A leader is elected for a numbered period, called a
-//! term. The leader appends each client request to the log as an entry. Once a majority of nodes
-//! have an entry of the leader's term on disk, that entry and all earlier ones are committed.
+//! and Ousterhout 2014; Ongaro's thesis 2014). `engine/mod.rs` describes the protocol.
 //!
 //! The engine implements elections with PreVote and CheckQuorum, a no-op entry at the start of each
 //! term, and log backtracking by term. It also has snapshots, ReadIndex and lease reads, and
 //! single-server membership changes. Snapshots include the client session table, which detects
-//! duplicate requests. Term, vote and log are persisted before every response.
+//! duplicate requests.
 //!
 //! [`rules`] has Raft's decisions as pure functions of terms and indexes. [`measures`] has formulas
 //! for how randomness and timing affect elections. [`protocol`] shows how to drive a single node.
@@ -33,21 +26,6 @@
 //! The model also simplifies three things. If a leader steps down or crashes, any membership change
 //! that it has queued is dropped, with a notice. A snapshot is sent as one message. The event
 //! stream, the database and the operators write to disk instantly.
-//!
-//! The pattern's files, by topic:
-//!
-//! | Part | Files |
-//! |---|---|
-//! | Vocabulary | `settings`, `cast`, `commands`, `message`, `state`, `log`, `machine`, `voters` |
-//! | Engine | `protocol`, `server`, `rules`, `algorithm`, `pseudocode`, `run_end` |
-//! | Consensus | `election`, `leader`, `follower`, `membership`, `disk`, `recovery` |
-//! | Serving clients | `client`, `service`, `read_index`, `lease`, `stream` |
-//! | Recording a run | `history`, `calls`, `deliveries`, `timings`, `leaderless`, `alerts` |
-//! | Judging a run | `guarantees`, `model_checks`, `measures`, `verdicts`, `leadership` |
-//! | Prepared runs | `script`, `chapter_scripts`, `experiments`, `paper`, `lease_runs` |
-//! | Teaching | `about`, `chapters`, `story`, `cards`, `scene`, `text`, `guide`, `free_play` |
-//! | Gains and prices of settings | `trade_offs` |
-//! | Old links | `fingerprint`, `corrections` |
 
 use ::lesson::*;
 
@@ -75,32 +53,35 @@ pub use engine::{algorithm, lease, log, machine, message, protocol, rules, state
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
 use crate::lesson::retelling::Retellings;
-use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, Check, CommandSpec, Cue, Lasting, Lesson, MessageRole,
-    Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory,
-    Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
+    Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
 };
 use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, Span, World};
-use activities::experiments::PRESETS;
 use engine::message::{Command, Message, Note, Timer};
+use pieces::Tables;
 use text::about::ABOUT;
 
 pub use settings::{Mistake, Raft, ReadsBy, Replication, Workload};
 
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    .checks(checks::model_checks::CHECKS)
+    .quantities(checks::measures::QUANTITIES)
+    .parts(story::adaptive::wording::PARTS)
+    .elsewhere(story::adaptive::ALTERNATE_ANSWERS);
+
 impl Lesson for Raft {
+    pieces::forward! { tables: TABLES }
+
     fn about() -> About {
         ABOUT
     }
 
     fn params() -> Params {
         settings::with_working_ranges(Raft::settings())
-    }
-
-    fn phrases() -> Phrases {
-        Phrases { elsewhere: story::adaptive::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {
@@ -115,16 +96,8 @@ impl Lesson for Raft {
         activities::trade_offs::TRADE_OFFS
     }
 
-    fn statements() -> Statements {
-        checks::verdicts::STATEMENTS
-    }
-
-    fn presets() -> &'static [Preset] {
-        PRESETS
-    }
-
     fn topics() -> &'static [Phrase] {
-        text::TOPICS
+        activities::experiments::TOPICS
     }
 
     fn study() -> Study {
@@ -133,10 +106,6 @@ impl Lesson for Raft {
 
     fn sweeps() -> &'static [Sweep] {
         activities::experiments::SWEEPS
-    }
-
-    fn checks() -> &'static [Check] {
-        checks::model_checks::CHECKS
     }
 
     fn checker_covers(&self, _guarantee: &str) -> bool {

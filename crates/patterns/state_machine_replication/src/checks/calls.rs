@@ -2,6 +2,7 @@
 //! got? This file records the requests and replies, including unanswered requests and contradictory
 //! replies. A history that is too long is not checked.
 
+use super::violations::broken;
 use crate::engine::machine::{Action, View};
 use crate::engine::message::Note;
 use crate::kit::history::{MAX_CHECKED_OPS, judged, non_linearizable_ops};
@@ -9,7 +10,6 @@ use crate::lesson::text::{not_linearizable, too_long};
 use crate::sim::linearizable::{Model, Operation};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{NodeId, OpId, Span, Time};
-use crate::text::broken;
 
 /// One client request and its reply.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

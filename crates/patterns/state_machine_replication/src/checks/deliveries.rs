@@ -2,10 +2,10 @@
 //! what was published and how far each subscriber has consumed it. Detects events that are out of
 //! order.
 
+use super::violations::broken;
 use crate::engine::message::Item;
 use crate::sim::NodeId;
 use crate::sim::sorted::SortedMap;
-use crate::text::broken;
 
 /// Published events and each subscriber's progress.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -1,13 +1,14 @@
-//! Raft's guarantees: how each is checked, under which settings it is promised, and when a damaged
-//! disk or a drifting clock excuses a violation. Some violations, such as two leaders in one term,
-//! are detected in `history.rs`.
+//! Raft's guarantees: their wording, how each is checked, and under which settings it is promised.
+//! Some violations, such as two leaders in one term, are detected in `history.rs`. The sentences
+//! for violations are in `violations.rs`, and the faults that excuse them are in `excuses.rs`.
 //!
 //! Five guarantees come from Figure 3 of the Raft paper. The others cover elections, clients and
 //! the event stream. The event stream tells its subscribers when the factory machine's status
 //! changes.
 
+use super::excuses;
 use super::history::Violation;
-use crate::engine::algorithm::Line;
+use super::violations::{broken, open, unless};
 use crate::engine::log::{Log, Payload, Position};
 use crate::engine::machine::Status;
 use crate::engine::state::{Role, Server, Subscription};
@@ -15,10 +16,10 @@ use crate::engine::voters::Voters;
 use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
 use crate::lesson::Switch;
 use crate::sim::When::{Always, Sometimes};
-use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{NodeId, Property, Status as NodeStatus, World};
-use crate::text::{because, broken, obstacle, open, unless};
+use crate::text::{because, obstacle};
 use crate::{Raft, ReadsBy, Replication};
+use pieces::{Guarantee, Guarantees, guarantees};
 
 /// Election Safety: at most one leader per term.
 pub const ONE_LEADER: &str = "one_leader";
@@ -67,45 +68,265 @@ pub const STOPPED: &str = "stopped";
 
 type Outcome = Result<(), String>;
 
-/// Returns the guarantees for these settings. `COPIED` applies only with standby nodes, and `ALONE`
-/// only with lease reads.
-pub(crate) fn for_settings(raft: &Raft) -> Vec<Property<Raft>> {
-    let mut all = all();
-    if raft.standby > 0 {
-        all.push(guarantee(COPIED, Always, copied).of_history().given(replicated));
-    }
-    if raft.uses_leases() {
-        all.push(guarantee(ALONE, Always, alone).of_history().given(leases_are_protected));
-    }
-    all
-}
+/// The guarantees, ranked by how directly a user would notice a violation.
+pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
+    Guarantee::new(
+        ONE_LEADER,
+        "At most one leader per term (election safety)",
+        "A leader has the votes of a majority, and any two majorities have a node in common.",
+    )
+    .exported_as("At most one leader in a term")
+    .reported("two nodes led the same term", "no term has had two leaders")
+    .ranked(4)
+    .checked(|id| guarantee(id, Always, one_leader).of_history().given(replicated)),
+    Guarantee::new(
+        ONE_VOTE,
+        "Each node votes at most once per term",
+        "A node saves its vote before it sends it, so that it still knows it after a crash.",
+    )
+    .exported_as("At most one vote of a node in a term")
+    .reported("a node voted twice in one term", "no node has voted twice in one term")
+    .ranked(8)
+    .checked(|id| guarantee(id, Always, one_vote).of_history().given(replicated)),
+    Guarantee::new(
+        APPEND_ONLY,
+        "A leader never deletes entries from its log",
+        "Only followers delete entries, where those of their leader conflict.",
+    )
+    .exported_as("A leader never cuts its own log")
+    .reported(
+        "a leader deleted entries from its own log",
+        "no leader has deleted entries from its own log"
+    )
+    .ranked(11)
+    .checked(|id| guarantee(id, Always, append_only).of_history().given(replicated)),
+    Guarantee::new(
+        COMPLETE,
+        "Every new leader has all committed entries (leader completeness)",
+        "Nodes reject candidates whose logs are behind their own, so a majority that has an entry \
+         elects only a node that has it, too.",
+    )
+    .exported_as("A leader has every entry that was committed before its term")
+    .reported("a leader lacked a committed entry", "no leader has lacked a committed entry")
+    .ranked(5)
+    .checked(|id| guarantee(id, Always, complete).given(replicated)),
+    Guarantee::new(
+        FORWARD,
+        "Terms and commit indexes never go back",
+        "Terms are on disk. After a restart a node learns again how far its log is committed.",
+    )
+    .exported_as("Terms and commit indexes never fall")
+    .reported("a node's term or commit index went back", "no term or commit index has gone back")
+    .ranked(12)
+    .checked(|id| guarantee(id, Always, forward).given(replicated)),
+    Guarantee::new(
+        NOT_DEPOSED,
+        "No single node ends the term of a leader that a majority follows",
+        "A node becomes a candidate only if a majority would vote for it (PreVote), and nodes that \
+         hear a leader would not.",
+    )
+    .reported(
+        "a candidate without a majority deposed a working leader",
+        "no candidate without a majority has deposed a working leader"
+    )
+    .ranked(15)
+    .checked(|id| guarantee(id, Always, not_deposed).given(uses_prevote)),
+    Guarantee::new(
+        CAN_COMMIT,
+        "Every leader can commit its whole log",
+        "A leader counts copies only of entries from its own term, which commit all earlier ones. \
+         So it needs such an entry.",
+    )
+    .reported(
+        "a leader had no entry of its own term to commit its log with",
+        "no leader has been unable to commit its whole log"
+    )
+    .ranked(16)
+    .checked(|id| guarantee(id, Always, can_commit).given(replicated)),
+    Guarantee::new(
+        HEARD,
+        "A leader without a majority steps down",
+        "When nothing more happens, no leader is left that cannot reach a majority of the nodes.",
+    )
+    .reported(
+        "a leader without a majority did not step down",
+        "no leader was left without a majority"
+    )
+    .ranked(18)
+    .checked(|id| final_guarantee!(id, heard).given(checks_quorum))
+    .excused(excuses::why_still_leading),
+    Guarantee::new(
+        ELECTED,
+        "A majority that is connected ends up with a leader",
+        "When nothing more happens and a majority of the nodes can reach each other, one of them \
+         leads.",
+    )
+    .reported(
+        "a connected majority ended up without a leader",
+        "no connected majority was left without a leader"
+    )
+    .ranked(19)
+    .checked(|id| final_guarantee!(id, elected).given(only_probabilistic)),
+    Guarantee::new(
+        MATCHING,
+        "Logs that share an entry share all entries before it (log matching)",
+        "A follower takes entries only if it has the one before them.",
+    )
+    .exported_as("Logs that agree on an entry agree on all before it")
+    .reported(
+        "two logs shared an entry but differed before it",
+        "no two logs have differed before an entry that they share"
+    )
+    .ranked(9)
+    .checked(|id| guarantee(id, Always, matching).given(replicated)),
+    Guarantee::new(
+        SAME,
+        "All nodes apply the same entry at the same index",
+        "An entry that is committed stays where it is, on every node and for ever.",
+    )
+    .exported_as("No two nodes apply different entries at one index")
+    .reported(
+        "two different entries took the same place in the log",
+        "no two different entries have been committed at the same index"
+    )
+    .ranked(2)
+    .checked(|id| guarantee(id, Always, same).of_history().given(replicated)),
+    Guarantee::new(
+        IN_ORDER,
+        "Nodes apply only committed entries",
+        "On every node the last applied entry is committed, and the last committed one is in the \
+         log.",
+    )
+    .exported_as("What is applied is committed, and what is committed is in the log")
+    .reported(
+        "a node's applied, committed and logged entries were out of step",
+        "no node has applied an uncommitted entry"
+    )
+    .ranked(10)
+    .checked(|id| guarantee(id, Always, in_order).given(replicated)),
+    Guarantee::new(
+        DURABLE,
+        "Every committed entry is on a majority of disks",
+        "A node answers when an entry is on its disk, and a leader counts these answers.",
+    )
+    .exported_as("What is committed is on the disks of a majority")
+    .reported(
+        "a committed entry was on too few disks",
+        "no committed entry has been on too few disks"
+    )
+    .ranked(6)
+    .checked(|id| guarantee(id, Always, durable).given(replicated))
+    .excused(excuses::damaged_copy),
+    Guarantee::new(
+        COPIED,
+        "A new node copies the log before it votes",
+        "With an empty log it could acknowledge nothing, and a majority might have to wait for it.",
+    )
+    .reported(
+        "a node became a voter with an empty log",
+        "no node has become a voter with an empty log"
+    )
+    .ranked(17)
+    .checked(|id| guarantee(id, Always, copied).of_history().given(replicated))
+    .excused(excuses::damaged_new_voter)
+    .only_if(|raft| raft.standby > 0),
+    Guarantee::new(
+        ONCE,
+        "A repeated request takes effect only once",
+        "A request that is sent again has the same number, and the nodes keep the last number of \
+         every client.",
+    )
+    .exported_as("A request takes effect once")
+    .reported("a request took effect twice", "no request has taken effect twice")
+    .ranked(3)
+    .checked(|id| guarantee(id, Always, once).of_history().given(replicated)),
+    Guarantee::new(
+        LINEARIZABLE,
+        "Clients see a single machine (linearizable)",
+        "Every request takes effect at one moment between its sending and its answer (Herlihy and \
+         Wing 1990).",
+    )
+    .exported_as("Clients see one machine")
+    .reported(
+        "clients got answers that a single machine could not give",
+        "no answer has differed from what a single machine could give"
+    )
+    .ranked(1)
+    .checked(|id| guarantee(id, Always, linearizable)
+        .of_history()
+        .given(leases_are_protected)
+        .within(|_, world| world.history().calls.judged()))
+    .excused(excuses::stale_read_from_drift),
+    Guarantee::new(
+        PUBLISHED,
+        "The event stream holds only committed changes, in order",
+        "A leader publishes a change when it has applied the entry behind it.",
+    )
+    .exported_as("The event stream has committed transitions, in order")
+    .reported(
+        "an event was published too early or out of order",
+        "no event has been published too early or out of order"
+    )
+    .ranked(13)
+    .checked(|id| guarantee(id, Always, published).of_history().given(replicated)),
+    Guarantee::new(
+        TAKEN,
+        "A subscriber gets every event once, in order",
+        "A subscriber knows the number of the next event and accepts no other.",
+    )
+    .exported_as("A subscriber takes every event once, in order")
+    .reported("a subscriber accepted a wrong event", "no subscriber has accepted a wrong event")
+    .ranked(14)
+    .checked(|id| guarantee(id, Always, taken).of_history().within(all_events_taken)),
+    Guarantee::new(
+        ALONE,
+        "A leader answers alone only while no other node leads (lease)",
+        "Nodes that hear a leader vote for no other one until an election timeout is over, and by \
+         then the lease is over, too.",
+    )
+    .exported_as("A leader answers alone only while no other node leads")
+    .reported(
+        "a replaced leader answered a read alone",
+        "no replaced leader has answered a read alone"
+    )
+    .ranked(7)
+    .checked(|id| guarantee(id, Always, alone).of_history().given(leases_are_protected))
+    .excused(excuses::excess_drift)
+    .only_if(Raft::uses_leases),
+    Guarantee::new(LED, "A leader is elected", "At some moment a node leads.")
+        .exported_as("A node leads")
+        .reported("a leader was elected", "no leader has been elected")
+        .ranked(20)
+        .checked(|id| guarantee(id, Sometimes, led).given(replicated)),
+    Guarantee::new(
+        COMMITTED,
+        "An entry is committed",
+        "At some moment a majority has an entry on disk.",
+    )
+    .reported("an entry was committed", "no entry has been committed")
+    .ranked(21)
+    .checked(|id| guarantee(id, Sometimes, committed).given(replicated)),
+    Guarantee::new(
+        STOPPED,
+        "The machine is shut down on every node",
+        "At some moment every node has applied an alert, and none has applied a reset after it.",
+    )
+    .exported_as("The machine is shut down on all nodes")
+    .reported(
+        "the machine was shut down on every node",
+        "no alert has shut the machine down on every node"
+    )
+    .ranked(22)
+    .checked(|id| guarantee(id, Sometimes, stopped).given(replicated)),
+];
 
-pub(crate) fn all() -> Vec<Property<Raft>> {
-    vec![
-        guarantee(ONE_LEADER, Always, one_leader).of_history().given(replicated),
-        guarantee(ONE_VOTE, Always, one_vote).of_history().given(replicated),
-        guarantee(APPEND_ONLY, Always, append_only).of_history().given(replicated),
-        guarantee(COMPLETE, Always, complete).given(replicated),
-        guarantee(FORWARD, Always, forward).given(replicated),
-        guarantee(NOT_DEPOSED, Always, not_deposed).given(uses_prevote),
-        guarantee(CAN_COMMIT, Always, can_commit).given(replicated),
-        final_guarantee!(HEARD, heard).given(checks_quorum),
-        final_guarantee!(ELECTED, elected).given(only_probabilistic),
-        guarantee(MATCHING, Always, matching).given(replicated),
-        guarantee(SAME, Always, same).of_history().given(replicated),
-        guarantee(IN_ORDER, Always, in_order).given(replicated),
-        guarantee(DURABLE, Always, durable).given(replicated),
-        guarantee(ONCE, Always, once).of_history().given(replicated),
-        guarantee(LINEARIZABLE, Always, linearizable)
-            .of_history()
-            .given(leases_are_protected)
-            .within(|_, world| world.history().calls.judged()),
-        guarantee(PUBLISHED, Always, published).of_history().given(replicated),
-        guarantee(TAKEN, Always, taken).of_history().within(all_events_taken),
-        guarantee(LED, Sometimes, led).given(replicated),
-        guarantee(COMMITTED, Sometimes, committed).given(replicated),
-        guarantee(STOPPED, Sometimes, stopped).given(replicated),
-    ]
+/// Returns the properties for these settings. Those that only some settings have come last.
+pub(crate) fn for_settings(raft: &Raft) -> Vec<Property<Raft>> {
+    let is_optional = |it: &Property<Raft>| matches!(it.name, COPIED | ALONE);
+    let (mut optional, mut all): (Vec<_>, Vec<_>) =
+        GUARANTEES.properties_for(raft).into_iter().partition(is_optional);
+    all.append(&mut optional);
+    all
 }
 
 fn replicated(raft: &Raft) -> Outcome {
@@ -147,67 +368,6 @@ fn only_probabilistic(raft: &Raft) -> Outcome {
     replicated(raft)?;
     let built_in = raft.built_in_obstacle().map(|why| obstacle(raft, why));
     Err(built_in.unwrap_or_else(|| unless::NO_DEADLINE.to_string()))
-}
-
-/// If the run broke one of Raft's assumptions, returns the reason why a violation of `guarantee`
-/// does not count. The possible reasons are:
-///
-/// - A damaged disk has lost its contents.
-/// - An isolated leader may not have had time to notice its isolation, because of a mid-step crash
-///   or a clock with the wrong rate.
-/// - Clocks drifted more than the lease allows for.
-///
-/// If the guarantee is broken, only a fault that explains this violation counts.
-pub(crate) fn excuse(raft: &Raft, world: &World<Raft>, guarantee: &str) -> Option<String> {
-    let history = world.history();
-    match guarantee {
-        // Drift does harm only by letting a replaced leader answer a read.
-        LINEARIZABLE if linearizable(raft, world).is_err() && alone(raft, world).is_ok() => None,
-        ALONE | LINEARIZABLE if raft.uses_leases() => {
-            let (slowest, fastest) = history.rates(raft.servers());
-            let allowed = u64::from(fastest) * u64::from(100 - raft.drift.min(100));
-            let is_safe = u64::from(slowest) * 100 >= allowed;
-            (!is_safe).then(|| unless::drift(slowest, fastest, raft.drift))
-        }
-        DURABLE | COPIED => {
-            let who = match (guarantee, under_replicated(raft, world), empty_voter(raft, world)) {
-                (DURABLE, Some(entry), _) => lost_copy(raft, world, entry),
-                (COPIED, _, Some((_, empty))) => history.damaged.contains(&empty).then_some(empty),
-                _ => history.damaged.first().copied(),
-            };
-            who.map(unless::broken_disk)
-        }
-        HEARD if raft.is_enabled(Line::QuorumCheck) => why_still_leading(raft, world),
-        _ => None,
-    }
-}
-
-/// Returns a voter that lost `entry` with its disk, if such losses account for all missing copies.
-fn lost_copy(raft: &Raft, world: &World<Raft>, entry: UnderReplicated) -> Option<NodeId> {
-    let has_lost = |(id, server, _): &(NodeId, &Server, NodeStatus)| {
-        entry.voters.has(*id)
-            && !has_on_disk(server, entry.position)
-            && server.disk.lost.is_some_and(|lost| lost.index >= entry.position.index)
-    };
-    let lost: Vec<NodeId> = servers(raft, world).filter(has_lost).map(|(id, ..)| id).collect();
-    lost.first().copied().filter(|_| entry.have + lost.len() >= entry.needed)
-}
-
-/// Returns the reason why a leader may not have noticed yet that it has lost its majority.
-fn why_still_leading(raft: &Raft, world: &World<Raft>) -> Option<String> {
-    let (id, server) = isolated_leaders(raft, world).find(|(id, _)| world.is_up(*id))?;
-    let voters = raft.voters(server);
-    let crashed_in_step = |other: &NodeId| {
-        world.slot(*other).status == NodeStatus::Down
-            && world.history().has_mid_step_crash(*other)
-            && world.reaches(id, *other)
-            && world.reaches(*other, id)
-    };
-    let crashed = voters.iter().filter(crashed_in_step).count();
-    if reachable_voters(voters, world, id) + crashed >= voters.majority() {
-        return Some(unless::MID_STEP_CRASH.to_string());
-    }
-    (world.slot(id).clock.rate_ppm() < TRUE_RATE_PPM).then(|| unless::wrong_clock(id))
 }
 
 fn no_violation(world: &World<Raft>, kind: Violation) -> Outcome {
@@ -257,16 +417,16 @@ fn all_events_taken(raft: &Raft, world: &World<Raft>) -> Outcome {
     Ok(())
 }
 
-fn alone(_: &Raft, world: &World<Raft>) -> Outcome {
+pub(super) fn alone(_: &Raft, world: &World<Raft>) -> Outcome {
     no_violation(world, Violation::Alone)
 }
 
-fn linearizable(_: &Raft, world: &World<Raft>) -> Outcome {
+pub(super) fn linearizable(_: &Raft, world: &World<Raft>) -> Outcome {
     world.history().calls.linearizable()
 }
 
 /// Returns every server with its id and status.
-fn servers<'w>(
+pub(super) fn servers<'w>(
     raft: &Raft,
     world: &'w World<Raft>,
 ) -> impl Iterator<Item = (NodeId, &'w Server, NodeStatus)> + use<'w> {
@@ -359,13 +519,13 @@ fn can_commit(raft: &Raft, world: &World<Raft>) -> Outcome {
 }
 
 /// Returns the number of running voters that `id` is connected to, including itself.
-fn reachable_voters(voters: Voters, world: &World<Raft>, id: NodeId) -> usize {
+pub(super) fn reachable_voters(voters: Voters, world: &World<Raft>, id: NodeId) -> usize {
     let both = |other: &NodeId| world.reaches(id, *other) && world.reaches(*other, id);
     voters.iter().filter(|other| world.is_up(*other) && (*other == id || both(other))).count()
 }
 
 /// Returns the leaders that do not reach a majority of their voters, including paused leaders.
-fn isolated_leaders<'w>(
+pub(super) fn isolated_leaders<'w>(
     raft: &'w Raft,
     world: &'w World<Raft>,
 ) -> impl Iterator<Item = (NodeId, &'w Server)> {
@@ -440,22 +600,22 @@ fn in_order(raft: &Raft, world: &World<Raft>) -> Outcome {
 
 /// A committed entry that is on too few disks.
 #[derive(Copy, Clone)]
-struct UnderReplicated {
-    position: Position,
-    voters: Voters,
+pub(super) struct UnderReplicated {
+    pub position: Position,
+    pub voters: Voters,
     /// Number of voters that have the entry on disk.
-    have: usize,
+    pub have: usize,
     /// Number of voters that must have it.
-    needed: usize,
+    pub needed: usize,
 }
 
-fn has_on_disk(server: &Server, position: Position) -> bool {
+pub(super) fn has_on_disk(server: &Server, position: Position) -> bool {
     let log = &server.disk.log;
     log.base().index >= position.index || log.term(position.index) == Some(position.term)
 }
 
 /// Returns the last committed entry, if it is on too few disks.
-fn under_replicated(raft: &Raft, world: &World<Raft>) -> Option<UnderReplicated> {
+pub(super) fn under_replicated(raft: &Raft, world: &World<Raft>) -> Option<UnderReplicated> {
     let history = world.history();
     let position = *history.frontier.last_key_value()?.1;
     let voters = history.voters.unwrap_or(raft.initial_voters());
@@ -483,7 +643,7 @@ fn durable(raft: &Raft, world: &World<Raft>) -> Outcome {
 
 /// Returns the leader that has just promoted a node which has acknowledged none of the log, and
 /// that node.
-fn empty_voter(raft: &Raft, world: &World<Raft>) -> Option<(NodeId, NodeId)> {
+pub(super) fn empty_voter(raft: &Raft, world: &World<Raft>) -> Option<(NodeId, NodeId)> {
     let leader = world.history().changed_voters()?;
     let server = world.node(leader).server()?;
     let (index, voters) = server.log.voters()?;

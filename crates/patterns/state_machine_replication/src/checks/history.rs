@@ -10,6 +10,7 @@ use super::calls::Calls;
 use super::deliveries::Deliveries;
 use super::leaderless::Campaigns;
 use super::timings::Timings;
+use super::violations::broken;
 use crate::engine::log::{Entry, Payload, Position};
 use crate::engine::machine::{Occurrence, Request};
 use crate::engine::message::{Note, Why};
@@ -19,7 +20,6 @@ use crate::kit::history::DisplayOnly;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{Fault, NodeId, OpId, Time};
-use crate::text::broken;
 
 #[doc(hidden)]
 pub use crate::compat::renamed::history::*;

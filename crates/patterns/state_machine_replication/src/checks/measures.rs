@@ -1,7 +1,8 @@
 //! The metrics of a Raft run, and theoretical predictions for split votes, election time and commit
 //! latency. Each prediction applies only under certain settings.
 //!
-//! `activities/experiments.rs` has the sweeps, which compare measured and predicted values over many seeds.
+//! `activities/experiments.rs` has the sweeps, which compare measured and predicted values over
+//! many seeds.
 //!
 //! For example, this predicts the probability of a split vote:
 //!
@@ -14,9 +15,19 @@
 //! ```
 
 use super::timings::ElectionOutcome;
+use crate::lesson::statement::Unit::Count;
+use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Latency, Metric, Run, Switch, Theory};
 use crate::sim::Span;
 use crate::{Mistake, Raft, Replication, Workload, text};
+
+/// The sentences that state the value of a metric in a verdict.
+pub(crate) const QUANTITIES: &[Quantity] = &[
+    quantity("leaders", Count("election", "elections"), "the cluster completed {}")
+        .if_zero("no leader has been elected yet"),
+    quantity("answered", Count("request", "requests"), "the cluster answered {}")
+        .if_zero("no request has been answered yet"),
+];
 
 /// Returns the mean in milliseconds, or `None` without samples.
 fn mean(total: Span, count: u32) -> Option<f64> {

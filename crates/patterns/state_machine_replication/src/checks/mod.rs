@@ -1,8 +1,10 @@
-//! The checks of a run: its history, guarantees and metrics, and the model checks.
+//! The checks of a run: its history, guarantees and metrics, and the model checks. Also the runs
+//! from the paper and about lease reads, which the rules and the experiments share.
 
 pub(crate) mod alerts;
 pub mod calls;
 pub mod deliveries;
+mod excuses;
 pub mod guarantees;
 pub mod history;
 pub(crate) mod leaderless;
@@ -12,4 +14,4 @@ pub mod measures;
 pub(crate) mod model_checks;
 pub mod paper;
 pub mod timings;
-pub(crate) mod verdicts;
+pub(crate) mod violations;

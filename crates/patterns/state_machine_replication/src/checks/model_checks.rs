@@ -1,5 +1,5 @@
 //! The model checks that **All orderings** offers, each with its bounds, its starting state and its
-//! expected result. The titles are in `text/guarantees.rs`.
+//! expected result.
 //!
 //! Some checks show that a guarantee holds, and the others find the shortest counterexample when a
 //! rule is disabled.
@@ -19,7 +19,7 @@ use super::guarantees::{
 };
 use crate::kit::tables::{breaks, holds};
 use crate::lesson::{Bounds, Check, Timers};
-use crate::text::check;
+use pieces::{ModelChecks, model_checks};
 
 /// Returns bounds in which at most `max_timers` timers fire. Messages arrive in any order or not at
 /// all, and no node crashes.
@@ -130,7 +130,7 @@ macro_rules! removed {
 /// A removed node deposes the leader. PreVote is off, and voters consider a candidate even while
 /// they hear from a leader.
 pub(crate) const DISRUPTIVE_SERVER: Check = breaks(
-    check("disturbs"),
+    "Broken rule: a removed node deposes the leader",
     "sensors=1&workload=idle&check_quorum=off&nodes=3&force=off&off=ask-first",
     &["remove.A.C"],
     removed!(),
@@ -168,7 +168,7 @@ pub(crate) use leased;
 
 /// With the rule `copy-first` off, a node with an empty log becomes a voter.
 pub(crate) const EMPTY_VOTER: Check = breaks(
-    check("copy-first"),
+    "Broken rule: a new node votes with an empty log",
     small!("nodes=2&standby=1&force=off&off=copy-first"),
     &["add.A.B"],
     timers(1),
@@ -178,136 +178,221 @@ pub(crate) const EMPTY_VOTER: Check = breaks(
 
 /// The model checks. The last argument of `holds` is the expected number of states. That of
 /// `breaks` is the length of the shortest counterexample.
-pub(crate) const CHECKS: &[Check] = &[
-    holds(check("one-vote"), small!("nodes=3"), &[], crash(1), ONE_VOTE, 20_035),
-    holds(check("durable"), small!("nodes=3"), &[], crash(1), DURABLE, 20_035),
-    holds(check("same"), small!("nodes=3&force=off"), ONE_ALERT, timers(1), SAME, 59_666),
-    holds(check("once"), small!("nodes=2&force=off"), ONE_ALERT, duplicate(1), ONCE, 3_748),
-    breaks(
-        check("vote-on-disk"),
-        small!("nodes=3&force=off&mistake=forget-vote"),
-        &[],
-        crash(2),
-        ONE_VOTE,
-        5,
+pub(crate) const CHECKS: ModelChecks = model_checks![
+    (
+        "one-vote",
+        holds(
+            "No node votes twice, with a crash at any moment",
+            small!("nodes=3"),
+            &[],
+            crash(1),
+            ONE_VOTE,
+            20_035
+        )
     ),
-    breaks(
-        check("own-term"),
-        small!("nodes=3&force=off&batch=1&mistake=old-terms"),
-        &[],
-        FIGURE_8,
-        COMPLETE,
-        25,
+    (
+        "durable",
+        holds(
+            "Committed entries are on a majority of disks, with a crash",
+            small!("nodes=3"),
+            &[],
+            crash(1),
+            DURABLE,
+            20_035
+        )
     ),
-    breaks(
-        check("compare-logs"),
-        small!("nodes=3&force=off&mistake=no-check"),
-        &[],
-        timers(2),
-        COMPLETE,
-        8,
+    (
+        "same",
+        holds(
+            "An alert in any order of messages: no two nodes disagree",
+            small!("nodes=3&force=off"),
+            ONE_ALERT,
+            timers(1),
+            SAME,
+            59_666
+        )
     ),
-    breaks(
-        check("disk-first"),
-        small!("nodes=3&force=1s&heartbeat=150ms&mistake=early-answer"),
-        &[],
-        timers(1),
-        DURABLE,
-        7,
+    (
+        "once",
+        holds(
+            "An alert that arrives twice is applied once",
+            small!("nodes=2&force=off"),
+            ONE_ALERT,
+            duplicate(1),
+            ONCE,
+            3_748
+        )
     ),
-    breaks(
-        check("cut-on-conflict"),
-        small!("nodes=3&force=off&batch=1&mistake=truncate"),
-        ONE_ALERT,
-        duplicate(1),
-        DURABLE,
-        11,
+    (
+        "vote-on-disk",
+        breaks(
+            "Broken rule: a node does not save its vote",
+            small!("nodes=3&force=off&mistake=forget-vote"),
+            &[],
+            crash(2),
+            ONE_VOTE,
+            5,
+        )
     ),
-    breaks(
-        check("committed-only"),
-        small!("nodes=3&force=off&mistake=uncommitted"),
-        &[],
-        timers(1),
-        IN_ORDER,
-        3,
+    (
+        "own-term",
+        breaks(
+            "Broken rule: copies of old entries count (Figure 8)",
+            small!("nodes=3&force=off&batch=1&mistake=old-terms"),
+            &[],
+            FIGURE_8,
+            COMPLETE,
+            25,
+        )
     ),
-    breaks(
-        check("apply-once"),
-        small!("nodes=3&force=off&mistake=no-sessions"),
-        ONE_ALERT,
-        duplicate(1),
-        ONCE,
-        11,
+    (
+        "compare-logs",
+        breaks(
+            "Broken rule: nodes vote without comparing logs",
+            small!("nodes=3&force=off&mistake=no-check"),
+            &[],
+            timers(2),
+            COMPLETE,
+            8,
+        )
     ),
-    breaks(
-        check("ask-before-read"),
-        small!("nodes=1&mistake=local-read"),
-        &["alert.S1", "read.OP"],
-        crash(2),
-        LINEARIZABLE,
-        14,
+    (
+        "disk-first",
+        breaks(
+            "Broken rule: a node answers before it has saved",
+            small!("nodes=3&force=1s&heartbeat=150ms&mistake=early-answer"),
+            &[],
+            timers(1),
+            DURABLE,
+            7,
+        )
     ),
-    holds(
-        check("voters"),
-        small!("nodes=3&force=off"),
-        &["remove.A.C"],
-        timers(1),
-        COMPLETE,
-        1_462,
+    (
+        "cut-on-conflict",
+        breaks(
+            "Broken rule: a short message cuts the log",
+            small!("nodes=3&force=off&batch=1&mistake=truncate"),
+            ONE_ALERT,
+            duplicate(1),
+            DURABLE,
+            11,
+        )
     ),
-    holds(
-        check("joins"),
-        small!("nodes=3&standby=1&force=off"),
-        &["add.A.C"],
-        timers(2),
-        SAME,
-        22_095,
+    (
+        "committed-only",
+        breaks(
+            "Broken rule: a node applies uncommitted entries",
+            small!("nodes=3&force=off&mistake=uncommitted"),
+            &[],
+            timers(1),
+            IN_ORDER,
+            3,
+        )
     ),
-    breaks(
-        check("commit-first"),
-        small!("nodes=4&force=off&off=commit-first"),
-        &["remove.A.D", "remove.C.A"],
-        TWO_LEADERS,
-        COMPLETE,
-        18,
+    (
+        "apply-once",
+        breaks(
+            "Broken rule: a repeated alert is not recognized",
+            small!("nodes=3&force=off&mistake=no-sessions"),
+            ONE_ALERT,
+            duplicate(1),
+            ONCE,
+            11,
+        )
     ),
-    breaks(
-        check("one-change"),
-        small!("nodes=3&force=off&off=one-change"),
-        &["remove.A.B", "remove.A.C"],
-        timers(2),
-        COMPLETE,
-        10,
+    (
+        "ask-before-read",
+        breaks(
+            "Broken rule: a restarted leader reads from memory",
+            small!("nodes=1&mistake=local-read"),
+            &["alert.S1", "read.OP"],
+            crash(2),
+            LINEARIZABLE,
+            14,
+        )
     ),
-    breaks(
-        check("wait-after-restart"),
-        leased!("off=wait-after-restart"),
-        &["read.OP"],
-        LEASE_AND_RESTART,
-        ALONE,
-        16,
+    (
+        "voters",
+        holds(
+            "A node is removed at any moment: no entry is lost",
+            small!("nodes=3&force=off"),
+            &["remove.A.C"],
+            timers(1),
+            COMPLETE,
+            1_462,
+        )
     ),
-    DISRUPTIVE_SERVER,
-    holds(
-        check("sticks"),
-        "sensors=1&workload=idle&prevote=off&nodes=3&force=off",
-        &["remove.A.C"],
-        removed!(),
-        NOT_DEPOSED,
-        890,
+    (
+        "joins",
+        holds(
+            "A node is added at any moment: no two nodes disagree",
+            small!("nodes=3&standby=1&force=off"),
+            &["add.A.C"],
+            timers(2),
+            SAME,
+            22_095,
+        )
     ),
-    holds(
-        check("undisturbed"),
-        "sensors=1&workload=idle&nodes=3&force=off",
-        &["remove.A.C"],
-        removed!(
-            "deliver.A-B.PREVOTE?",
-            "deliver.A-C.PREVOTE?",
-            "deliver.B-A.PREVOTE",
-            "deliver.C-A.PREVOTE"
-        ),
-        NOT_DEPOSED,
-        1_455,
+    (
+        "commit-first",
+        breaks(
+            "Broken rule: two leaders change the same set of voters",
+            small!("nodes=4&force=off&off=commit-first"),
+            &["remove.A.D", "remove.C.A"],
+            TWO_LEADERS,
+            COMPLETE,
+            18,
+        )
     ),
-    EMPTY_VOTER,
+    (
+        "one-change",
+        breaks(
+            "Broken rule: two nodes are removed at once",
+            small!("nodes=3&force=off&off=one-change"),
+            &["remove.A.B", "remove.A.C"],
+            timers(2),
+            COMPLETE,
+            10,
+        )
+    ),
+    (
+        "wait-after-restart",
+        breaks(
+            "Broken rule: a restarted node votes during a lease",
+            leased!("off=wait-after-restart"),
+            &["read.OP"],
+            LEASE_AND_RESTART,
+            ALONE,
+            16,
+        )
+    ),
+    ("disturbs", DISRUPTIVE_SERVER),
+    (
+        "sticks",
+        holds(
+            "With CheckQuorum alone, a removed node deposes no leader",
+            "sensors=1&workload=idle&prevote=off&nodes=3&force=off",
+            &["remove.A.C"],
+            removed!(),
+            NOT_DEPOSED,
+            890,
+        )
+    ),
+    (
+        "undisturbed",
+        holds(
+            "With PreVote too, a removed node deposes no leader",
+            "sensors=1&workload=idle&nodes=3&force=off",
+            &["remove.A.C"],
+            removed!(
+                "deliver.A-B.PREVOTE?",
+                "deliver.A-C.PREVOTE?",
+                "deliver.B-A.PREVOTE",
+                "deliver.C-A.PREVOTE"
+            ),
+            NOT_DEPOSED,
+            1_455,
+        )
+    ),
+    ("copy-first", EMPTY_VOTER),
 ];

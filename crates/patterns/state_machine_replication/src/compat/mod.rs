@@ -28,7 +28,7 @@ pub mod presets {
     use crate::lesson::Preset;
 
     /// All experiments.
-    pub const ALL: &[Preset] = crate::PRESETS;
+    pub const ALL: &[Preset] = crate::activities::experiments::EXPERIMENTS.presets;
 }
 
 /// Re-exports of `guarantees` under its name from the first release.

@@ -1,24 +1,26 @@
 //! The ids of the pseudocode lines, and the rules. A rule is a line that the user can switch off,
-//! directly or through a setting such as "PreVote". The pseudocode's text is in `text/pseudocode.rs`.
+//! directly or through a setting such as "PreVote". The pseudocode's text is in
+//! `text/pseudocode.rs`.
 //!
 //! The engine uses the ids to report which lines a step ran. Each rule names the guarantee that it
 //! protects, and an example run in which that guarantee breaks without the rule.
 
-use super::lease::{LATE_ANSWER, RESTARTED, SLOW_LEADER_ALLOWED};
 use crate::checks::guarantees::{
     ALONE, CAN_COMMIT, COMPLETE, COPIED, DURABLE, ELECTED, HEARD, IN_ORDER, LINEARIZABLE,
     NOT_DEPOSED, ONCE, ONE_VOTE,
 };
+use crate::checks::lease_runs::{LATE_ANSWER, RESTARTED, SLOW_LEADER_ALLOWED};
 use crate::checks::model_checks::{
     DISRUPTIVE_SERVER, EMPTY_VOTER, FIGURE_8, LEASE_AND_RESTART, TWO_LEADERS, crash, duplicate,
     leased, small, timers,
 };
 use crate::checks::paper::{FIGURE_4_3, FIGURE_8_D, TWO_CHANGES};
-use crate::kit::tables::{Rules, shortest};
+use crate::kit::tables::shortest;
 use crate::lesson::algorithm::{Named, rule_options};
 use crate::lesson::{Rule, Switch, lines};
 use crate::sim::Lines;
-use crate::{Mistake, Raft, Replication, text};
+use crate::{Mistake, Raft, Replication};
+use pieces::rule;
 
 lines! {
     /// The lines of the pseudocode, from top to bottom.
@@ -123,8 +125,6 @@ macro_rules! led_by_c {
 
 const ALERT: &[&str] = &["alert.S1"];
 
-const RULE_TEXTS: Rules = Rules(text::RULES);
-
 /// Number of rules at the start of `ALL_RULES` that apply with or without lease reads. The
 /// remaining rules apply only with lease reads.
 #[cfg(test)]
@@ -149,29 +149,52 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
             IN_ORDER,
             3,
         ),
-        ..RULE_TEXTS.rule("committed-only", IN_ORDER, "skip=all&do=350ms.alert.S1")
+        ..rule(
+            "committed-only",
+            IN_ORDER,
+            "An entry that is not committed may still be replaced, but what the machine has done \
+             by then cannot be taken back (Ongaro and Ousterhout 2014).",
+            "skip=all&do=350ms.alert.S1",
+        )
     },
     Rule {
         off: Some(("mistake", "no-sessions")),
         check: shortest(small!("nodes=3&force=off&off=apply-once"), ALERT, duplicate(1), ONCE, 11),
-        ..RULE_TEXTS.rule(
+        ..rule(
             "apply-once",
             ONCE,
+            "A client that gets no answer has to ask again, and cannot know whether its request \
+             was applied (Ongaro 2014, section 6.3).",
             "latency=constant&skip=all&do=320ms.alert.S1~0.drop.C-S1.1",
         )
     },
-    RULE_TEXTS.rule("random-timeout", ELECTED, "skip=all"),
+    rule(
+        "random-timeout",
+        ELECTED,
+        "Nodes that are all alike need chance to agree on one of them. Without it, elections took \
+         more than 10 s in the authors' own test (Ongaro and Ousterhout 2014, section 9.3).",
+        "skip=all",
+    ),
     Rule {
         off: Some(("prevote", "off")),
         check: Some(DISRUPTIVE_SERVER),
-        ..RULE_TEXTS.rule("ask-first", NOT_DEPOSED, "skip=all&do=350ms.split.E.A,B,C,D~1.2s.heal")
+        ..rule(
+            "ask-first",
+            NOT_DEPOSED,
+            "Raft stays correct without it, but a returning or removed node can depose the leader. \
+             It might have prevented Cloudflare's outage of 2020 (Jensen, Howard and Mortier \
+             2021).",
+            "skip=all&do=350ms.split.E.A,B,C,D~1.2s.heal",
+        )
     },
     Rule {
         off: Some(("mistake", "no-check")),
         check: shortest(small!("nodes=3&force=off&off=compare-logs"), &[], timers(2), COMPLETE, 8),
-        ..RULE_TEXTS.rule(
+        ..rule(
             "compare-logs",
             COMPLETE,
+            "Every majority that has an entry shares a node with every majority that votes, and \
+             that node has to say no (Ongaro and Ousterhout 2014, section 5.4.1).",
             led_by_c!(
                 "200ms.alert.S1~220ms.crash.A~260ms.crash.C~261ms.restart.A~\
                  261ms.clock.A.0,400%~340ms.clock.A.0,100%"
@@ -181,15 +204,19 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
     Rule {
         off: Some(("mistake", "forget-vote")),
         check: shortest(small!("nodes=3&force=off&off=vote-on-disk"), &[], crash(2), ONE_VOTE, 5),
-        ..RULE_TEXTS.rule(
+        ..rule(
             "vote-on-disk",
             ONE_VOTE,
+            "One vote for each node makes two majorities impossible, and a vote that a crash \
+             erases can be given twice (Ongaro and Ousterhout 2014, figure 2).",
             "nodes=3&prevote=off&election_most=150ms&skip=all&do=160ms.crash.B~161ms.restart.B",
         )
     },
-    RULE_TEXTS.rule(
+    rule(
         "entry-before",
         IN_ORDER,
+        "Comparing one entry proves the whole log before it, because the same was done for every \
+         entry there (Ongaro and Ousterhout 2014, section 5.3).",
         "latency=constant&skip=all&do=350ms.crash.E~360ms.reading.S1.temperature.71~\
          500ms.restart.E",
     ),
@@ -202,9 +229,11 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
             DURABLE,
             11,
         ),
-        ..RULE_TEXTS.rule(
+        ..rule(
             "cut-on-conflict",
             DURABLE,
+            "An old message can be shorter than the log without being newer. So only an entry that \
+             conflicts is a reason to cut (Ongaro and Ousterhout 2014, figure 2).",
             led_by_c!("0.delay.C-B.4.100ms~200ms.alert.S1~220ms.crash.A"),
         )
     },
@@ -217,15 +246,19 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
             DURABLE,
             7,
         ),
-        ..RULE_TEXTS.rule(
+        ..rule(
             "disk-first",
             DURABLE,
+            "An entry that a crash can erase does not count. NATS JetStream lost acknowledged \
+             messages, because it flushed its log only every two minutes (Kingsbury 2025).",
             led_by_c!("200ms.alert.S1~220ms.crash.A~235ms.crash.B"),
         )
     },
-    RULE_TEXTS.rule(
+    rule(
         "empty-entry",
         CAN_COMMIT,
+        "A leader commits only entries of its own term. Without one of its own, older entries and \
+         reads wait until a client writes (Ongaro 2014, section 6.4).",
         "latency=constant&skip=all&do=350ms.alert.S1~390ms.crash.C",
     ),
     Rule {
@@ -237,7 +270,13 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
             COMPLETE,
             25,
         ),
-        ..RULE_TEXTS.rule("own-term", COMPLETE, FIGURE_8_D)
+        ..rule(
+            "own-term",
+            COMPLETE,
+            "The best-known trap of Raft: a majority has an entry of an earlier term, and it is \
+             still replaced (Ongaro and Ousterhout 2014, figure 8).",
+            FIGURE_8_D,
+        )
     },
     Rule {
         off: Some(("mistake", "local-read")),
@@ -248,20 +287,36 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
             LINEARIZABLE,
             14,
         ),
-        ..RULE_TEXTS.rule(
+        ..rule(
             "ask-before-read",
             LINEARIZABLE,
+            "A leader may have been replaced without knowing it, and would answer from the past. \
+             etcd did (Kingsbury 2014).",
             "check_quorum=off&latency=constant&skip=all&do=320ms.read.OP~\
              400ms.split.C,OP.A,B,D,E,S1,S2,ES,DB~900ms.alert.S2~1.4s.read.OP",
         )
     },
     Rule {
         off: Some(("check_quorum", "off")),
-        ..RULE_TEXTS.rule("quorum-check", HEARD, "skip=all&do=350ms.split.C.A,B,D,E")
+        ..rule(
+            "quorum-check",
+            HEARD,
+            "A leader that is cut off can commit nothing, but its clients would wait for it and \
+             not ask another node (Ongaro 2014, section 6.2). In return, nodes that hear a leader \
+             ignore candidates.",
+            "skip=all&do=350ms.split.C.A,B,D,E",
+        )
     },
     Rule {
         check: Some(EMPTY_VOTER),
-        ..RULE_TEXTS.rule("copy-first", COPIED, "nodes=4&standby=1&skip=all&do=400ms.add.C.D")
+        ..rule(
+            "copy-first",
+            COPIED,
+            "A node with an empty log counts for a majority and cannot acknowledge a single entry \
+             until it has them all. Nothing may be committed until then (Ongaro 2014, section \
+             4.2.1).",
+            "nodes=4&standby=1&skip=all&do=400ms.add.C.D",
+        )
     },
     Rule {
         check: shortest(
@@ -271,7 +326,13 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
             COMPLETE,
             18,
         ),
-        ..RULE_TEXTS.rule("commit-first", COMPLETE, TWO_CHANGES)
+        ..rule(
+            "commit-first",
+            COMPLETE,
+            "Two leaders could change the same set in different ways, each without knowing of the \
+             other. This bug of the thesis was found a year later (Ongaro 2015, raft-dev).",
+            TWO_CHANGES,
+        )
     },
     Rule {
         check: shortest(
@@ -281,7 +342,13 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
             COMPLETE,
             10,
         ),
-        ..RULE_TEXTS.rule("one-change", COMPLETE, FIGURE_4_3)
+        ..rule(
+            "one-change",
+            COMPLETE,
+            "Sets that differ by one node have no separate majorities. Sets that differ by two can \
+             have them, and then two leaders commit at once (Ongaro 2014, section 4.1).",
+            FIGURE_4_3,
+        )
     },
     Rule {
         check: shortest(
@@ -291,8 +358,26 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
             ALONE,
             16,
         ),
-        ..RULE_TEXTS.rule("wait-after-restart", ALONE, RESTARTED)
+        ..rule(
+            "wait-after-restart",
+            ALONE,
+            "A restart erases whom a node has heard. With its vote another node could lead while \
+             the old leader still has a lease.",
+            RESTARTED,
+        )
     },
-    RULE_TEXTS.rule("lease-start", ALONE, LATE_ANSWER),
-    RULE_TEXTS.rule("lease-margin", ALONE, SLOW_LEADER_ALLOWED),
+    rule(
+        "lease-start",
+        ALONE,
+        "The others count from when they hear the leader, which may be long before their answers \
+         arrive (Ongaro 2014, section 6.4.1).",
+        LATE_ANSWER,
+    ),
+    rule(
+        "lease-margin",
+        ALONE,
+        "The leader and the others measure the same time on different clocks. etcd warns that \
+         without a bound on drift its lease is not safe (ReadOnlyLeaseBased).",
+        SLOW_LEADER_ALLOWED,
+    ),
 ];

@@ -42,7 +42,7 @@
 use super::algorithm::{Line, switched_off};
 use super::message::{Command, Message, Note, Timer};
 use super::state::{Client, Node, Operators, Stream, Subscriber, Subscription};
-use crate::checks::guarantees;
+use crate::checks::guarantees::{self, GUARANTEES};
 use crate::checks::history::History;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
@@ -113,7 +113,7 @@ impl Protocol for Raft {
     }
 
     fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
-        guarantees::excuse(self, world, property)
+        GUARANTEES.excuse(self, world, property)
     }
 
     fn rests(&self, world: &World<Raft>) -> Option<Span> {

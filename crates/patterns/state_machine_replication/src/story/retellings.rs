@@ -1,4 +1,4 @@
-//! Checks the claims of each text in `chapters.rs` against a changed run, and swaps its numbers.
+//! Checks the claims of each text of the chapters against a changed run, and swaps its numbers.
 
 use crate::engine::log::Payload;
 use crate::engine::machine::{Action, Quantity, Status};

@@ -9,7 +9,7 @@
 //! `settings` lists them.
 
 use super::stepper::Script;
-use crate::checks::guarantees::{COMPLETE, all};
+use crate::checks::guarantees::{COMPLETE, GUARANTEES};
 use crate::engine::algorithm::Line;
 use crate::engine::machine::Status;
 use crate::engine::message::{Item, Message, Note};
@@ -221,7 +221,8 @@ fn check_sentences(query: &str, failures: &mut Vec<String>) -> u32 {
             }
         }
         if let Some(text) = &promise {
-            let complete = all().into_iter().find(|it| it.name == COMPLETE).expect("it is there");
+            let all = GUARANTEES.properties();
+            let complete = all.into_iter().find(|it| it.name == COMPLETE).expect("it is there");
             if let Err(why) = (complete.holds)(&script.raft, world) {
                 failures.push(format!("{text}: {why} ({query})"));
                 promise = None;

@@ -4,10 +4,10 @@
 use super::stepper::Script;
 use crate::checks::guarantees::{COMPLETE, DURABLE, SAME};
 use crate::checks::paper::{FIGURE_7, FIGURE_8_D, FIGURE_8_E, FIGURE_8_MISTAKE};
+use crate::checks::violations::broken;
 use crate::engine::message::Note;
 use crate::engine::rules::Refusal;
 use crate::sim::NodeId;
-use crate::text::broken;
 use testing::{assert_no_violations, assert_violated, promised};
 
 const A: NodeId = NodeId(0);

@@ -5,6 +5,7 @@ use super::Observed;
 use crate::Raft;
 use crate::checks::guarantees::LINEARIZABLE;
 use crate::checks::measures::split_vote;
+use crate::engine::algorithm::ALL_RULES;
 use crate::engine::log::Position;
 use crate::engine::message::Note;
 use crate::engine::rules::Round;
@@ -184,7 +185,7 @@ fn no_text_is_too_long() {
             check(what, phrase.text, text);
         }
     }
-    text::RULES.iter().for_each(|(line, why)| check(line, why, 190));
+    ALL_RULES.iter().for_each(|rule| check(rule.line, rule.why, 190));
     let links = Raft::presets().iter().map(|preset| preset.link);
     for link in links.chain(["", "replication=none", "snapshot=2", "nodes=1", "prevote=off"]) {
         for part in run::<Raft>(link).beats {

@@ -1,6 +1,7 @@
-//! Text for the settings: their labels, descriptions and options.
+//! Text for the settings: their labels, descriptions and options, and the effect of switching off
+//! each rule.
 
-use super::rules::rule_off_effect;
+use crate::lesson::phrase::description_by_id;
 use crate::lesson::{Phrase, phrase};
 
 pub const SETTINGS: &[Phrase] = &[
@@ -94,3 +95,32 @@ pub const MISTAKE: &[(&str, &str)] = &[
     ("no-sessions", rule_off_effect("apply-once")),
     ("local-read", rule_off_effect("ask-before-read")),
 ];
+
+/// Descriptions of the nodes' behavior when a rule is off, keyed by the id of the rule's pseudocode
+/// line.
+const RULE_OFF_EFFECTS: &[(&str, &str)] = &[
+    ("committed-only", "a node applies entries before they are committed"),
+    ("apply-once", "a repeated request is not recognized"),
+    ("random-timeout", "all nodes wait equally long"),
+    ("ask-first", "a node becomes a candidate without a PreVote"),
+    ("compare-logs", "nodes vote without comparing logs"),
+    ("vote-on-disk", "a node does not save its vote"),
+    ("entry-before", "a follower appends entries whatever is before them"),
+    ("cut-on-conflict", "a node cuts its log after every message"),
+    ("disk-first", "a node answers before its disk has written"),
+    ("empty-entry", "a new leader appends no entry of its own"),
+    ("own-term", "a leader counts copies of entries from earlier terms"),
+    ("ask-before-read", "a leader answers reads without asking a majority"),
+    ("quorum-check", "a leader leads on when a majority no longer answers"),
+    ("copy-first", "a new node votes before it has copied the log"),
+    ("commit-first", "a new leader changes the voters before it has committed an entry"),
+    ("one-change", "a leader changes the voters before the last change is committed"),
+    ("wait-after-restart", "a node votes at once after a restart"),
+    ("lease-start", "a leader counts its lease from the answers"),
+    ("lease-margin", "a lease lasts a whole election timeout"),
+];
+
+/// Describes the nodes' behavior when the rule on `line` is off.
+pub const fn rule_off_effect(line: &str) -> &'static str {
+    description_by_id(line, RULE_OFF_EFFECTS)
+}

@@ -1,5 +1,5 @@
 //! Decides when the story shows its parts about crashes, failovers, restarts, lost logs, duplicate
-//! requests and broken rules. The wording is in `text/story/`.
+//! requests and broken rules. The wording is in `wording/`.
 //!
 //! A part's function returns its text if the current step matches, and `None` otherwise.
 
@@ -7,7 +7,7 @@ use super::wording::{
     self as text, CaughtUp, Duplicate, InheritedEntries, LogOnDisk, OnDisk, ReplayMode, Survivors,
 };
 use super::{Now, cluster, name};
-use crate::checks::guarantees;
+use crate::checks::guarantees::{self, GUARANTEES};
 use crate::checks::history::Violation;
 use crate::engine::algorithm::{Line, disabled_rule_names};
 use crate::engine::log::{Entry, Payload};
@@ -20,7 +20,7 @@ use crate::kit::story::part;
 use crate::lesson::Beat;
 use crate::lesson::phrase::phrase_by_id;
 use crate::sim::{DeliveryStatus, Envelope, Loss, NodeId, Scope, Status, When};
-use crate::text::{PHRASES, rule_off_effect};
+use crate::text::rule_off_effect;
 use crate::{Mistake, Raft, Replication};
 
 /// Maximum number of messages that `recent_messages_to` examines, starting with the run's newest.
@@ -328,11 +328,11 @@ fn broken_rule(now: &Now<'_>) -> Option<String> {
         }
         let why = (guarantee.holds)(now.protocol, now.world).err()?;
         let is_promised = (guarantee.promised)(now.protocol).is_ok()
-            && guarantees::excuse(now.protocol, now.world, guarantee.name).is_none();
+            && GUARANTEES.excuse(now.protocol, now.world, guarantee.name).is_none();
         is_promised.then_some((guarantee.name, why))
     });
     let (name, why) = broken?;
-    let title = phrase_by_id(name, PHRASES.guarantees).title;
+    let title = phrase_by_id(name, const { GUARANTEES.phrases }).title;
     let off: Vec<&str> = disabled_rule_names(now.protocol).map(rule_off_effect).collect();
     Some(text::broken_rule(title, &why, &off))
 }

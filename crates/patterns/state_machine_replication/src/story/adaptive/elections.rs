@@ -1,5 +1,5 @@
 //! The story parts about candidates, election winners, refused votes and leaders that step down.
-//! The wording is in `text/story/`.
+//! The wording is in `wording/`.
 //!
 //! A part's function returns its text if the current step matches, and `None` otherwise.
 

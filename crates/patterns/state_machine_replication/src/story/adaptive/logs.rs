@@ -1,5 +1,5 @@
 //! Decides when the story narrates a change to the Raft log: appending, committing and applying
-//! entries, log repair and snapshots. The wording is in `text/story/`.
+//! entries, log repair and snapshots. The wording is in `wording/`.
 //!
 //! Each part of the story has a function that examines the current step. If the step matches the
 //! part, the function returns the narration.

@@ -1,6 +1,6 @@
 //! Lists the story parts that can narrate a run outside the chapters. Also lists example runs for
-//! the other answers to each question. The parts' triggers are in `story/`, and their wording is in
-//! `text/story/`.
+//! the other answers to each question. The parts' triggers are in this folder, and their wording is
+//! in `wording/`.
 //!
 //! A story part is a short text about one kind of event in the factory. Its function examines each
 //! step, and returns the text if the step matches. Some parts also ask the learner to predict what
@@ -9,7 +9,6 @@
 //! Parts depend on a run's events, not on `script.rs`, so they can narrate any run. The learner can
 //! switch off rules of the algorithm, so a part names a rule as a cause only if that rule was on.
 
-pub(crate) mod wording;
 mod alerts;
 mod captions;
 pub(crate) mod crashes;
@@ -21,6 +20,7 @@ mod membership;
 mod network;
 mod questions;
 pub(crate) mod requests;
+pub(crate) mod wording;
 
 use crate::engine::algorithm::Line;
 use crate::engine::machine::Status;

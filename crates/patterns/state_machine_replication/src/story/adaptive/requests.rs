@@ -1,5 +1,5 @@
 //! The story parts about sensor readings, alerts, shutdowns, reads of the machine's state, leases
-//! and published events. The wording is in `text/story/`.
+//! and published events. The wording is in `wording/`.
 
 use super::captions::is_unheard;
 use super::wording::{

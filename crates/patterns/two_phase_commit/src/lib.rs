@@ -55,65 +55,28 @@
 
 use ::lesson::*;
 
-#[doc(hidden)]
-pub mod abort_reasons;
-mod about;
-#[doc(hidden)]
-pub mod algorithm;
-mod balances;
-mod cards;
-mod chapters;
-mod commands;
+mod activities;
+mod checks;
 mod compat;
-#[doc(hidden)]
-pub mod coordinator;
-mod corrections;
-mod experiments;
-mod fingerprint;
-mod free_play;
-#[doc(hidden)]
-pub mod guarantees;
+mod engine;
 #[doc(hidden)]
 pub mod guide;
-#[doc(hidden)]
-pub mod history;
-mod lock_waits;
-mod measures;
-#[doc(hidden)]
-pub mod message;
-mod model_checks;
-mod no_protocol;
-#[doc(hidden)]
-pub mod nodes;
-#[doc(hidden)]
-pub mod participant;
-#[doc(hidden)]
-pub mod protocol;
-mod pseudocode;
-#[doc(hidden)]
-pub mod record;
-mod recovery;
-#[doc(hidden)]
-pub mod replicas;
-mod saga;
-mod retellings;
 mod scene;
-mod script;
 mod settings;
 #[doc(hidden)]
 pub mod story;
-mod symmetry;
-#[doc(hidden)]
-pub mod termination;
 #[cfg(test)]
 mod tests;
 mod text;
-mod trade_offs;
-mod transit;
-mod verdicts;
 
 #[doc(hidden)]
+pub use checks::{abort_reasons, guarantees, history};
+#[doc(hidden)]
 pub use compat::*;
+#[doc(hidden)]
+pub use engine::{
+    algorithm, coordinator, message, nodes, participant, protocol, record, replicas, termination,
+};
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
@@ -127,11 +90,11 @@ use crate::lesson::{
 };
 use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, OpId, Span, World};
-use about::ABOUT;
-use experiments::PRESETS;
-use message::{Command, Message, Note};
-use nodes::COORDINATOR;
-use record::{Decision, Tx};
+use activities::experiments::PRESETS;
+use engine::message::{Command, Message, Note};
+use engine::nodes::COORDINATOR;
+use engine::record::{Decision, Tx};
+use text::about::ABOUT;
 
 pub use settings::{Mistake, TwoPhaseCommit, Variant};
 
@@ -145,23 +108,23 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn phrases() -> Phrases {
-        Phrases { elsewhere: story::ALTERNATE_ANSWERS, ..text::PHRASES }
+        Phrases { elsewhere: story::adaptive::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {
-        include_str!("exercises.txt")
+        include_str!("activities/exercises.txt")
     }
 
     fn worksheet() -> &'static str {
-        include_str!("worksheet.txt")
+        include_str!("activities/worksheet.txt")
     }
 
     fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
-        trade_offs::TRADE_OFFS
+        activities::trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {
-        verdicts::STATEMENTS
+        checks::verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {
@@ -173,15 +136,15 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn study() -> Study {
-        experiments::study()
+        activities::experiments::study()
     }
 
     fn sweeps() -> &'static [Sweep] {
-        experiments::SWEEPS
+        activities::experiments::SWEEPS
     }
 
     fn checks() -> &'static [Check] {
-        model_checks::CHECKS
+        checks::model_checks::CHECKS
     }
 
     fn checker_covers(&self, guarantee: &str) -> bool {
@@ -210,19 +173,19 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn algorithm(&self) -> Algorithm {
-        pseudocode::listing(self)
+        text::pseudocode::listing(self)
     }
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
-        pseudocode::PART_LINES
+        text::pseudocode::PART_LINES
     }
 
     fn retellings() -> Retellings {
-        retellings::RETELLINGS
+        story::retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {
-        Some(&chapters::STORYBOARD)
+        Some(&story::chapters::STORYBOARD)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -234,15 +197,15 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        script::script(self)
+        story::script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        compat::with_predictions(story::parts(self))
+        compat::with_predictions(story::adaptive::parts(self))
     }
 
     fn narration(&self) -> Narration<Self> {
-        story::narration(self)
+        story::adaptive::narration(self)
     }
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
@@ -250,11 +213,11 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
-        commands::specs(self)
+        engine::commands::specs(self)
     }
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
-        commands::parse(verb, args)
+        engine::commands::parse(verb, args)
     }
 
     fn why_unavailable(&self, verb: &str) -> Option<&'static str> {
@@ -263,7 +226,7 @@ impl Lesson for TwoPhaseCommit {
 
     fn adapt_act(old: &Act, _: Option<Act>, values: [&Values; 2]) -> Option<Act> {
         let [before, now] = values.map(TwoPhaseCommit::set);
-        free_play::payments::adapt(old, &before, &now)
+        activities::free_play::payments::adapt(old, &before, &now)
     }
 
     fn look(message: &Message) -> MessageRole {
@@ -275,7 +238,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::describe_step(moment)
+        story::adaptive::describe_step(moment)
     }
 
     fn message_title(&self, world: &World<Self>, message: &Message) -> Option<String> {
@@ -287,7 +250,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        corrections::is_corrected(moment)
+        compat::corrections::is_corrected(moment)
     }
 
     /// Marks the start and the end of each transaction. A transaction ends when the coordinator may
@@ -311,7 +274,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn sending_parts() -> &'static [&'static str] {
-        story::SENDING_PARTS
+        story::adaptive::SENDING_PARTS
     }
 
     fn fact(&self, note: &Note) -> &'static str {
@@ -323,22 +286,22 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
-        cards::badge(self, world, node)
+        text::cards::badge(self, world, node)
     }
 
     fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
-        cards::lasting(self, world, node)
+        text::cards::lasting(self, world, node)
     }
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
-        cards::card(self, world, node)
+        text::cards::card(self, world, node)
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        measures::metrics(self, run)
+        checks::measures::metrics(self, run)
     }
 
     fn theory(&self) -> Vec<Theory> {
-        measures::expected(self)
+        checks::measures::expected(self)
     }
 }

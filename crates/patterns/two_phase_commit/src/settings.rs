@@ -2,8 +2,8 @@
 //! and retry interval follow from how long messages and fsyncs take. Only some protocols allow
 //! backup coordinators. The labels and help texts are in `text/settings.rs`.
 
-use super::algorithm::{self, Line};
 use super::text::{MISTAKE, PROTOCOL, SETTINGS};
+use crate::engine::algorithm::{self, Line};
 use crate::kit::settings::{Setting, settings};
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::phrase_by_id;

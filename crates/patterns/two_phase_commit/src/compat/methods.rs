@@ -2,9 +2,9 @@
 //! replacement.
 
 mod history {
-    use crate::abort_reasons::UnjustifiedAbort;
-    use crate::history::{DirtyRead, History, Reversal, TxHistory};
-    use crate::record::Tx;
+    use crate::checks::abort_reasons::UnjustifiedAbort;
+    use crate::checks::history::{DirtyRead, History, Reversal, TxHistory};
+    use crate::engine::record::Tx;
 
     impl History {
         #[doc(hidden)]
@@ -47,9 +47,9 @@ mod history {
 
 mod nodes {
     use crate::TwoPhaseCommit;
-    use crate::coordinator::Coordinator;
-    use crate::nodes::Node;
-    use crate::record::Log;
+    use crate::engine::coordinator::Coordinator;
+    use crate::engine::nodes::Node;
+    use crate::engine::record::Log;
     use crate::sim::Span;
 
     impl Node {
@@ -76,8 +76,8 @@ mod nodes {
 }
 
 mod participant {
-    use crate::participant::Bank;
-    use crate::record::Tx;
+    use crate::engine::participant::Bank;
+    use crate::engine::record::Tx;
 
     impl Bank {
         #[doc(hidden)]
@@ -89,7 +89,7 @@ mod participant {
 }
 
 mod record {
-    use crate::record::{Log, Record};
+    use crate::engine::record::{Log, Record};
 
     impl Log {
         #[doc(hidden)]

@@ -1,12 +1,13 @@
 //! Aliases for items that were moved or renamed. The old paths and names were part of a release, so
 //! they must keep working. The project itself does not use the aliases.
 
+pub(crate) mod corrections;
 mod methods;
 mod predictions;
 
 pub(crate) use predictions::with_predictions;
 
-pub use super::abort_reasons as grounds;
+pub use crate::checks::abort_reasons as grounds;
 
 /// The former location of the setting types, which are now in `two_phase_commit` itself.
 #[deprecated(note = "now in `two_phase_commit` itself")]
@@ -26,7 +27,7 @@ pub mod presets {
 /// The former name of `guarantees`, kept for compatibility with the first release.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
-    pub use crate::guarantees::{
+    pub use crate::checks::guarantees::{
         AGREEMENT, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT, PROGRESS, STABILITY, TERMINATION,
         UNANIMITY, total_money as audited,
     };
@@ -39,43 +40,45 @@ pub mod inspect {}
 /// The released names of moved or renamed items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod abort_reasons {
-        pub use crate::abort_reasons::{ReasonFlaw as Lack, UnjustifiedAbort as Groundless};
+        pub use crate::checks::abort_reasons::{
+            ReasonFlaw as Lack, UnjustifiedAbort as Groundless,
+        };
     }
 
     pub mod coordinator {
-        pub use crate::coordinator::{Coordinator as Desk, Transaction as Deal};
+        pub use crate::engine::coordinator::{Coordinator as Desk, Transaction as Deal};
     }
 
     pub mod guarantees {
-        pub use crate::guarantees::total_money as audited;
+        pub use crate::checks::guarantees::total_money as audited;
     }
 
     pub mod history {
-        pub use crate::history::{
+        pub use crate::checks::history::{
             DirtyRead as Seen, Reversal as Changed, TimeInState as Stay, TxHistory as Deed,
         };
     }
 
     pub mod participant {
-        pub use crate::participant::{PrepareRequest as Waiting, PreparedTx as Hold};
+        pub use crate::engine::participant::{PrepareRequest as Waiting, PreparedTx as Hold};
     }
 
     pub mod protocol {
         pub use crate::TwoPhaseCommit;
-        pub use crate::coordinator::{Coordinator as Desk, Phase, Transaction as Deal};
-        pub use crate::message::Why;
-        pub use crate::nodes::{Boot, COORDINATOR, Node};
-        pub use crate::participant::{
+        pub use crate::engine::coordinator::{Coordinator as Desk, Phase, Transaction as Deal};
+        pub use crate::engine::message::Why;
+        pub use crate::engine::nodes::{Boot, COORDINATOR, Node};
+        pub use crate::engine::participant::{
             Bank, PrepareRequest as Waiting, PreparedTx as Hold, Since, Stage,
         };
-        pub use crate::termination::Tally;
+        pub use crate::engine::termination::Tally;
     }
 
     pub mod record {
-        pub use crate::record::WriteMode as Writing;
+        pub use crate::engine::record::WriteMode as Writing;
     }
 
     pub mod replicas {
-        pub use crate::replicas::Proposer as Lead;
+        pub use crate::engine::replicas::Proposer as Lead;
     }
 }

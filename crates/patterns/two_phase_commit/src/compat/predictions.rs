@@ -1,16 +1,16 @@
 //! The released `Beat::predict` of the story's parts, frozen for programs that call it. The lab
-//! asks the questions of `story/questions.rs` instead.
+//! asks the questions of `story/adaptive/questions.rs` instead.
 
-use crate::algorithm::Line;
+use crate::engine::algorithm::Line;
+use crate::engine::message::{Message, Note, Vote, Why};
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::{Decision, Tx};
 use crate::kit::faults::crashed;
 use crate::kit::story::{Question, add_predictions, find_note};
 use crate::lesson::Beat;
-use crate::message::{Message, Note, Vote, Why};
-use crate::nodes::COORDINATOR;
-use crate::record::{Decision, Tx};
 use crate::sim::NodeId;
-use crate::story::transfer::{committed_during_crash, last_yes};
-use crate::story::{Now, forced, in_doubt, tx_history};
+use crate::story::adaptive::transfer::{committed_during_crash, last_yes};
+use crate::story::adaptive::{Now, forced, in_doubt, tx_history};
 use crate::{TwoPhaseCommit, Variant};
 
 pub(crate) fn with_predictions(beats: Vec<Beat<TwoPhaseCommit>>) -> Vec<Beat<TwoPhaseCommit>> {

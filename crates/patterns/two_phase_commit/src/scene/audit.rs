@@ -1,9 +1,9 @@
 //! Finds the state of the latest audit, which the inset shows in place of the bank's total.
 
 use super::SceneContext;
-use crate::message::Note;
-use crate::nodes::COORDINATOR;
-use crate::record::{Decision, Task, money};
+use crate::engine::message::Note;
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::{Decision, Task, money};
 use crate::sim::Status;
 use crate::sim::sorted::{SortedMap, SortedSet};
 

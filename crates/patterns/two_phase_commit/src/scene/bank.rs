@@ -3,13 +3,13 @@
 //! in "$12k". `log.rs` draws the log records.
 
 use super::{SceneContext, log};
-use crate::balances::{bank_state, initial_total};
+use crate::checks::balances::{bank_state, initial_total};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, text, things};
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::participant::{Bank, Stage};
+use crate::engine::record::{Task, account, money, node, signed};
 use crate::live;
-use crate::nodes::COORDINATOR;
-use crate::participant::{Bank, Stage};
-use crate::record::{Task, account, money, node, signed};
 use crate::sim::{NodeId, Status};
 
 /// Number of banknote icons that together stand for the initial total of all accounts.

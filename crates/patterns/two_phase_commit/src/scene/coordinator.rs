@@ -4,14 +4,14 @@
 
 use super::{DEPENDS, GOAL, SceneContext, log};
 use crate::Variant;
-use crate::balances::bank_state;
-use crate::coordinator::{Phase, Transaction};
+use crate::checks::balances::bank_state;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, TITLE_HEIGHT};
 use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign, text};
-use crate::message::{Message, Note};
-use crate::nodes::{COORDINATOR, Node};
-use crate::record::{Decision, account, money, node};
+use crate::engine::coordinator::{Phase, Transaction};
+use crate::engine::message::{Message, Note};
+use crate::engine::nodes::{COORDINATOR, Node};
+use crate::engine::record::{Decision, account, money, node};
 use crate::sim::{NodeId, Status};
 use crate::text::Names;
 

@@ -2,10 +2,10 @@
 //! blocked transfer makes the customer ask "Why is my account locked?"
 
 use super::{DEPENDS, SceneContext};
-use crate::balances::bank_state;
+use crate::checks::balances::bank_state;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Point, Rect, Room, Track};
-use crate::record::{Changes, Decision, Task, account, money};
+use crate::engine::record::{Changes, Decision, Task, account, money};
 use crate::{Variant, live};
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {

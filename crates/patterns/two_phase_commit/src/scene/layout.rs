@@ -6,7 +6,7 @@
 
 use crate::TwoPhaseCommit;
 use crate::draw::{Point, Rect, Room, Track};
-use crate::nodes::COORDINATOR;
+use crate::engine::nodes::COORDINATOR;
 use crate::sim::NodeId;
 
 /// Maximum number of nodes, besides the coordinator, that fit in `Room::Narrow` (a phone screen).

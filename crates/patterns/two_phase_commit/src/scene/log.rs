@@ -6,7 +6,7 @@ use super::SceneContext;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, CHIP_HEIGHT, Storage};
 use crate::draw::{Color, Item, Rect, Shape, Sign, text};
-use crate::record::Record;
+use crate::engine::record::Record;
 use crate::sim::{NodeId, Status};
 
 const GAP: f64 = 5.0;

@@ -3,7 +3,7 @@
 
 use super::SceneContext;
 use crate::draw::{CapsuleContent, Color};
-use crate::message::Message;
+use crate::engine::message::Message;
 use crate::text::Names;
 
 pub(super) fn capsule_content(ctx: &SceneContext<'_>, message: &Message) -> CapsuleContent {

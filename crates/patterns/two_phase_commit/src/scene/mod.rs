@@ -14,12 +14,13 @@ mod status_line;
 pub(super) mod step_card;
 mod total;
 
-use super::balances::{bank_state, initial_total};
-use super::message::{Message, Note};
-use super::nodes::COORDINATOR;
-use super::record::{Task, Tx, account, money, node};
-use super::{TwoPhaseCommit, Variant, transit};
+use super::{TwoPhaseCommit, Variant};
+use crate::checks::balances::{bank_state, initial_total};
+use crate::checks::transit;
 use crate::draw::{Color, Progress, Room, Scene, things};
+use crate::engine::message::{Message, Note};
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::{Task, Tx, account, money, node};
 use crate::lesson::Shot;
 use crate::sim::NodeId;
 use layout::Layout;

@@ -1,11 +1,11 @@
 //! The pattern's picture on the home page: a bank with missing banknotes.
 
 use crate::TwoPhaseCommit;
-use crate::balances::{initial_total, total_money};
+use crate::checks::balances::{initial_total, total_money};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
+use crate::engine::record::money;
 use crate::lesson::Shot;
-use crate::record::money;
 
 /// Number of banknotes in the picture. Together they stand for one account's initial balance.
 const BANKNOTES: i64 = 5;

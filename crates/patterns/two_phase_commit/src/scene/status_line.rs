@@ -1,12 +1,12 @@
 //! The status line above the scene in free play, such as "Blocked: 2 banks are in doubt".
 
 use super::SceneContext;
-use crate::balances::bank_states;
+use crate::checks::balances::bank_states;
+use crate::checks::lock_waits::{deadlock, lock_waits};
 use crate::draw::{Color, things};
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::money;
 use crate::kit::words::pluralize;
-use crate::lock_waits::{deadlock, lock_waits};
-use crate::nodes::COORDINATOR;
-use crate::record::money;
 use crate::text::Names;
 
 /// Returns the status line's text and color.

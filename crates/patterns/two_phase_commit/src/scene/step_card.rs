@@ -3,11 +3,11 @@
 //! A card appears only when the story asks for it with one of the cues below.
 
 use super::SceneContext;
-use crate::balances::bank_state;
+use crate::checks::balances::bank_state;
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Color, Item, Shape};
-use crate::message::Note;
-use crate::record::{account, money};
+use crate::engine::message::Note;
+use crate::engine::record::{account, money};
 
 /// Cue: name the first phase.
 pub(crate) const PHASE_ONE: &str = "phase-one";

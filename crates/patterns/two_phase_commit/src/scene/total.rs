@@ -6,10 +6,10 @@ use super::SceneContext;
 use super::audit::Audit;
 use super::bank::{color, fit_amount};
 use crate::Variant;
-use crate::balances::{bank_state, initial_total};
+use crate::checks::balances::{bank_state, initial_total};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, text, things};
-use crate::record::{Decision, Tx, account, money};
+use crate::engine::record::{Decision, Tx, account, money};
 
 /// The width available for `total_text` in presentation mode. The wide layout has more space, and
 /// the narrow layout shows only the sum.

@@ -2,11 +2,11 @@
 //! sequence of notes, such as votes and decisions, and checks whether an abort is flagged.
 
 use super::{N1, N2, T1};
-use crate::abort_reasons::{ReasonFlaw, UnjustifiedAbort};
-use crate::history::History;
-use crate::message::{Note, Vote, Why};
-use crate::nodes::COORDINATOR;
-use crate::record::{Changes, Decision, Task};
+use crate::checks::abort_reasons::{ReasonFlaw, UnjustifiedAbort};
+use crate::checks::history::History;
+use crate::engine::message::{Note, Vote, Why};
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::{Changes, Decision, Task};
 use crate::sim::{NodeId, Span, Time};
 
 /// Replays `notes` for a transfer from Node 1 to Node 2, and returns the first abort without a

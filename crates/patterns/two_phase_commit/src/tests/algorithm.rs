@@ -2,7 +2,7 @@
 
 use super::run;
 use crate::TwoPhaseCommit;
-use crate::algorithm::RULES;
+use crate::engine::algorithm::RULES;
 use crate::run::Trace;
 use testing::listing::{Listing, assert_listed_only};
 use testing::rules;

@@ -3,11 +3,11 @@
 //! `tests/runs/story_oracles`.
 
 use super::{N1, N2, SECOND, TRANSFER, part_text, run};
-use crate::guarantees::PROGRESS;
+use crate::checks::guarantees::PROGRESS;
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
-use crate::story::no_vote::Refusal;
-use crate::text;
+use crate::story::adaptive::no_vote::Refusal;
+use crate::story::adaptive::wording;
 use testing::{metric, property_status};
 
 fn event_of(trace: &Trace, part: &str) -> Option<u32> {
@@ -45,7 +45,7 @@ fn a_rejected_step_is_explained_by_the_account_as_it_was() {
         // must still name that credit as the reason.
         ("3000~0.delay.N2-C.2.200ms~0.drop.N2-C.4", Refusal::Pending(1_000)),
     ] {
-        let expected = text::saga::rejected(SECOND, N2, Some(refusal), 0);
+        let expected = wording::saga::rejected(SECOND, N2, Some(refusal), 0);
         assert_eq!(part_text(&run(&format!("{saga}.{rest}")), "no"), Some(expected), "{rest}");
     }
 }
@@ -55,14 +55,17 @@ fn a_node_that_refuses_because_it_was_asked_is_not_said_to_lack_money() {
     let poor = "protocol=cooperative&latency=constant&amount=3000";
     assert_eq!(
         part_text(&run(poor), "no"),
-        Some(text::no(N1, TRANSFER, Some(Refusal::Balance), false))
+        Some(wording::no(N1, TRANSFER, Some(Refusal::Balance), false))
     );
     let asked = run(&format!("{poor}&do=0.drop.C-N1.1~30ms.crash.C"));
-    assert_eq!(part_text(&asked, "no"), Some(text::no(N1, TRANSFER, Some(Refusal::Asked), false)));
+    assert_eq!(
+        part_text(&asked, "no"),
+        Some(wording::no(N1, TRANSFER, Some(Refusal::Asked), false))
+    );
 }
 
 #[test]
 fn a_paused_coordinator_is_not_called_down() {
     let paused = run("protocol=saga&latency=constant&do=20ms.pause.C");
-    assert_eq!(part_text(&paused, "step"), Some(text::saga::step(N1, TRANSFER, 1_000, false)));
+    assert_eq!(part_text(&paused, "step"), Some(wording::saga::step(N1, TRANSFER, 1_000, false)));
 }

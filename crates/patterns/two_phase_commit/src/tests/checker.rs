@@ -16,14 +16,14 @@
 //! after two crashes, so that case is not proved here.
 
 use crate::TwoPhaseCommit;
-use crate::guarantees::{
+use crate::checks::guarantees::{
     AGREEMENT, ATOMIC, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT, STABILITY, TERMINATION,
     UNANIMITY,
 };
+use crate::engine::message::{Command, Timer};
+use crate::engine::record::Tx;
 use crate::lesson::Lesson;
 use crate::link::Link;
-use crate::message::{Command, Timer};
-use crate::record::Tx;
 use crate::sim::{Checker, DeliveryMode, Event, Explored, Fault, Move, NodeId};
 
 const C: NodeId = NodeId(0);

@@ -1,18 +1,19 @@
 //! Tests that the experiments demonstrate claims 1 to 10 and 12. A claim is a numbered statement
-//! about the pattern, such as "A single no stops it everywhere". Most are listed in `about.rs`.
+//! about the pattern, such as "A single no stops it everywhere". Most are listed in `text/about.rs`.
 //!
 //! The other claims are tested in `costs.rs` (11), `saga.rs` (13 and 14) and `replicas.rs` (15).
 
 use super::{
     N1, N2, T1, T2, TRANSFER, applied, commit_point, has_note, link, run, sent, time_of, verdicts,
 };
-use crate::guarantees::{AGREEMENT, GROUNDED, MONEY, OVERDRAFT, TERMINATION};
-use crate::message::{Message, Note, Why};
-use crate::nodes::COORDINATOR;
-use crate::record::Decision::{Abort, Commit};
+use crate::checks::guarantees::{AGREEMENT, GROUNDED, MONEY, OVERDRAFT, TERMINATION};
+use crate::checks::violations::{broken, unless};
+use crate::engine::message::{Message, Note, Why};
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::Decision::{Abort, Commit};
 use crate::run::Trace;
 use crate::sim::End;
-use crate::text::{broken, cards, unless};
+use crate::text::cards::wording as words;
 use testing::{assert_holds, assert_no_violations, assert_violated, badges, metric, promised};
 
 /// Returns the participants' final balances, as their badges show them.
@@ -110,8 +111,8 @@ fn claim_5_in_doubt_and_blocked() {
     let asks = |note: &&crate::run::trace::Announcement| note.fact == "asks-for-decision";
     assert!(trace.records.iter().flat_map(|record| &record.notes).filter(asks).count() >= 10);
     let cards = trace.stage().cards(trace.last());
-    let locked = cards[1].rows.iter().find(|row| row.name == cards::LOCKED).expect("a row");
-    assert_eq!(locked.value, cards::locked(Some(T1), 1_000));
+    let locked = cards[1].rows.iter().find(|row| row.name == words::LOCKED).expect("a row");
+    assert_eq!(locked.value, words::locked(Some(T1), 1_000));
     assert_no_violations(&trace);
 }
 

@@ -6,8 +6,8 @@
 //! mismatch.
 
 use super::{N1, N2, T1, applied, run, time_of};
-use crate::guarantees::{AGREEMENT, TERMINATION};
-use crate::record::Decision;
+use crate::checks::guarantees::{AGREEMENT, TERMINATION};
+use crate::engine::record::Decision;
 use crate::run::digest::{DigestMatch, compare};
 use testing::{assert_holds, assert_no_violations};
 

@@ -14,9 +14,9 @@
 //! `rules.rs` shows why.
 
 use super::{link, run};
-use crate::guarantees::TERMINATION;
+use crate::checks::guarantees::TERMINATION;
+use crate::checks::measures::expected_max_round_trip;
 use crate::lesson::Costs;
-use crate::measures::expected_max_round_trip;
 use crate::run::Trace;
 use crate::sim::random::{Random, Tag, below};
 use testing::{assert_holds, mean, metric};

@@ -5,7 +5,7 @@ use super::run;
 use crate::lesson::{Card, Durability, Tone};
 use crate::run::trace::{RecordKind, StretchKind, Trace};
 use crate::sim::NodeId;
-use crate::text::cards as words;
+use crate::text::cards::wording as words;
 
 const PROTOCOLS: [&str; 6] =
     ["none", "basic", "presumed-abort", "cooperative", "three-phase", "saga"];

@@ -3,10 +3,10 @@
 
 use super::{T1, applied, money::chaos_query, run, sent};
 use crate::TwoPhaseCommit;
-use crate::guarantees::{AGREEMENT, MONEY, PROGRESS, STABILITY};
-use crate::message::Message;
-use crate::nodes::COORDINATOR;
-use crate::record::Decision;
+use crate::checks::guarantees::{AGREEMENT, MONEY, PROGRESS, STABILITY};
+use crate::engine::message::Message;
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::Decision;
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
 use crate::sim::{Event, NodeId};

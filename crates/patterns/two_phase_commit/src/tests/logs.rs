@@ -3,10 +3,10 @@
 
 use super::{N1, N2, link, run};
 use crate::TwoPhaseCommit;
-use crate::guarantees::TERMINATION;
+use crate::checks::guarantees::TERMINATION;
+use crate::engine::message::Message;
+use crate::engine::record::{Log, Record, Tx};
 use crate::lesson::{Durability, Tone};
-use crate::message::Message;
-use crate::record::{Log, Record, Tx};
 use crate::run::trace::{StretchKind, Trace};
 use testing::{assert_holds, metric, moments};
 

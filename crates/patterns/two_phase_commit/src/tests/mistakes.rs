@@ -3,7 +3,7 @@
 //! guarantee.
 
 use super::{link, run};
-use crate::guarantees::{AGREEMENT, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT};
+use crate::checks::guarantees::{AGREEMENT, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT};
 use crate::lesson::{Choice, Lesson};
 use crate::{Mistake, TwoPhaseCommit};
 use testing::{assert_no_violations, assert_violated, promised};

@@ -31,9 +31,9 @@ mod transit;
 mod verdicts;
 
 use super::TwoPhaseCommit;
-use super::message::{Message, Note, Why};
-use super::nodes::COORDINATOR;
-use super::record::{Decision, Tx};
+use crate::engine::message::{Message, Note, Why};
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::{Decision, Tx};
 use crate::run::Trace;
 use crate::run::trace::RecordKind;
 use crate::sim::fault::MessageName;

@@ -3,7 +3,7 @@
 //! checks that such runs do lose money without a commit protocol (`protocol=none`).
 
 use super::run;
-use crate::guarantees::{
+use crate::checks::guarantees::{
     AGREEMENT, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT, STABILITY, TERMINATION, UNANIMITY,
 };
 use crate::run::Trace;

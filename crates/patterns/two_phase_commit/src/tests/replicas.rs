@@ -1,11 +1,11 @@
-//! Tests of the replicated coordinator. They check claim 15 in the pattern's `about.rs`: if the
+//! Tests of the replicated coordinator. They check claim 15 in the pattern's `text/about.rs`: if the
 //! coordinator's decision is replicated, a backup can take over and finish the transfer.
 
 use super::money::chaos_query;
 use super::{N1, N2, T1, applied, link, run, time_of};
-use crate::guarantees::{AGREEMENT, TERMINATION};
-use crate::message::Why;
-use crate::record::Decision::{Abort, Commit};
+use crate::checks::guarantees::{AGREEMENT, TERMINATION};
+use crate::engine::message::Why;
+use crate::engine::record::Decision::{Abort, Commit};
 use crate::sim::NodeId;
 use testing::{assert_holds, assert_no_violations, assert_violated, badges, metric};
 

@@ -3,15 +3,15 @@
 
 use super::{N1, N2, T1, T2, applied, has_note, run, sent, time_of, verdicts};
 use crate::TwoPhaseCommit;
+use crate::engine::message::{Command, Message, Note, Timer, Why};
+use crate::engine::nodes::{COORDINATOR, Node};
+use crate::engine::record::{Changes, Decision, Task, Tx, signed};
 use crate::lesson::{Durability, Lesson};
-use crate::message::{Command, Message, Note, Timer, Why};
-use crate::nodes::{COORDINATOR, Node};
-use crate::record::{Changes, Decision, Task, Tx, signed};
 use crate::run::trace::Trace;
 use crate::sim::random::Tag;
 use crate::sim::time::LocalTime;
 use crate::sim::{Context, Effect, Input, NodeId, Protocol, Random};
-use crate::text::cards as words;
+use crate::text::cards::wording as words;
 use testing::{assert_no_violations, badges, metric, notes};
 
 /// A harness that runs one node in isolation.

@@ -5,16 +5,18 @@
 use super::money::chaos_query;
 use super::{N1, N2, SECOND, T1, T2, TRANSFER, has_note, link, part_text, run, sent, time_of};
 use crate::TwoPhaseCommit;
-use crate::guarantees::{ATOMIC, ISOLATED, MONEY, OVERDRAFT, RESOLVED, TERMINATION};
+use crate::checks::guarantees::{ATOMIC, ISOLATED, MONEY, OVERDRAFT, RESOLVED, TERMINATION};
+use crate::checks::violations::{broken, open, unless};
+use crate::engine::message::{Message, Note, Why};
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::{Decision, Record};
 use crate::lesson::Picture;
-use crate::message::{Message, Note, Why};
-use crate::nodes::COORDINATOR;
-use crate::record::{Decision, Record};
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
 use crate::sim::NodeId;
-use crate::text::saga::SagaEnding;
-use crate::text::{self, broken, cards, open, unless};
+use crate::story::adaptive::wording;
+use crate::story::adaptive::wording::saga::SagaEnding;
+use crate::text::cards::wording as words;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, metric, moments, promised,
     property_status,
@@ -73,8 +75,8 @@ fn claim_13_the_crash_that_blocks_two_phase_commit_locks_nothing() {
     assert_violated(&blocked, TERMINATION);
     let saga = run(link("saga-same-crash"));
     for node in [N1, N2] {
-        assert_ne!(row(&blocked, node, cards::LOCKED).as_deref(), Some("no"));
-        assert_eq!(row(&saga, node, cards::LOCKED).as_deref(), Some("no"));
+        assert_ne!(row(&blocked, node, words::LOCKED).as_deref(), Some("no"));
+        assert_eq!(row(&saga, node, words::LOCKED).as_deref(), Some("no"));
     }
     assert_eq!(balances(&saga), ["$1,500", "$2,500"], "the credit waits for the coordinator");
     let query = link("saga-goes-on");
@@ -108,18 +110,18 @@ fn a_saga_that_stays_half_done_says_so() {
         );
         assert_eq!(promised(&trace, RESOLVED), Err(unless::STAYS_HALF_DONE.to_string()));
         assert!(trace.verdicts.iter().all(|verdict| verdict.name != TERMINATION));
-        let expected = text::saga::in_transit(TRANSFER, 1_000, 0);
+        let expected = wording::saga::in_transit(TRANSFER, 1_000, 0);
         let crash = part_text(&trace, "crash").expect("the coordinator crashes");
         assert!(crash.ends_with(&expected), "{query}: {crash}");
         let shown = |at: u32| match trace.stage().card(at, N1).picture {
             Some(Picture::Money { change, .. }) => change,
             other => panic!("{other:?}"),
         };
-        assert_eq!(shown(trace.last()), Some(cards::in_transit(1_000)), "{query}");
+        assert_eq!(shown(trace.last()), Some(words::in_transit(1_000)), "{query}");
     }
     // The debit request to Node 1 is still in flight when the coordinator crashes.
     let later = run("protocol=saga&latency=constant&do=20ms.crash.C");
-    assert_eq!(part_text(&later, "step"), Some(text::saga::step(N1, TRANSFER, 1_000, true)));
+    assert_eq!(part_text(&later, "step"), Some(wording::saga::step(N1, TRANSFER, 1_000, true)));
     // Every step is done, but Node 2 has not received the release of its credit.
     let pending = run("protocol=saga&latency=constant&do=80ms.crash.C");
     assert_eq!(assert_violated(&pending, RESOLVED), broken::pending(TRANSFER, N2, 1_000));
@@ -151,7 +153,7 @@ fn only_the_end_of_a_transfer_is_narrated() {
     let trace = run(link("saga-audit"));
     assert_eq!(
         part_text(&trace, "end"),
-        Some(text::saga::end(TRANSFER, SagaEnding::Finished, (5_000, 5_000), 0))
+        Some(wording::saga::end(TRANSFER, SagaEnding::Finished, (5_000, 5_000), 0))
     );
     let part = trace.beats.iter().find(|part| part.name == "end").expect("listed");
     let audited = (0..=trace.last())
@@ -301,6 +303,6 @@ fn logs_record_steps_and_compensations() {
     let label = |change: i64| Record::Compensated { tx: T1, change }.to_string();
     assert_eq!([label(5), label(0)], ["COMPENSATED T1", "CANCELLED T1"]);
     let trace = run(link("saga-turns-back"));
-    assert_eq!(row(&trace, N1, cards::LOG).as_deref(), Some("DEBIT T1, COMPENSATED T1"));
-    assert_eq!(row(&trace, N2, cards::LOG).as_deref(), Some("CANCELLED T1"));
+    assert_eq!(row(&trace, N1, words::LOG).as_deref(), Some("DEBIT T1, COMPENSATED T1"));
+    assert_eq!(row(&trace, N2, words::LOG).as_deref(), Some("CANCELLED T1"));
 }

@@ -3,13 +3,15 @@
 
 use super::{N1, N2, SECOND, TRANSFER, link, part_text, run};
 use crate::TwoPhaseCommit;
-use crate::algorithm::{Line, RULES};
+use crate::engine::algorithm::{Line, RULES};
+use crate::engine::message::{Message, Note};
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::{Decision, Tx};
 use crate::lesson::Lesson;
-use crate::message::{Message, Note};
-use crate::nodes::COORDINATOR;
-use crate::record::{Decision, Tx};
 use crate::sim::Span;
-use crate::text::{self, CommittedAt, Ending, Finality};
+use crate::story::adaptive::wording;
+use crate::story::adaptive::wording::{CommittedAt, Ending, Finality};
+use crate::text;
 use testing::support::{
     Rules, link as linked, pick, random_link, seeded_rng, stories, with_random_interventions,
 };
@@ -27,7 +29,7 @@ fn a_missing_rule_is_named_when_it_matters() {
     ] {
         assert_eq!(
             part_text(&run(link(id)), "broken-rule"),
-            Some(text::skipped_rule(line, who)),
+            Some(wording::skipped_rule(line, who)),
             "{id}"
         );
     }
@@ -51,7 +53,7 @@ fn a_reversible_commit_is_not_called_final() {
     let assert_caption = |query: &str, point| {
         assert_eq!(
             part_text(&run(query), "commit-point"),
-            Some(text::commit_point(TRANSFER, point)),
+            Some(wording::commit_point(TRANSFER, point)),
             "{query}"
         );
     };
@@ -72,7 +74,7 @@ fn an_abort_caption_names_a_conflicting_commit() {
         ("one-no", CommittedAt::None),
     ] {
         let caption = part_text(&run(link(id)), "abort").expect("it aborts");
-        let conflict = text::commit_conflict(text::TxName::OnlyTransfer, commits);
+        let conflict = wording::commit_conflict(text::TxName::OnlyTransfer, commits);
         assert!(caption.ends_with(&conflict), "{id}: {caption}");
     }
 }
@@ -104,7 +106,7 @@ fn parts_that_cannot_occur_are_not_listed() {
 #[test]
 fn the_release_of_a_lock_is_narrated() {
     let caption = part_text(&run(link("waits-in-doubt")), "lock-free").expect("it is released");
-    assert_eq!(caption, text::lock_free(N1, SECOND, Span::ms(2_030)));
+    assert_eq!(caption, wording::lock_free(N1, SECOND, Span::ms(2_030)));
     assert_eq!(part_text(&run("latency=constant"), "lock-free"), None, "no transfer waited");
 }
 
@@ -114,7 +116,7 @@ fn the_release_of_a_lock_is_narrated() {
 fn the_story_names_the_account_that_stays_locked() {
     let caption = |query: &str| part_text(&run(query), "carried-out").expect("it is committed");
     let expected = |still_locked| {
-        text::decision_applied(N2, TRANSFER, Decision::Commit, true, 3_500, still_locked)
+        wording::decision_applied(N2, TRANSFER, Decision::Commit, true, 3_500, still_locked)
     };
     assert_eq!(caption(""), expected(&[N1]));
     let (one, other) = (expected(&[N1]), expected(&[N2]));
@@ -307,7 +309,10 @@ fn predictions_of_the_story_hold() {
                     "the audit".to_string(),
                     format!("Audit {}", tx.0),
                 ];
-                if names.iter().any(|name| part.text == text::commit_point(name, Finality::Final)) {
+                if names
+                    .iter()
+                    .any(|name| part.text == wording::commit_point(name, Finality::Final))
+                {
                     let early = |(event, event_tx, how): &(u32, Tx, Decision)| {
                         event_tx == tx && (*how == Decision::Abort || *event < at)
                     };
@@ -315,7 +320,8 @@ fn predictions_of_the_story_hold() {
                     finals += 1;
                 }
                 let is_final = |name: &String| {
-                    let [kept, lost] = [1, 0].map(|sum| text::end(name, Ending::Final, (sum, 1)));
+                    let [kept, lost] =
+                        [1, 0].map(|sum| wording::end(name, Ending::Final, (sum, 1)));
                     part.text.starts_with(common_prefix(&kept, &lost))
                 };
                 if part.name == "end" && names.iter().any(is_final) {

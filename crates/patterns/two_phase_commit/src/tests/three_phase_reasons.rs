@@ -2,11 +2,13 @@
 //! records, and that what they predict comes true.
 
 use super::{N1, N2, T1, TRANSFER, applied, part_text, run};
-use crate::message::Why;
-use crate::record::Decision;
+use crate::engine::message::Why;
+use crate::engine::record::Decision;
 use crate::run::Trace;
 use crate::sim::NodeId;
-use crate::text::{self, CommittedAt, Finality, TxName, questions, three_phase};
+use crate::story::adaptive::wording;
+use crate::story::adaptive::wording::{CommittedAt, Finality, questions, three_phase};
+use crate::text::TxName;
 
 fn query(faults: &str) -> String {
     format!("protocol=three-phase&latency=constant&do={faults}")
@@ -35,7 +37,7 @@ fn a_crash_before_the_commit_record_is_not_said_to_erase_the_decision() {
     let trace = run(crashed);
     let crash = part_text(&trace, "crash").expect("the crash is told");
     assert!(crash.ends_with(&three_phase::can_go_on(&[N1, N2], TRANSFER)), "{crash}");
-    let commit = text::commits_alone(N1, TRANSFER, true, Some(N1));
+    let commit = wording::commits_alone(N1, TRANSFER, true, Some(N1));
     assert_eq!(part_text(&trace, "commit-point"), Some(commit));
 }
 
@@ -44,7 +46,7 @@ fn a_node_with_precommit_is_not_said_to_decide_otherwise() {
     let split = "protocol=three-phase&do=94ms.split.N2";
     assert_eq!(deciders(split, Decision::Commit), [N1, N2]);
     for query in ["protocol=three-phase", split] {
-        let expected = text::commit_point(TRANSFER, Finality::AllReady);
+        let expected = wording::commit_point(TRANSFER, Finality::AllReady);
         assert_eq!(part_text(&run(query), "commit-point"), Some(expected), "{query}");
     }
 }
@@ -59,7 +61,7 @@ fn the_commit_point_says_which_node_can_still_abort() {
                 let query = query(&format!("{ms}ms.{fault}.{code}"));
                 let Some(told) = part_text(&run(&query), "commit-point") else { continue };
                 let kinds = [Finality::AllReady, Finality::MustLearn(who), Finality::MayAbort(who)];
-                let is_told = |kind: &Finality| told == text::commit_point(TRANSFER, *kind);
+                let is_told = |kind: &Finality| told == wording::commit_point(TRANSFER, *kind);
                 let kind = kinds.iter().position(is_told).expect(&query);
                 let may_abort = kinds[kind] == Finality::MayAbort(who);
                 assert_eq!(deciders(&query, Decision::Abort) == [who], may_abort, "{query}");
@@ -73,7 +75,7 @@ fn the_commit_point_says_which_node_can_still_abort() {
 #[test]
 fn a_commit_after_an_abort_names_that_abort() {
     let trace = run(&query("40ms.split.C~50ms.pause.C~1s.resume.C"));
-    let expected = text::commit_point(TRANSFER, Finality::Contradicted(N1));
+    let expected = wording::commit_point(TRANSFER, Finality::Contradicted(N1));
     assert_eq!(part_text(&trace, "commit-point"), Some(expected));
 }
 
@@ -97,7 +99,7 @@ fn a_restarted_node_says_why_its_precommit_is_not_enough() {
     assert_ne!(doubt("40ms.crash.N2~170ms.restart.N2"), with_precommit);
 
     let trace = run(&query("30ms.crash.N1~32ms.restart.N1"));
-    let expected = text::variants::precommit_after_restart(N1, TRANSFER);
+    let expected = wording::variants::precommit_after_restart(N1, TRANSFER);
     assert_eq!(part_text(&trace, "precommit"), Some(expected));
 }
 

@@ -3,11 +3,11 @@
 
 use super::{TRANSFER, part_text, run};
 use crate::TwoPhaseCommit;
-use crate::guarantees::{ATOMIC, MONEY};
+use crate::checks::guarantees::{ATOMIC, MONEY};
+use crate::checks::violations::{broken, open};
 use crate::run::Trace;
 use crate::run::trace::{PropertyStatus, RecordKind};
-use crate::text::saga::{self, SagaEnding};
-use crate::text::{broken, open};
+use crate::story::adaptive::wording::saga::{self, SagaEnding};
 use testing::{assert_holds, assert_violated, badges, measure, metric, property_status};
 
 const SAGA: &str = "protocol=saga&latency=constant";

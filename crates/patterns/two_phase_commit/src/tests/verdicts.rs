@@ -1,7 +1,7 @@
 //! Tests that a run which leaves a transfer open does not count as keeping a guarantee.
 
 use super::run;
-use crate::guarantees::{AGREEMENT, MONEY, RESOLVED, TERMINATION};
+use crate::checks::guarantees::{AGREEMENT, MONEY, RESOLVED, TERMINATION};
 use testing::{assert_holds, assert_not_judged, assert_violated, metric};
 
 #[test]

@@ -2,8 +2,8 @@
 //! arguments and captions ("A customer orders a transfer…"), and the error for an unknown command.
 
 use super::names::account;
-use crate::message::Command;
-use crate::record::money;
+use crate::engine::message::Command;
+use crate::engine::record::money;
 
 pub const FROM: &str = "from";
 pub const TO: &str = "to";

@@ -3,11 +3,11 @@
 //! The message labels on the page are in `names.rs`.
 
 use super::names::{COORDINATOR, Names, account, node, signed};
-use crate::algorithm::Line;
+use crate::engine::algorithm::Line;
+use crate::engine::message::{Command, Message, Note, Timer, Vote, Why};
+use crate::engine::record::{Decision, Record, Task, money};
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::text::{capitalize, timer_fired};
-use crate::message::{Command, Message, Note, Timer, Vote, Why};
-use crate::record::{Decision, Record, Task, money};
 use crate::sim::NodeId;
 use crate::{TwoPhaseCommit, Variant};
 use std::fmt;

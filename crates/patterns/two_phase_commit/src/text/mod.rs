@@ -5,40 +5,38 @@
 //! may. Text that depends on a run comes from functions, which take the relevant facts as
 //! arguments. The callers of those functions decide when a text is shown.
 
-pub(super) mod cards;
+pub(crate) mod about;
+pub(crate) mod cards;
 mod commands;
-mod events;
+pub(crate) mod events;
 mod experiments;
-mod guarantees;
 mod metrics;
-mod names;
-pub(super) mod replicas;
+pub(crate) mod names;
+pub(crate) mod pseudocode;
 mod rules;
-pub(super) mod saga;
 mod settings;
-mod story;
 
+use crate::checks::violations;
+use crate::checks::violations::CHECKS;
 use crate::lesson::Phrases;
-use guarantees::CHECKS;
+use crate::story::adaptive::wording::PARTS;
 
 pub(super) use commands::{
     AMOUNT, AUDIT, COLLECT, FROM, NO_COLLECT, SHARE, TO, TRANSFER, describe_command, no_command,
 };
 pub(super) use events::{flag, note, on_disk, reason, sending_verbs, timer_fires, took_over};
 pub(super) use experiments::{EXPERIMENTS, SWEEPS, TOPICS};
-pub(super) use guarantees::{broken, check, open, unless};
 pub(super) use metrics::{COUNT_FORMULA, METRICS, PARALLEL_FORMULA, SEQUENTIAL_FORMULA};
 pub(super) use names::{COORDINATOR, Names, TxName, tx_name};
 pub use names::{account, node, signed};
 pub(super) use rules::RULES;
 pub(super) use settings::{MISTAKE, PROTOCOL, SETTINGS};
-pub(super) use story::*;
 
 pub(super) const PHRASES: Phrases = Phrases {
-    guarantees: guarantees::GUARANTEES,
+    guarantees: violations::GUARANTEES,
     parts: PARTS,
     experiments: EXPERIMENTS,
     checks: CHECKS,
-    exported: guarantees::EXPORTED,
+    exported: violations::EXPORTED,
     elsewhere: &[],
 };

@@ -1,13 +1,13 @@
 //! The names that the page gives to nodes, accounts, transactions and messages, such as "Node 1"
 //! and "Transfer 2". Phrases such as "PREPARED for Transfer 2" are built here too, but the log
-//! records' own names are in `record.rs`.
+//! records' own names are in `engine/record.rs`.
 
 use crate::TwoPhaseCommit;
-use crate::history::History;
+use crate::checks::history::History;
+use crate::engine::message::Message;
+use crate::engine::record::{Record, Task, Tx, money};
 use crate::kit::names::letter;
 use crate::kit::words::listed;
-use crate::message::Message;
-use crate::record::{Record, Task, Tx, money};
 use crate::sim::{NodeId, World};
 use std::fmt;
 
@@ -189,7 +189,7 @@ pub fn tx_name(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) -
 }
 
 /// Returns the name of a log record of the transaction that is called `name`.
-pub(super) fn entry(kind: &str, name: TxName) -> String {
+pub(crate) fn entry(kind: &str, name: TxName) -> String {
     if name == TxName::OnlyTransfer { kind.to_string() } else { format!("{kind} for {name}") }
 }
 

@@ -26,11 +26,11 @@
 
 mod spec;
 
-use crate::coordinator::Phase;
+use crate::engine::coordinator::Phase;
+use crate::engine::message::{Command, Message, Timer};
+use crate::engine::nodes::{COORDINATOR, Node};
+use crate::engine::record::{Decision, Tx};
 use crate::lesson::Lesson;
-use crate::message::{Command, Message, Timer};
-use crate::nodes::{COORDINATOR, Node};
-use crate::record::{Decision, Tx};
 use crate::sim::random::Tag;
 use crate::sim::time::LocalTime;
 use crate::sim::{Context, Effect, Input, NodeId, Protocol, Random};

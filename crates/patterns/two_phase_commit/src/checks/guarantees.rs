@@ -1,0 +1,359 @@
+//! Checks the guarantees, such as agreement, termination and the absence of overdrafts. Says which
+//! protocols promise each guarantee. Also defines when a transfer counts as committed. The valid
+//! reasons for an abort are in `abort_reasons.rs`. The wording is in `violations.rs`.
+//!
+//! Agreement, unanimity, non-triviality, stability and termination are the conditions AC1 to AC5 of
+//! Bernstein, Hadzilacos and Goodman (1987, chapter 7).
+
+use super::balances::{
+    Banks, bank_state, bank_states, initial_total, money_in_transit, open_sagas,
+};
+use super::history::{Reversal, TxHistory};
+use super::violations::{broken, open, unless};
+use crate::engine::algorithm::switched_off;
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::participant::Since;
+use crate::engine::record::{Decision, Task, Tx};
+use crate::engine::replicas::is_chosen;
+use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
+use crate::sim::When::{Always, Sometimes};
+use crate::sim::{NodeId, Property, Status, World};
+use crate::text::tx_name;
+use crate::{TwoPhaseCommit, Variant};
+
+pub use super::balances::total_money;
+
+#[doc(hidden)]
+pub use crate::compat::renamed::guarantees::*;
+
+/// All nodes reach the same decision.
+pub const AGREEMENT: &str = "agreement";
+/// A transaction commits only if every participant voted yes.
+pub const UNANIMITY: &str = "unanimity";
+/// No abort happens without a valid reason (non-triviality).
+pub const GROUNDED: &str = "grounded";
+/// A decision is final.
+pub const STABILITY: &str = "stability";
+/// No participant is blocked forever: each one that has been up since its vote reaches a decision.
+pub const TERMINATION: &str = "termination";
+/// The total amount of money is conserved.
+pub const MONEY: &str = "money";
+/// No balance becomes negative.
+pub const OVERDRAFT: &str = "overdraft";
+/// A participant's PREPARED record is durable before it votes yes.
+pub const LOGGED: &str = "logged";
+/// An account is locked exactly while its transaction is prepared and undecided.
+pub const LOCKED: &str = "locked";
+/// At least one transfer commits.
+pub const PROGRESS: &str = "progress";
+/// Saga: in the end, either all steps are done or none remains in effect.
+pub const ATOMIC: &str = "atomic";
+/// No transaction sees another one half done.
+pub const ISOLATED: &str = "isolated";
+/// Saga: no transfer stays half done.
+pub const RESOLVED: &str = "resolved";
+
+type CheckResult = Result<(), String>;
+
+/// Returns the guarantees of the chosen protocol. `.given(…)` tests whether the protocol promises a
+/// guarantee. `.within(…)` tests whether the run can be judged.
+pub(crate) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
+    if lesson.variant == Variant::Saga {
+        // A saga has no votes or prepared state, so the other guarantees do not apply.
+        return vec![
+            guarantee(ATOMIC, Always, all_or_nothing).within(none_is_half_done),
+            guarantee(ISOLATED, Always, isolated).of_history().given(saga_promises_isolation),
+            guarantee(MONEY, Always, conserved).within(all_is_in_accounts),
+            guarantee(OVERDRAFT, Always, never_overdrawn),
+            final_guarantee!(RESOLVED, resolved).given(saga_promises_completion),
+            guarantee(PROGRESS, Sometimes, some_transfer_commits),
+        ];
+    }
+    let mut all = vec![
+        guarantee(AGREEMENT, Always, agree).of_history().given(has_safe_protocol),
+        guarantee(UNANIMITY, Always, unanimous).of_history().given(has_votes),
+        guarantee(GROUNDED, Always, aborts_are_justified).of_history().given(has_votes),
+        guarantee(STABILITY, Always, stable).of_history().given(has_safe_protocol),
+        guarantee(MONEY, Always, conserved).given(has_safe_protocol).within(all_is_in_accounts),
+        guarantee(OVERDRAFT, Always, never_overdrawn),
+        guarantee(LOGGED, Always, logged_first).given(has_votes),
+        guarantee(LOCKED, Always, locked_while_undecided).given(has_votes),
+        final_guarantee!(TERMINATION, all_decide).given(never_blocked),
+        guarantee(PROGRESS, Sometimes, some_transfer_commits),
+    ];
+    // Isolation is what a saga gives up. Under an unsafe protocol or with a rule off, a wrong audit
+    // only follows from a violation that is reported already.
+    if has_safe_protocol(lesson).is_ok() && switched_off(lesson).is_empty() {
+        all.push(guarantee(ISOLATED, Always, isolated).of_history());
+    }
+    all
+}
+
+/// Excuses a saga's lack of isolation if it took a failed step to show. A saga never promises
+/// isolation, so no verdict changes. But **Break it** then prefers a wrong audit, which needs no
+/// fault.
+pub(crate) fn excuse(
+    lesson: &TwoPhaseCommit,
+    world: &World<TwoPhaseCommit>,
+    guarantee: &str,
+) -> Option<String> {
+    let is_audited_well = || world.history().audits().iter().all(|it| *it == initial_total(lesson));
+    (guarantee == ISOLATED && lesson.variant == Variant::Saga && is_audited_well())
+        .then(|| unless::NOTHING_IS_LOCKED.to_string())
+}
+
+fn has_votes(lesson: &TwoPhaseCommit) -> CheckResult {
+    match lesson.variant {
+        Variant::None => Err(unless::NO_VOTES.to_string()),
+        _ => Ok(()),
+    }
+}
+
+/// Always fails: a saga locks nothing, so it never promises isolation.
+fn saga_promises_isolation(_: &TwoPhaseCommit) -> CheckResult {
+    Err(unless::NOTHING_IS_LOCKED.to_string())
+}
+
+/// Always fails: a saga can stay half done for as long as a node is down.
+fn saga_promises_completion(_: &TwoPhaseCommit) -> CheckResult {
+    Err(unless::STAYS_HALF_DONE.to_string())
+}
+
+fn has_safe_protocol(lesson: &TwoPhaseCommit) -> CheckResult {
+    match lesson.variant {
+        Variant::None => Err(unless::NOTHING_TIES.to_string()),
+        Variant::ThreePhase => Err(unless::SILENCE_IS_TRUSTED.to_string()),
+        _ => Ok(()),
+    }
+}
+
+fn never_blocked(lesson: &TwoPhaseCommit) -> CheckResult {
+    match lesson.variant {
+        Variant::ThreePhase => Ok(()),
+        Variant::Saga => saga_promises_completion(lesson),
+        Variant::None => Err(unless::NO_VOTES.to_string()),
+        Variant::Cooperative => Err(unless::ALL_IN_DOUBT.to_string()),
+        _ if lesson.is_replicated() => Err(unless::MAJORITY_IS_DOWN.to_string()),
+        Variant::Basic | Variant::PresumedAbort => Err(unless::COORDINATOR_IS_DOWN.to_string()),
+    }
+}
+
+fn agree(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    let Some((tx, one, other)) = disagreement(world) else { return Ok(()) };
+    Err(broken::agreement(&tx_name(lesson, world, tx), one, other))
+}
+
+/// Returns a transaction with a node that committed it and a node that aborted it.
+pub(crate) fn disagreement(world: &World<TwoPhaseCommit>) -> Option<(Tx, NodeId, NodeId)> {
+    let history = world.history();
+    let by_first_decisions = history.unsettled().find_map(|(tx, it)| {
+        Some((tx, it.decided_by(Decision::Commit)?, it.decided_by(Decision::Abort)?))
+    });
+    by_first_decisions.or_else(|| {
+        // A participant that lost its decision in a crash may take the opposite one afterward.
+        let Reversal { who, tx, decisions } = *history.reversal()?;
+        let (first, _) = decisions.filter(|_| who != COORDINATOR)?;
+        let mut all = history.transaction(tx)?.decisions.iter();
+        let (other, _) = all.find(|(id, decision)| **id != who && **decision == first)?;
+        Some(if first == Decision::Commit { (tx, *other, who) } else { (tx, who, *other) })
+    })
+}
+
+fn unanimous(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    for (tx, it) in world.history().unsettled() {
+        if let (Some(who), Some(missing)) = (it.decided_by(Decision::Commit), it.missing_yes()) {
+            return Err(broken::unanimity(&tx_name(lesson, world, tx), who, missing));
+        }
+    }
+    Ok(())
+}
+
+fn aborts_are_justified(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    let Some(abort) = world.history().unjustified_abort() else { return Ok(()) };
+    Err(broken::unjustified_abort(abort, &tx_name(lesson, world, abort.tx)))
+}
+
+fn stable(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    let Some(reversal) = world.history().reversal() else { return Ok(()) };
+    Err(broken::stability(reversal, &tx_name(lesson, world, reversal.tx)))
+}
+
+fn conserved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    let (sum, initial) = (total_money(lesson, world), initial_total(lesson));
+    if sum == initial { Ok(()) } else { Err(broken::wrong_total(sum, initial)) }
+}
+
+/// Returns the first of `sagas` that is half done, with a node that has done its step and one that
+/// has not. This runs after every event, so it walks each node's outcomes once, in step with the
+/// sagas, instead of looking each one up.
+fn first_half_done<'w>(
+    banks: &Banks<'_>,
+    mut sagas: impl Iterator<Item = (Tx, &'w TxHistory)>,
+) -> Option<(Tx, NodeId, NodeId)> {
+    let mut outcomes: Vec<_> = banks.iter().map(|(_, bank)| bank.done.iter().peekable()).collect();
+    sagas.find_map(|(tx, tx_history)| {
+        let (mut one, mut other) = (None, None);
+        for id in tx_history.changes.keys() {
+            let own = &mut outcomes[id.index() - 1];
+            while own.next_if(|(earlier, _)| **earlier < tx).is_some() {}
+            let is_done = own.peek() == Some(&(&tx, &Decision::Commit));
+            let first = if is_done { &mut one } else { &mut other };
+            first.get_or_insert(*id);
+        }
+        Some((tx, one?, other?))
+    })
+}
+
+fn transfers(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (Tx, &TxHistory)> {
+    world.history().transactions().filter(|(_, tx_history)| tx_history.task == Task::Transfer)
+}
+
+/// Checks that a finished saga has either all of its steps in effect, or none.
+fn all_or_nothing(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    let ended = transfers(world).filter(|(_, tx_history)| tx_history.ended.is_some());
+    match first_half_done(&bank_states(lesson, world), ended) {
+        Some((tx, one, other)) => Err(broken::atomic(&tx_name(lesson, world, tx), one, other)),
+        None => Ok(()),
+    }
+}
+
+/// Returns an error if a transfer is half done when the run ends. Atomicity is then reported as
+/// undetermined, not as violated.
+fn none_is_half_done(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    match first_half_done(&bank_states(lesson, world), transfers(world)) {
+        Some((tx, ..)) => Err(open::half_done(&tx_name(lesson, world, tx))),
+        None => Ok(()),
+    }
+}
+
+/// Returns an error if money is in transit when the run ends. It is not lost, but it is in no
+/// account either, so conservation is reported as undetermined.
+fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    if let Some((tx, amount)) = money_in_transit(lesson, world).first() {
+        return Err(open::in_transit(&tx_name(lesson, world, *tx), *amount));
+    }
+    // If the total is wrong, an undelivered message must carry the difference. A real loss of money
+    // would already have been reported as a violation.
+    conserved(lesson, world).map_err(|_| open::IN_A_MESSAGE.to_string())?;
+    // The total includes the changes that a transfer still owes to an account. With a commit
+    // protocol, each is on its participant's disk. Without one, it is only in memory.
+    if lesson.variant != Variant::None {
+        return Ok(());
+    }
+    let in_accounts: i64 = bank_states(lesson, world).iter().map(|(_, bank)| bank.balance).sum();
+    let owed = initial_total(lesson) - in_accounts;
+    if owed == 0 { Ok(()) } else { Err(open::owed(owed)) }
+}
+
+/// Checks that no transfer is left half done and no credit is left pending.
+fn resolved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> FinalFinding {
+    let name = |tx: Tx| tx_name(lesson, world, tx);
+    let banks = bank_states(lesson, world);
+    if let Some((tx, one, other)) = first_half_done(&banks, transfers(world)) {
+        return Err(Unmet::Broken(broken::half_done(&name(tx), one, other)));
+    }
+    for (id, bank) in &banks {
+        if let Some((tx, amount)) = lesson.pending_credits(bank).iter().next() {
+            return Err(Unmet::Broken(broken::pending(&name(*tx), *id, *amount)));
+        }
+    }
+    let is_untouched = |tx: &Tx| banks.iter().all(|(_, bank)| !bank.done.contains_key(tx));
+    let stalled = open_sagas(world).into_iter().map(|(tx, _)| tx).find(is_untouched);
+    stalled.map_or(Ok(()), |tx| Err(Unmet::NotJudged(open::unfinished(&name(tx)))))
+}
+
+fn isolated(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    let initial = initial_total(lesson);
+    if let Some(sum) = world.history().audits().iter().find(|sum| **sum != initial) {
+        return Err(broken::audit(*sum, initial));
+    }
+    let Some(dirty_read) = world.history().dirty_read() else { return Ok(()) };
+    Err(broken::isolated(
+        dirty_read.at,
+        &tx_name(lesson, world, dirty_read.tx),
+        &tx_name(lesson, world, dirty_read.by),
+    ))
+}
+
+fn never_overdrawn(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    for id in lesson.banks() {
+        let balance = bank_state(lesson, world, id).balance;
+        if balance < 0 {
+            return Err(broken::overdraft(id, balance));
+        }
+    }
+    Ok(())
+}
+
+/// Checks only the voters that have not decided yet. A durable record stays durable, so a violation
+/// always shows at the vote itself.
+fn logged_first(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    for (tx, tx_history) in world.history().unsettled() {
+        let is_logged = |id| world.node(id).bank().is_some_and(|bank| bank.prepared_durably(tx));
+        if let Some(who) = tx_history.undecided_voters().find(|id| !is_logged(*id)) {
+            return Err(broken::logged(&tx_name(lesson, world, tx), who));
+        }
+    }
+    Ok(())
+}
+
+fn locked_while_undecided(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    for id in lesson.banks().filter(|id| world.slot(*id).status != Status::Down) {
+        let bank = world.node(id).bank().expect("a participant");
+        let undecided = bank.undecided();
+        match (bank.lock, undecided.first()) {
+            (Some(tx), _) if !undecided.contains(&tx) => {
+                return Err(broken::locked_for(id, &tx_name(lesson, world, tx)));
+            }
+            (None, Some(tx)) => return Err(broken::not_locked(id, &tx_name(lesson, world, *tx))),
+            _ if undecided.len() > 1 => return Err(broken::prepared_many(id, undecided.len())),
+            _ => {}
+        }
+    }
+    Ok(())
+}
+
+/// Checks termination. Only a participant that has been up since its vote can violate it. Any other
+/// participant in doubt leaves it open, unless that one is down and a running one has decided.
+fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> FinalFinding {
+    let name = |tx: Tx| tx_name(lesson, world, tx);
+    let banks = bank_states(lesson, world);
+    let running = || banks.iter().filter(|(id, _)| world.is_up(*id));
+    for (id, bank) in running() {
+        let mut held = bank.held.iter().filter(|(_, prepared_tx)| prepared_tx.since == Since::Vote);
+        if let Some((tx, _)) = held.next() {
+            return Err(Unmet::Broken(broken::termination(*id, &name(*tx))));
+        }
+    }
+    for (id, bank) in &banks {
+        let status = world.slot(*id).status;
+        let is_known = |tx: &Tx| running().any(|(_, other)| other.done.contains_key(tx));
+        if let Some(tx) = bank.held.keys().find(|tx| status != Status::Down || !is_known(tx)) {
+            return Err(Unmet::NotJudged(open::in_doubt(*id, status, &name(*tx))));
+        }
+    }
+    // Without a protocol no node is ever in doubt, so a transfer has to reach its end instead.
+    let is_open = |(_, tx_history): &(Tx, &TxHistory)| {
+        lesson.variant == Variant::None && tx_history.ended.is_none() && !tx_history.is_aborted()
+    };
+    let unfinished = transfers(world).find(is_open);
+    unfinished.map_or(Ok(()), |(tx, _)| Err(Unmet::NotJudged(open::unfinished(&name(tx)))))
+}
+
+/// Whether a transaction counts as committed, for both the guarantees and the metrics. A COMMIT
+/// record on the coordinator's disk suffices, even if a crash kept the coordinator from announcing
+/// it. With several coordinators, it suffices that a majority has accepted COMMIT on disk.
+pub(crate) fn is_committed(world: &World<TwoPhaseCommit>, tx: Tx, tx_history: &TxHistory) -> bool {
+    let coordinator = world.node(COORDINATOR).coordinator();
+    let logged =
+        || coordinator.and_then(|coordinator| coordinator.decision(tx)) == Some(Decision::Commit);
+    tx_history.is_committed() || logged() || is_chosen(world, tx)
+}
+
+fn some_transfer_commits(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    if transfers(world).any(|(tx, tx_history)| is_committed(world, tx, tx_history)) {
+        Ok(())
+    } else {
+        Err(broken::PROGRESS.to_string())
+    }
+}

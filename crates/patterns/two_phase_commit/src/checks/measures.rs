@@ -1,0 +1,176 @@
+//! Computes the metrics of a run, such as the time that participants spend in doubt. Also has the
+//! formulas that predict the cost of a transfer without failures: messages, forced writes and time
+//! to commit. The labels are in `text/metrics.rs`. The sweeps that plot the metrics are in
+//! `activities/experiments.rs`.
+//!
+//! In basic two-phase commit, the time to commit has two parts:
+//!
+//! 1. The coordinator sends PREPARE to its n participants, and waits for the slowest vote. Each of
+//!    these round trips includes one forced write (fsync) at the participant.
+//! 2. The coordinator makes a forced write of its own. This write is the commit point.
+
+use super::balances::{bank_state, initial_total};
+use super::guarantees::is_committed;
+use super::history::{TimeInState, TxHistory};
+use super::transit;
+use crate::engine::participant::Stage;
+use crate::engine::record::{Decision, Task};
+use crate::lesson::{Latency, Metric, Run, Theory};
+use crate::sim::sorted::SortedMap;
+use crate::sim::{NodeId, Span, Time};
+use crate::{Mistake, TwoPhaseCommit, Variant, text};
+
+/// Returns the metrics of a run.
+pub(crate) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) -> Vec<Metric> {
+    let history = run.world.history();
+    let end = run.times.last().copied().unwrap_or(Time(0));
+    let histories: Vec<&TxHistory> =
+        history.transactions().map(|(_, tx_history)| tx_history).collect();
+    let transfers =
+        || history.transactions().filter(|(_, tx_history)| tx_history.task == Task::Transfer);
+    let committed =
+        || transfers().filter(|(tx, tx_history)| is_committed(run.world, *tx, tx_history));
+    let aborted = transfers()
+        .filter(|(tx, tx_history)| {
+            tx_history.is_aborted() && !is_committed(run.world, *tx, tx_history)
+        })
+        .count();
+    let per_transaction = |total: u64| match histories.len() {
+        0 => None,
+        histories => Some(total as f64 / histories as f64),
+    };
+    let mean_time_until = |until: fn(&TxHistory) -> Option<Time>| {
+        let spans: Vec<f64> = committed()
+            .filter_map(|(_, tx_history)| Some(until(tx_history)?.since(tx_history.began).as_ms()))
+            .collect();
+        mean(&spans)
+    };
+    let decided = |tx_history: &TxHistory| {
+        tx_history
+            .verdict
+            .filter(|(_, decision)| *decision == Decision::Commit)
+            .map(|(time, _)| time)
+    };
+    let doubt = durations(&histories, end, |tx_history| &tx_history.doubt);
+    let queued = durations(&histories, end, |tx_history| &tx_history.queued);
+    let total = |spans: &[Span]| Some(Span(spans.iter().map(|span| span.0).sum()).as_ms());
+    let longest = |spans: &[Span]| Some(spans.iter().max().map_or(0.0, |span| span.as_ms()));
+    let prepared = |id| {
+        let bank = bank_state(lesson, run.world, id);
+        bank.held.values().filter(|prepared_tx| prepared_tx.stage != Stage::Preparing).count()
+    };
+    let open: usize = lesson.banks().map(prepared).sum();
+    let balances: i64 = lesson.banks().map(|id| bank_state(lesson, run.world, id).balance).sum();
+    let dollars = |sum: i64| sum as f64;
+    let values = [
+        Some(committed().count() as f64),
+        Some(aborted as f64),
+        per_transaction(run.costs.messages),
+        per_transaction(run.costs.forced_writes),
+        mean_time_until(decided),
+        mean_time_until(|tx_history| tx_history.applied),
+        total(&doubt),
+        longest(&doubt),
+        total(&queued),
+        longest(&queued),
+        Some(open as f64),
+        Some(dollars(transit::total(lesson, run.world, run.flights))),
+        history.audits().last().map(|sum| dollars(*sum)),
+        history.lowest_balance().map(dollars),
+        Some(dollars(initial_total(lesson) - balances)),
+    ];
+    let figures = text::METRICS.iter().zip(values);
+    figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
+}
+
+fn mean(values: &[f64]) -> Option<f64> {
+    (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
+}
+
+fn durations(
+    histories: &[&TxHistory],
+    end: Time,
+    times: fn(&TxHistory) -> &SortedMap<NodeId, TimeInState>,
+) -> Vec<Span> {
+    histories
+        .iter()
+        .flat_map(|tx_history| times(tx_history).values())
+        .map(|time_in_state| time_in_state.until(end))
+        .collect()
+}
+
+/// Returns the expected maximum of `n` round-trip times, in units of the mean one-way delay.
+///
+/// Delays are uniform between 0.5 and 1.5 times the mean, so a round-trip time has a triangular
+/// distribution between 1 and 3. If F is its CDF, the expected maximum is 3 − ∫ Fⁿ over that range.
+pub(crate) fn expected_max_round_trip(n: u32) -> f64 {
+    // Split the integral at a round-trip time of 2. Let u be the distance from the nearer end of
+    // the range. The lower half, `rising`, has F = u²/2. The upper half, `falling`, has F = 1 −
+    // u²/2 and is expanded with the binomial theorem.
+    let mut power = 1.0;
+    let mut falling = 0.0;
+    let mut binomial = 1.0;
+    for k in 0..=n {
+        falling += binomial * power / f64::from(2 * k + 1);
+        power *= -0.5;
+        binomial *= f64::from(n - k) / f64::from(k + 1);
+    }
+    let rising = power.abs() * 2.0 / f64::from(2 * n + 1);
+    3.0 - rising - falling
+}
+
+/// Returns the predicted metrics of a transfer that commits without failures or retransmissions
+/// (Mohan, Lindsay and Obermarck 1986; Skeen 1981). The result is empty if the settings do not
+/// ensure such a transfer.
+pub(crate) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
+    let n = u32::from(lesson.participants);
+    let trip = match lesson.latency {
+        Latency::Constant => 2.0,
+        Latency::Uniform => expected_max_round_trip(n),
+        // Exponential delays are unbounded, so a reply can always be late enough to cause a retry,
+        // which the prediction does not model.
+        Latency::Exponential => return Vec::new(),
+    };
+    let (delay, force) = (lesson.delay.as_ms(), lesson.force.as_ms());
+    let timeout_ms = lesson.vote_timeout.min(lesson.retry).as_ms();
+    let is_failure_free = lesson.mistake == Mistake::None
+        && lesson.off.is_empty()
+        && lesson.concurrent == 1
+        && lesson.amount <= lesson.balance
+        && 3.0 * delay + force < timeout_ms;
+    if !is_failure_free {
+        return Vec::new();
+    }
+    let n = f64::from(n);
+    let (messages, forced, commit) = match lesson.variant {
+        Variant::None => (2.0 * n, n, None),
+        // A node that receives money gets two requests, credit and release, and forces two records.
+        // Steps run sequentially, so the latency uses the mean delay, not the maximum.
+        Variant::Saga => {
+            let recipients = (n - 1.0).min(lesson.amount as f64);
+            let commit = n * (2.0 * delay + force) + 2.0 * force;
+            (2.0 * (n + recipients), 2.0 + n + recipients, Some(commit))
+        }
+        Variant::Basic | Variant::PresumedAbort | Variant::Cooperative => {
+            (4.0 * n, 1.0 + 2.0 * n, Some(trip * delay + 2.0 * force))
+        }
+        // PRECOMMIT adds one round, and a forced write at every node.
+        Variant::ThreePhase => (6.0 * n, 2.0 + 3.0 * n, Some(2.0 * trip * delay + 4.0 * force)),
+    };
+    // With a replicated coordinator, each backup coordinator adds an ACCEPT message, its reply and
+    // a forced write.
+    let backups = f64::from(lesson.coordinators) - 1.0;
+    let (messages, forced) = (messages + 2.0 * backups, forced + backups);
+    let commit = commit.filter(|_| !lesson.is_replicated());
+    let theory = |metric, mean, source| Theory { metric, mean, source };
+    let mut all = vec![
+        theory("messages", messages, text::COUNT_FORMULA),
+        theory("forced_writes", forced, text::COUNT_FORMULA),
+    ];
+    let source = match lesson.variant {
+        Variant::Saga => text::SEQUENTIAL_FORMULA,
+        _ => text::PARALLEL_FORMULA,
+    };
+    all.extend(commit.map(|mean| theory("commit_ms", mean, source)));
+    all
+}

@@ -1,0 +1,13 @@
+//! The checks of a run: its history, guarantees and metrics, and the model checks.
+
+pub mod abort_reasons;
+pub(crate) mod balances;
+pub mod guarantees;
+pub mod history;
+pub(crate) mod lock_waits;
+pub(crate) mod measures;
+pub(crate) mod model_checks;
+pub(crate) mod symmetry;
+pub(crate) mod transit;
+pub(crate) mod verdicts;
+pub(crate) mod violations;

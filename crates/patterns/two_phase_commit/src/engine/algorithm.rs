@@ -1,0 +1,294 @@
+//! The ids of the pseudocode's lines, and the rules: the lines that the learner can switch off with
+//! the `off` or `mistake` setting. The pseudocode itself is in `text/pseudocode.rs`.
+//!
+//! Each rule names the guarantee that it protects and a run that breaks without it. Many also have
+//! a search for the shortest counterexample.
+
+use crate::checks::guarantees::{AGREEMENT, ATOMIC, MONEY, OVERDRAFT, TERMINATION};
+use crate::kit::tables::{CRASH, Rules, TWICE, shortest};
+use crate::lesson::algorithm::{Named, rule_options};
+use crate::lesson::{Bounds, Rule, Timers, lines};
+use crate::sim::{Context, Lines};
+use crate::{Mistake, TwoPhaseCommit, Variant, text};
+
+lines! {
+    /// The named lines of the listing, in the order that exports and links use.
+    pub enum Line {
+        OnTransfer = "on-transfer",
+        SendPrepare = "send-prepare",
+        AllVotes = "all-votes",
+        AllReady = "all-ready",
+        VoteTimeout = "vote-timeout",
+        WriteDecision = "write-decision",
+        CommitPoint = "commit-point",
+        SendDecision = "send-decision",
+        SendAgain = "send-again",
+        OnQuestion = "on-question",
+        PresumeAbort = "presume-abort",
+        ReadLog = "read-log",
+        OnPrepare = "on-prepare",
+        WaitForLock = "wait-for-lock",
+        CheckMoney = "check-money",
+        Lock = "lock",
+        WritePrepared = "write-prepared",
+        LogThenVote = "log-then-vote",
+        SendYes = "send-yes",
+        OnPrecommit = "on-precommit",
+        NeverGuess = "never-guess",
+        AskPeers = "ask-peers",
+        TakeOver = "take-over",
+        OnePrecommitted = "one-precommitted",
+        NonePrecommitted = "none-precommitted",
+        AnswerPeers = "answer-peers",
+        RefuseFirst = "refuse-first",
+        OnDecision = "on-decision",
+        OnlyOnce = "only-once",
+        CarryOut = "carry-out",
+        LogThenAck = "log-then-ack",
+        LockAgain = "lock-again",
+        SendDebit = "send-debit",
+        SendCredit = "send-credit",
+        RepeatMove = "repeat-move",
+        RejectDebit = "reject-debit",
+        ChangeOnce = "change-once",
+        SendDone = "send-done",
+        Plan = "plan",
+        LogThenStep = "log-then-step",
+        SendStep = "send-step",
+        AllDone = "all-done",
+        TurnBack = "turn-back",
+        SendUndo = "send-undo",
+        RepeatUndo = "repeat-undo",
+        GoOn = "go-on",
+        RejectStep = "reject-step",
+        DoStep = "do-step",
+        Pending = "pending",
+        StepDone = "step-done",
+        OnCompensate = "on-compensate",
+        UndoDone = "undo-done",
+        UndoOnce = "undo-once",
+        OnRelease = "on-release",
+        SendAccept = "send-accept",
+        ByMajority = "by-majority",
+        KeepDecision = "keep-decision",
+        TakeLead = "take-lead",
+        AskMajority = "ask-majority",
+        ProposeFound = "propose-found",
+    }
+}
+
+/// Returns the lines that the `off` and `mistake` settings disable.
+pub(crate) fn switched_off(lesson: &TwoPhaseCommit) -> Lines {
+    let mistake = match lesson.mistake {
+        Mistake::None => Lines::NONE,
+        Mistake::VoteEarly => Line::LogThenVote.into(),
+        Mistake::DecideAlone => Line::NeverGuess.into(),
+        Mistake::SendEarly => Line::CommitPoint.into(),
+        Mistake::ForgetPrepared => Line::LockAgain.into(),
+        Mistake::NoLocks => Line::Lock.into(),
+    };
+    lesson.off.with(mistake)
+}
+
+impl TwoPhaseCommit {
+    /// Whether this line of the algorithm is enabled.
+    pub(crate) fn is_enabled(&self, line: Line) -> bool {
+        !switched_off(self).meets(line.into())
+    }
+
+    /// Highlights `line` in the pseudocode if it is enabled. Typically called when a wait that the
+    /// line requires has ended, such as an fsync.
+    pub(crate) fn highlight(&self, line: Line, io: &mut Context<'_, Self>) {
+        if self.is_enabled(line) {
+            io.line(line);
+        }
+    }
+
+    /// Whether the rule `line`, which would make the node wait here, is disabled. If so, highlights
+    /// the line, to show where the rule was skipped.
+    pub(crate) fn skips_rule(&self, line: Line, io: &mut Context<'_, Self>) -> bool {
+        let is_off = !self.is_enabled(line);
+        if is_off {
+            io.line(line);
+        }
+        is_off
+    }
+
+    /// Whether the coordinator reads its log after a restart. A saga's coordinator always does; for
+    /// the others, the `read-log` rule can be disabled.
+    pub(crate) fn reads_log(&self) -> bool {
+        self.variant == Variant::Saga || self.is_enabled(Line::ReadLog)
+    }
+}
+
+/// Returns the first disabled line among the lines that a step has `reached`. The step would have
+/// executed that line if it were enabled.
+pub(crate) fn first_skipped_line(lesson: &TwoPhaseCommit, reached: Lines) -> Option<Line> {
+    let off = switched_off(lesson);
+    let is_skipped = |line: &Line| off.meets((*line).into()) && reached.meets((*line).into());
+    Line::ALL.iter().map(|(line, _)| *line).find(is_skipped)
+}
+
+/// The values that the `off` parameter accepts in links.
+pub(crate) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
+
+const TRANSFER: &[&str] = &["transfer.C.N1.N2.1000"];
+/// A transfer of more than the account holds.
+const OVERDRAWING_TRANSFER: &[&str] = &["transfer.C.N1.N2.3000"];
+/// Timers may fire at any moment.
+const TIMEOUTS: Bounds = Bounds { timers: Timers::Any, ..Bounds::CALM };
+/// Timers may fire at any moment, and one node crashes and restarts.
+const TIMEOUTS_AND_CRASH: Bounds = Bounds { timers: Timers::Any, ..CRASH };
+
+/// Timers may fire at any moment, and one message is duplicated.
+const TIMEOUTS_AND_DUPLICATE: Bounds = Bounds { timers: Timers::Any, ..TWICE };
+
+/// Timers may fire at any moment, and one message is lost.
+const TIMEOUTS_AND_LOSS: Bounds = Bounds { drops: 1, ..TIMEOUTS };
+
+/// Up to two timers fire, at any moment.
+const TWO_TIMEOUTS: Bounds = Bounds { timers: Timers::AtMost(2), ..Bounds::CALM };
+
+/// A run in which a saga's second step times out and the first is compensated.
+pub(crate) const SAGA_COMPENSATES: &str =
+    "protocol=saga&latency=constant&do=50ms.crash.N2~1s.restart.N2";
+/// A run in which a saga credits Node 2, and then times out on crediting the crashed Node 3.
+/// Meanwhile, another transfer tries to spend the money that Node 2 received.
+pub(crate) const SAGA_SPENDS_PENDING: &str = "protocol=saga&participants=3&latency=constant&\
+                                do=60ms.crash.N3~100ms.transfer.C.N2.N1.2900~1s.restart.N3";
+
+const EXPLANATIONS: Rules = Rules(text::RULES);
+
+/// Every line that can be switched off. A rule's index here is its bit in the value of the `off`
+/// parameter, so the order must never change.
+pub(crate) static RULES: [Rule; 23] = [
+    Rule {
+        check: shortest("off=all-votes", OVERDRAWING_TRANSFER, Bounds::CALM, AGREEMENT, 7),
+        ..EXPLANATIONS.rule("all-votes", AGREEMENT, "amount=3000")
+    },
+    Rule {
+        check: shortest("off=vote-timeout", OVERDRAWING_TRANSFER, Bounds::CALM, TERMINATION, 7),
+        ..EXPLANATIONS.rule("vote-timeout", TERMINATION, "do=1ms.crash.N2")
+    },
+    Rule {
+        off: Some(("mistake", "send-early")),
+        check: shortest("off=commit-point", TRANSFER, TIMEOUTS_AND_CRASH, AGREEMENT, 12),
+        ..EXPLANATIONS.rule(
+            "commit-point",
+            AGREEMENT,
+            "latency=constant&force=30ms&do=0.drop.C-N2.2~65ms.crash.C~200ms.restart.C",
+        )
+    },
+    EXPLANATIONS.rule("send-again", TERMINATION, "latency=constant&do=0.drop.C-N2.2~40ms.cut.N2-C"),
+    EXPLANATIONS.rule(
+        "presume-abort",
+        TERMINATION,
+        "latency=constant&do=30ms.crash.C~200ms.restart.C",
+    ),
+    Rule {
+        check: shortest("off=read-log", TRANSFER, TIMEOUTS_AND_CRASH, AGREEMENT, 13),
+        ..EXPLANATIONS.rule(
+            "read-log",
+            AGREEMENT,
+            "latency=constant&do=20ms.crash.C.1~200ms.restart.C",
+        )
+    },
+    Rule {
+        check: shortest("off=check-money", OVERDRAWING_TRANSFER, Bounds::CALM, OVERDRAFT, 9),
+        ..EXPLANATIONS.rule("check-money", OVERDRAFT, "amount=3000")
+    },
+    Rule {
+        off: Some(("mistake", "no-locks")),
+        ..EXPLANATIONS.rule("lock", OVERDRAFT, "concurrent=2&amount=1500")
+    },
+    Rule {
+        off: Some(("mistake", "vote-early")),
+        check: shortest("off=log-then-vote", TRANSFER, CRASH, MONEY, 8),
+        ..EXPLANATIONS.rule(
+            "log-then-vote",
+            MONEY,
+            "latency=constant&force=30ms&seed=2&do=20ms.crash.N2~200ms.restart.N2",
+        )
+    },
+    Rule {
+        off: Some(("mistake", "decide-alone")),
+        check: shortest("off=never-guess", TRANSFER, TIMEOUTS, AGREEMENT, 9),
+        ..EXPLANATIONS.rule("never-guess", AGREEMENT, "do=0.drop.C-N2.2")
+    },
+    EXPLANATIONS.rule(
+        "one-precommitted",
+        AGREEMENT,
+        "protocol=three-phase&latency=constant&do=80ms.crash.C.0~1s.restart.C",
+    ),
+    EXPLANATIONS.rule(
+        "none-precommitted",
+        TERMINATION,
+        "protocol=three-phase&latency=constant&do=30ms.crash.C",
+    ),
+    Rule {
+        check: shortest("off=only-once", TRANSFER, TWICE, MONEY, 11),
+        ..EXPLANATIONS.rule("only-once", MONEY, "do=0.dup.C-N1.2")
+    },
+    EXPLANATIONS.rule(
+        "log-then-ack",
+        AGREEMENT,
+        "participants=3&latency=constant&do=54ms.crash.N1.1~80ms.transfer.C.N2.N3.100~\
+         200ms.restart.N1",
+    ),
+    Rule {
+        off: Some(("mistake", "forget-prepared")),
+        check: shortest("off=lock-again", TRANSFER, CRASH, MONEY, 11),
+        ..EXPLANATIONS.rule(
+            "lock-again",
+            MONEY,
+            "latency=constant&do=30ms.crash.N2~40ms.restart.N2",
+        )
+    },
+    Rule {
+        check: shortest("protocol=saga&off=log-then-step", TRANSFER, CRASH, MONEY, 3),
+        ..EXPLANATIONS.rule(
+            "log-then-step",
+            MONEY,
+            "protocol=saga&latency=constant&do=30ms.crash.C~300ms.restart.C",
+        )
+    },
+    Rule {
+        check: shortest("protocol=saga&retry=1s&off=turn-back", TRANSFER, TIMEOUTS, ATOMIC, 4),
+        ..EXPLANATIONS.rule("turn-back", ATOMIC, SAGA_COMPENSATES)
+    },
+    Rule {
+        check: shortest("protocol=saga&off=repeat-undo", TRANSFER, TIMEOUTS_AND_LOSS, MONEY, 6),
+        ..EXPLANATIONS.rule(
+            "repeat-undo",
+            MONEY,
+            "protocol=saga&latency=constant&do=50ms.crash.N2~1s.restart.N2~0.drop.C-N1.2",
+        )
+    },
+    EXPLANATIONS.rule("pending", OVERDRAFT, SAGA_SPENDS_PENDING),
+    Rule {
+        check: shortest("protocol=saga&off=undo-done", TRANSFER, TIMEOUTS, MONEY, 5),
+        ..EXPLANATIONS.rule("undo-done", MONEY, SAGA_COMPENSATES)
+    },
+    Rule {
+        check: shortest("protocol=saga&off=undo-once", TRANSFER, TIMEOUTS_AND_DUPLICATE, MONEY, 7),
+        ..EXPLANATIONS.rule(
+            "undo-once",
+            MONEY,
+            "protocol=saga&latency=constant&do=50ms.crash.N2~1s.restart.N2~0.dup.C-N1.2",
+        )
+    },
+    EXPLANATIONS.rule(
+        "by-majority",
+        AGREEMENT,
+        "coordinators=3&latency=constant&\
+         do=0.drop.C-N3.1~0.drop.C-N4.1~0.drop.C-N2.2~36ms.crash.C",
+    ),
+    Rule {
+        check: shortest("coordinators=3&off=ask-majority", TRANSFER, TWO_TIMEOUTS, AGREEMENT, 18),
+        ..EXPLANATIONS.rule(
+            "ask-majority",
+            AGREEMENT,
+            "coordinators=3&latency=constant&do=0.drop.C-N3.1~0.drop.C-N2.2~70ms.crash.C",
+        )
+    },
+];

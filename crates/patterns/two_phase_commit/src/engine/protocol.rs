@@ -1,0 +1,148 @@
+//! Connects two-phase commit to the simulator (`Protocol`). Creates the nodes with their codes in
+//! links, such as `N1`, and passes each input to its handler. Decides what survives a crash, and
+//! which retries are background activity that does not keep a run going.
+
+use super::algorithm::switched_off;
+use super::coordinator::Coordinator;
+use super::message::{Command, Message, Note, Timer};
+use super::record::Log;
+use super::replicas::Backup;
+use crate::checks::history::History;
+use crate::checks::{guarantees, symmetry, transit};
+use crate::sim::fingerprint::fingerprint;
+use crate::sim::sorted::SortedMap;
+use crate::sim::{
+    Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Symmetry, Time, World,
+};
+use crate::{Variant, text};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::protocol::*;
+
+impl Protocol for TwoPhaseCommit {
+    type Node = Node;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Command;
+    type Note = Note;
+    type History = History;
+
+    fn cast(&self) -> Vec<Role> {
+        let role = |at: u16| match at {
+            0 => Role { code: "C".into(), name: text::COORDINATOR.into(), kind: "coordinator" },
+            _ => {
+                let kind = if at > self.participants { "backup" } else { "bank" };
+                Role { code: format!("N{at}"), name: text::node(NodeId(at)), kind }
+            }
+        };
+        (0..self.participants + self.coordinators).map(role).collect()
+    }
+
+    fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
+        match (me, before) {
+            (COORDINATOR, None) => Node::Desk(Coordinator::default()),
+            (NodeId(at), None) if at > self.participants => Node::Backup(Backup::default()),
+            (_, None) => Node::Bank(self.replay_log(Log::default())),
+            (_, Some(Node::Desk(coordinator))) => Node::Desk(Coordinator {
+                boot: Boot::Again,
+                log: if self.reads_log() { coordinator.log.after_crash() } else { Log::default() },
+                numbered: coordinator.numbered,
+                before: coordinator.numbered,
+                deals: SortedMap::new(),
+            }),
+            (_, Some(Node::Backup(backup))) => Node::Backup(Backup {
+                boot: Boot::Again,
+                log: backup.log.after_crash(),
+                leads: SortedMap::new(),
+            }),
+            (_, Some(Node::Bank(bank))) => Node::Bank(self.restarted(bank.log.after_crash())),
+        }
+    }
+
+    fn fingerprint(node: &Node) -> u64 {
+        fingerprint(node)
+    }
+
+    fn switched_off(&self) -> Lines {
+        switched_off(self)
+    }
+
+    fn step(&self, node: &mut Node, input: Input<Self>, io: &mut Context<'_, Self>) {
+        match node {
+            Node::Desk(coordinator) => self.step_coordinator(coordinator, input, io),
+            Node::Bank(bank) => self.step_participant(bank, input, io),
+            Node::Backup(backup) => self.step_backup(backup, input, io),
+        }
+    }
+
+    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
+        history.record(now, who, note);
+    }
+
+    /// Whether a message in flight may still restore a violated guarantee. If so, the violation is
+    /// not reported yet. The message must be the only record of a balance change that its receiver
+    /// has yet to apply.
+    ///
+    /// Always false unless `protocol=none` or a rule is off. An intact protocol must not depend on
+    /// a single message, so its violations are reported immediately.
+    fn may_restore(
+        &self,
+        world: &World<Self>,
+        property: &'static str,
+        to: NodeId,
+        message: &Message,
+    ) -> bool {
+        self.is_restorable(property) && transit::is_only_record(self, world, to, message)
+    }
+
+    fn symmetry(&self, commands: &[(NodeId, Command)]) -> Option<Symmetry<Self>> {
+        symmetry::largest_symmetry(self, commands)
+    }
+
+    fn properties(&self) -> Vec<Property<Self>> {
+        guarantees::all(self)
+    }
+
+    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
+        guarantees::excuse(self, world, property)
+    }
+
+    /// Treats the messages and timers of retries as background traffic, which does not keep a run
+    /// going. A node retries forever if its peer stays down.
+    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+        match activity {
+            PendingActivity::Timer(timer) => matches!(timer, Timer::Ask(_) | Timer::Resend(_)),
+            PendingActivity::Message(message) => {
+                use Message::{Abort, Ack, Ask, Commit, Move, Moved, Uncertain};
+                use Message::{Accept, Accepted, Ballot, Promise};
+                use Message::{Compensate, Compensated, Release, Released};
+                matches!(
+                    message,
+                    Ask { .. }
+                        | Uncertain { .. }
+                        | Commit { .. }
+                        | Abort { .. }
+                        | Ack { .. }
+                        | Move { .. }
+                        | Moved { .. }
+                        | Compensate { .. }
+                        | Compensated { .. }
+                        | Release { .. }
+                        | Released { .. }
+                        | Ballot { .. }
+                        | Promise { .. }
+                        | Accept { .. }
+                        | Accepted { .. }
+                )
+            }
+        }
+    }
+}
+
+impl TwoPhaseCommit {
+    /// Whether `guarantee` can be broken temporarily and then restored by a message in flight.
+    pub(crate) fn is_restorable(&self, guarantee: &str) -> bool {
+        let can_forget = self.variant == Variant::None || !switched_off(self).is_empty();
+        can_forget && [guarantees::MONEY, guarantees::ATOMIC].contains(&guarantee)
+    }
+}

@@ -22,58 +22,27 @@
 
 use ::lesson::*;
 
-mod about;
-#[doc(hidden)]
-pub mod algorithm;
-mod cards;
-mod causal_broadcast;
-mod chapters;
-mod commands;
+mod activities;
+mod checks;
 mod compat;
-pub mod crdt;
-mod experiments;
-#[doc(hidden)]
-pub mod feed;
-mod fingerprint;
-mod free_play;
-mod gossip;
-#[doc(hidden)]
-pub mod guarantees;
+mod engine;
 #[doc(hidden)]
 pub mod guide;
-#[doc(hidden)]
-pub mod history;
-mod laws;
-#[doc(hidden)]
-pub mod likes;
-mod measures;
-#[doc(hidden)]
-pub mod message;
-mod model_checks;
-#[doc(hidden)]
-pub mod protocol;
-mod pseudocode;
-mod retellings;
 mod scene;
-mod script;
-#[doc(hidden)]
-pub mod server;
 mod settings;
 #[doc(hidden)]
-pub mod slot;
-#[doc(hidden)]
 pub mod story;
-mod story_chapters;
-mod story_ending;
-mod story_questions;
 #[cfg(test)]
 mod tests;
 mod text;
-mod trade_offs;
-mod verdicts;
 
 #[doc(hidden)]
+pub use checks::{guarantees, history};
+#[doc(hidden)]
 pub use compat::*;
+pub use engine::crdt;
+#[doc(hidden)]
+pub use engine::{algorithm, feed, likes, message, protocol, server, slot};
 
 pub use settings::{Delivery, Disk, Merge, Mistake, Topology, VectorClocks};
 
@@ -89,13 +58,13 @@ use crate::lesson::{
 };
 use crate::live::Act;
 use crate::sim::{Network, NodeId, Span, VectorClock, World};
-use experiments::PRESETS;
-use message::{Command, Message, Note};
+use activities::experiments::PRESETS;
+use engine::message::{Command, Message, Note};
 use settings::USERS;
 
 impl Lesson for VectorClocks {
     fn about() -> About {
-        about::ABOUT
+        text::about::ABOUT
     }
 
     fn params() -> Params {
@@ -103,23 +72,23 @@ impl Lesson for VectorClocks {
     }
 
     fn phrases() -> Phrases {
-        Phrases { elsewhere: story::ALTERNATE_ANSWERS, ..text::PHRASES }
+        Phrases { elsewhere: story::adaptive::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {
-        include_str!("exercises.txt")
+        include_str!("activities/exercises.txt")
     }
 
     fn worksheet() -> &'static str {
-        include_str!("worksheet.txt")
+        include_str!("activities/worksheet.txt")
     }
 
     fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
-        trade_offs::TRADE_OFFS
+        activities::trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {
-        verdicts::STATEMENTS
+        checks::verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {
@@ -131,15 +100,15 @@ impl Lesson for VectorClocks {
     }
 
     fn study() -> Study {
-        experiments::study()
+        activities::experiments::study()
     }
 
     fn sweeps() -> &'static [Sweep] {
-        experiments::SWEEPS
+        activities::experiments::SWEEPS
     }
 
     fn checks() -> &'static [Check] {
-        model_checks::CHECKS
+        checks::model_checks::CHECKS
     }
 
     fn checker_covers(&self, guarantee: &str) -> bool {
@@ -165,19 +134,19 @@ impl Lesson for VectorClocks {
     }
 
     fn algorithm(&self) -> Algorithm {
-        pseudocode::listing(self)
+        text::pseudocode::listing(self)
     }
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
-        pseudocode::PART_LINES
+        text::pseudocode::PART_LINES
     }
 
     fn retellings() -> Retellings {
-        retellings::RETELLINGS
+        story::retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {
-        Some(&chapters::STORYBOARD)
+        Some(&story::chapters::STORYBOARD)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -189,31 +158,31 @@ impl Lesson for VectorClocks {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        script::script(self)
+        story::script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        compat::with_predictions(story::parts(self))
+        compat::with_predictions(story::adaptive::parts(self))
     }
 
     fn narration(&self) -> Narration<Self> {
-        story::narration()
+        story::adaptive::narration()
     }
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        story_chapters::script(chapter, values)
+        story::changed_chapters::script(chapter, values)
     }
 
     fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
-        free_play::adapt_act(old, same, values)
+        activities::free_play::adapt_act(old, same, values)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
-        commands::specs()
+        engine::commands::specs()
     }
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
-        commands::parse(verb, args)
+        engine::commands::parse(verb, args)
     }
 
     fn look(message: &Message) -> MessageRole {
@@ -225,7 +194,7 @@ impl Lesson for VectorClocks {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::caption(moment)
+        story::adaptive::caption(moment)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
@@ -247,7 +216,7 @@ impl Lesson for VectorClocks {
     }
 
     fn sending_parts() -> &'static [&'static str] {
-        story::SENDING_PARTS
+        story::adaptive::SENDING_PARTS
     }
 
     fn fact(&self, note: &Note) -> &'static str {
@@ -267,11 +236,11 @@ impl Lesson for VectorClocks {
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
-        cards::badge(self, world, node)
+        text::cards::badge(self, world, node)
     }
 
     fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
-        cards::lasting(world, node)
+        text::cards::lasting(world, node)
     }
 
     fn clock(&self, world: &World<Self>, node: NodeId) -> Option<VectorClock> {
@@ -279,10 +248,10 @@ impl Lesson for VectorClocks {
     }
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
-        cards::card(self, world, node)
+        text::cards::card(self, world, node)
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        measures::metrics(self, run)
+        checks::measures::metrics(self, run)
     }
 }

@@ -2,9 +2,9 @@
 //! names and the limit on a run's gossip rounds are here too. Labels and help texts are in
 //! `text/settings.rs`.
 
-use super::algorithm;
-use super::algorithm::Line;
 use super::text::{CAUSAL, DISK, MERGE, MISTAKE, SETTINGS, TOPOLOGY};
+use crate::engine::algorithm;
+use crate::engine::algorithm::Line;
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
 use crate::lesson::{Latency, Param, Value, Values, choice};

@@ -2,7 +2,7 @@
 //! its replacement.
 
 mod feed {
-    use crate::feed::{Post, VersionOrder};
+    use crate::engine::feed::{Post, VersionOrder};
     use crate::sim::Lines;
 
     impl Post {
@@ -15,9 +15,9 @@ mod feed {
 }
 
 mod history {
-    use crate::history::History;
+    use crate::checks::history::History;
+    use crate::engine::slot::PostClock;
     use crate::sim::NodeId;
-    use crate::slot::PostClock;
 
     impl History {
         #[doc(hidden)]
@@ -35,7 +35,7 @@ mod history {
 }
 
 mod likes {
-    use crate::likes::Likes;
+    use crate::engine::likes::Likes;
 
     impl Likes {
         #[doc(hidden)]

@@ -9,7 +9,7 @@ pub(crate) use predictions::with_predictions;
 /// The former name of `guarantees`, kept for compatibility with the first release.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
-    pub use crate::guarantees::{
+    pub use crate::checks::guarantees::{
         CAUSAL, COMPLETE, CONVERGED, EXACT, GROWS, LAWS, MET, NO_MORE, OWNER, SAME,
     };
 }
@@ -39,15 +39,15 @@ pub mod inspect {}
 /// The released names of moved or renamed items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod feed {
-        pub use crate::feed::VersionOrder as Found;
+        pub use crate::engine::feed::VersionOrder as Found;
     }
 
     pub mod message {
-        pub use crate::message::{CountedClick as Counted, MergeAction as Merges};
+        pub use crate::engine::message::{CountedClick as Counted, MergeAction as Merges};
     }
 
     pub mod protocol {
         pub use crate::VectorClocks;
-        pub use crate::server::{Round, Server};
+        pub use crate::engine::server::{Round, Server};
     }
 }

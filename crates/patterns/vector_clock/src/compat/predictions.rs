@@ -1,14 +1,14 @@
 //! The released `Beat::predict` of the story's parts, frozen for programs that call it. The lab
-//! asks the questions of `story_questions.rs` instead.
+//! asks the questions of `story/adaptive/questions.rs` instead.
 
 use crate::VectorClocks;
-use crate::feed::{Comment, VersionOrder};
+use crate::engine::feed::{Comment, VersionOrder};
+use crate::engine::message::{Body, Early, Note};
+use crate::engine::slot::PostClock;
 use crate::kit::story::{Question, add_predictions};
 use crate::lesson::Beat;
-use crate::message::{Body, Early, Note};
 use crate::sim::NodeId;
-use crate::slot::PostClock;
-use crate::story::{Now, caught_up, compared, expected_likes_at};
+use crate::story::adaptive::{Now, caught_up, compared, expected_likes_at};
 
 pub(crate) fn with_predictions(beats: Vec<Beat<VectorClocks>>) -> Vec<Beat<VectorClocks>> {
     add_predictions(beats, |beat| match beat.title {

@@ -4,8 +4,8 @@
 use super::color;
 use crate::draw::text::{self, MIN_SIZE, first_fitting};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
+use crate::engine::slot::{PostClock, Slot};
 use crate::sim::sorted::SortedSet;
-use crate::slot::{PostClock, Slot};
 
 /// Minimum width of a cell.
 const CELL_MIN: f64 = 20.0;

@@ -6,14 +6,15 @@
 //! too early if it is shown without its parent.
 
 use super::{INSET, SceneContext, color};
+use crate::VectorClocks;
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, things};
-use crate::feed::Comment;
+use crate::engine::feed::Comment;
+use crate::engine::message::Note;
+use crate::engine::slot;
 use crate::lesson::Shot;
-use crate::message::Note;
 use crate::sim::NodeId;
 use crate::sim::sorted::sort_by_key;
-use crate::{VectorClocks, slot};
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum State {

@@ -10,10 +10,10 @@ use super::clicks::{Click, heart};
 use super::{Accuracy, INSET, SceneContext, color, phone};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
-use crate::likes::Likes;
-use crate::message::Note;
+use crate::engine::likes::Likes;
+use crate::engine::message::Note;
+use crate::engine::slot;
 use crate::sim::NodeId;
-use crate::slot;
 
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
     let (frame, layout) = (ctx.layout.inset(), &ctx.layout);

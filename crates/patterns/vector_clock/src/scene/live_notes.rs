@@ -5,11 +5,11 @@ use super::SceneContext;
 use super::cells::caption;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Room};
+use crate::engine::slot::server;
 use crate::kit::words::pluralize;
 use crate::live::{CUE, duration};
 use crate::run::trace::RecordKind;
 use crate::sim::Span;
-use crate::slot::server;
 
 pub(super) fn items(ctx: &SceneContext<'_>, room: Room) -> Vec<Item> {
     let lines = match room {

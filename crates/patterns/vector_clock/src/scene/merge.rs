@@ -11,11 +11,11 @@ use super::{Accuracy, cue};
 use crate::Merge;
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
-use crate::feed::VersionOrder;
-use crate::likes::Likes;
-use crate::message::{Comparison, MergeAction};
+use crate::engine::feed::VersionOrder;
+use crate::engine::likes::Likes;
+use crate::engine::message::{Comparison, MergeAction};
+use crate::engine::slot;
 use crate::sim::Dot;
-use crate::slot;
 
 pub(super) fn items(panel: &ComparisonPanel<'_, '_>) -> Vec<Item> {
     let Comparison { found, merges, count, .. } = *panel.comparison;

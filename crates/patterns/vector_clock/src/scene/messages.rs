@@ -6,8 +6,8 @@ use super::cells::fit_number;
 use super::{SceneContext, color};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{CapsuleContent, Color, Flight, Progress, Sign};
-use crate::likes::Likes;
-use crate::message::Body;
+use crate::engine::likes::Likes;
+use crate::engine::message::Body;
 
 /// Maximum width of a comment that is quoted in a message capsule.
 const QUOTE_WIDTH: f64 = 170.0;

@@ -4,8 +4,8 @@ use super::HEART;
 use super::cells::{caption, fit_likes};
 use super::clicks::heart;
 use crate::VectorClocks;
+use crate::checks::history::expected_likes;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
-use crate::history::expected_likes;
 use crate::lesson::Shot;
 use crate::sim::NodeId;
 

@@ -7,8 +7,8 @@ use super::{INSET, SceneContext, color};
 use crate::Merge;
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Color, Item, Rect, Shape, things};
+use crate::engine::slot::{self, Slot};
 use crate::sim::NodeId;
-use crate::slot::{self, Slot};
 
 /// Minimum width of a cell that shows hearts.
 const MIN_HEARTS_WIDTH: f64 = 70.0;

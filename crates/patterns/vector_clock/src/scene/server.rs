@@ -7,9 +7,9 @@ use super::{HEART, SceneContext, color, comments};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, TITLE_HEIGHT};
 use crate::draw::{Anchor, Color, Item, Rect, Shape, Sign};
-use crate::likes::Likes;
+use crate::engine::likes::Likes;
+use crate::engine::slot;
 use crate::sim::NodeId;
-use crate::slot;
 
 /// Minimum width of a title bar that has room for the word "crashed".
 const TITLE_WITH_STATUS: f64 = 164.0;

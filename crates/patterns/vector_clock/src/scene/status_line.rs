@@ -4,7 +4,7 @@
 
 use super::{Accuracy, SceneContext, cells};
 use crate::draw::Color;
-use crate::message::Note;
+use crate::engine::message::Note;
 
 /// Maximum length of the status line, in characters.
 pub(super) const VERDICT_MAX: usize = 32;

@@ -1,11 +1,11 @@
 //! Checks that the run and the scenes of each chapter match that chapter's text.
 
 use crate::VectorClocks;
-use crate::chapters::STORYBOARD;
 use crate::draw::{Color, Item, Room, Scene};
+use crate::engine::message::Note;
 use crate::lesson::Direction;
-use crate::message::Note;
 use crate::sim::{NodeId, VectorClock};
+use crate::story::chapters::STORYBOARD;
 use testing::{notes, run, scenes};
 use view::stage;
 

@@ -7,7 +7,7 @@ use crate::USERS;
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Anchor, Color, Item, Shape};
-use crate::message::Note;
+use crate::engine::message::Note;
 use crate::sim::NodeId;
 use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 

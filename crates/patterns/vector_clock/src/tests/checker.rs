@@ -4,12 +4,13 @@
 //! Gossip is off so that runs are finite: states are sent only on a sync command. Messages may
 //! arrive in any order, which also covers every order of syncs.
 
+use crate::VectorClocks;
+use crate::checks::guarantees;
+use crate::engine::message::Command;
 use crate::lesson::Lesson;
 use crate::link::Link;
-use crate::message::Command;
 use crate::sim::checker::Move;
 use crate::sim::{Checker, NodeId, Protocol, Random, Time, World};
-use crate::{VectorClocks, guarantees};
 use testing::checker::coded_moves;
 
 const S1: NodeId = NodeId(0);

@@ -2,9 +2,8 @@
 //! check these types against published test cases, the laws that a merge must obey, and a reference
 //! implementation.
 
-use crate::crdt::{Dot, GCounter, OrSet, PNCounter};
-use crate::sim::SortedSet;
-use crate::sim::{NodeId, VectorClock};
+use crate::engine::crdt::{Dot, GCounter, OrSet, PNCounter};
+use crate::sim::{NodeId, SortedSet, VectorClock};
 use crdts::{CmRDT, CvRDT, Orswot};
 use effort::property_test::check;
 use proptest::collection::vec;

@@ -2,15 +2,17 @@
 //! these two kinds of state.
 
 use super::{events, run, shown};
-use crate::feed::Feed;
-use crate::guarantees::{EXACT, OWNER, SAME};
+use crate::VectorClocks;
+use crate::checks::guarantees::{EXACT, OWNER, SAME};
+use crate::checks::violations::broken;
+use crate::engine::feed::Feed;
+use crate::engine::message::{Body, Command, Message, Revision};
+use crate::engine::slot::Slot;
 use crate::lesson::{Durability, Lesson};
-use crate::message::{Body, Command, Message, Revision};
 use crate::run::trace::RecordKind;
 use crate::sim::random::Tag;
 use crate::sim::{Event, Fault, NodeId, OrderedClock, Protocol, Random, Time, World};
-use crate::slot::Slot;
-use crate::{VectorClocks, text};
+use crate::text::cards::wording as words;
 use testing::{assert_holds, assert_no_violations, assert_violated, badges, metric};
 
 #[test]
@@ -23,7 +25,7 @@ fn durable_state_survives_a_crash() {
         let disk = |trace: &crate::run::Trace, event: u32| {
             let card = trace.stage().cards(event).remove(0);
             let rows = card.rows.into_iter().filter(|row| row.keep == Durability::Durable);
-            let rows = rows.filter(|row| row.name != text::cards::CLOCK);
+            let rows = rows.filter(|row| row.name != words::CLOCK);
             rows.map(|row| (row.name, row.value)).collect::<Vec<_>>()
         };
         let before = events(&up, "likes")[1];
@@ -46,19 +48,19 @@ fn a_lost_disk_is_seen_on_the_card() {
     let story = "disk=lost&gossip=off&skip=all&do=10ms.like.S1.B~30ms.crash.S1";
     let trace = run(story);
     let before = &trace.stage().cards(1)[0];
-    for name in [text::cards::LIKES, text::cards::VERSION, text::cards::LIKED_HERE] {
+    for name in [words::LIKES, words::VERSION, words::LIKED_HERE] {
         let row = before.rows.iter().find(|row| row.name == name).expect(name);
         assert_eq!(row.keep, Durability::Volatile, "{name}");
     }
     let down = &trace.stage().cards(trace.last())[0];
-    assert_eq!((down.badge.as_str(), down.line.as_str()), ("lost", text::cards::DISK_LOST));
-    assert!(down.cells.is_empty() && down.rows.iter().all(|row| row.name != text::cards::LIKES));
+    assert_eq!((down.badge.as_str(), down.line.as_str()), ("lost", words::DISK_LOST));
+    assert!(down.cells.is_empty() && down.rows.iter().all(|row| row.name != words::LIKES));
     let back = run(&format!("{story}~40ms.restart.S1"));
     let card = &back.stage().cards(back.last())[0];
-    let clock = card.rows.iter().find(|row| row.name == text::cards::VERSION).expect("a row");
+    let clock = card.rows.iter().find(|row| row.name == words::VERSION).expect("a row");
     let own = clock.cells.last().expect("cells");
     assert_eq!((own.label.as_str(), own.value.as_str()), ("S1#2", "0"));
-    assert_eq!(own.about, text::cards::entry(Slot { life: 1, server: NodeId(0) }, 0, true, false));
+    assert_eq!(own.about, words::entry(Slot { life: 1, server: NodeId(0) }, 0, true, false));
 }
 
 #[test]
@@ -125,7 +127,7 @@ fn an_inflated_count_for_a_retired_slot_is_a_violation() {
         Ok(()),
         "as many as were counted, in a slot that is not used any more"
     );
-    let why = text::broken::never_counted(s2, 2, Slot::first(s1), 1);
+    let why = broken::never_counted(s2, 2, Slot::first(s1), 1);
     assert_eq!(check_owner(2), Err(why));
 }
 

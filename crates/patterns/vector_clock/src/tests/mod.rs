@@ -15,11 +15,11 @@ mod sweep_results;
 mod verdicts;
 
 use super::VectorClocks;
-use super::feed::VersionOrder;
-use super::guarantees::{
+use crate::checks::guarantees::{
     CAUSAL, COMPLETE, CONVERGED, EXACT, GROWS, LAWS, MET, NO_MORE, OWNER, SAME,
 };
-use super::message::{Comparison, Early, Note};
+use crate::engine::feed::VersionOrder;
+use crate::engine::message::{Comparison, Early, Note};
 use crate::run::Trace;
 use crate::run::trace::{PropertyStatus, Relation};
 use testing::{

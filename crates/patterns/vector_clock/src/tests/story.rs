@@ -1,11 +1,11 @@
 //! Tests the default story: its parts, its length, and its outcome under each merge rule.
 
 use super::{VectorClocks, assert_no_violations, badges, events, run, shown};
+use crate::engine::message::Body;
 use crate::lesson::{Cell, Lesson, Picture};
-use crate::message::Body;
 use crate::run::trace::Trace;
 use crate::sim::NodeId;
-use crate::text;
+use crate::text::cards::wording as words;
 use testing::{messages, metric};
 
 #[test]
@@ -195,24 +195,24 @@ fn the_card_shows_the_likes_and_both_vectors() {
     let trace = run("merge=set-of-users");
     let card = &trace.stage().cards(trace.last())[0];
     let row = |name: &str| card.rows.iter().find(|row| row.name == name).expect("a row");
-    assert_eq!(row(text::cards::POST).value, text::cards::THE_POST);
-    assert_eq!(row(text::cards::LIKES).value, "2");
-    assert_eq!(row(text::cards::LIKED_BY).value, "B, C");
+    assert_eq!(row(words::POST).value, words::THE_POST);
+    assert_eq!(row(words::LIKES).value, "2");
+    assert_eq!(row(words::LIKED_BY).value, "B, C");
     let cells = |cells: &[Cell]| -> Vec<(String, String)> {
         cells.iter().map(|cell| (cell.label.clone(), cell.value.clone())).collect()
     };
     let expected = [("S1", "1"), ("S2", "1")].map(|(k, v)| (k.to_string(), v.to_string()));
-    assert_eq!(cells(&row(text::cards::VERSION).cells), expected);
+    assert_eq!(cells(&row(words::VERSION).cells), expected);
     // The badge shows the version vector. Both the summary line and the picture show the likes. The
     // cells show the event clock.
     assert_eq!((card.badge.as_str(), card.line.as_str()), ("[1, 1]", "2 likes"));
     assert_eq!(card.picture, Some(Picture::Likes { count: 2 }));
-    assert_eq!(cells(&card.cells), cells(&row(text::cards::CLOCK).cells));
+    assert_eq!(cells(&card.cells), cells(&row(words::CLOCK).cells));
     // Server 1's own entry of the event clock counts all of its events: likes, syncs and received
     // messages.
     let own: u32 =
         trace.records.iter().filter(|r| r.node.is_some_and(|id| id.0 == 0)).count() as u32;
-    assert_eq!(row(text::cards::CLOCK).cells[0].value, own.to_string());
+    assert_eq!(row(words::CLOCK).cells[0].value, own.to_string());
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Tests that convergence is judged only if there are servers to compare.
 
 use super::run;
-use crate::guarantees::CONVERGED;
+use crate::checks::guarantees::CONVERGED;
 use testing::{assert_holds, assert_not_judged};
 
 #[test]

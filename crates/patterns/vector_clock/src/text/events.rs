@@ -3,15 +3,15 @@
 //! the legend.
 
 use super::names::{copy_summary, dotted, missing_comments, named, servers};
-use crate::crdt::Dot;
-use crate::feed::{Comment, VersionOrder};
-use crate::kit::words::capitalize;
-use crate::lesson::Symbol;
-use crate::message::{
+use crate::engine::crdt::Dot;
+use crate::engine::feed::{Comment, VersionOrder};
+use crate::engine::message::{
     Body, Command, Comparison, CountedClick, Early, MergeAction, Message, Note, Timer,
 };
+use crate::engine::slot::{likes, server};
+use crate::kit::words::capitalize;
+use crate::lesson::Symbol;
 use crate::sim::NodeId;
-use crate::slot::{likes, server};
 use crate::{Disk, Merge};
 use std::fmt;
 

@@ -5,30 +5,26 @@
 //! a run comes from functions, which take the run's facts as arguments. Nothing here decides when a
 //! text is shown.
 
-pub(super) mod cards;
+pub(crate) mod about;
+pub(crate) mod cards;
 mod commands;
-pub(super) mod ending;
 mod events;
 mod experiments;
-pub(super) mod free_play;
-mod guarantees;
 mod metrics;
-mod names;
-pub(super) mod questions;
+pub(crate) mod names;
+pub(crate) mod pseudocode;
 mod rules;
 mod settings;
-pub(super) mod story;
 
+use crate::checks::violations::{CHECKS, EXPORTED, GUARANTEES};
 use crate::lesson::Phrases;
-use guarantees::{CHECKS, EXPORTED, GUARANTEES};
-use story::PARTS;
+use crate::story::adaptive::wording::PARTS;
 
 pub(super) use commands::{
     COMMENT, COMMENTS, DOUBLE, LIKE, SYNC, UNLIKE, USER, WRITE_COMMENT, no_command,
 };
 pub(super) use events::{command_caption, flag, message_title, sending_verbs, symbols};
 pub(super) use experiments::{EXPERIMENTS, SWEEPS, TOPICS};
-pub(super) use guarantees::{broken, check, unless};
 pub(super) use metrics::METRICS;
 pub use names::{dotted, named, servers};
 pub(super) use rules::RULES;

@@ -2,19 +2,19 @@
 //! contents of a server's copy of the post ("1 like, 3 comments"). Vectors and server names are
 //! formatted in `../slot.rs`.
 
-use crate::crdt::Dot;
-use crate::feed::Comment;
+use crate::engine::crdt::Dot;
+use crate::engine::feed::Comment;
+use crate::engine::slot::{Slot, likes, server};
 use crate::kit::words::{listed, pluralize};
 use crate::sim::NodeId;
-use crate::slot::{Slot, likes, server};
 
 /// Formats the contents of a copy of the post, such as "2 likes" or "1 like, 3 comments".
-pub(super) fn copy_summary(count: i128, comments: u32) -> String {
+pub(crate) fn copy_summary(count: i128, comments: u32) -> String {
     with_comments(likes(count), comments)
 }
 
 /// Appends the number of comments to an already formatted like count.
-pub(super) fn with_comments(likes: String, comments: u32) -> String {
+pub(crate) fn with_comments(likes: String, comments: u32) -> String {
     match comments {
         0 => likes,
         comments => format!("{likes}, {}", pluralize(comments, "comment")),
@@ -40,7 +40,7 @@ pub fn dotted(dot: Dot<Slot>) -> String {
 }
 
 /// Lists missing comments, such as "comment 1 from Server 1".
-pub(super) fn missing_comments(dots: &[Dot<Slot>]) -> String {
+pub(crate) fn missing_comments(dots: &[Dot<Slot>]) -> String {
     let one = |dot: &Dot<Slot>| format!("comment {} from {}", dot.count, server(dot.who.server));
     let all: Vec<String> = dots.iter().map(one).collect();
     listed(&all)

@@ -1,0 +1,47 @@
+//! Computes the metrics of a run. Examples are the time to converge, the number of likes that were
+//! lost or counted twice, and the mean size of a message's vectors in bytes.
+
+use super::history::expected_likes;
+use crate::lesson::{Metric, Run};
+use crate::{VectorClocks, text};
+
+/// Returns the metrics of a run. Like counts come from the servers that are up at the end.
+pub(crate) fn metrics(lesson: &VectorClocks, run: &Run<'_, VectorClocks>) -> Vec<Metric> {
+    let (world, history) = (run.world, run.world.history());
+    let expected = expected_likes(lesson, world);
+    let up = || lesson.ids().filter(|id| world.is_up(*id));
+    let shown = || up().map(|id| world.node(id).feed.post.likes.count());
+    let (least, most) = (shown().min(), shown().max());
+    let versions_agree = {
+        let mut versions = up().map(|id| &world.node(id).feed.post.clock);
+        let first = versions.next();
+        versions.all(|version| Some(version) == first)
+    };
+    let converged = match (history.liked(), history.changed()) {
+        (Some(liked), Some(changed)) if versions_agree => Some(changed.since(liked).as_ms()),
+        _ => None,
+    };
+    let number = |count: i128| Some(count as f64);
+    let sent: Vec<u64> = run
+        .flights
+        .iter()
+        .filter(|envelope| envelope.copy_of.is_none())
+        .map(|envelope| envelope.message.clock_bytes())
+        .collect();
+    let clock_bytes =
+        (!sent.is_empty()).then(|| sent.iter().sum::<u64>() as f64 / sent.len() as f64);
+    let values = [
+        converged,
+        number(history.likes().into()),
+        number(expected),
+        least.and_then(number),
+        most.and_then(number),
+        least.and_then(|least| number((expected - least).max(0))),
+        most.and_then(|most| number((most - expected).max(0))),
+        clock_bytes,
+        number(history.held_back().into()),
+        number(history.early().into()),
+    ];
+    let named = text::METRICS.iter().zip(values);
+    named.map(|((name, label), value)| Metric::new(name, label, value)).collect()
+}

@@ -1,0 +1,123 @@
+//! The ids of the pseudocode's lines, and the rules that the learner can switch off, directly or
+//! through a setting such as `mistake`. Each rule names the guarantee that it protects, and a run
+//! that breaks that guarantee when the rule is off. The listing itself is in `text/pseudocode.rs`.
+
+use crate::checks::guarantees::{CAUSAL, COMPLETE, CONVERGED, GROWS, ORDERED, OWNER, SAME};
+use crate::kit::tables::{CRASH, Rules, shortest};
+use crate::lesson::algorithm::rule_options;
+use crate::lesson::{Bounds, Rule, lines};
+use crate::sim::Lines;
+use crate::{Delivery, Mistake, VectorClocks, text};
+
+lines! {
+    /// The named lines of the pseudocode, in the order that exports and links use.
+    pub enum Line {
+        MergeClock = "merge-clock",
+        CountEvents = "count-events",
+        SendClock = "send-clock",
+        OnLike = "on-like",
+        OwnEntry = "own-entry",
+        AddOne = "add-one",
+        CountApart = "count-apart",
+        ShowLikes = "show-likes",
+        OnSync = "on-sync",
+        SendAgain = "send-again",
+        OnState = "on-state",
+        ByEntry = "by-entry",
+        IfNews = "if-news",
+        KeepLarger = "keep-larger",
+        SendAck = "send-ack",
+        AckThisState = "ack-this-state",
+        NewEntry = "new-entry",
+        OnComment = "on-comment",
+        ShowInOrder = "show-in-order",
+    }
+}
+
+/// Returns the lines that are disabled, whether by `off` or by another setting.
+pub(crate) fn switched_off(lesson: &VectorClocks) -> Lines {
+    let mistake = match lesson.mistake {
+        Mistake::None => Lines::NONE,
+        Mistake::CompareBySum => Line::ByEntry.into(),
+        Mistake::Overwrite => Line::KeepLarger.into(),
+        Mistake::ReuseSlot => Line::NewEntry.into(),
+        Mistake::SharedSlot => Line::OwnEntry.into(),
+    };
+    let unless = |on: bool, line: Line| if on { Lines::NONE } else { line.into() };
+    lesson
+        .off
+        .with(mistake)
+        .with(unless(lesson.gossip.is_some(), Line::SendAgain))
+        .with(unless(lesson.delivery == Delivery::Causal, Line::ShowInOrder))
+}
+
+impl VectorClocks {
+    /// Whether the given line of the algorithm is enabled.
+    pub(crate) fn is_enabled(&self, line: Line) -> bool {
+        !switched_off(self).meets(line.into())
+    }
+}
+
+/// The values that the `off` parameter accepts in links.
+pub(crate) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
+
+const TWO_LIKES: &str = "skip=all&do=10ms.like.S1.B~12ms.like.S2.C";
+const LIKES: &[&str] = &["like.S1.B", "like.S2.C", "sync.S1", "sync.S2", "sync.S1"];
+const REPLY: &[&str] = &["comment.S1.B.Where to", "comment.S2.C.To the lake"];
+
+const WHY: Rules = Rules(text::RULES);
+
+/// Every line that can be switched off. A rule's position is its bit in the value of `off`, so the
+/// order must never change.
+pub(crate) static RULES: [Rule; 10] = [
+    WHY.rule("merge-clock", ORDERED, "skip=all&do=10ms.like.S1.B~20ms.sync.S1"),
+    WHY.rule("count-events", ORDERED, "skip=all&do=10ms.like.S1.B~12ms.like.S1.C"),
+    Rule {
+        off: Some(("mistake", "shared-slot")),
+        check: shortest("gossip=off&off=own-entry", LIKES, Bounds::CALM, COMPLETE, 2),
+        ..WHY.rule("own-entry", COMPLETE, TWO_LIKES)
+    },
+    WHY.rule("count-apart", SAME, "skip=all&do=10ms.like.S1.B~2s.unlike.S1.B"),
+    Rule { off: Some(("gossip", "off")), ..WHY.rule("send-again", CONVERGED, TWO_LIKES) },
+    Rule {
+        off: Some(("mistake", "compare-by-sum")),
+        check: shortest("gossip=off&off=by-entry", LIKES, Bounds::CALM, CONVERGED, 8),
+        ..WHY.rule("by-entry", CONVERGED, TWO_LIKES)
+    },
+    Rule {
+        off: Some(("mistake", "overwrite")),
+        check: shortest("gossip=off&off=keep-larger", LIKES, Bounds::CALM, GROWS, 4),
+        ..WHY.rule("keep-larger", GROWS, TWO_LIKES)
+    },
+    WHY.rule(
+        "ack-this-state",
+        CONVERGED,
+        "latency=constant&skip=all&do=10ms.like.S1.B~20ms.sync.S1~27ms.like.S1.C",
+    ),
+    Rule {
+        off: Some(("mistake", "reuse-slot")),
+        check: shortest(
+            "disk=lost&gossip=off&off=new-entry",
+            &["like.S1.B", "sync.S1"],
+            CRASH,
+            OWNER,
+            5,
+        ),
+        ..WHY.rule(
+            "new-entry",
+            OWNER,
+            "disk=lost&gossip=off&skip=all&do=10ms.like.S1.B~20ms.sync.S1~40ms.crash.S1~\
+             60ms.restart.S1",
+        )
+    },
+    Rule {
+        off: Some(("causal", "off")),
+        check: shortest("servers=3&gossip=off&off=show-in-order", REPLY, Bounds::CALM, CAUSAL, 4),
+        ..WHY.rule(
+            "show-in-order",
+            CAUSAL,
+            "servers=3&gossip=off&skip=all&do=0.delay.S1-S3.1.80ms~10ms.comment.S1.B.Where to?~\
+             30ms.comment.S2.C.To the lake!",
+        )
+    },
+];

@@ -1,0 +1,37 @@
+//! The last part of a story: the unlikes that had no effect, and the final count. The text is in
+//! `wording/ending.rs`.
+
+use super::wording::ending as text;
+use crate::VectorClocks;
+use crate::checks::guarantees::{COMPLETE, EXACT, NO_MORE};
+use crate::checks::history::expected_likes;
+use crate::engine::message::Note;
+use crate::lesson::narration::{Epilogue, Finished};
+
+pub(crate) fn ending(run: &Finished<'_, VectorClocks>) -> Epilogue {
+    let (lesson, history) = (run.protocol, run.world.history());
+    let mut ending = Epilogue::default();
+    let ignored = run.notes.iter().filter_map(|(_, node, note)| match note {
+        Note::NotLiked { user } => Some((*node, user.as_str())),
+        _ => None,
+    });
+    if let Some(sentence) = text::ignored_unlikes(&ignored.collect::<Vec<_>>()) {
+        ending.failed(sentence);
+    }
+    let running = lesson.ids().filter(|id| run.world.is_up(*id));
+    let posts: Vec<_> = running.map(|id| &run.world.node(id).feed.post).collect();
+    let shown: Vec<i128> = posts.iter().map(|post| post.likes.count()).collect();
+    let expected = expected_likes(lesson, run.world);
+    let state = text::count(&shown, lesson.servers, expected);
+    // The final counts stand for a broken guarantee only if they still show its harm.
+    let mut informed = posts.iter().filter(|post| post.clock.counts().covers(history.given()));
+    if informed.any(|post| post.likes.count() != expected) {
+        ending.harm(&[COMPLETE], &state);
+    }
+    if shown.iter().any(|count| *count > i128::from(history.likes())) {
+        ending.harm(&[NO_MORE], &state);
+    }
+    ending.harm(&[EXACT], &state);
+    ending.state(state);
+    ending
+}

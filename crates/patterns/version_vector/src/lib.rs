@@ -32,65 +32,28 @@
 
 use ::lesson::*;
 
-mod about;
-#[doc(hidden)]
-pub mod algorithm;
-mod cards;
-mod chapters;
-#[doc(hidden)]
-pub mod clerk;
-mod commands;
+mod activities;
+mod checks;
 mod compat;
-#[doc(hidden)]
-pub mod dvvset;
-mod dot_ranges;
-mod experiments;
-mod fingerprint;
-mod free_play;
-#[doc(hidden)]
-pub mod guarantees;
+mod engine;
 #[doc(hidden)]
 pub mod guide;
-#[doc(hidden)]
-pub mod history;
-mod laws;
-mod measures;
-#[doc(hidden)]
-pub mod message;
-mod model_checks;
-#[doc(hidden)]
-pub mod protocol;
-mod pseudocode;
-#[doc(hidden)]
-pub mod record;
-#[doc(hidden)]
-pub mod resolve;
-mod retellings;
 mod scene;
-mod script;
 mod settings;
-mod stock_counts;
 #[doc(hidden)]
 pub mod story;
-mod story_chapters;
-mod story_ending;
-mod story_questions;
-mod sync;
 #[cfg(test)]
 mod tests;
 mod text;
-mod trade_offs;
-#[doc(hidden)]
-pub mod vectors;
-mod verdicts;
-#[doc(hidden)]
-pub mod version;
-#[doc(hidden)]
-pub mod warehouse;
-mod writes;
 
 #[doc(hidden)]
+pub use checks::{guarantees, history};
+#[doc(hidden)]
 pub use compat::*;
+#[doc(hidden)]
+pub use engine::{
+    algorithm, clerk, dvvset, message, protocol, record, resolve, vectors, version, warehouse,
+};
 
 pub use settings::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload};
 
@@ -106,13 +69,13 @@ use crate::lesson::{
 };
 use crate::live::Act;
 use crate::sim::{Network, NodeId, Span, World};
-use algorithm::Line;
-use experiments::PRESETS;
-use message::{Command, Message, Note};
+use activities::experiments::PRESETS;
+use engine::algorithm::Line;
+use engine::message::{Command, Message, Note};
 
 impl Lesson for VersionVectors {
     fn about() -> About {
-        about::ABOUT
+        text::about::ABOUT
     }
 
     fn params() -> Params {
@@ -120,23 +83,23 @@ impl Lesson for VersionVectors {
     }
 
     fn phrases() -> Phrases {
-        Phrases { elsewhere: story::ALTERNATE_ANSWERS, ..text::PHRASES }
+        Phrases { elsewhere: story::adaptive::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {
-        include_str!("exercises.txt")
+        include_str!("activities/exercises.txt")
     }
 
     fn worksheet() -> &'static str {
-        include_str!("worksheet.txt")
+        include_str!("activities/worksheet.txt")
     }
 
     fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
-        trade_offs::TRADE_OFFS
+        activities::trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {
-        verdicts::STATEMENTS
+        checks::verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {
@@ -148,15 +111,15 @@ impl Lesson for VersionVectors {
     }
 
     fn study() -> Study {
-        experiments::study()
+        activities::experiments::study()
     }
 
     fn sweeps() -> &'static [Sweep] {
-        experiments::SWEEPS
+        activities::experiments::SWEEPS
     }
 
     fn checks() -> &'static [Check] {
-        model_checks::CHECKS
+        checks::model_checks::CHECKS
     }
 
     fn checker_covers(&self, _guarantee: &str) -> bool {
@@ -183,11 +146,11 @@ impl Lesson for VersionVectors {
     }
 
     fn algorithm(&self) -> Algorithm {
-        pseudocode::listing(self)
+        text::pseudocode::listing(self)
     }
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
-        pseudocode::PART_LINES
+        text::pseudocode::PART_LINES
     }
 
     /// Clerks talk to warehouses, not to each other.
@@ -196,39 +159,39 @@ impl Lesson for VersionVectors {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        script::script(self)
+        story::script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        compat::with_predictions(story::parts())
+        compat::with_predictions(story::adaptive::parts())
     }
 
     fn narration(&self) -> Narration<Self> {
-        story::narration()
+        story::adaptive::narration()
     }
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        story_chapters::script(chapter, values)
+        story::changed_chapters::script(chapter, values)
     }
 
     fn largest_number(&self, world: &World<Self>, node: NodeId, verb: &str) -> Option<i64> {
-        commands::largest_number(self, world, node, verb)
+        engine::commands::largest_number(self, world, node, verb)
     }
 
     fn adapt_act(old: &Act, same: Option<Act>, [_, values]: [&Values; 2]) -> Option<Act> {
-        same.or_else(|| free_play::adapt_act(old, values))
+        same.or_else(|| activities::free_play::adapt_act(old, values))
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
-        commands::specs(self)
+        engine::commands::specs(self)
     }
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
-        commands::parse(verb, args)
+        engine::commands::parse(verb, args)
     }
 
     fn why_unavailable(&self, verb: &str) -> Option<&'static str> {
-        commands::why_unavailable(self, verb)
+        engine::commands::why_unavailable(self, verb)
     }
 
     fn look(message: &Message) -> MessageRole {
@@ -240,7 +203,7 @@ impl Lesson for VersionVectors {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::caption(moment)
+        story::adaptive::caption(moment)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
@@ -248,7 +211,7 @@ impl Lesson for VersionVectors {
     }
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        writes::delivers_into_deficit(moment) && self.is_enabled(Line::CheckStock)
+        engine::writes::delivers_into_deficit(moment) && self.is_enabled(Line::CheckStock)
     }
 
     fn milestone(&self, note: &Note) -> Option<Milestone> {
@@ -260,7 +223,7 @@ impl Lesson for VersionVectors {
     }
 
     fn sending_parts() -> &'static [&'static str] {
-        story::SENDING_PARTS
+        story::adaptive::SENDING_PARTS
     }
 
     fn fact(&self, note: &Note) -> &'static str {
@@ -279,23 +242,23 @@ impl Lesson for VersionVectors {
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
-        cards::badge(self, world, node)
+        text::cards::badge(self, world, node)
     }
 
     fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
-        cards::lasting(self, world, node)
+        text::cards::lasting(self, world, node)
     }
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
-        cards::card(self, world, node)
+        text::cards::card(self, world, node)
     }
 
     fn retellings() -> Retellings {
-        retellings::RETELLINGS
+        story::retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {
-        Some(&chapters::STORYBOARD)
+        Some(&story::chapters::STORYBOARD)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -307,10 +270,10 @@ impl Lesson for VersionVectors {
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        measures::metrics(self, run)
+        checks::measures::metrics(self, run)
     }
 
     fn theory(&self) -> Vec<Theory> {
-        measures::theory(self)
+        checks::measures::theory(self)
     }
 }

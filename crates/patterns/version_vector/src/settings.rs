@@ -2,9 +2,9 @@
 //! settings and mistakes are offered only when they have an effect. This file also limits a run's
 //! sync rounds. The labels and help texts are in `text/settings.rs`.
 
-use super::algorithm;
-use super::algorithm::Line;
 use super::text::{CONTEXT, MISTAKE, RESOLVE, SCHEME, SETTINGS, WORKLOAD};
+use crate::engine::algorithm;
+use crate::engine::algorithm::Line;
 use crate::kit::settings::{Setting, settings};
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::phrase_by_id;

@@ -2,9 +2,9 @@
 //! its replacement.
 
 mod history {
-    use crate::history::{Dots, History};
+    use crate::checks::history::{Dots, History};
+    use crate::engine::version::Vector;
     use crate::sim::{Dot, NodeId, Time};
-    use crate::version::Vector;
 
     impl History {
         #[doc(hidden)]
@@ -52,7 +52,7 @@ mod history {
 }
 
 mod record {
-    use crate::record::{Record, Tag};
+    use crate::engine::record::{Record, Tag};
     use crate::sim::{LocalTime, NodeId};
 
     impl Record {
@@ -72,9 +72,9 @@ mod record {
 
 mod warehouse {
     use crate::VersionVectors;
-    use crate::message::ShownStock;
+    use crate::engine::message::ShownStock;
+    use crate::engine::warehouse::Warehouse;
     use crate::sim::NodeId;
-    use crate::warehouse::Warehouse;
 
     impl VersionVectors {
         #[doc(hidden)]

@@ -9,7 +9,7 @@ pub(crate) use predictions::with_predictions;
 /// The former name of `guarantees`, kept for compatibility with the first release.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
-    pub use crate::guarantees::{
+    pub use crate::checks::guarantees::{
         CONVERGED, COUNTED, GROWS, KEEPS, LAWS, MET, NOT_OVERSOLD, SAME, STOCK, TRUE_CONFLICTS,
     };
 }
@@ -26,7 +26,7 @@ pub mod params {
 /// The former location of items that are now in `message`.
 #[deprecated(note = "now in `message`")]
 pub mod note {
-    pub use crate::message::{
+    pub use crate::engine::message::{
         CompareBy as By, Comparison, Note, Read, RecordSummary as Held, ShownStock as Shows,
         StoredWrite as Booking, WriteKind as What,
     };
@@ -48,7 +48,7 @@ pub mod inspect {}
 /// The released names of moved or renamed items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod message {
-        pub use crate::message::{
+        pub use crate::engine::message::{
             CompareBy as By, RecordSummary as Held, ShownStock as Shows, StoredWrite as Booking,
             WriteKind as What,
         };
@@ -56,11 +56,11 @@ pub(super) mod renamed {
 
     pub mod protocol {
         pub use crate::VersionVectors;
-        pub use crate::warehouse::{Node, Round, Warehouse};
+        pub use crate::engine::warehouse::{Node, Round, Warehouse};
     }
 
     pub mod vectors {
-        pub use crate::vectors::{
+        pub use crate::engine::vectors::{
             CausalOrder as Occurred, causal_order as occurred, from_increments as counted,
         };
     }

@@ -1,14 +1,14 @@
 //! The released `Beat::predict` of the story's parts, frozen for programs that call it. The lab
-//! asks the questions of `story_questions.rs` instead.
+//! asks the questions of `story/adaptive/questions.rs` instead.
 
 use crate::VersionVectors;
+use crate::engine::message::{CompareBy, Comparison, Note, ShownStock};
+use crate::engine::vectors::CausalOrder;
+use crate::engine::version::Writer;
 use crate::kit::story::{Question, add_predictions};
 use crate::lesson::Beat;
-use crate::message::{CompareBy, Comparison, Note, ShownStock};
 use crate::sim::{Dot, NodeId};
-use crate::story::{A, Now, compared, expected_at, stored_write, warehouse_at};
-use crate::vectors::CausalOrder;
-use crate::version::Writer;
+use crate::story::adaptive::{A, Now, compared, expected_at, stored_write, warehouse_at};
 
 pub(crate) fn with_predictions(beats: Vec<Beat<VersionVectors>>) -> Vec<Beat<VersionVectors>> {
     add_predictions(beats, |beat| match beat.title {

@@ -10,7 +10,7 @@ use super::labels::{self, arrowhead, caption, cells};
 use super::versions::VersionCard;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
-use crate::record::Tag;
+use crate::engine::record::Tag;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{Dot, NodeId};
 

@@ -12,9 +12,9 @@ use super::magnify::magnified;
 use super::{Accuracy, INSET, SceneContext, color, cue, inset_notes, versions};
 use crate::draw::things::{self, chip};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign};
-use crate::record::Tag;
+use crate::engine::record::Tag;
+use crate::engine::version::letter;
 use crate::sim::NodeId;
-use crate::version::letter;
 use std::cmp::Ordering;
 
 const CARD_WIDTH: f64 = 124.0;

@@ -5,8 +5,8 @@
 //! A note appears only if the current story part sets its cue.
 
 use super::{SceneContext, cue};
+use crate::engine::version::{letter, number, signed};
 use crate::sim::NodeId;
-use crate::version::{letter, number, signed};
 
 /// Returns a heading and a line of text that introduce the record or its vector. They appear while
 /// the version history is still short, in the space that the history fills later.

@@ -6,8 +6,8 @@
 use super::color;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
+use crate::engine::version::{Vector, letter, number};
 use crate::sim::NodeId;
-use crate::version::{Vector, letter, number};
 
 /// The spans of one line of text, each with its color.
 pub(super) type TextSpans = Vec<(String, Color)>;

@@ -5,11 +5,11 @@
 use super::labels::amount;
 use super::{SceneContext, color};
 use crate::draw::{CapsuleContent, Color, Room};
-use crate::message::Message;
-use crate::record::Tag;
+use crate::engine::message::Message;
+use crate::engine::record::Tag;
+use crate::engine::version::{Value, Vector, signed};
 use crate::sim::NodeId;
 use crate::text::message_name;
-use crate::version::{Value, Vector, signed};
 
 pub(super) fn capsule_content(
     ctx: &SceneContext<'_>,

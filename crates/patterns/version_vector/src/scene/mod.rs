@@ -27,11 +27,11 @@ mod versions;
 pub(super) use poster::poster;
 
 use super::VersionVectors;
-use super::guarantees::has_seen_all;
-use super::message::{Note, ShownStock, StoredWrite, WriteKind};
-use super::record::{Record, Tag};
-use super::version::{Writer, number, warehouse};
+use crate::checks::guarantees::has_seen_all;
 use crate::draw::{Color, Room, Scene, things};
+use crate::engine::message::{Note, ShownStock, StoredWrite, WriteKind};
+use crate::engine::record::{Record, Tag};
+use crate::engine::version::{Writer, number, warehouse};
 use crate::lesson::Shot;
 use crate::sim::NodeId;
 use layout::Layout;

@@ -6,7 +6,7 @@ use super::layout::Arrangement;
 use super::messages::capsule_content;
 use super::{SceneContext, cue};
 use crate::draw::{Color, Item, Point, Progress, Room, Scene, Shape, Sign, Track, things};
-use crate::message::Message;
+use crate::engine::message::Message;
 use crate::sim::NodeId;
 
 /// With more nodes than this, only the tracks that carry a message or are cut are drawn.

@@ -8,10 +8,10 @@ use super::{Accuracy, SceneContext, color, cue};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape};
-use crate::message::{Note, ShownStock};
+use crate::engine::message::{Note, ShownStock};
+use crate::engine::version::{letter, signed};
+use crate::engine::warehouse::Node;
 use crate::sim::{NodeId, Status};
-use crate::version::{letter, signed};
-use crate::warehouse::Node;
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let mut items: Vec<Item> = ctx.lesson.ids().filter_map(|id| truck(ctx, id)).collect();

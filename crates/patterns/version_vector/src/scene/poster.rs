@@ -6,9 +6,9 @@ use super::warehouse::building;
 use super::{SceneContext, color};
 use crate::VersionVectors;
 use crate::draw::{Color, Item, POSTER, Room, Shape};
+use crate::engine::version::number;
 use crate::lesson::Shot;
 use crate::sim::{NodeId, Status};
-use crate::version::number;
 
 pub(crate) fn poster(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Vec<Item> {
     const SHIPPER: NodeId = NodeId(1);

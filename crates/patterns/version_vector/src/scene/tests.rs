@@ -1,10 +1,10 @@
 //! Checks that the run and the scenes of each chapter match that chapter's text.
 
 use crate::VersionVectors;
-use crate::chapters::STORYBOARD;
 use crate::draw::{Color, Geometry, Item, Room, Scene};
 use crate::lesson::{ArgKind, Direction};
 use crate::link::Link;
+use crate::story::chapters::STORYBOARD;
 use course::catalog::{Catalog, CatalogEntry};
 use session::{Action, NodeId, Session};
 use testing::{experiment, metric, run, scenes};

@@ -6,11 +6,11 @@
 //! earlier versions that the writer had read.
 
 use super::{SceneContext, cue};
-use crate::message::{Note, Read, StoredWrite, WriteKind};
-use crate::record::{Record, Tag};
+use crate::checks::stock_counts::items_counted;
+use crate::engine::message::{Note, Read, StoredWrite, WriteKind};
+use crate::engine::record::{Record, Tag};
+use crate::engine::version::{Vector, signed};
 use crate::sim::{Dot, NodeId, VectorClock};
-use crate::stock_counts::items_counted;
-use crate::version::{Vector, signed};
 
 /// Number of recent writes to include. An older write is included only if it is still held.
 const RECENT: usize = 8;

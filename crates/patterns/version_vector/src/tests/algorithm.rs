@@ -2,7 +2,7 @@
 
 use super::{events, run};
 use crate::VersionVectors;
-use crate::algorithm::RULES;
+use crate::engine::algorithm::RULES;
 use testing::listing::{Listing, assert_listed_only};
 use testing::rules;
 

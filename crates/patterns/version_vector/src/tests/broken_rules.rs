@@ -1,12 +1,12 @@
 //! Tests that switching off a rule of the algorithm violates the guarantee that the rule protects.
 
 use super::{A, B, dot, expected_stock, link, narration, run, shown};
-use crate::guarantees::{COUNTED, KEEPS, LAWS, SAME, STOCK};
-use crate::message::ShownStock;
+use crate::checks::guarantees::{COUNTED, KEEPS, LAWS, SAME, STOCK};
+use crate::checks::violations::broken;
+use crate::engine::message::ShownStock;
+use crate::engine::version::Vector;
 use crate::sim::VectorClock;
-use crate::text::broken;
-use crate::text::story::{self, Resolution};
-use crate::version::Vector;
+use crate::story::adaptive::wording::{self, Resolution};
 use testing::{assert_holds, assert_violated};
 
 #[test]
@@ -19,7 +19,7 @@ fn stocks_that_are_added_up_hold_the_opening_stock_twice() {
         broken::stock(A, &ShownStock::One(165), &expected_stock(65))
     );
     let both = Vector::new(3, VectorClock::from(&[2, 1][..]));
-    let expected_text = story::stock(B, &[130, 60], Resolution::AddsStocks, &shows, 100, &both);
+    let expected_text = wording::stock(B, &[130, 60], Resolution::AddsStocks, &shows, 100, &both);
     assert_eq!(narration(&trace, "stock"), expected_text);
     assert_holds(&trace, KEEPS);
     for scheme in ["version-vector", "dotted"] {

@@ -1,7 +1,7 @@
 //! Regression tests for captions that were wrong in particular runs.
 
 use super::{narration, run, shown};
-use crate::guarantees::STOCK;
+use crate::checks::guarantees::STOCK;
 use testing::assert_holds;
 use testing::support::grammar::texts;
 

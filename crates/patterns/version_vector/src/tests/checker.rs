@@ -7,12 +7,13 @@
 //! Periodic syncs are off so that runs are finite. Messages may arrive in any order, which also
 //! covers every order of syncs.
 
+use crate::VersionVectors;
+use crate::checks::guarantees;
+use crate::engine::message::Command;
 use crate::lesson::Lesson;
 use crate::link::Link;
-use crate::message::Command;
 use crate::sim::checker::Move;
 use crate::sim::{Checker, Dot, Event, NodeId, Protocol, Random, Time, World};
-use crate::{VersionVectors, guarantees};
 use testing::checker::coded_moves;
 
 const A: NodeId = NodeId(0);

@@ -1,20 +1,23 @@
 //! Tests the pattern's claims. A claim is a numbered statement about version vectors. Most tests
-//! run the experiment that demonstrates a claim. `TRADE_OFFS` in `about.rs` lists the claims by
+//! run the experiment that demonstrates a claim. `TRADE_OFFS` in `text/about.rs` lists the claims by
 //! number.
 
 use super::{
     A, B, C, comparison_row, comparisons, dot, events, expected_stock, link, means, narration, run,
     shown, stocks, stored_writes, versions,
 };
-use crate::guarantees::{CONVERGED, COUNTED, KEEPS, MET, NOT_OVERSOLD, STOCK, TRUE_CONFLICTS};
-use crate::message::{Note, ShownStock, WriteKind};
-use crate::record::Tag;
+use crate::checks::guarantees::{
+    CONVERGED, COUNTED, KEEPS, MET, NOT_OVERSOLD, STOCK, TRUE_CONFLICTS,
+};
+use crate::checks::violations::broken;
+use crate::engine::message::{Note, ShownStock, WriteKind};
+use crate::engine::record::Tag;
+use crate::engine::vectors::CausalOrder::{After, Concurrent};
+use crate::engine::version::Vector;
 use crate::run::trace::PropertyStatus;
 use crate::sim::{LocalTime, Time, VectorClock};
-use crate::text::story::{self, Resolution};
-use crate::text::{broken, cards};
-use crate::vectors::CausalOrder::{After, Concurrent};
-use crate::version::Vector;
+use crate::story::adaptive::wording::{self, Resolution};
+use crate::text::cards::wording as cards;
 use crate::{Resolve, VersionVectors};
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, metric, notes, promised,
@@ -108,7 +111,7 @@ fn claim_4_a_rule_that_prefers_a_version_drops_movements() {
             broken::counted(B, &shows, &expected_stock(90))
         );
         assert!(promised(&trace, COUNTED).is_err());
-        let expected_text = story::stock(B, &[130, 60], how, &shows, 100, &both);
+        let expected_text = wording::stock(B, &[130, 60], how, &shows, 100, &both);
         assert_eq!(narration(&trace, "stock"), expected_text);
         let card = &trace.stage().cards(trace.last())[2];
         assert_eq!(card.line, "105, without B.1", "{id}");
@@ -291,7 +294,7 @@ fn claim_11_no_vector_prevents_overselling() {
     assert!(matches!(property_status(&trace, NOT_OVERSOLD), PropertyStatus::Broken(found, _)
             if *found == at));
     let who = trace.record(at).node.expect("a warehouse finds it");
-    assert_eq!(narration(&trace, "oversold"), story::oversold(who, &ShownStock::One(-1), true));
+    assert_eq!(narration(&trace, "oversold"), wording::oversold(who, &ShownStock::One(-1), true));
     assert_holds(&trace, STOCK);
     assert_no_violations(&trace);
     for scheme in ["dotted", "version-vector"] {

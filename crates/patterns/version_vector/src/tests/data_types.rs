@@ -5,10 +5,10 @@
 //! Conflict resolution must not depend on the order of the versions.
 
 use crate::Resolve;
-use crate::dvvset::DvvSet;
-use crate::resolve::resolve;
+use crate::engine::dvvset::DvvSet;
+use crate::engine::resolve::resolve;
+use crate::engine::version::{Value, Version, Writer};
 use crate::sim::{Dot, NodeId, VectorClock};
-use crate::version::{Value, Version, Writer};
 use effort::property_test::check;
 use proptest::collection::vec;
 use proptest::prelude::{Strategy, prop_oneof};

@@ -1,6 +1,6 @@
 //! Compares the range representation of a set of writes with a plain set.
 
-use crate::dot_ranges::DotRanges;
+use crate::checks::dot_ranges::DotRanges;
 use crate::sim::{Dot, NodeId};
 
 #[test]

@@ -1,7 +1,7 @@
 //! Tests dotted version vector sets with stock records, and against a model that keeps each causal
 //! history as an explicit set of writes.
 
-use crate::dvvset::DvvSet;
+use crate::engine::dvvset::DvvSet;
 use crate::sim::random::below;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};

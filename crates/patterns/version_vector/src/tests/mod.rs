@@ -20,14 +20,14 @@ mod sweep_results;
 mod verdicts;
 
 use super::VersionVectors;
-use super::message::{Comparison, Note, StoredWrite};
-use super::record::Tag;
-use super::stock_counts::ExpectedStock;
-use super::text::cards::HAS_READ;
-use super::vectors::CausalOrder;
-use super::version::parse_dot;
+use crate::checks::stock_counts::ExpectedStock;
+use crate::engine::message::{Comparison, Note, StoredWrite};
+use crate::engine::record::Tag;
+use crate::engine::vectors::CausalOrder;
+use crate::engine::version::parse_dot;
 use crate::run::Trace;
 use crate::sim::{Dot, NodeId};
+use crate::text::cards::wording::HAS_READ;
 use testing::{experiment, notes};
 
 testing::use_library!(version_vector);

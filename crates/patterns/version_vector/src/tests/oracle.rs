@@ -10,13 +10,13 @@
 //!   that the sender had seen at the time of sending.
 //! - The causal past of a write consists of the versions that its writer had read, and their pasts.
 
+use crate::engine::message::{Command, Message};
+use crate::engine::warehouse::Node;
 use crate::lesson::{Lesson, limits};
 use crate::link::Link;
-use crate::message::{Command, Message};
 use crate::sim::random::{Random, Tag, below};
 use crate::sim::simulation::{Priority, Simulation, Step};
 use crate::sim::{Dot, Event, Fault, Intervention, NodeId, OpId, Outcome, Time, World};
-use crate::warehouse::Node;
 use crate::{CausalContext, Resolve, VersionVectors};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -250,7 +250,7 @@ fn run_against_oracle(query: &str, number: u64, tally: &mut Tally) {
 
 /// Asserts that each version's stock is the opening stock plus its movements, and that all of these
 /// movements are in its causal past. Used for runs that resolve conflicts by merging movements.
-fn assert_movements_in_past(oracle: &Oracle, versions: Vec<&crate::version::Version>) {
+fn assert_movements_in_past(oracle: &Oracle, versions: Vec<&crate::engine::version::Version>) {
     for version in versions {
         let sum: i64 = version.value.movements.values().sum();
         assert_eq!(version.value.stock, 100 + sum);

@@ -3,7 +3,7 @@
 //! shipments.
 
 use super::{events, narration, run, shown};
-use crate::guarantees::{COUNTED, NOT_OVERSOLD, STOCK};
+use crate::checks::guarantees::{COUNTED, NOT_OVERSOLD, STOCK};
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
 use crate::sim::random::below;

@@ -2,16 +2,16 @@
 //! each conflict resolution rule.
 
 use super::{A, C, events, narration, run, shown, stocks};
-use crate::VersionVectors;
-use crate::guarantees::LAWS;
+use crate::checks::guarantees::LAWS;
+use crate::engine::message::{Note, ShownStock};
 use crate::lesson::text::command_issued;
 use crate::lesson::{Durability, Lesson};
 use crate::link::Link;
-use crate::message::{Note, ShownStock};
 use crate::run::Trace;
 use crate::run::trace::Message;
 use crate::sim::NodeId;
-use crate::text::{self, cards};
+use crate::text::cards::wording as words;
+use crate::{VersionVectors, text};
 use testing::support::stories;
 use testing::wording::common_prefix;
 use testing::{assert_no_violations, badges, check_alternative_answers, metric, notes, promised};
@@ -160,7 +160,7 @@ fn a_card_shows_versions_as_tables() {
     let trace = run("skip=6~7~8");
     let card = &trace.stage().cards(trace.last())[1];
     let row = |name: &str| card.rows.iter().find(|row| row.name == name).expect("a row");
-    assert_eq!(row(cards::STOCK).value, cards::stock(&ShownStock::One(90), 2));
+    assert_eq!(row(words::STOCK).value, words::stock(&ShownStock::One(90), 2));
     assert!(row("version A.2").value.ends_with("at [2, 0, 0]"), "{}", row("version A.2").value);
     let cells = |name: &str| -> Vec<(String, String)> {
         row(name).cells.iter().map(|cell| (cell.label.clone(), cell.value.clone())).collect()
@@ -168,10 +168,10 @@ fn a_card_shows_versions_as_tables() {
     let pairs = |all: &[(&str, &str)]| -> Vec<(String, String)> {
         all.iter().map(|(label, value)| (label.to_string(), value.to_string())).collect()
     };
-    assert_eq!(cells(cards::VECTOR), pairs(&[("A", "2"), ("B", "1"), ("C", "0")]));
-    let b1 = pairs(&[("A", "0"), ("B", "1"), ("C", "0"), (cards::STOCK, "60")]);
+    assert_eq!(cells(words::VECTOR), pairs(&[("A", "2"), ("B", "1"), ("C", "0")]));
+    let b1 = pairs(&[("A", "0"), ("B", "1"), ("C", "0"), (words::STOCK, "60")]);
     assert_eq!(cells("version B.1"), b1);
-    assert_eq!(row(cards::MOVEMENTS).value, "A.1 +20, A.2 +10, B.1 −40");
+    assert_eq!(row(words::MOVEMENTS).value, "A.1 +20, A.2 +10, B.1 −40");
     let dotted = run("scheme=dotted&skip=6~7~8");
     let card = &dotted.stage().cards(dotted.last())[1];
     let row = card.rows.iter().find(|row| row.name == "version B.1").expect("a row");
@@ -216,9 +216,9 @@ fn a_crashed_node_shows_only_durable_state() {
     let up = run(read);
     let down = run(&format!("{read}~40ms.crash.K1~41ms.crash.A"));
     let clerk = |trace: &Trace| trace.stage().cards(trace.last()).swap_remove(3);
-    assert_eq!(clerk(&up).line, cards::has_read("120"));
+    assert_eq!(clerk(&up).line, words::has_read("120"));
     let card = clerk(&down);
-    assert_eq!((card.badge.as_str(), card.line.as_str()), (cards::UNREAD, cards::HAS_READ_NOTHING));
+    assert_eq!((card.badge.as_str(), card.line.as_str()), (words::UNREAD, words::HAS_READ_NOTHING));
     assert!(card.rows.is_empty() && card.cells.is_empty(), "{card:?}");
     let warehouse = |trace: &Trace| trace.stage().cards(trace.last()).swap_remove(0);
     let (before, after) = (warehouse(&up), warehouse(&down));

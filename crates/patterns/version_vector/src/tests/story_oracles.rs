@@ -1,6 +1,6 @@
 //! Checks the story of version vectors against the records on the cards.
 
-use crate::guarantees::KEEPS;
+use crate::checks::guarantees::KEEPS;
 use crate::lesson::Card;
 use crate::run::Trace;
 use crate::run::trace::{Message, StretchKind};

@@ -3,7 +3,7 @@
 
 use super::run;
 use crate::VersionVectors;
-use crate::guarantees::{CONVERGED, COUNTED, STOCK};
+use crate::checks::guarantees::{CONVERGED, COUNTED, STOCK};
 use testing::{assert_holds, assert_not_judged, excuse};
 
 #[test]

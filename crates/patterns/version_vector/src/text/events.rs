@@ -2,17 +2,17 @@
 //! symbols for the legend. A flag is a short label such as "conflict" or "pruned". Long vectors are
 //! left out of flags.
 
-use super::cards::stocks;
+use super::cards::wording::stocks;
 use super::names::{
     describe_movement, items, letters, shipment, short_list, tag_label, vector_suffix, warehouses,
 };
-use crate::lesson::Symbol;
-use crate::message::{
+use crate::engine::message::{
     Command, CompareBy, Comparison, Message, Note, Read, StoredWrite, Timer, WriteKind,
 };
-use crate::record::{Kind, Record, Tag};
-use crate::vectors::CausalOrder;
-use crate::version::{Version, Writer, dots, dotted, number, signed, versions, warehouse};
+use crate::engine::record::{Kind, Record, Tag};
+use crate::engine::vectors::CausalOrder;
+use crate::engine::version::{Version, Writer, dots, dotted, number, signed, versions, warehouse};
+use crate::lesson::Symbol;
 use std::fmt;
 
 /// Describes `who` carrying out `command`.

@@ -7,21 +7,20 @@
 //! A *write* creates a new version of the record. A *movement* is a write that records a delivery
 //! or a shipment. The writer of a version is called its *author*.
 
-pub mod cards;
+pub(crate) mod about;
+pub(crate) mod cards;
 mod commands;
-pub(super) mod ending;
 mod events;
 mod experiments;
-pub(super) mod free_play;
-mod guarantees;
 mod metrics;
-mod names;
-pub(super) mod questions;
+pub(crate) mod names;
+pub(crate) mod pseudocode;
 mod rules;
 mod settings;
-pub mod story;
 
+use crate::checks::violations::{CHECKS, EXPORTED, GUARANTEES};
 use crate::lesson::Phrases;
+use crate::story::adaptive::wording;
 
 pub use commands::{
     COUNT, COUNTED, FORGET, ITEMS, LOOK, MERGE, NO_CLERKS, NO_VERSION, PICK, READ, RECEIVE, SHIP,
@@ -29,14 +28,13 @@ pub use commands::{
 };
 pub use events::{command_caption, flag, message_name, message_title, sending_verbs, symbols};
 pub use experiments::{EXPERIMENTS, SWEEPS, TOPICS};
-pub use guarantees::{CHECKS, EXPORTED, GUARANTEES, broken, check, unless};
 pub use metrics::{METRICS, TIMESTAMP_SIZE_SOURCE, VECTOR_SIZE_SOURCE};
 pub use rules::RULES;
 pub use settings::{CONTEXT, MISTAKE, RESOLVE, SCHEME, SETTINGS, WORKLOAD};
 
 pub const PHRASES: Phrases = Phrases {
     guarantees: GUARANTEES,
-    parts: story::PARTS,
+    parts: wording::PARTS,
     experiments: EXPERIMENTS,
     checks: CHECKS,
     exported: EXPORTED,

@@ -5,33 +5,33 @@
 //! A *movement* is a delivery or a shipment. In a *stock count*, a person counts the items on the
 //! shelves.
 
+use crate::checks::stock_counts::ExpectedStock;
+use crate::engine::message::ShownStock;
+use crate::engine::record::Tag;
+use crate::engine::version::{Vector, dots, dotted, letter, number, signed, versions, warehouse};
 use crate::kit::words::{listed, pluralize};
-use crate::message::ShownStock;
-use crate::record::Tag;
 use crate::sim::{Dot, NodeId};
-use crate::stock_counts::ExpectedStock;
-use crate::version::{Vector, dots, dotted, letter, number, signed, versions, warehouse};
 use std::fmt;
 
 /// Formats an item count, such as "1 item" or "−2 items".
-pub(super) fn items(count: i64) -> String {
+pub(crate) fn items(count: i64) -> String {
     let sign = if count < 0 { "−" } else { "" };
     format!("{sign}{}", pluralize(count.unsigned_abs(), "item"))
 }
 
 /// Describes a movement, such as "receives 20 items" or "ships 40 items".
-pub(super) fn describe_movement(delta: i64) -> String {
+pub(crate) fn describe_movement(delta: i64) -> String {
     let verb = if delta < 0 { "ships" } else { "receives" };
     format!("{verb} {}", pluralize(delta.unsigned_abs(), "item"))
 }
 
 /// Describes a shipment, such as "a shipment of 40 items".
-pub(super) fn shipment(asked: i64) -> String {
+pub(crate) fn shipment(asked: i64) -> String {
     format!("a shipment of {}", items(asked))
 }
 
 /// States the correct stock, such as "the movements make 90" or "the latest count found 77".
-pub(super) fn describe_correct_stock(expected: &ExpectedStock) -> String {
+pub(crate) fn describe_correct_stock(expected: &ExpectedStock) -> String {
     let stock = number(expected.stock);
     match expected.count {
         None => format!("the movements make {stock}"),
@@ -48,7 +48,7 @@ pub(super) fn describe_correct_stock(expected: &ExpectedStock) -> String {
 /// already reflect that movement, and a later merge applies it again.
 ///
 /// The sentence starts with ". ", so that it can be appended to an unfinished one.
-pub(super) fn counted_twice(expected: &ExpectedStock, shows: &ShownStock) -> String {
+pub(crate) fn counted_twice(expected: &ExpectedStock, shows: &ShownStock) -> String {
     let Some((count, _)) = expected.count.filter(|_| expected.is_explained(shows)) else {
         return String::new();
     };
@@ -64,22 +64,22 @@ pub(super) fn counted_twice(expected: &ExpectedStock, shows: &ShownStock) -> Str
 }
 
 /// Lists up to three versions, such as "A.2 and B.1". For more, returns only their number.
-pub(super) fn short_list(all: &[Dot]) -> String {
+pub(crate) fn short_list(all: &[Dot]) -> String {
     if all.len() > 3 { versions(all.len()) } else { dots(all) }
 }
 
 /// Returns a suffix such as " at [2, 1, 0]". Under last-writer-wins the vector has no entries, and
 /// the suffix is empty.
-pub(super) fn vector_suffix(vector: &Vector) -> String {
+pub(crate) fn vector_suffix(vector: &Vector) -> String {
     if vector.warehouses == 0 { String::new() } else { format!(" at {vector}") }
 }
 
-pub(super) fn tag_label(tag: Option<&Tag>) -> String {
+pub(crate) fn tag_label(tag: Option<&Tag>) -> String {
     tag.map_or_else(|| "the opening stock".to_string(), Tag::to_string)
 }
 
 /// Lists warehouses by name, such as "Warehouses B and C".
-pub(super) fn warehouses(ids: &[NodeId]) -> String {
+pub(crate) fn warehouses(ids: &[NodeId]) -> String {
     match ids {
         [only] => warehouse(*only),
         _ => format!("Warehouses {}", letters(ids)),
@@ -87,7 +87,7 @@ pub(super) fn warehouses(ids: &[NodeId]) -> String {
 }
 
 /// Lists warehouses by letter, such as "A and B".
-pub(super) fn letters(ids: &[NodeId]) -> String {
+pub(crate) fn letters(ids: &[NodeId]) -> String {
     listed(&ids.iter().map(|id| letter(*id).to_string()).collect::<Vec<String>>())
 }
 

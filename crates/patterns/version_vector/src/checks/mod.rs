@@ -1,0 +1,11 @@
+//! The checks of a run: its history, guarantees and metrics, and the model checks.
+
+pub(crate) mod dot_ranges;
+pub mod guarantees;
+pub mod history;
+pub(crate) mod laws;
+pub(crate) mod measures;
+pub(crate) mod model_checks;
+pub(crate) mod stock_counts;
+pub(crate) mod verdicts;
+pub(crate) mod violations;

@@ -1,0 +1,79 @@
+//! The last part of a story: the requests that failed, the harm done, and the final stock. The text
+//! is in `wording/ending.rs`.
+
+use super::wording::ending as text;
+use crate::VersionVectors;
+use crate::checks::guarantees::{COUNTED, KEEPS, NOT_OVERSOLD, STOCK, has_seen_all, shown_at};
+use crate::engine::message::{Comparison, Message, Note, ShownStock, StoredWrite};
+use crate::lesson::narration::{Epilogue, Finished};
+use crate::sim::simulation::DeliveryStatus;
+use crate::sim::{NodeId, OpId, SortedSet};
+
+type Run<'r> = Finished<'r, VersionVectors>;
+
+pub(crate) fn ending(run: &Run) -> Epilogue {
+    let (lesson, history) = (run.protocol, run.world.history());
+    let mut ending = Epilogue::default();
+    failures(run).into_iter().for_each(|sentence| ending.failed(sentence));
+    if let Some((_, dot)) = history.first_lost_update() {
+        let delta = history.movements().get(&dot).copied();
+        ending.harm(&[KEEPS], &text::overwritten(dot, delta, history.losses()));
+    }
+    if let Some((node, stock)) = first_deficit(run) {
+        ending.harm(&[NOT_OVERSOLD], &text::deficit(node, stock));
+    }
+    let shown: Vec<ShownStock> = lesson.ids().map(|id| shown_at(lesson, run.world, id)).collect();
+    // A person who picks a sibling discards movements on purpose, so no stock is the right one.
+    let expected = (history.picks() == 0).then(|| history.expected_stock(lesson.opening));
+    let state = text::stock(&shown, expected.as_ref());
+    let is_wrong = |id: NodeId| {
+        let right = expected.as_ref().map(|it| it.stock);
+        right.is_some() && has_seen_all(run.world, id) && shown[id.index()].agreed() != right
+    };
+    if lesson.ids().any(is_wrong) {
+        ending.harm(&[COUNTED], &state);
+    }
+    ending.harm(&[STOCK], &state);
+    ending.state(state);
+    ending
+}
+
+/// Returns the first warehouse that showed a negative stock, with that stock.
+fn first_deficit(run: &Run) -> Option<(NodeId, i64)> {
+    run.notes.iter().find_map(|(_, node, note)| match note {
+        Note::Booked(StoredWrite { held, .. }) | Note::Compared(Comparison { held, .. }) => {
+            held.shows.agreed().filter(|stock| *stock < 0).map(|stock| (*node, stock))
+        }
+        _ => None,
+    })
+}
+
+/// Describes the rejected shipments, and the clerks' requests that got no reply.
+fn failures(run: &Run) -> Vec<String> {
+    let (mut rejected, mut reads, mut writes) = (Vec::new(), SortedSet::new(), SortedSet::new());
+    for (_, node, note) in run.notes {
+        if let Note::TooFew { asked, .. } = note {
+            rejected.push((run.protocol.writer(*node), *asked));
+        }
+    }
+    for envelope in run.flights.iter().filter(|it| it.copy_of.is_none()) {
+        match envelope.message {
+            Message::Look { op } => reads.extend([op]),
+            Message::Book { op, .. } => writes.extend([op]),
+            _ => {}
+        }
+    }
+    for envelope in run.flights.iter().filter(|it| matches!(it.journey, DeliveryStatus::Arrived(_)))
+    {
+        if let Message::Stock { op, .. } | Message::Booked { op, .. } = envelope.message {
+            reads.remove(&op);
+            writes.remove(&op);
+        }
+    }
+    let clerks = |all: SortedSet<OpId>| -> Vec<_> {
+        all.into_iter().map(|op| run.protocol.writer(op.at)).collect()
+    };
+    let unanswered = [(clerks(reads), "read"), (clerks(writes), "write")];
+    let unanswered = unanswered.iter().filter_map(|(all, kind)| text::unanswered(all, kind));
+    text::rejected(&rejected).into_iter().chain(unanswered).collect()
+}

@@ -52,67 +52,27 @@
 
 use ::lesson::*;
 
-mod about;
-#[doc(hidden)]
-pub mod algorithm;
-mod cards;
-mod chapters;
-mod chart;
-mod commands;
+mod activities;
+mod checks;
 mod compat;
-mod counterparts;
-#[doc(hidden)]
-pub mod dispatcher;
-mod distorted_gaps;
-mod experiments;
-mod fingerprint;
-mod free_play;
-#[doc(hidden)]
-pub mod gaps;
-mod gateway;
-#[doc(hidden)]
-pub mod guarantees;
+mod engine;
 #[doc(hidden)]
 pub mod guide;
-#[doc(hidden)]
-pub mod history;
-mod measures;
-mod model_checks;
-mod script;
-mod adaptive_timeout;
-pub mod message;
-#[doc(hidden)]
-pub mod monitor;
-mod monitor_pause;
-mod network;
-mod orchestrator;
-pub mod phi;
-#[doc(hidden)]
-pub mod protocol;
-mod pseudocode;
-mod retellings;
 mod scene;
-#[doc(hidden)]
-pub mod service;
 mod settings;
 #[doc(hidden)]
 pub mod story;
-mod story_chapters;
-mod story_comparison;
-mod story_ending;
-mod story_questions;
-pub mod suspicion_level;
-#[doc(hidden)]
-pub mod swim;
 #[cfg(test)]
 mod tests;
 mod text;
-mod trade_offs;
-mod verdicts;
-pub mod watch;
 
 #[doc(hidden)]
+pub use checks::{guarantees, history};
+#[doc(hidden)]
 pub use compat::*;
+#[doc(hidden)]
+pub use engine::{algorithm, dispatcher, gaps, monitor, protocol, service, swim};
+pub use engine::{message, phi, suspicion_level, watch};
 pub use settings::{Action, Detector, FailureDetector, Latency, Mistake, Model, Workload};
 
 use crate::draw::{Item, Room, Scene};
@@ -127,17 +87,19 @@ use crate::lesson::{
 };
 use crate::live::Act;
 use crate::sim::{Delay, Event, Network, NodeId, Span, Time, World};
-use message::{Command, Message, Note};
+use engine::message::{Command, Message, Note};
 use text::{PHRASES, both};
 
 /// Alternative runs in which a question of the story has a different answer than in the default
 /// run.
-const ALTERNATE_ANSWERS: &[AlternateAnswer] =
-    both!(story_questions::ALTERNATE_ANSWERS, swim::ALTERNATE_ANSWERS);
+const ALTERNATE_ANSWERS: &[AlternateAnswer] = both!(
+    story::adaptive::questions::ALTERNATE_ANSWERS,
+    story::adaptive::swim::questions::ALTERNATE_ANSWERS
+);
 
 impl Lesson for FailureDetector {
     fn about() -> About {
-        about::ABOUT
+        text::about::ABOUT
     }
 
     fn params() -> Params {
@@ -149,23 +111,23 @@ impl Lesson for FailureDetector {
     }
 
     fn exercises() -> &'static str {
-        include_str!("exercises.txt")
+        include_str!("activities/exercises.txt")
     }
 
     fn worksheet() -> &'static str {
-        include_str!("worksheet.txt")
+        include_str!("activities/worksheet.txt")
     }
 
     fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
-        trade_offs::TRADE_OFFS
+        activities::trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {
-        verdicts::STATEMENTS
+        checks::verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {
-        experiments::PRESETS
+        activities::experiments::PRESETS
     }
 
     fn topics() -> &'static [Phrase] {
@@ -173,11 +135,11 @@ impl Lesson for FailureDetector {
     }
 
     fn retellings() -> Retellings {
-        retellings::RETELLINGS
+        story::retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {
-        Some(&chapters::STORYBOARD)
+        Some(&story::chapters::STORYBOARD)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -193,11 +155,11 @@ impl Lesson for FailureDetector {
     }
 
     fn study() -> Study {
-        experiments::STUDY
+        activities::experiments::STUDY
     }
 
     fn sweeps() -> &'static [Sweep] {
-        experiments::SWEEPS
+        activities::experiments::SWEEPS
     }
 
     fn rests_on_time() -> bool {
@@ -205,7 +167,7 @@ impl Lesson for FailureDetector {
     }
 
     fn checks() -> &'static [Check] {
-        model_checks::CHECKS
+        checks::model_checks::CHECKS
     }
 
     fn new(values: &Values) -> FailureDetector {
@@ -223,7 +185,7 @@ impl Lesson for FailureDetector {
     fn settle(&self) -> Span {
         match self.detector {
             Detector::Phi => self.settling_time(),
-            Detector::Swim => swim::settling_time(self),
+            Detector::Swim => engine::swim::settling_time(self),
         }
     }
 
@@ -232,76 +194,76 @@ impl Lesson for FailureDetector {
     }
 
     fn algorithm(&self) -> Algorithm {
-        pseudocode::algorithm(self)
+        text::pseudocode::algorithm(self)
     }
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
-        pseudocode::PART_LINES
+        text::pseudocode::PART_LINES
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
         match self.detector {
-            Detector::Phi => script::script(self),
-            Detector::Swim => swim::script(self),
+            Detector::Phi => story::script::script(self),
+            Detector::Swim => story::swim_script::script(self),
         }
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
         match self.detector {
-            Detector::Phi => compat::with_predictions(story::parts()),
-            Detector::Swim => swim::with_predictions(swim::parts()),
+            Detector::Phi => compat::with_predictions(story::adaptive::parts()),
+            Detector::Swim => compat::swim::with_predictions(story::adaptive::swim::parts()),
         }
     }
 
     fn narration(&self) -> Narration<Self> {
         match self.detector {
-            Detector::Phi => story::narration(),
-            Detector::Swim => swim::narration(),
+            Detector::Phi => story::adaptive::narration(),
+            Detector::Swim => story::adaptive::swim::narration(),
         }
     }
 
     fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        story_chapters::script(chapter, values)
+        story::changed_chapters::script(chapter, values)
     }
 
     fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
-        counterparts::adapt(old, same, values)
+        story::counterparts::adapt(old, same, values)
     }
 
     fn duration_of(act: &Act) -> Option<crate::sim::Span> {
-        counterparts::duration(act)
+        story::counterparts::duration(act)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
-        commands::specs(self)
+        engine::commands::specs(self)
     }
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
-        commands::parse(verb, args)
+        engine::commands::parse(verb, args)
     }
 
     fn why_unavailable(&self, verb: &str) -> Option<&'static str> {
-        commands::why_unavailable(self, verb)
+        engine::commands::why_unavailable(self, verb)
     }
 
     /// The story begins with only the services and their monitor. The gateway, the orchestrator and
     /// the standby appear when they are first involved.
     fn joins_later(&self, node: NodeId) -> bool {
-        self.detector == Detector::Phi && node > message::MONITOR && node.0 < message::FIRST
+        self.detector == Detector::Phi && node > engine::message::MONITOR && node.0 < message::FIRST
     }
 
     fn look(message: &Message) -> MessageRole {
-        message::role(message)
+        engine::message::role(message)
     }
 
     fn bytes(message: &Message) -> u64 {
-        message::bytes(message)
+        engine::message::bytes(message)
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
         match self.detector {
-            Detector::Phi => story::describe_step(moment),
-            Detector::Swim => swim::describe_step(moment),
+            Detector::Phi => story::adaptive::describe_step(moment),
+            Detector::Swim => story::adaptive::swim::describe_step(moment),
         }
     }
 
@@ -311,9 +273,9 @@ impl Lesson for FailureDetector {
             // that reports such a jump may have gone differently in those versions.
             Detector::Phi => {
                 moment.notes().any(|(_, note)| matches!(note, Note::SetForward { .. }))
-                    || monitor_pause::reads_backlog(moment)
+                    || engine::monitor_pause::reads_backlog(moment)
             }
-            Detector::Swim => swim::is_corrected(moment),
+            Detector::Swim => compat::corrections::is_corrected(moment),
         }
     }
 
@@ -322,56 +284,56 @@ impl Lesson for FailureDetector {
     }
 
     fn sending_parts() -> &'static [&'static str] {
-        text::SENDING_PARTS
+        story::adaptive::wording::SENDING_PARTS
     }
 
     fn fact(&self, note: &Note) -> &'static str {
-        message::fact(note)
+        engine::message::fact(note)
     }
 
     fn flag(&self, note: &Note) -> Option<String> {
         match note {
-            Note::Swim(note) => swim::text::flag(note),
+            Note::Swim(note) => text::swim::flag(note),
             note => text::flag(note),
         }
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
         match self.detector {
-            Detector::Phi => cards::badge(self, world, node),
-            Detector::Swim => swim::badge(world, node),
+            Detector::Phi => text::cards::badge(self, world, node),
+            Detector::Swim => text::swim::cards::badge(world, node),
         }
     }
 
     fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
         match self.detector {
-            Detector::Phi => cards::lasting(self, world, node),
-            Detector::Swim => swim::lasting(world, node),
+            Detector::Phi => text::cards::lasting(self, world, node),
+            Detector::Swim => text::swim::cards::lasting(world, node),
         }
     }
 
     /// The monitor measures silence on its own clock.
     fn keeps_time(&self, node: NodeId) -> bool {
-        self.detector == Detector::Phi && node == message::MONITOR
+        self.detector == Detector::Phi && node == engine::message::MONITOR
     }
 
     fn charts(&self) -> Vec<Chart> {
         match self.detector {
-            Detector::Phi => chart::charts(self),
+            Detector::Phi => scene::chart::charts(self),
             Detector::Swim => Vec::new(),
         }
     }
 
     fn sample(&self, _: &str, line: usize, world: &World<Self>, now: Time) -> Option<f64> {
-        chart::sample(self, line, world, now)
+        scene::chart::sample(self, line, world, now)
     }
 
     fn jumps(&self, _: &str, line: usize, event: &Event<Self>) -> bool {
-        chart::jumps(line, event)
+        scene::chart::jumps(line, event)
     }
 
     fn tick(&self, _: &str, event: &Event<Self>) -> Option<usize> {
-        chart::tick(event)
+        scene::chart::tick(event)
     }
 
     fn distribution(
@@ -381,34 +343,34 @@ impl Lesson for FailureDetector {
         world: &World<Self>,
         now: Time,
     ) -> Option<Distribution> {
-        chart::distribution(self, line, world, now)
+        scene::chart::distribution(self, line, world, now)
     }
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
         match self.detector {
-            Detector::Phi => cards::card(self, world, node),
-            Detector::Swim => swim::card(self, world, node),
+            Detector::Phi => text::cards::card(self, world, node),
+            Detector::Swim => text::swim::cards::card(self, world, node),
         }
     }
 
     fn glance(&self, world: &World<Self>, node: NodeId) -> Card {
         match self.detector {
-            Detector::Phi => cards::glance(self, world, node),
-            Detector::Swim => swim::glance(world, node),
+            Detector::Phi => text::cards::glance(self, world, node),
+            Detector::Swim => text::swim::cards::glance(world, node),
         }
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
         match self.detector {
-            Detector::Phi => measures::metrics(self, run),
-            Detector::Swim => swim::metrics(self, run),
+            Detector::Phi => checks::measures::metrics(self, run),
+            Detector::Swim => checks::swim::measures::metrics(self, run),
         }
     }
 
     fn theory(&self) -> Vec<Theory> {
         match self.detector {
-            Detector::Phi => measures::expected(self),
-            Detector::Swim => swim::expected(self),
+            Detector::Phi => checks::measures::expected(self),
+            Detector::Swim => checks::swim::measures::expected(self),
         }
     }
 }
@@ -420,7 +382,7 @@ impl FailureDetector {
     /// The detection time is estimated from the monitor's initial gaps, plus 50%. The `probe`
     /// workload also waits for its timed crash.
     fn settling_time(&self) -> Span {
-        let bootstrap = gaps::Gaps::around(self.heartbeat);
+        let bootstrap = engine::gaps::Gaps::around(self.heartbeat);
         let detection_us = self.crossing(&bootstrap, self.threshold()).0;
         let probe = if self.workload == Workload::Probe { self.after.0 } else { 0 };
         Span(probe + detection_us * 3 / 2 + self.time_to_replace().0)

@@ -2,7 +2,7 @@
 //! replacement.
 
 mod dispatcher {
-    use crate::dispatcher::Orchestrator;
+    use crate::engine::dispatcher::Orchestrator;
     use crate::sim::NodeId;
 
     impl Orchestrator {
@@ -15,8 +15,8 @@ mod dispatcher {
 }
 
 mod swim {
+    use crate::engine::swim::Config;
     use crate::sim::Span;
-    use crate::swim::Config;
 
     impl Config {
         #[doc(hidden)]
@@ -34,7 +34,7 @@ mod swim {
 }
 
 mod swim_gossip {
-    use crate::swim::gossip::{Gossip, Update};
+    use crate::engine::swim::gossip::{Gossip, Update};
 
     impl Gossip {
         #[doc(hidden)]
@@ -58,9 +58,9 @@ mod swim_gossip {
 }
 
 mod swim_history {
+    use crate::engine::swim::History;
+    use crate::engine::swim::member_status::Incarnation;
     use crate::sim::{NodeId, Time};
-    use crate::swim::History;
-    use crate::swim::member_status::Incarnation;
 
     impl History {
         #[doc(hidden)]
@@ -78,7 +78,7 @@ mod swim_history {
 }
 
 mod swim_member {
-    use crate::swim::member::Member;
+    use crate::engine::swim::member::Member;
 
     impl Member {
         #[doc(hidden)]
@@ -96,8 +96,8 @@ mod swim_member {
 }
 
 mod swim_message {
-    use crate::swim::Message;
-    use crate::swim::gossip::Update;
+    use crate::engine::swim::Message;
+    use crate::engine::swim::gossip::Update;
 
     impl Message {
         #[doc(hidden)]
@@ -110,9 +110,9 @@ mod swim_message {
 
 mod watch {
     use crate::FailureDetector;
-    use crate::message::Level;
+    use crate::engine::message::Level;
+    use crate::engine::watch::Watch;
     use crate::sim::LocalTime;
-    use crate::watch::Watch;
 
     impl FailureDetector {
         #[doc(hidden)]

@@ -1,17 +1,19 @@
 //! Provides aliases for released paths and names that have since changed. The project itself does
 //! not use these aliases.
 
+pub(crate) mod corrections;
 mod methods;
 mod predictions;
+pub(crate) mod swim;
 
 pub(crate) use predictions::with_predictions;
 
-pub use super::suspicion_level as suspicion;
+pub use crate::engine::suspicion_level as suspicion;
 
 /// The first release's name for `guarantees`.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
-    pub use crate::guarantees::{
+    pub use crate::checks::guarantees::{
         ACCURATE, AWAKE, COMPLETE, EXACTLY, FOUNDED, LEARNT, NEWER, PROGRESS, RESET, RISES, SERVED,
     };
 }
@@ -40,42 +42,42 @@ pub mod inspect {}
 /// The released names of renamed items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod history {
-        pub use crate::history::{
+        pub use crate::checks::history::{
             Evidence as Verdict, ServiceHistory as Account, Violation as Breach,
         };
     }
 
     pub mod message {
-        pub use crate::message::{
+        pub use crate::engine::message::{
             GapHandling as Learning, LinkQuality as Weather, SilenceStart as Since,
         };
     }
 
     pub mod monitor {
-        pub use crate::monitor::{Incident as Case, Recovered as Back};
+        pub use crate::engine::monitor::{Incident as Case, Recovered as Back};
     }
 
     pub mod swim_gossip {
-        pub use crate::swim::gossip::{
+        pub use crate::engine::swim::gossip::{
             MAX_PIGGYBACKED as NEWS_MOST, Update as News, retransmit_limit as tellings,
         };
     }
 
     pub mod swim_member {
-        pub use crate::swim::member::IndirectProbe as Errand;
+        pub use crate::engine::swim::member::IndirectProbe as Errand;
     }
 
     pub mod swim_member_status {
-        pub use crate::swim::member_status::MemberStatus as Standing;
+        pub use crate::engine::swim::member_status::MemberStatus as Standing;
     }
 
     pub mod swim_suspicion {
-        pub use crate::swim::suspicion::{
+        pub use crate::engine::swim::suspicion::{
             MAX_TIMEOUT_MULTIPLIER as MOST_TIMES, max_timeout as most, min_timeout as least,
         };
     }
 
     pub mod watch {
-        pub use crate::watch::{Corrected as Mended, HeartbeatOutcome as Heard};
+        pub use crate::engine::watch::{Corrected as Mended, HeartbeatOutcome as Heard};
     }
 }

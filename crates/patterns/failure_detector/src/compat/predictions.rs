@@ -1,12 +1,12 @@
 //! The released `Beat::predict` of the story's parts, frozen for programs that call it. The lab
-//! asks the questions of `story_questions.rs` instead.
+//! asks the questions of `story/adaptive/questions.rs` instead.
 
 use crate::FailureDetector;
+use crate::engine::message::{LinkQuality, Note, Site};
 use crate::kit::story::{Question, add_predictions};
 use crate::lesson::Beat;
-use crate::message::{LinkQuality, Note, Site};
 use crate::sim::NodeId;
-use crate::story::{Now, is_sending_heartbeats, service_history, stopped, watch};
+use crate::story::adaptive::{Now, is_sending_heartbeats, service_history, stopped, watch};
 
 pub(crate) fn with_predictions(beats: Vec<Beat<FailureDetector>>) -> Vec<Beat<FailureDetector>> {
     add_predictions(beats, |beat| match beat.title {

@@ -10,10 +10,11 @@ use super::labels::{caption, label, seconds};
 use super::row::MonitorView;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
-use crate::gaps::Gaps;
+use crate::engine::gaps::Gaps;
+use crate::engine::phi;
+use crate::engine::suspicion_level::Fit;
 use crate::sim::Span;
-use crate::suspicion_level::Fit;
-use crate::{FailureDetector, Model, phi};
+use crate::{FailureDetector, Model};
 
 /// Number of line segments in the curve.
 const SEGMENTS: u32 = 48;

@@ -9,8 +9,10 @@ use super::{
     DetectorShot, close_up, cue, inset, latest_outage, machines, messages, monitor, traffic,
 };
 use crate::draw::{Room, Scene};
-use crate::gaps::Gaps;
-use crate::message::{FIRST, GATEWAY, Level, MONITOR, Message, Note, ORCHESTRATOR, STANDBY};
+use crate::engine::gaps::Gaps;
+use crate::engine::message::{
+    FIRST, GATEWAY, Level, MONITOR, Message, Note, ORCHESTRATOR, STANDBY,
+};
 use crate::sim::{NodeId, Status};
 use crate::{FailureDetector, Model, text};
 

@@ -10,7 +10,7 @@ use super::row::{MonitorView, Row};
 use super::{INSET, cue, curve};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
-use crate::message::{GapHandling, Level, Note, name};
+use crate::engine::message::{GapHandling, Level, Note, name};
 use crate::sim::Span;
 use crate::text::odds;
 

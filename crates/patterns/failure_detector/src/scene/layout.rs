@@ -6,7 +6,7 @@
 //! layout they move downward, with one column for each service.
 
 use crate::draw::{Point, Rect, Room, Track};
-use crate::message::{FIRST, GATEWAY, MONITOR, ORCHESTRATOR, STANDBY};
+use crate::engine::message::{FIRST, GATEWAY, MONITOR, ORCHESTRATOR, STANDBY};
 use crate::sim::NodeId;
 
 /// The height of a brief inset, which has a title and one sentence but no plot.

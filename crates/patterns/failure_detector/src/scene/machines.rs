@@ -13,8 +13,8 @@ use super::traffic::figure;
 use crate::Action;
 use crate::draw::things::{self, Mood};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Scene, Shape};
-use crate::message::{GATEWAY, LinkQuality, MONITOR, ORCHESTRATOR, STANDBY, Site, name};
-use crate::protocol::Node;
+use crate::engine::message::{GATEWAY, LinkQuality, MONITOR, ORCHESTRATOR, STANDBY, Site, name};
+use crate::engine::protocol::Node;
 use crate::text::card;
 
 pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {

@@ -3,7 +3,7 @@
 
 use super::layout::Layout;
 use crate::draw::CapsuleContent;
-use crate::message::Message;
+use crate::engine::message::Message;
 use crate::text::{message_name, message_title};
 
 /// Minimum row spacing that leaves room for a heartbeat's "♥" label.

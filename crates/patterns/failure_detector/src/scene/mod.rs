@@ -1,6 +1,7 @@
 //! Chooses the scene to draw: `fleet` for the φ accrual detector, or `group` for SWIM. Also lists
 //! the cues with which a chapter asks a scene to show something extra.
 
+pub(crate) mod chart;
 mod close_up;
 mod curve;
 mod fleet;
@@ -33,7 +34,7 @@ pub(super) use poster::poster;
 ///
 /// A *gap* is the time between two heartbeats, and a *silence* is the time since the last one.
 pub(super) mod cue {
-    use crate::message::FIRST;
+    use crate::engine::message::FIRST;
     use crate::sim::NodeId;
 
     /// The cues of all services, separated by spaces.

@@ -11,7 +11,7 @@ use super::layout::{Framing, Layout};
 use super::row::{MonitorView, Row, monitor_status};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
-use crate::message::{Level, MONITOR};
+use crate::engine::message::{Level, MONITOR};
 use crate::sim::Span;
 use crate::text::format_level;
 use crate::{FailureDetector, Model};

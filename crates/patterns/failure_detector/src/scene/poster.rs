@@ -5,7 +5,7 @@ use super::DetectorShot;
 use super::labels::{label, seconds};
 use crate::draw::things::{self, Tail};
 use crate::draw::{Color, Dash, Item, Rect, Shape};
-use crate::message::Note;
+use crate::engine::message::Note;
 use crate::sim::Status;
 
 pub(crate) fn poster(shot: &DetectorShot<'_>) -> Vec<Item> {

@@ -4,10 +4,10 @@
 use super::{DetectorShot, Outage};
 use crate::FailureDetector;
 use crate::draw::{Color, Sign, things};
-use crate::message::{FIRST, GapHandling, Level, LinkQuality, MONITOR, Note, Site};
-use crate::service::Process;
+use crate::engine::message::{FIRST, GapHandling, Level, LinkQuality, MONITOR, Note, Site};
+use crate::engine::service::Process;
+use crate::engine::watch::Watch;
 use crate::sim::{NodeId, Span, Status};
-use crate::watch::Watch;
 
 /// Maximum number of heartbeats that are shown for each service.
 const HEARTS: usize = 5;

@@ -9,9 +9,9 @@ use super::labels::seconds;
 use super::monitor;
 use super::row::{Row, monitor_status};
 use crate::Action;
-use crate::algorithm::Line;
 use crate::draw::{Color, things};
-use crate::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY, Site, name};
+use crate::engine::algorithm::Line;
+use crate::engine::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY, Site, name};
 
 impl Fleet<'_> {
     pub(super) fn verdict(&self, subject: &Row<'_>) -> (String, Color) {

@@ -2,12 +2,12 @@
 //! reflect the state and settings of a run.
 
 use super::labels::seconds;
-use crate::chapters::STORYBOARD;
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::Direction;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::sim::{NodeId, Span};
+use crate::story::chapters::STORYBOARD;
 use view::stage;
 
 fn run(query: &str) -> Trace {

@@ -10,7 +10,7 @@ use super::layout::Layout;
 use super::row::Row;
 use crate::draw::things::{self, Mood, Outfit};
 use crate::draw::{Anchor, Color, Geometry, Item, Point, Rect, Scene, Shape, Sign, Track};
-use crate::message::{GATEWAY, Site};
+use crate::engine::message::{GATEWAY, Site};
 use crate::sim::{Span, Status};
 
 /// The distance between two requests in a pipe.

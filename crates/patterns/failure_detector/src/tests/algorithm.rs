@@ -2,7 +2,7 @@
 
 use super::{events, run};
 use crate::FailureDetector;
-use crate::algorithm::RULES;
+use crate::engine::algorithm::RULES;
 use crate::lesson::Lesson;
 use crate::link::Link;
 use testing::listing::{Listing, assert_listed_only};

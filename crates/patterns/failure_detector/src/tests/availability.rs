@@ -5,7 +5,7 @@
 //! by its yearly frequency. There is no downtime between faults.
 
 use super::{mean, run};
-use crate::measures::nines;
+use crate::checks::measures::nines;
 use testing::metric;
 
 const YEAR_S: f64 = 365.0 * 86_400.0;

@@ -4,10 +4,10 @@
 //! states, breadth first.
 
 use crate::FailureDetector;
-use crate::guarantees::{FOUNDED, LATEST, LEARNT, NEWER, RESET};
+use crate::checks::guarantees::{FOUNDED, LATEST, LEARNT, NEWER, RESET};
+use crate::engine::message::{Command, FIRST, Timer};
 use crate::lesson::Lesson;
 use crate::link::Link;
-use crate::message::{Command, FIRST, Timer};
 use crate::sim::{Checker, Event, Move, NodeId};
 
 const STATES: u32 = 40_000;

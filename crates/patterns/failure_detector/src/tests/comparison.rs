@@ -2,7 +2,7 @@
 
 use super::{FailureDetector, lesson, run};
 use crate::run::Trace;
-use crate::text::story_comparison::OUTCOMES;
+use crate::story::adaptive::wording::comparison::OUTCOMES;
 use testing::{experiment, metric};
 
 fn answer(trace: &Trace) -> Option<&'static str> {

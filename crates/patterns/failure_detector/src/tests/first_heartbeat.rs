@@ -6,8 +6,8 @@ use super::{
     run,
 };
 use crate::FailureDetector;
-use crate::guarantees::{COMPLETE, EXACTLY, SERVED};
-use crate::message::{Note, SilenceStart};
+use crate::checks::guarantees::{COMPLETE, EXACTLY, SERVED};
+use crate::engine::message::{Note, SilenceStart};
 use crate::sim::{NodeId, Time};
 use testing::{badges, notes};
 

@@ -2,8 +2,8 @@
 //! pattern), by running its experiments or by averaging over many seeds. Claims 9 to 12 are about
 //! SWIM and are tested in `swim/tests/`.
 
-mod sentences;
 mod algorithm;
+mod availability;
 mod chart;
 mod checker;
 mod clock_jumps;
@@ -12,20 +12,23 @@ mod first_heartbeat;
 mod free_play;
 mod own_pause;
 mod quality;
+mod sentences;
 mod story;
 mod story_oracles;
 mod sweep_results;
+#[cfg(test)]
+pub(crate) mod swim;
 mod swim_checker;
 mod vectors;
-mod availability;
 mod verdicts;
 
-use super::gaps::Gaps;
-use super::guarantees::{
+use super::FailureDetector;
+use crate::checks::guarantees::{
     ACCURATE, AWAKE, COMPLETE, EXACTLY, FOUNDED, LEARNT, NEWER, PROGRESS, RISES, SERVED,
 };
-use super::message::Note;
-use super::{FailureDetector, phi};
+use crate::engine::gaps::Gaps;
+use crate::engine::message::Note;
+use crate::engine::phi;
 use crate::lesson::Lesson;
 use crate::run::Trace;
 use crate::sim::random::{Random, Tag, unit};

@@ -3,8 +3,8 @@
 
 use super::{count, run, silences};
 use crate::FailureDetector;
-use crate::guarantees::{ACCURATE, AWAKE};
-use crate::message::MONITOR;
+use crate::checks::guarantees::{ACCURATE, AWAKE};
+use crate::engine::message::MONITOR;
 use crate::run::digest::{DigestMatch, compare};
 use crate::sim::random::below;
 use crate::text::unless;

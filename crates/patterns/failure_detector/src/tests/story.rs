@@ -3,12 +3,13 @@
 use super::{
     assert_holds, assert_no_violations, count, events, first_time_of, metric, run, run_experiment,
 };
-use crate::guarantees::SERVED;
+use crate::checks::guarantees::SERVED;
+use crate::engine::message::FIRST;
 use crate::lesson::{Lesson, Picture};
-use crate::message::FIRST;
 use crate::run::trace::Trace;
 use crate::sim::{End, NodeId, Time};
-use crate::{FailureDetector, swim, text};
+use crate::story::adaptive::wording;
+use crate::{FailureDetector, text};
 use std::collections::BTreeSet;
 use testing::support::{
     Rules, link, pick, random_link, seeded_rng, stories, violated_guarantee,
@@ -137,8 +138,8 @@ fn the_last_part_stays_true_after_another_crash() {
 #[test]
 fn a_crash_that_no_monitor_sees_goes_unnoticed() {
     let unnoticed = run("do=5s.crash.M~6s.crash.S1");
-    assert_eq!(part_text(&unnoticed, "crash"), Some(text::crash(NodeId(FIRST), true, false)));
-    assert_eq!(part_text(&run(""), "crash"), Some(text::crash(NodeId(FIRST + 2), true, true)));
+    assert_eq!(part_text(&unnoticed, "crash"), Some(wording::crash(NodeId(FIRST), true, false)));
+    assert_eq!(part_text(&run(""), "crash"), Some(wording::crash(NodeId(FIRST + 2), true, true)));
 }
 
 /// The answer to "What will happen first?" is revealed at the alert, not later when the delayed
@@ -248,7 +249,7 @@ fn no_text_is_too_long() {
         (phrases.experiments, "experiment", 60, 240),
         (phrases.checks, "check", 60, 0),
         (text::SETTINGS, "setting", 22, 95),
-        (swim::text::SETTINGS, "setting", 22, 95),
+        (text::swim::SETTINGS, "setting", 22, 95),
     ] {
         for phrase in all {
             check(what, phrase.title, title);

@@ -13,10 +13,10 @@
 //! ```
 
 use crate::FailureDetector;
+use crate::checks::swim::guarantees::{FORWARD, LIVES, OWNER, REFUTES, SUICIDE};
 use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::sim::{Checker, DeliveryMode, Explored};
-use crate::swim::guarantees::{FORWARD, LIVES, OWNER, REFUTES, SUICIDE};
 
 /// The unconditional guarantees.
 const SAFE: [&str; 5] = [OWNER, SUICIDE, FORWARD, REFUTES, LIVES];

@@ -2,12 +2,12 @@
 //! Cassandra's `ArrivalWindow`. The tests are newly written, but use the same numbers. The
 //! quotations below identify the corresponding tests in Pekko.
 
-use crate::gaps::Gaps;
+use crate::engine::gaps::Gaps;
+use crate::engine::message::Level;
+use crate::engine::phi::level;
+use crate::engine::watch::Watch;
 use crate::lesson::Lesson;
-use crate::message::Level;
-use crate::phi::level;
 use crate::sim::{LocalTime, Span};
-use crate::watch::Watch;
 use crate::{FailureDetector, Model};
 use std::collections::VecDeque;
 

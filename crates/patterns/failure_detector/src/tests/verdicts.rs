@@ -2,10 +2,10 @@
 //! to the monitor's clock excuses nothing.
 
 use crate::FailureDetector;
-use crate::algorithm::RULES;
-use crate::guarantees::{ACCURATE, SERVED};
+use crate::checks::guarantees::{ACCURATE, SERVED};
+use crate::checks::swim::guarantees::{LEARN, REUNITED, SOON};
+use crate::engine::algorithm::RULES;
 use crate::run::Trace;
-use crate::swim::guarantees::{LEARN, REUNITED, SOON};
 use testing::{assert_holds, assert_not_judged, rules};
 
 fn run(query: &str) -> Trace {

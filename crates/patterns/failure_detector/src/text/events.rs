@@ -2,15 +2,14 @@
 //! connection". Also has the flags, which are short labels on events in the diagram. SWIM's wording
 //! is in `swim/text/`.
 
-use super::card;
-use super::story::silent;
-use crate::kit::words::pluralize;
-use crate::message::{
+use super::{card, swim};
+use crate::engine::message::{
     Command, GapHandling, Level, LinkQuality, MONITOR, Message, Note, SilenceStart, Site, Timer,
     code, name,
 };
+use crate::kit::words::pluralize;
+use crate::lesson::group_digits;
 use crate::sim::{NodeId, Span};
-use crate::swim::text as swim;
 use std::fmt;
 
 // Commands.
@@ -289,4 +288,25 @@ pub fn sending_verbs(note: &Note) -> &'static [&'static str] {
         Note::Swim(note) => swim::sending_verbs(note),
         _ => &[],
     }
+}
+
+/// Formats a phrase such as "Service 1 has been silent for 1.56 s".
+pub fn silent(service: NodeId, silence: Span, since: SilenceStart) -> String {
+    match since {
+        SilenceStart::Heard => format!("{} has been silent for {silence}", name(service)),
+        SilenceStart::Due => format!("The first heartbeat of {} is {silence} late", name(service)),
+    }
+}
+
+/// Formats a suspicion level with one decimal place.
+pub fn format_level(level: f64) -> String {
+    if level.is_finite() { format!("{level:.1}") } else { "∞".to_string() }
+}
+
+/// Formats 10^φ, rounded to three significant digits. For φ = 3 this is "1,000": one heartbeat gap
+/// in 1,000 should be long enough to reach that level.
+pub fn odds(phi: f64) -> String {
+    let precision = libm::pow(10.0, libm::floor(phi) - 2.0).max(1.0);
+    let odds = libm::round(libm::pow(10.0, phi) / precision) * precision;
+    group_digits(&(odds as i64).to_string(), ',')
 }

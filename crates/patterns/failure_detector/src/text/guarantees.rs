@@ -95,7 +95,7 @@ pub const EXPORTED: &[(&str, &str)] = &[
 
 /// Reasons why a guarantee does not apply to these settings or cannot be evaluated in this run.
 pub mod unless {
-    use crate::message::name;
+    use crate::engine::message::name;
     use crate::sim::{NodeId, Span};
 
     pub const NO_FAILOVER: &str = "without failover, clients wait for the restart";
@@ -135,8 +135,8 @@ pub mod unless {
 
 /// Descriptions of violated guarantees.
 pub mod broken {
-    use crate::history::Violation;
-    use crate::message::{Site, name};
+    use crate::checks::history::Violation;
+    use crate::engine::message::{Site, name};
     use crate::sim::{NodeId, Span};
     use crate::text::format_level;
 

@@ -6,30 +6,27 @@
 //! text is shown. The overview is in `about.rs`. The text about the other detector, SWIM, is in
 //! `swim/text/`.
 
-mod cards;
+pub(crate) mod about;
+pub(crate) mod cards;
 mod events;
 mod experiments;
 mod guarantees;
 mod metrics;
+pub(crate) mod pseudocode;
 mod rules;
 mod settings;
-mod story;
-pub(crate) mod story_comparison;
-pub(crate) mod story_ending;
-mod story_questions;
+pub(crate) mod swim;
 
 use crate::lesson::Phrases;
-use crate::swim::text as swim;
+use crate::story::adaptive;
 
-pub use cards::{card, chart};
+pub use cards::wording::{card, chart};
 pub use events::*;
 pub use experiments::*;
 pub use guarantees::*;
 pub use metrics::*;
 pub use rules::*;
 pub use settings::*;
-pub use story::*;
-pub(crate) use story_questions::*;
 
 /// Concatenates a table of the φ monitor and the corresponding table of SWIM at compile time.
 macro_rules! both {
@@ -52,7 +49,7 @@ pub const fn concat_tables<T: Copy, const N: usize>(monitor: &[T], members: &[T]
 
 pub const PHRASES: Phrases = Phrases {
     guarantees: both!(GUARANTEES, swim::GUARANTEES),
-    parts: both!(PARTS, swim::PARTS),
+    parts: both!(adaptive::wording::PARTS, adaptive::swim::wording::PARTS),
     experiments: both!(EXPERIMENTS, swim::EXPERIMENTS),
     checks: both!(CHECKS, swim::CHECKS),
     exported: both!(EXPORTED, swim::EXPORTED),

@@ -4,10 +4,9 @@
 
 use super::board::{Board, Canvas, arrow};
 use super::is_teaching;
-use crate::draw::text;
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
-use crate::gaps::Gaps;
-use crate::message::{Level, Note, name};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, text};
+use crate::engine::gaps::Gaps;
+use crate::engine::message::{Level, Note, name};
 use crate::scene::cue;
 use crate::scene::curve::{self, Plot};
 use crate::scene::fleet::Fleet;

@@ -4,7 +4,7 @@
 use super::{bell, silence};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign, things};
-use crate::message::{MONITOR, name};
+use crate::engine::message::{MONITOR, name};
 use crate::scene::cue;
 use crate::scene::fleet::Fleet;
 use crate::scene::layout::Framing;

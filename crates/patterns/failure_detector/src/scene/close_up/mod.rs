@@ -15,7 +15,7 @@ use super::row::Row;
 use super::{cue, machines, messages, traffic};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, CapsuleContent, Color, Item, Point, Rect, Scene, Shape, Sign, things};
-use crate::message::{
+use crate::engine::message::{
     FIRST, GATEWAY, LinkQuality, MONITOR, Message, ORCHESTRATOR, STANDBY, Site, name,
 };
 use crate::sim::{NodeId, Span};

@@ -3,9 +3,8 @@
 //! be compared.
 
 use super::board::{Board, Canvas, arrow};
-use crate::draw::text;
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
-use crate::message::{MONITOR, name};
+use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, text};
+use crate::engine::message::{MONITOR, name};
 use crate::scene::cue;
 use crate::scene::fleet::Fleet;
 use crate::scene::labels::seconds;

@@ -6,11 +6,11 @@
 
 use super::Group;
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
+use crate::engine::swim::member_status::State;
 use crate::scene::INSET;
 use crate::scene::labels::{caption, label, seconds};
 use crate::sim::{NodeId, Span};
-use crate::swim::member_status::State;
-use crate::swim::text::member as member_name;
+use crate::text::swim::member as member_name;
 
 const LANES: [(&str, Color, Sign); 3] = [
     ("alive", Color::Answer, Sign::Check),

@@ -3,11 +3,11 @@
 
 use super::{Group, add_chip, swim_note};
 use crate::draw::{Color, Point, Rect, Room, Scene, Sign, things};
+use crate::engine::swim::member_status::State;
+use crate::engine::swim::{Note, Source};
 use crate::scene::cue;
 use crate::sim::{NodeId, Span};
-use crate::swim::member_status::State;
-use crate::swim::text::{member, member_number};
-use crate::swim::{Note, Source};
+use crate::text::swim::{member, member_number};
 
 /// How long the chip stays in free play.
 const LIVE_DECISION_SPAN: Span = Span::ms(600);

@@ -14,17 +14,18 @@ mod status_line;
 
 use super::labels::label;
 use super::{DetectorShot, Outage, cue, latest_outage};
+use crate::FailureDetector;
 use crate::draw::{
     Capsule, CapsuleContent, Color, Dash, Form, Item, Point, Progress, Rect, Room, Scene, Shape,
     Sign, things,
 };
-use crate::protocol::Node;
+use crate::engine::message;
+use crate::engine::protocol::Node;
+use crate::engine::swim::member::Phase;
+use crate::engine::swim::member_status::State;
+use crate::engine::swim::{Member, Message, Note};
 use crate::sim::{NodeId, Status};
-use crate::swim::member::Phase;
-use crate::swim::member_status::State;
-use crate::swim::text::{message_name, message_title};
-use crate::swim::{Member, Message, Note};
-use crate::{FailureDetector, message};
+use crate::text::swim::{message_name, message_title};
 use probe::Probe;
 use ring::Ring;
 

@@ -4,10 +4,10 @@
 
 use super::{Group, swim_note};
 use crate::draw::{Color, Dash, Item, Point, Scene, Shape, Sign, Track};
-use crate::message;
+use crate::engine::message;
+use crate::engine::swim::{Message, Note};
 use crate::run::trace::Ending;
 use crate::sim::NodeId;
-use crate::swim::{Message, Note};
 
 /// Candidate positions for an arrow's label, as fractions of the arrow's length.
 const LABEL_POSITIONS: [f64; 7] = [0.5, 0.38, 0.62, 0.28, 0.72, 0.2, 0.8];

@@ -4,9 +4,9 @@
 
 use super::{Group, beliefs};
 use crate::draw::Color;
+use crate::engine::swim::Order;
 use crate::sim::NodeId;
-use crate::swim::Order;
-use crate::swim::text::member as member_name;
+use crate::text::swim::member as member_name;
 
 impl Group<'_> {
     pub(super) fn verdict(&self) -> (String, Color) {

@@ -1,0 +1,72 @@
+//! The scoreboard's figures and the tasks, and which of them each combination of settings has.
+
+use crate::engine::swim::Order;
+use crate::live::{ScoreName, Task};
+use crate::{Action, Detector, FailureDetector};
+
+pub(super) const ANSWERED: ScoreName = ScoreName { id: "answered", label: "Requests answered" };
+pub(super) const DETECTION: ScoreName = ScoreName { id: "detection", label: "Time to detect" };
+pub(super) const ALERTS: ScoreName = ScoreName { id: "alerts", label: "Alerts" };
+pub(super) const FALSE_ALARMS: ScoreName = ScoreName { id: "false-alarms", label: "False alarms" };
+pub(super) const NEEDLESS: ScoreName = ScoreName { id: "needless", label: "Needless restarts" };
+pub(super) const LOAD: ScoreName = ScoreName { id: "load", label: "Messages per period" };
+pub(super) const SUSPICIONS: ScoreName = ScoreName { id: "suspicions", label: "Suspicions" };
+
+pub(super) const DETECT: Task = Task {
+    id: "detect",
+    title: "Get a crash detected",
+    hint: "Press “Crash a service”, and wait until the monitor suspects it.",
+};
+pub(super) const RESTART: Task = Task {
+    id: "needless",
+    title: "Cause a needless restart",
+    hint: "Press “Pause a service”. If the monitor waits out the pause, lower its threshold, \
+        timeout or margin.",
+};
+pub(super) const RIDE_OUT: Task = Task {
+    id: "ride-out",
+    title: "Ride out a pause without a false alarm",
+    hint: "Press “Pause a service”. Then raise both thresholds, the timeout or the margin, until \
+        the monitor neither alerts the on-call team nor suspects the service.",
+};
+
+pub(super) const MONITOR_SCORES: &[ScoreName] =
+    &[ANSWERED, DETECTION, ALERTS, FALSE_ALARMS, NEEDLESS];
+pub(super) const MONITOR_TASKS: &[Task] = &[DETECT, RIDE_OUT, RESTART];
+const SWIM_TASKS: &[Task] = &[
+    Task {
+        hint: "Press “Crash a member”, and wait until another one declares it dead.", ..DETECT
+    },
+    Task {
+        hint: "Press “Pause a member”, and soon afterward “Repair everything”. Then wait until no \
+            member suspects it.",
+        ..RIDE_OUT
+    },
+    Task {
+        hint: "Press “Pause a member”, and wait until it is declared dead. Then press “Repair \
+            everything”.",
+        ..RESTART
+    },
+];
+
+/// Returns the figures that can fill and the tasks that can be done with these settings.
+pub(super) fn select(detector: &FailureDetector) -> (&'static [ScoreName], &'static [Task]) {
+    let (scores, tasks, restarts): (&[_], _, _) = match detector.detector {
+        Detector::Phi => {
+            let timeout_scores = &[ANSWERED, DETECTION, FALSE_ALARMS, NEEDLESS];
+            let scores = if detector.model.is_graded() { MONITOR_SCORES } else { timeout_scores };
+            (scores, MONITOR_TASKS, detector.action != Action::Alert)
+        }
+        Detector::Swim => {
+            let pings = detector.swim.probe != Order::Everybody;
+            if pings && detector.swim.suspicion > 0 {
+                (&[LOAD, DETECTION, SUSPICIONS, FALSE_ALARMS, NEEDLESS], SWIM_TASKS, pings)
+            } else {
+                (&[LOAD, DETECTION, FALSE_ALARMS, NEEDLESS], SWIM_TASKS, pings)
+            }
+        }
+    };
+    // The last figure and the last task are about restarts.
+    let unused = usize::from(!restarts);
+    (&scores[..scores.len() - unused], &tasks[..tasks.len() - unused])
+}

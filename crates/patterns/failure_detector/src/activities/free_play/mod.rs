@@ -1,0 +1,309 @@
+//! Free play of both failure detectors: the buttons, clicks and Chaos. The feed of the φ monitor is
+//! written in `services.rs`, and that of SWIM in `members.rs` and `connections.rs`. `goals.rs`
+//! declares the figures and the tasks.
+
+mod connections;
+mod goals;
+mod members;
+mod services;
+
+use crate::draw::{Point, Room};
+use crate::engine::message::{Command, FIRST, Level, LinkQuality, MONITOR, Site, name};
+use crate::engine::protocol::Node;
+use crate::engine::service::Process;
+use crate::engine::swim::member::Phase;
+use crate::lesson::{Arg, Lesson, Moment, Shot, Tone, Value};
+use crate::live::{
+    Act, Button, Click, Dice, Journal, Play, Request, Setup, Style, Target, Task, duration,
+    fault_and_repair,
+};
+use crate::scene::{cue, phi_at};
+use crate::settings::PHI_TENTHS;
+use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
+use crate::{Action, Detector, FailureDetector};
+
+type Cluster = World<FailureDetector>;
+type Now<'m> = Moment<'m, FailureDetector>;
+
+/// The observer of a live run.
+#[derive(Clone, Default)]
+pub(crate) struct FreePlay {
+    services: services::Services,
+    members: members::Members,
+    /// Whether the learner has acted since Chaos was last on. A detection can come long after its
+    /// fault, and a low threshold causes restarts by itself.
+    has_acted: bool,
+}
+
+impl Play<FailureDetector> for FreePlay {
+    const SETUP: Setup = Setup {
+        // `period` and `suspicion` fit SWIM to the long delay.
+        query: "workload=empty&delay=400ms&sigma_min=200ms&period=3s&suspicion=2",
+        opens_at: Time(10_500_000),
+        slowdown_tenths: 25,
+        greeting: "The failure detector is running.",
+        traffic: None,
+        tasks: goals::MONITOR_TASKS,
+        scores: goals::MONITOR_SCORES,
+        requests: "Time to detect each crash",
+    };
+
+    const FAULTS: &'static [(&'static str, crate::live::FaultName)] = &[
+        ("stop", ("crash", "crashes")),
+        ("slow", ("slow connection", "slow connections")),
+        ("jitter", ("jittery connection", "jittery connections")),
+        ("gc", ("pause", "pauses")),
+        ("freeze", ("pause", "pauses")),
+    ];
+
+    fn setup(detector: &FailureDetector) -> Setup {
+        let (scores, tasks) = goals::select(detector);
+        Setup { scores, tasks, ..Self::SETUP }
+    }
+
+    fn buttons(detector: &FailureDetector, shot: &Shot<'_, FailureDetector>) -> Vec<Button> {
+        let healthy = healthy(detector, shot.world);
+        let button = |id, label, style, fault: fn(NodeId) -> Act| {
+            // With a low threshold, every running service is soon suspected.
+            let is_running = |node: &NodeId| {
+                let service = shot.world.node(*node).service().filter(|_| shot.world.is_up(*node));
+                service.is_some_and(|it| {
+                    it.process == Process::Running
+                        && (style != Style::Split || it.weather != LinkQuality::Jittery)
+                })
+            };
+            let target = healthy.first().copied();
+            let target = target.or_else(|| shot.world.nodes().map(|(id, _)| id).find(is_running));
+            let button = Button::new(id, label, style);
+            match target {
+                Some(it) => button.does(fault(it), shot.trace.name(it)),
+                None => button.unavailable("none is healthy"),
+            }
+        };
+        match detector.detector {
+            Detector::Phi => vec![
+                button("crash", "Crash a service", Style::Crash, |it| command(it, "stop")),
+                button("pause", "Pause a service", Style::Pause, |it| collect(it, 2_000)),
+                button("jitter", "Add network jitter", Style::Split, |it| command(it, "jitter")),
+            ],
+            Detector::Swim => vec![
+                button("crash", "Crash a member", Style::Crash, Act::crash),
+                button("pause", "Pause a member", Style::Pause, Act::pause),
+                button("split", "Cut off a member", Style::Split, |it| Act::split([it])),
+                cut_button(detector, shot.world),
+            ],
+        }
+    }
+
+    fn click(detector: &FailureDetector, shot: &Shot<FailureDetector>, key: &str) -> Option<Click> {
+        match key {
+            "cuts" => return Some(Click::Act("Heal the network".into(), Act::Heal)),
+            "on-call" => return Some(Click::Menu(MONITOR)),
+            _ if detector.detector == Detector::Swim => return None,
+            _ => {}
+        }
+        if let Some(part) = key.strip_prefix("/monitor/") {
+            return monitor_click(detector, part.strip_suffix('/')?);
+        }
+        let mut parts = key.split('-');
+        let (kind, number) = (parts.next()?, parts.next()?.parse::<u16>().ok()?);
+        let id = match (kind, parts.next()) {
+            ("track", Some("0")) => NodeId(number),
+            (_, None) => NodeId(number.checked_add(FIRST - 1)?),
+            _ => return None,
+        };
+        let service = shot.world.slots().get(id.index())?.node.service()?;
+        let act =
+            |tooltip: &str, verb| Click::Act(format!("{tooltip} {}", name(id)), command(id, verb));
+        match kind {
+            "client" | "wait" => show_gaps(id),
+            "service" if service.process == Process::Stopped => Some(act("Restart", "restore")),
+            "track" | "wave" | "slow" | "jittery" => Some(match service.weather {
+                LinkQuality::Calm => act("Slow down the connection of", "slow"),
+                LinkQuality::Slow | LinkQuality::Jittery => act("Repair the connection of", "calm"),
+            }),
+            _ => None,
+        }
+    }
+
+    fn menu(detector: &FailureDetector, _: &Shot<FailureDetector>, node: NodeId) -> Vec<Click> {
+        Vec::from_iter(show_gaps(node).filter(|_| detector.detector == Detector::Phi))
+    }
+
+    fn slide(detector: &FailureDetector, setting: &str, room: Room, to: Point) -> Option<String> {
+        let param = FailureDetector::params().get(setting)?.clone();
+        let most = if setting == "alert" { i64::from(detector.phi) } else { PHI_TENTHS.1 };
+        let tenths = (phi_at(detector, room, to)? * 10.0 + 0.5) as i64;
+        Some(param.text(Value::Number(tenths.clamp(PHI_TENTHS.0, most))))
+    }
+
+    fn role(detector: &FailureDetector, world: &Cluster, role: &str) -> Option<NodeId> {
+        let index = connections::ROLES.iter().position(|it| *it == role)?;
+        let pair = connections::next_ping(detector, world)?;
+        Some(pair[index]).filter(|_| detector.detector == Detector::Swim)
+    }
+
+    fn style(command: &Command) -> Style {
+        match command {
+            Command::Stop => Style::Crash,
+            Command::Collect(_) => Style::Pause,
+            Command::Link(LinkQuality::Slow | LinkQuality::Jittery) => Style::Split,
+            Command::Restore | Command::Link(LinkQuality::Calm) => Style::Repair,
+            Command::Leave | Command::Join => Style::Request,
+        }
+    }
+
+    fn repairs(_: &FailureDetector, world: &Cluster) -> Vec<Act> {
+        let mut repairs = Vec::new();
+        for (id, node) in world.nodes() {
+            // A machine that restarts also starts its process.
+            let is_down = world.slot(id).status == Status::Down;
+            match node {
+                Node::Service(service) => {
+                    if service.process == Process::Stopped && !is_down {
+                        repairs.push(command(id, "restore"));
+                    }
+                    if service.weather != LinkQuality::Calm {
+                        repairs.push(command(id, "calm"));
+                    }
+                }
+                Node::Member(member) if member.phase == Phase::Out && !is_down => {
+                    repairs.push(command(id, "join"));
+                }
+                _ => {}
+            }
+        }
+        repairs
+    }
+
+    fn title(
+        detector: &FailureDetector,
+        _: &Cluster,
+        action: &Intervention<FailureDetector>,
+    ) -> Option<String> {
+        if let (Detector::Swim, Intervention::Fault(Fault::Cut(pairs))) =
+            (detector.detector, action)
+            && let [(from, to)] = pairs[..]
+        {
+            let [from, to] = [from, to].map(crate::text::swim::member);
+            return Some(format!("cut the connection from {from} to {to}"));
+        }
+        let Intervention::Command(id, command) = action else { return None };
+        let who = match detector.detector {
+            Detector::Swim => crate::text::swim::member(*id),
+            Detector::Phi if id.0 >= FIRST => name(*id),
+            Detector::Phi => "the monitor".to_string(),
+        };
+        Some(match command {
+            Command::Stop => format!("crashed {who}"),
+            Command::Restore => format!("restarted {who}"),
+            Command::Link(LinkQuality::Calm) => format!("repaired the connection of {who}"),
+            Command::Link(LinkQuality::Slow) => format!("slowed down the connection of {who}"),
+            Command::Link(LinkQuality::Jittery) => format!("made the connection of {who} jittery"),
+            Command::Collect(span) => format!("paused {who} for {}", duration(*span)),
+            Command::Leave => format!("told {who} to leave the group"),
+            Command::Join => format!("told {who} to join the group"),
+        })
+    }
+
+    fn chaos(detector: &FailureDetector, world: &Cluster, dice: &mut Dice) -> Vec<(Span, Act)> {
+        let Some(id) = dice.pick(&healthy(detector, world)).copied() else { return Vec::new() };
+        let kind = dice.between(0, 2) as usize;
+        if detector.detector == Detector::Swim {
+            let fault = [Act::crash(id), Act::pause(id), Act::split([id])][kind].clone();
+            return fault_and_repair(&Self::SETUP, fault, dice);
+        }
+        let later = Self::SETUP.screen_ms(dice.between(8_000, 12_000));
+        let at = |delay, verb| (delay, command(id, verb));
+        match kind {
+            // The orchestrator restarts a crashed service, unless the monitor only alerts.
+            0 if detector.action == Action::Alert => {
+                vec![at(Span(0), "stop"), at(later, "restore")]
+            }
+            0 => vec![at(Span(0), "stop")],
+            1 => vec![(Span(0), collect(id, dice.between(5, 25) as i64 * 100))],
+            _ => vec![at(Span(0), "jitter"), at(later, "calm")],
+        }
+    }
+
+    fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) {
+        if now.step.fate.is_some() {
+            let text = "A failure detector cannot tell a late or lost message from a crash.";
+            journal.tell(journal.action(), text);
+        }
+        let done = match now.protocol.detector {
+            Detector::Phi => self.services.observe(now, journal),
+            Detector::Swim => self.members.observe(now, journal),
+        };
+        let [_, is_chaos_on] = journal.switches_at(now.step.time);
+        self.has_acted = !is_chaos_on && (self.has_acted || now.step.act.is_some());
+        done.into_iter().for_each(|task| journal.task(task, self.has_acted));
+    }
+}
+
+/// Returns the button that cuts the connection of the next ping. Its roles find such a connection
+/// again when the run is replayed with other settings.
+fn cut_button(detector: &FailureDetector, world: &Cluster) -> Button {
+    let button = Button::new("cut", "Cut one connection", Style::Split);
+    let [from, to] = connections::ROLES.map(Target::role);
+    match connections::next_ping(detector, world) {
+        Some(_) => button.does(Act::cut([from], [to]), "between two members"),
+        None => button.unavailable("none is left"),
+    }
+}
+
+fn command(to: NodeId, verb: &'static str) -> Act {
+    Act::command(to, verb, [])
+}
+
+/// Returns the command that pauses a service for `ms` milliseconds.
+fn collect(service: NodeId, ms: i64) -> Act {
+    Act::command(service, "gc", [Arg::Number(ms)])
+}
+
+/// Returns the effect of a click on a part of the monitor: a service's row or a threshold.
+fn monitor_click(detector: &FailureDetector, part: &str) -> Option<Click> {
+    if let Some(number) = part.strip_prefix("row-") {
+        return show_gaps(NodeId(number.parse::<u16>().ok()?.checked_add(FIRST - 1)?));
+    }
+    let name = part.split('-').next()?;
+    let setting = match name {
+        "alert" => "alert",
+        "failover" | "restart" | "suspect" => "phi",
+        _ => return None,
+    };
+    detector.model.is_graded().then(|| Click::Slide(format!("Move the {name} threshold"), setting))
+}
+
+/// Returns the effect that puts the service `id` into the inset.
+fn show_gaps(id: NodeId) -> Option<Click> {
+    let cue = cue::service(id)?;
+    Some(Click::Cue(format!("Show the gaps of {}", name(id)), cue))
+}
+
+/// Records that a crash was detected after `wait`, and returns the task that this completes.
+fn record_detection(wait: Span, journal: &mut Journal) -> Task {
+    journal.request(Request { wait, is_bad: false });
+    journal.score(goals::DETECTION, journal.typical_wait(), Tone::Plain);
+    goals::DETECT
+}
+
+/// Returns the services or members that have no fault, and are not recovering from one.
+fn healthy(detector: &FailureDetector, world: &Cluster) -> Vec<NodeId> {
+    let is_healthy = |(id, node): &(NodeId, &Node)| match node {
+        Node::Service(service) => {
+            let watch = world.node(MONITOR).monitor().and_then(|it| it.watches.get(id));
+            service.process == Process::Running
+                && service.weather == LinkQuality::Calm
+                && world.reaches(*id, MONITOR)
+                && watch.is_none_or(|watch| watch.level != Level::Suspected)
+                && world.history().accounts.get(id).is_none_or(|it| it.site == Site::Own)
+        }
+        Node::Member(member) => {
+            let mut others = (0..detector.swim.members).map(NodeId).filter(|other| other != id);
+            member.phase == Phase::In && others.any(|other| world.reaches(*id, other))
+        }
+        _ => false,
+    };
+    world.nodes().filter(is_healthy).map(|(id, _)| id).filter(|id| world.is_up(*id)).collect()
+}

@@ -1,0 +1,9 @@
+//! The checks of a run: its history, guarantees and metrics, and the model checks.
+
+pub(crate) mod distorted_gaps;
+pub mod guarantees;
+pub mod history;
+pub(crate) mod measures;
+pub(crate) mod model_checks;
+pub(crate) mod swim;
+pub(crate) mod verdicts;

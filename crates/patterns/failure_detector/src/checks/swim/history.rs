@@ -1,0 +1,316 @@
+//! The record of what really happened in a SWIM run (the ground truth), which the guarantees and
+//! metrics read. It includes the timeline of the first crash, and whether a member was still alive
+//! when it was declared dead.
+
+use crate::engine::swim::member_status::{Incarnation, MemberStatus, State};
+use crate::engine::swim::message::{Note, ProbeOutcome, Source};
+use crate::sim::sorted::{SortedMap, SortedSet};
+use crate::sim::{Fault, NodeId, Span, Time};
+
+/// The first violation of each guarantee. Some tuples start with two node ids. The first is the
+/// member that violated the guarantee, and the second is the member that it was wrong about.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Violations {
+    /// One member listed a peer with an incarnation that the peer had not reached. The last two
+    /// elements are the membership list entry and the peer's real incarnation.
+    pub foreign_increment: Option<(NodeId, NodeId, MemberStatus, Incarnation)>,
+    /// A member declared itself dead.
+    pub declared_self_dead: Option<NodeId>,
+    /// A member replaced an entry of its membership list with an older update. The last two
+    /// elements are the entry before and after.
+    pub stale_update: Option<(NodeId, NodeId, MemberStatus, MemberStatus)>,
+    /// A member used an instance number twice: (the member, the instance number).
+    pub reused_instance: Option<(NodeId, u32)>,
+    /// A live member was declared dead.
+    pub false_death: Option<(NodeId, NodeId)>,
+    /// A member was suspected because the prober was paused.
+    pub blamed_after_pause: Option<(NodeId, NodeId)>,
+}
+
+/// A crash and the timeline of its detection.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Crash {
+    /// The crashed member.
+    pub who: NodeId,
+    /// Its instance number, which counts the member's fresh starts.
+    pub life: u32,
+    /// Time of the crash.
+    pub at: Time,
+    /// Time of the first probe after the crash.
+    pub probed: Option<Time>,
+    /// Time of the first suspicion.
+    pub suspected: Option<Time>,
+    /// Time at which it was first declared dead.
+    pub declared: Option<Time>,
+    /// The time at which each member marked the crashed member as dead.
+    pub learned_at: SortedMap<NodeId, Time>,
+    /// The members that crashed later and may never learn of this crash.
+    pub crashed_later: SortedSet<NodeId>,
+}
+
+/// The ground truth of a SWIM run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct History {
+    /// Time of the latest note or fault.
+    pub now: Time,
+    /// The first violation of each guarantee.
+    pub offences: Violations,
+    /// The members that know that they are suspected, and have not yet refuted the suspicion.
+    pub accused: SortedSet<NodeId>,
+    /// The longest interval between two probes of one member by another: (the prober, the target,
+    /// the number of periods).
+    pub longest: Option<(NodeId, NodeId, u32)>,
+    /// The shortest time that any suspect was given to refute before it was declared dead: (that
+    /// time, the member that declared it dead, the suspect).
+    pub shortest: Option<(Span, NodeId, NodeId)>,
+    /// The first crash.
+    pub crash: Option<Crash>,
+    /// Number of protocol periods, summed over all members.
+    pub periods: u64,
+    /// Number of probes that ended with a known outcome, either answered or unanswered.
+    pub judged: u64,
+    /// Number of unanswered probes of undisturbed targets. A target is undisturbed if it has never
+    /// had a fault, such as a crash or a pause, and has never rejoined.
+    pub unanswered: u64,
+    /// Number of suspicions caused by a failed probe.
+    pub suspicions: u32,
+    /// Number of refutations.
+    pub refutations: u32,
+    /// Number of live members that were declared dead, counting each instance once.
+    pub false_deaths: u32,
+    own_incarnations: SortedMap<NodeId, Incarnation>,
+    /// The instances that have been declared dead: (member, instance number).
+    dead: SortedSet<(NodeId, u32)>,
+    left: SortedSet<NodeId>,
+    down: SortedMap<NodeId, Time>,
+    incarnation_raised_at: SortedMap<NodeId, Time>,
+    disturbed_at: SortedMap<NodeId, Time>,
+    /// The last member that ignored a pause of its own, and the moment at which it did so. This
+    /// happens only if the `blame-no-other` rule is off.
+    ignored_pause: Option<(NodeId, Time)>,
+}
+
+impl History {
+    /// Records a note from `who`.
+    pub(crate) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
+        self.now = now;
+        match note {
+            Note::Probes { target, longest, waited, last } => {
+                self.periods += 1;
+                self.judged += u64::from(*last != ProbeOutcome::Unknown);
+                self.unanswered += u64::from(matches!(last, ProbeOutcome::Silent(who)
+                        if !self.disturbed_at.contains_key(who)));
+                if self.longest.is_none_or(|(.., most)| *waited > most) {
+                    self.longest = Some((who, *longest, *waited));
+                }
+                if let Some(crash) = self.ongoing_crash(*target) {
+                    crash.probed.get_or_insert(now);
+                }
+            }
+            Note::Beats { .. } => self.periods += 1,
+            Note::Learns { about, was: previous, is: entry, from } => {
+                self.check_update(who, *about, *previous, *entry);
+                self.record_update(now, who, *about, *previous, *entry, *from);
+            }
+            Note::Misses { about, .. } => {
+                let of = self.own_incarnation(*about);
+                self.record_death(now, who, *about, of);
+            }
+            Note::Accused { is: entry, .. } if entry.state == State::Suspect => {
+                self.accused.insert(who);
+            }
+            Note::Refutes { of } => {
+                self.refutations += 1;
+                self.accused.remove(&who);
+                self.own_incarnations.insert(who, *of);
+            }
+            Note::Believes => {
+                self.offences.declared_self_dead.get_or_insert(who);
+            }
+            Note::Leaves { .. } => {
+                self.left.insert(who);
+            }
+            Note::Begins { of } => {
+                self.left.remove(&who);
+                if of.life <= self.own_incarnation(who).life {
+                    self.offences.reused_instance.get_or_insert((who, of.life));
+                }
+                let own = self.own_incarnation(who).max(*of);
+                self.own_incarnations.insert(who, own);
+            }
+            Note::Overlooks { .. } => self.ignored_pause = Some((who, now)),
+            Note::Joined { .. } | Note::Founds | Note::Asleep { .. } => {
+                self.disturbed_at.insert(who, now);
+            }
+            _ => {}
+        }
+    }
+
+    /// Records a fault that affects one node, such as a crash, a pause or a clock change. A link
+    /// fault only advances `now`.
+    pub(crate) fn record_fault(&mut self, now: Time, fault: &Fault) {
+        self.now = now;
+        let Some(who) = fault.node() else { return };
+        self.disturbed_at.insert(who, now);
+        match fault {
+            Fault::Crash(_) => {
+                self.down.insert(who, now);
+                self.accused.remove(&who);
+                match &mut self.crash {
+                    Some(crash) => {
+                        crash.crashed_later.insert(who);
+                    }
+                    None => self.crash = Some(Crash::new(who, self.own_incarnation(who).life, now)),
+                }
+            }
+            Fault::Restart(_) => {
+                self.down.remove(&who);
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns the highest incarnation that `who` has announced for itself.
+    pub fn own_incarnation(&self, who: NodeId) -> Incarnation {
+        self.own_incarnations.get(&who).copied().unwrap_or(Incarnation::FIRST)
+    }
+
+    /// Returns the time at which `who` crashed, if it is still down.
+    pub fn down_since(&self, who: NodeId) -> Option<Time> {
+        self.down.get(&who).copied()
+    }
+
+    /// Returns the moment since which `watcher` has been able to detect that `who` is down, or
+    /// `None` if `who` is not down. The result is the latest of these moments:
+    ///
+    /// - when `who` crashed,
+    /// - when any member last learned a higher incarnation of `who`, and
+    /// - when `watcher` was last disturbed by a fault, a detected pause or a rejoin.
+    pub fn detectable_since(&self, watcher: NodeId, who: NodeId) -> Option<Time> {
+        let down = self.down_since(who)?;
+        let incarnation_raised_at =
+            self.incarnation_raised_at.get(&who).copied().unwrap_or(Time(0));
+        let disturbed_at = self.disturbed_at.get(&watcher).copied().unwrap_or(Time(0));
+        Some(down.max(incarnation_raised_at).max(disturbed_at))
+    }
+
+    /// Returns the run's first crash, if it hit this member and the member is down now.
+    fn ongoing_crash(&mut self, who: NodeId) -> Option<&mut Crash> {
+        let down = self.down.contains_key(&who);
+        self.crash.as_mut().filter(|crash| crash.who == who && down)
+    }
+
+    fn check_update(
+        &mut self,
+        who: NodeId,
+        about: NodeId,
+        previous: Option<MemberStatus>,
+        entry: MemberStatus,
+    ) {
+        let own = self.own_incarnation(about);
+        if entry.incarnation > own {
+            self.offences.foreign_increment.get_or_insert((who, about, entry, own));
+        }
+        if let Some(previous) = previous.filter(|previous| !entry.overrides(Some(*previous))) {
+            self.offences.stale_update.get_or_insert((who, about, previous, entry));
+        }
+        if who == about && entry.state == State::Dead {
+            self.offences.declared_self_dead.get_or_insert(who);
+        }
+    }
+
+    fn record_update(
+        &mut self,
+        now: Time,
+        who: NodeId,
+        about: NodeId,
+        previous: Option<MemberStatus>,
+        entry: MemberStatus,
+        from: Source,
+    ) {
+        if previous.is_none_or(|previous| previous.incarnation < entry.incarnation) {
+            self.incarnation_raised_at.insert(about, now);
+        }
+        let is_own_decision = matches!(from, Source::Silence | Source::Unrefuted(_));
+        if is_own_decision && self.ignored_pause == Some((who, now)) {
+            self.offences.blamed_after_pause.get_or_insert((who, about));
+        }
+        match (entry.state, from) {
+            (State::Suspect, Source::Silence) => {
+                self.suspicions += 1;
+                if let Some(crash) = self.ongoing_crash(about) {
+                    crash.suspected.get_or_insert(now);
+                }
+            }
+            (State::Dead, _) => {
+                let time_to_refute = match from {
+                    Source::Unrefuted(time_to_refute) => Some(time_to_refute),
+                    Source::Silence => Some(Span(0)),
+                    _ => None,
+                };
+                if let Some(time_to_refute) = time_to_refute
+                    && self.shortest.is_none_or(|(least, ..)| time_to_refute < least)
+                {
+                    self.shortest = Some((time_to_refute, who, about));
+                }
+                self.record_death(now, who, about, entry.incarnation);
+            }
+            _ => {}
+        }
+    }
+
+    /// Records that `who` marked the given incarnation of `about` as dead.
+    fn record_death(&mut self, now: Time, who: NodeId, about: NodeId, incarnation: Incarnation) {
+        let gone = self.down.contains_key(&about) || self.left.contains(&about);
+        let is_alive = !gone && self.own_incarnation(about).life == incarnation.life;
+        if self.dead.insert((about, incarnation.life)) && is_alive {
+            self.false_deaths += 1;
+            self.offences.false_death.get_or_insert((who, about));
+        }
+        if let Some(crash) = &mut self.crash
+            && (crash.who, crash.life) == (about, incarnation.life)
+        {
+            if is_alive {
+                return;
+            }
+            crash.declared.get_or_insert(now);
+            crash.learned_at.entry(who).or_insert(now);
+        }
+    }
+}
+
+impl Crash {
+    fn new(who: NodeId, life: u32, at: Time) -> Crash {
+        let (heard, crashed_later) = (SortedMap::new(), SortedSet::new());
+        Crash {
+            who,
+            life,
+            at,
+            probed: None,
+            suspected: None,
+            declared: None,
+            learned_at: heard,
+            crashed_later,
+        }
+    }
+
+    /// Returns the time by which all other members had learned of the crash, or `None` if that has
+    /// not happened yet. Members that crashed before learning of it are ignored. `members` is the
+    /// group size.
+    pub fn known_to_all_at(&self, members: u16) -> Option<Time> {
+        let mut last = self.declared?;
+        for id in (0..members).map(NodeId).filter(|id| *id != self.who) {
+            match self.learned_at.get(&id) {
+                Some(time) => last = last.max(*time),
+                None if self.crashed_later.contains(&id) => {}
+                None => return None,
+            }
+        }
+        Some(last)
+    }
+
+    /// Returns the number of periods from the crash to `time`, rounded up and at least 1.
+    pub fn periods_until(&self, time: Time, period: Span) -> u64 {
+        time.since(self.at).0.div_ceil(period.0).max(1)
+    }
+}

@@ -1,0 +1,7 @@
+//! The checks of a SWIM run: its history, guarantees and metrics, and their theoretical values.
+
+pub mod guarantees;
+pub(crate) mod history;
+pub(crate) mod measures;
+pub(crate) mod model_checks;
+pub mod theory;

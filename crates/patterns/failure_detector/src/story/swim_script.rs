@@ -1,0 +1,61 @@
+//! The faults of the default SWIM run: one member crashes and restarts, and then another is paused.
+
+use super::adaptive::swim::{Now, is_dead_to_all, marked_dead, notes};
+use crate::engine::swim::member_status::State;
+use crate::engine::swim::message::Note;
+use crate::lesson::Cue;
+use crate::sim::{Fault, Intervention, NodeId, Span, Time};
+use crate::{FailureDetector, Workload};
+
+/// Number of SWIM protocol periods (rounds of pings) before the scripted crash.
+pub(crate) const CRASH_AFTER: u64 = 2;
+
+/// The member that is paused later in the story.
+const PAUSED_MEMBER: NodeId = NodeId(1);
+
+/// Returns the member that crashes, which has the highest id.
+fn victim(protocol: &FailureDetector) -> NodeId {
+    NodeId(protocol.swim.members - 1)
+}
+
+/// Returns the default script. Its events are timed in periods, so the story is the same for any
+/// period length.
+pub fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
+    let (period, victim) = (protocol.swim.period, victim(protocol));
+    let fault = |fault| Intervention::Fault(fault);
+    let all_know = move |now: &Now| {
+        notes(now).any(|(_, note)| marked_dead(note) == Some(victim)) && is_dead_to_all(now, victim)
+    };
+    let has_rejoined = move |now: &Now| {
+        notes(now).any(|(who, note)| {
+            let joined = matches!(note, Note::Joined { .. } | Note::Founds);
+            let heard = matches!(note, Note::HearsAgain { about } if *about == victim);
+            (joined && who == victim) || heard
+        })
+    };
+    let crash = Cue::at(Time(period.0 * CRASH_AFTER), fault(Fault::Crash(victim)));
+    match protocol.workload {
+        Workload::Scenario => {}
+        Workload::Probe => return vec![crash],
+        Workload::Empty => return Vec::new(),
+    }
+    vec![
+        crash,
+        Cue::once(all_know, period, fault(Fault::Restart(victim))),
+        Cue::once(has_rejoined, period.times(3), fault(Fault::Pause(PAUSED_MEMBER))),
+        Cue::once(
+            |now| !now.world.is_up(PAUSED_MEMBER) && was_marked_not_alive(now, PAUSED_MEMBER),
+            Span(period.0 / 2),
+            fault(Fault::Resume(PAUSED_MEMBER)),
+        ),
+    ]
+}
+
+/// Returns whether a member marked `who` as suspect, dead or left in this step.
+pub(crate) fn was_marked_not_alive(now: &Now, who: NodeId) -> bool {
+    notes(now).any(|(_, note)| match note {
+        Note::Learns { about, is, .. } => *about == who && is.state != State::Alive,
+        Note::Misses { about, .. } => *about == who,
+        _ => false,
+    })
+}

@@ -1,0 +1,255 @@
+//! The wording of SWIM's commands, messages, timers and notes, and of the short labels (flags) that
+//! mark events in the diagram.
+
+use super::{code, member, members};
+use crate::engine::message::Command;
+use crate::engine::swim::gossip::Update;
+use crate::engine::swim::member_status::{Incarnation, MemberStatus, State};
+use crate::engine::swim::message::{Message, Note, Source, Timer};
+use crate::kit::words::pluralize;
+use crate::sim::{NodeId, Span};
+use std::fmt;
+
+// Commands.
+
+pub const LEAVE: &str = "Leave the group";
+pub const JOIN: &str = "Join it again";
+
+pub fn describe_command(who: NodeId, command: &Command) -> String {
+    match command {
+        Command::Join => format!("{} starts to join the group again.", member(who)),
+        _ => format!("{} leaves the group.", member(who)),
+    }
+}
+
+/// Describes the completed fsync of an instance number.
+pub fn on_disk(who: NodeId, life: u64) -> String {
+    format!("{} has instance number {life} on its disk.", member(who))
+}
+
+// Short labels (flags) that mark notable events in the diagram.
+
+pub fn flag(note: &Note) -> Option<String> {
+    match note {
+        Note::Learns { about, is, from: Source::Silence, .. } if is.state == State::Suspect => {
+            Some(format!("suspects {}", member(*about)))
+        }
+        Note::Learns { about, is, from: Source::Silence | Source::Unrefuted(_), .. }
+            if is.state == State::Dead =>
+        {
+            Some(format!("{} dead", member(*about)))
+        }
+        Note::Misses { about, .. } => Some(format!("{} dead", member(*about))),
+        Note::Refutes { .. } => Some("refutes".to_string()),
+        Note::Begins { of } => Some(format!("instance {}", of.life)),
+        Note::Joined { .. } => Some("joined".to_string()),
+        Note::Asleep { .. } | Note::Overlooks { .. } => Some("was paused".to_string()),
+        Note::Leaves { .. } => Some("leaves".to_string()),
+        Note::Believes => Some("stops".to_string()),
+        _ => None,
+    }
+}
+
+// Names and descriptions of messages, timers and notes.
+
+/// Formats as `2`. After a fresh start, such as a restart, adds the instance: `2 of instance 3`.
+impl fmt::Display for Incarnation {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.life {
+            1 => write!(f, "{}", self.number),
+            life => write!(f, "{} of instance {life}", self.number),
+        }
+    }
+}
+
+impl fmt::Display for State {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            State::Alive => "alive",
+            State::Suspect => "suspect",
+            State::Dead => "dead",
+            State::Left => "left",
+        })
+    }
+}
+
+/// Formats as `suspect(2)`.
+impl fmt::Display for MemberStatus {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}({})", self.state, self.incarnation)
+    }
+}
+
+impl fmt::Display for Update {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", code(self.about), self.standing)
+    }
+}
+
+/// Returns the name of a message's kind.
+pub fn message_name(message: &Message) -> &'static str {
+    match message {
+        Message::Ping { .. } => "Ping",
+        Message::Ack { .. } => "Ack",
+        Message::PingReq { .. } => "Ping-req",
+        Message::Join { .. } => "Join",
+        Message::Welcome { .. } => "Welcome",
+        Message::Leave { .. } => "Leave",
+        Message::Heartbeat { .. } => "Heartbeat",
+    }
+}
+
+/// Returns the name of a message on the page, with its first piggybacked update.
+pub fn message_title(message: &Message) -> String {
+    let name = message_name(message);
+    let [first, rest @ ..] = message.updates() else { return name.to_string() };
+    let verb = if first.standing.state == State::Left { "has" } else { "is" };
+    let more = if rest.is_empty() { String::new() } else { format!(" + {} more", rest.len()) };
+    format!("{name} + “{} {verb} {}”{more}", first.about.0 + 1, first.standing.state)
+}
+
+/// Returns a member's state in words, followed by its instance or incarnation number. The number is
+/// omitted for the first incarnation of the first instance.
+fn describe_status(status: MemberStatus) -> String {
+    let state = match status.state {
+        State::Alive => "alive",
+        State::Suspect => "a suspect",
+        State::Dead => "dead",
+        State::Left => "gone",
+    };
+    match status.incarnation {
+        Incarnation::FIRST => state.to_string(),
+        Incarnation { life, number: 0 } => format!("{state} (instance {life})"),
+        incarnation => format!("{state} (incarnation {incarnation})"),
+    }
+}
+
+/// Formats as `PING`, `PING +M8 suspect(0)` or `PING +M8 suspect(0) +2`. The first piggybacked
+/// update is spelled out, and further ones are only counted.
+impl fmt::Display for Message {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Message::Ping { .. } => f.write_str("PING")?,
+            Message::Ack { .. } => f.write_str("ACK")?,
+            Message::PingReq { target, .. } => write!(f, "PING-REQ {}", code(*target))?,
+            Message::Join { .. } => f.write_str("JOIN")?,
+            Message::Welcome { roster } => write!(f, "WELCOME {}", roster.len())?,
+            Message::Leave { .. } => f.write_str("LEAVE")?,
+            Message::Heartbeat { .. } => f.write_str("HEARTBEAT")?,
+        }
+        match self.updates() {
+            [] => Ok(()),
+            [only] => write!(f, " +{only}"),
+            [first, rest @ ..] => write!(f, " +{first} +{}", rest.len()),
+        }
+    }
+}
+
+impl fmt::Display for Timer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Timer::Period => f.write_str("a new period begins"),
+            Timer::Answer => f.write_str("no ack has come yet"),
+            Timer::Suspicion(who) => {
+                write!(f, "the time of {} to refute is over", member(*who))
+            }
+            Timer::Join => f.write_str("no member has let it in yet"),
+        }
+    }
+}
+
+impl fmt::Display for Note {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Note::Probes { target, .. } => write!(f, "It pings {}.", member(*target)),
+            Note::AsksOthers { target, relays } => {
+                write!(f, "It asks {} to ping {}.", members(relays), member(*target))
+            }
+            Note::LooksAgain { target } => {
+                write!(f, "It also pings {}, which may be back.", member(*target))
+            }
+            Note::Learns { about, is, from, .. } => describe_update(f, &member(*about), *is, *from),
+            Note::Confirmed { about, by, left, .. } => {
+                write!(f, "{} suspects {}, too, so ", member(*by), member(*about))?;
+                match left {
+                    Span(0) => f.write_str("the time to refute is over."),
+                    _ => write!(f, "the time left to refute is {left}."),
+                }
+            }
+            Note::Accused { is, by } => {
+                let is = match is.state {
+                    State::Dead => "declared dead",
+                    _ => "suspected",
+                };
+                write!(f, "It hears from {} that it is {is}.", member(*by))
+            }
+            Note::Refutes { of } => {
+                write!(f, "It raises its incarnation to {of} and says that it is alive.")
+            }
+            Note::Leaves { told } if told.is_empty() => f.write_str("It tells no other member."),
+            Note::Leaves { told } => write!(f, "It tells {}.", members(told)),
+            Note::Idle => f.write_str("That changes nothing."),
+            Note::Believes => f.write_str("It takes that for true and stops."),
+            Note::Begins { of } => write!(f, "It starts as instance {}.", of.life),
+            Note::Seeks { seed } => write!(f, "It asks {} to let it in.", member(*seed)),
+            Note::Joined { known } => {
+                write!(f, "It is in, and it knows {}.", pluralize(*known, "other member"))
+            }
+            Note::Founds => f.write_str("No member lets it in, so it starts a group of its own."),
+            Note::Asleep { late } => write!(
+                f,
+                "Its own timer is {late} late, so it was paused itself and suspects no other \
+                 member."
+            ),
+            Note::Overlooks { late } => {
+                write!(f, "Its own timer is {late} late, but it blames the others.")
+            }
+            Note::Beats { to } => write!(f, "It sends {}.", pluralize(*to, "heartbeat")),
+            Note::Misses { about, periods } => write!(
+                f,
+                "No heartbeat from {} for more than {periods} periods, so it declares that member \
+                 dead.",
+                member(*about)
+            ),
+            Note::HearsAgain { about } => write!(f, "{} is heard from again.", member(*about)),
+        }
+    }
+}
+
+fn describe_update(
+    f: &mut fmt::Formatter<'_>,
+    about: &str,
+    is: MemberStatus,
+    from: Source,
+) -> fmt::Result {
+    match (is.state, from) {
+        (State::Suspect, Source::Silence) => {
+            write!(f, "No answer from {about}, so it suspects a crash.")
+        }
+        (State::Dead, Source::Silence) => {
+            write!(f, "No answer from {about}, so it declares that member dead.")
+        }
+        (State::Dead, Source::Unrefuted(after)) => {
+            write!(f, "No refutation from {about} for {after}, so it declares that member dead.")
+        }
+        (_, Source::Raised) => {
+            let of = is.incarnation;
+            write!(f, "{about} answers, so it raises the incarnation of {about} to {of}.")
+        }
+        (_, Source::Joins) => write!(f, "It lets {about} in as instance {}.", is.incarnation.life),
+        (_, Source::Told(_)) => write!(f, "It hears that {about} is {}.", describe_status(is)),
+        _ => write!(f, "{about} says that it is {}.", describe_status(is)),
+    }
+}
+
+/// Returns the verbs with which the sentence for a note says that a message is sent.
+pub fn sending_verbs(note: &Note) -> &'static [&'static str] {
+    match note {
+        Note::Probes { .. } | Note::LooksAgain { .. } => &["pings"],
+        Note::AsksOthers { .. } | Note::Seeks { .. } => &["asks"],
+        Note::Refutes { .. } => &["says"],
+        Note::Leaves { told } if !told.is_empty() => &["tells"],
+        Note::Beats { .. } => &["sends"],
+        _ => &[],
+    }
+}

@@ -1,0 +1,41 @@
+//! All learner-facing text about SWIM, with a file for each topic. This file has the names of the
+//! members.
+
+pub(crate) mod cards;
+mod events;
+mod experiments;
+mod guarantees;
+mod metrics;
+mod rules;
+mod settings;
+
+pub use cards::wording::*;
+pub use events::*;
+pub use experiments::*;
+pub use guarantees::*;
+pub use metrics::*;
+pub use rules::*;
+pub use settings::*;
+
+use crate::kit::words::listed;
+use crate::sim::NodeId;
+
+/// Returns a member's code, such as "M3".
+pub fn code(id: NodeId) -> String {
+    format!("M{}", member_number(id))
+}
+
+/// Returns the number that a member is shown with, which counts from 1.
+pub fn member_number(id: NodeId) -> u16 {
+    id.0 + 1
+}
+
+/// Returns a member's display name, such as "Member 3".
+pub fn member(id: NodeId) -> String {
+    format!("Member {}", member_number(id))
+}
+
+/// Formats a list such as "Member 3 and Member 4".
+pub(crate) fn members(ids: &[NodeId]) -> String {
+    listed(&ids.iter().map(|id| member(*id)).collect::<Vec<String>>())
+}

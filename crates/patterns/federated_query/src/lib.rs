@@ -76,66 +76,26 @@
 
 use ::lesson::*;
 
-mod about;
-#[doc(hidden)]
-pub mod algorithm;
-mod answer;
-mod cache;
-mod cards;
-mod cast;
-mod central_copy;
-mod chapters;
-mod commands;
+mod activities;
+mod checks;
 mod compat;
-mod corrections;
-pub mod data;
 mod engine;
-mod evaluation_cache;
-mod experiments;
-mod failover;
-mod fingerprint;
-mod formats;
-mod free_play;
-#[doc(hidden)]
-pub mod guarantees;
 #[doc(hidden)]
 pub mod guide;
-mod hedging;
-mod history;
-mod manager;
-mod measures;
-mod message;
-mod oracle;
-pub mod plan;
-mod planner_options;
-mod prices;
-#[doc(hidden)]
-pub mod queries;
-pub mod relation;
-mod relevance;
-mod retellings;
 mod scene;
-#[doc(hidden)]
-pub mod protocol;
-mod pseudocode;
-mod model_checks;
-mod script;
 mod settings;
-mod setup;
-mod source;
-mod split;
-pub mod sql;
-mod stale_catalog;
 mod story;
 #[cfg(test)]
 mod tests;
 mod text;
-mod trade_offs;
-mod tree;
-mod verdicts;
 
 #[doc(hidden)]
+pub use checks::guarantees;
+#[doc(hidden)]
 pub use compat::*;
+#[doc(hidden)]
+pub use engine::{algorithm, protocol, queries};
+pub use engine::{data, plan, relation, sql};
 pub use settings::{
     Asked, Execution, Federation, Hedge, Join, Known, Mistake, Moment, Risk, Sector, Service,
     Workload,
@@ -153,14 +113,14 @@ use crate::lesson::{
     Theory, Tone, Tree, Values,
 };
 use crate::sim::{Delay, Network, NodeId, Span, Time, World};
-use message::{Command, Message, Note};
+use engine::message::{Command, Message, Note};
 
 /// With at least this many rows per source, a query can take longer than one animation frame.
 const SLOW_ROWS: u32 = 1_000;
 
 impl Lesson for Federation {
     fn about() -> About {
-        about::ABOUT
+        text::about::ABOUT
     }
 
     fn params() -> Params {
@@ -168,27 +128,27 @@ impl Lesson for Federation {
     }
 
     fn phrases() -> Phrases {
-        Phrases { elsewhere: story::ALTERNATE_ANSWERS, ..text::PHRASES }
+        Phrases { elsewhere: story::adaptive::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {
-        include_str!("exercises.txt")
+        include_str!("activities/exercises.txt")
     }
 
     fn worksheet() -> &'static str {
-        include_str!("worksheet.txt")
+        include_str!("activities/worksheet.txt")
     }
 
     fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
-        trade_offs::TRADE_OFFS
+        activities::trade_offs::TRADE_OFFS
     }
 
     fn statements() -> Statements {
-        verdicts::STATEMENTS
+        checks::verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {
-        experiments::PRESETS
+        activities::experiments::PRESETS
     }
 
     fn topics() -> &'static [Phrase] {
@@ -196,11 +156,11 @@ impl Lesson for Federation {
     }
 
     fn retellings() -> Retellings {
-        retellings::RETELLINGS
+        story::retellings::RETELLINGS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {
-        Some(&chapters::STORYBOARD)
+        Some(&story::chapters::STORYBOARD)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -212,11 +172,11 @@ impl Lesson for Federation {
     }
 
     fn study() -> Study {
-        experiments::STUDY
+        activities::experiments::STUDY
     }
 
     fn sweeps() -> &'static [Sweep] {
-        experiments::SWEEPS
+        activities::experiments::SWEEPS
     }
 
     fn rests_on_time() -> bool {
@@ -224,7 +184,7 @@ impl Lesson for Federation {
     }
 
     fn checks() -> &'static [Check] {
-        model_checks::CHECKS
+        checks::model_checks::CHECKS
     }
 
     fn begin_check(check: &Check) -> Box<dyn Checking> {
@@ -232,7 +192,7 @@ impl Lesson for Federation {
     }
 
     fn new(values: &Values) -> Federation {
-        setup::federation(values)
+        settings::setup::federation(values)
     }
 
     fn network(&self) -> Network {
@@ -254,18 +214,18 @@ impl Lesson for Federation {
         let (low, high) = (a.min(b), a.max(b));
         let exchange = || self.feed_of(high).is_some() && self.replica_of(high) == 0;
         match low {
-            cast::ENGINE => true,
-            cast::MANAGER => high == cast::ENGINE || exchange(),
+            engine::cast::ENGINE => true,
+            engine::cast::MANAGER => high == engine::cast::ENGINE || exchange(),
             _ => self.source_of(low) == self.source_of(high) && self.replica_of(low) == 0,
         }
     }
 
     fn algorithm(&self) -> Algorithm {
-        pseudocode::listing(self)
+        text::pseudocode::listing(self)
     }
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
-        pseudocode::PART_LINES
+        text::pseudocode::PART_LINES
     }
 
     /// The page opens at the first story part, to skip the price updates that precede the first
@@ -275,39 +235,39 @@ impl Lesson for Federation {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        script::script(self)
+        story::script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        compat::with_predictions(self, story::parts(self))
+        compat::with_predictions(self, story::adaptive::parts(self))
     }
 
     fn narration(&self) -> Narration<Self> {
-        story::narration()
+        story::adaptive::narration()
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
-        commands::specs()
+        engine::commands::specs()
     }
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
-        commands::parse(verb, args)
+        engine::commands::parse(verb, args)
     }
 
     fn look(message: &Message) -> MessageRole {
-        message::role(message)
+        engine::message::role(message)
     }
 
     fn bytes(message: &Message) -> u64 {
-        message::bytes(message)
+        engine::message::bytes(message)
     }
 
-    fn tell(&self, moment: &story::Now<'_>) -> Option<String> {
-        story::tell(moment)
+    fn tell(&self, moment: &story::adaptive::Now<'_>) -> Option<String> {
+        story::adaptive::tell(moment)
     }
 
-    fn is_corrected(&self, moment: &story::Now<'_>) -> bool {
-        corrections::is_corrected(moment)
+    fn is_corrected(&self, moment: &story::adaptive::Now<'_>) -> bool {
+        compat::corrections::is_corrected(moment)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
@@ -331,7 +291,7 @@ impl Lesson for Federation {
     }
 
     fn sending_parts() -> &'static [&'static str] {
-        story::SENDING_PARTS
+        story::adaptive::SENDING_PARTS
     }
 
     fn fact(&self, note: &Note) -> &'static str {
@@ -343,11 +303,11 @@ impl Lesson for Federation {
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
-        cards::badge(self, world, node)
+        text::cards::badge(self, world, node)
     }
 
     fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
-        cards::lasting(world, node)
+        text::cards::lasting(world, node)
     }
 
     fn tree_name(&self) -> Option<&'static str> {
@@ -355,11 +315,11 @@ impl Lesson for Federation {
     }
 
     fn tree(&self, world: &World<Self>, now: Time) -> Tree {
-        tree::tree(self, world, now)
+        scene::tree::tree(self, world, now)
     }
 
     fn operator(&self, at: usize, world: &World<Self>, now: Time) -> Detail {
-        tree::operator(self, at, world, now)
+        scene::tree::operator(self, at, world, now)
     }
 
     fn estimated(&self) -> &'static [&'static str] {
@@ -367,14 +327,14 @@ impl Lesson for Federation {
     }
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
-        cards::card(self, world, node)
+        text::cards::card(self, world, node)
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        measures::metrics(run)
+        checks::measures::metrics(run)
     }
 
     fn theory(&self) -> Vec<Theory> {
-        measures::theory(self)
+        checks::measures::theory(self)
     }
 }

@@ -2,7 +2,7 @@
 //! its replacement.
 
 mod relation_expr {
-    use crate::relation::Comparison;
+    use crate::engine::relation::Comparison;
 
     impl Comparison {
         #[doc(hidden)]
@@ -14,7 +14,7 @@ mod relation_expr {
 }
 
 mod relation_schema {
-    use crate::relation::{Error, Schema};
+    use crate::engine::relation::{Error, Schema};
 
     impl Schema {
         #[doc(hidden)]

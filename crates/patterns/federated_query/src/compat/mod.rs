@@ -1,6 +1,7 @@
 //! Aliases that keep the released paths and names of moved or renamed items working. The project
 //! itself does not use them.
 
+pub(crate) mod corrections;
 mod methods;
 mod predictions;
 
@@ -17,12 +18,12 @@ pub mod params {
 /// The released names of renamed or moved items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod guarantees {
-        pub use crate::guarantees::{FRESH as YOUNG, MISSING_REPORTED as SAID};
+        pub use crate::checks::guarantees::{FRESH as YOUNG, MISSING_REPORTED as SAID};
     }
 
     pub mod protocol {
         pub use crate::Federation;
-        pub use crate::cast::{ENGINE, MANAGER};
+        pub use crate::engine::cast::{ENGINE, MANAGER};
 
         /// An input to a node of this pattern.
         pub type Input = crate::sim::Input<Federation>;

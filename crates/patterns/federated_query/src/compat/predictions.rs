@@ -1,15 +1,14 @@
 //! The released `Beat::predict` of the story's parts, frozen for programs that call it. The lab
-//! asks the questions of `story/questions.rs` instead.
+//! asks the questions of `story/adaptive/questions.rs` instead.
 
 use crate::Federation;
-use crate::algorithm::Line;
+use crate::engine::algorithm::Line;
+use crate::engine::message::Note;
 use crate::kit::story::{Question, add_predictions, find_note};
-use crate::lesson::Beat;
-use crate::lesson::Switch;
-use crate::message::Note;
-use crate::story::market::outdated_feed;
-use crate::story::results::wait_times;
-use crate::story::{Now, computed_result, received_result};
+use crate::lesson::{Beat, Switch};
+use crate::story::adaptive::market::outdated_feed;
+use crate::story::adaptive::results::wait_times;
+use crate::story::adaptive::{Now, computed_result, received_result};
 
 pub(crate) fn with_predictions(
     it: &Federation,

@@ -3,7 +3,7 @@
 
 use crate::registry::{Profile, entry_point};
 
-entry_point!(super::Federation, crate::free_play::FreePlay);
+entry_point!(super::Federation, crate::activities::free_play::FreePlay);
 
 pub const PROFILE: Profile = Profile {
     name: "federated-query",

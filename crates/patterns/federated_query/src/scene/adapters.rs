@@ -6,7 +6,7 @@ use super::shapes::{self, Line};
 use super::{INSET, SceneContext, format};
 use crate::Asked;
 use crate::draw::{Color, Dash, Item, Rect, Shape, Track, things};
-use crate::formats::Formats;
+use crate::engine::formats::Formats;
 
 /// The way of one reply through the engine.
 pub(super) struct Passage {

@@ -7,10 +7,10 @@
 
 use super::shapes::{self, CylinderStyle, Line};
 use super::{SceneContext, format, sources};
-use crate::answer::Answer;
-use crate::cast::ENGINE;
 use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, Track, things};
-use crate::engine::{Stage, SubQueryRun};
+use crate::engine::answer::Answer;
+use crate::engine::cast::ENGINE;
+use crate::engine::query_engine::{Stage, SubQueryRun};
 use crate::kit::words::{dollars, pluralize};
 use crate::lesson::Switch;
 use crate::text::{self, short_duration};

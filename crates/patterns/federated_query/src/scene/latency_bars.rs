@@ -8,7 +8,7 @@ use super::{INSET, SceneContext};
 use crate::Execution;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
-use crate::message::Why;
+use crate::engine::message::Why;
 use crate::sim::Span;
 use crate::text::{PORTFOLIO, short_duration};
 

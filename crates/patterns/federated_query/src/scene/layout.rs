@@ -7,8 +7,8 @@
 //! they are arranged in columns at the bottom.
 
 use crate::Federation;
-use crate::cast::{ENGINE, MANAGER};
 use crate::draw::{Point, Rect, Room, Track};
+use crate::engine::cast::{ENGINE, MANAGER};
 use crate::sim::NodeId;
 
 /// Minimum free height above a primary for the arrows to its replicas.

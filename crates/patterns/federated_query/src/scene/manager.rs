@@ -3,10 +3,10 @@
 use super::SceneContext;
 use super::format::price;
 use super::result::ShownResult;
-use crate::cast::MANAGER;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Point, Shape};
-use crate::message::Note;
+use crate::engine::cast::MANAGER;
+use crate::engine::message::Note;
 use crate::text::short_duration;
 
 const COLOR: Color = Color::Id(3);

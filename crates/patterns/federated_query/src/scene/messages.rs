@@ -7,12 +7,12 @@
 use super::shapes::plain;
 use super::timeline::{Attempt, Outcome};
 use super::{SceneContext, format};
-use crate::cast::{ENGINE, MANAGER};
-use crate::central_copy::COPY_EVERY;
 use crate::draw::{
     Anchor, CapsuleContent, Color, Flight, Item, Point, Progress, Scene, Shape, Sign, Track, things,
 };
-use crate::message::{Message, Note, Why};
+use crate::engine::cast::{ENGINE, MANAGER};
+use crate::engine::central_copy::COPY_EVERY;
+use crate::engine::message::{Message, Note, Why};
 use crate::sim::{NodeId, Span};
 use crate::text;
 

@@ -26,16 +26,17 @@ mod status_line;
 #[cfg(test)]
 mod tests;
 mod timeline;
+pub(crate) mod tree;
 
 pub(super) use poster::poster;
 
 use super::Federation;
-use super::cast::{ENGINE, MANAGER, Node};
-use super::engine::Engine;
-use super::manager::Manager;
-use super::message::Message;
-use super::source::Source;
 use crate::draw::{Color, Flight, Item, Room, Scene};
+use crate::engine::cast::{ENGINE, MANAGER, Node};
+use crate::engine::manager::Manager;
+use crate::engine::message::Message;
+use crate::engine::query_engine::Engine;
+use crate::engine::source::Source;
 use crate::lesson::{SentMessage, Shot, Switch};
 use crate::sim::{LocalTime, NodeId, Status};
 use layout::Layout;

@@ -5,10 +5,10 @@
 use super::format::{price, seconds};
 use super::shapes::plain;
 use super::{INSET, SceneContext, cue};
-use crate::cast::{ENGINE, MANAGER};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
-use crate::message::Note;
+use crate::engine::cast::{ENGINE, MANAGER};
+use crate::engine::message::Note;
 use crate::sim::{LocalTime, Span};
 
 /// Maximum number of recent price changes to draw.

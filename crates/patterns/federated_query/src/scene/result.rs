@@ -3,11 +3,11 @@
 
 use super::SceneContext;
 use super::format::price;
-use crate::answer::{Answer, Read};
 use crate::draw::Color;
+use crate::engine::answer::{Answer, Read};
+use crate::engine::prices::cents;
+use crate::engine::relation::Value;
 use crate::kit::words::dollars;
-use crate::prices::cents;
-use crate::relation::Value;
 use crate::sim::Span;
 use crate::{Asked, Moment, Workload};
 

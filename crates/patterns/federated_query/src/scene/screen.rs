@@ -5,11 +5,11 @@ use super::result::{Row, ShownResult};
 use super::shapes::{self, plain};
 use super::{SceneContext, format};
 use crate::Federation;
-use crate::cast::{ENGINE, MANAGER};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Progress, Rect, Scene, Shape, Sign};
+use crate::engine::cast::{ENGINE, MANAGER};
+use crate::engine::queries::Question;
 use crate::kit::words::dollars;
-use crate::queries::Question;
 
 /// The width of the age column.
 const AGE_WIDTH: f64 = 74.0;

@@ -6,10 +6,10 @@ use super::shapes::{self, CylinderStyle, Line, plain};
 use super::{SceneContext, format};
 use crate::Federation;
 use crate::draw::{Anchor, Color, Flight, Item, Point, Shape, Sign, things};
-use crate::formats::Formats;
+use crate::engine::formats::Formats;
+use crate::engine::message::Message;
+use crate::engine::relation::Tables;
 use crate::lesson::SentMessage;
-use crate::message::Message;
-use crate::relation::Tables;
 use crate::sim::NodeId;
 use crate::text::formats;
 

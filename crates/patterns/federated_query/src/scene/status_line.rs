@@ -3,9 +3,9 @@
 
 use super::result::ShownResult;
 use super::{SceneContext, adapters, format, price_chart};
-use crate::algorithm::Line;
-use crate::cast::ENGINE;
 use crate::draw::{Color, things};
+use crate::engine::algorithm::Line;
+use crate::engine::cast::ENGINE;
 use crate::text::short_duration;
 
 /// Returns the status line's text and color. `shown` is the result that the portfolio manager sees.

@@ -3,12 +3,12 @@
 
 use super::format::price;
 use crate::Federation;
-use crate::chapters::STORYBOARD;
 use crate::draw::{Color, Item, Room, Scene};
+use crate::engine::message::Note;
 use crate::lesson::Direction;
-use crate::message::Note;
 use crate::run::Trace;
 use crate::sim::NodeId;
+use crate::story::chapters::STORYBOARD;
 use testing::{notes, run};
 use view::stage;
 

@@ -2,11 +2,11 @@
 //! when it ended, and with what outcome. It is reconstructed from the run's notes.
 
 use crate::Federation;
-use crate::answer::Answer;
-use crate::cast::ENGINE;
-use crate::engine::SubQueryRun;
+use crate::engine::answer::Answer;
+use crate::engine::cast::ENGINE;
+use crate::engine::message::{Note, SubId, Why};
+use crate::engine::query_engine::SubQueryRun;
 use crate::lesson::Shot;
-use crate::message::{Note, SubId, Why};
 use crate::sim::{NodeId, Span, Status};
 
 /// The state of an attempt.

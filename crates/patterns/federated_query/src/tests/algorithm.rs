@@ -2,7 +2,7 @@
 
 use super::run;
 use crate::Federation;
-use crate::algorithm::RULES;
+use crate::engine::algorithm::RULES;
 use crate::lesson::Lesson;
 use crate::run::Trace;
 use testing::listing::Listing;

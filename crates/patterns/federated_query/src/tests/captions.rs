@@ -2,7 +2,7 @@
 
 use super::{narrated, run};
 use crate::sim::Span;
-use crate::text;
+use crate::story::adaptive::wording;
 use testing::wording::{common_suffix, difference};
 
 fn part(query: &str, id: &str) -> String {
@@ -13,7 +13,7 @@ fn part(query: &str, id: &str) -> String {
 
 #[test]
 fn a_freshness_bound_is_recommended_only_if_replicas_would_enforce_it() {
-    let pays = |bound| text::pays(1, 2, 1, bound);
+    let pays = |bound| wording::pays(1, 2, 1, bound);
     let (without, short, long) = (pays(None), pays(Some(Span(1))), pays(Some(Span(9_000_000))));
     // Extract the advice without depending on its wording: take the text that each bound adds, and
     // keep the ending that both have in common.

@@ -3,11 +3,11 @@
 
 use super::{emitters, experiment_link, metric, results, run, run_experiment};
 use crate::Federation;
-use crate::answer::Consistency;
-use crate::guarantees::{BOUND, EQUAL, FRESH, MISSING_REPORTED, MOMENT, NEEDED};
+use crate::checks::guarantees::{BOUND, EQUAL, FRESH, MISSING_REPORTED, MOMENT, NEEDED};
+use crate::engine::answer::Consistency;
+use crate::engine::message::Note;
 use crate::lesson::Lesson;
 use crate::link::Link;
-use crate::message::Note;
 use crate::run::Trace;
 use crate::sim::{Span, Time};
 use testing::{assert_holds, assert_no_violations, mean, notes};

@@ -1,9 +1,9 @@
 //! Regression tests for engine bugs of earlier releases, and for the rule that attributes a digest
 //! to such a release. The digests are those of release 0.3.0.
 
-use super::super::guarantees::EQUAL;
-use super::super::message::Note;
 use super::{Federation, results, run};
+use crate::checks::guarantees::EQUAL;
+use crate::engine::message::Note;
 use crate::run::Trace;
 use crate::run::digest::{DigestMatch, compare, digest, for_link};
 use testing::{assert_holds, notes, times_of};

@@ -2,8 +2,8 @@
 
 use super::{experiment_link, metric, narrated, results, run, run_experiment};
 use crate::Federation;
+use crate::checks::guarantees::EQUAL;
 use crate::draw::{Item, Room};
-use crate::guarantees::EQUAL;
 use crate::lesson::{Direction, Tone};
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;

@@ -13,8 +13,8 @@ mod sweep_results;
 mod verdicts;
 
 use super::Federation;
-use super::answer::Answer;
-use super::message::Note;
+use crate::engine::answer::Answer;
+use crate::engine::message::Note;
 use crate::run::Trace;
 use crate::sim::{NodeId, Time};
 use std::rc::Rc;

@@ -2,12 +2,13 @@
 
 use super::{metric, narrated, part_event, results, run, run_experiment};
 use crate::Federation;
-use crate::guarantees::{BOUND, EQUAL, MISSING_REPORTED, MOMENT, ONCE};
+use crate::checks::guarantees::{BOUND, EQUAL, MISSING_REPORTED, MOMENT, ONCE};
+use crate::engine::message::{Command, Note};
 use crate::lesson::text::command_issued;
 use crate::lesson::{ArgKind, Lesson, Picture, Shows, Tone};
-use crate::message::{Command, Note};
 use crate::run::trace::{PropertyStatus, Trace};
 use crate::sim::NodeId;
+use crate::story::adaptive::wording;
 use crate::text::plan::{SubQueryStatus, status_text};
 use crate::text::{self, broken};
 use testing::wording::common_prefix;
@@ -297,7 +298,7 @@ fn the_story_parts_follow_the_settings() {
     }
     let missing = |query: &str, is_reported| {
         let trace = run(query);
-        narrated(&trace).contains(&("missing", text::missing("Feed B", is_reported).as_str()))
+        narrated(&trace).contains(&("missing", wording::missing("Feed B", is_reported).as_str()))
     };
     assert!(missing("replicas=1&do=1.9s.crash.FB1", true));
     assert!(missing("mistake=silent&replicas=1&do=1.9s.crash.FB1", false));

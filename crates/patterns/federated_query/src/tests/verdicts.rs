@@ -1,8 +1,8 @@
 //! Tests that a changed clock excuses only the violations that it causes.
 
 use crate::Federation;
-use crate::algorithm::RULES;
-use crate::guarantees::TRACED;
+use crate::checks::guarantees::TRACED;
+use crate::engine::algorithm::RULES;
 use testing::{excuse, rules};
 
 #[test]

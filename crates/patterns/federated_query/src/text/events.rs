@@ -4,12 +4,12 @@
 
 use super::{are, bytes, money, short_duration};
 use crate::Federation;
-use crate::algorithm::Line;
-use crate::answer::{Answer, Consistency};
-use crate::formats::Formats;
+use crate::engine::algorithm::Line;
+use crate::engine::answer::{Answer, Consistency};
+use crate::engine::formats::Formats;
+use crate::engine::message::{Bound, Command, Message, Note, SubId, Timer, Why};
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::Switch;
-use crate::message::{Bound, Command, Message, Note, SubId, Timer, Why};
 use crate::sim::{Span, World};
 use std::fmt;
 

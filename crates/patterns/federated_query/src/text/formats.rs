@@ -2,9 +2,9 @@
 //! the sentences in the feed, on the cards and under the plan.
 
 use super::{are, money};
-use crate::formats::{Conversion, FileRows, Format, Formats};
+use crate::checks::oracle::UnitError;
+use crate::engine::formats::{Conversion, FileRows, Format, Formats};
 use crate::kit::words::{listed, pluralize};
-use crate::oracle::UnitError;
 
 /// Returns the long and the short name of a format.
 pub(crate) fn names(format: Format) -> [&'static str; 2] {

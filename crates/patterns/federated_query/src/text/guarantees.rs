@@ -104,8 +104,8 @@ pub mod unless {
 /// Descriptions of guarantee violations.
 pub mod broken {
     use super::{money, short_duration};
+    use crate::engine::relation::{Error, Value};
     use crate::kit::words::pluralize;
-    use crate::relation::{Error, Value};
     use crate::sim::{LocalTime, Span};
 
     /// A query result's row count, and its total in cents if it has a `value` column.

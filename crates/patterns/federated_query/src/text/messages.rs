@@ -3,12 +3,12 @@
 
 use super::money;
 use crate::Federation;
+use crate::engine::message::Message;
+use crate::engine::plan::Plan;
+use crate::engine::queries::Question;
+use crate::engine::relation::{Comparison, Expr, unqualified};
+use crate::engine::split::Request;
 use crate::kit::words::pluralize;
-use crate::message::Message;
-use crate::plan::Plan;
-use crate::queries::Question;
-use crate::relation::{Comparison, Expr, unqualified};
-use crate::split::Request;
 
 /// Returns a one-word description of a table's content.
 fn table(name: &str) -> &str {

@@ -13,8 +13,8 @@
 //! - `cards`, for badges and inspector cards
 //! - `plan`, for the plan tree
 
-pub mod cards;
-pub mod ending;
+pub(crate) mod about;
+pub(crate) mod cards;
 mod events;
 mod experiments;
 mod format;
@@ -23,10 +23,9 @@ mod guarantees;
 mod messages;
 mod metrics;
 pub mod plan;
-pub mod questions;
+pub(crate) mod pseudocode;
 mod rules;
 mod settings;
-mod story;
 
 pub use events::*;
 pub use experiments::*;
@@ -34,10 +33,9 @@ pub use format::*;
 pub use guarantees::*;
 pub use messages::{capsule, message_title, table_in_scene};
 pub use metrics::*;
-pub use plan::alternative_label;
+pub use plan::{alternative_label, question_text};
 pub use rules::*;
 pub use settings::*;
-pub use story::*;
 
 use crate::lesson::{Phrases, Switch};
 
@@ -82,7 +80,7 @@ pub fn replica_in_sentence(source: &str, replica: u16, nodes: u16) -> String {
 
 pub const PHRASES: Phrases = Phrases {
     guarantees: GUARANTEES,
-    parts: PARTS,
+    parts: crate::story::adaptive::wording::PARTS,
     experiments: EXPERIMENTS,
     checks: CHECKS,
     exported: EXPORTED,

@@ -3,10 +3,11 @@
 
 use super::{are, money};
 use crate::Join;
+use crate::engine::plan::{Estimate, Plan};
+use crate::engine::queries::Question;
+use crate::engine::relation::{Expr, Name};
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::Switch;
-use crate::plan::{Estimate, Plan};
-use crate::relation::{Expr, Name};
 
 // The planner's decisions.
 
@@ -323,3 +324,29 @@ pub fn keys(count: u32) -> String {
 }
 
 pub const NO_ROWS_YET: &str = "There are no rows before the query is sent.";
+
+/// Returns the portfolio manager's question, without a question mark.
+pub fn question_text(question: &Question) -> String {
+    match question {
+        Question::Holdings { client } | Question::Portfolio { client } => {
+            format!("what are the holdings of client {client} worth now")
+        }
+        Question::Exposure { sector: None } => "how much is invested in each sector".to_string(),
+        Question::Exposure { sector: Some(sector) } => {
+            format!("how much is invested in the sector “{sector}”")
+        }
+        Question::OverLimit { risk } => {
+            format!("which clients with the risk profile “{risk}” hold more than their limit")
+        }
+        Question::Movers { limit: 1, .. } => "which price moved most".to_string(),
+        Question::Largest { limit: 1 } => "which position is the largest".to_string(),
+        Question::Crowded { limit: 1 } => {
+            "which share is held most often, and what is the average holding".to_string()
+        }
+        Question::Movers { limit, .. } => format!("which {limit} prices moved most"),
+        Question::Largest { limit } => format!("which {limit} positions are the largest"),
+        Question::Crowded { limit } => {
+            format!("which {limit} shares are held most often, and what is the average holding")
+        }
+    }
+}

@@ -2,8 +2,8 @@
 //! If a chart takes the middle of the scene, the engine shrinks to its title and one line.
 
 use super::{CloseUp, plan};
-use crate::cast::ENGINE;
 use crate::draw::{Anchor, Color, Item, Rect, Shape, text, things};
+use crate::engine::cast::ENGINE;
 use crate::scene::{cue, format};
 use crate::text::short_duration;
 

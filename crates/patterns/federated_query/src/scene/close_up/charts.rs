@@ -3,9 +3,9 @@
 //! neither the live price nor that age.
 
 use super::board::headline;
-use crate::cast::MANAGER;
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
-use crate::message::Note;
+use crate::engine::cast::MANAGER;
+use crate::engine::message::Note;
 use crate::scene::price_chart::PriceChart;
 use crate::scene::result::ShownResult;
 use crate::scene::timeline::Outcome;

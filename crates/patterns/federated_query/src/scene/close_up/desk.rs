@@ -2,9 +2,9 @@
 //! silent, unless the part is about the result.
 
 use super::CloseUp;
-use crate::cast::MANAGER;
 use crate::draw::things::{self, Mood, Tail};
 use crate::draw::{Anchor, Color, Item, Rect, Shape, text};
+use crate::engine::cast::MANAGER;
 use crate::scene::result::ShownResult;
 use crate::scene::shapes::{self, plain};
 use crate::scene::{cue, format, manager, screen};

@@ -13,10 +13,10 @@ mod source_cards;
 use super::result::ShownResult;
 use super::timeline::{Attempt, Outcome};
 use super::{SceneContext, cue, messages};
-use crate::cast::{ENGINE, MANAGER};
 use crate::draw::{CapsuleContent, Color, Point, Scene};
-use crate::message::{Message, Why};
-use crate::retellings::USUAL_AGE_MAX;
+use crate::engine::cast::{ENGINE, MANAGER};
+use crate::engine::message::{Message, Why};
+use crate::story::retellings::USUAL_AGE_MAX;
 use crate::text;
 use seats::Seats;
 

@@ -4,10 +4,10 @@
 use super::CloseUp;
 use super::board::Board;
 use super::source_cards::data_name;
-use crate::central_copy::COPY_EVERY;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Track};
-use crate::message::Why;
+use crate::engine::central_copy::COPY_EVERY;
+use crate::engine::message::Why;
 use crate::scene::engine::{self, StepState};
 use crate::scene::shapes::{self, CylinderStyle, Line, plain};
 use crate::scene::timeline::{Attempt, Outcome};

@@ -3,8 +3,8 @@
 
 use super::CloseUp;
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, text, things};
-use crate::queries::Question;
-use crate::relation::Tables;
+use crate::engine::queries::Question;
+use crate::engine::relation::Tables;
 use crate::scene::shapes::{self, CylinderStyle, Line, plain};
 use crate::scene::{cue, format};
 
@@ -83,7 +83,7 @@ fn table(view: &CloseUp<'_, '_>, source: u8) -> Option<Item> {
     let (width, height) = (area.width / TABLE_COLUMNS as f64, area.height / lines as f64);
     let (mut matching, mut others, mut count) = (String::new(), String::new(), 0);
     for (index, row) in positions.rows().iter().enumerate() {
-        let is_match = crate::prices::cents(&row[column]) == Some(100 * client);
+        let is_match = crate::engine::prices::cents(&row[column]) == Some(100 * client);
         let (x, y) =
             ((index % TABLE_COLUMNS) as f64 * width, (index / TABLE_COLUMNS) as f64 * height);
         let (across, down) = ((width - 2.0) as u32, (height - 2.0) as u32);

@@ -1,8 +1,8 @@
 //! Compares every query that the page offers with SQLite, on generated tables.
 
 use super::sqlite::{assert_agrees, database};
-use crate::data::{Data, RISKS, SECTORS, Setup};
-use crate::queries::Question;
+use crate::engine::data::{Data, RISKS, SECTORS, Setup};
+use crate::engine::queries::Question;
 
 /// Returns every built-in query, with several filter values each.
 pub fn questions() -> Vec<Question> {

@@ -2,8 +2,8 @@
 //! conditions, aggregates and unions (`outer`, `conditions`, `agg`, `set-op`).
 
 use super::sqlite::{assert_agrees, database};
-use crate::plan::{Plan, Query};
-use crate::relation::{
+use crate::engine::plan::{Plan, Query};
+use crate::engine::relation::{
     Relation, Schema, Snapshot, Type, col, count, count_distinct, count_rows, lit, when,
 };
 

@@ -4,8 +4,8 @@
 use super::federated_plans::{assert_same_result, options};
 use super::random::{Rng, tables};
 use super::sqlite::{assert_same, database, rows, run_sql};
-use crate::plan::{Query, evaluate, federate};
-use crate::relation::{Snapshot, Value, col, count_distinct, lit};
+use crate::engine::plan::{Query, evaluate, federate};
+use crate::engine::relation::{Snapshot, Value, col, count_distinct, lit};
 
 /// Returns queries, each paired with its idiomatic SQL equivalent.
 fn pairs(tables: &Snapshot) -> Vec<(Query, &'static str)> {
@@ -82,7 +82,7 @@ fn derived_operators_match_native_sqlite() {
                 rows.sort();
                 rows
             };
-            let text = crate::sql::sql(&plan);
+            let text = crate::engine::sql::sql(&plan);
             let ours = sorted(rows(&answer));
             assert_same(&ours, &sorted(run_sql(&database, &text, answer.schema())), &text);
             let theirs = super::sqlite::run_sql_any_names(&database, native_sql, answer.schema());

@@ -1,10 +1,10 @@
 //! Tests time-sliced evaluation, its limits, and the errors reported when a plan is built.
 
 use super::random::{PlanGenerator, Rng, tables};
-use crate::data::{Data, Setup};
-use crate::plan::{Cursor, Plan, Progress, Query, evaluate};
-use crate::queries::Question;
-use crate::relation::{
+use crate::engine::data::{Data, Setup};
+use crate::engine::plan::{Cursor, Plan, Progress, Query, evaluate};
+use crate::engine::queries::Question;
+use crate::engine::relation::{
     Decimal, Error, Expr, Named, Relation, Schema, Snapshot, Type, Value, avg, col, count_rows,
     dec, lit, null, sum,
 };

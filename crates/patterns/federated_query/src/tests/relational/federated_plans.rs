@@ -5,15 +5,15 @@ use super::builtin_queries::questions;
 use super::partitioning::Federation;
 use super::random::{PlanGenerator, Rng, tables};
 use super::sqlite::{assert_same, database, rows, run_sql};
-use crate::data::{Data, Setup};
-use crate::lesson::Switch;
-use crate::plan::{
+use crate::engine::data::{Data, Setup};
+use crate::engine::plan::{
     Execution, Federated, Filters, JoinChoice, Options, Plan, Query, Site, alternatives, evaluate,
     federate,
 };
-use crate::queries::Question;
-use crate::relation::{Relation, Snapshot, Tables};
-use crate::sql::sql;
+use crate::engine::queries::Question;
+use crate::engine::relation::{Relation, Snapshot, Tables};
+use crate::engine::sql::sql;
+use crate::lesson::Switch;
 
 pub fn options(rng: &mut Rng) -> Options {
     Options {

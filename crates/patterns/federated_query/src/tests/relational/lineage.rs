@@ -2,8 +2,8 @@
 
 use super::random::{PlanGenerator, Rng, tables};
 use super::scott::scott;
-use crate::plan::{Lineage, Query, evaluate};
-use crate::relation::{Relation, Snapshot, Tables, col, count_rows};
+use crate::engine::plan::{Lineage, Query, evaluate};
+use crate::engine::relation::{Relation, Snapshot, Tables, col, count_rows};
 
 #[test]
 fn lineage_markers_change_no_row() {

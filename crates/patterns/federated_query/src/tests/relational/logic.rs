@@ -2,7 +2,7 @@
 //!
 //! The tables are those of SQL-92 (8.12) and SQL:1999 (6.30).
 
-use crate::relation::{Comparison, Error, Expr, Schema, Type, Value, col, dec, lit, null};
+use crate::engine::relation::{Comparison, Error, Expr, Schema, Type, Value, col, dec, lit, null};
 
 /// Maps `T`, `F` and `?` to TRUE, FALSE and NULL.
 fn truth(letter: char) -> Expr {

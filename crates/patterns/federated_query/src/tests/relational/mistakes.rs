@@ -3,12 +3,12 @@
 
 use super::federated_plans::describe_plan;
 use super::random::{PlanGenerator, Rng, tables};
-use crate::data::{Data, Setup};
-use crate::plan::{
+use crate::engine::data::{Data, Setup};
+use crate::engine::plan::{
     Catalog, Federated, Mistake, Options, Plan, Query, Range, Rule, evaluate, federate,
 };
-use crate::queries::Question;
-use crate::relation::{Relation, Value, col};
+use crate::engine::queries::Question;
+use crate::engine::relation::{Relation, Value, col};
 
 fn data() -> Data {
     Data::generate(&Setup { seed: 3, rows: 200, sources: 6, ..Setup::default() })

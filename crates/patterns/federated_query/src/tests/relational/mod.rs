@@ -1,20 +1,20 @@
 //! Tests the relational engine against SQLite, centralized evaluation and known answers.
 
+mod builtin_queries;
 mod calcite;
-mod pushdown_cost;
 mod derived;
 mod engine;
+mod federated_plans;
 mod freshness;
-mod random_queries;
-mod partitioning;
 mod lineage;
 mod logic;
-mod sqllogictest;
 mod mistakes;
+mod partitioning;
+mod pushdown_cost;
 mod random;
-mod scott;
-mod builtin_queries;
-mod federated_plans;
-mod sqlite;
 mod random_faults;
+mod random_queries;
+mod scott;
+mod sqlite;
+mod sqllogictest;
 mod tpch;

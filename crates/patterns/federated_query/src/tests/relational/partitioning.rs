@@ -1,11 +1,11 @@
 //! Generates random federations: partitioned tables and a catalog that describes them.
 
 use super::random::{Rng, TABLES};
-use crate::plan::{
+use crate::engine::plan::{
     Abilities, Catalog, Filters, Fragment, Operation, Range, Replica, Source, SourceId, Sources,
     Statistics, Table,
 };
-use crate::relation::{Nullable, Relation, Row, Snapshot, Tables, Type, Value};
+use crate::engine::relation::{Nullable, Relation, Row, Snapshot, Tables, Type, Value};
 
 /// Sources that hold partitions of tables.
 pub struct Federation {

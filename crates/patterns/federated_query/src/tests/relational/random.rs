@@ -1,7 +1,7 @@
 //! Generates random tables and plans. Values are small and often NULL, so that rows match.
 
-use crate::plan::{Query, SortKey};
-use crate::relation::{
+use crate::engine::plan::{Query, SortKey};
+use crate::engine::relation::{
     Aggregate, Column, Decimal, Expr, Named, Relation, Schema, Snapshot, Type, Value, avg, col,
     count, count_rows, lit, max, min, null, sum, when,
 };
@@ -311,7 +311,7 @@ pub fn schema(query: &Query) -> Schema {
 /// The fixed schemas of the generated tables.
 struct FixedSchemas;
 
-impl crate::relation::Schemas for FixedSchemas {
+impl crate::engine::relation::Schemas for FixedSchemas {
     fn columns_of(&self, table: &str) -> Option<Schema> {
         Some(columns(table))
     }

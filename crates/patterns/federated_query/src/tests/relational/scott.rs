@@ -4,8 +4,8 @@
 //! Apache Calcite (2012–2026). Every result is also compared with SQLite's.
 
 use super::sqlite::{assert_agrees, database, rows};
-use crate::plan::{Plan, Query};
-use crate::relation::{
+use crate::engine::plan::{Plan, Query};
+use crate::engine::relation::{
     Decimal, Relation, Schema, Snapshot, Type, Value, avg, col, count, count_rows, max, min, null,
     sum, when,
 };
@@ -64,7 +64,7 @@ fn dept() -> Query {
     Query::scan_as(&scott(), "dept", "d")
 }
 
-fn same_department() -> crate::relation::Expr {
+fn same_department() -> crate::engine::relation::Expr {
     col("e.deptno").eq(col("d.deptno"))
 }
 
@@ -256,6 +256,6 @@ fn unions_and_cases() {
 fn decimals_are_exact() {
     let tables = scott();
     let plan = emp().aggregate([avg(col("sal")).named("mean")]).build().expect("a plan");
-    let mean = crate::plan::evaluate(&plan, &tables);
+    let mean = crate::engine::plan::evaluate(&plan, &tables);
     assert_eq!(mean.unwrap().single("mean"), Some(&Value::Decimal(Decimal(2_073_214_286))));
 }

@@ -1,8 +1,8 @@
 //! Uses SQLite as an oracle: loads the same tables, runs a plan's SQL and compares the rows.
 
-use crate::plan::{Plan, evaluate};
-use crate::relation::{Decimal, Relation, Schema, Snapshot, Type, Value};
-use crate::sql::{column_names, quoted, sql};
+use crate::engine::plan::{Plan, evaluate};
+use crate::engine::relation::{Decimal, Relation, Schema, Snapshot, Type, Value};
+use crate::engine::sql::{column_names, quoted, sql};
 use rusqlite::types::{ToSqlOutput, Value as Cell};
 use rusqlite::{Connection, params_from_iter};
 

@@ -5,8 +5,8 @@
 //! satisfy a condition are counted by grouping.
 
 use super::sqlite::{assert_agrees, database};
-use crate::plan::Query;
-use crate::relation::{
+use crate::engine::plan::Query;
+use crate::engine::relation::{
     Expr, Named, Relation, Schema, Snapshot, Type, Value, avg, col, count, count_rows, lit, max,
     min, null, sum, when,
 };

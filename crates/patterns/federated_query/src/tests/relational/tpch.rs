@@ -2,11 +2,11 @@
 
 use super::random::Rng;
 use super::sqlite::{assert_agrees, database};
-use crate::plan::{
+use crate::engine::plan::{
     Abilities, Catalog, Fragment, Options, Plan, Query, Replica, Source, SourceId, Sources,
     Statistics, Table, federate,
 };
-use crate::relation::{
+use crate::engine::relation::{
     Expr, Relation, Schema, Snapshot, Tables, Type, avg, col, count_rows, dec, lit, sum,
 };
 

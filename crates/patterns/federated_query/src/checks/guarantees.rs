@@ -1,0 +1,257 @@
+//! The checks of the guarantees, and the cases in which one does not apply, such as after a node's
+//! clock has changed. The comparison of a result with that of a single database is in `oracle.rs`.
+//! The wording is in `text/guarantees.rs`.
+
+use super::history::Event;
+use crate::engine::algorithm::Line;
+use crate::engine::answer::{Answer, Consistency, Read};
+use crate::engine::cast::ENGINE;
+use crate::engine::query_engine::{RunningQuery, Stage, SubQueryRun};
+use crate::kit::guarantees::guarantee;
+use crate::sim::When::{Always, Sometimes};
+use crate::sim::{LocalTime, Property, Span, World};
+use crate::text::{broken, unless};
+use crate::{Federation, Known};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::guarantees::*;
+
+/// The main guarantee: a result equals that of a single database with the same data.
+pub const EQUAL: &str = "equal";
+/// Provenance: every row names its source and the time of its data.
+pub const TRACED: &str = "traced";
+/// Bounded staleness: if a result uses data older than the `freshness` setting allows, it reports
+/// that source as stale.
+pub const BOUND: &str = "bound";
+/// No source is counted twice.
+pub const ONCE: &str = "once";
+/// A result reports every missing source.
+pub const MISSING_REPORTED: &str = "said";
+/// Source pruning: only sources that can contribute are queried.
+pub const NEEDED: &str = "needed";
+/// A result claims a consistent snapshot only if it has one.
+pub const MOMENT: &str = "moment";
+/// Liveness: some query gets a complete result.
+pub const WHOLE: &str = "whole";
+/// Failover: a source is missing only after all its replicas were tried.
+pub const TRIED: &str = "tried";
+/// No source serves data that is older than the freshness bound.
+pub const FRESH: &str = "young";
+/// Monotonic reads: no replica goes back to older data.
+pub const FORWARD: &str = "forward";
+/// Idempotency: no sell order is executed twice.
+pub const ORDER: &str = "order";
+
+type CheckResult = Result<(), String>;
+type Cluster = World<Federation>;
+
+pub(crate) fn all() -> Vec<Property<Federation>> {
+    vec![
+        guarantee(EQUAL, Always, |it, world| {
+            results(world).try_for_each(|result| it.check_result(result, world.history()))
+        })
+        .of_history()
+        .given(knows_every_unit),
+        guarantee(TRACED, Always, |it, world| {
+            results(world).try_for_each(|result| check_provenance(it, world, result))
+        })
+        .of_history(),
+        guarantee(BOUND, Always, |it, world| {
+            results(world).try_for_each(|result| check_staleness(it, result))
+        })
+        .of_history()
+        .given(has_freshness_bound),
+        guarantee(ONCE, Always, |_, world| results(world).try_for_each(check_counted_once))
+            .of_history(),
+        guarantee(MISSING_REPORTED, Always, |it, world| {
+            results(world).try_for_each(|result| check_missing_reported(it, result))
+        })
+        .of_history(),
+        guarantee(NEEDED, Always, check_pruning).of_history().given(has_fresh_catalog),
+        guarantee(MOMENT, Always, |it, world| {
+            results(world).try_for_each(|result| check_snapshot(it, world, result))
+        })
+        .of_history(),
+        guarantee(WHOLE, Sometimes, check_complete).of_history(),
+        guarantee(TRIED, Always, check_failover).of_history(),
+        guarantee(FRESH, Always, check_source_freshness).of_history().given(has_freshness_bound),
+        guarantee(FORWARD, Always, check_monotonic).of_history(),
+        guarantee(ORDER, Always, check_sold_once).of_history(),
+    ]
+}
+
+/// Returns the reason for waiving guarantee `id`, if there is one. Guarantees that rely on
+/// timestamps from different nodes are waived once a fault has changed any node's clock.
+pub(crate) fn excuse(world: &Cluster, id: &str) -> Option<String> {
+    let compares_clocks = matches!(id, BOUND | MOMENT | TRACED | EQUAL | FRESH | FORWARD);
+    (compares_clocks && world.history().skewed).then(|| unless::SKEWED.to_string())
+}
+
+/// Returns the ID and the description of each promised guarantee that is currently violated.
+pub(crate) fn current_violations(it: &Federation, world: &Cluster) -> Vec<(&'static str, String)> {
+    let promised = all().into_iter().filter(|one| one.when == Always && (one.promised)(it).is_ok());
+    promised.filter_map(|one| Some((one.name, (one.holds)(it, world).err()?))).collect()
+}
+
+/// Returns the query results of the most recent step that emitted a note. There can be several,
+/// because a step may finish one query and serve the next from the cache.
+fn results(world: &Cluster) -> impl Iterator<Item = &Answer> {
+    world.history().events.iter().filter_map(|event| match event {
+        Event::Answered(answer) => Some(&**answer),
+        _ => None,
+    })
+}
+
+// Preconditions on the settings.
+
+fn has_freshness_bound(it: &Federation) -> CheckResult {
+    it.freshness.map(|_| ()).ok_or_else(|| unless::NO_BOUND.to_string())
+}
+
+fn knows_every_unit(it: &Federation) -> CheckResult {
+    it.misread_feed().map_or(Ok(()), |_| Err(unless::CHANGED_UNIT.to_string()))
+}
+
+fn has_fresh_catalog(it: &Federation) -> CheckResult {
+    match it.catalog {
+        Known::Fresh => Ok(()),
+        Known::Stale => Err(unless::STALE_CATALOG.to_string()),
+    }
+}
+
+// Checks of a result.
+
+/// Checks that every row comes from a sub-query. Each sub-query must have read a real version of
+/// its source, which had not yet been replaced at the reported `as_of` time.
+fn check_provenance(it: &Federation, world: &Cluster, result: &Answer) -> CheckResult {
+    let history = world.history();
+    for read in &result.reads {
+        let of_source = (0..it.replicas).any(|at| it.replica(read.source, at) == read.from);
+        let exists = history.version(read.source, read.version).len() as u32 == read.version;
+        if !of_source || !exists || read.as_of > result.finished_at {
+            return Err(broken::other_version(&it.source_name(read.source)));
+        }
+        let (_, until): (_, LocalTime) = history.validity(read.source, read.version);
+        if read.as_of > until {
+            return Err(broken::other_time(&it.source_name(read.source), read.as_of, until));
+        }
+    }
+    match (0..result.rows.rows().len()).find(|row| result.reads_of(*row).next().is_none()) {
+        Some(row) => Err(broken::no_origin(row + 1)),
+        None => Ok(()),
+    }
+}
+
+fn check_staleness(it: &Federation, result: &Answer) -> CheckResult {
+    let Some(bound) = it.freshness else { return Ok(()) };
+    let is_unreported = |read: &&Read| !result.stale.contains(&read.source);
+    for read in result.reads.iter().filter(is_unreported) {
+        let age: Span = result.finished_at.since(read.as_of);
+        if age > bound {
+            return Err(broken::bound(&it.source_name(read.source), age, bound));
+        }
+    }
+    Ok(())
+}
+
+fn check_counted_once(result: &Answer) -> CheckResult {
+    for (at, read) in result.reads.iter().enumerate() {
+        if result.reads[..at].iter().any(|before| before.sub_query == read.sub_query) {
+            return Err(broken::once(result.number, read.rows));
+        }
+    }
+    Ok(())
+}
+
+fn check_missing_reported(it: &Federation, result: &Answer) -> CheckResult {
+    for at in &result.absent {
+        let source = it.split.parts[*at as usize].query.source;
+        if !result.missing.contains(&source) {
+            return Err(broken::unreported_missing(result.number, &it.source_name(source)));
+        }
+    }
+    Ok(())
+}
+
+/// Checks that a result claims a consistent snapshot only if it has one.
+pub(crate) fn check_snapshot(it: &Federation, world: &Cluster, result: &Answer) -> CheckResult {
+    let prices = result.reads.iter().filter(|read| it.is_feed(read.source));
+    let versions = prices.map(|read| (read.source, read.version));
+    match result.consistency {
+        Consistency::Consistent if !world.history().is_consistent(versions) => {
+            Err(broken::moment(result.number))
+        }
+        _ => Ok(()),
+    }
+}
+
+fn check_complete(it: &Federation, world: &Cluster) -> CheckResult {
+    let is_fresh = |result: &Answer, read: &Read| {
+        it.freshness.is_none_or(|bound| result.finished_at.since(read.as_of) <= bound)
+    };
+    // A stale catalog can make the planner skip a needed source, which `result.absent` does not
+    // record. Detect this by comparing the rows with those of a single database.
+    let skipped = |result: &Answer| {
+        !it.is_enabled(Line::ProveFirst)
+            && it.check_result(result, world.history()).is_err()
+            && it.unit_error(result, world.history()).is_none_or(|error| !error.is_only_cause)
+    };
+    let is_complete = |result: &Answer| {
+        let all_fresh = result.reads.iter().all(|read| is_fresh(result, read));
+        result.absent.is_empty() && all_fresh && !skipped(result)
+    };
+    if results(world).any(is_complete) { Ok(()) } else { Err(broken::WHOLE.to_string()) }
+}
+
+// Checks of the engine's and the sources' behavior.
+
+fn check_pruning(it: &Federation, world: &Cluster) -> CheckResult {
+    for event in &world.history().events {
+        if let Event::Sent(id, source) = event
+            && id.query > 0
+            && !it.is_relevant(*source)
+        {
+            return Err(broken::needed(&it.source_name(*source)));
+        }
+    }
+    Ok(())
+}
+
+/// Checks that the engine gave up on a sub-query only after sending it to every eligible replica.
+fn check_failover(it: &Federation, world: &Cluster) -> CheckResult {
+    let Some(engine) = world.node(ENGINE).engine() else { return Ok(()) };
+    let last = engine.last.iter().map(|last| &last.running);
+    let sub_queries =
+        engine.running.values().chain(last).flat_map(|one: &RunningQuery| &one.sub_queries);
+    for sub in sub_queries.filter(|sub: &&SubQueryRun| sub.stage == Stage::Missing) {
+        let source = sub.query.source;
+        let was_tried = |id| sub.attempts.iter().any(|attempt| attempt.to == id);
+        let mut replicas = sub.query.replicas.iter().filter(|at| **at < it.replicas.into());
+        if let Some(untried) = replicas.find(|at| !was_tried(it.replica(source, **at as u16))) {
+            let id = it.replica(source, *untried as u16);
+            return Err(broken::tried(&it.source_name(source), &it.node_in_sentence(id)));
+        }
+    }
+    Ok(())
+}
+
+fn check_source_freshness(it: &Federation, world: &Cluster) -> CheckResult {
+    world.history().events.iter().try_for_each(|event| match event {
+        Event::ServedStale(who, age) => Err(broken::served_stale(&it.node_in_sentence(*who), *age)),
+        _ => Ok(()),
+    })
+}
+
+fn check_monotonic(it: &Federation, world: &Cluster) -> CheckResult {
+    world.history().events.iter().try_for_each(|event| match event {
+        Event::Regressed(who) => Err(broken::forward(&it.node_in_sentence(*who))),
+        _ => Ok(()),
+    })
+}
+
+fn check_sold_once(it: &Federation, world: &Cluster) -> CheckResult {
+    world.history().events.iter().try_for_each(|event| match event {
+        Event::SoldAgain(who) => Err(broken::order(&it.node_in_sentence(*who))),
+        _ => Ok(()),
+    })
+}

@@ -1,0 +1,167 @@
+//! The record of a run that `guarantees.rs` and `measures.rs` read: price updates, sub-queries and
+//! query results, and totals such as failovers, cache hits and lost money.
+
+use crate::engine::answer::{Answer, Consistency};
+use crate::engine::message::{Note, SubId, Tick, Why};
+use crate::kit::history::DisplayOnly;
+use crate::sim::sorted::SortedMap;
+use crate::sim::{LocalTime, NodeId, Span, Time};
+use std::rc::Rc;
+
+/// The entry that stands for a feed's initial prices. It comes first in a feed's own list of
+/// updates, but `History::ticks` leaves it out.
+pub const INITIAL_TICK: Tick = Tick { at: LocalTime(0), jump: 0 };
+
+/// The global history that the guarantees and metrics are computed from.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct History {
+    /// Each feed's updates after its initial prices, by source.
+    pub ticks: SortedMap<u8, Vec<Tick>>,
+    /// The events for the guarantees to check. Holds only those of the last step that emitted a
+    /// note.
+    pub events: Vec<Event>,
+    /// Statistics of the run so far.
+    pub stats: Stats,
+    /// Whether a clock has been changed, so that the times of two nodes are not comparable.
+    pub skewed: bool,
+    /// The time of the latest note. Cards use it as the current time when they compute ages.
+    pub now: DisplayOnly<Time>,
+    /// The run's first hedged sub-query. Only `compat/predictions.rs` reads it.
+    pub(crate) first_hedge: DisplayOnly<Option<SubId>>,
+}
+
+/// An event that the guarantees check.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Event {
+    /// A sub-query was sent to the source with this index.
+    Sent(SubId, u8),
+    /// A query has a result.
+    Answered(Rc<Answer>),
+    /// A source served data of this age, which is older than the query's freshness bound allows.
+    ServedStale(NodeId, Span),
+    /// A replica went back to older data.
+    Regressed(NodeId),
+    /// A feed's primary, which acts as the stock exchange, executed a sell order a second time.
+    SoldAgain(NodeId),
+}
+
+/// Statistics of a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Stats {
+    /// The send time of each unanswered query, in simulation time, by query number.
+    pub open: SortedMap<u32, Time>,
+    /// The latency of each finished query, as seen by the portfolio manager who sent it.
+    pub latencies: Vec<Span>,
+    /// The age of each result's oldest input.
+    pub ages: Vec<Span>,
+    /// The time at which the first query was sent.
+    pub first: Option<Time>,
+    /// The time at which the last result arrived.
+    pub last: Option<Time>,
+    /// Number of sub-query attempts sent.
+    pub sent: u32,
+    /// Number of attempts that were hedged requests.
+    pub hedged: u32,
+    /// Number of attempts that followed a timeout or a rejection.
+    pub failed_over: u32,
+    /// Number of sub-queries served from the cache or the central copy.
+    pub cache_hits: u32,
+    /// Number of partial results.
+    pub partial: u32,
+    /// Number of results that report stale data.
+    pub stale: u32,
+    /// Number of results that claim a consistent snapshot.
+    pub consistent: u32,
+    /// Number of sales.
+    pub sold: u32,
+    /// The manager's total loss in cents: the amount that she expected from her sales minus the
+    /// amount that she received. Her expectation is based on the prices in her query results.
+    pub lost: i64,
+    /// Size of the last central copy, in bytes.
+    pub copied: u64,
+}
+
+impl History {
+    pub(crate) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
+        self.now = DisplayOnly(now);
+        let stats = &mut self.stats;
+        match note {
+            Note::Ticked { source, jump, at, .. } => {
+                let tick = Tick { at: *at, jump: *jump };
+                self.ticks.entry(*source).or_default().push(tick);
+            }
+            Note::Asked { op } => {
+                stats.open.insert(op.number, now);
+                stats.first.get_or_insert(now);
+            }
+            Note::Sent { id, source, why, .. } => {
+                stats.sent += 1;
+                stats.hedged += u32::from(*why == Why::Hedged);
+                stats.failed_over += u32::from(matches!(why, Why::TimedOut | Why::Rejected));
+                if *why == Why::Hedged {
+                    self.first_hedge.0.get_or_insert(*id);
+                }
+                self.events.push(Event::Sent(*id, *source));
+            }
+            Note::CacheHit { .. } => stats.cache_hits += 1,
+            Note::Answered { answer } => {
+                stats.record_answer(answer);
+                self.events.push(Event::Answered(answer.clone()));
+            }
+            Note::Received { op, .. } => {
+                if let Some(sent_at) = stats.open.remove(&op.number) {
+                    stats.latencies.push(now.since(sent_at));
+                }
+                stats.last = Some(now);
+            }
+            Note::Sold { shares, expected, paid, .. } => {
+                stats.sold += 1;
+                stats.lost += (expected - paid) * shares;
+            }
+            Note::Copied { bytes, .. } => stats.copied = *bytes,
+            Note::ServedStale { age, .. } => self.events.push(Event::ServedStale(who, *age)),
+            Note::Regressed { .. } => self.events.push(Event::Regressed(who)),
+            Note::SoldAgain { .. } => self.events.push(Event::SoldAgain(who)),
+            _ => {}
+        }
+    }
+
+    /// Returns a source's price updates up to `version`. Version 1 is `INITIAL_TICK` alone. Returns
+    /// all updates if the source never reached that version.
+    pub fn version(&self, source: u8, version: u32) -> Vec<Tick> {
+        let later = self.ticks.get(&source).map_or(&[][..], Vec::as_slice);
+        let all = [INITIAL_TICK].into_iter().chain(later.iter().copied());
+        all.take(version as usize).collect()
+    }
+
+    /// Returns the start and the end of the interval in which a version of a source was current.
+    /// The first version starts at `i64::MIN`, and the newest one ends at `i64::MAX`.
+    pub fn validity(&self, source: u8, version: u32) -> (LocalTime, LocalTime) {
+        let later = self.ticks.get(&source).map_or(&[][..], Vec::as_slice);
+        let at = |index: usize| later.get(index).map(|tick| tick.at);
+        let from = (version as usize).checked_sub(2).and_then(at).unwrap_or(LocalTime(i64::MIN));
+        let to = (version as usize).checked_sub(1).and_then(at).unwrap_or(LocalTime(i64::MAX));
+        (from, to)
+    }
+
+    /// Returns whether all these `(source, version)` pairs were current at one common moment.
+    pub fn is_consistent(&self, versions: impl Iterator<Item = (u8, u32)>) -> bool {
+        let (mut from, mut to) = (LocalTime(i64::MIN), LocalTime(i64::MAX));
+        for (source, version) in versions {
+            let validity = self.validity(source, version);
+            (from, to) = (from.max(validity.0), to.min(validity.1));
+        }
+        // The intervals are closed: at the instant of an update, a source may read either the old
+        // or the new price.
+        from <= to
+    }
+}
+
+impl Stats {
+    fn record_answer(&mut self, answer: &Answer) {
+        self.ages.push(answer.age());
+        self.partial += u32::from(!answer.missing.is_empty());
+        self.stale += u32::from(!answer.stale.is_empty());
+        self.consistent += u32::from(answer.consistency == Consistency::Consistent);
+    }
+}

@@ -1,0 +1,8 @@
+//! The checks of a run: its history, guarantees and metrics, and the model checks.
+
+pub mod guarantees;
+pub(crate) mod history;
+pub(crate) mod measures;
+pub(crate) mod model_checks;
+pub(crate) mod oracle;
+pub(crate) mod verdicts;

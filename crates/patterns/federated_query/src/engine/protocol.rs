@@ -1,0 +1,111 @@
+//! Connects the pattern to the simulator: creates the nodes and dispatches their inputs. Also
+//! decides which messages take the replication lag, and which messages and timers keep a run going.
+
+use super::algorithm::switched_off;
+use super::cast::{self, Node};
+use super::manager::Manager;
+use super::message::{Command, Message, Note, Timer};
+use super::query_engine::Engine;
+use super::source::Source;
+use crate::checks::guarantees;
+use crate::checks::history::{History, INITIAL_TICK};
+use crate::sim::fingerprint::fingerprint;
+use crate::sim::{
+    self, Context, Fault, Lines, NodeId, PendingActivity, Property, Protocol, Role, Time, World,
+};
+use crate::text;
+use std::rc::Rc;
+
+#[doc(hidden)]
+pub use crate::compat::renamed::protocol::*;
+
+impl Protocol for Federation {
+    type Node = Node;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Command;
+    type Note = Note;
+    type History = History;
+
+    fn cast(&self) -> Vec<Role> {
+        let role = |code: &str, name: String, kind| Role { code: code.to_string(), name, kind };
+        let mut cast = vec![
+            role("M", text::MANAGER.to_string(), "manager"),
+            role("E", text::engine(self.centralised).to_string(), "engine"),
+        ];
+        for source in (0..self.sources).map(|source| source as u8) {
+            let (code, name) = (self.code(source), self.source_name(source));
+            let kind = if self.is_feed(source) { "feed" } else { "database" };
+            for replica in 0..self.replicas {
+                let name = text::replica(&name, replica, self.replicas);
+                cast.push(role(&format!("{code}{}", replica + 1), name, kind));
+            }
+        }
+        cast
+    }
+
+    fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
+        match before {
+            Some(Node::Manager(it)) => Node::Manager(it.after_crash()),
+            Some(Node::Engine(it)) => Node::Engine(it.after_crash()),
+            Some(Node::Source(it)) => Node::Source(it.after_crash()),
+            None => match me {
+                cast::MANAGER => Node::Manager(Manager::default()),
+                cast::ENGINE => Node::Engine(Engine::default()),
+                _ if self.feed_of(me).is_some() => {
+                    Node::Source(Source { ticks: Rc::new(vec![INITIAL_TICK]), ..Source::default() })
+                }
+                _ => Node::Source(Source::default()),
+            },
+        }
+    }
+
+    fn fingerprint(node: &Node) -> u64 {
+        fingerprint(node)
+    }
+
+    fn switched_off(&self) -> Lines {
+        switched_off(self)
+    }
+
+    fn step(&self, node: &mut Node, input: sim::Input<Self>, io: &mut Context<'_, Self>) {
+        match node {
+            Node::Manager(manager) => self.manager_step(manager, input, io),
+            Node::Engine(engine) => self.engine_step(engine, input, io),
+            Node::Source(source) => self.source_step(source, input, io),
+        }
+    }
+
+    fn announces(history: &mut History) {
+        history.events.clear();
+    }
+
+    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
+        history.record(now, who, note);
+    }
+
+    fn befalls(history: &mut History, _: Time, fault: &Fault) {
+        history.skewed |= matches!(fault, Fault::Clock(..));
+    }
+
+    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
+        guarantees::excuse(world, property)
+    }
+
+    fn properties(&self) -> Vec<Property<Self>> {
+        guarantees::all()
+    }
+
+    /// Selects a message's delay. Updates from a primary to its replicas take the replication lag
+    /// (leg 1), and all other messages take the network delay (leg 0).
+    fn leg(&self, message: &Message) -> usize {
+        usize::from(matches!(message, Message::Replicate { .. }))
+    }
+
+    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
+        match routine {
+            PendingActivity::Timer(timer) => matches!(timer, Timer::Tick | Timer::Copy),
+            PendingActivity::Message(message) => matches!(message, Message::Replicate { .. }),
+        }
+    }
+}

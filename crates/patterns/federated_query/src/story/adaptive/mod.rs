@@ -1,0 +1,209 @@
+//! The story: short captions, called parts, that accompany a run. This file lists the parts and
+//! prediction questions that apply under the current settings. The wording is in `wording/mod.rs`.
+//!
+//! Each part has a trigger in one of the submodules: a function that returns a caption if the part
+//! occurs at the current event. Triggers look at what actually happens, not at the script, so the
+//! story can narrate any run.
+
+mod bound;
+mod ending;
+mod fallbacks;
+mod formats;
+pub(crate) mod market;
+mod planning;
+mod questions;
+pub(crate) mod results;
+pub(crate) mod wording;
+
+pub(crate) use questions::ALTERNATE_ANSWERS;
+
+use crate::engine::algorithm::{Line, broken_rules};
+use crate::engine::answer::Answer;
+use crate::engine::cast::MANAGER;
+use crate::engine::message::{Command, Note, Why};
+use crate::kit::story::part;
+use crate::lesson::narration::Narration;
+use crate::lesson::{Beat, Switch};
+use crate::sim::{Event, NodeId, Outcome};
+use crate::{Federation, Hedge, Moment, Workload, text};
+use fallbacks::{counted_twice, hedges, late_reply, missing, next_replica, rejects, uses_cache};
+use market::{catches_up, jump, old_prices, pays, result_after_sale, sells, update_lost};
+use planning::{copied, from_copy, query, queue, split};
+use results::{all_results, result, rule_off};
+
+pub(crate) type Now<'m> = crate::lesson::Moment<'m, Federation>;
+
+/// Returns the story parts that can occur under these settings.
+pub(crate) fn parts(it: &Federation) -> Vec<Beat<Federation>> {
+    let is_central = it.centralised == Switch::On;
+    let mut all = Vec::new();
+    if is_central {
+        all.push(part("copied", copied));
+    }
+    all.push(part("query", query));
+    if is_central {
+        all.push(part("from-copy", from_copy));
+    } else {
+        all.push(part("split", split));
+    }
+    if it.workload == Workload::Burst {
+        all.push(part("queue", queue));
+    }
+    if !is_central {
+        all.extend(fallback_parts(it));
+    }
+    all.push(part("result", result));
+    if !broken_rules(it).is_empty() {
+        all.push(part("rule-off", rule_off));
+    }
+    match it.workload {
+        Workload::Story if it.reads_prices() => all.extend(market_parts(it)),
+        Workload::Story => {}
+        Workload::Probe | Workload::Burst => all.push(part("all-results", all_results)),
+    }
+    all
+}
+
+/// Returns the questions, the further parts, the outcomes for which a part is told again, and the
+/// ending.
+pub(crate) fn narration() -> Narration<Federation> {
+    Narration::ending_with(ending::ending)
+        .part(part("bound", bound::applies))
+        .part(part("over-bound", bound::exceeded))
+        .part(part("within-bound", bound::too_loose))
+        .part(part("new-prices", market::new_prices))
+        .part(part("file", formats::file))
+        .part(part("cents", formats::cents))
+        .part(part("adapter", formats::adapter))
+        .part(part("whole-file", formats::whole_file))
+        .part(part("misread", formats::misread))
+        .question("file", formats::what_is_sent)
+        .question("cents", formats::what_is_used)
+        .question("split", questions::is_faster)
+        .question("hedge", questions::whose_rows)
+        .question("update-lost", questions::next_result)
+        .question("sells", questions::proceeds)
+        .retold("copied", |now| {
+            note(now, |_, note| match note {
+                Note::Copied { missing, .. } if missing.is_empty() => Some("complete"),
+                Note::Copied { .. } => Some("partial"),
+                _ => None,
+            })
+        })
+        .retold("next-replica", |now| {
+            note(now, |_, note| match note {
+                Note::Sent { why: Why::TimedOut, .. } => Some("timeout"),
+                Note::Sent { why: Why::Rejected, .. } => Some("rejection"),
+                _ => None,
+            })
+        })
+        .retold("result", |now| {
+            let is_told = now.protocol.workload == Workload::Story && market::follows_sale(now);
+            completeness(now).filter(|_| !is_told)
+        })
+        .retold("again", completeness)
+        .retold("pays", |now| {
+            note(now, |_, note| match note {
+                Note::Sold { expected, paid, .. } if paid < expected => Some("loss"),
+                Note::Sold { .. } => Some("no loss"),
+                _ => None,
+            })
+        })
+}
+
+fn completeness(now: &Now) -> Option<&'static str> {
+    Some(if received_result(now)?.missing.is_empty() { "complete" } else { "partial" })
+}
+
+/// The parts whose text says that their step sends a message.
+pub(crate) const SENDING_PARTS: &[&str] = &["query", "hedge", "next-replica", "sells"];
+
+/// Returns the story parts for cache hits, rejections, hedging, failover and missing sources.
+fn fallback_parts(it: &Federation) -> Vec<Beat<Federation>> {
+    let is_replicated = it.replicas > 1;
+    let mut all = Vec::new();
+    if it.cache.is_some() {
+        all.push(part("cache", uses_cache));
+    }
+    if it.freshness.is_some() || it.cut == Moment::Common {
+        all.push(part("rejects", rejects));
+    }
+    if it.hedge == Hedge::P95 && is_replicated {
+        all.push(part("hedge", hedges));
+    }
+    if is_replicated {
+        all.push(part("next-replica", next_replica));
+        all.push(if it.is_enabled(Line::CountOnce) {
+            part("late", late_reply)
+        } else {
+            part("doubled", counted_twice)
+        });
+    }
+    all.push(part("missing", missing));
+    all
+}
+
+/// Returns the story parts about price changes, and about the manager's sale of shares at a price
+/// that may be stale.
+fn market_parts(it: &Federation) -> Vec<Beat<Federation>> {
+    let (is_replicated, is_sellable) = (it.replicas > 1, it.is_sellable());
+    let mut all = Vec::new();
+    if is_replicated {
+        all.push(part("update-lost", update_lost));
+    }
+    all.push(part("jump", jump));
+    all.push(part("old-prices", old_prices));
+    if is_sellable {
+        all.push(part("sells", sells));
+        all.push(part("pays", pays));
+    }
+    if is_replicated {
+        all.push(part("catches-up", catches_up));
+    }
+    if is_sellable {
+        all.push(part("again", result_after_sale));
+    }
+    all
+}
+
+// Helpers for inspecting the current event.
+
+/// Returns the first value that `select` produces for the current event's notes.
+fn note<'m, T>(now: &Now<'m>, select: impl Fn(NodeId, &'m Note) -> Option<T>) -> Option<T> {
+    now.notes().find_map(|(who, note)| select(who, note))
+}
+
+/// Returns the result that the engine computed in this event.
+pub(crate) fn computed_result<'m>(now: &Now<'m>) -> Option<&'m Answer> {
+    note(now, |_, note| match note {
+        Note::Answered { answer } => Some(&**answer),
+        _ => None,
+    })
+}
+
+/// Returns the result that the manager received in this event.
+pub(crate) fn received_result<'m>(now: &Now<'m>) -> Option<&'m Answer> {
+    note(now, |_, note| match note {
+        Note::Received { answer, .. } => Some(&**answer),
+        _ => None,
+    })
+}
+
+/// Returns a custom caption for a user command or a sub-query's timer, or `None` to use the generic
+/// caption.
+pub(crate) fn tell(now: &Now) -> Option<String> {
+    if let Some(Event::Timer { timer, .. }) = &now.step.event {
+        let is_done = now.step.applied.outcome == Outcome::Done;
+        return text::timer(now.protocol, now.world, timer).filter(|_| is_done);
+    }
+    let (who, command) = now.command()?;
+    let it = now.protocol;
+    let has_prices = now.notes().any(|(_, note)| matches!(note, Note::Ticked { .. }));
+    let name = if who == MANAGER { text::MANAGER.to_string() } else { it.node_name(who) };
+    let is_done = match command {
+        // A crash or the limit for queries can keep the message from being sent.
+        Command::Ask => now.sent().next().is_some(),
+        _ => now.step.applied.outcome == Outcome::Done && !now.is_interrupted(),
+    };
+    is_done.then(|| text::command_caption(&name, has_prices, command))
+}

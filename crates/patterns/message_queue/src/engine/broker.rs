@@ -52,6 +52,11 @@ impl Broker {
         Broker { partitions, members, generation: 1, ..Broker::default() }
     }
 
+    /// Returns the state that survives a crash.
+    pub fn restarted(&self) -> Broker {
+        Broker { polls: SortedMap::new(), ..self.clone() }
+    }
+
     pub fn appended(&self) -> u32 {
         self.partitions.iter().map(|partition| partition.log.len() as u32).sum()
     }
@@ -67,60 +72,109 @@ impl Broker {
 
     pub fn step(&mut self, settings: &MessageQueue, input: Input<MessageQueue>, io: &mut Io<'_>) {
         match input {
-            Input::Boot => {
-                for member in self.members.iter() {
-                    io.arm(Timer::Session(*member), settings.session);
-                }
-            }
-            Input::Message { message: Message::Order(order), .. } => self.append(order, io),
+            Input::Boot => self.on_boot(settings, io),
+            Input::Message { message: Message::Order(order), .. } => self.on_order(order, io),
             Input::Message { from, message } => {
-                let packer = settings.packer_at(from);
-                self.receive(settings, packer, message, io);
-                if self.members.contains(&packer) {
-                    io.arm(Timer::Session(packer), settings.session);
-                }
+                self.on_request(settings, settings.packer_at(from), message, io);
             }
-            Input::Timer(Timer::Session(packer)) => self.expire(packer, io),
+            Input::Timer(Timer::Session(packer)) => self.on_session_expiry(packer, io),
             _ => {}
         }
+        // A new order, a commit or a rebalance can each give a waiting packer a record.
         self.answer_polls(settings, io);
     }
 
-    fn append(&mut self, order: Order, io: &mut Io<'_>) {
+    /// Starts every member's session, because timers do not survive a crash.
+    fn on_boot(&self, settings: &MessageQueue, io: &mut Io<'_>) {
+        for member in self.members.iter() {
+            io.arm(Timer::Session(*member), settings.session);
+        }
+    }
+
+    fn on_order(&mut self, order: Order, io: &mut Io<'_>) {
+        // A lower number is a duplicate. A higher one has overtaken an earlier order, and would
+        // break the log's sequence. It stays unconfirmed, so the shop sends it again.
         if order.number == self.appended() + 1 {
-            let key = if io.line(Line::ByKey) { order.customer as u32 } else { order.number - 1 };
-            let partition = key % self.partitions.len() as u32;
-            self.partitions[partition as usize].log.push(order);
-            io.note(Note::Appended(order, partition));
+            self.append(order, io);
         }
         io.line(Line::SendStored);
         io.send(SHOP, Message::Stored(self.appended()));
     }
 
-    fn receive(
+    fn append(&mut self, order: Order, io: &mut Io<'_>) {
+        let key = if io.line(Line::ByKey) { order.customer as u32 } else { order.number - 1 };
+        let partition = key % self.partitions.len() as u32;
+        self.partitions[partition as usize].log.push(order);
+        io.note(Note::Appended(order, partition));
+    }
+
+    fn on_request(
         &mut self,
         settings: &MessageQueue,
         packer: PackerId,
         message: Message,
         io: &mut Io<'_>,
     ) {
-        let latest = self.turns.get(&packer).copied().unwrap_or(0);
-        let Some(turn) = message.turn().filter(|turn| *turn >= latest) else { return };
-        self.turns.insert(packer, turn);
-        if let Message::Commit { position, is_dead, .. } = message {
-            let is_accepted = !self.is_fenced(packer, position, io);
-            if is_accepted {
-                self.commit(position, is_dead.then(|| self.order_at(position)), io);
+        match message {
+            Message::Poll { turn } if self.is_current(packer, turn) => {
+                self.on_poll(packer, turn, io)
             }
-            io.line(Line::SendResult);
-            io.send(settings.node_of(packer), Message::Result { turn, is_accepted });
-            return;
+            Message::Commit { turn, position, is_dead } if self.is_current(packer, turn) => {
+                let dead_letter = is_dead.then(|| self.order_at(position));
+                self.on_commit(settings, packer, turn, position, dead_letter, io);
+            }
+            // A heartbeat or a late request only shows that the packer is alive.
+            _ => {}
         }
+        // A packer that was removed has no session to renew. Only a poll lets it rejoin.
+        if self.members.contains(&packer) {
+            io.arm(Timer::Session(packer), settings.session);
+        }
+    }
+
+    /// Whether no later turn of `packer` is known. A late Commit could move an offset back, and a
+    /// late Poll would replace the one that waits. The same turn is accepted again, because a Poll,
+    /// its Commit and their resends all share it.
+    fn is_current(&self, packer: PackerId, turn: u32) -> bool {
+        self.turns.get(&packer).is_none_or(|latest| turn >= *latest)
+    }
+
+    /// Keeps the poll until `answer_polls` has a record for it.
+    fn on_poll(&mut self, packer: PackerId, turn: u32, io: &mut Io<'_>) {
         io.line(Line::OnPoll);
+        self.turns.insert(packer, turn);
         self.polls.insert(packer, turn);
-        if self.members.insert(packer) {
+        let is_new_member = self.members.insert(packer);
+        if is_new_member {
             io.line(Line::Join);
             self.rebalance(packer, Cause::Joined, io);
+        }
+    }
+
+    fn on_commit(
+        &mut self,
+        settings: &MessageQueue,
+        packer: PackerId,
+        turn: u32,
+        position: Position,
+        dead_letter: Option<Order>,
+        io: &mut Io<'_>,
+    ) {
+        self.turns.insert(packer, turn);
+        // A replaced packer may still be running, and its commit could undo the new owner's.
+        let is_accepted = !self.is_fenced(packer, position, io);
+        if is_accepted {
+            self.commit(position, dead_letter, io);
+        }
+        io.line(Line::SendResult);
+        io.send(settings.node_of(packer), Message::Result { turn, is_accepted });
+    }
+
+    fn on_session_expiry(&mut self, packer: PackerId, io: &mut Io<'_>) {
+        if io.line(Line::Rebalance) {
+            self.members.remove(&packer);
+            self.polls.remove(&packer);
+            self.rebalance(packer, Cause::Silent, io);
         }
     }
 
@@ -139,6 +193,7 @@ impl Broker {
         is_fenced
     }
 
+    /// Moves the offset past `position`. A resent Commit adds no second dead letter or note.
     fn commit(&mut self, position: Position, dead_letter: Option<Order>, io: &mut Io<'_>) {
         if let Some(order) = dead_letter.filter(|order| !self.dead_letters.contains(order)) {
             io.line(Line::AddDeadLetter);
@@ -153,15 +208,11 @@ impl Broker {
         }
     }
 
-    /// Sends each waiting packer the oldest record that is next in one of its partitions.
+    /// Sends each waiting packer its next record. A poll without one keeps waiting.
     fn answer_polls(&mut self, settings: &MessageQueue, io: &mut Io<'_>) {
         for (packer, turn) in std::mem::take(&mut self.polls) {
-            let owned = (0..).zip(&self.partitions).filter(|(_, it)| it.owner == Some(packer));
-            let next =
-                owned.filter_map(|(index, it)| Some((*it.backlog().first()?, index, it.offset)));
-            if let Some((order, partition, offset)) = next.min() {
+            if let Some((order, position)) = self.next_record(packer) {
                 io.line(Line::SendRecord);
-                let position = Position { partition, offset, generation: self.generation };
                 io.send(settings.node_of(packer), Message::Record { turn, position, order });
             } else {
                 self.polls.insert(packer, turn);
@@ -169,12 +220,12 @@ impl Broker {
         }
     }
 
-    fn expire(&mut self, packer: PackerId, io: &mut Io<'_>) {
-        if io.line(Line::Rebalance) {
-            self.members.remove(&packer);
-            self.polls.remove(&packer);
-            self.rebalance(packer, Cause::Silent, io);
-        }
+    /// Returns the oldest record that is next in one of the partitions of `packer`.
+    fn next_record(&self, packer: PackerId) -> Option<(Order, Position)> {
+        let owned = (0..).zip(&self.partitions).filter(|(_, it)| it.owner == Some(packer));
+        let next = owned.filter_map(|(index, it)| Some((*it.backlog().first()?, index, it.offset)));
+        let (order, partition, offset) = next.min()?;
+        Some((order, Position { partition, offset, generation: self.generation }))
     }
 
     /// Starts a new generation, and moves as few partitions as an even spread needs.
@@ -201,6 +252,7 @@ impl Broker {
     fn next_move(&self) -> Option<(usize, PackerId)> {
         let idlest = *self.members.iter().min_by_key(|it| self.load(**it))?;
         let busiest = *self.members.iter().min_by_key(|it| Reverse(self.load(**it)))?;
+        // With a difference of one, a move would only swap the two loads.
         let is_uneven = self.load(busiest) >= self.load(idlest) + 2;
         let owned_by = |owner| self.partitions.iter().position(|it| it.owner == owner);
         let index = owned_by(None).or_else(|| owned_by(Some(busiest)).filter(|_| is_uneven))?;

@@ -16,8 +16,7 @@ use crate::checks::history::History;
 use crate::lesson::Lesson;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
-    Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, SortedMap, Span, Status, Time,
-    World,
+    Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Status, Time, World,
 };
 
 pub const SHOP: NodeId = NodeId(0);
@@ -89,9 +88,22 @@ impl MessageQueue {
         NodeId(if self.queue { self.packers + 2 } else { 2 })
     }
 
+    fn is_packer(&self, node: NodeId) -> bool {
+        self.packer_ids().any(|packer| self.node_of(packer) == node)
+    }
+
+    /// Whether orders travel directly from `from` to `to`.
+    fn supplies(&self, from: NodeId, to: NodeId) -> bool {
+        match from {
+            SHOP if self.queue => to == BROKER,
+            SHOP => self.is_packer(to),
+            BROKER if self.queue => self.is_packer(to),
+            _ => self.is_packer(from) && to == self.dock(),
+        }
+    }
+
     pub(crate) fn are_linked(&self, a: NodeId, b: NodeId) -> bool {
-        let column = |node: NodeId| if node == self.dock() { 3 } else { node.0.min(2) };
-        if self.queue { column(a).abs_diff(column(b)) == 1 } else { a.0.abs_diff(b.0) == 1 }
+        self.supplies(a, b) || self.supplies(b, a)
     }
 }
 
@@ -116,9 +128,7 @@ impl Protocol for MessageQueue {
 
     fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
         match before {
-            Some(Node::Broker(it)) => {
-                Node::Broker(Broker { polls: SortedMap::new(), ..it.clone() })
-            }
+            Some(Node::Broker(it)) => Node::Broker(it.restarted()),
             Some(Node::Packer(it)) => Node::Packer(Packer { turn: it.turn, ..Packer::default() }),
             Some(durable) => durable.clone(),
             None if me == SHOP => Node::Shop(Shop::default()),

@@ -1,9 +1,8 @@
-//! The pattern "Caching", illustrated by the price of a product. This file connects it to the lab.
+//! The pattern "Caching", illustrated by the price of a product. This file connects it to the lab,
+//! and `engine/mod.rs` introduces the protocol.
 //!
-//! Two web servers read the price from a shared cache. After a miss, a server queries the database
-//! and fills the cache (cache-aside). After a write, it deletes the cache's copy. Leases, as in
-//! Facebook's memcache, keep a slow fill from undoing that Delete, and a crowd from querying at
-//! once. The engine is `engine/server.rs`, `engine/cache.rs` and `engine/database.rs`.
+//! A cache spares the database most reads, but its copy can be stale. Leases, as in Facebook's
+//! memcache, keep a slow fill from undoing a Delete, and a crowd from querying at once.
 
 use ::lesson::*;
 
@@ -21,48 +20,125 @@ mod text;
 
 pub use settings::Caching;
 
-use crate::lesson::{Lesson, Shot, Study};
-use crate::sim::{Delay, Network, Span};
+use crate::draw::{Item, Room, Scene};
+use crate::kit::trade_offs::TradeOffs;
+use crate::lesson::retelling::Retellings;
+use crate::lesson::storyboard::Storyboard;
+use crate::lesson::{
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Params, Run, Shot, Study,
+    Tone, Values,
+};
+use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::message::{Message, Note};
 use pieces::Tables;
 
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    .checks(checks::model_checks::CHECKS)
+    .facts(engine::message::FACTS)
+    .quantities(checks::measures::QUANTITIES);
+
 impl Lesson for Caching {
-    pieces::forward! {
-        about: text::about::ABOUT,
-        params: Caching::settings,
-        new: Caching::set,
-        looks_at_seed: false,
-        rests_on_time: true,
-        network: |_| Network::calm(Delay::Constant(Span::ms(10))),
-        linked: |_, a, b| engine::protocol::is_server(a) != engine::protocol::is_server(b),
+    pieces::forward! { tables: TABLES, notes: Note::describe, messages: Message::describe }
 
-        commands: engine::commands::specs,
-        command: engine::commands::parse,
-        bulk_commands: &["rush", "browse"],
-        script: story::script::script,
-        notes: Note::describe,
-        tell_note: engine::message::tell_note,
-        messages: Message::describe,
-        algorithm: text::pseudocode::algorithm,
-        tables: Tables::new(checks::guarantees::GUARANTEES)
-            .experiments(activities::experiments::EXPERIMENTS)
-            .checks(checks::model_checks::CHECKS)
-            .facts(engine::message::FACTS)
-            .quantities(checks::measures::QUANTITIES),
+    fn about() -> About {
+        text::about::ABOUT
+    }
 
-        beats: Vec::new,
-        storyboard: &story::chapters::STORYBOARD,
-        retellings: story::retellings::RETELLINGS,
-        scene: scene::draw,
-        poster: scene::poster,
-        card: text::cards::card,
-        badge: text::cards::badge,
-        awaits: text::cards::awaits,
+    fn params() -> Params {
+        Caching::settings()
+    }
 
-        metrics: checks::measures::metrics,
-        study: Study { compare: Some("on_write"), measure: "" },
-        trade_offs: activities::trade_offs::TRADE_OFFS,
-        exercises: include_str!("activities/exercises.txt"),
+    fn new(values: &Values) -> Self {
+        Caching::set(values)
+    }
+
+    fn looks_at_seed() -> bool {
+        false
+    }
+
+    fn rests_on_time() -> bool {
+        true
+    }
+
+    fn network(&self) -> Network {
+        Network::calm(Delay::Constant(Span::ms(10)))
+    }
+
+    fn linked(&self, a: NodeId, b: NodeId) -> bool {
+        engine::protocol::is_server(a) != engine::protocol::is_server(b)
+    }
+
+    fn commands(&self) -> Vec<CommandSpec> {
+        engine::commands::specs()
+    }
+
+    fn command(&self, verb: &str, args: &[Arg]) -> Result<Self::Command, String> {
+        engine::commands::parse(verb, args)
+    }
+
+    fn bulk_commands() -> &'static [&'static str] {
+        &["rush", "browse"]
+    }
+
+    fn script(&self) -> Vec<Cue<Self>> {
+        story::script::script()
+    }
+
+    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+        engine::message::tell_note(world, note)
+    }
+
+    fn algorithm(&self) -> Algorithm {
+        text::pseudocode::algorithm(self)
+    }
+
+    fn beats(&self) -> Vec<Beat<Self>> {
+        Vec::new()
+    }
+
+    fn storyboard() -> Option<&'static Storyboard> {
+        Some(&story::chapters::STORYBOARD)
+    }
+
+    fn retellings() -> Retellings {
+        story::retellings::RETELLINGS
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        Some(scene::draw(self, shot, room))
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(shot)
+    }
+
+    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
+        text::cards::card(self, world, node)
+    }
+
+    fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
+        text::cards::badge(world, node)
+    }
+
+    fn awaits(&self, world: &World<Self>, node: NodeId) -> Option<Self::Timer> {
+        text::cards::awaits(world, node)
+    }
+
+    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
+        checks::measures::metrics(run)
+    }
+
+    fn study() -> Study {
+        Study { compare: Some("on_write"), measure: "" }
+    }
+
+    fn trade_offs() -> TradeOffs {
+        activities::trade_offs::TRADE_OFFS
+    }
+
+    fn exercises() -> &'static str {
+        include_str!("activities/exercises.txt")
     }
 
     fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {

@@ -12,7 +12,7 @@ pub const QUANTITIES: &[Quantity] = &[
     quantity("slowest_ms", Millis, "the slowest read took {}"),
 ];
 
-pub fn metrics(_: &Caching, run: &Run<'_, Caching>) -> Vec<Metric> {
+pub fn metrics(run: &Run<'_, Caching>) -> Vec<Metric> {
     let history = run.world.history();
     let tally = history.tally.0;
     let count = |name, label, count: u32| Metric::new(name, label, Some(count.into()));

@@ -1,7 +1,6 @@
 //! The commands that a server accepts.
 
 use super::message::Dollars;
-use crate::Caching;
 use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use std::fmt::{self, Display};
 
@@ -26,7 +25,7 @@ impl Display for Command {
     }
 }
 
-pub fn specs(_: &Caching) -> Vec<CommandSpec> {
+pub fn specs() -> Vec<CommandSpec> {
     const PRICE: ArgSpec = ArgSpec { label: "Price ($)", kind: ArgKind::Number(1, 99, 30) };
     const SHOPPERS: ArgSpec =
         ArgSpec { label: "Number of shoppers", kind: ArgKind::Number(2, 20, 8) };
@@ -41,7 +40,7 @@ pub fn specs(_: &Caching) -> Vec<CommandSpec> {
 }
 
 /// Builds a command from arguments that are within the ranges of [`specs`].
-pub fn parse(_: &Caching, verb: &str, args: &[Arg]) -> Result<Command, String> {
+pub fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
     match (verb, args) {
         ("read", []) => Ok(Command::Read),
         ("write", &[Arg::Number(price)]) => Ok(Command::Write(price as Dollars)),

@@ -189,7 +189,7 @@ pub const FACTS: &[Phrase] = &[
 ];
 
 /// Returns the sentence for `note`. It adds what the server cannot know: that its price is stale.
-pub fn tell_note(_: &Caching, world: &World<Caching>, note: &Note) -> String {
+pub fn tell_note(world: &World<Caching>, note: &Note) -> String {
     let (Note::Shown(..), Some(stale)) = (note, world.history().stale_read) else {
         return note.to_string();
     };

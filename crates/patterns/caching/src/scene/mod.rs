@@ -50,7 +50,7 @@ pub fn draw(settings: &Caching, shot: &Shot<'_, Caching>, room: Room) -> Scene {
 }
 
 /// Draws the card on the home page: Ana waits while the database repeats one query.
-pub fn poster(_: &Caching, shot: &Shot<'_, Caching>) -> Vec<Item> {
+pub fn poster(shot: &Shot<'_, Caching>) -> Vec<Item> {
     let queries = shot.world.history().tally.0.queries as usize;
     let frame = POSTER.part(140.0, 7.0, 166.0, 122.0);
     let price = database(shot.world).price;

@@ -8,7 +8,7 @@ use crate::lesson::Cue;
 use crate::sim::Span;
 
 /// Returns the default run: a miss, a crowd of hits, a sale and another miss.
-pub fn script(_: &Caching) -> Vec<Cue<Caching>> {
+pub fn script() -> Vec<Cue<Caching>> {
     vec![
         command_at(Span::ms(100), SERVER_A, Command::Read),
         command_at(Span::ms(500), SERVER_B, Command::Rush(8)),

@@ -35,7 +35,7 @@ pub fn card(settings: &Caching, world: &World<Caching>, node: NodeId) -> Card {
     cards::card(rows, world.slot(node).status)
 }
 
-pub fn badge(_: &Caching, world: &World<Caching>, node: NodeId) -> (String, Tone) {
+pub fn badge(world: &World<Caching>, node: NodeId) -> (String, Tone) {
     let text = match world.node(node) {
         Node::Server(_) => String::new(),
         Node::Database(database) => dollars(database.price),
@@ -45,7 +45,7 @@ pub fn badge(_: &Caching, world: &World<Caching>, node: NodeId) -> (String, Tone
 }
 
 /// Returns the timer that is shown as a countdown: the lifetime of the cache's copy.
-pub fn awaits(_: &Caching, _: &World<Caching>, node: NodeId) -> Option<Timer> {
+pub fn awaits(_: &World<Caching>, node: NodeId) -> Option<Timer> {
     (node == CACHE).then_some(Timer::Expiry)
 }
 

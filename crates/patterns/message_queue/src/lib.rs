@@ -1,12 +1,9 @@
 //! The "Message queues" pattern, illustrated by orders that become parcels. This file connects the
-//! pattern to the lab.
+//! pattern to the lab, and `engine/mod.rs` introduces the protocol.
 //!
-//! A shop sends orders to a broker, which appends them to partitioned logs. Packers form a consumer
-//! group: each partition has one owner, who packs its records in sequence and hands them to a dock.
-//! A committed offset says where to continue, also for a new owner after a rebalance.
-//!
-//! Shipping and committing are separate steps, so a fault between them either loses an order or
-//! repeats it. Disk writes are instant.
+//! A log keeps each order until a packer can ship it, and a committed offset says where to
+//! continue. Shipping and committing are separate steps, so a fault between them either loses an
+//! order or repeats it. Disk writes are instant.
 
 use ::lesson::*;
 
@@ -24,46 +21,124 @@ mod text;
 
 pub use settings::MessageQueue;
 
-use crate::lesson::{Lesson, Shot, Study};
-use crate::sim::{Delay, Network, Span};
+use crate::draw::{Item, Room, Scene};
+use crate::kit::trade_offs::TradeOffs;
+use crate::lesson::retelling::Retellings;
+use crate::lesson::storyboard::Storyboard;
+use crate::lesson::{
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Params, Run,
+    Shot, Study, Tone, Values,
+};
+use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::commands::Command;
 use engine::message::Message;
+use engine::note::Note;
 use pieces::Tables;
 
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    .checks(checks::model_checks::CHECKS)
+    .facts(engine::note::FACTS)
+    .quantities(checks::measures::QUANTITIES);
+
 impl Lesson for MessageQueue {
-    pieces::forward! {
-        about: text::about::ABOUT,
-        params: MessageQueue::settings,
-        new: MessageQueue::set,
-        network: |_| Network::calm(Delay::Constant(engine::protocol::DELAY)),
-        linked: MessageQueue::are_linked,
-        script: story::script::script,
-        beats: Vec::new,
-        commands: |_| Command::specs(),
-        command: |_, verb, args| Command::parse(verb, args),
-        bulk_commands: &["rush"],
-        card: text::cards::card,
-        badge: text::cards::badge,
-        lasting: text::cards::lasting,
-        metrics: checks::measures::metrics,
-        notes: engine::note::Note::describe,
-        messages: Message::describe,
-        tables: Tables::new(checks::guarantees::GUARANTEES)
-            .experiments(activities::experiments::EXPERIMENTS)
-            .checks(checks::model_checks::CHECKS)
-            .facts(engine::note::FACTS)
-            .quantities(checks::measures::QUANTITIES),
-        algorithm: text::pseudocode::algorithm,
-        storyboard: &story::chapters::STORYBOARD,
-        retellings: story::retellings::RETELLINGS,
-        scene: scene::draw,
-        poster: scene::poster,
-        trade_offs: activities::trade_offs::TRADE_OFFS,
-        exercises: include_str!("activities/exercises.txt"),
-        study: Study { compare: Some("packers"), measure: "" },
-        // In effect no limit, because `engine/progress.rs` ends a run that cannot get further.
-        settle: Span::seconds(86_400),
-        looks_at_seed: false,
+    pieces::forward! { tables: TABLES, notes: Note::describe, messages: Message::describe }
+
+    fn about() -> About {
+        text::about::ABOUT
+    }
+
+    fn params() -> Params {
+        MessageQueue::settings()
+    }
+
+    fn new(values: &Values) -> Self {
+        MessageQueue::set(values)
+    }
+
+    fn network(&self) -> Network {
+        Network::calm(Delay::Constant(engine::protocol::DELAY))
+    }
+
+    fn linked(&self, a: NodeId, b: NodeId) -> bool {
+        self.are_linked(a, b)
+    }
+
+    fn script(&self) -> Vec<Cue<Self>> {
+        story::script::script(self)
+    }
+
+    fn beats(&self) -> Vec<Beat<Self>> {
+        Vec::new()
+    }
+
+    fn commands(&self) -> Vec<CommandSpec> {
+        Command::specs()
+    }
+
+    fn command(&self, verb: &str, args: &[Arg]) -> Result<Self::Command, String> {
+        Command::parse(verb, args)
+    }
+
+    fn bulk_commands() -> &'static [&'static str] {
+        &["rush"]
+    }
+
+    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
+        text::cards::card(self, world, node)
+    }
+
+    fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
+        text::cards::badge(world, node)
+    }
+
+    fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
+        text::cards::lasting(world, node)
+    }
+
+    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
+        checks::measures::metrics(run)
+    }
+
+    fn algorithm(&self) -> Algorithm {
+        text::pseudocode::algorithm(self)
+    }
+
+    fn storyboard() -> Option<&'static Storyboard> {
+        Some(&story::chapters::STORYBOARD)
+    }
+
+    fn retellings() -> Retellings {
+        story::retellings::RETELLINGS
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        Some(scene::draw(self, shot, room))
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(self, shot)
+    }
+
+    fn trade_offs() -> TradeOffs {
+        activities::trade_offs::TRADE_OFFS
+    }
+
+    fn exercises() -> &'static str {
+        include_str!("activities/exercises.txt")
+    }
+
+    fn study() -> Study {
+        Study { compare: Some("packers"), measure: "" }
+    }
+
+    /// In effect no limit, because `engine/progress.rs` ends a run that cannot get further.
+    fn settle(&self) -> Span {
+        Span::seconds(86_400)
+    }
+
+    fn looks_at_seed() -> bool {
+        false
     }
 
     fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {

@@ -26,7 +26,7 @@ pub const QUANTITIES: &[Quantity] = &[
         .if_zero("no order overtook an earlier one"),
 ];
 
-pub fn metrics(_: &MessageQueue, run: &Run<'_, MessageQueue>) -> Vec<Metric> {
+pub fn metrics(run: &Run<'_, MessageQueue>) -> Vec<Metric> {
     let world = run.world;
     let (counts, parcels) = (&world.history().counts.0, &world.dock().parcels);
     let count = |number: usize| Some(number as f64);

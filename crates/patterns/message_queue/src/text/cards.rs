@@ -14,7 +14,7 @@ fn list<T: ToString>(all: impl IntoIterator<Item = T>) -> String {
     recent(all.into_iter().map(|it| it.to_string()))
 }
 
-pub fn badge(_: &MessageQueue, world: &World<MessageQueue>, node: NodeId) -> (String, Tone) {
+pub fn badge(world: &World<MessageQueue>, node: NodeId) -> (String, Tone) {
     let text = match world.node(node) {
         Node::Shop(shop) => pluralize(shop.orders.len() as u64, "order"),
         Node::Broker(broker) => format!("lag {}", broker.lag()),
@@ -76,7 +76,7 @@ fn packer_rows(settings: &MessageQueue, packer: &Packer) -> Vec<Row> {
     rows
 }
 
-pub fn lasting(_: &MessageQueue, world: &World<MessageQueue>, node: NodeId) -> Vec<Lasting> {
+pub fn lasting(world: &World<MessageQueue>, node: NodeId) -> Vec<Lasting> {
     let packing = world.job(node).filter(|job| job.stage == Stage::Packing);
     packing
         .map(|job| Lasting::new(format!("packs {}", job.order), Tone::Active))

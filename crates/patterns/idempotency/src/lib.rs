@@ -1,16 +1,8 @@
 //! The "Retries and idempotency" pattern, illustrated by a card payment. This file connects the
-//! pattern to the lab and sets the network delay.
+//! pattern to the lab and sets the network delay, and `engine/mod.rs` introduces the protocol.
 //!
 //! A sender cannot tell a lost request from a lost reply, so it repeats the request. Every attempt
 //! carries the same unique id, the idempotency key, by which the receiver recognizes a repeat.
-//!
-//! Requests are repeated in two places:
-//!
-//! - A customer's phone sends `Charge` with a key to the payment service, and retries until it
-//!   receives `Paid`. The service stores its reply under that key.
-//! - The service sends `OrderPaid` with an id to the warehouse. The service keeps each order in an
-//!   outbox, and resends the order until the warehouse replies with `Ack`. The warehouse ships once
-//!   for each id.
 //!
 //! A charge is a row in the service's own database. A database transaction runs within one
 //! simulation step, and it is durable before that step sends any message.
@@ -31,8 +23,16 @@ mod text;
 
 pub use settings::Idempotency;
 
-use crate::lesson::Lesson;
-use crate::sim::{Delay, Network, Span};
+use crate::draw::{Item, Room, Scene};
+use crate::kit::trade_offs::TradeOffs;
+use crate::lesson::narration::Narration;
+use crate::lesson::retelling::Retellings;
+use crate::lesson::storyboard::Storyboard;
+use crate::lesson::{
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Moment, Params,
+    Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
+};
+use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::message::{Message, Note};
 use engine::protocol::{ANA, SERVICE};
 use pieces::Tables;
@@ -47,48 +47,146 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .parts(story::adaptive::wording::PARTS);
 
 impl Lesson for Idempotency {
-    pieces::forward! {
-        about: text::about::ABOUT,
-        params: settings::params,
-        new: Idempotency::set,
-        network: |_| Network::calm(Delay::Constant(DELAY)),
-        tables: TABLES,
-        notes: Note::describe,
-        messages: Message::describe,
-        message_title: |settings, _, message| Some(message.full_title(settings)),
-        commands: engine::commands::specs,
-        command: engine::commands::parse,
-        bulk_commands: &["rush"],
+    pieces::forward! { tables: TABLES, notes: Note::describe, messages: Message::describe }
 
-        script: story::script::script,
-        beats: story::adaptive::parts,
-        narration: story::adaptive::narration,
-        tell: story::adaptive::caption,
-        tell_note: story::adaptive::note,
-        sending_parts: story::adaptive::wording::SENDING_PARTS,
-        storyboard: &story::chapters::STORYBOARD,
-        retellings: story::retellings::RETELLINGS,
+    fn about() -> About {
+        text::about::ABOUT
+    }
 
-        scene: scene::draw,
-        poster: scene::poster,
-        card: text::cards::card,
-        badge: text::cards::badge,
-        lasting: text::cards::lasting,
-        linked: |_, a, b| a == SERVICE || b == SERVICE,
-        awaits: |_, world, node| world.slot(node).timers.last().copied().filter(|_| node == ANA),
-        algorithm: text::pseudocode::algorithm,
-        part_lines: text::pseudocode::PART_LINES,
+    fn params() -> Params {
+        settings::params()
+    }
 
-        topics: activities::experiments::TOPICS,
-        trade_offs: activities::trade_offs::TRADE_OFFS,
-        exercises: include_str!("activities/exercises.txt"),
-        worksheet: include_str!("activities/worksheet.txt"),
-        metrics: checks::measures::metrics,
-        theory: checks::theory::theory,
-        study: activities::experiments::STUDY,
-        sweeps: activities::experiments::SWEEPS,
-        looks_at_seed: false,
-        // In effect, forever: `Protocol::rests` ends the run once resending can change nothing.
-        settle: Span::seconds(86_400),
+    fn new(values: &Values) -> Self {
+        Idempotency::set(values)
+    }
+
+    fn network(&self) -> Network {
+        Network::calm(Delay::Constant(DELAY))
+    }
+
+    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
+        Some(message.full_title(self))
+    }
+
+    fn commands(&self) -> Vec<CommandSpec> {
+        engine::commands::specs()
+    }
+
+    fn command(&self, verb: &str, _: &[Arg]) -> Result<Self::Command, String> {
+        engine::commands::parse(verb)
+    }
+
+    fn bulk_commands() -> &'static [&'static str] {
+        &["rush"]
+    }
+
+    fn script(&self) -> Vec<Cue<Self>> {
+        story::script::script(self)
+    }
+
+    fn beats(&self) -> Vec<Beat<Self>> {
+        story::adaptive::parts()
+    }
+
+    fn narration(&self) -> Narration<Self> {
+        story::adaptive::narration()
+    }
+
+    fn tell(&self, now: &Moment<'_, Self>) -> Option<String> {
+        story::adaptive::caption(now)
+    }
+
+    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+        story::adaptive::note(self, world, note)
+    }
+
+    fn sending_parts() -> &'static [&'static str] {
+        story::adaptive::wording::SENDING_PARTS
+    }
+
+    fn storyboard() -> Option<&'static Storyboard> {
+        Some(&story::chapters::STORYBOARD)
+    }
+
+    fn retellings() -> Retellings {
+        story::retellings::RETELLINGS
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        Some(scene::draw(self, shot, room))
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(self, shot)
+    }
+
+    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
+        text::cards::card(self, world, node)
+    }
+
+    fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
+        text::cards::badge(world, node)
+    }
+
+    fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
+        text::cards::lasting(world, node)
+    }
+
+    fn linked(&self, a: NodeId, b: NodeId) -> bool {
+        a == SERVICE || b == SERVICE
+    }
+
+    fn awaits(&self, world: &World<Self>, node: NodeId) -> Option<Self::Timer> {
+        world.slot(node).timers.last().copied().filter(|_| node == ANA)
+    }
+
+    fn algorithm(&self) -> Algorithm {
+        text::pseudocode::algorithm(self)
+    }
+
+    fn part_lines() -> &'static [(&'static str, &'static str)] {
+        text::pseudocode::PART_LINES
+    }
+
+    fn topics() -> &'static [Phrase] {
+        activities::experiments::TOPICS
+    }
+
+    fn trade_offs() -> TradeOffs {
+        activities::trade_offs::TRADE_OFFS
+    }
+
+    fn exercises() -> &'static str {
+        include_str!("activities/exercises.txt")
+    }
+
+    fn worksheet() -> &'static str {
+        include_str!("activities/worksheet.txt")
+    }
+
+    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
+        checks::measures::metrics(self, run)
+    }
+
+    fn theory(&self) -> Vec<Theory> {
+        checks::theory::theory(self)
+    }
+
+    fn study() -> Study {
+        activities::experiments::STUDY
+    }
+
+    fn sweeps() -> &'static [Sweep] {
+        activities::experiments::SWEEPS
+    }
+
+    fn looks_at_seed() -> bool {
+        false
+    }
+
+    /// In effect, forever: `Protocol::rests` ends the run once resending can change nothing.
+    fn settle(&self) -> Span {
+        Span::seconds(86_400)
     }
 }

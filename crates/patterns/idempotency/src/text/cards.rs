@@ -19,7 +19,7 @@ fn phase_label(phase: Phase) -> (&'static str, Tone) {
     }
 }
 
-pub(crate) fn badge(_: &Idempotency, world: &World<Idempotency>, node: NodeId) -> (String, Tone) {
+pub(crate) fn badge(world: &World<Idempotency>, node: NodeId) -> (String, Tone) {
     match world.node(node) {
         Node::Phone(phone) if node != ANA => (format!("{} paid", phone.paid_count()), Tone::Plain),
         Node::Phone(phone) => match phone.purchases.last() {
@@ -81,7 +81,7 @@ fn service_rows(settings: &Idempotency, service: &Service) -> Vec<Row> {
 }
 
 /// Returns the state that the diagram draws as a bar on the node's lane.
-pub(crate) fn lasting(_: &Idempotency, world: &World<Idempotency>, node: NodeId) -> Vec<Lasting> {
+pub(crate) fn lasting(world: &World<Idempotency>, node: NodeId) -> Vec<Lasting> {
     let is_sleeping =
         |phone: &Phone| phone.purchases.last().is_some_and(|it| it.phase == Phase::Sleeping);
     match world.node(node) {

@@ -25,7 +25,7 @@ fn text_if_noted(now: &Now<'_>, predicate: impl Fn(&Note) -> bool, text: &str) -
 }
 
 /// Returns a custom caption for this step if the generic caption would be misleading.
-pub(crate) fn caption(_: &Idempotency, now: &Now<'_>) -> Option<String> {
+pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
     if now.step.index == 0 {
         return Some(text::START.to_string());
     }

@@ -24,6 +24,15 @@ fn files(folder: &str) -> Vec<String> {
     all
 }
 
+/// Whether the file at `path` holds tests, or only a list of modules.
+fn may_be_omitted(path: &str) -> bool {
+    let is_listing = |line: &str| {
+        let is_module = line.trim_start_matches("pub(crate) ").starts_with("mod ");
+        line.is_empty() || line.starts_with("//!") || is_module
+    };
+    path.contains("/tests/") || read(path).lines().all(is_listing)
+}
+
 #[test]
 fn the_code_blocks_are_the_files_of_the_example() {
     let mut shown = BTreeMap::new();
@@ -33,9 +42,11 @@ fn the_code_blocks_are_the_files_of_the_example() {
             None => assert_ne!(block.language, "rust", "code that is in no file: {}", block.text),
         }
     }
-    for path in files(&format!("{EXAMPLE}/src")).into_iter().filter(|it| !it.ends_with("tests.rs"))
-    {
-        let block = shown.remove(&path).unwrap_or_else(|| panic!("{TUTORIAL} omits {path}"));
+    for path in files(&format!("{EXAMPLE}/src")) {
+        let Some(block) = shown.remove(&path) else {
+            assert!(may_be_omitted(&path), "{TUTORIAL} omits {path}");
+            continue;
+        };
         assert!(block == read(&path), "{TUTORIAL} differs from {path}: copy the file into it");
     }
     assert_eq!(shown.keys().next(), None, "{TUTORIAL} shows a file that does not exist");
@@ -44,7 +55,7 @@ fn the_code_blocks_are_the_files_of_the_example() {
 /// The other tests of the manual skip the example's links. Its own tests must therefore open them.
 #[test]
 fn the_links_in_the_tutorial_are_tested_with_the_example() {
-    let (text, tests) = (read(TUTORIAL), read(&format!("{EXAMPLE}/src/tests.rs")));
+    let (text, tests) = (read(TUTORIAL), read(&format!("{EXAMPLE}/src/tests/mod.rs")));
     let words = text.split(['`', '\'', ' ', '\n']).map(|word| word.trim_start_matches("#/"));
     let queries: Vec<_> = words.filter_map(|word| word.strip_prefix("sequence-number?")).collect();
     assert!(!queries.is_empty());

@@ -1,6 +1,6 @@
 //! Tests what the pattern claims. The shared tests cover random faults, links and layouts.
 
-use crate::engine::RULES;
+use crate::engine::algorithm::RULES;
 use crate::guide::Pattern;
 use claims::Claim;
 use testing::{badges, run};
@@ -23,7 +23,7 @@ fn the_chapter_stops_where_screen_a_shows_and_ignores_an_update() {
 
 #[test]
 fn another_screen_costs_a_message() {
-    let (lesson, declared) = (crate::guide::lesson(), crate::trade_offs::TRADE_OFFS);
+    let (lesson, declared) = (crate::guide::lesson(), crate::activities::trade_offs::TRADE_OFFS);
     let subject = testing::trade_offs::Subject { lesson, declared };
     assert_eq!(subject.rows("", "screens", "2", "3")[1], "messages");
 }

@@ -5,7 +5,7 @@ use crate::kit::trade_offs::{
 };
 use crate::lesson::Values;
 
-pub(super) const TRADE_OFFS: TradeOffs =
+pub const TRADE_OFFS: TradeOffs =
     TradeOffs { settings: &[Setting::new("screens", effects, picture)], happenings: &[] };
 
 const ONE_UPDATE: &str = "skip=all&do=5ms.publish.S";

@@ -1,0 +1,4 @@
+//! Everything that a learner does besides reading the story.
+
+pub(crate) mod experiments;
+pub(crate) mod trade_offs;

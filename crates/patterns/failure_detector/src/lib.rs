@@ -10,12 +10,7 @@
 //!
 //! Each of the monitor's actions has its own threshold (Hayashibara et al. 2004). By default, the
 //! monitor alerts the on-call team when φ reaches 3. When φ reaches 8, it suspects a crash and
-//! sends two orders:
-//!
-//! - FAIL OVER goes to the gateway, which sends SERVE to a standby machine. When the standby
-//!   answers READY, the gateway moves the service's traffic to it.
-//! - REPLACE goes to the orchestrator, which sends START to the service. The service's new process
-//!   then sends heartbeats to the monitor again.
+//! orders a failover and a restart.
 //!
 //! With `detector=swim` there is no monitor: members probe each other ([`swim`]).
 //!
@@ -29,22 +24,6 @@
 //!   [`swim::probe_order`]: the round-robin choice of the next member to probe.
 //! - [`swim::theory`]: the expected time to the first probe of a crashed member, and the false
 //!   positive rate.
-//!
-//! The files have these roles. The `swim` folder has its own files for most of them.
-//!
-//! | Part | Files |
-//! |---|---|
-//! | Vocabulary | `settings`, `message`, `commands`, `counterparts`, `network` |
-//! | Detection | `service`, `monitor`, `monitor_pause`, `watch` |
-//! | Suspicion level | `gaps`, `suspicion_level`, `phi`, `adaptive_timeout` |
-//! | Response to a suspicion | `dispatcher`, `gateway`, `orchestrator` |
-//! | Engine and its rules | `protocol`, `algorithm`, `pseudocode` |
-//! | Judging a run | `history`, `distorted_gaps`, `guarantees`, `model_checks` |
-//! | Results of a run | `measures`, `verdicts` |
-//! | Gains and prices of the settings | `trade_offs` |
-//! | Teaching | `about`, `chapters`, `script`, `story*`, `experiments`, `guide`, `text` |
-//! | Display | `scene`, `cards`, `chart` |
-//! | Free play | `free_play` |
 //!
 //! Not modeled: a second monitor that watches the first, individual client requests, and the state
 //! that a standby would need. The monitor's failover decisions survive a crash, but writing them to
@@ -78,36 +57,32 @@ pub use settings::{Action, Detector, FailureDetector, Latency, Mistake, Model, W
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
 use crate::lesson::retelling::Retellings;
-use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Algorithm, AlternateAnswer, Arg, Beat, Card, Chart, Check, CommandSpec, Cue,
-    Distribution, Lasting, Lesson, MessageRole, Metric, Moment, Params, Phrase, Phrases, Preset,
-    Run, Shot, Study, Sweep, Theory, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, Chart, CommandSpec, Cue, Distribution, Lasting, Lesson,
+    MessageRole, Metric, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
 };
 use crate::live::Act;
 use crate::sim::{Delay, Event, Network, NodeId, Span, Time, World};
 use engine::message::{Command, Message, Note};
-use text::{PHRASES, both};
+use pieces::Tables;
 
-/// Alternative runs in which a question of the story has a different answer than in the default
-/// run.
-const ALTERNATE_ANSWERS: &[AlternateAnswer] = both!(
-    story::adaptive::questions::ALTERNATE_ANSWERS,
-    story::adaptive::swim::questions::ALTERNATE_ANSWERS
-);
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    .checks(checks::model_checks::CHECKS)
+    .quantities(checks::measures::QUANTITIES)
+    .parts(story::adaptive::tables::PARTS)
+    .elsewhere(story::adaptive::tables::ALTERNATE_ANSWERS);
 
 impl Lesson for FailureDetector {
+    pieces::forward! { tables: TABLES }
+
     fn about() -> About {
         text::about::ABOUT
     }
 
     fn params() -> Params {
         settings::params()
-    }
-
-    fn phrases() -> Phrases {
-        Phrases { elsewhere: ALTERNATE_ANSWERS, ..PHRASES }
     }
 
     fn exercises() -> &'static str {
@@ -122,16 +97,8 @@ impl Lesson for FailureDetector {
         activities::trade_offs::TRADE_OFFS
     }
 
-    fn statements() -> Statements {
-        checks::verdicts::STATEMENTS
-    }
-
-    fn presets() -> &'static [Preset] {
-        activities::experiments::PRESETS
-    }
-
     fn topics() -> &'static [Phrase] {
-        text::TOPICS
+        activities::experiments::TOPICS
     }
 
     fn retellings() -> Retellings {
@@ -164,10 +131,6 @@ impl Lesson for FailureDetector {
 
     fn rests_on_time() -> bool {
         true
-    }
-
-    fn checks() -> &'static [Check] {
-        checks::model_checks::CHECKS
     }
 
     fn new(values: &Values) -> FailureDetector {

@@ -1,162 +1,322 @@
-//! The experiments, the parameter sweeps, and the defaults for "Compare settings" and "Many runs".
-//! The titles and hints are in `text/experiments.rs` and `text/swim/experiments.rs`.
+//! The experiments and their headings, the parameter sweeps, and the defaults of the **Compare
+//! settings** and **Many runs** panels.
 
-use crate::kit::tables::Experiments;
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Plot, Preset, Setting, Spacing, Study, Sweep};
-use crate::text::{self, PHRASES};
-
-const EXPERIMENTS: Experiments = Experiments(PHRASES.experiments);
+use crate::lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments, in the order of their topics.
-pub(crate) const PRESETS: &[Preset] = &[
-    EXPERIMENTS.claim(
+pub(crate) const EXPERIMENTS: Experiments = experiments![
+    Experiment::claim(
         1,
         "crash-found",
+        "A crash is found at the time worked out beforehand",
+        "Heartbeats come exactly once a second, so σ is at its floor of 100 ms. Watch the last \
+         one: φ = 8 is reached 1.561201 s after it, to the microsecond.",
         "services=1&latency=constant&workload=empty&do=20s.crash.S1",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         1,
         "crash-exponential",
+        "Cassandra's formula finds the same crash much later",
+        "It assumes that long gaps are common, so φ = 8 takes 18.42 mean gaps. Watch the \
+         suspicion: it comes 18.42 s after the last heartbeat.",
         "services=1&latency=constant&workload=empty&model=exponential&do=20s.crash.S1",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         2,
         "jitter-timeout",
+        "On a jittery connection, a fixed timeout is often wrong",
+        "Service 1 is alive all the time. Watch it between 15 s and 75 s: a timeout of 1.6 s \
+         suspects it again and again.",
         "services=2&workload=empty&model=timeout&timeout=1.6s&jitter=350ms&seed=2&\
          do=15s.jitter.S1~75s.calm.S1",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         2,
         "jitter-phi",
+        "On the same connection, φ adapts",
+        "Until 22\u{a0}s the heartbeats arrive at the same times as with the timeout, whose first \
+         false alarm then restarts the service. The more uneven the gaps get, the larger σ is, and \
+         the more slowly φ rises.",
         "services=2&workload=empty&jitter=350ms&seed=2&do=15s.jitter.S1~75s.calm.S1",
     ),
-    EXPERIMENTS.claim(3, "alert-only", "workload=empty&do=4100ms.slow.S2~6100ms.calm.S2"),
-    EXPERIMENTS.claim(
+    Experiment::claim(
+        3,
+        "alert-only",
+        "Between the thresholds there is an alert, but no failover",
+        "A late heartbeat of Service 2 brings φ over 3, but not to 8. Watch the monitor at 4.9 s: \
+         it alerts the on-call team, and the traffic stays where it is.",
+        "workload=empty&do=4100ms.slow.S2~6100ms.calm.S2",
+    ),
+    Experiment::claim(
         4,
         "low-threshold",
+        "A low threshold finds crashes early and is often wrong",
+        "At φ = 1, 1 gap in 10 is long enough for a suspicion. Measure many seeds, and look at the \
+         false alarms and at the time from crash to suspicion.",
         "phi=1&services=1&workload=probe&latency=exponential&delay=300ms",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         4,
         "high-threshold",
+        "A high threshold is hardly ever wrong, but late",
+        "Until 7.8\u{a0}s the heartbeats arrive at the same times as with φ = 1, where a false \
+         alarm then restarts the service. A monitor that waits longer is wrong less often, and it \
+         finds the crash later.",
         "phi=12&services=1&workload=probe&latency=exponential&delay=300ms",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         5,
         "unlike-connections",
+        "Two connections are noisy, and one timeout is for all",
+        "Watch a timeout of 2 s suspect the jittery Services 1 and 2 again and again. A longer one \
+         would be slow on the calm connections too. Under Measure, the sweep “When φ beats a \
+         timeout” compares it with φ.",
         "model=timeout&timeout=2s&action=alert&workload=probe&jitter=400ms&\
          do=0.jitter.S1~0.jitter.S2",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         5,
         "alike-connections",
+        "If all connections are alike, a timeout is as good",
+        "One number fits every connection all day, so there is nothing to learn. Over many runs φ \
+         raises more false alarms here than an equally fast timeout.",
         "action=alert&workload=probe&services=2&latency=exponential&delay=250ms&phi=4",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         6,
         "lost-heartbeats",
+        "Lost heartbeats make the detection slower",
+        "1 heartbeat in 4 is lost, so the gaps get longer and more uneven. Watch how late the \
+         crash of Service 1 is found. Thanks to the acceptable pause of 3 s the monitor learns \
+         these gaps.",
         "services=1&workload=probe&loss=25%&pause=3s&action=alert&seed=3",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         7,
         "outage",
+        "A long outage does not delay the next detection",
+        "Service 1 is down for 20 s and comes back. Watch its second crash at 50 s: the monitor \
+         finds it as fast as the first.",
         "services=1&latency=constant&workload=empty&action=alert&\
          do=15s.stop.S1~35s.restore.S1~50s.stop.S1~90s.restore.S1",
     ),
-    EXPERIMENTS.claim(8, "monitor-paused", "workload=empty&do=5200ms.freeze.M.5000"),
-    EXPERIMENTS.claim(9, "constant-load", "detector=swim&members=20&periods=10&skip=all"),
-    EXPERIMENTS.claim(
+    Experiment::claim(
+        8,
+        "monitor-paused",
+        "A monitor that was paused for 5 s suspects no service",
+        "Watch the monitor resume at 10.2 s. It finds its own timers late, so it knows that it was \
+         paused itself, and it suspects no service.",
+        "workload=empty&do=5200ms.freeze.M.5000",
+    ),
+    Experiment::claim(
+        9,
+        "constant-load",
+        "With SWIM, a member sends two messages per period",
+        "A ping and an ack, in a group of 20 as in a group of 200. Change the number of members, \
+         and look at the messages per member and period.",
+        "detector=swim&members=20&periods=10&skip=all",
+    ),
+    Experiment::claim(
         9,
         "all-to-all",
+        "If all send heartbeats to all, the load grows with the group",
+        "Each of 20 members sends 19 heartbeats a period, 380 in all. With twice as many members \
+         there are four times as many messages.",
         "detector=swim&probe=everybody&members=20&periods=10&skip=all",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         10,
         "first-probe",
+        "A crash is pinged within 1.58 periods on average",
+        "That is so in a group of any size. Measure many seeds, and look at the time from the \
+         crash to the first ping.",
         "detector=swim&probe=random&members=50&periods=12&skip=all&do=2s.crash.M50",
     ),
-    EXPERIMENTS.claim(10, "to-the-last", "detector=swim&skip=all&do=2s.crash.M8"),
-    EXPERIMENTS.claim(
+    Experiment::claim(
+        10,
+        "to-the-last",
+        "From a crash to the last member that hears of it",
+        "One member finds no answer and suspects a crash, and others confirm it. The news travels \
+         on pings and acks, until all members know.",
+        "detector=swim&skip=all&do=2s.crash.M8",
+    ),
+    Experiment::claim(
         11,
         "others-reach-it",
+        "If a connection is broken, other members still reach it",
+        "Members 1 and 2 cannot talk to each other, and there is no time to refute. Watch the \
+         ping-req: others pass the ping on, and the ack back.",
         "detector=swim&suspicion=0&skip=all&do=0.cut.M1-M2~0.cut.M2-M1~20s.heal",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         11,
         "nobody-asked",
+        "If no other member is asked, a live one is declared dead",
+        "The same broken connection, with k = 0. The first of the two that pings the other one \
+         takes the broken connection for a crash, and tells all members.",
         "detector=swim&suspicion=0&k=0&skip=all&do=0.cut.M1-M2~0.cut.M2-M1~20s.heal",
     ),
-    EXPERIMENTS.claim(12, "slow-refutes", "detector=swim&skip=all&do=2s.pause.M3~5s.resume.M3"),
-    EXPERIMENTS.claim(
+    Experiment::claim(
+        12,
+        "slow-refutes",
+        "A member that was paused refutes the suspicion",
+        "Member 3 is paused for three periods and suspected. Watch it at 5 s: it reads that in its \
+         messages and raises its incarnation.",
+        "detector=swim&skip=all&do=2s.pause.M3~5s.resume.M3",
+    ),
+    Experiment::claim(
         12,
         "no-time",
+        "Without time to refute, a paused member is declared dead",
+        "The same pause. Member 3 is declared dead before it can answer. It hears of that at 5 s, \
+         and starts as a new instance.",
         "detector=swim&suspicion=0&skip=all&do=2s.pause.M3~5s.resume.M3",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         12,
         "partition",
+        "After a partition, both sides find each other again",
+        "Each side declares the other one dead. Now and then a member pings one of the dead. Watch \
+         what happens after 45 s, when all connections work again.",
         "detector=swim&skip=all&do=2s.split.M1,M2,M3,M4.M5,M6,M7,M8~45s.heal~90s.heal",
     ),
-    EXPERIMENTS.claim(13, "with-failover", "services=1&workload=empty&start=30s&do=20s.stop.S1"),
-    EXPERIMENTS.claim(
+    Experiment::claim(
+        13,
+        "with-failover",
+        "With failover, clients wait for seconds",
+        "The restart takes 30 s, but the standby answers as soon as the monitor suspects the \
+         crash. Over a year with 30 crashes clients wait for about 2 minutes: 99.9996% \
+         availability.",
+        "services=1&workload=empty&start=30s&do=20s.stop.S1",
+    ),
+    Experiment::claim(
         13,
         "restart-alone",
+        "Without failover, clients wait for the restart",
+        "The same crash, but no standby answers until the new instance runs. Over the same year \
+         clients wait for about 45 minutes: 99.99% availability.",
         "services=1&workload=empty&start=30s&action=restart&do=20s.stop.S1",
     ),
-    EXPERIMENTS.broken(
+    Experiment::mistake(
         "skip-outage",
+        "Broken rule: an outage joins the statistics",
+        "The monitor learns one gap of 20 s. Watch the second crash at 50 s: it takes many times \
+         as long to find as the first.",
         "mistake=learns-outage&services=1&latency=constant&workload=empty&action=alert&\
          do=15s.stop.S1~35s.restore.S1~50s.stop.S1~90s.restore.S1",
     ),
-    EXPERIMENTS
-        .broken("own-pause", "mistake=no-pause-guard&workload=empty&do=5200ms.freeze.M.5000"),
-    EXPERIMENTS.broken(
+    Experiment::mistake(
+        "own-pause",
+        "Broken rule: a paused monitor suspects every service",
+        "The monitor resumes at 10.2 s and looks at its clock before it reads its messages. Watch \
+         it suspect all four services at once.",
+        "mistake=no-pause-guard&workload=empty&do=5200ms.freeze.M.5000",
+    ),
+    Experiment::mistake(
         "true-tail",
+        "Broken rule: the tail is computed as 1 − cdf",
+        "The two numbers are nearly equal, so from φ = 16 on nothing is left of their difference, \
+         and φ is infinite. Watch the moment of the suspicion: it is not the right one.",
         "mistake=naive-tail&phi=16&services=1&latency=constant&workload=empty&do=20s.crash.S1",
     ),
-    EXPERIMENTS.broken(
+    Experiment::mistake(
         "newer-only",
+        "Broken rule: a repeated heartbeat counts again",
+        "4 of 10 heartbeats arrive twice, and each copy makes a gap of almost nothing. The mean \
+         falls and σ grows, so the statistics describe no real network.",
         "mistake=counts-duplicates&dup=40%&workload=empty&services=2&do=9s.stop.S2",
     ),
-    EXPERIMENTS.broken(
+    Experiment::mistake(
         "two-thresholds",
+        "Broken rule: an alert causes a failover",
+        "The connection of Service 2 is only slow. Watch the monitor at 4.9 s: it moves the \
+         traffic of a live service and has it restarted.",
         "mistake=acts-on-alert&workload=empty&do=4100ms.slow.S2~6100ms.calm.S2",
     ),
-    EXPERIMENTS.broken(
+    Experiment::mistake(
         "own-incarnation",
+        "Broken rule: any member may raise an incarnation",
+        "Member 3 was only paused. A member that hears it again clears it with an incarnation that \
+         Member 3 has never reached.",
         "detector=swim&mistake=raise-others&skip=all&do=2s.pause.M3~4.76s.resume.M3",
     ),
-    EXPERIMENTS.broken(
+    Experiment::mistake(
         "refute",
+        "Broken rule: a suspicion is not refuted",
+        "Member 3 is back in time and reads that it is suspected, but it does nothing. Watch it \
+         being declared dead although it is alive.",
         "detector=swim&mistake=no-refutation&skip=all&do=2s.pause.M3~5s.resume.M3",
     ),
-    EXPERIMENTS.broken(
+    Experiment::mistake(
         "later-wins",
+        "Broken rule: old news clears a suspicion",
+        "Only a higher incarnation may clear Member 3. Here old news does it as well, so what a \
+         member knows goes back and forth.",
         "detector=swim&mistake=alive-again&skip=all&do=2s.pause.M3~5s.resume.M3",
     ),
-    EXPERIMENTS.broken(
+    Experiment::mistake(
         "new-instance",
+        "Broken rule: a member returns under its old number",
+        "Member 8 was declared dead, and that is final for an instance. It comes back as the same \
+         one, so no member lets it in again.",
         "detector=swim&mistake=same-life&skip=all&do=2s.crash.M8~40s.restart.M8",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         5,
         "calm-crash",
+        "Is φ both faster and less often wrong than a timeout?",
+        "Two of four connections are jittery, and a service on a calm one crashes. Watch how much \
+         silence φ = 4 allows each service. Under Measure, the sweep “When φ beats a timeout” \
+         compares many runs.",
         "phi=4&jitter=400ms&workload=probe&after=30s&seed=11&do=0.jitter.S3~0.jitter.S4",
     ),
-    EXPERIMENTS.claim(
+    Experiment::claim(
         5,
         "jittery-crash",
+        "Does φ beat a timeout if a jittery service crashes?",
+        "Two of four connections are jittery, and a service on one of them crashes. Watch how much \
+         silence φ = 4 allows it. Under Measure, the sweep “When φ beats a timeout” compares many \
+         runs.",
         "phi=4&jitter=400ms&workload=probe&after=30s&seed=11&do=0.jitter.S1~0.jitter.S2",
     ),
+];
+
+/// Headings that group the experiments, each keyed by the id of its first experiment.
+pub(crate) const TOPICS: &[Phrase] = &[
+    phrase(
+        "crash-found",
+        "Timeouts and thresholds",
+        "Every detector trades fast detection against false alarms.",
+    ),
+    phrase(
+        "unlike-connections",
+        "Bad connections, outages and pauses",
+        "A monitor can learn from some gaps, and has to ignore others.",
+    ),
+    phrase(
+        "constant-load",
+        "SWIM: large groups without a monitor",
+        "Members ping each other and pass the news on.",
+    ),
+    phrase(
+        "others-reach-it",
+        "SWIM: avoiding false alarms",
+        "Other members try too, and a suspect gets time to answer.",
+    ),
+    phrase("with-failover", "Failover", "A standby shortens the time that clients have to wait."),
+    phrase("skip-outage", "Break a rule of the monitor", "Each run switches off one line."),
+    phrase("own-incarnation", "Break a rule of SWIM", "Each run switches off one line."),
+    phrase("calm-crash", "φ against a timeout", "Some connections are jittery, and some are calm."),
 ];
 
 /// The parameter sweeps of both detectors.
 pub(crate) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "threshold",
-        title: phrase_by_id("threshold", text::SWEEPS).title,
-        watch: phrase_by_id("threshold", text::SWEEPS).text,
+        title: "A lower threshold is faster and more often wrong",
+        watch: "Delays are exponential, so heartbeats come unevenly. A lower threshold finds a \
+                crash sooner and suspects live services more often (Hayashibara and others 2004).",
         claim: 4,
         base: "workload=probe&action=alert&services=2&after=120s&latency=exponential&delay=250ms",
         over: "phi",
@@ -175,8 +335,10 @@ pub(crate) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "probing",
-        title: phrase_by_id("probing", text::SWEEPS).title,
-        watch: phrase_by_id("probing", text::SWEEPS).text,
+        title: "What watching costs in a growing group",
+        watch: "A member pings one other in each period, so its load is the same in a group of any \
+                size. A crash waits about 1.58 periods for its first ping. Heartbeats to all cost \
+                a message for every other member.",
         claim: 9,
         base: "detector=swim&workload=probe",
         over: "members",
@@ -192,8 +354,9 @@ pub(crate) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "relays",
-        title: phrase_by_id("relays", text::SWEEPS).title,
-        watch: phrase_by_id("relays", text::SWEEPS).text,
+        title: "What it is worth to ask others",
+        watch: "Some messages are lost, and all members are alive. Each further member that is \
+                asked has its own way there and back, so fewer live members seem dead.",
         claim: 11,
         base: "detector=swim&workload=empty&members=20&periods=10",
         over: "k",
@@ -209,8 +372,10 @@ pub(crate) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "downtime",
-        title: phrase_by_id("downtime", text::SWEEPS).title,
-        watch: phrase_by_id("downtime", text::SWEEPS).text,
+        title: "What a crash costs the clients",
+        watch: "A service crashes, and each model notices it in its own time. With a standby, \
+                clients wait until then. Without one they also wait for the start, which takes 30 \
+                s.",
         claim: 13,
         base: "services=1&workload=probe&start=30s",
         over: "model",
@@ -225,8 +390,10 @@ pub(crate) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "uneven",
-        title: phrase_by_id("uneven", text::SWEEPS).title,
-        watch: phrase_by_id("uneven", text::SWEEPS).text,
+        title: "When φ beats a timeout",
+        watch: "Two of four connections are jittery, and a service on a calm or a jittery one \
+                crashes. φ = 4 is both faster and less often wrong than a timeout of 2 s only if \
+                the jitter is large and the crash is on a calm connection.",
         claim: 5,
         base: "workload=probe&action=alert&after=120s",
         over: "jitter",

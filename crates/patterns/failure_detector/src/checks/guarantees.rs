@@ -1,11 +1,14 @@
-//! Judges the guarantees of the heartbeat monitor and its failovers, including completeness and
-//! accuracy. In a run, each guarantee holds, breaks, or is not judged. The wording is in
-//! `text/guarantees.rs` and `verdicts.rs`.
+//! Declares the guarantees of both detectors, and judges those of the heartbeat monitor and its
+//! failovers. In a run, each guarantee holds, breaks, or is not judged. SWIM's are judged in
+//! `swim/guarantees.rs`.
 //!
 //! φ is the monitor's level of suspicion that a service has crashed. It grows with the service's
 //! silence, the time since its last heartbeat.
 
 use super::history::{Evidence, ServiceHistory, Violation};
+use super::swim::guarantees as swim;
+use super::swim::violations::unless::IMPOSSIBLE;
+use super::violations::{broken, unless};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{GATEWAY, Level, MONITOR, ORCHESTRATOR, STANDBY, Site};
 use crate::engine::monitor::{Confirmed, Incident, Monitor, TIMER_TOLERANCE};
@@ -14,9 +17,9 @@ use crate::engine::service::Process;
 use crate::engine::watch::Watch;
 use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
 use crate::sim::When::{Always, Sometimes};
-use crate::sim::{NodeId, Property, Span, World};
-use crate::text::{broken, unless};
-use crate::{Action, FailureDetector, Mistake, Model};
+use crate::sim::{NodeId, Span, World};
+use crate::{Action, Detector, FailureDetector, Mistake, Model};
+use pieces::{Guarantee, Guarantees, guarantees};
 
 /// φ is finite and never decreases as the silence grows.
 pub const RISES: &str = "rises";
@@ -47,32 +50,353 @@ pub const PROGRESS: &str = "progress";
 type CheckResult = Result<(), String>;
 type Cluster = World<FailureDetector>;
 
-pub(crate) fn all() -> Vec<Property<FailureDetector>> {
-    vec![
-        guarantee(RISES, Always, phi_is_monotonic),
-        guarantee(RESET, Always, heartbeat_resets_phi),
-        guarantee(EXACTLY, Always, suspects_at_threshold),
-        guarantee(AWAKE, Always, ignores_own_pause).of_history(),
-        guarantee(LEARNT, Always, |_, world| {
+/// The monitor's guarantees, and then SWIM's. They are ranked by how directly a user would notice a
+/// violation.
+pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
+    Guarantee::new(
+        RISES,
+        "φ never falls while a service is silent",
+        "After every heartbeat the formula is tried for silences from 0 to far beyond the \
+         threshold. φ is a number all the way, and it is never negative.",
+    )
+    .exported_as("φ is never negative and never falls while a service is silent")
+    .reported("φ did not rise steadily with the silence", "no silence has made φ fall")
+    .ranked(9)
+    .checked(|id| guarantee(id, Always, phi_is_monotonic))
+    .only_if(uses_monitor),
+    Guarantee::new(
+        RESET,
+        "A heartbeat brings φ below both thresholds",
+        "A service that has just been heard from is trusted.",
+    )
+    .exported_as("A heartbeat resets φ")
+    .reported(
+        "a heartbeat did not bring φ below the thresholds",
+        "no heartbeat has left φ at or above a threshold",
+    )
+    .ranked(8)
+    .checked(|id| guarantee(id, Always, heartbeat_resets_phi))
+    .only_if(uses_monitor),
+    Guarantee::new(
+        EXACTLY,
+        "A service is suspected exactly while φ is at or above the threshold",
+        "Nothing is polled. At every heartbeat the monitor works out when φ will reach each \
+         threshold, and sets a timer for that microsecond.",
+    )
+    .exported_as("Suspected exactly while φ has reached the threshold")
+    .reported(
+        "a suspicion did not match the threshold",
+        "no suspicion has come too early or too late",
+    )
+    .ranked(7)
+    .checked(|id| guarantee(id, Always, suspects_at_threshold))
+    .excused(clock_set_back)
+    .only_if(uses_monitor),
+    Guarantee::new(
+        AWAKE,
+        "No service is suspected because the monitor itself was paused",
+        "A monitor that was paused has heard from no service. It must not take its own pause for \
+         their silence, or learn from the heartbeats that had to wait.",
+    )
+    .exported_as("Nobody is suspected for a time in which the monitor was not awake")
+    .reported(
+        "the monitor suspected a service because of its own pause",
+        "no service has been suspected because of the monitor's own pause",
+    )
+    .ranked(3)
+    .checked(|id| guarantee(id, Always, ignores_own_pause).of_history())
+    .excused(hidden_pause)
+    .only_if(uses_monitor),
+    Guarantee::new(
+        LEARNT,
+        "Outages are left out of the statistics",
+        "A gap in which a service was suspected, or was started again, says nothing about how \
+         regular its heartbeats are.",
+    )
+    .exported_as("The gap of an outage is never learnt")
+    .reported(
+        "the monitor counted an outage as a normal gap",
+        "no outage has been counted as a normal gap",
+    )
+    .ranked(10)
+    .checked(|id| {
+        guarantee(id, Always, |_, world| {
             no_violation(world, |violation| matches!(violation, Violation::Learnt { .. }))
         })
-        .of_history(),
-        guarantee(NEWER, Always, |_, world| {
+        .of_history()
+    })
+    .only_if(uses_monitor),
+    Guarantee::new(
+        NEWER,
+        "Repeated and outdated heartbeats do not count",
+        "A copy, or a heartbeat that a newer one has overtaken, is no sign of life.",
+    )
+    .exported_as("Only a newer heartbeat counts")
+    .reported(
+        "a repeated or outdated heartbeat was counted",
+        "no repeated or outdated heartbeat has been counted",
+    )
+    .ranked(11)
+    .checked(|id| {
+        guarantee(id, Always, |_, world| {
             no_violation(world, |violation| matches!(violation, Violation::Stale { .. }))
         })
-        .of_history(),
-        guarantee(FOUNDED, Always, |_, world| {
+        .of_history()
+    })
+    .only_if(uses_monitor),
+    Guarantee::new(
+        FOUNDED,
+        "No failover below the failover threshold",
+        "Traffic is ordered away only from a service that the monitor suspects.",
+    )
+    .reported(
+        "traffic moved away from a service that was not suspected",
+        "no traffic has moved away from a trusted service",
+    )
+    .ranked(5)
+    .checked(|id| {
+        guarantee(id, Always, |_, world| {
             no_violation(world, |violation| matches!(violation, Violation::Unfounded { .. }))
         })
-        .of_history(),
-        guarantee(LATEST, Always, follows_latest_order),
-        final_guarantee!(COMPLETE, complete),
-        final_guarantee!(SERVED, served).given(fails_over),
-        guarantee(ACCURATE, Always, accurate).of_history().given(|it| Err(why_inaccurate(it))),
-        guarantee(PROGRESS, Sometimes, crash_detected)
+        .of_history()
+    })
+    .only_if(uses_monitor),
+    Guarantee::new(
+        LATEST,
+        "Traffic follows the latest order",
+        "Orders can overtake each other on their way. One that arrives late must not undo a newer \
+         one.",
+    )
+    .reported(
+        "traffic did not follow the latest order",
+        "no traffic has gone against the latest order",
+    )
+    .ranked(6)
+    .checked(|id| guarantee(id, Always, follows_latest_order))
+    .only_if(uses_monitor),
+    Guarantee::new(
+        COMPLETE,
+        "Every crashed service is suspected in the end (completeness)",
+        "That happens as soon as its silence is long enough, also if the monitor has never heard \
+         from it.",
+    )
+    .exported_as("In the end every service that died is suspected")
+    .reported(
+        "a crashed service was not suspected in the end",
+        "no service that stayed down was left unsuspected",
+    )
+    .ranked(2)
+    .checked(|id| final_guarantee!(id, complete))
+    .only_if(uses_monitor),
+    Guarantee::new(
+        SERVED,
+        "In the end all clients are served, if a server for them is up",
+        "Traffic goes to the service or to the standby, whichever works.",
+    )
+    .exported_as("In the end all traffic is served, if anybody is left to serve it")
+    .reported(
+        "clients were left without a working service",
+        "all clients were served in the end, wherever a server was up",
+    )
+    .ranked(1)
+    .checked(|id| final_guarantee!(id, served).given(fails_over))
+    .only_if(uses_monitor),
+    Guarantee::new(
+        ACCURATE,
+        "No live service is ever suspected (accuracy)",
+        "Where messages may take any time, a slow service cannot be told from a crashed one \
+         (Chandra and Toueg 1996).",
+    )
+    .exported_as("No service is suspected that is alive")
+    .reported("the monitor suspected a live service", "no live service has been suspected")
+    .ranked(4)
+    .checked(|id| guarantee(id, Always, accurate).of_history().given(|it| Err(why_inaccurate(it))))
+    .only_if(uses_monitor),
+    Guarantee::new(
+        PROGRESS,
+        "A crashed service is suspected",
+        "At some moment the monitor finds a crash.",
+    )
+    .exported_as("A service that died is suspected")
+    .reported("the monitor detected a crash", "no crash has been detected")
+    .ranked(12)
+    .checked(|id| {
+        guarantee(id, Sometimes, crash_detected)
             .of_history()
-            .given(|_| Err(unless::NOTHING_CRASHES.to_string())),
-    ]
+            .given(|_| Err(unless::NOTHING_CRASHES.to_string()))
+    })
+    .only_if(uses_monitor),
+    Guarantee::new(
+        swim::OWNER,
+        "Only a member itself raises its incarnation",
+        "No member knows of an incarnation that its owner has not reached.",
+    )
+    .exported_as("Only its owner raises an incarnation")
+    .reported(
+        "a member's incarnation was raised by another member",
+        "no member has raised another member's incarnation",
+    )
+    .ranked(21)
+    .checked(|id| guarantee(id, Always, swim::only_owner_increments).of_history())
+    .only_if(uses_swim),
+    Guarantee::new(
+        swim::SUICIDE,
+        "No member declares itself dead",
+        "Only others do. A member that hears that it is dead starts as a new instance.",
+    )
+    .exported_as("Nobody declares itself dead")
+    .reported("a member declared itself dead", "no member has declared itself dead")
+    .ranked(19)
+    .checked(|id| guarantee(id, Always, swim::never_declares_self_dead).of_history())
+    .only_if(uses_swim),
+    Guarantee::new(
+        swim::FORWARD,
+        "News about a member only goes forward",
+        "The order is alive 0, suspect 0, alive 1, suspect 1 and so on, then dead, then the next \
+         instance. So news may come late, twice and in any order.",
+    )
+    .exported_as("What is known of a member only goes forward")
+    .reported(
+        "older news about a member replaced newer news",
+        "no older news has replaced newer news",
+    )
+    .ranked(20)
+    .checked(|id| guarantee(id, Always, swim::updates_are_monotonic).of_history())
+    .only_if(uses_swim),
+    Guarantee::new(
+        swim::REFUTES,
+        "A member that hears that it is suspected refutes it at once",
+        "In the very step in which it hears of the suspicion, it raises its incarnation.",
+    )
+    .exported_as("Who hears that it is suspected refutes at once")
+    .reported(
+        "a member did not refute a suspicion that it heard of",
+        "no member has ignored a suspicion about itself",
+    )
+    .ranked(18)
+    .checked(|id| guarantee(id, Always, swim::refutes).of_history())
+    .only_if(uses_swim),
+    Guarantee::new(
+        swim::LIVES,
+        "No instance number is used twice",
+        "The number is on the disk before any other member hears of it. So after any crash the \
+         next one is higher.",
+    )
+    .exported_as("No life begins twice")
+    .reported("a member used an instance number twice", "no instance number has been used twice")
+    .ranked(22)
+    .checked(|id| guarantee(id, Always, swim::instances_are_unique).of_history())
+    .only_if(uses_swim),
+    Guarantee::new(
+        swim::TIME,
+        "No member is declared dead before its time to refute is over",
+        "On the clock of the member that declares it dead, the suspicion has lasted for the \
+         multiplier times the period at least.",
+    )
+    .exported_as("Nobody is declared dead before its time to refute is up")
+    .reported(
+        "a member was declared dead before its time to refute was over",
+        "no member has been declared dead before its time to refute was over",
+    )
+    .ranked(16)
+    .checked(|id| {
+        guarantee(id, Always, swim::time_to_refute).of_history().given(swim::requires_suspicion)
+    })
+    .only_if(uses_swim),
+    Guarantee::new(
+        swim::WAIT,
+        "Within 2n − 1 periods each member is pinged by each other",
+        "Members go through rounds in random order. So two pings of one member by the same other \
+         are never further apart than two rounds, however often members come and go.",
+    )
+    .exported_as("Within 2n − 1 periods everybody is probed by everybody")
+    .reported(
+        "a member waited too long for a ping from another one",
+        "no member has waited too long for a ping",
+    )
+    .ranked(23)
+    .checked(|id| {
+        guarantee(id, Always, swim::probe_wait_is_bounded)
+            .of_history()
+            .given(swim::requires_round_robin)
+    })
+    .only_if(uses_swim),
+    Guarantee::new(
+        swim::HASTY,
+        "No member is suspected because another one was paused",
+        "A member that was paused has missed answers. That proves nothing about the others.",
+    )
+    .reported(
+        "a member suspected another one because of its own pause",
+        "no member has suspected another one because of its own pause",
+    )
+    .ranked(17)
+    .checked(|id| guarantee(id, Always, swim::ignores_own_pause).of_history())
+    .only_if(uses_swim),
+    Guarantee::new(
+        swim::LEARN,
+        "In the end all members that are up know of every crash",
+        "Every member that has been up and undisturbed for long enough after a crash takes the \
+         crashed one for dead. If no news comes, its own pings tell.",
+    )
+    .exported_as("In the end everybody that is up knows of every crash")
+    .reported(
+        "a member never learned of a crash",
+        "no member that had time to learn of a crash missed it",
+    )
+    .ranked(14)
+    .checked(|id| {
+        final_guarantee!(id, swim::all_know_of_crashes).given(swim::requires_endless_probing)
+    })
+    .only_if(uses_swim),
+    Guarantee::new(
+        swim::SOON,
+        "All members soon know that a crashed one was declared dead",
+        "That takes no longer than log₂ n periods, as long as each member passes the news on.",
+    )
+    .reported("the news of a crash spread too slowly", "no news of a crash spread too slowly")
+    .ranked(24)
+    .checked(|id| {
+        final_guarantee!(id, swim::death_spreads_in_time)
+            .given(|it| Err(swim::why_news_is_slow(it)))
+    })
+    .only_if(uses_swim),
+    Guarantee::new(
+        swim::REUNITED,
+        "In the end connected members know each other",
+        "After a partition each side has declared the other one dead. Members that can reach each \
+         other again take each other for alive again.",
+    )
+    .reported(
+        "a member could reach another one but did not list it as alive",
+        "connected members ended up listing each other as alive",
+    )
+    .ranked(15)
+    .checked(|id| {
+        final_guarantee!(id, swim::reunited).given(|it| Err(swim::why_members_stay_apart(it)))
+    })
+    .only_if(uses_swim),
+    Guarantee::new(
+        swim::LIVE,
+        "No live member is declared dead (accuracy)",
+        "A member that is slow or cut off looks like one that has crashed (Fischer, Lynch and \
+         Paterson 1985; Chandra and Toueg 1996).",
+    )
+    .exported_as("No live member is declared dead")
+    .reported("a live member was declared dead", "no live member has been declared dead")
+    .ranked(13)
+    .checked(|id| {
+        guarantee(id, Always, swim::accurate).of_history().given(|_| Err(IMPOSSIBLE.to_string()))
+    })
+    .only_if(uses_swim),
+];
+
+fn uses_monitor(it: &FailureDetector) -> bool {
+    it.detector == Detector::Phi
+}
+
+fn uses_swim(it: &FailureDetector) -> bool {
+    it.detector == Detector::Swim
 }
 
 /// Returns the reason why `ACCURATE` is not guaranteed. Some settings suspect a service that is not
@@ -99,19 +423,15 @@ fn fails_over(detector: &FailureDetector) -> CheckResult {
 /// Returns a reason to waive `EXACTLY` if the monitor's clock was set back. The monitor notices a
 /// backward jump only if its clock then reads earlier than at its last step. A smaller jump goes
 /// unnoticed, and the monitor underestimates how long services have been silent.
-///
-/// `AWAKE` is waived if gaps from a pause that no timer revealed have caused a false alarm.
-pub(crate) fn excuse(
-    detector: &FailureDetector,
-    world: &Cluster,
-    guarantee: &str,
-) -> Option<String> {
+fn clock_set_back(_: &FailureDetector, world: &Cluster) -> Option<String> {
+    world.history().set_back.then(|| unless::CLOCK_SET_BACK.to_string())
+}
+
+/// Returns a reason to waive `AWAKE` if gaps from a pause that no timer revealed have caused a
+/// false alarm.
+fn hidden_pause(detector: &FailureDetector, world: &Cluster) -> Option<String> {
     let history = world.history();
-    if guarantee == EXACTLY && history.set_back {
-        return Some(unless::CLOCK_SET_BACK.to_string());
-    }
-    let is_excused = guarantee == AWAKE
-        && detector.is_enabled(Line::OwnPause)
+    let is_excused = detector.is_enabled(Line::OwnPause)
         && history.distorted.has_hidden_pause
         && history.verdicts.iter().any(|it| undistorted_limit(detector, world, it).is_some());
     is_excused.then(|| unless::HIDDEN_PAUSE.to_string())

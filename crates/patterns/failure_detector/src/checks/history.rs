@@ -9,7 +9,6 @@ use super::distorted_gaps::DistortedGaps;
 use crate::engine::gaps::Gaps;
 use crate::engine::message::{FIRST, GATEWAY, GapHandling, Level, MONITOR, Note, STANDBY, Site};
 use crate::engine::service::Process;
-use crate::engine::swim;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Fault, NodeId, Span, Time};
 
@@ -127,7 +126,7 @@ pub struct History {
     /// The gaps that the monitor's pauses have distorted.
     pub(crate) distorted: DistortedGaps,
     /// The history of the SWIM members.
-    pub swim: swim::History,
+    pub swim: super::swim::history::History,
 }
 
 impl History {

@@ -8,6 +8,8 @@
 use super::history::{Failure, ServiceHistory, Suspicion, Truth};
 use crate::engine::gaps::Gaps;
 use crate::engine::message::Message;
+use crate::lesson::statement::Unit::{Count, Millis};
+use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Metric, Run, Theory};
 use crate::sim::{Span, Time};
 use crate::{FailureDetector, Latency, Mistake, Workload, text};
@@ -101,3 +103,13 @@ pub(crate) fn expected(detector: &FailureDetector) -> Vec<Theory> {
     let mean = Span(mean.max(0.0) as u64).as_ms();
     vec![Theory { metric: "detection_ms", mean, source: text::DETECTION_FORMULA }]
 }
+
+/// The sentences that state the values of metrics in verdicts and exercise goals.
+pub(crate) const QUANTITIES: &[Quantity] = &[
+    quantity("false_alarms", Count("false alarm", "false alarms"), "the monitor raised {}")
+        .if_zero("no live service has been suspected yet"),
+    quantity("detected", Count("crash", "crashes"), "the monitor detected {}")
+        .if_zero("no crash has been detected yet"),
+    quantity("detection_ms", Millis, "the monitor took {} on average to detect a crash")
+        .if_unmeasured("no crash has been detected yet"),
+];

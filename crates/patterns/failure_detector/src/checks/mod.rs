@@ -6,4 +6,4 @@ pub mod history;
 pub(crate) mod measures;
 pub(crate) mod model_checks;
 pub(crate) mod swim;
-pub(crate) mod verdicts;
+pub(crate) mod violations;

@@ -1,49 +1,122 @@
-//! The model checks of the heartbeat monitor, joined into one list with those of SWIM. Their titles
-//! are in `text/guarantees.rs`.
+//! The model checks of the heartbeat monitor, and then those of SWIM.
 //!
 //! The model checker tries every interleaving of messages, timers and crashes. It does not model
 //! time, so a timer may fire after any silence. Guarantees that depend on durations, such as when
 //! suspicion begins, are therefore checked only in simulated runs and by tests.
 //!
-//! No check here is exhaustive: heartbeat sequence numbers grow without bound, so there are
-//! infinitely many states. `tests/runs/checker` explores many of them with all rules on, and finds
-//! no violation.
+//! No check of the monitor is exhaustive: heartbeat sequence numbers grow without bound, so there
+//! are infinitely many states. `tests/runs/checker` explores many of them with all rules on, and
+//! finds no violation. It also runs larger checks of SWIM, which would be too slow in the browser.
 
 use super::guarantees::{FOUNDED, LEARNT, NEWER};
-use crate::kit::tables::breaks;
-use crate::lesson::{Bounds, Check, Timers};
-use crate::text::{both, check};
-
-/// The model checks of both detectors.
-pub(crate) const CHECKS: &[Check] = both!(MONITOR_CHECKS, super::swim::model_checks::CHECKS);
+use super::swim::guarantees::{FORWARD, LIVES, OWNER, REFUTES};
+use crate::kit::tables::{CRASH, breaks, holds};
+use crate::lesson::{Bounds, Timers};
+use pieces::{ModelChecks, model_checks};
 
 /// Bounds that allow messages and timers to interleave in any order.
 pub(crate) const TIMERS: Bounds = Bounds { timers: Timers::Any, ..Bounds::CALM };
 
-/// Checks that find the shortest counterexample when a rule of the monitor is switched off.
-const MONITOR_CHECKS: &[Check] = &[
-    breaks(
-        check("skip-outage"),
-        "services=1&workload=empty&model=timeout&timeout=500ms&mistake=learns-outage",
-        &[],
-        TIMERS,
-        LEARNT,
-        5,
+/// The checks with their expected results. The last argument of `holds` is the number of states
+/// explored. That of `breaks` is the length of the shortest counterexample.
+pub(crate) const CHECKS: ModelChecks = model_checks![
+    (
+        "skip-outage",
+        breaks(
+            "Broken rule: an outage joins the statistics",
+            "services=1&workload=empty&model=timeout&timeout=500ms&mistake=learns-outage",
+            &[],
+            TIMERS,
+            LEARNT,
+            5,
+        ),
     ),
-    breaks(
-        check("two-thresholds"),
-        "services=1&workload=empty&mistake=acts-on-alert",
-        &[],
-        TIMERS,
-        FOUNDED,
-        3,
+    (
+        "two-thresholds",
+        breaks(
+            "Broken rule: an alert causes a failover",
+            "services=1&workload=empty&mistake=acts-on-alert",
+            &[],
+            TIMERS,
+            FOUNDED,
+            3,
+        ),
     ),
-    breaks(
-        check("newer-only"),
-        "services=1&workload=empty&mistake=counts-duplicates",
-        &[],
-        Bounds { duplicates: 1, ..TIMERS },
-        NEWER,
-        4,
+    (
+        "newer-only",
+        breaks(
+            "Broken rule: a repeated heartbeat counts again",
+            "services=1&workload=empty&mistake=counts-duplicates",
+            &[],
+            Bounds { duplicates: 1, ..TIMERS },
+            NEWER,
+            4,
+        ),
+    ),
+    (
+        "lives",
+        holds(
+            "SWIM: after any crashes, no instance number comes twice",
+            "detector=swim&members=3",
+            &[],
+            Bounds { crashes: 3, restarts: 3, ..Bounds::CALM },
+            LIVES,
+            2853,
+        ),
+    ),
+    (
+        "forward",
+        holds(
+            "SWIM: in any order, news only goes forward",
+            "detector=swim&members=3&k=0&gossip=0&suspicion=0&periods=1",
+            &[],
+            TIMERS,
+            FORWARD,
+            45229,
+        ),
+    ),
+    (
+        "own-incarnation",
+        breaks(
+            "Broken rule: any member may raise an incarnation",
+            "detector=swim&members=3&k=0&periods=3&mistake=raise-others",
+            &[],
+            TIMERS,
+            OWNER,
+            4,
+        ),
+    ),
+    (
+        "refute",
+        breaks(
+            "Broken rule: a suspicion is not refuted",
+            "detector=swim&members=3&k=0&periods=3&mistake=no-refutation&seed=2",
+            &[],
+            TIMERS,
+            REFUTES,
+            4,
+        ),
+    ),
+    (
+        "later-wins",
+        breaks(
+            "Broken rule: old news clears a suspicion",
+            "detector=swim&members=3&k=0&periods=3&mistake=alive-again",
+            &[],
+            TIMERS,
+            FORWARD,
+            4,
+        ),
+    ),
+    (
+        "new-instance",
+        breaks(
+            "Broken rule: a member returns under its old number",
+            "detector=swim&members=3&periods=1&mistake=same-life",
+            &[],
+            CRASH,
+            LIVES,
+            2,
+        ),
     ),
 ];

@@ -58,7 +58,7 @@ mod swim_gossip {
 }
 
 mod swim_history {
-    use crate::engine::swim::History;
+    use crate::checks::swim::history::History;
     use crate::engine::swim::member_status::Incarnation;
     use crate::sim::{NodeId, Time};
 

@@ -17,12 +17,13 @@ use crate::checks::model_checks::TIMERS;
 use crate::checks::swim::guarantees::{
     FORWARD, HASTY, LIVE, LIVES, OWNER, REFUTES, REUNITED, SOON, WAIT,
 };
-use crate::kit::tables::{CRASH, Rules, shortest};
+use crate::kit::tables::{CRASH, shortest};
 use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Bounds, Rule, lines};
 use crate::settings::SIGMA_FLOOR_MIN;
 use crate::sim::Lines;
-use crate::{FailureDetector, Mistake, text};
+use crate::{FailureDetector, Mistake};
+use pieces::rule;
 
 lines! {
     /// The pseudocode lines that have an id: first those of the monitor and its services, then
@@ -108,12 +109,15 @@ pub(crate) fn switched_off(detector: &FailureDetector) -> Lines {
 /// The values that `off` accepts in links.
 pub(crate) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
-const MONITOR_RULES: Rules = Rules(text::RULES);
-const SWIM_RULES: Rules = Rules(text::swim::RULES);
-
 /// The lines that can be switched off, in the order of `Line`: first the monitor's, then SWIM's.
 pub(crate) static RULES: [Rule; 21] = [
-    MONITOR_RULES.rule("first-heartbeat", COMPLETE, "services=1&workload=empty&do=100ms.stop.S1"),
+    rule(
+        "first-heartbeat",
+        COMPLETE,
+        "A service that crashes before its first heartbeat would never be missed. So Akka assumes \
+         that one came when it was due (RemoteWatcher, source).",
+        "services=1&workload=empty&do=100ms.stop.S1",
+    ),
     Rule {
         off: Some(("mistake", "counts-duplicates")),
         check: shortest(
@@ -123,7 +127,12 @@ pub(crate) static RULES: [Rule; 21] = [
             NEWER,
             4,
         ),
-        ..MONITOR_RULES.rule("newer-only", NEWER, "dup=5%")
+        ..rule(
+            "newer-only",
+            NEWER,
+            "A copy of a heartbeat shows that the network works, not that the service does.",
+            "dup=5%",
+        )
     },
     Rule {
         off: Some(("mistake", "learns-outage")),
@@ -134,58 +143,119 @@ pub(crate) static RULES: [Rule; 21] = [
             LEARNT,
             5,
         ),
-        ..MONITOR_RULES.rule("skip-outage", LEARNT, "")
+        ..rule(
+            "skip-outage",
+            LEARNT,
+            "One long gap makes σ huge, and the next crash is found much later. So Akka leaves out \
+             the first gap after a failure (PhiAccrualFailureDetector, source).",
+            "",
+        )
     },
     Rule {
         off: Some(("sigma_min", "1ms")),
-        ..MONITOR_RULES.rule(
+        ..rule(
             "sigma-floor",
             ACCURATE,
+            "In a quiet network σ gets close to 0, and every small delay looks like a crash. Akka \
+             has the same floor, called min-std-deviation.",
             "workload=empty&window=5&latency=exponential&seed=22",
         )
     },
     Rule {
         off: Some(("mistake", "naive-tail")),
         check: shortest("services=1&workload=empty&off=true-tail", &[], TIMERS, RISES, 2),
-        ..MONITOR_RULES.rule("true-tail", RISES, "")
+        ..rule(
+            "true-tail",
+            RISES,
+            "1 − cdf subtracts two nearly equal numbers. From φ = 16 on the result is 0, and φ is \
+             infinite (Goldberg 1991).",
+            "",
+        )
     },
     Rule {
         off: Some(("mistake", "no-pause-guard")),
-        ..MONITOR_RULES.rule("own-pause", AWAKE, "do=5s.freeze.M.5000")
+        ..rule(
+            "own-pause",
+            AWAKE,
+            "A paused monitor hears no service, and then reads many heartbeats at once. So \
+             Cassandra and ScyllaDB mark no node down after a pause of their own of more than 5 s \
+             (ScyllaDB issue 957, 2016).",
+            "do=5s.freeze.M.5000",
+        )
     },
     Rule {
         off: Some(("mistake", "acts-on-alert")),
         check: shortest("services=1&workload=empty&off=two-thresholds", &[], TIMERS, FOUNDED, 3),
-        ..MONITOR_RULES.rule("two-thresholds", FOUNDED, "")
+        ..rule(
+            "two-thresholds",
+            FOUNDED,
+            "A failover that comes too early is expensive. In 2018, 43 s without a connection and \
+             an automatic failover cost GitHub a day of degraded service (GitHub 2018).",
+            "",
+        )
     },
-    MONITOR_RULES.rule("repeat-orders", SERVED, "do=0.drop.M-G.1~0.drop.M-O.1"),
-    MONITOR_RULES.rule("latest-order", LATEST, "do=0.delay.M-G.1.3s"),
-    MONITOR_RULES.rule(
+    rule(
+        "repeat-orders",
+        SERVED,
+        "A lost order cannot be told from a slow one, so the monitor repeats it until it is \
+         confirmed.",
+        "do=0.drop.M-G.1~0.drop.M-O.1",
+    ),
+    rule(
+        "latest-order",
+        LATEST,
+        "Messages overtake each other. Without a number, a late Fail over would take the traffic \
+         away again.",
+        "do=0.delay.M-G.1.3s",
+    ),
+    rule(
         "ready-first",
         SERVED,
+        "Without this rule, clients could be sent to a standby that is down, and one failure would \
+         become two.",
         "services=2&workload=empty&do=1s.cut.G-B~3s.cut.S1-M",
     ),
     Rule {
         off: Some(("probe", "random")),
-        ..SWIM_RULES.rule("shuffled-round", WAIT, "detector=swim")
+        ..rule(
+            "shuffled-round",
+            WAIT,
+            "Chance may forget a member for long. A shuffled list sets an upper limit to the time \
+             until a crash is found (SWIM 2002, section 4.3).",
+            "detector=swim",
+        )
     },
-    SWIM_RULES.rule(
+    rule(
         "look-again",
         REUNITED,
+        "No member pings the dead, so two halves of a group would never meet again. The SWIM paper \
+         leaves this open; memberlist and Serf have similar ways back.",
         "detector=swim&skip=all&do=2s.split.M1,M2,M3,M4.M5,M6,M7,M8~45s.heal~90s.heal",
     ),
     Rule {
         off: Some(("k", "0")),
-        ..SWIM_RULES.rule(
+        ..rule(
             "ask-others",
             LIVE,
+            "One connection may be broken while three others work (SWIM 2002, section 3.1).",
             "detector=swim&suspicion=0&skip=all&do=0.cut.M1-M2~0.cut.M2-M1",
         )
     },
-    Rule { off: Some(("gossip", "0")), ..SWIM_RULES.rule("spread-news", SOON, "detector=swim") },
-    SWIM_RULES.rule(
+    Rule {
+        off: Some(("gossip", "0")),
+        ..rule(
+            "spread-news",
+            SOON,
+            "News that travels on pings and acks costs no extra message, and the time it takes \
+             grows only with the logarithm of the group (SWIM 2002, section 4.1).",
+            "detector=swim",
+        )
+    },
+    rule(
         "tell-the-suspect",
         LIVE,
+        "Only the suspect can clear itself, so it has to hear of the suspicion first. Lifeguard \
+         calls this the buddy system (2017).",
         "detector=swim&gossip=0&skip=all&do=2s.pause.M3~5s.resume.M3",
     ),
     Rule {
@@ -197,15 +267,29 @@ pub(crate) static RULES: [Rule; 21] = [
             FORWARD,
             4,
         ),
-        ..SWIM_RULES.rule("later-wins", FORWARD, "detector=swim")
+        ..rule(
+            "later-wins",
+            FORWARD,
+            "News arrives late and in any order. With one order for all news, every list ends up \
+             the same (SWIM 2002, section 4.2).",
+            "detector=swim",
+        )
     },
     Rule {
         off: Some(("suspicion", "0")),
-        ..SWIM_RULES.rule("time-to-refute", LIVE, "detector=swim")
+        ..rule(
+            "time-to-refute",
+            LIVE,
+            "A slow member looks like a crashed one, so it gets time to answer before the news is \
+             final (SWIM 2002, section 4.2).",
+            "detector=swim",
+        )
     },
-    SWIM_RULES.rule(
+    rule(
         "blame-no-other",
         HASTY,
+        "The member that accuses others is often the slow one itself. Lifeguard was built for this \
+         case (Dadgar, Phillips and Currey 2017).",
         "detector=swim&skip=all&do=0.drop.M5-M3.1~2380ms.pause.M3~5s.resume.M3",
     ),
     Rule {
@@ -217,7 +301,13 @@ pub(crate) static RULES: [Rule; 21] = [
             OWNER,
             4,
         ),
-        ..SWIM_RULES.rule("own-incarnation", OWNER, "detector=swim")
+        ..rule(
+            "own-incarnation",
+            OWNER,
+            "If others could count for a member, two of them could count differently, and the \
+             newest news would no longer be the truest (SWIM 2002, section 4.2).",
+            "detector=swim",
+        )
     },
     Rule {
         off: Some(("mistake", "no-refutation")),
@@ -228,11 +318,22 @@ pub(crate) static RULES: [Rule; 21] = [
             REFUTES,
             4,
         ),
-        ..SWIM_RULES.rule("refute", REFUTES, "detector=swim")
+        ..rule(
+            "refute",
+            REFUTES,
+            "Suspicion is better than a verdict only if the accused can answer.",
+            "detector=swim",
+        )
     },
     Rule {
         off: Some(("mistake", "same-life")),
         check: shortest("detector=swim&members=3&periods=1&off=new-instance", &[], CRASH, LIVES, 2),
-        ..SWIM_RULES.rule("new-instance", LIVES, "detector=swim")
+        ..rule(
+            "new-instance",
+            LIVES,
+            "Dead is final for an instance, so a member that returns under its old number is never \
+             let in again.",
+            "detector=swim",
+        )
     },
 ];

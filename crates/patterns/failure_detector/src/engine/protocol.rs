@@ -11,12 +11,12 @@ use super::monitor::Monitor;
 use super::service::Service;
 use super::swim;
 use crate::Detector;
-use crate::checks::guarantees;
+use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
+use crate::checks::swim::guarantees::SOON;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
-    Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Time,
-    World,
+    Context, Fault, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Time, World,
 };
 
 pub use crate::FailureDetector;
@@ -128,16 +128,7 @@ impl Protocol for FailureDetector {
         history.record_fault(now, fault);
     }
 
-    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
-        guarantees::excuse(self, world, property)
-    }
-
-    fn properties(&self) -> Vec<Property<Self>> {
-        match self.detector {
-            Detector::Phi => guarantees::all(),
-            Detector::Swim => swim::guarantees::all(),
-        }
-    }
+    pieces::forward! { guarantees: GUARANTEES }
 
     fn leg(&self, message: &Message) -> usize {
         dispatcher::leg(message)
@@ -145,7 +136,7 @@ impl Protocol for FailureDetector {
 
     /// News that has spread too slowly stays late.
     fn can_recover(&self, property: &'static str) -> bool {
-        property != swim::guarantees::SOON
+        property != SOON
     }
 
     /// Returns whether a pending timer or message is background activity, which does not keep a run

@@ -1,10 +1,5 @@
-//! The story's three chapters, with their runs, texts and questions. Also chooses the suggested
-//! experiments, the settings shown above the scene, and the color of each word that a text marks as
-//! `[[word]]`.
-//!
-//! In the first chapter, a fixed timeout restarts a healthy service. The second replaces the
-//! timeout with a suspicion level, φ, which adapts to the network. The third shows that no
-//! threshold for φ can tell a pause from a crash.
+//! The storyboard: its chapters, the suggested experiments, the settings shown above the scene, and
+//! the color of each word that a text marks as `[[word]]`.
 
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;

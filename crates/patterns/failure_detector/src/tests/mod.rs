@@ -1,6 +1,6 @@
 //! Tests of the φ accrual detector. Many of them check a claim (a numbered statement about the
 //! pattern), by running its experiments or by averaging over many seeds. Claims 9 to 12 are about
-//! SWIM and are tested in `swim/tests/`.
+//! SWIM and are tested in `swim/`.
 
 mod algorithm;
 mod availability;

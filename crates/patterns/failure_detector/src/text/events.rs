@@ -1,6 +1,6 @@
 //! The wording of the heartbeat monitor's messages, timers, notes and commands, such as "Slow its
-//! connection". Also has the flags, which are short labels on events in the diagram. SWIM's wording
-//! is in `swim/text/`.
+//! connection". Also has the flags, which are short labels on events in the diagram, and formats
+//! the suspicion level φ and its odds. SWIM's wording is in `swim/`.
 
 use super::{card, swim};
 use crate::engine::message::{

@@ -1,6 +1,6 @@
 //! The labels and help texts of the settings and their options. The options of "Broken rule" are
 //! all here, including the options for SWIM. The settings that appear above the scene take their
-//! labels from `../chapters.rs`.
+//! labels from `story/chapters.rs`.
 
 use crate::lesson::{Phrase, phrase};
 

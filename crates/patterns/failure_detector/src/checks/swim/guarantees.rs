@@ -1,9 +1,11 @@
 //! Decides whether each guarantee of SWIM holds, is broken or is not judged. Also computes the
-//! worst-case time until all members detect a crash. The wording is in `text/swim/guarantees.rs`.
+//! worst-case time until all members detect a crash. The guarantees are declared in
+//! `checks/guarantees.rs`.
 //!
 //! In this file's formulas, n is the group size.
 
 use super::history::Violations;
+use super::violations::{broken, unless};
 use crate::FailureDetector;
 use crate::engine::algorithm::Line;
 use crate::engine::protocol::Node;
@@ -11,11 +13,9 @@ use crate::engine::swim::all_to_all::MAX_SILENT_PERIODS;
 use crate::engine::swim::member::{Member, Phase};
 use crate::engine::swim::member_status::MemberStatus;
 use crate::engine::swim::{Config, Order, suspicion};
-use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
-use crate::sim::When::Always;
+use crate::kit::guarantees::{FinalFinding, Unmet};
 use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{NodeId, Property, Span, Status, World};
-use crate::text::swim::{broken, unless};
+use crate::sim::{NodeId, Span, Status, World};
 
 /// Only a member itself increments its incarnation number.
 pub const OWNER: &str = "owner";
@@ -45,46 +45,6 @@ pub const LIVE: &str = "live";
 type CheckResult = Result<(), String>;
 type Cluster = World<FailureDetector>;
 
-pub(crate) fn all() -> Vec<Property<FailureDetector>> {
-    vec![
-        guarantee(OWNER, Always, |_, world| {
-            no_violation(violations(world).foreign_increment.as_ref().map(broken::owner))
-        })
-        .of_history(),
-        guarantee(SUICIDE, Always, |_, world| {
-            no_violation(violations(world).declared_self_dead.map(broken::suicide))
-        })
-        .of_history(),
-        guarantee(FORWARD, Always, |_, world| {
-            no_violation(violations(world).stale_update.as_ref().map(broken::forward))
-        })
-        .of_history(),
-        guarantee(REFUTES, Always, refutes).of_history(),
-        guarantee(LIVES, Always, |_, world| {
-            no_violation(
-                violations(world).reused_instance.map(|(who, life)| broken::lives(who, life)),
-            )
-        })
-        .of_history(),
-        guarantee(TIME, Always, time_to_refute).of_history().given(requires_suspicion),
-        guarantee(WAIT, Always, probe_wait_is_bounded).of_history().given(requires_round_robin),
-        guarantee(HASTY, Always, |_, world| {
-            no_violation(
-                violations(world).blamed_after_pause.map(|(who, about)| broken::hasty(who, about)),
-            )
-        })
-        .of_history(),
-        final_guarantee!(LEARN, all_know_of_crashes).given(requires_endless_probing),
-        final_guarantee!(SOON, death_spreads_in_time).given(|it| Err(why_news_is_slow(it))),
-        final_guarantee!(REUNITED, reunited).given(|it| Err(why_members_stay_apart(it))),
-        guarantee(LIVE, Always, |_, world| {
-            no_violation(violations(world).false_death.map(|(who, about)| broken::live(who, about)))
-        })
-        .of_history()
-        .given(|_| Err(unless::IMPOSSIBLE.to_string())),
-    ]
-}
-
 fn violations(world: &Cluster) -> &Violations {
     &world.history().swim.offences
 }
@@ -93,7 +53,31 @@ fn no_violation(found: Option<String>) -> CheckResult {
     found.map_or(Ok(()), Err)
 }
 
-fn refutes(_: &FailureDetector, world: &Cluster) -> CheckResult {
+pub(crate) fn only_owner_increments(_: &FailureDetector, world: &Cluster) -> CheckResult {
+    no_violation(violations(world).foreign_increment.as_ref().map(broken::owner))
+}
+
+pub(crate) fn never_declares_self_dead(_: &FailureDetector, world: &Cluster) -> CheckResult {
+    no_violation(violations(world).declared_self_dead.map(broken::suicide))
+}
+
+pub(crate) fn updates_are_monotonic(_: &FailureDetector, world: &Cluster) -> CheckResult {
+    no_violation(violations(world).stale_update.as_ref().map(broken::forward))
+}
+
+pub(crate) fn instances_are_unique(_: &FailureDetector, world: &Cluster) -> CheckResult {
+    no_violation(violations(world).reused_instance.map(|(who, life)| broken::lives(who, life)))
+}
+
+pub(crate) fn ignores_own_pause(_: &FailureDetector, world: &Cluster) -> CheckResult {
+    no_violation(violations(world).blamed_after_pause.map(|(who, about)| broken::hasty(who, about)))
+}
+
+pub(crate) fn accurate(_: &FailureDetector, world: &Cluster) -> CheckResult {
+    no_violation(violations(world).false_death.map(|(who, about)| broken::live(who, about)))
+}
+
+pub(crate) fn refutes(_: &FailureDetector, world: &Cluster) -> CheckResult {
     no_violation(world.history().swim.accused.first().copied().map(broken::refutes))
 }
 
@@ -104,7 +88,7 @@ fn requires_probes(protocol: &FailureDetector) -> CheckResult {
     }
 }
 
-fn requires_suspicion(protocol: &FailureDetector) -> CheckResult {
+pub(crate) fn requires_suspicion(protocol: &FailureDetector) -> CheckResult {
     requires_probes(protocol)?;
     match protocol.swim.suspicion {
         0 => Err(unless::NO_TIME.to_string()),
@@ -112,13 +96,13 @@ fn requires_suspicion(protocol: &FailureDetector) -> CheckResult {
     }
 }
 
-fn time_to_refute(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
+pub(crate) fn time_to_refute(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     let Some((after, who, about)) = world.history().swim.shortest else { return Ok(()) };
     let min_timeout = suspicion::min_timeout(protocol.swim.suspicion, 1, protocol.swim.period);
     if after >= min_timeout { Ok(()) } else { Err(broken::time(who, about, after, min_timeout)) }
 }
 
-fn requires_round_robin(protocol: &FailureDetector) -> CheckResult {
+pub(crate) fn requires_round_robin(protocol: &FailureDetector) -> CheckResult {
     requires_probes(protocol)?;
     match protocol.swim.probe {
         Order::Random => Err(unless::AT_RANDOM.to_string()),
@@ -126,13 +110,13 @@ fn requires_round_robin(protocol: &FailureDetector) -> CheckResult {
     }
 }
 
-fn probe_wait_is_bounded(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
+pub(crate) fn probe_wait_is_bounded(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     let Some((by, who, waited)) = world.history().swim.longest else { return Ok(()) };
     let limit = 2 * u32::from(protocol.swim.members) - 1;
     if waited <= limit { Ok(()) } else { Err(broken::wait(by, who, waited, limit)) }
 }
 
-fn requires_endless_probing(protocol: &FailureDetector) -> CheckResult {
+pub(crate) fn requires_endless_probing(protocol: &FailureDetector) -> CheckResult {
     let config = &protocol.swim;
     match (config.probe, config.periods) {
         (Order::Random, _) => Err(unless::UNPROBED.to_string()),
@@ -142,7 +126,7 @@ fn requires_endless_probing(protocol: &FailureDetector) -> CheckResult {
 }
 
 /// Returns the reason why `SOON` is not guaranteed under these settings.
-fn why_news_is_slow(protocol: &FailureDetector) -> String {
+pub(crate) fn why_news_is_slow(protocol: &FailureDetector) -> String {
     let Config { probe, gossip, periods, .. } = protocol.swim;
     match periods {
         _ if probe == Order::Everybody || gossip == 0 => unless::NO_GOSSIP.to_string(),
@@ -152,7 +136,7 @@ fn why_news_is_slow(protocol: &FailureDetector) -> String {
 }
 
 /// Returns the reason why `REUNITED` is not guaranteed under these settings.
-fn why_members_stay_apart(protocol: &FailureDetector) -> String {
+pub(crate) fn why_members_stay_apart(protocol: &FailureDetector) -> String {
     let can_return = [Line::NewInstance, Line::Refute].iter().all(|it| protocol.is_enabled(*it));
     match protocol.swim.periods {
         periods @ 1.. => unless::stops(periods),
@@ -218,7 +202,7 @@ fn lists_as_living(member: &Member, who: NodeId) -> bool {
     member.roster.get(&who).copied().is_some_and(MemberStatus::is_living)
 }
 
-fn all_know_of_crashes(protocol: &FailureDetector, world: &Cluster) -> FinalFinding {
+pub(crate) fn all_know_of_crashes(protocol: &FailureDetector, world: &Cluster) -> FinalFinding {
     let mut finding = Ok(());
     for who in crashed(world) {
         if members(world).next().is_none() {
@@ -242,7 +226,7 @@ fn all_know_of_crashes(protocol: &FailureDetector, world: &Cluster) -> FinalFind
 
 /// Checks that news of the run's first crash spreads in time. If each member passes an update to
 /// one other member per period, the update reaches n members in about log₂ n periods.
-fn death_spreads_in_time(protocol: &FailureDetector, world: &Cluster) -> FinalFinding {
+pub(crate) fn death_spreads_in_time(protocol: &FailureDetector, world: &Cluster) -> FinalFinding {
     let (history, config) = (&world.history().swim, &protocol.swim);
     let Some(crash) = &history.crash else { return Ok(()) };
     let declared = crash.declared.ok_or_else(|| Unmet::NotJudged(unless::undeclared(crash.who)))?;
@@ -254,7 +238,7 @@ fn death_spreads_in_time(protocol: &FailureDetector, world: &Cluster) -> FinalFi
     known.map(|_| ()).ok_or_else(|| Unmet::NotJudged(unless::still_spreading(crash.who)))
 }
 
-fn reunited(_: &FailureDetector, world: &Cluster) -> FinalFinding {
+pub(crate) fn reunited(_: &FailureDetector, world: &Cluster) -> FinalFinding {
     let mut has_pair = false;
     for (one, member) in members(world) {
         for (other, _) in members(world).filter(|(other, _)| *other != one) {

@@ -3,5 +3,5 @@
 pub mod guarantees;
 pub(crate) mod history;
 pub(crate) mod measures;
-pub(crate) mod model_checks;
 pub mod theory;
+pub(crate) mod violations;

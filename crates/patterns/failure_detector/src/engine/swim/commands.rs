@@ -1,5 +1,5 @@
 //! The commands that make a SWIM member leave or join the group. They are parsed in
-//! `src/commands.rs`.
+//! `engine/commands.rs`.
 
 use crate::lesson::CommandSpec;
 use crate::text::swim as text;

@@ -7,6 +7,7 @@ pub(crate) mod comparison;
 pub(crate) mod ending;
 pub(crate) mod questions;
 pub(crate) mod swim;
+pub(crate) mod tables;
 pub(crate) mod wording;
 
 use crate::checks::history::{ServiceHistory, Truth};

@@ -1,20 +1,14 @@
-//! All learner-facing text about SWIM, with a file for each topic. This file has the names of the
-//! members.
+//! The captions, cards and labels of SWIM, with a file for each topic. This file has the names of
+//! the members.
 
 pub(crate) mod cards;
 mod events;
-mod experiments;
-mod guarantees;
 mod metrics;
-mod rules;
 mod settings;
 
 pub use cards::wording::*;
 pub use events::*;
-pub use experiments::*;
-pub use guarantees::*;
 pub use metrics::*;
-pub use rules::*;
 pub use settings::*;
 
 use crate::kit::words::listed;

@@ -5,7 +5,7 @@ use super::members;
 use super::wording::ending as text;
 use crate::FailureDetector;
 use crate::checks::swim::guarantees::LIVE;
-use crate::engine::swim::History;
+use crate::checks::swim::history::History;
 use crate::engine::swim::member_status::State;
 use crate::lesson::narration::{Epilogue, Finished};
 

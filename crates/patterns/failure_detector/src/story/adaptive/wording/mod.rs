@@ -1,6 +1,5 @@
-//! The story text for runs in which a monitor watches heartbeats, as opposed to SWIM.
-//! Also formats the suspicion level φ and its odds ("1 gap in 1,000"). The chapters have their own
-//! text in `../chapters.rs`.
+//! The story text for runs in which a monitor watches heartbeats, as opposed to SWIM. The chapters
+//! have their own text.
 
 pub(crate) mod comparison;
 pub(crate) mod ending;

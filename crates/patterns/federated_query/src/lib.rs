@@ -2,16 +2,6 @@
 //! in several autonomous systems, the sources. The `Lesson` here sets which nodes are connected,
 //! how long a run continues after the last intervention, and how many rows make a run slow.
 //!
-//! A portfolio manager sends a query (ASK) to the engine. The engine sends sub-queries (QUERY) to
-//! the sources, which reply with rows (ROWS). The engine combines the rows and returns the result
-//! (ANSWER). There are three kinds of source:
-//!
-//! - The portfolio databases hold the clients' positions.
-//! - Feed A and Feed B hold prices.
-//! - Analytics holds risk profiles.
-//!
-//! Each source consists of a primary node and its replicas. A sub-query goes to one of these nodes.
-//!
 //! The engine is a mediator in the sense of Wiederhold (1992). The engine's catalog says which
 //! source holds which rows. The engine uses the catalog to split a query into sub-queries. It sends
 //! each sub-query to one replica of one source, and combines the rows (Sheth and Larson 1990;
@@ -47,24 +37,6 @@
 //! let result = how.execute(&data).unwrap();
 //! assert_eq!(result, evaluate(&query, &data.centralised()).unwrap());
 //! ```
-//!
-//! The table below lists the pattern's files. The database code is self-contained and independent
-//! of simulated time. The `split` module turns query plans into sub-queries that can be sent as
-//! messages.
-//!
-//! | Part | Files |
-//! |---|---|
-//! | Database | `relation`, `plan`, `sql`, `data`, `queries` |
-//! | Setting up a run | `settings`, `setup`, `planner_options`, `stale_catalog`, `relevance` |
-//! | Vocabulary | `cast`, `message`, `commands`, `split`, `answer` |
-//! | Simulation | `protocol`, `algorithm` |
-//! | Query engine | `engine`, `failover`, `hedging`, `cache`, `central_copy`, `formats` |
-//! | Other nodes | `manager`, `source`, `prices` |
-//! | Judging a run | `history`, `oracle`, `guarantees`, `model_checks`, `measures`, `verdicts` |
-//! | Teaching | `about`, `chapters`, `script`, `story`, `experiments`, `guide`, `text` |
-//! | Free play | `free_play` |
-//! | Gains and prices of settings | `trade_offs` |
-//! | Display | `scene`, `cards`, `pseudocode`, `tree` |
 //!
 //! The planner does not reorder joins. The query language omits INTERSECT ALL, EXCEPT ALL,
 //! SUM(DISTINCT), AVG(DISTINCT), GROUPING SETS, window functions, LIKE and string functions. A
@@ -105,30 +77,35 @@ use crate::draw::{Item, Room, Scene};
 use crate::lesson::inspect::Lasting;
 use crate::lesson::narration::Narration;
 use crate::lesson::retelling::Retellings;
-use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Detail, Lesson,
-    MessageRole, Metric, Milestone, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep,
-    Theory, Tone, Tree, Values,
+    MessageRole, Metric, Milestone, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Tree,
+    Values,
 };
 use crate::sim::{Delay, Network, NodeId, Span, Time, World};
 use engine::message::{Command, Message, Note};
+use pieces::Tables;
 
 /// With at least this many rows per source, a query can take longer than one animation frame.
 const SLOW_ROWS: u32 = 1_000;
 
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    .checks(checks::model_checks::CHECKS)
+    .quantities(checks::measures::QUANTITIES)
+    .parts(story::adaptive::wording::PARTS)
+    .elsewhere(story::adaptive::ALTERNATE_ANSWERS);
+
 impl Lesson for Federation {
+    pieces::forward! { tables: TABLES }
+
     fn about() -> About {
         text::about::ABOUT
     }
 
     fn params() -> Params {
         settings::params().working("freshness", settings::working_freshness)
-    }
-
-    fn phrases() -> Phrases {
-        Phrases { elsewhere: story::adaptive::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {
@@ -143,16 +120,8 @@ impl Lesson for Federation {
         activities::trade_offs::TRADE_OFFS
     }
 
-    fn statements() -> Statements {
-        checks::verdicts::STATEMENTS
-    }
-
-    fn presets() -> &'static [Preset] {
-        activities::experiments::PRESETS
-    }
-
     fn topics() -> &'static [Phrase] {
-        text::TOPICS
+        activities::experiments::TOPICS
     }
 
     fn retellings() -> Retellings {
@@ -181,10 +150,6 @@ impl Lesson for Federation {
 
     fn rests_on_time() -> bool {
         true
-    }
-
-    fn checks() -> &'static [Check] {
-        checks::model_checks::CHECKS
     }
 
     fn begin_check(check: &Check) -> Box<dyn Checking> {

@@ -1,12 +1,8 @@
-//! The experiments, the parameter sweeps, and the defaults of the **Compare settings** and
-//! **Many runs** panels. The titles and hints are in `text/experiments.rs`.
+//! The experiments and their headings, the parameter sweeps, and the defaults of the **Compare
+//! settings** and **Many runs** panels.
 
-use crate::kit::tables::Experiments;
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Plot, Preset, Setting, Spacing, Study, Sweep};
-use crate::text::{self, EXPERIMENTS};
-
-const BUILDER: Experiments = Experiments(EXPERIMENTS);
+use crate::lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments (prepared runs). Each demonstrates one of the pattern's numbered claims, or
 /// breaks a rule with the setting `mistake`.
@@ -15,110 +11,298 @@ const BUILDER: Experiments = Experiments(EXPERIMENTS);
 /// parallel sub-queries take 30 ms. Each primary sends an update every 2 s, the first at 0.4 s
 /// (portfolios), 0.8 s (Feed A), 1.2 s (Feed B) or 1.6 s (analytics). The replicas receive each
 /// update 300 ms later.
-pub(crate) const PRESETS: &[Preset] = &[
-    BUILDER.claim(1, "stale-replica", "latency=constant"),
-    BUILDER.claim(1, "bound", "freshness=3s&latency=constant"),
-    BUILDER.claim(1, "bound-missing", "freshness=3s&latency=constant&do=6s.crash.FB1"),
-    BUILDER.claim(2, "in-place", "latency=constant&skip=all&do=14s.ask.M"),
-    BUILDER.claim(2, "central-copy", "centralised=on&latency=constant&skip=all&do=14s.ask.M"),
-    BUILDER.claim(
+pub(crate) const EXPERIMENTS: Experiments = experiments![
+    Experiment::claim(
+        1,
+        "stale-replica",
+        "An old price in a result costs the manager money",
+        "Watch the query at 6.4\u{a0}s. The replica of Feed B still has its prices from \
+         1.2\u{a0}s. The manager trusts them and sells, but is paid 9% less.",
+        "latency=constant",
+    ),
+    Experiment::claim(
+        1,
+        "bound",
+        "A freshness bound keeps the stale replica out",
+        "Watch the query at 6.4\u{a0}s. The replica rejects it, because its data is 5.2\u{a0}s \
+         old, and the primary takes over. The sale brings what the result showed.",
+        "freshness=3s&latency=constant",
+    ),
+    Experiment::claim(
+        1,
+        "bound-missing",
+        "If only stale data is left, the source is missing",
+        "Watch the second result. The primary of Feed B is down, and the data of its replica is \
+         too old. So Feed B is named as missing, and there is no price to sell at.",
+        "freshness=3s&latency=constant&do=6s.crash.FB1",
+    ),
+    Experiment::claim(
+        2,
+        "in-place",
+        "A query moves only the rows that it needs",
+        "Nothing was copied before the query at 14\u{a0}s. Open Plan, under Algorithm, to see how \
+         few bytes each source sends.",
+        "latency=constant&skip=all&do=14s.ask.M",
+    ),
+    Experiment::claim(
+        2,
+        "central-copy",
+        "A central copy is faster, but its data is older",
+        "The engine copied all tables at 10\u{a0}s. Watch the query at 14\u{a0}s: the result is \
+         there at once, but its prices are several seconds older.",
+        "centralised=on&latency=constant&skip=all&do=14s.ask.M",
+    ),
+    Experiment::claim(
         3,
         "at-once",
+        "Queried at once, four sources take as long as the slowest",
+        "Look at the time of a result under Measure, with other seeds. On average the slowest of \
+         four sources takes about twice their mean time, not four times.",
         "join=hash&latency=constant&service=exponential&rows=40&workload=probe",
     ),
-    BUILDER.claim(
+    Experiment::claim(
         3,
         "in-turn",
+        "Queried in turn, four sources take the sum of their times",
+        "These are the sub-queries of the experiment before, but each waits until the one before \
+         it is done. Compare the times of a result.",
         "join=hash&execution=sequential&latency=constant&service=exponential&rows=40&\
          workload=probe",
     ),
-    BUILDER.claim(4, "pushdown", "query=crowded&rows=2000&latency=constant&skip=all&do=2s.ask.M"),
-    BUILDER.claim(
+    Experiment::claim(
+        4,
+        "pushdown",
+        "Sources that add up first send far fewer bytes",
+        "Sources filter, drop columns and group their rows. Watch how few rows come \
+         back.",
+        "query=crowded&rows=2000&latency=constant&skip=all&do=2s.ask.M",
+    ),
+    Experiment::claim(
         4,
         "whole-tables",
+        "Without pushdown, whole tables travel to the engine",
+        "The result is the same, but the engine gets every row and has to filter and add up \
+         itself.",
         "query=crowded&rows=2000&pushdown=off&latency=constant&skip=all&do=2s.ask.M",
     ),
-    BUILDER.claim(5, "cache", "cache=10s&latency=constant&skip=all&do=2s.ask.M~7s.ask.M"),
-    BUILDER.claim(
+    Experiment::claim(
+        5,
+        "cache",
+        "A cached result is there at once, but it is older",
+        "Watch the query at 7\u{a0}s. It goes to no source, so its prices are those of the first \
+         result.",
+        "cache=10s&latency=constant&skip=all&do=2s.ask.M~7s.ask.M",
+    ),
+    Experiment::claim(
         5,
         "cache-bound",
+        "A freshness bound limits how old cached rows may be",
+        "Watch the query at 7\u{a0}s. The cached rows are too old for a bound of 3\u{a0}s, so the \
+         sources are queried again.",
         "cache=10s&freshness=3s&latency=constant&skip=all&do=2s.ask.M~7s.ask.M",
     ),
-    BUILDER.claim(6, "fail-over", "latency=constant&skip=all&do=1.9s.crash.FB2~2s.ask.M"),
-    BUILDER.claim(6, "partial", "replicas=1&latency=constant&skip=all&do=1.9s.crash.FB1~2s.ask.M"),
-    BUILDER.claim(7, "only-needed", "sources=6&latency=constant&skip=all&do=2s.ask.M"),
-    BUILDER.claim(
+    Experiment::claim(
+        6,
+        "fail-over",
+        "When a replica is down, the primary takes over",
+        "The replica of Feed B is down. After the timeout of 500\u{a0}ms the engine asks the \
+         primary, so the result is complete and half a second late.",
+        "latency=constant&skip=all&do=1.9s.crash.FB2~2s.ask.M",
+    ),
+    Experiment::claim(
+        6,
+        "partial",
+        "Without a replica, the result is partial and says so",
+        "Feed B is down and has no replica. Watch the result: it arrives all the same and names \
+         Feed B as missing.",
+        "replicas=1&latency=constant&skip=all&do=1.9s.crash.FB1~2s.ask.M",
+    ),
+    Experiment::claim(
+        7,
+        "only-needed",
+        "The catalog proves which sources are not needed",
+        "Clients are spread over three portfolio databases. The catalog lists what each one has. \
+         Client 1 is in the first, so the other two are not queried.",
+        "sources=6&latency=constant&skip=all&do=2s.ask.M",
+    ),
+    Experiment::claim(
         7,
         "stale-catalog",
+        "A stale catalog proves nothing, so all sources are queried",
+        "The engine knows that its catalog is out of date. Watch the query at 2\u{a0}s: it goes to \
+         all three portfolio databases.",
         "sources=6&catalog=stale&latency=constant&skip=all&do=2s.ask.M",
     ),
-    BUILDER.claim(
+    Experiment::claim(
         8,
         "tail",
+        "If 1 sub-query in 50 is slow, 1 result in 13 is slow",
+        "A result needs four sub-queries and waits for the slowest. Look at the slowest results \
+         under Measure, with other seeds.",
         "join=hash&service=tail&latency=constant&rows=40&workload=probe&asks=100",
     ),
-    BUILDER.claim(
+    Experiment::claim(
         8,
         "hedged",
+        "Sending slow sub-queries twice cuts the longest waits",
+        "A sub-query that takes longer than 95 of 100 others also goes to another node, and the \
+         first rows count. Compare the slowest results with the experiment before.",
         "join=hash&service=tail&hedge=p95&latency=constant&rows=40&workload=probe&asks=100",
     ),
-    BUILDER.claim(9, "one-worker", "workload=burst&latency=constant&join=hash"),
-    BUILDER.claim(9, "four-workers", "workload=burst&latency=constant&join=hash&workers=4"),
-    BUILDER.claim(9, "eight-workers", "workload=burst&latency=constant&join=hash&workers=8"),
-    BUILDER.claim(
+    Experiment::claim(
+        9,
+        "one-worker",
+        "With one worker, queries wait while sources work",
+        "40 queries are sent at once, and a worker takes one at a time. Look at the results per \
+         second under Measure, with other seeds.",
+        "workload=burst&latency=constant&join=hash",
+    ),
+    Experiment::claim(
+        9,
+        "four-workers",
+        "Four workers more than double the results per second",
+        "While one query waits for its rows, others are sent. Compare the results per second with \
+         the experiment before.",
+        "workload=burst&latency=constant&join=hash&workers=4",
+    ),
+    Experiment::claim(
+        9,
+        "eight-workers",
+        "Eight workers do not help, because the sources are busy",
+        "Every replica works without a pause now, so the queries wait there. Compare the results \
+         per second with the experiment before.",
+        "workload=burst&latency=constant&join=hash&workers=8",
+    ),
+    Experiment::claim(
         10,
         "few-rows",
+        "With few rows, both sides of a join are fetched at once",
+        "Look at the remarks under the plan. Another round trip would cost more than the rows that \
+         it saves.",
         "query=limits&rows=50&delay=2ms&work=2ms&latency=constant&skip=all&do=2s.ask.M",
     ),
-    BUILDER.claim(
+    Experiment::claim(
         10,
         "many-rows",
+        "With many rows, the keys of one side are sent first",
+        "Look at the remarks under the plan. Sending all positions would take longer than another \
+         round trip.",
         "query=limits&rows=10000&delay=2ms&work=2ms&latency=constant&skip=all&do=2s.ask.M",
     ),
-    BUILDER.claim(11, "apart", "latency=constant&skip=all&do=6s.ask.M"),
-    BUILDER.claim(11, "common-moment", "moment=common&latency=constant&skip=all&do=6s.ask.M"),
-    BUILDER.broken(
+    Experiment::claim(
+        11,
+        "apart",
+        "The prices in a result come from different moments",
+        "Feed A had new prices at 4.8\u{a0}s and Feed B at 5.2\u{a0}s. Look at the rows of the \
+         result in Plan, under Algorithm: the column as_of has both times.",
+        "latency=constant&skip=all&do=6s.ask.M",
+    ),
+    Experiment::claim(
+        11,
+        "common-moment",
+        "All prices can be from one moment, but then they are older",
+        "Every source reads its data as it was 2.3\u{a0}s before the query, because all replicas \
+         have that by now. Watch the result: its prices are from one moment, but they are older.",
+        "moment=common&latency=constant&skip=all&do=6s.ask.M",
+    ),
+    Experiment::mistake(
         "count-once",
+        "Broken rule: one source counts twice",
+        "The replica of Feed B is slow, so the primary gets the sub-query as well. The rows of \
+         both are counted. Look at the guarantees that break.",
         "mistake=double&hedge=p95&execution=sequential&join=hash&latency=constant&skip=all&\
          do=1s.slow.FB2.10~1s.speed.R2.10~2s.ask.M",
     ),
-    BUILDER.broken(
+    Experiment::mistake(
         "say-missing",
+        "Broken rule: a missing source is not named",
+        "Feed B is down. The result looks complete, but it lacks every share that is traded there.",
         "mistake=silent&replicas=1&latency=constant&skip=all&do=1.9s.crash.FB1~2s.ask.M",
     ),
-    BUILDER.broken(
+    Experiment::mistake(
         "prove-first",
+        "Broken rule: a stale catalog is trusted",
+        "Some shares have moved from Feed B to Feed A, and the old catalog does not list them \
+         there. So Feed A is not asked for them, and they are missing from the result.",
         "mistake=prune&catalog=stale&client=3&join=bind&latency=constant&skip=all&do=2s.ask.M",
     ),
-    BUILDER.broken(
+    Experiment::mistake(
         "age-of-data",
+        "Broken rule: age counts from the arrival of the rows",
+        "Watch the query at 3.5\u{a0}s. The cached rows came 1.5\u{a0}s ago, so they count as \
+         fresh. But they were already old when they came.",
         "mistake=age-of-request&freshness=2s&cache=10s&latency=constant&skip=all&\
          do=2s.ask.M~3.5s.ask.M",
     ),
-    BUILDER.broken(
+    Experiment::mistake(
         "limit-again",
+        "Broken rule: the engine does not apply the limit again",
+        "Each of two portfolio databases sends its 5 largest positions. The result should have 5 \
+         rows, and it has 10.",
         "mistake=limit-once&query=largest&sources=5&latency=constant&skip=all&do=2s.ask.M",
     ),
-    BUILDER.broken(
+    Experiment::mistake(
         "sum-and-count",
+        "Broken rule: averages are averaged",
+        "One database may have many positions in a share and another only a few, but both averages \
+         have the same weight in the result.",
         "mistake=averages&query=crowded&sources=5&latency=constant&skip=all&do=2s.ask.M",
     ),
-    BUILDER.broken("one-moment", "mistake=moments&latency=constant"),
-    BUILDER.claim(12, "mixed-formats", "formats=mixed&latency=constant&skip=all&do=2s.ask.M"),
-    BUILDER.claim(
+    Experiment::mistake(
+        "one-moment",
+        "Broken rule: all prices are said to be from the same moment",
+        "Watch the second result, at 6.4\u{a0}s. It claims prices from the same moment, but those \
+         of Feed B are from 1.2\u{a0}s and those of Feed A from 4.8\u{a0}s.",
+        "mistake=moments&latency=constant",
+    ),
+    Experiment::claim(
+        12,
+        "mixed-formats",
+        "Can one query join SQL, CSV and JSON sources?",
+        "Under Settings, “Source formats” is mixed. Watch what Portfolio DB and Feed B send, and \
+         what the engine makes of it.",
+        "formats=mixed&latency=constant&skip=all&do=2s.ask.M",
+    ),
+    Experiment::claim(
         12,
         "csv-file",
+        "Does pushdown work on a CSV file?",
+        "Under Settings, “Source formats” is mixed. Watch the reply of Portfolio DB, then choose \
+         same and compare the number of rows.",
         "formats=mixed&query=crowded&latency=constant&skip=all&do=2s.ask.M",
     ),
-    BUILDER.claim(12, "changed-unit", "formats=changed&latency=constant&skip=all&do=2s.ask.M"),
+    Experiment::claim(
+        12,
+        "changed-unit",
+        "What if a feed switches from dollars to cents?",
+        "Under Settings, “Source formats” is changed. No node fails and no message is lost. Follow \
+         the price of SAGE from Feed B to the manager's screen.",
+        "formats=changed&latency=constant&skip=all&do=2s.ask.M",
+    ),
+];
+
+/// Headings for groups of experiments, each keyed by the id of the group's first experiment.
+pub(crate) const TOPICS: &[Phrase] = &[
+    phrase("stale-replica", "Stale data", "A replica falls behind, and a bound keeps it out."),
+    phrase("in-place", "Copy or fetch", "A central copy against reading the sources each time."),
+    phrase("at-once", "Faster queries", "Parallel sub-queries, pushdown and caching save time."),
+    phrase("fail-over", "A source is down", "Another node answers, or the result is partial."),
+    phrase("only-needed", "Skipping sources", "The catalog lists which source has which rows."),
+    phrase("tail", "Slow sources and heavy load", "Hedged requests and more workers cut waiting."),
+    phrase("few-rows", "Joining two sources", "The planner picks the cheaper way to join."),
+    phrase("apart", "Prices from different moments", "Sources share no common snapshot."),
+    phrase("count-once", "Broken rules", "Each run leaves out one line of the algorithm."),
+    phrase("mixed-formats", "Unlike sources", "Sources differ in format, abilities and units."),
 ];
 
 /// The parameter sweeps. Each varies one setting, such as the number of sources, and plots metrics.
 pub(crate) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "sources",
-        title: phrase_by_id("sources", text::SWEEPS).title,
-        watch: phrase_by_id("sources", text::SWEEPS).text,
+        title: "What more sources cost",
+        watch: "Sub-queries that run at once take as long as the longest, which grows like the \
+                logarithm of their number. One after another they take the sum. Hedging shortens \
+                the longest.",
         claim: 3,
         base: "query=sectors&join=hash&latency=constant&delay=1ms&service=exponential&rows=40&\
                workload=probe&asks=40",
@@ -135,8 +319,9 @@ pub(crate) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "pushdown",
-        title: phrase_by_id("pushdown", text::SWEEPS).title,
-        watch: phrase_by_id("pushdown", text::SWEEPS).text,
+        title: "What pushdown saves",
+        watch: "With pushdown a source groups its rows and sends one for every symbol. Without it, \
+                every row of the table is sent.",
         claim: 4,
         base: "query=crowded&latency=constant&skip=all&do=2s.ask.M",
         over: "rows",
@@ -151,8 +336,9 @@ pub(crate) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "cache",
-        title: phrase_by_id("cache", text::SWEEPS).title,
-        watch: phrase_by_id("cache", text::SWEEPS).text,
+        title: "What a cache gains, and how old its rows are",
+        watch: "The longer rows may be reused, the sooner results come and the older they are. A \
+                freshness bound limits their age.",
         claim: 5,
         base: "latency=constant&rows=40&workload=probe&asks=100",
         over: "cache",
@@ -167,8 +353,9 @@ pub(crate) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "workers",
-        title: phrase_by_id("workers", text::SWEEPS).title,
-        watch: phrase_by_id("workers", text::SWEEPS).text,
+        title: "How many workers keep the sources busy",
+        watch: "60 queries are sent at once. More workers help until a replica works without a \
+                pause. From then on only another replica helps.",
         claim: 9,
         base: "latency=constant&join=hash&service=exponential&rows=40&workload=burst&asks=60",
         over: "workers",

@@ -1,17 +1,18 @@
-//! The checks of the guarantees, and the cases in which one does not apply, such as after a node's
-//! clock has changed. The comparison of a result with that of a single database is in `oracle.rs`.
-//! The wording is in `text/guarantees.rs`.
+//! The guarantees with their checks, and the cases in which one does not apply, such as after a
+//! node's clock has changed. The comparison of a result with that of a single database is in
+//! `oracle.rs`. Violations are worded in `violations.rs`.
 
 use super::history::Event;
+use super::violations::{broken, unless};
 use crate::engine::algorithm::Line;
 use crate::engine::answer::{Answer, Consistency, Read};
 use crate::engine::cast::ENGINE;
 use crate::engine::query_engine::{RunningQuery, Stage, SubQueryRun};
 use crate::kit::guarantees::guarantee;
 use crate::sim::When::{Always, Sometimes};
-use crate::sim::{LocalTime, Property, Span, World};
-use crate::text::{broken, unless};
+use crate::sim::{LocalTime, Span, World};
 use crate::{Federation, Known};
+use pieces::{Guarantee, Guarantees, guarantees};
 
 #[doc(hidden)]
 pub use crate::compat::renamed::guarantees::*;
@@ -45,51 +46,190 @@ pub const ORDER: &str = "order";
 type CheckResult = Result<(), String>;
 type Cluster = World<Federation>;
 
-pub(crate) fn all() -> Vec<Property<Federation>> {
-    vec![
-        guarantee(EQUAL, Always, |it, world| {
+/// The guarantees, ranked by how directly a user would notice a violation.
+pub(crate) const GUARANTEES: Guarantees<Federation> = guarantees![
+    Guarantee::new(
+        EQUAL,
+        "The result equals that of a single database with the same data",
+        "To check this, the query is evaluated again in a single database, with exactly the data \
+         that the sources had read.",
+    )
+    .exported_as("An answer is what one database would say of the same snapshots")
+    .reported("a query returned a wrong result", "no query has returned a wrong result")
+    .ranked(1)
+    .checked(|id| {
+        guarantee(id, Always, |it, world| {
             results(world).try_for_each(|result| it.check_result(result, world.history()))
         })
         .of_history()
-        .given(knows_every_unit),
-        guarantee(TRACED, Always, |it, world| {
+        .given(knows_every_unit)
+    })
+    .excused(clock_changed),
+    Guarantee::new(
+        TRACED,
+        "Every row names its source and the time of its data",
+        "A row names the sub-queries that it is made from. Each of those names a replica, a \
+         version that its source really had, and a time at which that version was current.",
+    )
+    .exported_as("Every row says which source it is from and as of when")
+    .reported(
+        "a result gave a wrong or missing origin for its rows",
+        "no result has given a wrong or missing origin for its rows",
+    )
+    .ranked(7)
+    .checked(|id| {
+        guarantee(id, Always, |it, world| {
             results(world).try_for_each(|result| check_provenance(it, world, result))
         })
-        .of_history(),
-        guarantee(BOUND, Always, |it, world| {
+        .of_history()
+    })
+    .excused(clock_changed),
+    Guarantee::new(
+        BOUND,
+        "No data is older than the bound, unless the result says so",
+        "Age counts from when data was known to be true at its source, not from when it was \
+         requested or arrived.",
+    )
+    .exported_as("No row is older than the bound, or the answer says so")
+    .reported(
+        "a result was too old and did not say so",
+        "no result has been too old without saying so",
+    )
+    .ranked(3)
+    .checked(|id| {
+        guarantee(id, Always, |it, world| {
             results(world).try_for_each(|result| check_staleness(it, result))
         })
         .of_history()
-        .given(has_freshness_bound),
-        guarantee(ONCE, Always, |_, world| results(world).try_for_each(check_counted_once))
-            .of_history(),
-        guarantee(MISSING_REPORTED, Always, |it, world| {
+        .given(has_freshness_bound)
+    })
+    .excused(clock_changed),
+    Guarantee::new(
+        ONCE,
+        "No source is counted twice",
+        "Two replicas of a source may send rows for the same sub-query. The result has the rows of \
+         only one of them.",
+    )
+    .exported_as("Every source's rows are counted once")
+    .reported("a source was counted twice", "no source has been counted twice")
+    .ranked(4)
+    .checked(|id| {
+        guarantee(id, Always, |_, world| results(world).try_for_each(check_counted_once))
+            .of_history()
+    }),
+    Guarantee::new(
+        MISSING_REPORTED,
+        "The result names everything that is missing from it",
+        "For every sub-query the result has rows, or it names the source as missing, or there was \
+         nothing to ask for.",
+    )
+    .exported_as("What is missing from an answer is said in it")
+    .reported(
+        "a result lacked a source and did not say so",
+        "no result has lacked a source without saying so",
+    )
+    .ranked(2)
+    .checked(|id| {
+        guarantee(id, Always, |it, world| {
             results(world).try_for_each(|result| check_missing_reported(it, result))
         })
-        .of_history(),
-        guarantee(NEEDED, Always, check_pruning).of_history().given(has_fresh_catalog),
-        guarantee(MOMENT, Always, |it, world| {
+        .of_history()
+    }),
+    Guarantee::new(
+        NEEDED,
+        "Only sources that can contribute are queried",
+        "A source is left out when the catalog proves that it has none of the rows.",
+    )
+    .exported_as("Only sources that can contribute are asked")
+    .reported(
+        "the engine queried a source that had none of the rows",
+        "no source has been queried needlessly",
+    )
+    .ranked(11)
+    .checked(|id| guarantee(id, Always, check_pruning).of_history().given(has_fresh_catalog)),
+    Guarantee::new(
+        MOMENT,
+        "A result claims prices from the same moment only if that is true",
+        "There must be a moment at which each of these prices was the latest one of its feed.",
+    )
+    .exported_as("An answer whose prices are of one moment is the only one to say so")
+    .reported(
+        "a result wrongly claimed that its prices were from the same moment",
+        "no result has wrongly claimed prices from the same moment",
+    )
+    .ranked(6)
+    .checked(|id| {
+        guarantee(id, Always, |it, world| {
             results(world).try_for_each(|result| check_snapshot(it, world, result))
         })
-        .of_history(),
-        guarantee(WHOLE, Sometimes, check_complete).of_history(),
-        guarantee(TRIED, Always, check_failover).of_history(),
-        guarantee(FRESH, Always, check_source_freshness).of_history().given(has_freshness_bound),
-        guarantee(FORWARD, Always, check_monotonic).of_history(),
-        guarantee(ORDER, Always, check_sold_once).of_history(),
-    ]
-}
+        .of_history()
+    })
+    .excused(clock_changed),
+    Guarantee::new(
+        WHOLE,
+        "A query gets a complete result",
+        "The result has rows from every source that is needed, and none of its data is older than \
+         the bound.",
+    )
+    .exported_as("A question is answered in full")
+    .reported("a query got a complete result", "no query has got a complete result")
+    .ranked(12)
+    .checked(|id| guarantee(id, Sometimes, check_complete).of_history()),
+    Guarantee::new(
+        TRIED,
+        "A source is missing only after all its replicas were asked",
+        "The primary counts as one of them. Each has until the timeout to send its rows.",
+    )
+    .reported(
+        "a source was given up before all its replicas were asked",
+        "no source has been given up before all its replicas were asked",
+    )
+    .ranked(10)
+    .checked(|id| guarantee(id, Always, check_failover).of_history()),
+    Guarantee::new(
+        FRESH,
+        "No source reads data that is older than the bound",
+        "A replica knows when it last heard from its primary. If that is too long ago, it rejects \
+         the sub-query.",
+    )
+    .reported(
+        "a source read data that was older than the bound",
+        "no source has read data that was older than the bound",
+    )
+    .ranked(8)
+    .checked(|id| {
+        guarantee(id, Always, check_source_freshness).of_history().given(has_freshness_bound)
+    })
+    .excused(clock_changed),
+    Guarantee::new(
+        FORWARD,
+        "No replica goes back to older data",
+        "Updates may overtake each other on their way.",
+    )
+    .reported("a replica went back to older data", "no replica has gone back to older data")
+    .ranked(9)
+    .checked(|id| guarantee(id, Always, check_monotonic).of_history())
+    .excused(clock_changed),
+    Guarantee::new(
+        ORDER,
+        "No order is executed twice",
+        "The network may deliver an order twice. The exchange recognizes it by its number.",
+    )
+    .reported("an order was executed twice", "no order has been executed twice")
+    .ranked(5)
+    .checked(|id| guarantee(id, Always, check_sold_once).of_history()),
+];
 
-/// Returns the reason for waiving guarantee `id`, if there is one. Guarantees that rely on
-/// timestamps from different nodes are waived once a fault has changed any node's clock.
-pub(crate) fn excuse(world: &Cluster, id: &str) -> Option<String> {
-    let compares_clocks = matches!(id, BOUND | MOMENT | TRACED | EQUAL | FRESH | FORWARD);
-    (compares_clocks && world.history().skewed).then(|| unless::SKEWED.to_string())
+/// Waives a guarantee that relies on timestamps from different nodes, once a fault has changed any
+/// node's clock.
+fn clock_changed(_: &Federation, world: &Cluster) -> Option<String> {
+    world.history().skewed.then(|| unless::SKEWED.to_string())
 }
 
 /// Returns the ID and the description of each promised guarantee that is currently violated.
 pub(crate) fn current_violations(it: &Federation, world: &Cluster) -> Vec<(&'static str, String)> {
-    let promised = all().into_iter().filter(|one| one.when == Always && (one.promised)(it).is_ok());
+    let all = GUARANTEES.properties();
+    let promised = all.into_iter().filter(|one| one.when == Always && (one.promised)(it).is_ok());
     promised.filter_map(|one| Some((one.name, (one.holds)(it, world).err()?))).collect()
 }
 

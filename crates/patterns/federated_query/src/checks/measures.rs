@@ -4,6 +4,8 @@
 
 use crate::engine::formats::Formats;
 use crate::engine::message::Message;
+use crate::lesson::statement::Unit::{Count, Dollars, Millis};
+use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Latency, Metric, Run, Switch, Theory, sort_by_key};
 use crate::sim::Span;
 use crate::{Execution, Federation, Hedge, Join, Mistake, Service, Workload, text};
@@ -96,3 +98,21 @@ pub(crate) fn theory(it: &Federation) -> Vec<Theory> {
     let mean = mean + legs * it.delay.as_ms();
     vec![Theory { metric: "latency_ms", mean, source }]
 }
+
+/// The sentences that state the values of metrics in verdicts and exercise goals.
+pub(crate) const QUANTITIES: &[Quantity] = &[
+    quantity("answered", Count("result", "results"), "the engine returned {}")
+        .if_zero("no query has got a result yet"),
+    quantity("partial", Count("result", "results"), "{} came with a part missing")
+        .if_zero("no result has come with a part missing yet"),
+    quantity("lost_dollars", Dollars, "sales brought {} less than the results promised")
+        .if_zero("no money has been lost on a sale yet"),
+    quantity(
+        "failed_over",
+        Count("sub-query", "sub-queries"),
+        "the engine sent {} again to another replica",
+    ),
+    quantity("sub_queries", Count("sub-query", "sub-queries"), "the engine sent {}"),
+    quantity("latency_p99_ms", Millis, "99 of 100 results came within {}")
+        .if_unmeasured("no query has got a result yet"),
+];

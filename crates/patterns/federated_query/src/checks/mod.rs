@@ -5,4 +5,4 @@ pub(crate) mod history;
 pub(crate) mod measures;
 pub(crate) mod model_checks;
 pub(crate) mod oracle;
-pub(crate) mod verdicts;
+pub(crate) mod violations;

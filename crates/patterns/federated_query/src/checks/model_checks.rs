@@ -5,9 +5,9 @@
 
 use super::guarantees::{EQUAL, MISSING_REPORTED, ONCE};
 use crate::kit::tables::{breaks, holds};
-use crate::lesson::{Bounds, Check, Pace, Timers};
+use crate::lesson::{Bounds, Pace, Timers};
 use crate::sim::Span;
-use crate::text::check;
+use pieces::{ModelChecks, model_checks};
 
 const CALM: Pace =
     Pace { tick: Span::ms(100), ticks: 8, longest: 0, rates: &[], failing: &[], pauses: 0 };
@@ -31,24 +31,60 @@ const ASK: &[&str] = &["ask.M"];
 /// The model checks. Each entry ends in a number. With `holds`, an exhaustive search must visit
 /// that many states and find no violation. With `breaks`, a rule is switched off, and the shortest
 /// counterexample must have that many moves.
-pub(crate) const CHECKS: &[Check] = &[
-    holds(check("equal-crashes"), SMALL, ASK, CRASHES, EQUAL, 40_498),
-    holds(check("said-crashes"), SMALL, ASK, CRASHES, MISSING_REPORTED, 40_498),
-    holds(check("once-paused"), SMALL, ASK, PAUSE, ONCE, 41_493),
-    breaks(
-        check("say-missing"),
-        "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind&mistake=silent",
-        ASK,
-        CRASHES,
-        MISSING_REPORTED,
-        13,
+pub(crate) const CHECKS: ModelChecks = model_checks![
+    (
+        "equal-crashes",
+        holds(
+            "Replicas crash: the result equals that of a single database",
+            SMALL,
+            ASK,
+            CRASHES,
+            EQUAL,
+            40_498,
+        )
     ),
-    breaks(
-        check("count-once"),
-        "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind&mistake=double",
-        ASK,
-        PAUSE,
-        ONCE,
-        17,
+    (
+        "said-crashes",
+        holds(
+            "Replicas crash: the result names what is missing",
+            SMALL,
+            ASK,
+            CRASHES,
+            MISSING_REPORTED,
+            40_498,
+        )
+    ),
+    (
+        "once-paused",
+        holds(
+            "A replica pauses and is late: its source counts once",
+            SMALL,
+            ASK,
+            PAUSE,
+            ONCE,
+            41_493,
+        )
+    ),
+    (
+        "say-missing",
+        breaks(
+            "Broken rule: a missing source is not named",
+            "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind&mistake=silent",
+            ASK,
+            CRASHES,
+            MISSING_REPORTED,
+            13,
+        ),
+    ),
+    (
+        "count-once",
+        breaks(
+            "Broken rule: the late rows of a replica count as well",
+            "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind&mistake=double",
+            ASK,
+            PAUSE,
+            ONCE,
+            17,
+        ),
     ),
 ];

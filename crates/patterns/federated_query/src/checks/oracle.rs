@@ -6,6 +6,7 @@
 //! query engine read, and the query is evaluated again on that data.
 
 use super::history::History;
+use super::violations::broken;
 use crate::Federation;
 use crate::engine::algorithm::broken_rules;
 use crate::engine::answer::Answer;
@@ -15,7 +16,6 @@ use crate::engine::message::Tick;
 use crate::engine::prices::total;
 use crate::engine::relation::{Error, Relation, Snapshot, Tables};
 use crate::engine::split::Request;
-use crate::text::broken;
 use std::rc::Rc;
 
 /// The error of a result that is wrong because the engine took cents for dollars.

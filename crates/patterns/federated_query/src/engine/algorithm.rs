@@ -1,16 +1,16 @@
 //! The ids of the pseudocode lines, and the rules that `off` and `mistake` can switch off. Each
-//! rule names the guarantee that it protects and an example run. The reasons for the rules are in
-//! `text/rules.rs`.
+//! rule names the guarantee that it protects, the reason for it, and an example run.
 
 use crate::checks::guarantees::{
     BOUND, EQUAL, FORWARD, FRESH, MISSING_REPORTED, MOMENT, ONCE, ORDER, TRACED, TRIED,
 };
 use crate::checks::model_checks::{CRASHES, PAUSE};
-use crate::kit::tables::{Rules, shortest};
+use crate::kit::tables::shortest;
 use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Rule, lines};
 use crate::sim::Lines;
-use crate::{Federation, Mistake, Moment, text};
+use crate::{Federation, Mistake, Moment};
+use pieces::rule;
 
 lines! {
     /// The named lines of the pseudocode. Exports and links list them in this order.
@@ -69,24 +69,32 @@ pub(crate) fn switched_off(it: &Federation) -> Lines {
 /// The values that `off` accepts in a link.
 pub(crate) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
-const WHY: Rules = Rules(text::RULES);
-
 /// Every line that can be switched off, in listing order.
 pub(crate) static RULES: [Rule; 13] = [
     Rule {
         off: Some(("mistake", "prune")),
-        ..WHY.rule(
+        ..rule(
             "prove-first",
             EQUAL,
+            "A source may be skipped only with a proof that it has none of the rows, and an old \
+             catalog proves nothing.",
             "catalog=stale&client=3&join=bind&latency=constant&skip=all&do=2s.ask.M",
         )
     },
-    WHY.rule(
+    rule(
         "filter-above-left-join",
         EQUAL,
+        "A left join keeps rows without a partner. If it ran after the filter, rows whose partner \
+         was filtered out would stay in the result (Galindo-Legaria and Rosenthal 1997).",
         "query=sectors&sector=banks&latency=constant&skip=all&do=2s.ask.M",
     ),
-    WHY.rule("next-replica", TRIED, "latency=constant&skip=all&do=1.9s.crash.FB2~2s.ask.M"),
+    rule(
+        "next-replica",
+        TRIED,
+        "A query over several sources fails as soon as one of them does, so it needs a second way \
+         to each.",
+        "latency=constant&skip=all&do=1.9s.crash.FB2~2s.ask.M",
+    ),
     Rule {
         off: Some(("mistake", "double")),
         check: shortest(
@@ -96,26 +104,32 @@ pub(crate) static RULES: [Rule; 13] = [
             ONCE,
             17,
         ),
-        ..WHY.rule(
+        ..rule(
             "count-once",
             ONCE,
+            "A sub-query that is sent twice brings its rows twice, so only the first may count, as \
+             with the backup tasks of MapReduce (Dean and Ghemawat 2004).",
             "hedge=p95&execution=sequential&join=hash&latency=constant&skip=all&\
              do=1s.slow.FB2.10~1s.speed.R2.10~2s.ask.M",
         )
     },
     Rule {
         off: Some(("mistake", "limit-once")),
-        ..WHY.rule(
+        ..rule(
             "limit-again",
             EQUAL,
+            "Each source sends its own first rows, and together these are too many. Trino applies \
+             a limit again unless the source guarantees it (pull request 7490, 2021).",
             "query=largest&sources=5&latency=constant&skip=all&do=2s.ask.M",
         )
     },
     Rule {
         off: Some(("mistake", "averages")),
-        ..WHY.rule(
+        ..rule(
             "sum-and-count",
             EQUAL,
+            "An average cannot be averaged, but its sum and its count can be added (Gray and \
+             others 1997).",
             "query=crowded&sources=5&latency=constant&skip=all&do=2s.ask.M",
         )
     },
@@ -128,33 +142,61 @@ pub(crate) static RULES: [Rule; 13] = [
             MISSING_REPORTED,
             13,
         ),
-        ..WHY.rule(
+        ..rule(
             "say-missing",
             MISSING_REPORTED,
+            "A partial sum is a wrong number unless it says so. Elasticsearch returns partial \
+             results by default, and lists the shards that failed.",
             "replicas=1&latency=constant&skip=all&do=1.9s.crash.FB1~2s.ask.M",
         )
     },
     Rule {
         off: Some(("mistake", "age-of-request")),
-        ..WHY.rule(
+        ..rule(
             "age-of-data",
             BOUND,
+            "Rows from a replica are already old when they arrive. HTTP caches add up the age \
+             along the way, too (Fielding, Nottingham and Reschke 2022).",
             "freshness=2s&cache=10s&latency=constant&skip=all&do=2s.ask.M~3.5s.ask.M",
         )
     },
     Rule {
         off: Some(("mistake", "moments")),
-        ..WHY.rule("one-moment", MOMENT, "latency=constant")
+        ..rule(
+            "one-moment",
+            MOMENT,
+            "Correct prices of different moments can add up to a value that never existed (Guo and \
+             others 2004).",
+            "latency=constant",
+        )
     },
     Rule {
         on: Some(("freshness", "3s")),
-        ..WHY.rule("reject-old", FRESH, "freshness=3s&latency=constant")
+        ..rule(
+            "reject-old",
+            FRESH,
+            "A replica that hears nothing does not know that it is behind. Only a bound on the age \
+             of its data makes it reject a sub-query.",
+            "freshness=3s&latency=constant",
+        )
     },
-    WHY.rule("time-at-source", TRACED, "latency=constant&skip=all&do=2s.cut.FB1-FB2~4s.ask.M"),
-    WHY.rule(
+    rule(
+        "time-at-source",
+        TRACED,
+        "Only the source knows how old its data is. The engine cannot find it out.",
+        "latency=constant&skip=all&do=2s.cut.FB1-FB2~4s.ask.M",
+    ),
+    rule(
         "sell-once",
         ORDER,
+        "Networks deliver messages twice, so an order needs a number that the exchange remembers.",
         "latency=constant&skip=all&do=0.dup.M-FB1.1~2s.ask.M~3s.sell.M.FB1",
     ),
-    WHY.rule("only-forward", FORWARD, "latency=constant&skip=all&do=0.delay.FB1-FB2.1.3s~5s.ask.M"),
+    rule(
+        "only-forward",
+        FORWARD,
+        "Messages overtake each other. Without this line a replica shows a price, and then an \
+         older one.",
+        "latency=constant&skip=all&do=0.delay.FB1-FB2.1.3s~5s.ask.M",
+    ),
 ];

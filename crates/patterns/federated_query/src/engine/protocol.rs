@@ -7,12 +7,10 @@ use super::manager::Manager;
 use super::message::{Command, Message, Note, Timer};
 use super::query_engine::Engine;
 use super::source::Source;
-use crate::checks::guarantees;
+use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::{History, INITIAL_TICK};
 use crate::sim::fingerprint::fingerprint;
-use crate::sim::{
-    self, Context, Fault, Lines, NodeId, PendingActivity, Property, Protocol, Role, Time, World,
-};
+use crate::sim::{self, Context, Fault, Lines, NodeId, PendingActivity, Protocol, Role, Time};
 use crate::text;
 use std::rc::Rc;
 
@@ -88,13 +86,7 @@ impl Protocol for Federation {
         history.skewed |= matches!(fault, Fault::Clock(..));
     }
 
-    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
-        guarantees::excuse(world, property)
-    }
-
-    fn properties(&self) -> Vec<Property<Self>> {
-        guarantees::all()
-    }
+    pieces::forward! { guarantees: GUARANTEES }
 
     /// Selects a message's delay. Updates from a primary to its replicas take the replication lag
     /// (leg 1), and all other messages take the network delay (leg 0).

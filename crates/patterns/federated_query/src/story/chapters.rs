@@ -1,9 +1,5 @@
-//! The story's three chapters, with their runs, text, prediction questions and colored words, and
-//! the settings and experiments that the story suggests.
-//!
-//! Chapter 1 shows the problem: queries read a central copy of several sources' data, and the copy
-//! is out of date. In chapter 2, a federated query reads the sources directly. In chapter 3, a
-//! source can be stale or missing.
+//! The storyboard: its chapters, the suggested experiments, the settings shown above the scene, and
+//! the color of each word that a text marks as `[[word]]`.
 //!
 //! No chapter starts at time 0. The page skips ahead to the first query or the first central copy.
 

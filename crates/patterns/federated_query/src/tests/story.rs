@@ -1,8 +1,8 @@
 //! Tests of the story, its questions, and the effects of switching off a rule.
 
 use super::{metric, narrated, part_event, results, run, run_experiment};
-use crate::Federation;
 use crate::checks::guarantees::{BOUND, EQUAL, MISSING_REPORTED, MOMENT, ONCE};
+use crate::checks::violations::broken;
 use crate::engine::message::{Command, Note};
 use crate::lesson::text::command_issued;
 use crate::lesson::{ArgKind, Lesson, Picture, Shows, Tone};
@@ -10,7 +10,7 @@ use crate::run::trace::{PropertyStatus, Trace};
 use crate::sim::NodeId;
 use crate::story::adaptive::wording;
 use crate::text::plan::{SubQueryStatus, status_text};
-use crate::text::{self, broken};
+use crate::{Federation, text};
 use testing::wording::common_prefix;
 use testing::{assert_no_violations, assert_violated, notes, property_status};
 

@@ -1,43 +1,28 @@
-//! The learner-facing text of the federated query pattern, with a file for each topic. This file
-//! has the names of the nodes. The overview is in `about.rs`.
+//! The captions, cards and labels of the federated query pattern, with a file for each topic. This
+//! file has the names of the nodes. The overview is in `about.rs`.
 //!
 //! Fixed text is in tables keyed by stable ids. Other code refers only to the ids, so the wording
-//! is free to change. Text that depends on a run is built by pure functions. Nothing here decides
-//! when text is shown.
-//!
-//! The submodules include:
-//!
-//! - `story`, for story parts
-//! - `events`, for commands and the event list
-//! - `messages`, for message labels
-//! - `cards`, for badges and inspector cards
-//! - `plan`, for the plan tree
+//! is free to change. Text that depends on a run is built by pure functions.
 
 pub(crate) mod about;
 pub(crate) mod cards;
 mod events;
-mod experiments;
 mod format;
 pub(crate) mod formats;
-mod guarantees;
 mod messages;
 mod metrics;
 pub mod plan;
 pub(crate) mod pseudocode;
-mod rules;
 mod settings;
 
 pub use events::*;
-pub use experiments::*;
 pub use format::*;
-pub use guarantees::*;
 pub use messages::{capsule, message_title, table_in_scene};
 pub use metrics::*;
 pub use plan::{alternative_label, question_text};
-pub use rules::*;
 pub use settings::*;
 
-use crate::lesson::{Phrases, Switch};
+use crate::lesson::Switch;
 
 /// The title of the plan tree.
 pub const PLAN: &str = "Plan";
@@ -77,12 +62,3 @@ pub fn replica_in_sentence(source: &str, replica: u16, nodes: u16) -> String {
         _ => format!("replica {replica} of {source}"),
     }
 }
-
-pub const PHRASES: Phrases = Phrases {
-    guarantees: GUARANTEES,
-    parts: crate::story::adaptive::wording::PARTS,
-    experiments: EXPERIMENTS,
-    checks: CHECKS,
-    exported: EXPORTED,
-    elsewhere: &[],
-};

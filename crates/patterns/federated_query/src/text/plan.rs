@@ -1,5 +1,7 @@
 //! The text of the **Plan** panel: operator names, column headings, sub-query statuses and labels
-//! of alternative plans. Also explains the planner's decisions, with estimated times and sizes.
+//! of alternative plans. Also explains the planner's decisions, with estimated times and sizes, and
+//! words the manager's query for the panel and the story. The query's title in the scene is in
+//! `scene/screen.rs`.
 
 use super::{are, money};
 use crate::Join;

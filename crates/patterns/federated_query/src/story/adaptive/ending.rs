@@ -1,5 +1,5 @@
 //! The story's last part: the queries and orders that failed, the outcome of the sales, and the age
-//! of the last result. Broken guarantees are told by their statements in `checks/verdicts.rs`.
+//! of the last result. Broken guarantees are told by their statements in `checks/guarantees.rs`.
 
 use super::wording::ending as text;
 use crate::Federation;

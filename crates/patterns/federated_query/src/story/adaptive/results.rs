@@ -6,7 +6,7 @@
 
 use super::wording::{self, Parallelism, PriceConsistency, ResultFacts};
 use super::{Now, received_result};
-use crate::checks::guarantees::{check_snapshot, current_violations, excuse};
+use crate::checks::guarantees::{GUARANTEES, check_snapshot, current_violations};
 use crate::engine::answer::{Answer, Consistency};
 use crate::engine::cast::ENGINE;
 use crate::engine::formats::Formats;
@@ -89,7 +89,8 @@ fn parallelism(now: &Now, result: &Answer) -> Parallelism {
 /// excuses it is known only after the run, so the caption then names both possible causes.
 pub(super) fn rule_off(now: &Now) -> Option<String> {
     let violations = current_violations(now.protocol, now.world);
-    match violations.iter().find(|(id, _)| excuse(now.world, id).is_none()) {
+    match violations.iter().find(|(id, _)| GUARANTEES.excuse(now.protocol, now.world, id).is_none())
+    {
         Some((_, why)) => Some(wording::rule_off(why)),
         None => violations.first().map(|(_, why)| wording::rule_off_or_clock(why)),
     }

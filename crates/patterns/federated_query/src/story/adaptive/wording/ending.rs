@@ -1,4 +1,4 @@
-//! The sentences of the story's last part. `../story/ending.rs` decides which ones are shown.
+//! The sentences of the story's last part. `adaptive/ending.rs` decides which ones are shown.
 
 use crate::kit::words::{listed, pluralize};
 use crate::sim::Span;

@@ -1,9 +1,4 @@
 //! The story's titles and captions for runs that do not follow the chapters.
-//! This file also has the text of the portfolio manager's query. The story and the **Plan** panel
-//! show that text.
-//!
-//! The chapters' text is in `../chapters.rs`. The query's title in the scene is in
-//! `../scene/screen.rs`.
 
 pub mod ending;
 pub mod questions;

@@ -1,4 +1,4 @@
-//! The story's prediction questions, with their options and reasons. `../story/questions.rs`
+//! The story's prediction questions, with their options and reasons. `adaptive/questions.rs`
 //! decides which answer is correct.
 
 use crate::Execution;

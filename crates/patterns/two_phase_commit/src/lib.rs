@@ -3,18 +3,8 @@
 //! intervention, marks where a transaction starts and ends, and gives every forced write (fsync)
 //! the same duration.
 //!
-//! The participants hold the accounts, and a coordinator runs each transfer. To *force* a record
-//! means to append it to the node's log and wait until it is on disk (fsync). A successful transfer
-//! has these steps:
-//!
-//! 1. The coordinator sends PREPARE to the participants.
-//! 2. Each participant validates the transfer, locks its account, forces a PREPARED record and
-//!    replies YES. From then on, it must not decide on its own.
-//! 3. The coordinator forces a COMMIT record before it notifies any node. This is the commit point.
-//! 4. The coordinator sends COMMIT. Each participant forces a COMMIT record, unlocks its account
-//!    and replies ACK.
-//! 5. After the last ACK, no node will ask for the decision again. The coordinator logs an END
-//!    record, and forgets the transaction once that record is on disk.
+//! A coordinator asks the participants to vote on a transfer, and then tells them its decision.
+//! `engine/mod.rs` lists the steps.
 //!
 //! Either all participants commit or none does (Gray 1978; Lampson and Sturgis 1979). The price is
 //! blocking: between its yes vote and the decision, a participant is *in doubt*. If the coordinator
@@ -26,9 +16,9 @@
 //! commit never blocks, but nodes can disagree when a partition looks like a crash (Skeen 1981).
 //!
 //! This pattern also models two other ways to avoid blocking. A saga (Garcia-Molina and Salem 1987)
-//! has neither votes nor locks, and gives up isolation: see `saga`. A replicated coordinator copies
-//! its decision to backups. A backup can then take over, so the participants need not wait for the
-//! coordinator: see [`replicas`].
+//! has neither votes nor locks, and gives up isolation: see `engine/saga/`. A replicated
+//! coordinator copies its decision to backups. A backup can then take over, so the participants
+//! need not wait for the coordinator: see `engine/replicas/`.
 //!
 //! The model is simplified:
 //!
@@ -37,21 +27,6 @@
 //! - Participants never truncate their logs.
 //! - Only the coordinator's timeout for votes resolves deadlocks.
 //! - A saga has one coordinator, and each of its steps can be undone.
-//!
-//! This file connects the other files to the lab:
-//!
-//! | Part | Files |
-//! |---|---|
-//! | Vocabulary | `settings`, `commands`, `message`, `record` |
-//! | Engine | `protocol`, `nodes`, `coordinator`, `participant`, `recovery`, `termination` |
-//! | Pseudocode | `algorithm`, `pseudocode` |
-//! | Other protocols | `no_protocol`, `saga`, `replicas` |
-//! | Recording a run | `history`, `balances`, `transit`, `lock_waits` |
-//! | Judging | `guarantees`, `abort_reasons`, `model_checks`, `symmetry`, `measures`, `verdicts` |
-//! | Story | `script`, `chapters`, `retellings`, `story` |
-//! | Teaching | `about`, `experiments`, `trade_offs`, `cards`, `scene`, `text`, `guide` |
-//! | Free play | `free_play` |
-//! | Old links | `fingerprint`, `corrections` |
 
 use ::lesson::*;
 
@@ -81,34 +56,37 @@ pub use engine::{
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
 use crate::lesson::retelling::Retellings;
-use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, Check, CommandSpec, Cue, Lasting, Lesson, MessageRole,
-    Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory,
-    Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
+    Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
 };
 use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, OpId, Span, World};
-use activities::experiments::PRESETS;
 use engine::message::{Command, Message, Note};
 use engine::nodes::COORDINATOR;
 use engine::record::{Decision, Tx};
+use pieces::Tables;
 use text::about::ABOUT;
 
 pub use settings::{Mistake, TwoPhaseCommit, Variant};
 
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    .checks(checks::model_checks::CHECKS)
+    .quantities(checks::measures::QUANTITIES)
+    .parts(story::adaptive::wording::PARTS)
+    .elsewhere(story::adaptive::ALTERNATE_ANSWERS);
+
 impl Lesson for TwoPhaseCommit {
+    pieces::forward! { tables: TABLES }
+
     fn about() -> About {
         ABOUT
     }
 
     fn params() -> Params {
         TwoPhaseCommit::settings()
-    }
-
-    fn phrases() -> Phrases {
-        Phrases { elsewhere: story::adaptive::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {
@@ -123,16 +101,8 @@ impl Lesson for TwoPhaseCommit {
         activities::trade_offs::TRADE_OFFS
     }
 
-    fn statements() -> Statements {
-        checks::verdicts::STATEMENTS
-    }
-
-    fn presets() -> &'static [Preset] {
-        PRESETS
-    }
-
     fn topics() -> &'static [Phrase] {
-        text::TOPICS
+        activities::experiments::TOPICS
     }
 
     fn study() -> Study {
@@ -141,10 +111,6 @@ impl Lesson for TwoPhaseCommit {
 
     fn sweeps() -> &'static [Sweep] {
         activities::experiments::SWEEPS
-    }
-
-    fn checks() -> &'static [Check] {
-        checks::model_checks::CHECKS
     }
 
     fn checker_covers(&self, guarantee: &str) -> bool {

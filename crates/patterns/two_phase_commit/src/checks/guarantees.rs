@@ -1,6 +1,7 @@
-//! Checks the guarantees, such as agreement, termination and the absence of overdrafts. Says which
-//! protocols promise each guarantee. Also defines when a transfer counts as committed. The valid
-//! reasons for an abort are in `abort_reasons.rs`. The wording is in `violations.rs`.
+//! Declares and checks the guarantees, such as agreement, termination and the absence of
+//! overdrafts. Says which protocols promise each guarantee. Also defines when a transfer counts as
+//! committed. The valid reasons for an abort are in `abort_reasons.rs`. The sentences for
+//! violations are in `violations.rs`.
 //!
 //! Agreement, unanimity, non-triviality, stability and termination are the conditions AC1 to AC5 of
 //! Bernstein, Hadzilacos and Goodman (1987, chapter 7).
@@ -20,6 +21,7 @@ use crate::sim::When::{Always, Sometimes};
 use crate::sim::{NodeId, Property, Status, World};
 use crate::text::tx_name;
 use crate::{TwoPhaseCommit, Variant};
+use pieces::{Guarantee, Guarantees, guarantees};
 
 pub use super::balances::total_money;
 
@@ -55,50 +57,192 @@ pub const RESOLVED: &str = "resolved";
 
 type CheckResult = Result<(), String>;
 
-/// Returns the guarantees of the chosen protocol. `.given(…)` tests whether the protocol promises a
-/// guarantee. `.within(…)` tests whether the run can be judged.
+/// The guarantees, ranked by how directly a user would notice a violation.
+///
+/// `.given(…)` tests whether the protocol promises a guarantee. `.within(…)` tests whether the run
+/// can be judged.
+pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
+    Guarantee::new(
+        AGREEMENT,
+        "All nodes reach the same decision (agreement)",
+        "The coordinator counts, too. In two-phase commit, this holds whatever crashes, and \
+         whenever.",
+    )
+    .exported_as("Nobody commits while another aborts (agreement)")
+    .reported(
+        "two nodes reached opposite decisions",
+        "no two nodes have reached opposite decisions",
+    )
+    .ranked(1)
+    .checked(|id| guarantee(id, Always, agree).of_history().given(has_safe_protocol)),
+    Guarantee::new(
+        UNANIMITY,
+        "A commit needs a yes from every node concerned (unanimity)",
+        "After a single no, or while one vote is missing, no node commits.",
+    )
+    .exported_as("Commit only if everybody voted yes (unanimity)")
+    .reported(
+        "a node committed without a yes from every participant",
+        "no node has committed without a yes from every participant",
+    )
+    .ranked(6)
+    .checked(|id| guarantee(id, Always, unanimous).of_history().given(has_votes)),
+    Guarantee::new(
+        GROUNDED,
+        "A transfer is aborted only for a reason (non-triviality)",
+        "A reason is a no, a vote that does not come in time, a crash of the coordinator before it \
+         has decided, or the word of a node that has aborted. In three-phase commit the \
+         coordinator's silence is one, too. A decision that is late or lost is none.",
+    )
+    .exported_as("Nobody aborts without a ground (non-triviality)")
+    .reported("a node aborted without a valid reason", "no node has aborted without a valid reason")
+    .ranked(8)
+    .checked(|id| guarantee(id, Always, aborts_are_justified).of_history().given(has_votes)),
+    Guarantee::new(
+        STABILITY,
+        "A decision never changes (stability)",
+        "A node that has decided does not decide otherwise later, not even after a crash.",
+    )
+    .reported(
+        "a node changed its vote or its decision",
+        "no node has changed its vote or its decision",
+    )
+    .ranked(7)
+    .checked(|id| guarantee(id, Always, stable).of_history().given(has_safe_protocol)),
+    Guarantee::new(
+        TERMINATION,
+        "Every node that stays up learns a decision in the end (termination)",
+        "When the run falls quiet, no node that has been up since its vote is in doubt. This is \
+         not judged if a restarted node is still in doubt, or if no running node knows the \
+         decision.",
+    )
+    .exported_as("In the end everybody that stayed up decides (termination)")
+    .reported("a participant was left in doubt", "no participant that stayed up was left in doubt")
+    .ranked(9)
+    .checked(|id| final_guarantee!(id, all_decide).given(never_blocked)),
+    Guarantee::new(
+        MONEY,
+        "The total amount of money stays the same",
+        "All balances, and what committed transfers still owe them, add up to the sum at the \
+         start. In a saga, money on its way counts, too, if the coordinator's log says where it \
+         belongs. Money that a message carries is not missing until that message is lost. A run \
+         that ends with a credit outstanding is not judged.",
+    )
+    .exported_as("Money is neither made nor lost")
+    .reported("money was lost or created", "no money has been lost or created")
+    .ranked(2)
+    .checked(|id| {
+        guarantee(id, Always, conserved).given(has_safe_protocol).within(all_is_in_accounts)
+    }),
+    Guarantee::new(
+        OVERDRAFT,
+        "No account is overdrawn",
+        "A node checks its balance before it votes yes. The account stays locked until the \
+         decision, so what was checked stays true.",
+    )
+    .exported_as("No balance is below 0")
+    .reported("an account was overdrawn", "no account has been overdrawn")
+    .ranked(3)
+    .checked(|id| guarantee(id, Always, never_overdrawn)),
+    Guarantee::new(
+        LOGGED,
+        "PREPARED is on disk before a node votes yes",
+        "A yes is a promise to commit if told to, and a crash must not break it.",
+    )
+    .exported_as("PREPARED is on the disk before YES is sent")
+    .reported(
+        "a participant voted yes without PREPARED on its disk",
+        "no participant has voted yes without PREPARED on its disk",
+    )
+    .ranked(11)
+    .checked(|id| guarantee(id, Always, logged_first).given(has_votes)),
+    Guarantee::new(
+        LOCKED,
+        "An account stays locked from PREPARED until the decision",
+        "The log of each node says so, and after that the account is free again.",
+    )
+    .exported_as("Locked exactly while prepared and undecided")
+    .reported("an account was not locked correctly", "no account has been locked incorrectly")
+    .ranked(12)
+    .checked(|id| guarantee(id, Always, locked_while_undecided).given(has_votes)),
+    Guarantee::new(
+        PROGRESS,
+        "A transfer is committed",
+        "COMMIT is on the coordinator's disk, or on those of a majority of several coordinators, \
+         or nodes that took over have decided so. Without a protocol every change has been made.",
+    )
+    .reported("a transfer was committed", "no transfer has been committed")
+    .ranked(13)
+    .checked(|id| guarantee(id, Sometimes, some_transfer_commits)),
+    Guarantee::new(
+        ATOMIC,
+        "In the end, all steps are done or none is (atomicity)",
+        "When the coordinator closes a transfer, every node has done its step, or every step that \
+         was done has been compensated. A transfer that is half done when the run ends cannot be \
+         judged.",
+    )
+    .reported(
+        "a transfer was closed while it was half done",
+        "no transfer has been closed half done",
+    )
+    .ranked(4)
+    .checked(|id| guarantee(id, Always, all_or_nothing).within(none_is_half_done)),
+    Guarantee::new(
+        ISOLATED,
+        "No transfer sees another one half done (isolation)",
+        "An audit always finds all the money, and no transfer uses an account whose last change \
+         is taken back later.",
+    )
+    .reported(
+        "a half-done transfer was seen from outside",
+        "no half-done transfer has been seen from outside",
+    )
+    .ranked(5)
+    .checked(|id| guarantee(id, Always, isolated).of_history().given(promises_isolation))
+    .excused(excuse_failed_step),
+    Guarantee::new(
+        RESOLVED,
+        "Every transfer is completed or undone in the end (termination)",
+        "When the run falls quiet, no transfer is half done, and no money is pending.",
+    )
+    .reported("a transfer was left unfinished", "no transfer was left half done")
+    .ranked(10)
+    .checked(|id| final_guarantee!(id, resolved).given(saga_promises_completion)),
+];
+
+/// Returns the guarantees of the chosen protocol, in the order in which its runs list them.
 pub(crate) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
     if lesson.variant == Variant::Saga {
         // A saga has no votes or prepared state, so the other guarantees do not apply.
-        return vec![
-            guarantee(ATOMIC, Always, all_or_nothing).within(none_is_half_done),
-            guarantee(ISOLATED, Always, isolated).of_history().given(saga_promises_isolation),
-            guarantee(MONEY, Always, conserved).within(all_is_in_accounts),
-            guarantee(OVERDRAFT, Always, never_overdrawn),
-            final_guarantee!(RESOLVED, resolved).given(saga_promises_completion),
-            guarantee(PROGRESS, Sometimes, some_transfer_commits),
-        ];
+        let ids = [ATOMIC, ISOLATED, MONEY, OVERDRAFT, RESOLVED, PROGRESS];
+        return GUARANTEES.properties_in_order(&ids);
     }
-    let mut all = vec![
-        guarantee(AGREEMENT, Always, agree).of_history().given(has_safe_protocol),
-        guarantee(UNANIMITY, Always, unanimous).of_history().given(has_votes),
-        guarantee(GROUNDED, Always, aborts_are_justified).of_history().given(has_votes),
-        guarantee(STABILITY, Always, stable).of_history().given(has_safe_protocol),
-        guarantee(MONEY, Always, conserved).given(has_safe_protocol).within(all_is_in_accounts),
-        guarantee(OVERDRAFT, Always, never_overdrawn),
-        guarantee(LOGGED, Always, logged_first).given(has_votes),
-        guarantee(LOCKED, Always, locked_while_undecided).given(has_votes),
-        final_guarantee!(TERMINATION, all_decide).given(never_blocked),
-        guarantee(PROGRESS, Sometimes, some_transfer_commits),
+    let mut ids = vec![
+        AGREEMENT,
+        UNANIMITY,
+        GROUNDED,
+        STABILITY,
+        MONEY,
+        OVERDRAFT,
+        LOGGED,
+        LOCKED,
+        TERMINATION,
+        PROGRESS,
     ];
     // Isolation is what a saga gives up. Under an unsafe protocol or with a rule off, a wrong audit
     // only follows from a violation that is reported already.
     if has_safe_protocol(lesson).is_ok() && switched_off(lesson).is_empty() {
-        all.push(guarantee(ISOLATED, Always, isolated).of_history());
+        ids.push(ISOLATED);
     }
-    all
+    GUARANTEES.properties_in_order(&ids)
 }
 
 /// Excuses a saga's lack of isolation if it took a failed step to show. A saga never promises
 /// isolation, so no verdict changes. But **Break it** then prefers a wrong audit, which needs no
 /// fault.
-pub(crate) fn excuse(
-    lesson: &TwoPhaseCommit,
-    world: &World<TwoPhaseCommit>,
-    guarantee: &str,
-) -> Option<String> {
+fn excuse_failed_step(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Option<String> {
     let is_audited_well = || world.history().audits().iter().all(|it| *it == initial_total(lesson));
-    (guarantee == ISOLATED && lesson.variant == Variant::Saga && is_audited_well())
+    (lesson.variant == Variant::Saga && is_audited_well())
         .then(|| unless::NOTHING_IS_LOCKED.to_string())
 }
 
@@ -109,9 +253,12 @@ fn has_votes(lesson: &TwoPhaseCommit) -> CheckResult {
     }
 }
 
-/// Always fails: a saga locks nothing, so it never promises isolation.
-fn saga_promises_isolation(_: &TwoPhaseCommit) -> CheckResult {
-    Err(unless::NOTHING_IS_LOCKED.to_string())
+/// A saga locks nothing, so it never promises isolation.
+fn promises_isolation(lesson: &TwoPhaseCommit) -> CheckResult {
+    match lesson.variant {
+        Variant::Saga => Err(unless::NOTHING_IS_LOCKED.to_string()),
+        _ => Ok(()),
+    }
 }
 
 /// Always fails: a saga can stay half done for as long as a node is down.

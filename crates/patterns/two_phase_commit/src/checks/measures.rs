@@ -15,10 +15,30 @@ use super::history::{TimeInState, TxHistory};
 use super::transit;
 use crate::engine::participant::Stage;
 use crate::engine::record::{Decision, Task};
+use crate::lesson::statement::Unit::{Count, Dollars, Millis};
+use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Latency, Metric, Run, Theory};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{NodeId, Span, Time};
 use crate::{Mistake, TwoPhaseCommit, Variant, text};
+
+/// The sentences that report metrics in a run's verdict and in the goals of exercises.
+pub(crate) const QUANTITIES: &[Quantity] = &[
+    quantity("committed", Count("transfer", "transfers"), "the bank committed {}")
+        .if_zero("no transfer has been committed yet"),
+    quantity("aborted", Count("transfer", "transfers"), "the bank aborted {}")
+        .if_zero("no transfer has been aborted yet"),
+    quantity(
+        "undecided",
+        Count("prepared change", "prepared changes"),
+        "the run ends with {} still in doubt",
+    )
+    .if_zero("no participant is left in doubt at the end"),
+    quantity("longest_doubt_ms", Millis, "the longest time that a participant was in doubt is {}")
+        .if_zero("no participant has been in doubt yet"),
+    quantity("in_no_account", Dollars, "{} is missing from the accounts at the end")
+        .if_zero("no money is missing from the accounts at the end"),
+];
 
 /// Returns the metrics of a run.
 pub(crate) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) -> Vec<Metric> {

@@ -9,5 +9,4 @@ pub(crate) mod measures;
 pub(crate) mod model_checks;
 pub(crate) mod symmetry;
 pub(crate) mod transit;
-pub(crate) mod verdicts;
 pub(crate) mod violations;

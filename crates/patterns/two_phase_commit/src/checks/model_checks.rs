@@ -1,14 +1,14 @@
 //! The model checks that **All orderings** offers, each with its expected result and its limits on
-//! crashes, lost messages and timeouts. Their titles are in `violations.rs`. The searches for
-//! the shortest counterexample when a rule is switched off are in `engine/algorithm.rs`.
+//! crashes, lost messages and timeouts. The searches for the shortest counterexample when a rule is
+//! switched off are in `engine/algorithm.rs`.
 //!
 //! A model check tests a guarantee in every order of events within those limits. Larger model
 //! checks would take too long in the browser, so they run as tests in `tests/runs/checker`.
 
 use super::guarantees::{AGREEMENT, ATOMIC, ISOLATED, LOCKED, MONEY, TERMINATION};
-use super::violations::check;
 use crate::kit::tables::{breaks, holds};
-use crate::lesson::{Bounds, Check, DeliveryMode, Timers};
+use crate::lesson::{Bounds, DeliveryMode, Timers};
+use pieces::{ModelChecks, model_checks};
 
 /// Messages may be lost, duplicated or delayed without limit, and timers may fire at any moment.
 const UNRELIABLE: Bounds = Bounds { mail: DeliveryMode::Kept, timers: Timers::Any, ..Bounds::CALM };
@@ -38,106 +38,172 @@ const CRASH_AFTER_PROPOSAL: &[&str] = &[
 
 /// The checks with their expected results. The last argument of `holds` is the number of states
 /// explored. That of `breaks` is the length of the shortest counterexample.
-pub(crate) const CHECKS: &[Check] = &[
-    holds(check("basic-agrees"), "protocol=basic", TRANSFER, UNRELIABLE_AND_CRASH, AGREEMENT, 8390),
-    holds(
-        check("presumed-abort-agrees"),
-        "protocol=presumed-abort",
-        TRANSFER,
-        Bounds { crashes: 2, restarts: 2, ..UNRELIABLE },
-        AGREEMENT,
-        13092,
+pub(crate) const CHECKS: ModelChecks = model_checks![
+    (
+        "basic-agrees",
+        holds(
+            "Basic: all nodes agree, with a crash and a restart",
+            "protocol=basic",
+            TRANSFER,
+            UNRELIABLE_AND_CRASH,
+            AGREEMENT,
+            8390
+        )
     ),
-    holds(
-        check("basic-keeps-money"),
-        "protocol=basic",
-        TRANSFER,
-        UNRELIABLE_AND_CRASH,
-        MONEY,
-        8390,
+    (
+        "presumed-abort-agrees",
+        holds(
+            "Presumed abort: all nodes agree, with two crashes and restarts",
+            "protocol=presumed-abort",
+            TRANSFER,
+            Bounds { crashes: 2, restarts: 2, ..UNRELIABLE },
+            AGREEMENT,
+            13092,
+        )
     ),
-    holds(
-        check("cooperative-agrees"),
-        "protocol=cooperative",
-        TRANSFER,
-        UNRELIABLE,
-        AGREEMENT,
-        3127,
+    (
+        "basic-keeps-money",
+        holds(
+            "Basic: no money is lost, with a crash and a restart",
+            "protocol=basic",
+            TRANSFER,
+            UNRELIABLE_AND_CRASH,
+            MONEY,
+            8390,
+        )
     ),
-    breaks(
-        check("no-protocol"),
-        "protocol=none&latency=constant",
-        TRANSFER,
-        Bounds { crashes: 1, ..Bounds::CALM },
-        MONEY,
-        3,
+    (
+        "cooperative-agrees",
+        holds(
+            "Cooperative: all nodes agree, whatever messages and timers do",
+            "protocol=cooperative",
+            TRANSFER,
+            UNRELIABLE,
+            AGREEMENT,
+            3127,
+        )
     ),
-    breaks(
-        check("blocked"),
-        "protocol=basic&latency=constant",
-        TRANSFER,
-        Bounds { crashes: 1, ..TIMEOUTS },
-        TERMINATION,
-        8,
+    (
+        "no-protocol",
+        breaks(
+            "Without a protocol, a crash loses money on its way",
+            "protocol=none&latency=constant",
+            TRANSFER,
+            Bounds { crashes: 1, ..Bounds::CALM },
+            MONEY,
+            3,
+        )
     ),
-    breaks(
-        check("three-phase-disagrees"),
-        "protocol=three-phase&latency=constant",
-        TRANSFER,
-        TIMEOUTS,
-        AGREEMENT,
-        12,
+    (
+        "blocked",
+        breaks(
+            "Basic: the coordinator crashes, and a node stays in doubt",
+            "protocol=basic&latency=constant",
+            TRANSFER,
+            Bounds { crashes: 1, ..TIMEOUTS },
+            TERMINATION,
+            8,
+        )
     ),
-    breaks(
-        check("never-guess"),
-        "mistake=decide-alone&latency=constant",
-        TRANSFER,
-        TIMEOUTS,
-        AGREEMENT,
-        9,
+    (
+        "three-phase-disagrees",
+        breaks(
+            "Three-phase: silence is taken for a crash, and the nodes disagree",
+            "protocol=three-phase&latency=constant",
+            TRANSFER,
+            TIMEOUTS,
+            AGREEMENT,
+            12,
+        )
     ),
-    breaks(
-        check("lock-again"),
-        "mistake=forget-prepared&latency=constant",
-        TRANSFER,
-        Bounds { crashes: 1, restarts: 1, ..Bounds::CALM },
-        LOCKED,
-        4,
+    (
+        "never-guess",
+        breaks(
+            "Broken rule: a node in doubt decides alone",
+            "mistake=decide-alone&latency=constant",
+            TRANSFER,
+            TIMEOUTS,
+            AGREEMENT,
+            9,
+        )
     ),
-    holds(
-        check("copies-agree"),
-        "coordinators=3",
-        TRANSFER,
-        Bounds { crashes: 1, timers: Timers::AtMost(1), ..Bounds::CALM },
-        AGREEMENT,
-        21594,
+    (
+        "lock-again",
+        breaks(
+            "Broken rule: a restart forgets what was prepared",
+            "mistake=forget-prepared&latency=constant",
+            TRANSFER,
+            Bounds { crashes: 1, restarts: 1, ..Bounds::CALM },
+            LOCKED,
+            4,
+        )
     ),
-    holds(
-        check("takes-over"),
-        "coordinators=3",
-        TRANSFER,
-        Bounds { opening: CRASH_AFTER_PROPOSAL, timers: Timers::AtMost(1), ..Bounds::CALM },
-        AGREEMENT,
-        32160,
+    (
+        "copies-agree",
+        holds(
+            "3 coordinators: all nodes agree, with a crash",
+            "coordinators=3",
+            TRANSFER,
+            Bounds { crashes: 1, timers: Timers::AtMost(1), ..Bounds::CALM },
+            AGREEMENT,
+            21594,
+        )
     ),
-    holds(check("saga-atomic"), "protocol=saga", TRANSFER, UNRELIABLE_AND_CRASH, ATOMIC, 3620),
-    holds(check("saga-keeps-money"), "protocol=saga", TRANSFER, UNRELIABLE_AND_CRASH, MONEY, 3620),
-    breaks(
-        check("saga-seen"),
-        "protocol=saga&latency=constant",
-        TRANSFER_AND_AUDIT,
-        Bounds::CALM,
-        ISOLATED,
-        11,
+    (
+        "takes-over",
+        holds(
+            "3 coordinators: one crashes, another takes over, and all agree",
+            "coordinators=3",
+            TRANSFER,
+            Bounds { opening: CRASH_AFTER_PROPOSAL, timers: Timers::AtMost(1), ..Bounds::CALM },
+            AGREEMENT,
+            32160,
+        )
+    ),
+    (
+        "saga-atomic",
+        holds(
+            "Saga: all steps or none, with a crash and a restart",
+            "protocol=saga",
+            TRANSFER,
+            UNRELIABLE_AND_CRASH,
+            ATOMIC,
+            3620
+        )
+    ),
+    (
+        "saga-keeps-money",
+        holds(
+            "Saga: no money is lost, with a crash and a restart",
+            "protocol=saga",
+            TRANSFER,
+            UNRELIABLE_AND_CRASH,
+            MONEY,
+            3620
+        )
+    ),
+    (
+        "saga-seen",
+        breaks(
+            "Saga: an audit sees a transfer that is half done",
+            "protocol=saga&latency=constant",
+            TRANSFER_AND_AUDIT,
+            Bounds::CALM,
+            ISOLATED,
+            11,
+        )
     ),
     // This check fits the page's limit on search states only because Nodes 2 and 3 are
     // interchangeable: states that differ only by swapping them are explored once.
-    holds(
-        check("three-agree"),
-        "protocol=basic&participants=3",
-        &["share.C.N1.1000"],
-        UNRELIABLE_AND_CRASH,
-        AGREEMENT,
-        129322,
+    (
+        "three-agree",
+        holds(
+            "3 participants: all nodes agree, with a crash and a restart",
+            "protocol=basic&participants=3",
+            &["share.C.N1.1000"],
+            UNRELIABLE_AND_CRASH,
+            AGREEMENT,
+            129322,
+        )
     ),
 ];

@@ -21,7 +21,7 @@ pub mod presets {
     use crate::lesson::Preset;
 
     /// All experiments.
-    pub const ALL: &[Preset] = crate::PRESETS;
+    pub const ALL: &[Preset] = crate::TABLES.presets;
 }
 
 /// The former name of `guarantees`, kept for compatibility with the first release.

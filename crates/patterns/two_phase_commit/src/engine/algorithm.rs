@@ -5,11 +5,12 @@
 //! a search for the shortest counterexample.
 
 use crate::checks::guarantees::{AGREEMENT, ATOMIC, MONEY, OVERDRAFT, TERMINATION};
-use crate::kit::tables::{CRASH, Rules, TWICE, shortest};
+use crate::kit::tables::{CRASH, TWICE, shortest};
 use crate::lesson::algorithm::{Named, rule_options};
 use crate::lesson::{Bounds, Rule, Timers, lines};
 use crate::sim::{Context, Lines};
-use crate::{Mistake, TwoPhaseCommit, Variant, text};
+use crate::{Mistake, TwoPhaseCommit, Variant};
+use pieces::rule;
 
 lines! {
     /// The named lines of the listing, in the order that exports and links use.
@@ -157,137 +158,221 @@ pub(crate) const SAGA_COMPENSATES: &str =
 pub(crate) const SAGA_SPENDS_PENDING: &str = "protocol=saga&participants=3&latency=constant&\
                                 do=60ms.crash.N3~100ms.transfer.C.N2.N1.2900~1s.restart.N3";
 
-const EXPLANATIONS: Rules = Rules(text::RULES);
-
 /// Every line that can be switched off. A rule's index here is its bit in the value of the `off`
 /// parameter, so the order must never change.
 pub(crate) static RULES: [Rule; 23] = [
     Rule {
         check: shortest("off=all-votes", OVERDRAWING_TRANSFER, Bounds::CALM, AGREEMENT, 7),
-        ..EXPLANATIONS.rule("all-votes", AGREEMENT, "amount=3000")
+        ..rule(
+            "all-votes",
+            AGREEMENT,
+            "A node that cannot pay cannot be outvoted: this is a veto, not a majority (Gray \
+             1978).",
+            "amount=3000",
+        )
     },
     Rule {
         check: shortest("off=vote-timeout", OVERDRAWING_TRANSFER, Bounds::CALM, TERMINATION, 7),
-        ..EXPLANATIONS.rule("vote-timeout", TERMINATION, "do=1ms.crash.N2")
+        ..rule(
+            "vote-timeout",
+            TERMINATION,
+            "While a vote is missing, the coordinator may still abort. So no node has to wait for \
+             a vote that never comes (Bernstein, Hadzilacos and Goodman 1987).",
+            "do=1ms.crash.N2",
+        )
     },
     Rule {
         off: Some(("mistake", "send-early")),
         check: shortest("off=commit-point", TRANSFER, TIMEOUTS_AND_CRASH, AGREEMENT, 12),
-        ..EXPLANATIONS.rule(
+        ..rule(
             "commit-point",
             AGREEMENT,
+            "What the coordinator has told one node, it must still know after a crash. So it \
+             forces the record first, which in two-phase commit is the commit point (Gray 1978).",
             "latency=constant&force=30ms&do=0.drop.C-N2.2~65ms.crash.C~200ms.restart.C",
         )
     },
-    EXPLANATIONS.rule("send-again", TERMINATION, "latency=constant&do=0.drop.C-N2.2~40ms.cut.N2-C"),
-    EXPLANATIONS.rule(
+    rule(
+        "send-again",
+        TERMINATION,
+        "A node's questions may be lost as well. The coordinator may forget a transfer only when \
+         every node has the decision (Mohan, Lindsay and Obermarck 1986).",
+        "latency=constant&do=0.drop.C-N2.2~40ms.cut.N2-C",
+    ),
+    rule(
         "presume-abort",
         TERMINATION,
+        "Without COMMIT on disk, no node was told to commit. So ABORT is a safe answer, not a \
+         guess (Mohan, Lindsay and Obermarck 1986). In three-phase commit, PRECOMMIT must be \
+         missing, too.",
         "latency=constant&do=30ms.crash.C~200ms.restart.C",
     ),
     Rule {
         check: shortest("off=read-log", TRANSFER, TIMEOUTS_AND_CRASH, AGREEMENT, 13),
-        ..EXPLANATIONS.rule(
+        ..rule(
             "read-log",
             AGREEMENT,
+            "Without its log, a restarted coordinator could tell one node to abort what another \
+             has committed (Gray 1978).",
             "latency=constant&do=20ms.crash.C.1~200ms.restart.C",
         )
     },
     Rule {
         check: shortest("off=check-money", OVERDRAWING_TRANSFER, Bounds::CALM, OVERDRAFT, 9),
-        ..EXPLANATIONS.rule("check-money", OVERDRAFT, "amount=3000")
+        ..rule(
+            "check-money",
+            OVERDRAFT,
+            "The vote is the last moment at which a node can say no, so it has to check everything \
+             before it (Gray 1978).",
+            "amount=3000",
+        )
     },
     Rule {
         off: Some(("mistake", "no-locks")),
-        ..EXPLANATIONS.rule("lock", OVERDRAFT, "concurrent=2&amount=1500")
+        ..rule(
+            "lock",
+            OVERDRAFT,
+            "What was checked must stay true until the decision, or two transfers spend the same \
+             money (Eswaran, Gray, Lorie and Traiger 1976).",
+            "concurrent=2&amount=1500",
+        )
     },
     Rule {
         off: Some(("mistake", "vote-early")),
         check: shortest("off=log-then-vote", TRANSFER, CRASH, MONEY, 8),
-        ..EXPLANATIONS.rule(
+        ..rule(
             "log-then-vote",
             MONEY,
+            "A yes is a promise to commit, and a crash must not erase a promise (Gray 1978).",
             "latency=constant&force=30ms&seed=2&do=20ms.crash.N2~200ms.restart.N2",
         )
     },
     Rule {
         off: Some(("mistake", "decide-alone")),
         check: shortest("off=never-guess", TRANSFER, TIMEOUTS, AGREEMENT, 9),
-        ..EXPLANATIONS.rule("never-guess", AGREEMENT, "do=0.drop.C-N2.2")
+        ..rule(
+            "never-guess",
+            AGREEMENT,
+            "Some systems allow such a guess in an emergency. They call it a heuristic decision \
+             and report the damage as “heuristic mixed” (X/Open 1991).",
+            "do=0.drop.C-N2.2",
+        )
     },
-    EXPLANATIONS.rule(
+    rule(
         "one-precommitted",
         AGREEMENT,
+        "If one node is ready to commit, the coordinator may have committed before it fell silent \
+         (Skeen 1981).",
         "protocol=three-phase&latency=constant&do=80ms.crash.C.0~1s.restart.C",
     ),
-    EXPLANATIONS.rule(
+    rule(
         "none-precommitted",
         TERMINATION,
+        "If no running node is ready to commit and silence means a crash, none has committed. So \
+         the nodes can abort instead of waiting (Skeen 1981).",
         "protocol=three-phase&latency=constant&do=30ms.crash.C",
     ),
     Rule {
         check: shortest("off=only-once", TRANSFER, TWICE, MONEY, 11),
-        ..EXPLANATIONS.rule("only-once", MONEY, "do=0.dup.C-N1.2")
+        ..rule(
+            "only-once",
+            MONEY,
+            "Networks repeat messages, and the coordinator does so on purpose. A node must \
+             recognize a decision that it has carried out (Helland 2012).",
+            "do=0.dup.C-N1.2",
+        )
     },
-    EXPLANATIONS.rule(
+    rule(
         "log-then-ack",
         AGREEMENT,
+        "After the last ACK the coordinator forgets the transfer, so from then on only the node's \
+         own log remembers it (Mohan, Lindsay and Obermarck 1986).",
         "participants=3&latency=constant&do=54ms.crash.N1.1~80ms.transfer.C.N2.N3.100~\
          200ms.restart.N1",
     ),
     Rule {
         off: Some(("mistake", "forget-prepared")),
         check: shortest("off=lock-again", TRANSFER, CRASH, MONEY, 11),
-        ..EXPLANATIONS.rule(
+        ..rule(
             "lock-again",
             MONEY,
+            "A prepared transfer outlives a restart together with its lock, until the node learns \
+             the decision (PostgreSQL documentation, PREPARE TRANSACTION).",
             "latency=constant&do=30ms.crash.N2~40ms.restart.N2",
         )
     },
     Rule {
         check: shortest("protocol=saga&off=log-then-step", TRANSFER, CRASH, MONEY, 3),
-        ..EXPLANATIONS.rule(
+        ..rule(
             "log-then-step",
             MONEY,
+            "After the first step, only this log knows where the money belongs. So it has to \
+             survive a crash of the coordinator (Garcia-Molina and Salem 1987).",
             "protocol=saga&latency=constant&do=30ms.crash.C~300ms.restart.C",
         )
     },
     Rule {
         check: shortest("protocol=saga&retry=1s&off=turn-back", TRANSFER, TIMEOUTS, ATOMIC, 4),
-        ..EXPLANATIONS.rule("turn-back", ATOMIC, SAGA_COMPENSATES)
+        ..rule(
+            "turn-back",
+            ATOMIC,
+            "A step that is committed cannot be aborted any more. Only a compensation can undo it \
+             (Garcia-Molina and Salem 1987).",
+            SAGA_COMPENSATES,
+        )
     },
     Rule {
         check: shortest("protocol=saga&off=repeat-undo", TRANSFER, TIMEOUTS_AND_LOSS, MONEY, 6),
-        ..EXPLANATIONS.rule(
+        ..rule(
             "repeat-undo",
             MONEY,
+            "An attempt at a compensation can fail, so it is repeated until it succeeds: nothing \
+             else can undo the step (Garcia-Molina and Salem 1987).",
             "protocol=saga&latency=constant&do=50ms.crash.N2~1s.restart.N2~0.drop.C-N1.2",
         )
     },
-    EXPLANATIONS.rule("pending", OVERDRAFT, SAGA_SPENDS_PENDING),
+    rule(
+        "pending",
+        OVERDRAFT,
+        "Nothing is locked, so others could spend money that is taken back later. A mark on it, \
+         called a semantic lock, forbids that (Frank and Zahle 1998).",
+        SAGA_SPENDS_PENDING,
+    ),
     Rule {
         check: shortest("protocol=saga&off=undo-done", TRANSFER, TIMEOUTS, MONEY, 5),
-        ..EXPLANATIONS.rule("undo-done", MONEY, SAGA_COMPENSATES)
+        ..rule(
+            "undo-done",
+            MONEY,
+            "A compensation can arrive before the step that it should undo, because networks \
+             reorder messages. Then that step must never be done.",
+            SAGA_COMPENSATES,
+        )
     },
     Rule {
         check: shortest("protocol=saga&off=undo-once", TRANSFER, TIMEOUTS_AND_DUPLICATE, MONEY, 7),
-        ..EXPLANATIONS.rule(
+        ..rule(
             "undo-once",
             MONEY,
+            "The coordinator repeats compensations, and so may the network. A node must recognize \
+             one that it has applied (Helland 2012).",
             "protocol=saga&latency=constant&do=50ms.crash.N2~1s.restart.N2~0.dup.C-N1.2",
         )
     },
-    EXPLANATIONS.rule(
+    rule(
         "by-majority",
         AGREEMENT,
+        "Any two majorities share a node. So a coordinator that asks one later finds the decision \
+         (Lamport 1998; Gray and Lamport 2006).",
         "coordinators=3&latency=constant&\
          do=0.drop.C-N3.1~0.drop.C-N4.1~0.drop.C-N2.2~36ms.crash.C",
     ),
     Rule {
         check: shortest("coordinators=3&off=ask-majority", TRANSFER, TWO_TIMEOUTS, AGREEMENT, 18),
-        ..EXPLANATIONS.rule(
+        ..rule(
             "ask-majority",
             AGREEMENT,
+            "The old coordinator may have told a node its decision. Only a majority together \
+             surely knows it (Lamport 1998; Gray and Lamport 2006).",
             "coordinators=3&latency=constant&do=0.drop.C-N3.1~0.drop.C-N2.2~70ms.crash.C",
         )
     },

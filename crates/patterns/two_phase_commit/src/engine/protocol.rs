@@ -104,7 +104,7 @@ impl Protocol for TwoPhaseCommit {
     }
 
     fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
-        guarantees::excuse(self, world, property)
+        guarantees::GUARANTEES.excuse(self, world, property)
     }
 
     /// Treats the messages and timers of retries as background traffic, which does not keep a run

@@ -1,5 +1,6 @@
 //! Tests that the experiments demonstrate claims 1 to 10 and 12. A claim is a numbered statement
-//! about the pattern, such as "A single no stops it everywhere". Most are listed in `text/about.rs`.
+//! about the pattern, such as "A single no stops it everywhere". Most are listed in
+//! `text/about.rs`.
 //!
 //! The other claims are tested in `costs.rs` (11), `saga.rs` (13 and 14) and `replicas.rs` (15).
 

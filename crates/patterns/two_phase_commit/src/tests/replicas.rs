@@ -1,5 +1,5 @@
-//! Tests of the replicated coordinator. They check claim 15 in the pattern's `text/about.rs`: if the
-//! coordinator's decision is replicated, a backup can take over and finish the transfer.
+//! Tests of the replicated coordinator. They check claim 15 in the pattern's `text/about.rs`: if
+//! the coordinator's decision is replicated, a backup can take over and finish the transfer.
 
 use super::money::chaos_query;
 use super::{N1, N2, T1, applied, link, run, time_of};

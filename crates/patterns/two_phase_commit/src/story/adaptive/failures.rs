@@ -1,5 +1,5 @@
 //! Detects the failures that the story narrates: a crash, a restart, a node in doubt, a wait for a
-//! lock, or a skipped rule. The wording is in `text/story/`.
+//! lock, or a skipped rule. The wording is in `wording/`.
 //!
 //! A participant is *in doubt* if it has prepared a transaction and has not learned the decision.
 

@@ -1,10 +1,10 @@
 //! Narrates a two-phase commit run outside the chapters. Lists the story parts of each protocol
 //! variant, and picks the events that get a custom caption. Also lists example runs for the
-//! possible answers to the story's questions. The wording is in the `text` module.
+//! possible answers to the story's questions. The wording is in `wording/`.
 //!
 //! Each part is a function that examines the current step, and returns its narration if it applies.
 //! Parts depend only on the run's events, so they can narrate any run. Most of them are in the
-//! submodules, as are the questions, the ending and what carries over from the chapters.
+//! submodules, as are the questions and the ending.
 
 mod ending;
 mod failures;

@@ -1,5 +1,5 @@
 //! The story's questions, with their options and the reason for each answer. The chapters have
-//! their own questions, in `chapters.rs`.
+//! their own questions.
 //!
 //! The order of the options matters, because `ALTERNATE_ANSWERS` refers to them by index.
 

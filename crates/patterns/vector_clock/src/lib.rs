@@ -49,30 +49,33 @@ pub use settings::{Delivery, Disk, Merge, Mistake, Topology, VectorClocks};
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
 use crate::lesson::retelling::Retellings;
-use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, Check, CommandSpec, Cue, Lasting, Lesson, MessageRole,
-    Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Symbol,
-    Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
+    Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Symbol, Tone, Values,
 };
 use crate::live::Act;
 use crate::sim::{Network, NodeId, Span, VectorClock, World};
-use activities::experiments::PRESETS;
 use engine::message::{Command, Message, Note};
+use pieces::Tables;
 use settings::USERS;
 
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    .checks(checks::model_checks::CHECKS)
+    .quantities(checks::measures::QUANTITIES)
+    .parts(story::adaptive::wording::PARTS)
+    .elsewhere(story::adaptive::ALTERNATE_ANSWERS);
+
 impl Lesson for VectorClocks {
+    pieces::forward! { tables: TABLES }
+
     fn about() -> About {
         text::about::ABOUT
     }
 
     fn params() -> Params {
         VectorClocks::settings()
-    }
-
-    fn phrases() -> Phrases {
-        Phrases { elsewhere: story::adaptive::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {
@@ -87,16 +90,8 @@ impl Lesson for VectorClocks {
         activities::trade_offs::TRADE_OFFS
     }
 
-    fn statements() -> Statements {
-        checks::verdicts::STATEMENTS
-    }
-
-    fn presets() -> &'static [Preset] {
-        PRESETS
-    }
-
     fn topics() -> &'static [Phrase] {
-        text::TOPICS
+        activities::experiments::TOPICS
     }
 
     fn study() -> Study {
@@ -107,14 +102,10 @@ impl Lesson for VectorClocks {
         activities::experiments::SWEEPS
     }
 
-    fn checks() -> &'static [Check] {
-        checks::model_checks::CHECKS
-    }
-
     fn checker_covers(&self, guarantee: &str) -> bool {
         // The checker does not model time. So exclude the last-writer-wins merge and the check of
         // the event clocks, which both compare timestamps.
-        self.merge != Merge::LastWriterWins && guarantee != guarantees::ORDERED
+        self.merge != Merge::LastWriterWins && guarantee != checks::guarantees::ORDERED
     }
 
     fn new(values: &Values) -> VectorClocks {

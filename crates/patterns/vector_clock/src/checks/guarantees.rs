@@ -1,5 +1,5 @@
-//! Checks the pattern's guarantees, such as "no like is lost". Decides under which settings each
-//! guarantee is promised. The text of the guarantees is in `violations.rs`.
+//! Declares and checks the pattern's guarantees, such as "no like is lost". Decides under which
+//! settings each guarantee is promised. The sentences for violations are in `violations.rs`.
 
 use super::history::expected_likes;
 use super::laws;
@@ -9,8 +9,9 @@ use crate::engine::feed::{Feed, Post};
 use crate::engine::slot::Slot;
 use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
 use crate::sim::When::{Always, Sometimes};
-use crate::sim::{NodeId, Property, World};
+use crate::sim::{NodeId, World};
 use crate::{Delivery, Disk, Merge, VectorClocks};
+use pieces::{Guarantee, Guarantees, guarantees};
 
 /// No entry of a version vector ever decreases, except when a server loses its disk.
 pub const GROWS: &str = "grows";
@@ -36,23 +37,149 @@ pub const CONVERGED: &str = "converged";
 /// With gossip and a correct merge, every server ends with the right count.
 pub const EXACT: &str = "exact";
 
-pub(crate) fn all() -> Vec<Property<VectorClocks>> {
-    vec![
-        guarantee(GROWS, Always, never_decreases),
-        guarantee(OWNER, Always, owner_is_ahead),
-        guarantee(NO_MORE, Always, no_overcount).given(merge_is_idempotent),
-        guarantee(SAME, Always, equal_versions_agree).given(merge_is_idempotent),
-        guarantee(COMPLETE, Always, complete).given(merge_is_lossless),
-        // This check reads the servers' posts, but `of_history` runs it only when the history
-        // changes. That suffices, because every step that changes a post emits a note.
-        guarantee(LAWS, Always, laws::check_merge_laws).of_history().given(merge_is_idempotent),
-        guarantee(CAUSAL, Always, causal_order).given(has_causal_delivery),
-        guarantee(ORDERED, Always, ordered).of_history(),
-        guarantee(MET, Sometimes, agreement_reached).given(can_converge),
-        final_guarantee!(CONVERGED, converged).given(can_converge),
-        final_guarantee!(EXACT, exact).given(can_be_exact),
-    ]
-}
+/// The guarantees, ranked by how directly a user would notice a violation.
+///
+/// `MET` is a goal, so its statements mean "reached" and "not reached".
+pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
+    Guarantee::new(
+        GROWS,
+        "No entry of a version vector ever decreases",
+        "This holds as long as a server keeps its disk.",
+    )
+    .exported_as("A slot never decreases")
+    .reported(
+        "a server forgot changes that it had heard of",
+        "no entry of a server's vector has decreased",
+    )
+    .ranked(7)
+    .checked(|id| guarantee(id, Always, never_decreases)),
+    Guarantee::new(
+        OWNER,
+        "No server is ahead of an entry's owner",
+        "Only the owner counts in its entry, so its own count is the highest. After a lost disk it \
+         has a new entry, and nobody may know more of the old one than was counted there.",
+    )
+    .exported_as("Nobody knows more of a server's slot than that server")
+    .reported(
+        "a server's vector was ahead of an entry's owner",
+        "no vector has been ahead of an entry's owner",
+    )
+    .ranked(8)
+    .checked(|id| guarantee(id, Always, owner_is_ahead)),
+    Guarantee::new(
+        NO_MORE,
+        "No server shows more likes than users gave",
+        "Every click that was acknowledged counts as a like, also both of a double click.",
+    )
+    .exported_as("No server shows more likes than were given")
+    .reported(
+        "a server showed more likes than users gave",
+        "no server has shown more likes than users gave",
+    )
+    .ranked(2)
+    .checked(|id| guarantee(id, Always, no_overcount).given(merge_is_idempotent)),
+    Guarantee::new(
+        SAME,
+        "Servers at the same version show the same likes",
+        "It does not matter in which order the changes arrived. This is called strong eventual \
+         consistency (Shapiro and others 2011).",
+    )
+    .exported_as("Servers with equal clocks show equal likes")
+    .reported(
+        "two servers had the same vector but different likes",
+        "no two servers have had the same vector but different likes",
+    )
+    .ranked(6)
+    .checked(|id| guarantee(id, Always, equal_versions_agree).given(merge_is_idempotent)),
+    Guarantee::new(
+        COMPLETE,
+        "A server that has heard of every like shows them all",
+        "Its version includes every like and unlike that was acknowledged.",
+    )
+    .exported_as("Who has heard of every like shows every like")
+    .reported(
+        "a server heard of every like and still showed a wrong count",
+        "no server that heard of every like has shown a wrong count",
+    )
+    .ranked(1)
+    .checked(|id| guarantee(id, Always, complete).given(merge_is_lossless)),
+    // This check reads the servers' posts, but `of_history` runs it only when the history
+    // changes. That suffices, because every step that changes a post emits a note.
+    Guarantee::new(
+        LAWS,
+        "Merges may happen in any order, and more than once",
+        "The copies of this moment are merged in every order, also repeatedly: the result is \
+         always the same (commutative, associative, idempotent).",
+    )
+    .exported_as("Merging is commutative, associative and idempotent")
+    .reported(
+        "a check found that another order, or a repeat, would change a merge",
+        "no merge has depended on order or repetition",
+    )
+    .ranked(9)
+    .checked(|id| {
+        guarantee(id, Always, laws::check_merge_laws).of_history().given(merge_is_idempotent)
+    }),
+    Guarantee::new(
+        CAUSAL,
+        "No reply is shown before the comment it answers",
+        "Wherever a reply is shown, the comment is shown as well.",
+    )
+    .exported_as("A reply is never shown before what it answers")
+    .reported(
+        "a reply appeared before the comment it answers",
+        "no reply has appeared before the comment it answers",
+    )
+    .ranked(3)
+    .checked(|id| guarantee(id, Always, causal_order).given(has_causal_delivery)),
+    Guarantee::new(
+        ORDERED,
+        "An event's vector clock is larger than those of its causes",
+        "The causes are what its server did before, and the sending of the message that arrived. \
+         Larger means: larger in at least one entry and smaller in none.",
+    )
+    .reported(
+        "an event's vector clock was not larger than that of its cause",
+        "no vector clock has put an event out of causal order",
+    )
+    .ranked(10)
+    .checked(|id| guarantee(id, Always, ordered).of_history()),
+    Guarantee::new(
+        MET,
+        "At some point all servers show the same likes",
+        "After the first like there is a moment at which all copies are equal.",
+    )
+    .exported_as("Once liked, all servers show the same likes")
+    .reported("all servers showed the same likes", "no like has led to equal copies on all servers")
+    .ranked(11)
+    .checked(|id| guarantee(id, Sometimes, agreement_reached).given(can_converge)),
+    Guarantee::new(
+        CONVERGED,
+        "Connected servers end up identical",
+        "When nothing more happens, servers that are up and can reach each other, also by way of \
+         others, have the same version, likes and comments.",
+    )
+    .exported_as("In the end all connected servers are equal")
+    .reported(
+        "the servers ended up with different copies of the post",
+        "connected servers ended up with the same copy of the post",
+    )
+    .ranked(5)
+    .checked(|id| final_guarantee!(id, converged).given(can_converge)),
+    Guarantee::new(
+        EXACT,
+        "Every acknowledged like ends up on every server",
+        "When nothing more happens and all servers are up and connected, each shows exactly the \
+         likes that users were told are counted.",
+    )
+    .exported_as("In the end every server shows every acknowledged like")
+    .reported(
+        "a server ended up with the wrong number of likes",
+        "every server ended up with the right number of likes",
+    )
+    .ranked(4)
+    .checked(|id| final_guarantee!(id, exact).given(can_be_exact)),
+];
 
 fn merge_is_idempotent(lesson: &VectorClocks) -> Result<(), String> {
     match lesson.merge {

@@ -2,8 +2,28 @@
 //! lost or counted twice, and the mean size of a message's vectors in bytes.
 
 use super::history::expected_likes;
+use crate::lesson::statement::Unit::Count;
+use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Metric, Run};
 use crate::{VectorClocks, text};
+
+/// The sentences that report metrics in a run's verdict and in the goals of exercises.
+pub(crate) const QUANTITIES: &[Quantity] = &[
+    quantity("likes_lost", Count("like", "likes"), "a server is missing {} at the end")
+        .if_zero("no like has been lost yet")
+        .if_unmeasured("no server is up at the end"),
+    quantity("likes_twice", Count("like", "likes"), "a server shows {} too many at the end")
+        .if_zero("no server ends with too many likes")
+        .if_unmeasured("no server is up at the end"),
+    quantity("likes_least", Count("like", "likes"), "a server ends with {}")
+        .if_unmeasured("no server is up at the end"),
+    quantity(
+        "likes_most",
+        Count("like", "likes"),
+        "the highest count on a server at the end is {}",
+    )
+    .if_unmeasured("no server is up at the end"),
+];
 
 /// Returns the metrics of a run. Like counts come from the servers that are up at the end.
 pub(crate) fn metrics(lesson: &VectorClocks, run: &Run<'_, VectorClocks>) -> Vec<Metric> {

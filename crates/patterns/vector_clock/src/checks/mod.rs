@@ -5,5 +5,4 @@ pub mod history;
 pub(crate) mod laws;
 pub(crate) mod measures;
 pub(crate) mod model_checks;
-pub(crate) mod verdicts;
 pub(crate) mod violations;

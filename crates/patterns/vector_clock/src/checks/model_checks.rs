@@ -1,11 +1,10 @@
 //! The model checks that **All orderings** offers. Each check tests a guarantee in every order of
-//! events, with its own commands and limits on faults. The titles of the checks are in
-//! `violations.rs`.
+//! events, with its own commands and limits on faults.
 
 use super::guarantees::{CAUSAL, COMPLETE, CONVERGED, GROWS, NO_MORE, OWNER, SAME};
-use super::violations::check;
 use crate::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
-use crate::lesson::{Bounds, Check};
+use crate::lesson::Bounds;
+use pieces::{ModelChecks, model_checks};
 
 const LOSS_AND_DUPLICATE: Bounds = Bounds { drops: 1, duplicates: 1, ..Bounds::CALM };
 
@@ -23,64 +22,192 @@ const REPLY: &[&str] = &["comment.S1.B.Where to", "comment.S2.C.To the lake", "s
 ///
 /// Gossip is off so that runs terminate. Commands keep their order, but each may happen at any
 /// moment. The messages of a sync may arrive in any order, before or after later commands.
-pub(crate) const CHECKS: &[Check] = &[
-    holds(check("complete"), "gossip=off", LIKES, LOSS_AND_DUPLICATE, COMPLETE, 245),
-    holds(
-        check("complete-between"),
-        "gossip=off&users=4",
-        SYNC_BETWEEN_LIKES,
-        LOSS_AND_DUPLICATE,
-        COMPLETE,
-        376,
+pub(crate) const CHECKS: ModelChecks = model_checks![
+    (
+        "complete",
+        holds(
+            "No like is missing, whatever is lost or arrives twice",
+            "gossip=off",
+            LIKES,
+            LOSS_AND_DUPLICATE,
+            COMPLETE,
+            245
+        )
     ),
-    holds(check("unlikes"), "gossip=off", UNLIKE, LOSS_AND_DUPLICATE, COMPLETE, 454),
-    holds(
-        check("unlikes-set"),
-        "gossip=off&merge=set-of-users",
-        UNLIKE,
-        LOSS_AND_DUPLICATE,
-        COMPLETE,
-        454,
+    (
+        "complete-between",
+        holds(
+            "The same with an exchange between the likes",
+            "gossip=off&users=4",
+            SYNC_BETWEEN_LIKES,
+            LOSS_AND_DUPLICATE,
+            COMPLETE,
+            376,
+        )
     ),
-    holds(check("converged"), "gossip=off", LIKES, Bounds::CALM, CONVERGED, 29),
-    holds(check("same-loss"), "servers=3&gossip=off", THREE_SERVERS, LOSS, SAME, 9_508),
-    holds(check("no-more-twice"), "servers=3&gossip=off", THREE_SERVERS, TWICE, NO_MORE, 29_411),
-    holds(
-        check("set-loss"),
-        "servers=3&gossip=off&merge=set-of-users",
-        THREE_SERVERS,
-        LOSS,
-        COMPLETE,
-        9_508,
+    (
+        "unlikes",
+        holds(
+            "A counter shows likes less unlikes, whatever is lost or arrives twice",
+            "gossip=off",
+            UNLIKE,
+            LOSS_AND_DUPLICATE,
+            COMPLETE,
+            454
+        )
     ),
-    holds(check("causal"), "servers=3&gossip=off", REPLY, LOSS_AND_DUPLICATE, CAUSAL, 5_561),
-    holds(check("new-entry"), "disk=lost&gossip=off", LIKES, CRASH, OWNER, 396),
-    breaks(check("add"), "gossip=off&merge=add", LIKES, Bounds::CALM, NO_MORE, 6),
-    breaks(
-        check("last-writer-wins"),
-        "gossip=off&merge=last-writer-wins",
-        LIKES,
-        Bounds::CALM,
-        COMPLETE,
-        4,
+    (
+        "unlikes-set",
+        holds(
+            "In a set, a like stays that no unlike knew of",
+            "gossip=off&merge=set-of-users",
+            UNLIKE,
+            LOSS_AND_DUPLICATE,
+            COMPLETE,
+            454,
+        )
     ),
-    breaks(check("not-causal"), "servers=3&gossip=off&causal=off", REPLY, Bounds::CALM, CAUSAL, 4),
-    breaks(
-        check("by-entry"),
-        "gossip=off&mistake=compare-by-sum",
-        LIKES,
-        Bounds::CALM,
-        CONVERGED,
-        8,
+    (
+        "converged",
+        holds(
+            "After every exchange has arrived, both servers are identical",
+            "gossip=off",
+            LIKES,
+            Bounds::CALM,
+            CONVERGED,
+            29
+        )
     ),
-    breaks(check("keep-larger"), "gossip=off&mistake=overwrite", LIKES, Bounds::CALM, GROWS, 4),
-    breaks(
-        check("old-entry"),
-        "disk=lost&gossip=off&mistake=reuse-slot",
-        &["like.S1.B", "sync.S1"],
-        CRASH,
-        OWNER,
-        5,
+    (
+        "same-loss",
+        holds(
+            "Three servers: the same version means the same likes, with a loss",
+            "servers=3&gossip=off",
+            THREE_SERVERS,
+            LOSS,
+            SAME,
+            9_508
+        )
     ),
-    breaks(check("own-entry"), "gossip=off&mistake=shared-slot", LIKES, Bounds::CALM, COMPLETE, 2),
+    (
+        "no-more-twice",
+        holds(
+            "Three servers: a message that arrives twice does not count twice",
+            "servers=3&gossip=off",
+            THREE_SERVERS,
+            TWICE,
+            NO_MORE,
+            29_411
+        )
+    ),
+    (
+        "set-loss",
+        holds(
+            "Three servers with a set of users: no like is missing, with a loss",
+            "servers=3&gossip=off&merge=set-of-users",
+            THREE_SERVERS,
+            LOSS,
+            COMPLETE,
+            9_508,
+        )
+    ),
+    (
+        "causal",
+        holds(
+            "Causal delivery: no reply is shown first, in any order",
+            "servers=3&gossip=off",
+            REPLY,
+            LOSS_AND_DUPLICATE,
+            CAUSAL,
+            5_561
+        )
+    ),
+    (
+        "new-entry",
+        holds(
+            "After a lost disk, no server is ahead of an entry's owner",
+            "disk=lost&gossip=off",
+            LIKES,
+            CRASH,
+            OWNER,
+            396
+        )
+    ),
+    (
+        "add",
+        breaks(
+            "If the numbers are added, a like counts twice",
+            "gossip=off&merge=add",
+            LIKES,
+            Bounds::CALM,
+            NO_MORE,
+            6
+        )
+    ),
+    (
+        "last-writer-wins",
+        breaks(
+            "If the last writer wins, a like is lost",
+            "gossip=off&merge=last-writer-wins",
+            LIKES,
+            Bounds::CALM,
+            COMPLETE,
+            4,
+        )
+    ),
+    (
+        "not-causal",
+        breaks(
+            "Without causal delivery, a reply is shown first",
+            "servers=3&gossip=off&causal=off",
+            REPLY,
+            Bounds::CALM,
+            CAUSAL,
+            4
+        )
+    ),
+    (
+        "by-entry",
+        breaks(
+            "Broken rule: versions compared by their sums are never merged",
+            "gossip=off&mistake=compare-by-sum",
+            LIKES,
+            Bounds::CALM,
+            CONVERGED,
+            8,
+        )
+    ),
+    (
+        "keep-larger",
+        breaks(
+            "Broken rule: a copy that arrives replaces the own one",
+            "gossip=off&mistake=overwrite",
+            LIKES,
+            Bounds::CALM,
+            GROWS,
+            4
+        )
+    ),
+    (
+        "old-entry",
+        breaks(
+            "Broken rule: an old entry is used again",
+            "disk=lost&gossip=off&mistake=reuse-slot",
+            &["like.S1.B", "sync.S1"],
+            CRASH,
+            OWNER,
+            5,
+        )
+    ),
+    (
+        "own-entry",
+        breaks(
+            "Broken rule: two servers count in one entry",
+            "gossip=off&mistake=shared-slot",
+            LIKES,
+            Bounds::CALM,
+            COMPLETE,
+            2
+        )
+    ),
 ];

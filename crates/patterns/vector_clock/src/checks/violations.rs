@@ -1,95 +1,9 @@
-//! The text of the guarantees: what each means, how it was violated, or why it is not promised. The
-//! titles of the model checks are here too. The sentences in a run's summary are in
-//! `../verdicts.rs`.
+//! The sentences that say how a guarantee was violated, or why it is not promised or not judged.
 
 use crate::engine::feed::{Comment, Feed, Post};
 use crate::engine::slot::{PostClock, Slot, likes, server};
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Phrase, phrase};
 use crate::sim::{NodeId, VectorClock};
 use crate::text::names::{named, with_comments};
-
-// Guarantees: titles and explanations.
-
-pub const GUARANTEES: &[Phrase] = &[
-    phrase(
-        "grows",
-        "No entry of a version vector ever decreases",
-        "This holds as long as a server keeps its disk.",
-    ),
-    phrase(
-        "owner",
-        "No server is ahead of an entry's owner",
-        "Only the owner counts in its entry, so its own count is the highest. After a lost disk it \
-         has a new entry, and nobody may know more of the old one than was counted there.",
-    ),
-    phrase(
-        "no_more",
-        "No server shows more likes than users gave",
-        "Every click that was acknowledged counts as a like, also both of a double click.",
-    ),
-    phrase(
-        "same",
-        "Servers at the same version show the same likes",
-        "It does not matter in which order the changes arrived. This is called strong eventual \
-         consistency (Shapiro and others 2011).",
-    ),
-    phrase(
-        "complete",
-        "A server that has heard of every like shows them all",
-        "Its version includes every like and unlike that was acknowledged.",
-    ),
-    phrase(
-        "laws",
-        "Merges may happen in any order, and more than once",
-        "The copies of this moment are merged in every order, also repeatedly: the result is \
-         always the same (commutative, associative, idempotent).",
-    ),
-    phrase(
-        "causal",
-        "No reply is shown before the comment it answers",
-        "Wherever a reply is shown, the comment is shown as well.",
-    ),
-    phrase(
-        "ordered",
-        "An event's vector clock is larger than those of its causes",
-        "The causes are what its server did before, and the sending of the message that arrived. \
-         Larger means: larger in at least one entry and smaller in none.",
-    ),
-    phrase(
-        "met",
-        "At some point all servers show the same likes",
-        "After the first like there is a moment at which all copies are equal.",
-    ),
-    phrase(
-        "converged",
-        "Connected servers end up identical",
-        "When nothing more happens, servers that are up and can reach each other, also by way of \
-         others, have the same version, likes and comments.",
-    ),
-    phrase(
-        "exact",
-        "Every acknowledged like ends up on every server",
-        "When nothing more happens and all servers are up and connected, each shows exactly the \
-         likes that users were told are counted.",
-    ),
-];
-
-/// Pairs of a guarantee's id and its name in exports. The names are unchanged since the first
-/// release.
-pub(crate) const EXPORTED: &[(&str, &str)] = &[
-    ("grows", "A slot never decreases"),
-    ("owner", "Nobody knows more of a server's slot than that server"),
-    ("no_more", "No server shows more likes than were given"),
-    ("same", "Servers with equal clocks show equal likes"),
-    ("complete", "Who has heard of every like shows every like"),
-    ("laws", "Merging is commutative, associative and idempotent"),
-    ("causal", "A reply is never shown before what it answers"),
-    ("ordered", "An event's vector clock is larger than those of its causes"),
-    ("met", "Once liked, all servers show the same likes"),
-    ("converged", "In the end all connected servers are equal"),
-    ("exact", "In the end every server shows every acknowledged like"),
-];
 
 /// Reasons why a guarantee does not apply under some settings.
 pub mod unless {
@@ -215,31 +129,4 @@ pub mod broken {
     pub fn not_associative([a, b, c]: [&PostClock; 3]) -> String {
         format!("it would matter which of {a}, {b} and {c} are merged first")
     }
-}
-
-// Titles of the model checks.
-
-pub(crate) const CHECKS: &[Phrase] = &[
-    phrase("complete", "No like is missing, whatever is lost or arrives twice", ""),
-    phrase("complete-between", "The same with an exchange between the likes", ""),
-    phrase("unlikes", "A counter shows likes less unlikes, whatever is lost or arrives twice", ""),
-    phrase("unlikes-set", "In a set, a like stays that no unlike knew of", ""),
-    phrase("converged", "After every exchange has arrived, both servers are identical", ""),
-    phrase("same-loss", "Three servers: the same version means the same likes, with a loss", ""),
-    phrase("no-more-twice", "Three servers: a message that arrives twice does not count twice", ""),
-    phrase("set-loss", "Three servers with a set of users: no like is missing, with a loss", ""),
-    phrase("causal", "Causal delivery: no reply is shown first, in any order", ""),
-    phrase("new-entry", "After a lost disk, no server is ahead of an entry's owner", ""),
-    phrase("add", "If the numbers are added, a like counts twice", ""),
-    phrase("last-writer-wins", "If the last writer wins, a like is lost", ""),
-    phrase("not-causal", "Without causal delivery, a reply is shown first", ""),
-    phrase("by-entry", "Broken rule: versions compared by their sums are never merged", ""),
-    phrase("keep-larger", "Broken rule: a copy that arrives replaces the own one", ""),
-    phrase("old-entry", "Broken rule: an old entry is used again", ""),
-    phrase("own-entry", "Broken rule: two servers count in one entry", ""),
-];
-
-/// Returns the title of the check with the given id.
-pub const fn check(id: &str) -> &'static str {
-    phrase_by_id(id, CHECKS).title
 }

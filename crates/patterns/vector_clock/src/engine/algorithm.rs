@@ -3,11 +3,12 @@
 //! that breaks that guarantee when the rule is off. The listing itself is in `text/pseudocode.rs`.
 
 use crate::checks::guarantees::{CAUSAL, COMPLETE, CONVERGED, GROWS, ORDERED, OWNER, SAME};
-use crate::kit::tables::{CRASH, Rules, shortest};
+use crate::kit::tables::{CRASH, shortest};
 use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Bounds, Rule, lines};
 use crate::sim::Lines;
-use crate::{Delivery, Mistake, VectorClocks, text};
+use crate::{Delivery, Mistake, VectorClocks};
+use pieces::rule;
 
 lines! {
     /// The named lines of the pseudocode, in the order that exports and links use.
@@ -65,33 +66,78 @@ const TWO_LIKES: &str = "skip=all&do=10ms.like.S1.B~12ms.like.S2.C";
 const LIKES: &[&str] = &["like.S1.B", "like.S2.C", "sync.S1", "sync.S2", "sync.S1"];
 const REPLY: &[&str] = &["comment.S1.B.Where to", "comment.S2.C.To the lake"];
 
-const WHY: Rules = Rules(text::RULES);
-
 /// Every line that can be switched off. A rule's position is its bit in the value of `off`, so the
 /// order must never change.
 pub(crate) static RULES: [Rule; 10] = [
-    WHY.rule("merge-clock", ORDERED, "skip=all&do=10ms.like.S1.B~20ms.sync.S1"),
-    WHY.rule("count-events", ORDERED, "skip=all&do=10ms.like.S1.B~12ms.like.S1.C"),
+    rule(
+        "merge-clock",
+        ORDERED,
+        "Without it a message and its arrival look concurrent, and cause and effect cannot be told \
+         apart (Fidge 1988, Mattern 1989).",
+        "skip=all&do=10ms.like.S1.B~20ms.sync.S1",
+    ),
+    rule(
+        "count-events",
+        ORDERED,
+        "Two events with the same clock cannot be put in order. Counting every event is the first \
+         rule of logical clocks (Lamport 1978).",
+        "skip=all&do=10ms.like.S1.B~12ms.like.S1.C",
+    ),
     Rule {
         off: Some(("mistake", "shared-slot")),
         check: shortest("gossip=off&off=own-entry", LIKES, Bounds::CALM, COMPLETE, 2),
-        ..WHY.rule("own-entry", COMPLETE, TWO_LIKES)
+        ..rule(
+            "own-entry",
+            COMPLETE,
+            "If two servers both write 1 into one entry, the larger of the two is 1, and a like is \
+             gone (Shapiro and others 2011).",
+            TWO_LIKES,
+        )
     },
-    WHY.rule("count-apart", SAME, "skip=all&do=10ms.like.S1.B~2s.unlike.S1.B"),
-    Rule { off: Some(("gossip", "off")), ..WHY.rule("send-again", CONVERGED, TWO_LIKES) },
+    rule(
+        "count-apart",
+        SAME,
+        "A merge keeps the larger number, so a count that goes down comes back with the next one \
+         (Shapiro and others 2011, PN-counter).",
+        "skip=all&do=10ms.like.S1.B~2s.unlike.S1.B",
+    ),
+    Rule {
+        off: Some(("gossip", "off")),
+        ..rule(
+            "send-again",
+            CONVERGED,
+            "A single message can be lost, so a server repeats its state until each neighbour has \
+             it (Demers and others 1987).",
+            TWO_LIKES,
+        )
+    },
     Rule {
         off: Some(("mistake", "compare-by-sum")),
         check: shortest("gossip=off&off=by-entry", LIKES, Bounds::CALM, CONVERGED, 8),
-        ..WHY.rule("by-entry", CONVERGED, TWO_LIKES)
+        ..rule(
+            "by-entry",
+            CONVERGED,
+            "A sum hides which server has counted: [1, 0] and [0, 1] both make 1. Only entry by \
+             entry can a server see that neither is newer (Mattern 1989).",
+            TWO_LIKES,
+        )
     },
     Rule {
         off: Some(("mistake", "overwrite")),
         check: shortest("gossip=off&off=keep-larger", LIKES, Bounds::CALM, GROWS, 4),
-        ..WHY.rule("keep-larger", GROWS, TWO_LIKES)
+        ..rule(
+            "keep-larger",
+            GROWS,
+            "The larger number of each entry comes out the same in any order, however often copies \
+             are merged (Shapiro and others 2011).",
+            TWO_LIKES,
+        )
     },
-    WHY.rule(
+    rule(
         "ack-this-state",
         CONVERGED,
+        "An ACK says only that the neighbour has the copy that was sent. A like counted since then \
+         still has to be sent (Almeida, Shoker and Baquero 2018).",
         "latency=constant&skip=all&do=10ms.like.S1.B~20ms.sync.S1~27ms.like.S1.C",
     ),
     Rule {
@@ -103,9 +149,11 @@ pub(crate) static RULES: [Rule; 10] = [
             OWNER,
             5,
         ),
-        ..WHY.rule(
+        ..rule(
             "new-entry",
             OWNER,
+            "A server that has forgotten its count starts lower, so its new likes look old. The \
+             database Riak lost data this way (riak_kv issue 679, 2013).",
             "disk=lost&gossip=off&skip=all&do=10ms.like.S1.B~20ms.sync.S1~40ms.crash.S1~\
              60ms.restart.S1",
         )
@@ -113,9 +161,11 @@ pub(crate) static RULES: [Rule; 10] = [
     Rule {
         off: Some(("causal", "off")),
         check: shortest("servers=3&gossip=off&off=show-in-order", REPLY, Bounds::CALM, CAUSAL, 4),
-        ..WHY.rule(
+        ..rule(
             "show-in-order",
             CAUSAL,
+            "Messages overtake each other, so an answer can arrive before its question (Birman, \
+             Schiper and Stephenson 1991).",
             "servers=3&gossip=off&skip=all&do=0.delay.S1-S3.1.80ms~10ms.comment.S1.B.Where to?~\
              30ms.comment.S2.C.To the lake!",
         )

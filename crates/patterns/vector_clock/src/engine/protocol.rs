@@ -13,7 +13,7 @@ use crate::checks::history::History;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{
-    Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Time, VectorClock,
+    Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Time, VectorClock,
 };
 
 #[doc(hidden)]
@@ -113,9 +113,7 @@ impl Protocol for VectorClocks {
         history.record(now, node, note);
     }
 
-    fn properties(&self) -> Vec<Property<Self>> {
-        guarantees::all()
-    }
+    pieces::forward! { guarantees: guarantees::GUARANTEES }
 
     fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
         matches!(activity, PendingActivity::Timer(Timer::Gossip))

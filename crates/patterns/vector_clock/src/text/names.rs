@@ -1,6 +1,6 @@
 //! Formats the phrases that several texts share: a list of servers, a comment's name or id, and the
 //! contents of a server's copy of the post ("1 like, 3 comments"). Vectors and server names are
-//! formatted in `../slot.rs`.
+//! formatted in `engine/slot.rs`.
 
 use crate::engine::crdt::Dot;
 use crate::engine::feed::Comment;

@@ -1,5 +1,5 @@
 //! The labels and help texts of the settings and their options. The shorter names that appear above
-//! the scene are in `../chapters.rs`.
+//! the scene are in `story/chapters.rs`.
 
 use crate::lesson::{Phrase, phrase};
 

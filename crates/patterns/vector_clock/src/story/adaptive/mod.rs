@@ -1,4 +1,5 @@
-//! The story of a run outside the chapters: when each part appears. The text is in `wording/mod.rs`.
+//! The story of a run outside the chapters: when each part appears. The text is in
+//! `wording/mod.rs`.
 //!
 //! Each part is a function. If the part applies to the current step, the function returns the
 //! part's text. A part depends only on the events of the run, so it can narrate any run.

@@ -1,5 +1,5 @@
-//! The story's titles, narration and hints for runs outside the chapters. The chapters'
-//! text is in `../chapters.rs`.
+//! The story's titles, narration and hints for runs outside the chapters. The chapters have their
+//! own text.
 
 pub(crate) mod ending;
 pub(crate) mod questions;

@@ -60,30 +60,33 @@ pub use settings::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Work
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
 use crate::lesson::retelling::Retellings;
-use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, Check, CommandSpec, Cue, Lasting, Lesson, MessageRole,
-    Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Symbol,
-    Theory, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
+    Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Symbol, Theory, Tone, Values,
 };
 use crate::live::Act;
 use crate::sim::{Network, NodeId, Span, World};
-use activities::experiments::PRESETS;
 use engine::algorithm::Line;
 use engine::message::{Command, Message, Note};
+use pieces::Tables;
+
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    .checks(checks::model_checks::CHECKS)
+    .quantities(checks::measures::QUANTITIES)
+    .parts(story::adaptive::wording::PARTS)
+    .elsewhere(story::adaptive::ALTERNATE_ANSWERS);
 
 impl Lesson for VersionVectors {
+    pieces::forward! { tables: TABLES }
+
     fn about() -> About {
         text::about::ABOUT
     }
 
     fn params() -> Params {
         VersionVectors::settings()
-    }
-
-    fn phrases() -> Phrases {
-        Phrases { elsewhere: story::adaptive::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {
@@ -98,16 +101,8 @@ impl Lesson for VersionVectors {
         activities::trade_offs::TRADE_OFFS
     }
 
-    fn statements() -> Statements {
-        checks::verdicts::STATEMENTS
-    }
-
-    fn presets() -> &'static [Preset] {
-        PRESETS
-    }
-
     fn topics() -> &'static [Phrase] {
-        text::TOPICS
+        activities::experiments::TOPICS
     }
 
     fn study() -> Study {
@@ -116,10 +111,6 @@ impl Lesson for VersionVectors {
 
     fn sweeps() -> &'static [Sweep] {
         activities::experiments::SWEEPS
-    }
-
-    fn checks() -> &'static [Check] {
-        checks::model_checks::CHECKS
     }
 
     fn checker_covers(&self, _guarantee: &str) -> bool {

@@ -1,6 +1,6 @@
-//! Checks the pattern's guarantees, and decides when one is not promised. Some settings void a
-//! guarantee. So does a stock count at a warehouse that had missed a write. `history.rs` detects
-//! lost writes and false conflicts.
+//! Declares and checks the pattern's guarantees, and decides when one is not promised. Some
+//! settings void a guarantee. So does a stock count at a warehouse that had missed a write.
+//! `history.rs` detects lost writes and false conflicts.
 //!
 //! A *movement* is a delivery or a shipment. A *stock count* sets the stock to the number of items
 //! found on the shelves. *Siblings* are conflicting versions that a warehouse's record holds side
@@ -14,8 +14,9 @@ use crate::engine::record::Record;
 use crate::engine::warehouse::Warehouse;
 use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
 use crate::sim::When::{Always, Sometimes};
-use crate::sim::{NodeId, Property, World};
+use crate::sim::{NodeId, World};
 use crate::{CausalContext, Resolve, Scheme, VersionVectors};
+use pieces::{Guarantee, Guarantees, guarantees};
 
 /// No lost updates: a write is replaced only by a write whose author had read it.
 pub const KEEPS: &str = "keeps";
@@ -38,53 +39,172 @@ pub const CONVERGED: &str = "converged";
 /// With periodic syncs and merged movements, every warehouse ends with the right stock.
 pub const STOCK: &str = "stock";
 
-pub(crate) fn all() -> Vec<Property<VersionVectors>> {
-    vec![
-        // The first four guarantees are marked `of_history`, so they are checked only when a note
-        // changes the history. `LAWS` reads the records rather than the history, but every step
-        // that changes a record emits a note.
-        guarantee(KEEPS, Always, no_lost_update).of_history().given(prevents_lost_updates),
-        guarantee(TRUE_CONFLICTS, Always, no_false_conflict).of_history().given(not_pruned),
-        guarantee(GROWS, Always, never_decreases).of_history().given(not_pruned),
-        guarantee(LAWS, Always, laws::check_sync_laws).of_history().given(not_pruned),
-        guarantee(SAME, Always, equal_versions_agree),
-        guarantee(COUNTED, Always, stock_matches_movements)
+/// The guarantees, ranked by how directly a user would notice a violation.
+///
+/// `MET` is a goal, so its statements mean "reached" and "not reached".
+pub(crate) const GUARANTEES: Guarantees<VersionVectors> = guarantees![
+    // The first four guarantees are marked `of_history`, so they are checked only when a note
+    // changes the history. `LAWS` reads the records rather than the history, but every step
+    // that changes a record emits a note.
+    Guarantee::new(
+        KEEPS,
+        "A write is replaced only by one whose author had read it",
+        "Whatever a warehouse has written or heard of is in its record, or was read by the author \
+         of something that is. This is judged from what each author had really read, not from \
+         the vectors.",
+    )
+    .exported_as("No acknowledged write vanishes unless somebody who had read it wrote")
+    .reported(
+        "a write was replaced by an author who had not read it",
+        "no write has been replaced unread",
+    )
+    .ranked(2)
+    .checked(|id| guarantee(id, Always, no_lost_update).of_history().given(prevents_lost_updates)),
+    Guarantee::new(
+        TRUE_CONFLICTS,
+        "Every conflict is a real one",
+        "Two versions are kept side by side only if neither author had read the other version.",
+    )
+    .exported_as("No version stands beside one whose writer had read it")
+    .reported("a warehouse reported a false conflict", "no warehouse has reported a false conflict")
+    .ranked(5)
+    .checked(|id| guarantee(id, Always, no_false_conflict).of_history().given(not_pruned)),
+    Guarantee::new(
+        GROWS,
+        "A record never forgets a write it has heard of",
+        "No entry of its version vector ever becomes smaller.",
+    )
+    .exported_as("What a record has heard of only grows")
+    .reported(
+        "a record forgot a write that it had heard of",
+        "no record has forgotten a write that it had heard of",
+    )
+    .ranked(8)
+    .checked(|id| guarantee(id, Always, never_decreases).of_history().given(not_pruned)),
+    Guarantee::new(
+        LAWS,
+        "Records may be synced in any order, and more than once",
+        "The records of this moment are synced in every order, also repeatedly: the result is \
+         always the same (commutative, associative, idempotent).",
+    )
+    .exported_as("Syncing is commutative, associative and idempotent")
+    .reported(
+        "a check found that another order, or a repeat, would change a sync",
+        "no sync has depended on order or repetition",
+    )
+    .ranked(9)
+    .checked(|id| guarantee(id, Always, laws::check_sync_laws).of_history().given(not_pruned)),
+    Guarantee::new(
+        SAME,
+        "Warehouses with the same versions show the same stock",
+        "A rule looks at the versions and at nothing else.",
+    )
+    .reported(
+        "two warehouses had the same versions but showed different stock",
+        "no two warehouses with the same versions have shown different stock",
+    )
+    .ranked(7)
+    .checked(|id| guarantee(id, Always, equal_versions_agree)),
+    Guarantee::new(
+        COUNTED,
+        "A warehouse that knows every movement shows the right stock",
+        "That is the opening stock + receipts − shipments, and each movement counts once. After a \
+         count of the shelves, it is the latest count and the movements since. This is not judged \
+         after a person has kept one version and given up others.",
+    )
+    .exported_as("Who has heard of every movement shows opening + receipts − shipments")
+    .reported(
+        "a warehouse knew every movement and still showed the wrong stock",
+        "no warehouse that knew every movement has shown the wrong stock",
+    )
+    .ranked(4)
+    .checked(|id| {
+        guarantee(id, Always, stock_matches_movements)
             .given(counts_every_movement)
-            .within(nothing_discarded),
-        guarantee(NOT_OVERSOLD, Always, not_oversold).given(never_promised),
-        guarantee(MET, Sometimes, agreement_reached).given(has_periodic_sync),
-        final_guarantee!(CONVERGED, converged).given(has_periodic_sync),
-        final_guarantee!(STOCK, final_stock_is_correct).given(can_end_correct),
-    ]
+            .within(nothing_discarded)
+    })
+    .excused(excuse_any_count),
+    Guarantee::new(
+        NOT_OVERSOLD,
+        "The stock never falls below zero",
+        "A warehouse ships only what its own record says is there.",
+    )
+    .reported("a warehouse showed a stock below zero", "no warehouse has shown a stock below zero")
+    .ranked(1)
+    .checked(|id| guarantee(id, Always, not_oversold).given(never_promised)),
+    Guarantee::new(
+        MET,
+        "At some point all warehouses hold the same record",
+        "After the first write there is a moment at which all records are the same.",
+    )
+    .exported_as("Once something is booked, all warehouses hold the same record")
+    .reported(
+        "all warehouses held the same record",
+        "no write has led to equal records at all warehouses",
+    )
+    .ranked(10)
+    .checked(|id| guarantee(id, Sometimes, agreement_reached).given(has_periodic_sync)),
+    Guarantee::new(
+        CONVERGED,
+        "Connected warehouses end up with the same record",
+        "When nothing more happens, warehouses that are up and can reach each other, also by way \
+         of others, have the same record.",
+    )
+    .exported_as("In the end all connected warehouses hold the same record")
+    .reported(
+        "the warehouses ended up with different records",
+        "connected warehouses ended up with the same record",
+    )
+    .ranked(6)
+    .checked(|id| final_guarantee!(id, converged).given(has_periodic_sync)),
+    Guarantee::new(
+        STOCK,
+        "The final stock is opening + receipts − shipments",
+        "When nothing more happens and all warehouses are up and connected, each shows this stock. \
+         A count of the shelves takes the place of everything before it. It is not judged after a \
+         person has kept one version and given up others.",
+    )
+    .exported_as("In the end the stock is opening + receipts − shipments")
+    .reported(
+        "a warehouse ended up with the wrong stock",
+        "every warehouse ended up with the right stock",
+    )
+    .ranked(3)
+    .checked(|id| final_guarantee!(id, final_stock_is_correct).given(can_end_correct))
+    .excused(excuse_last_count),
+];
+
+/// Excuses a wrong stock if any stock count missed an earlier write. Such a count cannot be merged
+/// correctly under any settings (see `stock_counts.rs`).
+fn excuse_any_count(lesson: &VersionVectors, world: &World<VersionVectors>) -> Option<String> {
+    let has_missed = world.history().stock_counts().iter().any(missed_a_write);
+    let is_excused = has_missed && is_explained(lesson, world, &|id| has_seen_all(world, id));
+    is_excused.then(|| unless::CONCURRENT_COUNT.to_string())
 }
 
-/// Returns the reason why `guarantee` does not apply to this run, if there is one. A physical stock
-/// count that missed an earlier write cannot be merged correctly under any settings (see
-/// `stock_counts.rs`).
-///
-/// `COUNTED` does not apply if any stock count missed a write. For `STOCK`, only the run's last
-/// stock count matters, because a count that has seen every write repairs the stock. A
-/// violation is excused only if the missed writes account for every wrong stock.
-pub(crate) fn excuse(
+/// Excuses a wrong final stock. Only the run's last stock count matters, because a count that has
+/// seen every write repairs the stock.
+fn excuse_last_count(lesson: &VersionVectors, world: &World<VersionVectors>) -> Option<String> {
+    let has_missed = world.history().stock_counts().last().is_some_and(missed_a_write);
+    let is_excused = has_missed && is_explained(lesson, world, &|_| true);
+    is_excused.then(|| unless::CONCURRENT_COUNT.to_string())
+}
+
+fn missed_a_write(count: &StockCount) -> bool {
+    !count.missed.is_empty()
+}
+
+/// Whether the missed writes account for every wrong stock at the checked warehouses.
+fn is_explained(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,
-    guarantee: &str,
-) -> Option<String> {
-    let counts = world.history().stock_counts();
-    let missed = |count: &StockCount| !count.missed.is_empty();
-    let is_explained = |is_checked: &dyn Fn(NodeId) -> bool| {
-        let expected = world.history().expected_stock(lesson.opening);
-        all_warehouses(lesson, world).filter(|(id, _)| is_checked(*id)).all(|(id, _)| {
-            let shown = shown_at(lesson, world, id);
-            shown.agreed() == Some(expected.stock) || expected.is_explained(&shown)
-        })
-    };
-    let is_excused = match guarantee {
-        COUNTED => counts.iter().any(missed) && is_explained(&|id| has_seen_all(world, id)),
-        STOCK => counts.last().is_some_and(missed) && is_explained(&|_| true),
-        _ => false,
-    };
-    is_excused.then(|| unless::CONCURRENT_COUNT.to_string())
+    is_checked: &dyn Fn(NodeId) -> bool,
+) -> bool {
+    let expected = world.history().expected_stock(lesson.opening);
+    all_warehouses(lesson, world).filter(|(id, _)| is_checked(*id)).all(|(id, _)| {
+        let shown = shown_at(lesson, world, id);
+        shown.agreed() == Some(expected.stock) || expected.is_explained(&shown)
+    })
 }
 
 /// Whether the settings can cause a vector entry to be pruned.

@@ -2,8 +2,18 @@
 //! bytes that syncs send. Also predicts the size of a record's vectors.
 
 use crate::engine::message::{Message, ShownStock};
+use crate::lesson::statement::Unit::Count;
+use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Metric, Run, Theory};
 use crate::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload, text};
+
+/// The sentences that report metrics in a run's verdict and in the goals of exercises.
+pub(crate) const QUANTITIES: &[Quantity] = &[
+    quantity("stock_least", Count("item", "items"), "the lowest stock shown at the end is {}")
+        .if_unmeasured("no warehouse shows a stock at the end"),
+    quantity("conflicts", Count("conflict", "conflicts"), "the syncs found {}")
+        .if_zero("no sync has found a conflict yet"),
+];
 
 /// Returns the metrics of a run. The stock metrics consider only the warehouses that are up at the
 /// end.

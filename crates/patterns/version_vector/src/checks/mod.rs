@@ -7,5 +7,4 @@ pub(crate) mod laws;
 pub(crate) mod measures;
 pub(crate) mod model_checks;
 pub(crate) mod stock_counts;
-pub(crate) mod verdicts;
 pub(crate) mod violations;

@@ -1,13 +1,12 @@
 //! The model checks that **All orderings** offers. Each check tests a guarantee in every order of
-//! events, with its own commands and limits on faults. The titles of the checks are in
-//! `violations.rs`.
+//! events, with its own commands and limits on faults.
 
 use super::guarantees::{
     CONVERGED, COUNTED, GROWS, KEEPS, LAWS, NOT_OVERSOLD, SAME, TRUE_CONFLICTS,
 };
-use super::violations::check;
 use crate::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
-use crate::lesson::{Bounds, Check};
+use crate::lesson::Bounds;
+use pieces::{ModelChecks, model_checks};
 
 const LOSS_AND_DUPLICATE: Bounds = Bounds { drops: 1, duplicates: 1, ..Bounds::CALM };
 
@@ -24,93 +23,203 @@ const LAST_ITEM: &[&str] = &["ship.A.1", "ship.B.1", "sync.A"];
 ///
 /// Periodic syncs are off so that runs terminate. Commands keep their order, but each may happen at
 /// any time. Messages may arrive in any order, before or after later commands.
-pub(crate) const CHECKS: &[Check] = &[
-    holds(check("keeps"), "warehouses=2&sync=off", CONFLICT, LOSS_AND_DUPLICATE, KEEPS, 125),
-    holds(
-        check("counted"),
-        "warehouses=2&sync=off&scheme=dotted",
-        CONFLICT,
-        LOSS_AND_DUPLICATE,
-        COUNTED,
-        125,
+pub(crate) const CHECKS: ModelChecks = model_checks![
+    (
+        "keeps",
+        holds(
+            "No write is lost unread, with a loss and a repeat",
+            "warehouses=2&sync=off",
+            CONFLICT,
+            LOSS_AND_DUPLICATE,
+            KEEPS,
+            125
+        )
     ),
-    holds(check("true-conflicts"), "sync=off", THREE_WAREHOUSES, LOSS, TRUE_CONFLICTS, 1_010),
-    holds(check("laws"), "sync=off&scheme=dotted", THREE_WAREHOUSES, TWICE, LAWS, 4_360),
-    holds(check("converged"), "warehouses=2&sync=off", CONFLICT, Bounds::CALM, CONVERGED, 20),
-    holds(check("grows"), "warehouses=2&sync=off&scheme=dotted", CONFLICT, CRASH, GROWS, 235),
-    holds(
-        check("clerks-dotted"),
-        "warehouses=2&clerks=2&sync=off&scheme=dotted",
-        CLERKS,
-        LOSS,
-        KEEPS,
-        8_405,
+    (
+        "counted",
+        holds(
+            "A warehouse that knows every movement is right",
+            "warehouses=2&sync=off&scheme=dotted",
+            CONFLICT,
+            LOSS_AND_DUPLICATE,
+            COUNTED,
+            125,
+        )
     ),
-    holds(
-        check("blind-dotted"),
-        "warehouses=2&clerks=1&sync=off&scheme=dotted",
-        BLIND,
-        TWICE,
-        TRUE_CONFLICTS,
-        64_008,
+    (
+        "true-conflicts",
+        holds(
+            "Three warehouses: nothing that was replaced comes back",
+            "sync=off",
+            THREE_WAREHOUSES,
+            LOSS,
+            TRUE_CONFLICTS,
+            1_010
+        )
     ),
-    breaks(
-        check("last-writer-wins"),
-        "warehouses=2&sync=off&scheme=last-writer-wins",
-        CONFLICT,
-        Bounds::CALM,
-        KEEPS,
-        5,
+    (
+        "laws",
+        holds(
+            "Three warehouses with dots: syncs work in any order",
+            "sync=off&scheme=dotted",
+            THREE_WAREHOUSES,
+            TWICE,
+            LAWS,
+            4_360
+        )
     ),
-    breaks(check("clerks"), "warehouses=2&clerks=2&sync=off", CLERKS, Bounds::CALM, KEEPS, 6),
-    breaks(check("blind"), "warehouses=2&clerks=1&sync=off", BLIND, Bounds::CALM, KEEPS, 4),
-    breaks(check("pruned"), "prune=2&sync=off", CHAIN, Bounds::CALM, TRUE_CONFLICTS, 8),
-    breaks(
-        check("priority"),
-        "warehouses=2&sync=off&resolve=priority",
-        CONFLICT,
-        Bounds::CALM,
-        COUNTED,
-        5,
+    (
+        "converged",
+        holds(
+            "After every exchange, both records are the same",
+            "warehouses=2&sync=off",
+            CONFLICT,
+            Bounds::CALM,
+            CONVERGED,
+            20
+        )
     ),
-    breaks(
-        check("last-piece"),
-        "warehouses=2&sync=off&opening=1",
-        LAST_ITEM,
-        Bounds::CALM,
-        NOT_OVERSOLD,
-        4,
+    (
+        "grows",
+        holds(
+            "A crash in between forgets no write",
+            "warehouses=2&sync=off&scheme=dotted",
+            CONFLICT,
+            CRASH,
+            GROWS,
+            235
+        )
     ),
-    breaks(
-        check("movements-once"),
-        "warehouses=2&sync=off&mistake=sum-stocks",
-        CONFLICT,
-        Bounds::CALM,
-        COUNTED,
-        5,
+    (
+        "clerks-dotted",
+        holds(
+            "With dots, two clerks at one warehouse lose nothing",
+            "warehouses=2&clerks=2&sync=off&scheme=dotted",
+            CLERKS,
+            LOSS,
+            KEEPS,
+            8_405,
+        )
     ),
-    breaks(
-        check("replace-what-was-read"),
-        "warehouses=2&clerks=1&sync=off&scheme=dotted&mistake=replace-all",
-        BLIND,
-        Bounds::CALM,
-        KEEPS,
-        4,
+    (
+        "blind-dotted",
+        holds(
+            "With dots, writes without reading bring nothing back",
+            "warehouses=2&clerks=1&sync=off&scheme=dotted",
+            BLIND,
+            TWICE,
+            TRUE_CONFLICTS,
+            64_008,
+        )
     ),
-    breaks(
-        check("same-for-all"),
-        "warehouses=2&sync=off&mistake=prefer-own",
-        CONFLICT,
-        Bounds::CALM,
-        SAME,
-        6,
+    (
+        "last-writer-wins",
+        breaks(
+            "With last write wins, a write is lost",
+            "warehouses=2&sync=off&scheme=last-writer-wins",
+            CONFLICT,
+            Bounds::CALM,
+            KEEPS,
+            5,
+        )
     ),
-    breaks(
-        check("by-entry"),
-        "warehouses=2&sync=off&mistake=compare-by-sum",
-        CONFLICT,
-        Bounds::CALM,
-        KEEPS,
-        5,
+    (
+        "clerks",
+        breaks(
+            "Without dots, two clerks at one warehouse lose a write",
+            "warehouses=2&clerks=2&sync=off",
+            CLERKS,
+            Bounds::CALM,
+            KEEPS,
+            6
+        )
+    ),
+    (
+        "blind",
+        breaks(
+            "Without dots, a write without reading replaces another",
+            "warehouses=2&clerks=1&sync=off",
+            BLIND,
+            Bounds::CALM,
+            KEEPS,
+            4
+        )
+    ),
+    (
+        "pruned",
+        breaks(
+            "A pruned vector reports a false conflict",
+            "prune=2&sync=off",
+            CHAIN,
+            Bounds::CALM,
+            TRUE_CONFLICTS,
+            8
+        )
+    ),
+    (
+        "priority",
+        breaks(
+            "Priority ignores a movement that all have heard of",
+            "warehouses=2&sync=off&resolve=priority",
+            CONFLICT,
+            Bounds::CALM,
+            COUNTED,
+            5,
+        )
+    ),
+    (
+        "last-piece",
+        breaks(
+            "Two warehouses ship the same last item",
+            "warehouses=2&sync=off&opening=1",
+            LAST_ITEM,
+            Bounds::CALM,
+            NOT_OVERSOLD,
+            4,
+        )
+    ),
+    (
+        "movements-once",
+        breaks(
+            "Broken rule: added stocks count the opening stock twice",
+            "warehouses=2&sync=off&mistake=sum-stocks",
+            CONFLICT,
+            Bounds::CALM,
+            COUNTED,
+            5,
+        )
+    ),
+    (
+        "replace-what-was-read",
+        breaks(
+            "Broken rule: a write replaces what was not read",
+            "warehouses=2&clerks=1&sync=off&scheme=dotted&mistake=replace-all",
+            BLIND,
+            Bounds::CALM,
+            KEEPS,
+            4,
+        )
+    ),
+    (
+        "same-for-all",
+        breaks(
+            "Broken rule: each warehouse prefers its own version",
+            "warehouses=2&sync=off&mistake=prefer-own",
+            CONFLICT,
+            Bounds::CALM,
+            SAME,
+            6,
+        )
+    ),
+    (
+        "by-entry",
+        breaks(
+            "Broken rule: vectors compared by their sums lose a write",
+            "warehouses=2&sync=off&mistake=compare-by-sum",
+            CONFLICT,
+            Bounds::CALM,
+            KEEPS,
+            5,
+        )
     ),
 ];

@@ -38,7 +38,7 @@ pub mod presets {
     use crate::lesson::Preset;
 
     /// All experiments.
-    pub const ALL: &[Preset] = crate::PRESETS;
+    pub const ALL: &[Preset] = crate::TABLES.presets;
 }
 
 /// An empty module, kept so that imports of it compile.

@@ -1,6 +1,7 @@
 //! The version vector rules: lines of pseudocode that the learner or a setting can switch off. Each
 //! rule names the guarantee that it protects, and a run that breaks without it. Also lists the
-//! minor lines, which the page avoids highlighting. The text of the lines is in `text/pseudocode.rs`.
+//! minor lines, which the page avoids highlighting. The text of the lines is in
+//! `text/pseudocode.rs`.
 //!
 //! The settings choose a versioning scheme and a way to resolve conflicts. Each of these choices
 //! has its own lines. If a line does not apply under the current settings, the listing leaves it
@@ -9,11 +10,12 @@
 use crate::checks::guarantees::{
     CONVERGED, COUNTED, KEEPS, NOT_OVERSOLD, SAME, TRUE_CONFLICTS, prunes,
 };
-use crate::kit::tables::{Rules, TWICE, shortest};
+use crate::kit::tables::{TWICE, shortest};
 use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Bounds, Rule, lines};
 use crate::sim::Lines;
-use crate::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, text};
+use crate::{CausalContext, Mistake, Resolve, Scheme, VersionVectors};
+use pieces::rule;
 
 lines! {
     /// The named lines of the listing, in the order that exports and links use.
@@ -160,8 +162,6 @@ const TWO_WRITES: &[&str] = &["receive.A.20", "receive.A.40"];
 const CONFLICT: &[&str] = &["receive.A.20", "ship.B.40", "sync.A"];
 const CHAIN: &[&str] = &["receive.A.20", "sync.A", "receive.B.10", "sync.B", "ship.C.30", "sync.C"];
 
-const WHY: Rules = Rules(text::RULES);
-
 /// Every line that can be switched off, in the order of the listing.
 pub(crate) static RULES: [Rule; 11] = [
     Rule {
@@ -172,7 +172,13 @@ pub(crate) static RULES: [Rule; 11] = [
             NOT_OVERSOLD,
             1,
         ),
-        ..WHY.rule("check-stock", NOT_OVERSOLD, "opening=0&warehouses=2&skip=all&do=10ms.ship.A.1")
+        ..rule(
+            "check-stock",
+            NOT_OVERSOLD,
+            "It stops a warehouse from shipping what it knows is gone. Two warehouses can still \
+             ship the same last item; only reserved shares prevent that (O'Neil 1986).",
+            "opening=0&warehouses=2&skip=all&do=10ms.ship.A.1",
+        )
     },
     Rule {
         off: Some(("context", "omit")),
@@ -183,24 +189,30 @@ pub(crate) static RULES: [Rule; 11] = [
             KEEPS,
             2,
         ),
-        ..WHY.rule(
+        ..rule(
             "say-what-you-read",
             KEEPS,
+            "Only the author knows what was read, so Dynamo asks for this context with every write \
+             (DeCandia and others 2007).",
             "warehouses=2&skip=all&do=10ms.receive.A.20~14ms.receive.A.40",
         )
     },
-    WHY.rule(
+    rule(
         "number-once",
         CONVERGED,
+        "A number that is used twice makes a new write look like an old one. The database Riak \
+         lost data this way (riak_kv issue 679, 2013).",
         "warehouses=2&skip=all&do=10ms.receive.A.20~20ms.sync.A~40ms.crash.A~50ms.restart.A~\
          60ms.receive.A.10",
     ),
     Rule {
         off: Some(("prune", "2")),
         check: shortest("sync=off&off=keep-entries", CHAIN, Bounds::CALM, TRUE_CONFLICTS, 8),
-        ..WHY.rule(
+        ..rule(
             "keep-entries",
             TRUE_CONFLICTS,
+            "Without its entry, a vector no longer includes the older version. Dynamo drops the \
+             oldest entries and accepts false conflicts (DeCandia and others 2007).",
             "skip=all&do=10ms.receive.A.20~20ms.sync.A~50ms.receive.B.10~60ms.sync.B~\
              90ms.ship.C.30~110ms.sync.C",
         )
@@ -214,25 +226,45 @@ pub(crate) static RULES: [Rule; 11] = [
             KEEPS,
             4,
         ),
-        ..WHY.rule(
+        ..rule(
             "replace-what-was-read",
             KEEPS,
+            "An author can replace only what it has seen. Everything else is the work of another \
+             person (Almeida and others 2014).",
             "scheme=dotted&warehouses=2&clerks=1&skip=all&do=10ms.receive.A.20~20ms.in.K1.A.40",
         )
     },
     Rule {
         off: Some(("sync", "off")),
-        ..WHY.rule("send-again", CONVERGED, "warehouses=2&skip=all&do=10ms.receive.A.20")
+        ..rule(
+            "send-again",
+            CONVERGED,
+            "A message can be lost, so a warehouse repeats its record until each of the others has \
+             it (Demers and others 1987).",
+            "warehouses=2&skip=all&do=10ms.receive.A.20",
+        )
     },
     Rule {
         off: Some(("mistake", "compare-by-sum")),
         check: shortest("warehouses=2&sync=off&off=by-entry", CONFLICT, Bounds::CALM, KEEPS, 4),
-        ..WHY.rule("by-entry", KEEPS, CONCURRENT_WRITES)
+        ..rule(
+            "by-entry",
+            KEEPS,
+            "A sum hides which warehouse has written: [1, 0] and [0, 1] both make 1. Only entry by \
+             entry does the conflict show (Parker and others 1983).",
+            CONCURRENT_WRITES,
+        )
     },
     Rule {
         off: Some(("scheme", "last-writer-wins")),
         check: shortest("warehouses=2&sync=off&off=keep-both", CONFLICT, Bounds::CALM, KEEPS, 4),
-        ..WHY.rule("keep-both", KEEPS, CONCURRENT_WRITES)
+        ..rule(
+            "keep-both",
+            KEEPS,
+            "If a clock picks the winner, confirmed writes disappear without an error. The \
+             database Riak lost many in tests with this setting (Kingsbury 2013).",
+            CONCURRENT_WRITES,
+        )
     },
     Rule {
         off: Some(("mistake", "sum-stocks")),
@@ -243,12 +275,24 @@ pub(crate) static RULES: [Rule; 11] = [
             COUNTED,
             4,
         ),
-        ..WHY.rule("movements-once", COUNTED, CONCURRENT_WRITES)
+        ..rule(
+            "movements-once",
+            COUNTED,
+            "Totals cannot be merged, but movements with a unique name can, like checks with a \
+             number (Helland and Campbell 2009).",
+            CONCURRENT_WRITES,
+        )
     },
     Rule {
         off: Some(("mistake", "prefer-own")),
         check: shortest("warehouses=2&sync=off&off=same-for-all", CONFLICT, Bounds::CALM, SAME, 5),
-        ..WHY.rule("same-for-all", SAME, CONCURRENT_WRITES)
+        ..rule(
+            "same-for-all",
+            SAME,
+            "Every warehouse resolves a conflict alone, so the rule must give the same result \
+             everywhere. Bayou demands this of its merge procedures (Terry and others 1995).",
+            CONCURRENT_WRITES,
+        )
     },
     Rule {
         check: shortest(
@@ -258,9 +302,11 @@ pub(crate) static RULES: [Rule; 11] = [
             COUNTED,
             4,
         ),
-        ..WHY.rule(
+        ..rule(
             "book-once",
             COUNTED,
+            "A network may deliver a message twice. The number of the request tells that it is the \
+             same movement (Helland 2012).",
             "scheme=dotted&warehouses=2&clerks=1&skip=all&do=0.dup.K1-A.1~30ms.in.K1.A.20",
         )
     },

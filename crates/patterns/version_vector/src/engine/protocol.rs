@@ -9,10 +9,7 @@ use super::version::{Writer, letter, warehouse};
 use crate::checks::guarantees;
 use crate::checks::history::History;
 use crate::sim::fingerprint::fingerprint;
-use crate::sim::{
-    Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, SortedMap, Time,
-    World,
-};
+use crate::sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, SortedMap, Time};
 
 #[doc(hidden)]
 pub use crate::compat::renamed::protocol::*;
@@ -87,13 +84,7 @@ impl Protocol for VersionVectors {
         history.record(now, who, note);
     }
 
-    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
-        guarantees::excuse(self, world, property)
-    }
-
-    fn properties(&self) -> Vec<Property<Self>> {
-        guarantees::all()
-    }
+    pieces::forward! { guarantees: guarantees::GUARANTEES }
 
     fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
         matches!(activity, PendingActivity::Timer(Timer::Sync))

@@ -1,4 +1,4 @@
-//! Checks the claims of each text in `chapters.rs` against a changed run, and swaps its numbers.
+//! Checks the claims of each chapter's texts against a changed run, and swaps its numbers.
 
 use super::adaptive::{A, B};
 use crate::checks::guarantees::shown_at;

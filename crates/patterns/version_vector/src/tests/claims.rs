@@ -1,6 +1,6 @@
 //! Tests the pattern's claims. A claim is a numbered statement about version vectors. Most tests
-//! run the experiment that demonstrates a claim. `TRADE_OFFS` in `text/about.rs` lists the claims by
-//! number.
+//! run the experiment that demonstrates a claim. `TRADE_OFFS` in `text/about.rs` lists the claims
+//! by number.
 
 use super::{
     A, B, C, comparison_row, comparisons, dot, events, expected_stock, link, means, narration, run,

@@ -1,5 +1,5 @@
 //! The label and help text of each setting and option. The shorter names that appear above the
-//! scene are in `../chapters.rs`.
+//! scene are in `story/chapters.rs`.
 
 use crate::lesson::{Phrase, phrase};
 

@@ -1,6 +1,6 @@
 //! The story's text for runs outside the three chapters, such as experiments. Each story part has a
-//! title and a narration. Some also have a hint on how to trigger them. The
-//! chapters' text is in `../chapters.rs`.
+//! title and a narration. Some also have a hint on how to trigger them. The chapters have their own
+//! text.
 //!
 //! A *movement* is a delivery or a shipment. A *dot*, such as A.1, names a write and the version
 //! that it creates. *Siblings* are conflicting versions that a record holds side by side.

@@ -3,6 +3,7 @@
 //! Each rule names a folder and the words that its code must not contain. Comments and test modules
 //! are exempt.
 
+use regex::Regex;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -106,10 +107,10 @@ fn product() -> Vec<Source> {
     ["src", "crates", "page/src"].into_iter().flat_map(below).collect()
 }
 
-/// Returns the source of all patterns' `text` modules, with continued string literals joined.
+/// Returns the source of all patterns without their tests, with continued string literals joined.
 pub(crate) fn pattern_texts() -> String {
     let mut all = String::new();
-    for source in sources("crates/patterns").iter().filter(|it| it.path.contains("/text/")) {
+    for source in sources("crates/patterns").iter().filter(|it| !it.is_test()) {
         for (_, line) in source.code() {
             let line = line.trim_start();
             all.push_str(line.strip_suffix('\\').unwrap_or(line));
@@ -176,46 +177,68 @@ fn offending(is_wrong: impl Fn(&str, &str) -> bool) -> Vec<String> {
     problems
 }
 
-/// The files that every complete pattern has.
-const PATTERN_FILES: &[&str] = &[
-    "about.rs",
-    "algorithm.rs",
-    "cards.rs",
-    "chapters.rs",
-    "commands.rs",
-    "experiments.rs",
-    "fingerprint.rs",
-    "guarantees.rs",
-    "measures.rs",
-    "message.rs",
-    "model_checks.rs",
-    "protocol.rs",
-    "pseudocode.rs",
-    "script.rs",
-    "settings.rs",
-    "text/events.rs",
-    "text/experiments.rs",
-    "text/guarantees.rs",
-    "text/rules.rs",
-    "text/settings.rs",
-    "verdicts.rs",
+/// The modules that a pattern's `src/` may have.
+const PATTERN_LAYOUT: [&str; 11] = [
+    "activities",
+    "checks",
+    "compat",
+    "engine",
+    "guide",
+    "lib",
+    "scene",
+    "settings",
+    "story",
+    "tests",
+    "text",
 ];
 
 #[test]
-fn complete_patterns_share_one_layout() {
+fn all_patterns_share_one_layout() {
+    for listed in patternscope::patterns::catalog().listed() {
+        let folder = test_catalog::folder(listed.about.name).join("src");
+        let entries = fs::read_dir(&folder).expect("a pattern's sources").flatten();
+        let names = entries.map(|it| it.file_name().to_string_lossy().replace(".rs", ""));
+        let is_known = |name: &String| PATTERN_LAYOUT.contains(&name.as_str());
+        let others: Vec<String> =
+            names.filter(|it| !it.starts_with('.') && !is_known(it)).collect();
+        assert!(others.is_empty(), "{}: move {others:?} into a folder", folder.display());
+        assert!(folder.join("engine/mod.rs").is_file(), "{} has no engine", folder.display());
+    }
+}
+
+/// Returns the modules for teaching that the code of `source` imports or names in a path.
+fn teaching_imports(source: &Source) -> Vec<&'static str> {
+    let code: Vec<&str> = source.code().map(|(_, line)| line).collect();
+    let code = code.join("\n");
+    let is_imported = |module: &&str| {
+        let import = format!(r"\b{module}::|(?m)^\s*(pub\S* )?use [^;]*\b{module}\b");
+        Regex::new(&import).expect("a valid expression").is_match(&code)
+    };
+    ["scene", "story", "activities"].into_iter().filter(is_imported).collect()
+}
+
+#[test]
+fn no_engine_imports_scenes_stories_or_activities() {
+    let is_engine = |it: &&Source| it.path.contains("/src/engine/") && !it.is_test();
     let mut problems = Vec::new();
-    for lesson in test_catalog::complete() {
-        let folder = format!("crates/patterns/{}/src", lesson.about().name.replace('-', "_"));
-        let paths = PATTERN_FILES.iter().map(|file| format!("{folder}/{file}"));
-        // With `pieces`, the wording stands in the declarations.
-        let manifest = fs::read_to_string(root().join(&folder).with_file_name("Cargo.toml"));
-        let uses_pieces = manifest.expect("a manifest").contains("pieces.workspace");
-        let is_wording = |path: &String| path.contains("/text/") || path.ends_with("verdicts.rs");
-        let paths = paths.filter(|path| !(uses_pieces && is_wording(path)));
-        let missing = paths.filter(|path| !root().join(path).is_file());
-        problems.extend(missing.map(|path| format!("{path} is missing")));
+    for source in sources("crates/patterns").iter().filter(is_engine) {
+        let imports = teaching_imports(source);
+        problems.extend(imports.iter().map(|module| format!("{} imports {module}", source.path)));
     }
     assert_no_problems(&problems);
+}
+
+#[test]
+fn an_import_is_found_in_any_form() {
+    for (text, expected) in [
+        ("use crate::scene::cue;", &["scene"][..]),
+        ("use crate::{\n    Quorum,\n    story as told,\n};", &["story"]),
+        ("let all = super::super::activities::ALL;", &["activities"]),
+        ("use crate::checks::history::History;\n// See story::parts.\nlet story = 1;", &[]),
+    ] {
+        let source = Source { path: String::new(), text: text.to_string() };
+        assert_eq!(teaching_imports(&source), expected, "{text}");
+    }
 }
 
 /// Lessons, views and sessions treat all patterns alike, so they must not name a pattern even in a

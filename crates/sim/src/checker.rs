@@ -32,7 +32,7 @@ pub struct Checker<P: Protocol> {
     pub commands: Vec<(NodeId, P::Command)>,
     /// A fixed prefix of moves that leads to the state where the search starts. Each move is given
     /// by its [`Move::code`] or its [`Move::describe`]. The prefix does not count against the
-    /// bounds below.
+    /// bounds below. To select one of a node's timers, add its `Debug` form: `timer.A.Retry`.
     pub opening: &'static [&'static str],
     /// Maximum total number of crashes.
     pub crashes: u8,
@@ -128,10 +128,7 @@ impl<P: Protocol> Checker<P> {
             let mut next = Vec::new();
             for (mut prefix, state) in all {
                 let mut moves = unbounded.moves(&state).into_iter();
-                let mv = moves.find(|mv| {
-                    let protocol = &self.protocol;
-                    mv.code(protocol) == *code || mv.describe(protocol) == *code
-                });
+                let mv = moves.find(|mv| mv.is_named(&self.protocol, code));
                 let mv = mv.unwrap_or_else(|| panic!("the move {code} is not enabled"));
                 let states = unbounded.successors(&state, &mv);
                 prefix.push(mv);

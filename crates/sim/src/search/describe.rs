@@ -46,6 +46,16 @@ impl<P: Protocol> Move<P> {
         }
     }
 
+    /// Whether `name`, an entry of an [opening](crate::Checker::opening), selects this move.
+    pub(crate) fn is_named(&self, protocol: &P, name: &str) -> bool {
+        let code = self.code(protocol);
+        let is_timer_id = match self {
+            Move::Event(Event::Timer { timer, .. }) => name == format!("{code}.{timer:?}"),
+            _ => false,
+        };
+        name == code || is_timer_id || name == self.describe(protocol)
+    }
+
     /// Describes the move in prose, with the nodes' full names.
     pub fn describe(&self, protocol: &P) -> String {
         let cast = protocol.cast();

@@ -19,12 +19,12 @@ pub(crate) const LOSS_AND_CRASH: Bounds = Bounds { drops: 1, timers: Timers::AtM
 /// The search starts after a purchase has shipped, with a copy of its request still in flight.
 const LATE_COPY: Bounds = Bounds {
     opening: &[
-        "Ana's phone: pay $40",
-        "Ana's phone → Payment service: CHARGE 7f3a try 1 is doubled",
-        "Ana's phone → Payment service: CHARGE 7f3a try 1 arrives",
-        "Payment service, timer: the work on a request is done",
-        "Payment service → Warehouse: ORDER-PAID 1 arrives",
-        "Warehouse → Payment service: ACK 1 arrives",
+        "command.Ana",
+        "dup.Ana-S.CHARGE",
+        "deliver.Ana-S.CHARGE",
+        "timer.S",
+        "deliver.S-W.ORDER-PAID",
+        "deliver.W-S.ACK",
     ],
     ..with_timers(TWICE)
 };

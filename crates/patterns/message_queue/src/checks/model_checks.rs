@@ -25,7 +25,7 @@ macro_rules! takeover {
     }};
 }
 
-const PACKS: &str = "Packer 1, timer: the time to pack is over";
+const PACKS: &str = "timer.P1.Pack";
 pub const PACKED: Bounds = takeover!(PACKS);
 pub const COMMITTED: Bounds =
     takeover!(PACKS, "deliver.P1-D.Ship", "deliver.D-P1.ACK", "deliver.P1-B.Commit");

@@ -2,14 +2,14 @@
 //! call.
 
 /// Writes methods of [`Lesson`](crate::lesson::Lesson), inside its `impl`. Any other method can be
-/// written by hand beside it.
+/// written by hand beside it. Prefer that to a key that writes only one method.
 ///
 /// ```text
 /// impl Lesson for Caching {
 ///     forward! {
-///         about: about::ABOUT,
-///         card: cards::card,
+///         tables: TABLES,
 ///         notes: Note::describe,
+///         messages: Message::describe,
 ///     }
 /// }
 /// ```

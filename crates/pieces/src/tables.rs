@@ -68,8 +68,9 @@ impl Tables {
 
     /// Adds the sentences that state the values of metrics.
     pub const fn quantities(mut self, quantities: &'static [Quantity]) -> Tables {
-        let facts = self.statements.facts;
+        let Statements { facts, crash_parts, .. } = self.statements;
         self.statements = Statements::new(self.statements.guarantees, quantities);
+        self.statements.crash_parts = crash_parts;
         self.facts(facts)
     }
 
@@ -77,6 +78,13 @@ impl Tables {
     /// a sentence that follows the note's own. That sentence may be empty.
     pub const fn facts(mut self, facts: &'static [Phrase]) -> Tables {
         self.statements.facts = facts;
+        self
+    }
+
+    /// Names the parts of an adaptive story that tell a crash. If a node crashes in the middle of a
+    /// step that has no such part, the shared narrator tells the crash.
+    pub const fn crash_parts(mut self, ids: &'static [&'static str]) -> Tables {
+        self.statements.crash_parts = Some(ids);
         self
     }
 

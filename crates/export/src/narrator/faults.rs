@@ -13,9 +13,6 @@ use crate::sim::sorted::sort_by_key;
 /// The id of the narrator's own part about a crash.
 const CRASH: &str = "fault-crash";
 
-/// The ids that adaptive stories give to a part about a crash.
-const CRASH_PARTS: [&str; 4] = ["crash", "crash-between", "leader-crash", "member-crash"];
-
 /// A fault or a repair, at the event at which it took effect.
 #[derive(Copy, Clone)]
 struct Fault {
@@ -76,9 +73,16 @@ fn is_told(trace: &Trace, shown: &[NarratedPart], fault: Fault) -> bool {
     let mut parts = parts_at(shown, fault.event);
     // If a node crashes in the middle of a step, a part may be about the step alone.
     if fault.kind == FaultKind::Crash && trace.fault_kind(fault.event) != Some(FaultKind::Crash) {
-        return parts.any(|part| part.name == CRASH || CRASH_PARTS.contains(&part.name));
+        return parts.any(|part| tells_crash(trace, part));
     }
     parts.next().is_some()
+}
+
+fn tells_crash(trace: &Trace, part: &NarratedPart) -> bool {
+    match trace.statements().crash_parts {
+        Some(ids) => part.name == CRASH || ids.contains(&part.name),
+        None => crate::compat::is_crash_id(part.name),
+    }
 }
 
 /// Tells faults of one kind at consecutive events, at the last of them.
@@ -179,21 +183,15 @@ fn cut(trace: &Trace, event: u32) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::CRASH_PARTS;
-    use crate::link::Link;
     use crate::patterns::catalog;
 
     #[test]
-    fn each_crash_part_is_in_a_story() {
-        let traces = [
-            "lease?skip=all&do=1s.update.A.95~1.1s.pause.A~4.9s.crash.A",
-            "state-machine-replication",
-            "failure-detector?detector=swim",
-        ]
-        .map(|text| catalog().run(&Link::parse(text)).expect("a known pattern"));
-        for id in CRASH_PARTS {
-            let mut parts = traces.iter().flat_map(|trace| &trace.beats);
-            assert!(parts.any(|part| part.name == id), "{id}");
+    fn each_adaptive_story_declares_crash_parts_that_it_has() {
+        for lesson in catalog().iter().filter(|it| !it.phrases().parts.is_empty()) {
+            let name = lesson.about().name;
+            for id in lesson.statements().crash_parts.expect(name) {
+                assert!(lesson.phrases().parts.iter().any(|part| part.id == *id), "{name}: {id}");
+            }
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The happened-before relation (Lamport 1978): an event's causal past and future, the shortest
 //! causal chain between two events, and the messages in flight at an event. The sentences that
-//! explain a relation are in `crates/session/src/causality.rs`.
+//! explain a relation are in `crates/session/src/inspection/causality.rs`.
 //!
 //! An event depends on the previous event at the same node. It also depends on its cause, such as
 //! the sending of a message or the arming of a timer.

@@ -1,5 +1,5 @@
 //! A verdict: the outcome of a guarantee (property) in one run, such as held or broken.
-//! `recorder/properties.rs` decides it, and `crates/session/src/verdict.rs` puts it into words.
+//! `recorder/properties.rs` decides it, and `crates/session/src/inspection/verdict.rs` words it.
 
 /// The status of a property at the end of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -71,6 +71,7 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
     .checks(checks::model_checks::CHECKS)
     .quantities(checks::measures::QUANTITIES)
+    .crash_parts(&["crash", "member-crash"])
     .parts(story::adaptive::tables::PARTS)
     .elsewhere(story::adaptive::tables::ALTERNATE_ANSWERS);
 

@@ -67,6 +67,7 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
     .checks(checks::model_checks::CHECKS)
     .quantities(checks::measures::QUANTITIES)
+    .crash_parts(&["crash"])
     .parts(story::adaptive::wording::PARTS)
     .elsewhere(story::adaptive::questions::ALTERNATE_ANSWERS);
 

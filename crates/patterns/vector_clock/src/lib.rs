@@ -64,6 +64,7 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
     .checks(checks::model_checks::CHECKS)
     .quantities(checks::measures::QUANTITIES)
+    .crash_parts(&[])
     .parts(story::adaptive::wording::PARTS)
     .elsewhere(story::adaptive::ALTERNATE_ANSWERS);
 

@@ -1,5 +1,5 @@
 //! The types in which a pattern declares what each setting buys and costs. A pattern has them in
-//! its module `trade_offs`. `crates/session/src/trade_offs/` runs them.
+//! its module `activities::trade_offs`. `crates/session/src/trade_offs/` runs them.
 //!
 //! A pattern does not say which way a change goes. It declares [effects](Effect): a run, a figure
 //! of that run, and a sentence for each way in which the figure can move. The run is simulated with

@@ -5,6 +5,7 @@ use ::lesson::*;
 pub mod checker;
 pub mod clutter;
 pub mod free_play;
+pub mod lengths;
 pub mod listing;
 pub mod rules;
 pub mod scenes;

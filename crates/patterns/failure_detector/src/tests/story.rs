@@ -235,47 +235,23 @@ fn guarantees_hold_under_random_interventions() {
 /// All text stays within the lengths that fit the page.
 #[test]
 fn no_text_is_too_long() {
-    let mut problems = Vec::new();
-    let mut check = |what: &str, text: &str, max_len: usize| {
-        let length = text.chars().count();
-        if length > max_len {
-            problems.push(format!("{what} has {length} of {max_len}: {text}"));
-        }
-    };
-    let phrases = FailureDetector::phrases();
-    for (all, what, title, text) in [
-        (phrases.guarantees, "guarantee", 75, 320),
-        (phrases.parts, "part", 45, 110),
-        (phrases.experiments, "experiment", 60, 240),
-        (phrases.checks, "check", 60, 0),
-        (text::SETTINGS, "setting", 22, 95),
-        (text::swim::SETTINGS, "setting", 22, 95),
-    ] {
-        for phrase in all {
-            check(what, phrase.title, title);
-            check(what, phrase.text, text);
-        }
-    }
+    let mut lengths = testing::lengths::Lengths::of(
+        FailureDetector::phrases(),
+        &[text::SETTINGS, text::swim::SETTINGS].concat(),
+        60,
+    );
     let detector = crate::tests::lesson();
     let more = ["pause=3s&slow=9s&skip=3", "model=adaptive&slow=2s&skip=3", "model=exponential"];
     for link in stories(detector).into_iter().chain(more.map(|query| link(detector, query))) {
         let trace = detector.run_within(&link, 2_000);
-        for part in trace.beats {
-            check(part.name, &part.text, 280);
-            if let Some(question) = part.predict {
-                check("question", question.question, 110);
-                question.options.iter().for_each(|option| check("answer", option, 50));
-            }
-        }
+        lengths.check_story(&trace);
         for record in trace.records {
             // Check only the first three notes, because a monitor that was paused handles many
             // messages in one step.
             let notes = record.notes.iter().take(3).map(|note| note.text.as_str());
             let all: Vec<&str> = [record.text.as_str()].into_iter().chain(notes).collect();
-            check("event", &all.join(" "), 240);
+            lengths.check("event", &all.join(" "), 240);
         }
     }
-    problems.sort();
-    problems.dedup();
-    assert!(problems.is_empty(), "{}", problems.join("\n"));
+    lengths.assert_all_fit();
 }

@@ -165,37 +165,12 @@ fn a_replica_says_why_it_rejects_a_sub_query() {
 /// Every text stays within the length that fits the page.
 #[test]
 fn no_text_is_too_long() {
-    let mut wrong = Vec::new();
-    let mut check = |kind: &str, text: &str, limit: usize| {
-        let length = text.chars().count();
-        if length > limit {
-            wrong.push(format!("{kind} has {length} of {limit}: {text}"));
-        }
-    };
-    let phrases = Federation::phrases();
-    for (all, kind, title, text) in [
-        (phrases.guarantees, "guarantee", 75, 320),
-        (phrases.parts, "part", 45, 110),
-        (phrases.experiments, "experiment", 60, 240),
-        (phrases.checks, "check", 60, 0),
-        (text::SETTINGS, "setting", 22, 95),
-    ] {
-        for phrase in all {
-            check(kind, phrase.title, title);
-            check(kind, phrase.text, text);
-        }
-    }
+    let mut lengths = testing::lengths::Lengths::of(Federation::phrases(), text::SETTINGS, 60);
     let others = ["query=limits", "query=sectors&freshness=1s", "centralised=on&query=movers"];
     for link in Federation::presets().iter().map(|preset| preset.link).chain(others) {
-        for part in run(link).beats {
-            check(part.name, &part.text, 280);
-            if let Some(question) = part.predict {
-                check("question", question.question, 110);
-                question.options.iter().for_each(|option| check("answer", option, 50));
-            }
-        }
+        lengths.check_story(&run(link));
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    lengths.assert_all_fit();
 }
 
 #[test]

@@ -560,37 +560,12 @@ fn the_story_says_how_many_lack_a_write() {
 /// Every text stays within the length that fits on the page.
 #[test]
 fn no_text_is_too_long() {
-    let mut wrong = Vec::new();
-    let mut check = |kind: &str, text: &str, max_len: usize| {
-        let length = text.chars().count();
-        if length > max_len {
-            wrong.push(format!("{kind} has {length} of {max_len}: {text}"));
-        }
-    };
-    let phrases = Quorum::phrases();
-    for (all, kind, title, text) in [
-        (phrases.guarantees, "guarantee", 75, 320),
-        (phrases.parts, "part", 45, 110),
-        (phrases.experiments, "experiment", 60, 240),
-        (phrases.checks, "check", 60, 0),
-        (text::SETTINGS, "setting", 22, 95),
-    ] {
-        for phrase in all {
-            check(kind, phrase.title, title);
-            check(kind, phrase.text, text);
-        }
-    }
+    let mut lengths = testing::lengths::Lengths::of(Quorum::phrases(), text::SETTINGS, 60);
     let quorum = crate::tests::lesson();
     for link in stories(quorum).into_iter().chain([link(quorum, "handoff=sloppy&r=1&w=1")]) {
-        for part in quorum.run(&link).beats {
-            check(part.name, &part.text, 280);
-            if let Some(question) = part.predict {
-                check("question", question.question, 110);
-                question.options.iter().for_each(|option| check("answer", option, 50));
-            }
-        }
+        lengths.check_story(&quorum.run(&link));
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    lengths.assert_all_fit();
 }
 
 /// The pattern lists runs in which a question's wrong answers become right. Checks that they do.

@@ -165,38 +165,13 @@ fn the_third_chapter_cuts_off_the_leader_of_any_cluster() {
 /// Every text is short enough to fit the page.
 #[test]
 fn no_text_is_too_long() {
-    let mut failures = Vec::new();
-    let mut check = |what: &str, text: &str, max_length: usize| {
-        let length = text.chars().count();
-        if length > max_length {
-            failures.push(format!("{what} has {length} of {max_length}: {text}"));
-        }
-    };
-    let phrases = Raft::phrases();
-    for (all, what, title, text) in [
-        (phrases.guarantees, "guarantee", 75, 320),
-        (phrases.parts, "part", 45, 110),
-        (phrases.experiments, "experiment", 60, 240),
-        (phrases.checks, "check", 60, 0),
-        (text::SETTINGS, "setting", 22, 95),
-    ] {
-        for phrase in all {
-            check(what, phrase.title, title);
-            check(what, phrase.text, text);
-        }
-    }
-    ALL_RULES.iter().for_each(|rule| check(rule.line, rule.why, 190));
+    let mut lengths = testing::lengths::Lengths::of(Raft::phrases(), text::SETTINGS, 60);
+    ALL_RULES.iter().for_each(|rule| lengths.check(rule.line, rule.why, 190));
     let links = Raft::presets().iter().map(|preset| preset.link);
     for link in links.chain(["", "replication=none", "snapshot=2", "nodes=1", "prevote=off"]) {
-        for part in run::<Raft>(link).beats {
-            check(part.name, &part.text, 280);
-            if let Some(question) = part.predict {
-                check("question", question.question, 110);
-                question.options.iter().for_each(|option| check("answer", option, 50));
-            }
-        }
+        lengths.check_story(&run::<Raft>(link));
     }
-    assert!(failures.is_empty(), "{}", failures.join("\n"));
+    lengths.assert_all_fit();
 }
 
 /// For each wrong answer to a story question, the learner can open a run in which that answer is

@@ -204,46 +204,21 @@ fn no_text_speaks_of_locks_that_are_not_there() {
 /// Every text stays within the length that fits on the page.
 #[test]
 fn no_text_is_too_long() {
-    let mut problems = Vec::new();
-    let mut check = |what: &str, text: &str, max_len: usize| {
-        let length = text.chars().count();
-        if length > max_len {
-            problems.push(format!("{what} has {length} of {max_len}: {text}"));
-        }
-    };
-    let phrases = TwoPhaseCommit::phrases();
-    for (all, what, title, text) in [
-        (phrases.guarantees, "guarantee", 75, 320),
-        (phrases.parts, "part", 45, 110),
-        (phrases.experiments, "experiment", 60, 240),
-        (phrases.checks, "check", 75, 0),
-        (text::SETTINGS, "setting", 22, 95),
-    ] {
-        for phrase in all {
-            check(what, phrase.title, title);
-            check(what, phrase.text, text);
-        }
-    }
-    check("home card", TwoPhaseCommit::about().idea, 240);
+    let mut lengths = testing::lengths::Lengths::of(TwoPhaseCommit::phrases(), text::SETTINGS, 75);
+    lengths.check("home card", TwoPhaseCommit::about().idea, 240);
     let lesson = crate::tests::lesson();
     let without = RULES.iter().map(|rule| format!("{}&off={}", rule.run, rule.line));
     let without = without.map(|query| linked(lesson, &query));
     for link in stories(lesson).into_iter().chain(without) {
         let trace = lesson.run(&link);
-        for part in trace.beats {
-            check(part.name, &part.text, 280);
-            if let Some(question) = part.predict {
-                check("question", question.question, 110);
-                question.options.iter().for_each(|option| check("answer", option, 50));
-            }
-        }
+        lengths.check_story(&trace);
         for record in trace.records {
             let notes = record.notes.iter().map(|note| note.text.as_str());
             let line: Vec<&str> = std::iter::once(record.text.as_str()).chain(notes).collect();
-            check("event", &line.join(" "), 230);
+            lengths.check("event", &line.join(" "), 230);
         }
     }
-    assert!(problems.is_empty(), "{}", problems.join("\n"));
+    lengths.assert_all_fit();
 }
 
 /// The events of a run that the story's predictions are checked against. Each tuple starts with the

@@ -291,46 +291,25 @@ fn a_reused_write_number_hides_a_write() {
 /// Every text stays within the length that fits on the page.
 #[test]
 fn no_text_is_too_long() {
-    let mut wrong = Vec::new();
-    let mut check = |kind: &str, text: &str, max_len: usize| {
-        let length = text.chars().count();
-        if length > max_len {
-            wrong.push(format!("{kind} has {length} of {max_len}: {text}"));
-        }
-    };
-    let phrases = VersionVectors::phrases();
-    for (all, kind, title, text) in [
-        (phrases.guarantees, "guarantee", 75, 320),
-        (phrases.parts, "part", 45, 110),
-        (phrases.experiments, "experiment", 60, 240),
-        (phrases.checks, "check", 60, 0),
-        (text::SETTINGS, "setting", 22, 95),
-    ] {
-        for phrase in all {
-            check(kind, phrase.title, title);
-            check(kind, phrase.text, text);
-        }
-    }
+    let mut lengths = testing::lengths::Lengths::of(VersionVectors::phrases(), text::SETTINGS, 60);
     let entry = crate::tests::lesson();
     for link in stories(entry) {
         let trace = entry.run(&link);
-        for part in &trace.beats {
-            check(part.name, &part.text, 280);
-            if let Some(question) = &part.predict {
-                check("question", question.question, 110);
-                question.options.iter().for_each(|option| check("answer", option, 50));
-            }
-        }
+        lengths.check_story(&trace);
         // Skip runs with five or more nodes. They have more versions, so their captions may be
         // longer.
         if trace.cast.len() < 5 {
             for record in &trace.records {
                 let notes = record.notes.iter().map(|note| format!(" {}", note.text));
-                check("event", &format!("{}{}", record.text, notes.collect::<String>()), 190);
+                lengths.check(
+                    "event",
+                    &format!("{}{}", record.text, notes.collect::<String>()),
+                    190,
+                );
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    lengths.assert_all_fit();
 }
 
 /// Warehouses are named by letter, and clerks by number from 1.

@@ -12,6 +12,7 @@ pub struct SeedLine {
     seed: u64,
     #[serde(serialize_with = "crate::key_order::metrics")]
     metrics: BTreeMap<&'static str, Option<f64>>,
+    #[serde(serialize_with = "crate::key_order::guarantees")]
     properties: BTreeMap<&'static str, &'static str>,
     events: u32,
     digest: String,

@@ -32,7 +32,7 @@ pub const PROGRESS: &str = "progress";
 pub const COMPLETE: &str = "complete";
 
 /// The guarantees, ranked by how directly a user would notice a violation. Their titles in exports
-/// never change. `--seeds` sorts those, so a new one must come last in the alphabet.
+/// never change.
 pub(crate) const GUARANTEES: Guarantees<Quorum> = guarantees![
     Guarantee::new(
         FRESH,

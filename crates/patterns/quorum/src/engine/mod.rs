@@ -16,9 +16,10 @@
 //!
 //! 1. `record.rs` and `message.rs`: versions, how copies merge, and what the clinics send.
 //! 2. `protocol.rs`: which handler gets each input, and what survives a crash.
-//! 3. `coordinator.rs` and `replica.rs`: the two roles.
+//! 3. `coordinator.rs` and `replica.rs`: the two roles. `replica.rs` routes every message.
 //! 4. `read_repair.rs`, `hinted_handoff.rs` and `anti_entropy.rs`: how stale copies catch up.
 //! 5. `algorithm.rs` and `chart.rs`: the rules that can be switched off, and the values of adds.
+//!    An add reads the chart, appends an entry and writes the result.
 
 pub mod algorithm;
 pub(crate) mod anti_entropy;

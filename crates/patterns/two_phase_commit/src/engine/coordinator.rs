@@ -320,6 +320,7 @@ impl TwoPhaseCommit {
             // acknowledgment.
             self.on_ack(coordinator, tx, Decision::Abort, from, io);
         } else if io.line(Line::VoteTimeout) {
+            // One line of the pseudocode covers both a NO and a timeout.
             self.decide(coordinator, tx, Decision::Abort, Why::Refused(from), io);
         }
     }

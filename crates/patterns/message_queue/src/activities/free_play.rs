@@ -88,7 +88,7 @@ impl Play<MessageQueue> for FreePlay {
         greeting: "The shop is open.",
         traffic: Some((2, "A customer now places an order every {}.")),
         tasks: &[BACKLOG, REBALANCE, REJECTION],
-        scores: &[PARCELS, LAG, REPEATS, DEAD_LETTERS, LOST],
+        scores: &[PARCELS, LAG, REPEATS, LOST, DEAD_LETTERS],
         requests: "Wait for each parcel",
     };
 

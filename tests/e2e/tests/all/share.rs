@@ -246,9 +246,10 @@ fn a_link_is_copied_without_the_clipboard_api() {
              window.copied.push(value.slice(selectionStart, selectionEnd));
          });",
     );
-    let link = copied(&page, "copy-link");
-    assert!(link.starts_with("http") && link.contains("at=4"), "{link}");
-    page.wait_until("the button in focus", "document.activeElement.dataset.test == 'copy-link'");
+    let link = copied(&page, "at-moment");
+    assert!(link.starts_with("http") && link.contains("#/quorum?run="), "{link}");
+    page.wait_until("the box in focus", "document.activeElement.dataset.test == 'at-moment'");
+    assert_eq!(page.count("[data-test=copy-link]"), 0, "only a refusal offers another try");
     page.assert_no_console_errors();
 }
 

@@ -123,9 +123,10 @@ impl Component for AddPanel {
                     if let Some((_, wait)) = &self.submitted { { download_status(wait) } }
                     <p class="status error" role="alert" data-test="add-error">{ &self.error }</p>
                     <p class="hint">{ "To write notes or an exercise, " }
-                        <a href={href(&run)} data-test="open-run">{ "open a run" }</a>
+                        <a href={href(&run)} data-test="open-run">{ "open a story" }</a>
                         { ", choose Share, and then “Prepare this run for others”. From there, \
-                            “Add to my worksheet” brings you back to this draft." }</p>
+                            “Add to my worksheet” brings you back to this draft. For a run \
+                            from Free play, paste its link above." }</p>
                     <p class="actions">
                         { question("Multiple-choice question", "add-choice",
                             Kind::Choice { options, key: None }) }

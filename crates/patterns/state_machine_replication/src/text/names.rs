@@ -1,6 +1,6 @@
 //! The names that the scene, the diagram and the captions use for messages, log entries, machine
 //! states and servers, such as "Heartbeat", "ALERT" or "shut down". The names in the list of a
-//! run's nodes are in `../cast.rs`.
+//! run's nodes are in `engine/cast.rs`.
 
 use crate::engine::log::{Entry, Payload};
 use crate::engine::machine::{Action, Status};

@@ -32,6 +32,7 @@ use ::lesson::*;
 use test_catalog as patterns;
 
 use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::Telling;
 use crate::lesson::{About, AnyLesson, CommandSpec, Params, Preset, Study, Values};
 use crate::link::{Complaint, Link};
 use crate::run::Trace;
@@ -73,7 +74,7 @@ pub use playback::SPEEDS;
 pub use reducer::action::{Action, Guess, Kind};
 pub use reducer::rerun::first_difference;
 #[doc(hidden)]
-pub use story::changed_story::Passage;
+pub use story::passages::Passage;
 
 #[doc(hidden)]
 pub use crate::compat::{renamed::session::*, rounds};
@@ -167,8 +168,7 @@ pub struct Session {
     before: Option<Rc<change::Before>>,
     choices: settings::Choices,
     notes: Vec<Note>,
-    /// The answers given in earlier runs, keyed by run digest.
-    answered: Vec<(u64, SortedMap<&'static str, Guess>)>,
+    answered: story::answers::Answers,
     complaints: Vec<Complaint>,
     pace: Pace,
     /// The pattern. An imported log has none.
@@ -184,9 +184,12 @@ pub struct Session {
     origin: Option<story::origin::Origin>,
     /// Whether this is not the own run of its origin.
     is_changed: bool,
-    /// The chapter as the reader's changed run tells it. An unchanged further run keeps that of
-    /// the run before it.
-    placed: Option<Rc<story::placement::Placed>>,
+    /// The chapter as this run tells it. An unchanged further run keeps that of the run before it.
+    telling: Option<Rc<Telling>>,
+    /// The link of the run that `telling` is about, if the reader has changed it.
+    changed_run: Option<Rc<Link>>,
+    /// The chapters that the reader has left from their last part, by index.
+    left_chapters: SortedMap<usize, Rc<story::way_back::LeftChapter>>,
     /// The index of the written part at which the reader was until a change removed it, and the
     /// event that they were taken to.
     awaited_part: Option<(usize, u32)>,
@@ -275,6 +278,9 @@ impl Session {
     /// Returns a link to this moment of the run, with its digest. It can safely be pasted into
     /// email and chat. A live run has no end, and so no digest.
     pub fn share(&self) -> Link {
-        Link { run: self.live.is_none().then(|| digest::for_link(&self.trace)), ..self.address() }
+        let mut link = self.address();
+        link.run = self.live.is_none().then(|| digest::for_link(&self.trace));
+        link.at = self.moment_under_way().or(link.at);
+        link
     }
 }

@@ -5,10 +5,12 @@ use super::{is_narrated, part};
 use crate::kit::words::listed;
 use crate::lesson::narration::ENDING;
 use crate::lesson::text::in_sentence;
+use crate::live::duration;
 use crate::run::fault_kinds::FaultKind;
 use crate::run::trace::{Ending, Message, NarratedPart, StretchKind, Trace};
 use crate::sim::simulation::Loss;
 use crate::sim::sorted::sort_by_key;
+use crate::sim::time::Span;
 
 /// The id of the narrator's own part about a crash.
 const CRASH: &str = "fault-crash";
@@ -35,6 +37,37 @@ pub fn faults(trace: &Trace, shown: &[NarratedPart]) -> Vec<NarratedPart> {
     let mut parts: Vec<NarratedPart> = bursts.map(|burst| tell(trace, shown, burst)).collect();
     parts.extend(unrepaired(trace));
     parts
+}
+
+/// Returns sentences about the faults that the reader has injected at these events, and the event
+/// at which the first takes effect.
+pub fn added_faults(trace: &Trace, events: &[u32]) -> Option<(u32, String)> {
+    const TOLD_MAX: usize = 3;
+    let mut all: Vec<(u32, String)> = events.iter().map(|it| added_fault(trace, *it)).collect();
+    sort_by_key(&mut all, |(event, _)| *event);
+    let ((first, opening), later) = all.split_first()?;
+    let mut sentences = vec![opening.clone()];
+    for (event, sentence) in later.iter().take(TOLD_MAX - 1) {
+        let time = duration(Span(trace.record(*event).time.0));
+        sentences.push(format!("At {time}: {sentence}"));
+    }
+    if all.len() > TOLD_MAX {
+        sentences.push(format!("You have added {} more.", all.len() - TOLD_MAX));
+    }
+    Some((*first, sentences.join(" ")))
+}
+
+/// Tells the fault that is injected at `event`, at the event at which it takes effect.
+fn added_fault(trace: &Trace, event: u32) -> (u32, String) {
+    let record = trace.record(event);
+    let Some(kind) = trace.fault_kind(event) else { return (event, record.text.clone()) };
+    let crash = trace.stretches.iter().find(|stretch| {
+        stretch.from >= event && record.node.is_some_and(|it| stretch.kind == StretchKind::Down(it))
+    });
+    if let (FaultKind::Crash, Some(crash), Some(node)) = (kind, crash, record.node) {
+        return (crash.from, format!("{} crashes.", trace.name(node)));
+    }
+    (event, sentence(trace, Fault { kind, event }))
 }
 
 /// Returns the interventions that took effect, except for crashes and losses. Those two can be

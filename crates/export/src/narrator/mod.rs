@@ -10,7 +10,7 @@ use crate::run::trace::{NarratedPart, Trace};
 use crate::sim::sorted::sort_by_key;
 
 pub use ending::failures;
-pub use faults::faults;
+pub use faults::{added_faults, faults};
 pub use outcomes::outcomes;
 
 /// The start of the id of every part about faults.

@@ -15,6 +15,7 @@ use super::statement::Statements;
 use super::storyboard::Storyboard;
 use super::study::Study;
 use super::sweep::Sweep;
+use super::telling::AnyStory;
 use crate::check::{Check, Checking};
 use crate::link::Link;
 use crate::link::intervention::{Act, CommandSpec, OptionalCommand, split_time};
@@ -50,6 +51,11 @@ pub trait AnyLesson: Sync {
     fn presets(&self) -> &'static [Preset];
     /// Returns the pattern's [chapters](Lesson::storyboard).
     fn storyboard(&self) -> Option<&'static Storyboard> {
+        None
+    }
+    /// Returns the pattern's [chapters as functions of their runs](Lesson::story).
+    #[doc(hidden)]
+    fn story(&self) -> Option<&'static dyn AnyStory> {
         None
     }
     /// Returns the [lines that story parts are about](Lesson::part_lines).
@@ -268,6 +274,10 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn storyboard(&self) -> Option<&'static Storyboard> {
         L::storyboard()
+    }
+
+    fn story(&self) -> Option<&'static dyn AnyStory> {
+        Some(L::story()?)
     }
 
     fn part_lines(&self) -> &'static [(&'static str, &'static str)] {

@@ -17,6 +17,7 @@ use super::story::{Beat, Cue, Moment};
 use super::storyboard::Storyboard;
 use super::study::Study;
 use super::sweep::Sweep;
+use super::telling::Story;
 use super::tree::{Detail, Tree};
 use crate::check::{Check, Checking};
 use crate::draw::{Item, Room, Scene};
@@ -272,7 +273,7 @@ pub trait Lesson: Protocol {
 
     /// Returns the declarations that keep the chapters' texts under other settings.
     fn retellings() -> Retellings {
-        Retellings::NONE
+        Self::story().map_or(Retellings::NONE, Story::retellings)
     }
 
     /// Explains why `verb` is not among the [commands](Self::commands), if other settings have it.
@@ -335,6 +336,13 @@ pub trait Lesson: Protocol {
 
     /// Returns the chapters of a pattern that draws a [`scene`](Self::scene).
     fn storyboard() -> Option<&'static Storyboard> {
+        Self::story().map(Story::storyboard)
+    }
+
+    /// Returns the chapters as functions of their runs. This replaces `storyboard`, `retellings`
+    /// and `chapter_script`.
+    #[doc(hidden)]
+    fn story() -> Option<&'static Story<Self>> {
         None
     }
 
@@ -647,4 +655,10 @@ pub trait Lesson: Protocol {
     fn doubts_each_fault() -> bool {
         false
     }
+}
+
+/// Whether `L` draws a scene. Unlike `storyboard`, this simulates no chapter, so the recorder may
+/// ask while the storyboard is being derived.
+pub(crate) fn has_scene<L: Lesson>() -> bool {
+    L::story().is_some() || L::storyboard().is_some()
 }

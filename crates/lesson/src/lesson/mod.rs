@@ -6,7 +6,6 @@
 
 mod about;
 pub mod algorithm;
-mod changed_chapters;
 pub mod chart;
 pub(crate) mod cuts;
 mod direction;
@@ -32,6 +31,8 @@ pub mod story;
 pub mod storyboard;
 pub mod study;
 pub mod sweep;
+#[doc(hidden)]
+pub mod telling;
 pub mod text;
 pub mod tree;
 
@@ -41,6 +42,7 @@ pub use chart::{Chart, Curve, Distribution, Dot, Level, Line, Shade};
 pub use direction::Direction;
 pub use erased::{AnyLesson, Entry};
 pub use inspect::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Symbol, Tone, clock_cells};
+pub(crate) use interface::has_scene;
 pub use interface::{Lesson, Run};
 pub use message_role::MessageRole;
 pub use metric::{Costs, Measured, Metric, Milestone, Theory, format_number, format_rounded};

@@ -3,7 +3,7 @@
 
 use super::{AnyLesson, Lesson, Values};
 use crate::link::Link;
-use crate::link::intervention::{Act, CommandSpec, Target};
+use crate::link::intervention::{self, Act, CommandSpec, Target};
 use crate::live;
 use crate::run::recorder::cast;
 use crate::run::trace::Actor;
@@ -38,6 +38,13 @@ impl Scope {
             Act::parse(&self.commands, &self.cast, text).is_ok_and(|(_, act)| (self.accepts)(&act))
         });
         link.skips.retain(|text| skipped_line(text).is_none_or(|line| line <= self.script_lines));
+    }
+
+    /// Spells the interventions of `link` as an opened link does.
+    pub fn canonicalize(&self, link: &mut Link) {
+        for text in &mut link.acts {
+            *text = intervention::canonicalize(&self.commands, &self.cast, text);
+        }
     }
 }
 

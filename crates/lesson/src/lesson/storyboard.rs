@@ -1,6 +1,5 @@
-//! The chapters of a story, for patterns that draw their own scene. A chapter has a link, a
-//! narration and questions. This file also decides how long highlights last, and parses the
-//! `[[word]]` markup that colors a word.
+//! The chapters of a story as static data, for patterns that draw their own scene. A chapter has a
+//! link, a narration and questions.
 //!
 //! A chapter is one fixed link, so its run is always the same. Each step of its narration, called a
 //! part, can therefore be tied to an event number.
@@ -9,9 +8,9 @@
 //! when its trigger condition is met, not at a fixed event.
 
 use super::direction::Direction;
+use super::telling::{self, Telling};
 use crate::draw::Color;
 use crate::link::Link;
-use crate::run::trace::{NarratedPart, Question};
 
 /// The chapters of a pattern, and the settings that are shown above its scene.
 #[derive(Copy, Clone, Debug)]
@@ -170,19 +169,20 @@ impl Part {
     /// Returns the link of the part's [further run](Part::runs), and the event that it shows.
     #[doc(hidden)]
     pub fn further_run(&self, pattern: &str) -> Option<(Link, u32)> {
-        let link = Link::parse(&format!("{pattern}?{}", self.runs.first()?.1));
-        let event = link.at.as_ref()?.parse().ok()?;
-        Some((link, event))
+        further_run(self.runs, pattern)
     }
 
     /// Splits the text into pieces, each with whether it is a marked word.
     pub fn pieces(&self) -> impl Iterator<Item = (&'static str, bool)> + use<> {
-        let pieces = self.text.split("[[").flat_map(|piece| match piece.split_once("]]") {
-            Some((word, rest)) => [(word, true), (rest, false)],
-            None => [(piece, false), ("", false)],
-        });
-        pieces.filter(|(piece, _)| !piece.is_empty())
+        telling::pieces(self.text)
     }
+}
+
+/// Returns the link and the event of the first of `runs`, if it is a [further run](Part::runs).
+pub(super) fn further_run(runs: &[(&str, &str)], pattern: &str) -> Option<(Link, u32)> {
+    let link = Link::parse(&format!("{pattern}?{}", runs.first()?.1));
+    let event = link.at.as_ref()?.parse().ok()?;
+    Some((link, event))
 }
 
 impl Storyboard {
@@ -193,32 +193,10 @@ impl Storyboard {
         self.chapters.iter().position(is_same)
     }
 
-    /// Returns the scene's display options at `event` of `chapter`. If several parts share that
-    /// event, the one whose id is `part` is used, or else the first one.
-    ///
-    /// A part's text stays on the page until the next part, and so do its highlights and named
-    /// nodes. Its cues normally apply only at its own event, because a cue may hide messages or
-    /// show a value that is true only at that event. A cue stays set if the part is
-    /// [lasting](Part::lasting) or if the next part has the same cue.
+    /// Returns the [scene's display options](Telling::direction) in an unchanged chapter.
     #[doc(hidden)]
     pub fn direction(&self, chapter: &Chapter, event: u32, part: &str) -> Direction {
-        let earlier = chapter.parts.iter().rfind(|other| other.event < event);
-        let mut here = chapter.parts.iter().filter(|other| other.event == event);
-        let here = here.clone().find(|other| other.id == part).or_else(|| here.next());
-        let mut direction = Direction {
-            cues: chapter.cues.to_vec(),
-            losses_after: Some(earlier.map_or(0, |earlier| earlier.event)),
-            ..Direction::default()
-        };
-        let Some(shown) = here.or(earlier) else { return direction };
-        let next = here.or_else(|| chapter.parts.iter().find(|other| other.event > event));
-        let lasts =
-            |cue: &&&str| shown.is_lasting || next.is_some_and(|next| next.cues.contains(cue));
-        direction.cues.extend(shown.cues.iter().filter(lasts));
-        let marked = shown.pieces().filter(|(_, is_marked)| *is_marked);
-        let nodes = marked.filter_map(|(text, _)| Some(self.word(text)?.node));
-        let named = nodes.filter(|node| !node.is_empty()).collect();
-        Direction { focus: shown.focus, named, ..direction }
+        Telling::from(chapter).direction(self, event, part)
     }
 
     /// Returns the marked word with this text.
@@ -236,34 +214,6 @@ impl Chapter {
     /// Returns the link to the part with this index, in the chapter's own run.
     #[doc(hidden)]
     pub fn part_link(&self, pattern: &str, index: usize) -> Link {
-        let (parts, event) = (self.parts, self.parts[index].event);
-        // Several story parts can share an event, and `at=12` selects the last of them. To select
-        // an earlier part, append its 1-based position among those parts, as in `at=12.1`.
-        let at = if parts.get(index + 1).is_some_and(|next| next.event == event) {
-            let number = parts[..=index].iter().filter(|other| other.event == event).count();
-            format!("{event}.{number}")
-        } else {
-            event.to_string()
-        };
-        Link { at: Some(at), ..self.link(pattern) }
-    }
-
-    /// Converts the chapter's parts to `NarratedPart`s, the type in which a trace stores its story.
-    #[doc(hidden)]
-    pub fn narrated(&self) -> Vec<NarratedPart> {
-        let narrate = |(index, part): (usize, &Part)| NarratedPart {
-            name: part.id,
-            title: part.title,
-            text: part.pieces().map(|(piece, _)| piece).collect(),
-            at: Some(part.event),
-            place: index as u32,
-            predict: part.quiz.map(|quiz| Question {
-                question: quiz.question,
-                options: quiz.options,
-                answer: self.parts.get(index + 1).map(|next| (quiz.answer, next.event)),
-                elsewhere: Vec::new(),
-            }),
-        };
-        self.parts.iter().enumerate().map(narrate).collect()
+        Link { at: Some(Telling::from(self).moment_of(index)), ..self.link(pattern) }
     }
 }

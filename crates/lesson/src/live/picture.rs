@@ -10,7 +10,7 @@ use super::{
 };
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
-use crate::lesson::{Direction, Lesson};
+use crate::lesson::{Direction, Lesson, has_scene};
 use crate::run::Trace;
 use crate::run::recorder::Replay;
 use crate::sim::time::{NodeId, Time};
@@ -40,7 +40,9 @@ pub(crate) struct Typed<L: Lesson, P>(pub(crate) Rc<Replay<L>>, pub(crate) Phant
 
 impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
     fn scene(&self, trace: &Trace, moment: (u32, Time), room: Room, cue: Cue) -> Option<Scene> {
-        L::storyboard()?;
+        if !has_scene::<L>() {
+            return None;
+        }
         let ((event, now), cues) = (moment, [CUE].into_iter().chain(cue).collect());
         let faded = now.0.checked_sub(P::SETUP.screen_ms(LOSS_MS).0);
         let losses_after = Some(faded.map_or(0, |time| trace.event_at(Time(time))));

@@ -10,6 +10,7 @@ use crate::run::Trace;
 use crate::run::cut::Cut;
 use crate::run::limits::ACTS_MAX;
 use crate::story::chapters::split_part;
+use crate::story::coming_part::event_under_way;
 
 /// Returns `link` in canonical form, using its run `trace` to resolve names. Invalid parts are left
 /// as the user entered them.
@@ -51,7 +52,8 @@ pub(crate) fn canonical_view(trace: &Trace, mut link: Link) -> Link {
         }
     };
     let is_moment = |text: &str| {
-        [END, SETUP].contains(&text) || text.parse::<u32>().is_ok() || split_part(text).is_some()
+        let is_part = split_part(text).is_some() || event_under_way(text).is_some();
+        [END, SETUP].contains(&text) || text.parse::<u32>().is_ok() || is_part
     };
     if trace.live().is_none() {
         repair(&mut link.at, &is_moment, &event);

@@ -5,16 +5,18 @@
 use super::canonical_link::canonical_link;
 use super::page_names::is_page;
 use crate::lesson::AnyLesson;
+use crate::lesson::telling::Telling;
 use crate::link::{Complaint, Link};
 use crate::playback::pace::Pace;
 use crate::run::Trace;
 use crate::run::digest;
 use crate::settings::Choices;
 use crate::sim::sorted::SortedMap;
-use crate::story::experiments;
 use crate::story::further_run::FurtherRun;
 use crate::story::origin::Origin;
 use crate::story::placement::{Placed, place};
+use crate::story::tour::ELSEWHERE;
+use crate::story::{changed, experiments};
 use crate::teaching::exercise::progress::Authorship;
 use crate::teaching::notes;
 use crate::{Declarations, LiveClock, Session};
@@ -64,11 +66,12 @@ impl Session {
         let (storyboard, exercise) = (lesson.storyboard(), catalog.exercise(&link).map(Rc::new));
         let origin = Origin::of(lesson, &link);
         let is_changed = origin.is_some_and(|origin| origin.is_changed_in(lesson, &link));
-        let (mut chapter, mut further, mut placed, mut experiment) = (None, None, None, None);
+        let (mut chapter, mut further, mut telling, mut experiment) = (None, None, None, None);
         match origin {
             Some(Origin::Chapter(index, part)) => {
                 chapter = Some(index);
-                (placed, further) = tell_chapter(lesson, (index, part), &link, &mut trace)?;
+                let (told, run) = tell_chapter(lesson, (index, part), &link, &mut trace)?;
+                (telling, further) = (Some(Rc::new(told)), run);
             }
             Some(Origin::Experiment(preset)) => {
                 experiment = Some(preset).filter(|_| !is_changed);
@@ -76,6 +79,8 @@ impl Session {
             }
             None => add_narrator(&mut trace),
         }
+        let changed_run = (is_changed && chapter.is_some())
+            .then(|| Rc::new(Link { notes: link.notes.clone(), ..link.experiment() }));
         let promised = fault_search::promised_by(lesson, &Link::of(&link.pattern));
         let mut unpromised = trace.verdicts.iter().filter(|verdict| verdict.promised.is_err());
         let lacks_promise = unpromised.any(|verdict| promised.contains(&verdict.name));
@@ -113,7 +118,7 @@ impl Session {
             refused: None,
             authorship: Authorship::Opened,
             notes: Vec::new(),
-            answered: Vec::new(),
+            answered: Default::default(),
             complaints: Vec::new(),
             pace,
             lesson: Some(lesson),
@@ -128,7 +133,9 @@ impl Session {
             shown_operator: None,
             origin,
             is_changed,
-            placed,
+            telling,
+            changed_run,
+            left_chapters: SortedMap::new(),
             awaited_part: None,
             has_left_changes: false,
             left_part: None,
@@ -158,25 +165,39 @@ fn tell_chapter(
     (index, part): (usize, Option<usize>),
     link: &Link,
     trace: &mut Trace,
-) -> Option<(Option<Rc<Placed>>, Option<FurtherRun>)> {
-    let is_changed = Origin::Chapter(index, part).is_changed_in(lesson, link);
-    let mut placed = None;
-    if is_changed {
-        add_narrator(trace);
-        placed = place(lesson, (index, part), link, trace);
-    }
+) -> Option<(Telling, Option<FurtherRun>)> {
     let written = &lesson.storyboard()?.chapters[index];
+    let is_changed = Origin::Chapter(index, part).is_changed_in(lesson, link);
+    let told = is_changed.then(|| tell_changed(lesson, (index, part), link, trace)).flatten();
     let further = part.and_then(|part| {
         let (_, own_event) = written.parts[part].further_run(&link.pattern)?;
-        let event = placed.as_ref().map_or(own_event, |it| it.chapter.parts[part].event);
+        let event = told.as_ref().map_or(own_event, |it| it.telling.parts[part].event);
         Some(FurtherRun::new(lesson, written, (part, event), trace))
     });
-    trace.beats = match (&placed, further) {
-        (Some(placed), _) => placed.narrated.clone(),
-        (None, Some(run)) => run.narrated(written),
-        (None, None) => written.narrated(),
+    let Placed { telling, narrated } = told.unwrap_or_else(|| {
+        let telling = Telling::from(written);
+        let narrated = further.map_or_else(|| telling.narrated(), |run| run.narrated(&telling));
+        Placed { telling, narrated }
+    });
+    trace.beats = narrated;
+    Some((telling, further))
+}
+
+fn tell_changed(
+    lesson: &'static dyn AnyLesson,
+    origin: (usize, Option<usize>),
+    link: &Link,
+    trace: &mut Trace,
+) -> Option<Placed> {
+    let Some(telling) = changed::tell(lesson, origin, link, trace) else {
+        add_narrator(trace);
+        return place(lesson, origin, link, trace);
     };
-    Some((placed.map(Rc::new), further))
+    let mut narrated = telling.narrated();
+    for part in &mut narrated {
+        part.at.take_if(|event| *event == ELSEWHERE);
+    }
+    Some(Placed { telling, narrated })
 }
 
 /// Adds the shared narrator's parts to the adaptive story of `trace`.

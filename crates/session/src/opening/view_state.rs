@@ -11,6 +11,7 @@ use crate::lesson::SETUP;
 use crate::link::{Complaint, Link};
 use crate::reducer::on_demand;
 use crate::run::cut::Cut;
+use crate::story::coming_part::event_under_way;
 use crate::story::origin::Origin;
 use crate::teaching::notes;
 use crate::{END, Session};
@@ -25,6 +26,7 @@ impl Session {
         (self.cursor, self.previous_cursor) = (self.opening(), self.opening());
         (self.selected, self.compared, self.beside, self.cut) = (None, None, None, None);
         (self.pending_parts, self.shown_operator) = (0, None);
+        self.is_paused_midway = self.link.at.as_deref().and_then(event_under_way).is_some();
         self.complaints.clear();
         if let (Some(id), None) = (&self.link.exercise, &self.exercise) {
             let why = (on_demand::later().unknown_exercise)(id);
@@ -47,7 +49,7 @@ impl Session {
         self = self.with_opening_clock();
         if let Some(text) = self.link.at.as_ref().filter(|_| self.live.is_none()) {
             let part = format!("at={text}");
-            match text.parse::<u32>() {
+            match event_under_way(text).map_or_else(|| text.parse::<u32>(), Ok) {
                 Ok(at) if at <= last => self.cursor = at,
                 Ok(_) => {
                     let why = format!("the last event is {last}, so it is shown instead");

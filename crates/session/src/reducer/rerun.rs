@@ -8,13 +8,9 @@ use crate::live;
 use crate::opening::target_text;
 use crate::run::Trace;
 use crate::settings::chosen;
-use crate::sim::sorted::SortedMap;
-use crate::{Action, Authorship, Guess, Session};
+use crate::{Action, Authorship, Session};
 use course::catalog::Catalog;
 use std::rc::Rc;
-
-/// Number of earlier runs for which the reader's answers to the story's questions are kept.
-const RUNS_REMEMBERED: usize = 20;
 
 impl Session {
     /// Returns the link that `action` would run, or `None` if the action needs no new run.
@@ -118,30 +114,7 @@ impl Session {
         let differs = first_difference(&self.trace, &fresh.trace);
         let until = differs.unwrap_or(u32::MAX);
         let known = self.furthest_seen.min(until.saturating_sub(1)).min(fresh.trace.last());
-        let is_asked_before_change = |name: &str| {
-            let part = fresh.trace.beats.iter().find(|part| part.name == name);
-            part.and_then(|part| part.at).is_some_and(|at| at < until)
-        };
-        // Do not grade an answer again if the reader has seen its outcome, and that part of the run
-        // has now changed. Mark the answer as skipped instead.
-        let has_stale_outcome = |name: &str| {
-            let part = self.trace.beats.iter().find(|part| part.name == name);
-            let answer = part.and_then(|part| part.predict.as_ref()?.answer);
-            answer.is_some_and(|(_, event)| event >= until && event <= self.furthest_seen)
-        };
-        let kept = self.guesses.iter().filter(|(name, _)| is_asked_before_change(name)).map(
-            |(name, guess)| (name, if has_stale_outcome(name) { &Guess::Skipped } else { guess }),
-        );
-        let mut guesses: SortedMap<&'static str, Guess> =
-            kept.map(|(name, guess)| (*name, *guess)).collect();
-        // Remember the answers of each run by its digest, so that undoing a change restores the
-        // answers given before it.
-        let mut answered = self.answered.clone();
-        answered.retain(|(run, _)| *run != self.trace.digest());
-        let before = answered.iter().find(|(run, _)| *run == fresh.trace.digest());
-        guesses.extend(before.iter().flat_map(|(_, all)| all).map(|(name, guess)| (*name, *guess)));
-        answered.push((self.trace.digest(), self.guesses.clone()));
-        answered.drain(..answered.len().saturating_sub(RUNS_REMEMBERED));
+        let (guesses, answered) = self.answers_for(&fresh.trace, until);
         Session {
             speed: self.speed_for(&fresh),
             furthest_seen: fresh.furthest_seen.max(known),
@@ -158,6 +131,7 @@ impl Session {
             story: self.story.clone(),
             choices: self.choices_for(&fresh),
             left_part: self.last_part_link(),
+            left_chapters: self.chapters_left_for(fresh.chapter),
             ..fresh
         }
     }
@@ -188,7 +162,7 @@ impl Session {
                     Session {
                         previous: None,
                         furthest_seen: fresh.furthest_seen,
-                        has_left_changes: self.placed.is_some() && !fresh.is_changed,
+                        has_left_changes: self.changed_run.is_some() && !fresh.is_changed,
                         ..self.carry_over(fresh)
                     }
                 } else if fresh.exercise != self.exercise {

@@ -1,16 +1,15 @@
 //! Navigation in a story that has chapters. Finds the current chapter and part, and decides when a
-//! chapter ends. Builds the links to the previous chapter, to the next one and back to the story.
-//! Also counts the parts and the right answers.
+//! chapter ends. Builds the links to the next chapter and back to the story.
 //!
 //! A chapter is one run with a list of parts. A part is one step of the narration, and is tied to
 //! an event of the run. Several parts can share an event, and are then shown one after another. In
 //! a link, `at=4.1` is the first part at event 4, and `at=4` is the last.
 
-use super::tour::Page;
 use crate::lesson::Direction;
-use crate::lesson::storyboard::{Chapter, Part, Storyboard};
+use crate::lesson::storyboard::{Chapter, Storyboard};
+use crate::lesson::telling::{Telling, ToldPart};
 use crate::link::Link;
-use crate::{END, Guess, Session};
+use crate::{END, Session};
 use std::rc::Rc;
 
 impl Session {
@@ -21,9 +20,8 @@ impl Session {
 
     /// Returns the chapter that this run belongs to, with its index. After a change, it has the
     /// parts, texts and events of the changed run.
-    pub fn chapter(&self) -> Option<(usize, &'static Chapter)> {
-        let placed = self.placed.as_ref().map(|placed| placed.chapter);
-        self.chapter.zip(placed.or(self.written_chapter()))
+    pub fn chapter(&self) -> Option<(usize, &Telling)> {
+        self.chapter.zip(self.telling.as_deref())
     }
 
     pub(crate) fn written_chapter(&self) -> Option<&'static Chapter> {
@@ -33,7 +31,7 @@ impl Session {
     /// Returns the index of the written part that the chapter's part with this index stands for.
     #[doc(hidden)]
     pub fn origin_of(&self, index: usize) -> Option<usize> {
-        self.placed.as_ref().map_or(Some(index), |placed| *placed.origins.get(index)?)
+        self.telling.as_ref()?.parts.get(index)?.origin
     }
 
     /// Returns the index of the latest written part that the reader has reached.
@@ -48,21 +46,6 @@ impl Session {
     #[doc(hidden)]
     pub fn written_part_link(&self) -> Option<Link> {
         Some(self.written_chapter()?.part_link(&self.link.pattern, self.written_part()))
-    }
-
-    /// Returns, for each written part that a changed run lacks, the number of listed stops before
-    /// its place.
-    #[doc(hidden)]
-    pub fn missing_parts(&self) -> &[usize] {
-        self.placed.as_ref().map_or(&[], |placed| &placed.missing)
-    }
-
-    /// Returns the number of the part on `page` and the number of parts. Both count the parts that
-    /// a changed run lacks, so that the others keep their numbers.
-    #[doc(hidden)]
-    pub fn part_count(&self, page: &Page) -> (usize, usize) {
-        let passed = self.missing_parts().iter().filter(|place| **place < page.number).count();
-        (page.number + passed, page.of + self.missing_parts().len())
     }
 
     /// Says that the reader's changes do not apply here, or will not apply after **Next**.
@@ -99,21 +82,8 @@ impl Session {
         Some(self.story.clone().unwrap_or_else(|| Rc::new(self.own_link())))
     }
 
-    /// Returns the link to the last part of the previous chapter, if the current chapter's first
-    /// part is showing.
-    pub fn before_chapter(&self) -> Option<Link> {
-        let (index, _) = self.chapter().filter(|_| self.follows() && self.parts_shown() == 1)?;
-        let previous = self.storyboard?.chapters[index.checked_sub(1)?];
-        let pattern = &self.link.pattern;
-        let link = match previous.parts.last()?.further_run(pattern) {
-            Some((link, _)) => link,
-            None => previous.part_link(pattern, previous.parts.len() - 1),
-        };
-        Some(Link { embed: self.link.embed.clone(), ..link })
-    }
-
     /// Returns the chapter's current part.
-    pub fn part(&self) -> Option<&'static Part> {
+    pub fn part(&self) -> Option<&ToldPart> {
         let (_, chapter) = self.chapter().filter(|_| self.follows())?;
         if let Some(id) = self.coming_part() {
             return chapter.parts.iter().find(|part| part.id == id);
@@ -130,7 +100,7 @@ impl Session {
 
     /// Returns whether the last part of a chapter is showing.
     pub fn ends_chapter(&self) -> bool {
-        let is_last = |(_, chapter): (usize, &Chapter)| self.parts_shown() == chapter.parts.len();
+        let is_last = |(_, chapter): (usize, &Telling)| self.parts_shown() == chapter.parts.len();
         if self.further.is_some_and(|run| self.cursor < run.event) {
             return false;
         }
@@ -148,15 +118,13 @@ impl Session {
     /// for an event's last part, since `at=4` already selects it. A part that is shown in another
     /// run always has a link.
     pub fn link_to_part(&self, id: &str) -> Option<Link> {
-        let parts = self.chapter()?.1.parts;
-        let index = parts.iter().position(|part| part.id == id)?;
+        let (_, chapter) = self.chapter()?;
+        let index = chapter.parts.iter().position(|part| part.id == id)?;
         if let Some(link) = self.link_to_other_run(index) {
             return Some(link);
         }
-        let event = parts[index].event;
-        parts.get(index + 1).filter(|next| next.event == event)?;
-        let number = parts[..=index].iter().filter(|part| part.event == event).count();
-        Some(Link { at: Some(format!("{event}.{number}")), ..self.link.clone() })
+        let at = Some(chapter.moment_of(index)).filter(|at| split_part(at).is_some())?;
+        Some(Link { at: Some(at), ..self.link.clone() })
     }
 
     /// Returns the display options (cues and highlights) that the story gives the scene at this
@@ -170,12 +138,17 @@ impl Session {
     /// `part` is the id of the one to use. The default is the first. An event without parts uses
     /// the latest earlier part.
     pub fn direction_at(&self, event: u32, part: &str) -> Direction {
-        match (self.storyboard, self.chapter().filter(|_| self.follows())) {
-            (Some(storyboard), Some((_, chapter))) => match self.further {
-                Some(run) => run.direction(storyboard, chapter, event),
-                None => self.with_named_nodes(storyboard.direction(chapter, event, part), event),
-            },
-            _ => Direction::default(),
+        let chapter = self.chapter().filter(|_| self.follows());
+        let Some((storyboard, (_, chapter))) = self.storyboard.zip(chapter) else {
+            return Direction::default();
+        };
+        let (direction, shown) = match self.further {
+            Some(run) => (run.direction(storyboard, chapter, event), chapter.parts.get(run.part)),
+            None => (chapter.direction(storyboard, event, part), chapter.part_at(event, part)),
+        };
+        match shown.filter(|_| self.is_changed) {
+            Some(shown) => self.with_named_nodes(direction, shown),
+            None => direction,
         }
     }
 
@@ -185,20 +158,6 @@ impl Session {
         let (index, _) = self.chapter().filter(|_| self.follows())?;
         let counts = self.storyboard?.chapters.iter().map(|chapter| chapter.parts.len());
         Some((counts.clone().take(index).sum::<usize>() + self.written_part() + 1, counts.sum()))
-    }
-
-    /// Returns, for each question that the reader has answered in any chapter, whether the answer
-    /// was right.
-    pub fn chapter_answers(&self) -> Vec<bool> {
-        let chapters = self.storyboard.map_or(&[][..], |storyboard| storyboard.chapters);
-        let judge = |part: &Part| {
-            let earlier = self.answered.iter().rev().map(|(_, guesses)| guesses);
-            match std::iter::once(&self.guesses).chain(earlier).find_map(|it| it.get(part.id))? {
-                Guess::Chose(option) => Some(*option == part.quiz?.answer),
-                Guess::Skipped => None,
-            }
-        };
-        chapters.iter().flat_map(|chapter| chapter.parts).filter_map(judge).collect()
     }
 
     /// Returns the link that follows the last part of a chapter. It leads to the next chapter or,
@@ -238,11 +197,13 @@ impl Session {
     }
 
     /// Parses an `at` value such as `4.1`. Returns the event, and the number of parts at that event
-    /// that come after the selected one.
+    /// that come after the selected one. A changed run may have lost the part since its link was
+    /// stored, and then shows the last part at that event.
     pub(crate) fn parse_part(&self, text: &str) -> Option<(u32, usize)> {
         let (event, number) = split_part(text)?;
         let here = self.trace.beats.iter().filter(|part| part.at == Some(event));
-        let exists = self.chapter.is_some() && here.count() >= number;
+        let is_lost = self.is_changed && event <= self.trace.last();
+        let exists = self.chapter.is_some() && (here.count() >= number || is_lost);
         exists.then(|| (event, self.parts_at(event).saturating_sub(number)))
     }
 
@@ -251,7 +212,7 @@ impl Session {
         if let Some(run) = self.further {
             return run.part + 1;
         }
-        let parts = self.chapter().map_or(&[][..], |(_, chapter)| chapter.parts);
+        let parts = self.chapter().map_or(&[][..], |(_, chapter)| &chapter.parts);
         parts.iter().filter(|part| part.event <= self.cursor).count() - self.pending_parts
     }
 }

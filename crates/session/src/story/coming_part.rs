@@ -5,7 +5,20 @@ use crate::lesson::Direction;
 use crate::run::trace::NarratedPart;
 use crate::{Guess, Session};
 
+/// The end of an `at` value such as `12.next`: event 12, on the way to the next part.
+const UNDER_WAY: &str = ".next";
+
+/// Returns the event of an `at` value such as `12.next`.
+pub(crate) fn event_under_way(text: &str) -> Option<u32> {
+    text.strip_suffix(UNDER_WAY)?.parse().ok()
+}
+
 impl Session {
+    /// Returns the `at` value that opens this event with the coming part, if one is shown.
+    pub(crate) fn moment_under_way(&self) -> Option<String> {
+        self.coming_stop().map(|_| format!("{}{UNDER_WAY}", self.cursor))
+    }
+
     /// Returns the index of the stop that playback is heading for. Returns `None` at rest, and if
     /// that stop could give away the answer to a question that the reader has taken a guess at.
     pub(crate) fn coming_stop(&self) -> Option<usize> {

@@ -5,6 +5,7 @@
 //! one part at every event. In the chapter's own run, the same part offers the run as a button.
 
 use crate::lesson::storyboard::{Chapter, Part, Storyboard};
+use crate::lesson::telling::{Telling, ToldPart};
 use crate::lesson::{AnyLesson, Direction};
 use crate::link::Link;
 use crate::run::Trace;
@@ -51,7 +52,7 @@ impl FurtherRun {
     }
 
     /// Returns the chapter's parts. Only the run's own part has an event.
-    pub fn narrated(self, chapter: &Chapter) -> Vec<NarratedPart> {
+    pub fn narrated(self, chapter: &Telling) -> Vec<NarratedPart> {
         let place = |part: NarratedPart| {
             let at = (part.place as usize == self.part).then_some(self.event);
             NarratedPart { at, predict: None, ..part }
@@ -60,9 +61,9 @@ impl FurtherRun {
     }
 
     /// Returns the scene's display options at `event`.
-    pub fn direction(self, storyboard: &Storyboard, chapter: &Chapter, event: u32) -> Direction {
+    pub fn direction(self, storyboard: &Storyboard, chapter: &Telling, event: u32) -> Direction {
         let part = &chapter.parts[self.part];
-        let own = storyboard.direction(chapter, part.event, part.id);
+        let own = chapter.direction(storyboard, part.event, part.id);
         let has_cues = event == self.event || part.is_lasting;
         let cues = if has_cues { own.cues.clone() } else { chapter.cues.to_vec() };
         Direction { cues, losses_after: Some(self.start), ..own }
@@ -70,6 +71,12 @@ impl FurtherRun {
 }
 
 impl Session {
+    /// Whether this run is the further run of one of the chapter's parts.
+    #[doc(hidden)]
+    pub fn is_further_run(&self) -> bool {
+        self.further.is_some()
+    }
+
     /// Returns whether **Next part** opens another run of this chapter.
     #[doc(hidden)]
     pub fn has_next_part_elsewhere(&self) -> bool {
@@ -78,7 +85,7 @@ impl Session {
 
     /// Returns the runs that `part` offers as buttons, without the one that is open.
     #[doc(hidden)]
-    pub fn offered_runs(&self, part: &Part) -> &'static [(&'static str, &'static str)] {
+    pub fn offered_runs<'p>(&self, part: &'p ToldPart) -> &'p [(&'static str, &'static str)] {
         part.runs.get(usize::from(self.further.is_some())..).unwrap_or_default()
     }
 
@@ -104,11 +111,8 @@ impl Session {
         let further = chapter.parts.get(index)?.further_run(pattern);
         let link = match (further, self.further) {
             (Some((link, _)), _) => link,
-
-            (None, Some(_)) => match self.placed.as_ref().filter(|_| !self.is_changed) {
-                Some(placed) => {
-                    Link { at: chapter.part_link(pattern, index).at, ..placed.link.clone() }
-                }
+            (None, Some(_)) => match self.changed_run.as_ref().filter(|_| !self.is_changed) {
+                Some(link) => Link { at: Some(chapter.moment_of(index)), ..Link::clone(link) },
                 None => self.written_chapter()?.part_link(pattern, index),
             },
             (None, None) => return None,
@@ -119,16 +123,24 @@ impl Session {
     /// Returns this newly opened session. If it is a further run that follows a changed run of its
     /// chapter, it lists the parts of that run, and Back returns there.
     pub(crate) fn with_parts_of(mut self, earlier: &Session) -> Session {
-        let is_own = earlier.further.is_none() || !earlier.is_changed;
-        let is_next = is_own && self.chapter == earlier.chapter && !self.is_changed;
-        let (Some(run), Some(placed)) = (self.further.filter(|_| is_next), &earlier.placed) else {
+        let Some((run, index)) = self.further.zip(self.chapter).filter(|_| !self.is_changed) else {
             return self;
         };
-        let part = placed.origins.iter().position(|origin| *origin == Some(run.part));
+        let (telling, changed_run) = if earlier.chapter == Some(index) {
+            let is_own = earlier.further.is_none() || !earlier.is_changed;
+            (earlier.telling.clone().filter(|_| is_own), earlier.changed_run.clone())
+        } else {
+            let left = earlier.left_chapters.get(&index);
+            let left = left.filter(|left| left.link.same_experiment(&self.link));
+            (left.map(|it| it.telling.clone()), left.and_then(|it| it.changed_run.clone()))
+        };
+        let Some(telling) = telling.filter(|_| changed_run.is_some()) else { return self };
+        let part = telling.parts.iter().position(|part| part.origin == Some(run.part));
         if let Some((part, trace)) = part.zip(Rc::get_mut(&mut self.trace)) {
             let run = FurtherRun { part, ..run };
-            trace.beats = run.narrated(placed.chapter);
-            (self.further, self.placed) = (Some(run), Some(placed.clone()));
+            trace.beats = run.narrated(&telling);
+            (self.further, self.telling, self.changed_run) =
+                (Some(run), Some(telling), changed_run);
         }
         self
     }

@@ -79,9 +79,10 @@ impl Session {
         for question in answered.into_iter().filter(|it| it.guess.is_some()) {
             let Some((_, event)) = question.answer else { continue };
             if let Some(reason) = self.quiz_reason(question.told) {
-                // In a chapter, the verdict is new only in the part right after the question.
-                // `place` counts from 0 and `number` from 1, so that part's number is `place + 2`.
-                let is_next = question.told.place as usize + 2 == number;
+                // In a chapter, the verdict is new only in the part that answers the question.
+                let chapter = self.chapter().map(|(_, chapter)| chapter);
+                let answering = chapter.and_then(|it| it.answering(question.told.place as usize));
+                let is_next = answering.is_some_and(|index| index + 1 == number);
                 let judged = GradedAnswer { question, reason: Some(reason.to_string()) };
                 if is_next { &mut page.judged } else { &mut page.earlier }.push(judged);
             } else if event > self.previous_cursor || event >= since {
@@ -96,9 +97,9 @@ impl Session {
     }
 
     /// Returns the reason that a chapter gives for the answer to this part's question.
-    fn quiz_reason(&self, part: &NarratedPart) -> Option<&'static str> {
+    pub(super) fn quiz_reason(&self, part: &NarratedPart) -> Option<&str> {
         let (_, chapter) = self.chapter()?;
-        Some(chapter.parts.get(part.place as usize)?.quiz?.reason)
+        Some(&chapter.parts.get(part.place as usize)?.quiz.as_ref()?.reason)
     }
 
     /// Returns the explanation of the answer to the question of `asking`, decided at `event`.

@@ -101,9 +101,11 @@ impl Session {
     pub fn option_order(&self, question: &trace::Question) -> Vec<usize> {
         let count = question.options.len();
         let checksum: usize = question.question.bytes().map(usize::from).sum();
-        let parts = self.chapter().map_or(&[][..], |(_, chapter)| chapter.parts);
-        let is_quiz =
-            parts.iter().filter_map(|it| it.quiz).any(|it| it.question == question.question);
+        let parts = self.chapter().map_or(&[][..], |(_, chapter)| &chapter.parts);
+        let is_quiz = parts
+            .iter()
+            .filter_map(|it| it.quiz.as_ref())
+            .any(|it| it.question == question.question);
         let shift = if is_quiz { 0 } else { checksum };
         (0..count).map(|index| (index + shift) % count).collect()
     }
@@ -117,12 +119,16 @@ impl Session {
     fn reached(&self) -> impl Iterator<Item = Question<'_>> {
         let seen = |event: u32| event <= self.cursor;
         let past = self.trace.beats.iter().filter(move |part| part.at.is_some_and(seen));
-        past.filter_map(move |part| {
+        // A part may wait behind another at its event, and so may the answer that it shows.
+        let shown = if self.pending_parts > 0 { self.parts_shown() } else { usize::MAX };
+        past.filter(move |part| (part.place as usize) < shown).filter_map(move |part| {
             let puzzle = part.predict.as_ref()?;
             let guess = self.guesses.get(part.name).copied();
             // After a change of the run, a part of the same name may have fewer options.
             let guess = guess.filter(|guess| is_answer_to(puzzle, *guess));
-            let answer = puzzle.answer.filter(|(_, event)| seen(*event));
+            let answering = self.telling.as_ref().and_then(|it| it.answering(part.place as usize));
+            let is_shown = self.quiz_reason(part).is_none() || answering < Some(shown);
+            let answer = puzzle.answer.filter(|(_, event)| seen(*event) && is_shown);
             Some(Question { told: part, puzzle, guess, answer })
         })
     }

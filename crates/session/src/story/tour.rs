@@ -7,7 +7,6 @@
 //! reader has answered, playback also stops at the event that decides the question. The page then
 //! shows whether the answer was right and why.
 
-use super::placement::ELSEWHERE;
 use crate::run::trace::NarratedPart;
 use crate::sim::sorted::sort_by_key;
 use crate::{Guess, Session};
@@ -16,6 +15,9 @@ pub use super::panel::{GradedAnswer, Page};
 
 #[doc(hidden)]
 pub use crate::compat::renamed::session_tour::*;
+
+/// The event of a part that is shown only in another run.
+pub(crate) const ELSEWHERE: u32 = u32::MAX;
 
 /// A stop of the tour: one or more story parts at the same event.
 #[derive(Clone, Debug)]

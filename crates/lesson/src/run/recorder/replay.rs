@@ -12,7 +12,7 @@ use crate::lesson::inspect::{Card, Lasting};
 use crate::lesson::outline::Outline;
 use crate::lesson::story::Moment;
 use crate::lesson::tree::{Detail, Tree};
-use crate::lesson::{Direction, Shot};
+use crate::lesson::{Direction, Shot, has_scene};
 use crate::run::trace::{Stage, Trace};
 use crate::sim::fault::Disturbance;
 use crate::sim::random::Random;
@@ -71,7 +71,7 @@ impl<L: Lesson> Replay<L> {
     pub(super) fn record(&mut self, moment: &Moment<'_, L>, disturbances: &[(u32, Disturbance)]) {
         self.disturbances.extend_from_slice(&disturbances[self.disturbances.len()..]);
         let (step, after) = (moment.step, moment.world);
-        if L::storyboard().is_some() {
+        if has_scene::<L>() {
             self.notes.extend(moment.notes().map(|(node, note)| (step.index, node, note.clone())));
             let sent = &moment.flights[self.payloads.len()..];
             self.payloads.extend(sent.iter().map(|envelope| envelope.message.clone()));
@@ -321,7 +321,9 @@ impl<L: Lesson> Stage for Replay<L> {
     }
 
     fn scene(&self, trace: &Trace, at: u32, room: Room, direction: &Direction) -> Option<Scene> {
-        L::storyboard()?;
+        if !has_scene::<L>() {
+            return None;
+        }
         self.with_shot(trace, at, direction, |shot| self.lesson.scene(shot, room))
     }
 

@@ -1,6 +1,6 @@
 //! Keeps the reader's place in the story when a setting changes. The place is the story part, even
 //! if that part now happens at another time. A question that was pending stays undecided, and no
-//! new one opens.
+//! new one opens. Playback that was on its way to a part goes on to that part.
 
 use crate::{Guess, Session};
 
@@ -11,7 +11,9 @@ impl Session {
         if !earlier.follows() || !self.follows() {
             return self;
         }
-        if self.chapter.is_some() && self.chapter == earlier.chapter {
+        if let Some(index) = self.coming_counterpart(earlier) {
+            self = self.heading_for(index, earlier);
+        } else if self.chapter.is_some() && self.chapter == earlier.chapter {
             self = self.with_written_part_of(earlier);
         } else if let Some(index) = self.namesake(earlier) {
             self = self.within_part(index, earlier);
@@ -20,12 +22,55 @@ impl Session {
         if earlier.is_asking() || self.chapter.is_some() {
             self.furthest_seen = self.cursor;
         }
-        if !earlier.is_asking() {
+        if !earlier.is_asking() || self.playing {
             while let Some(name) = self.question().map(|(part, _)| part.name) {
                 self.guesses.insert(name, Guess::Skipped);
             }
         }
         self
+    }
+
+    /// Returns the index of the part that stands for the one that `earlier` is playing toward. If
+    /// this run lacks that part, it is the next that `earlier` had not reached.
+    fn coming_counterpart(&self, earlier: &Session) -> Option<usize> {
+        if self.chapter != earlier.chapter || self.further.is_some() {
+            return None;
+        }
+        let (name, target) = earlier.part_under_way()?;
+        let parts = &self.trace.beats;
+        let mut shown = (0..parts.len()).filter(|index| parts[*index].at.is_some());
+        let origin = earlier.origin_of(target);
+        let is_same = |index: &usize| {
+            parts[*index].name == name || (origin.is_some() && self.origin_of(*index) == origin)
+        };
+        let reached = earlier.written_part();
+        let last_reached =
+            shown.clone().rfind(|it| self.origin_of(*it).is_some_and(|it| it <= reached));
+        shown
+            .clone()
+            .find(is_same)
+            .or_else(|| shown.find(|it| last_reached.is_some_and(|last| *it > last)))
+    }
+
+    /// Returns the id and the index of the part that playback is on its way to.
+    fn part_under_way(&self) -> Option<(&'static str, usize)> {
+        let is_under_way = self.playing || self.coming_stop().is_some();
+        let event = Some(self.next_stop()).filter(|it| is_under_way && *it > self.cursor)?;
+        let index = self.trace.beats.iter().position(|part| part.at == Some(event))?;
+        Some((self.trace.beats[index].name, index))
+    }
+
+    /// Goes on toward the part with this index, from as near to the current time as possible.
+    fn heading_for(self, index: usize, earlier: &Session) -> Session {
+        let parts = &self.trace.beats;
+        let previous = parts[..index].iter().filter_map(|part| part.at).max();
+        let start = previous.unwrap_or(self.trace.opening);
+        let Some(event) = parts[index].at.filter(|event| *event > start) else {
+            return self.at_part(index);
+        };
+        let cursor = self.cursor.clamp(start, event - 1);
+        let (playing, is_paused_midway) = (earlier.playing, earlier.is_paused_midway);
+        Session { playing, is_paused_midway, ..self.with_cursor(cursor) }
     }
 
     /// Whether the story shows a question that the run has not decided yet.
@@ -37,6 +82,11 @@ impl Session {
     /// one before, and remembers to return.
     fn with_written_part_of(self, earlier: &Session) -> Session {
         if let Some(run) = self.further {
+            let is_under_way = earlier.further.is_some_and(|it| earlier.cursor < it.event);
+            if earlier.playing && is_under_way && run.start < run.event {
+                let cursor = self.cursor.clamp(run.start, run.event - 1);
+                return Session { playing: true, ..self.with_cursor(cursor) };
+            }
             return self.with_cursor(run.event);
         }
         let awaited = earlier.awaited_part.filter(|(_, cursor)| *cursor == earlier.cursor);

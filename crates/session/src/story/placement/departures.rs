@@ -2,9 +2,10 @@
 //! in place of a text that is no longer true, for what is new, and for a different ending.
 
 use super::anchors::code;
-use super::{Anchor, Placer, Telling, intern, swaps};
+use super::{Anchor, Placer, Telling, swaps};
 use crate::lesson::narration::ENDING;
 use crate::lesson::storyboard::Part;
+use crate::lesson::telling::label;
 use crate::run::Trace;
 use crate::run::trace::{NarratedPart, PropertyStatus};
 use crate::sim::sorted::sort_by_key;
@@ -114,7 +115,7 @@ impl Placer<'_> {
     /// Returns a part that the written chapter does not have.
     fn added(&self, adaptive: &NarratedPart) -> Telling {
         let event = adaptive.at.unwrap_or(0);
-        let part = Part::new(adaptive.name, event, adaptive.title, intern::text(&*adaptive.text));
+        let part = Part::new(adaptive.name, event, adaptive.title, label(&*adaptive.text));
         Telling { part, origin: None, retold: None, question: adaptive.predict.clone() }
     }
 
@@ -124,9 +125,7 @@ impl Placer<'_> {
         let was = code(self.runs.own, written.event);
         let is = code(self.runs.changed, telling.part.event);
         let moved = |key: &'static str| match (key.rsplit_once('-'), is) {
-            (Some((item, node)), Some(is)) if Some(node) == was => {
-                intern::text(format!("{item}-{is}"))
-            }
+            (Some((item, node)), Some(is)) if Some(node) == was => label(format!("{item}-{is}")),
             _ => key,
         };
         telling.part.focus = swaps::focus(written.focus.iter().copied().map(moved));
@@ -170,7 +169,7 @@ impl Placer<'_> {
         let mut taken: Vec<&str> = written.map(|part| part.id).collect();
         for telling in tellings.iter_mut().filter(|it| it.retold.is_none()) {
             while taken.contains(&telling.part.id) {
-                telling.part.id = intern::text(format!("{}+", telling.part.id));
+                telling.part.id = label(format!("{}+", telling.part.id));
                 telling.question = None;
             }
             taken.push(telling.part.id);

@@ -1,18 +1,20 @@
-//! Tells a chapter in a run whose settings or interventions the reader has changed.
+//! Tells a static chapter in a run whose settings or interventions the reader has changed.
 //!
 //! Each part is placed at the moment that corresponds to its own (`anchors.rs`). It keeps its text
 //! if the pattern vouches for it there (`swaps.rs`), and otherwise gets the text of the adaptive
-//! story (`departures.rs`). The result is an ordinary `Chapter`, so navigation treats both alike.
+//! story (`departures.rs`). The result is an ordinary `Telling`, as for any other chapter.
 
 mod anchors;
 mod departures;
-pub(crate) mod intern;
 mod swaps;
 
+use super::scripts::{scripted, with_settings_of};
+use super::tour::ELSEWHERE;
 use crate::first_difference;
 use crate::lesson::retelling::{Retellings, Retold};
-use crate::lesson::storyboard::{Chapter, Part, Storyboard, Word};
-use crate::lesson::{About, AnyLesson, Group, Kind, setting_change};
+use crate::lesson::storyboard::{Chapter, Part, Storyboard};
+use crate::lesson::telling::{self, ToldPart, labels};
+use crate::lesson::{About, AnyLesson, Group, Kind};
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::{NarratedPart, Question};
@@ -20,21 +22,10 @@ use anchors::Runs;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The event of a part that is shown only in its further run.
-pub(crate) const ELSEWHERE: u32 = u32::MAX;
-
 /// A chapter as a changed run tells it.
 pub(crate) struct Placed {
-    /// The changed run.
-    pub link: Link,
-    pub chapter: &'static Chapter,
-    /// For each of its parts, the index of the written part that it stands for.
-    pub origins: Vec<Option<usize>>,
-    /// For each written part that this run lacks, the number of parts before its place.
-    pub missing: Vec<usize>,
-    /// The colored words that only its texts have.
-    pub words: Vec<Word>,
-    /// Its parts, as the trace lists them.
+    pub telling: telling::Telling,
+    /// Its parts as the trace lists them, with the questions of the adaptive story.
     pub narrated: Vec<NarratedPart>,
 }
 
@@ -80,7 +71,7 @@ pub(crate) fn place(
         }
         None => {
             let values = lesson.params().resolve(&link.params).0;
-            (chapter.link(pattern), super::changed_story::scripted(lesson, index, &values)?)
+            (chapter.link(pattern), scripted(lesson, (index, None), &values).pop()?)
         }
     };
     let params = lesson.params();
@@ -103,7 +94,7 @@ pub(crate) fn place(
         Some(part) => placer.tell_further_run(part)?,
         None => placer.tell(placer.anchors()),
     };
-    Some(placer.finish(link, tellings))
+    Some(placer.finish(tellings))
 }
 
 /// Returns the run of `link` with its adaptive story. The latest is memoized, because each step of
@@ -146,28 +137,6 @@ fn departure(
         return 0;
     }
     first_difference(&lesson.run(&assumed), trace).unwrap_or(u32::MAX)
-}
-
-/// Returns `scripted` with the settings above the scene that `link` has, and those that moved with
-/// them.
-fn with_settings_of(
-    lesson: &dyn AnyLesson,
-    storyboard: &Storyboard,
-    scripted: Link,
-    link: &Link,
-) -> Link {
-    let names = storyboard.settings.iter().map(|(name, _)| *name);
-    let names = names.filter(|name| link.param(name) != scripted.param(name));
-    let changes: Vec<(&str, Option<&str>)> = names.map(|name| (name, link.param(name))).collect();
-    let fitted = setting_change::apply(lesson, (&scripted, &scripted), &changes);
-    let fitted = fitted.map(|applied| applied.link.params).unwrap_or_default();
-    let moved = fitted.iter().filter(|(name, text)| link.param(name) == Some(text));
-    let moved = moved.map(|(name, text)| (name.as_str(), Some(text.as_str())));
-    changes
-        .iter()
-        .copied()
-        .chain(moved)
-        .fold(scripted, |it, (name, text)| it.with_param(name, text))
 }
 
 impl Placer<'_> {
@@ -224,7 +193,7 @@ impl Placer<'_> {
     }
 
     fn layout_cues(&self, cues: &[&'static str]) -> &'static [&'static str] {
-        intern::list(cues.iter().copied().filter(|cue| self.retellings.layout_cues.contains(cue)))
+        labels(cues.iter().copied().filter(|cue| self.retellings.layout_cues.contains(cue)))
     }
 
     /// Returns the chapter's parts for a change of the further run of the part with this index.
@@ -242,33 +211,33 @@ impl Placer<'_> {
         Some(all)
     }
 
-    fn finish(&self, link: &Link, mut tellings: Vec<Telling>) -> Placed {
+    fn finish(&self, mut tellings: Vec<Telling>) -> Placed {
         drop_unanswered_questions(&mut tellings);
-        let origins: Vec<Option<usize>> = tellings.iter().map(|it| it.origin).collect();
-        let is_adaptive = !origins.contains(&Some(0));
+        let is_adaptive = tellings.iter().all(|it| it.origin != Some(0));
         let opening = tellings.iter().find(|it| it.origin.is_some() && it.part.event != ELSEWHERE);
         let cues = match opening {
             _ if is_adaptive => &[][..],
             Some(Telling { retold: Some(retold), .. }) if !retold.drops_cues => self.chapter.cues,
             _ => self.layout_cues(self.chapter.cues),
         };
-        let parts = tellings.iter().map(|it| it.part).collect();
-        let chapter = intern::chapter(Chapter { cues, ..*self.chapter }, parts);
+        let mut chapter = telling::Telling::from(&Chapter { cues, parts: &[], ..*self.chapter });
+        chapter.parts = tellings.iter().map(|it| self.told_part(it)).collect();
         let mut narrated = chapter.narrated();
         for (part, telling) in narrated.iter_mut().zip(&tellings) {
             part.at.take_if(|at| *at == ELSEWHERE);
             part.predict = part.predict.take().or_else(|| telling.question.clone());
         }
-        let lacks = |index: &usize| !is_adaptive && !origins.contains(&Some(*index));
-        let place = |index| origins.iter().rposition(|it| it.is_some_and(|other| other < index));
-        let missing = (0..self.chapter.parts.len()).filter(lacks);
-        let missing = missing.map(|index| place(index).map_or(0, |before| before + 1)).collect();
-        let retold = tellings.iter().filter_map(|it| it.retold.as_ref());
-        let words = retold
-            .flat_map(|it| self.storyboard.words.iter().filter_map(|word| swaps::word(word, it)))
-            .collect();
-        let link = Link { notes: link.notes.clone(), ..link.experiment() };
-        Placed { link, chapter, origins, missing, words, narrated }
+        Placed { telling: chapter, narrated }
+    }
+
+    fn told_part(&self, telling: &Telling) -> ToldPart {
+        let mut part = ToldPart::from(&telling.part);
+        part.origin = telling.origin;
+        if let Some(retold) = &telling.retold {
+            let words = self.storyboard.words.iter();
+            part.words = words.filter_map(|word| swaps::word(word, retold)).collect();
+        }
+        part
     }
 }
 

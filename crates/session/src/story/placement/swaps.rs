@@ -1,15 +1,16 @@
 //! Applies a pattern's `Retold` to a part: swaps its words, and drops what is no longer true.
 
-use super::intern;
+use crate::draw::Color;
 use crate::lesson::retelling::Retold;
 use crate::lesson::storyboard::{Part, Quiz, Word};
+use crate::lesson::telling::{label, labels};
 
 /// Returns `part` with the edits of `retold`, except those to its cues.
 pub(super) fn retell(part: &Part, retold: &Retold) -> Part {
-    let swap = |text: &'static str| intern::text(swapped(text, retold));
+    let swap = |text: &'static str| label(swapped(text, retold));
     let quiz = part.quiz.filter(|_| retold.keeps_quiz).map(|quiz| Quiz {
         question: swap(quiz.question),
-        options: intern::list(quiz.options.iter().copied().map(swap)),
+        options: labels(quiz.options.iter().copied().map(swap)),
         reason: swap(quiz.reason),
         ..quiz
     });
@@ -31,14 +32,14 @@ pub(super) fn focus(keys: impl Iterator<Item = &'static str>) -> &'static [&'sta
             distinct.push(key);
         }
     }
-    intern::list(distinct)
+    labels(distinct)
 }
 
 /// Returns the colored word that `word` becomes, if `retold` changes it.
-pub(super) fn word(word: &Word, retold: &Retold) -> Option<Word> {
+pub(super) fn word(word: &Word, retold: &Retold) -> Option<(String, Color)> {
     let marked = swapped(&format!("[[{}]]", word.text), retold);
     let text = marked.strip_prefix("[[")?.strip_suffix("]]")?;
-    (text != word.text).then(|| Word::new(intern::text(text), word.color))
+    (text != word.text).then(|| (text.to_string(), word.color))
 }
 
 /// Replaces in one pass, so that a replacement is never replaced again.

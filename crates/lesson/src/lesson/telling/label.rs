@@ -1,0 +1,32 @@
+//! Interns the texts that released types hold as `&'static str`.
+
+use std::cell::RefCell;
+use std::thread::LocalKey;
+
+type Pool<T> = RefCell<Vec<&'static T>>;
+
+thread_local! {
+    static TEXTS: Pool<str> = const { RefCell::new(Vec::new()) };
+    static LISTS: Pool<[&'static str]> = const { RefCell::new(Vec::new()) };
+}
+
+fn intern<T: PartialEq + ?Sized>(pool: &'static LocalKey<Pool<T>>, value: Box<T>) -> &'static T {
+    pool.with_borrow_mut(|known| {
+        known.iter().copied().find(|it| **it == *value).unwrap_or_else(|| {
+            let stored = &*Box::leak(value);
+            known.push(stored);
+            stored
+        })
+    })
+}
+
+/// Returns `text` for a title, a question, an option or a focus. Each distinct text is stored once
+/// and never freed, so it may contain names and small counts, but no amounts or durations.
+pub fn label(text: impl Into<Box<str>>) -> &'static str {
+    intern(&TEXTS, text.into())
+}
+
+/// Returns a list of [labels](label).
+pub fn labels(texts: impl IntoIterator<Item = impl AsRef<str>>) -> &'static [&'static str] {
+    intern(&LISTS, texts.into_iter().map(|text| label(text.as_ref())).collect())
+}

@@ -1,0 +1,182 @@
+//! Chapters that are functions of their runs. A pattern declares a [`Story`]. Each of its chapters
+//! reads facts from a finished [`Run`], and writes its parts into a [`Telling`].
+//!
+//! # Writing a chapter
+//!
+//! 1. Find the facts part by part, with `?`. The parts before a `None` stay, and the session goes
+//!    on with the story's [outcomes](Outcome).
+//! 2. A cause is a fact too. Name it in an enum, and return `None` for a run that fits no variant.
+//! 3. Assume only the chapter's script. The session ends the chapter at an added request or a
+//!    removed action, and it tells added faults itself. Any setting may have any value.
+//! 4. The part that shows an answer writes the question, which the part before it then asks.
+//! 5. An id names a part's role, whatever the outcome, so that the reader keeps their place.
+//! 6. Offer a further run only if its problem occurred.
+//! 7. Keep amounts and durations out of titles, questions, options and focus. See [`label`].
+
+mod label;
+mod part;
+mod run;
+mod story;
+
+pub use label::{label, labels};
+pub use part::{Question, ToldPart, ToldQuiz};
+pub use run::{Outcome, Run};
+pub use story::{AnyStory, Further, Plot, Script, Story, Tell};
+
+pub(super) use part::pieces;
+
+use super::direction::Direction;
+use super::storyboard::{Chapter, Storyboard};
+use crate::link::Link;
+use crate::run::trace::{self, NarratedPart};
+
+/// The id of the part about the faults that the reader has added. It may stand between a question
+/// and its answer.
+pub const ADDED_FAULTS: &str = "fault-added";
+
+/// A chapter as one run tells it. The fields are those of [`Chapter`].
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Telling {
+    pub title: &'static str,
+    pub query: &'static str,
+    pub cues: &'static [&'static str],
+    pub hidden_settings: &'static [&'static str],
+    pub hides_mechanism: bool,
+    pub parts: Vec<ToldPart>,
+    /// The ids of the further runs that the chapter's function has offered.
+    pub offered: Vec<&'static str>,
+    /// Whether the chapter had words for its whole run.
+    pub fits: bool,
+}
+
+impl From<&Chapter> for Telling {
+    fn from(chapter: &Chapter) -> Telling {
+        let Chapter { title, query, cues, hidden_settings, hides_mechanism, parts } = *chapter;
+        let told = |(index, part)| ToldPart { origin: Some(index), ..ToldPart::from(part) };
+        Telling {
+            title,
+            query,
+            cues,
+            hidden_settings,
+            hides_mechanism,
+            parts: parts.iter().enumerate().map(told).collect(),
+            offered: Vec::new(),
+            fits: true,
+        }
+    }
+}
+
+impl Telling {
+    /// Appends a part that is shown at `event`.
+    pub fn part(&mut self, id: &'static str, event: u32, title: &'static str) -> &mut ToldPart {
+        self.parts.push(ToldPart::new(id, event, title));
+        self.parts.last_mut().expect("the new part")
+    }
+
+    /// Lets the [further run](Further) with this id follow the chapter's parts.
+    pub fn offer(&mut self, further_run: &'static str) {
+        self.offered.push(further_run);
+    }
+
+    /// Returns the link of the chapter's own run.
+    pub fn link(&self, pattern: &str) -> Link {
+        Link::parse(&format!("{pattern}?{}", self.query))
+    }
+
+    /// Returns the value of `at=` that selects the part with this index. `at=12` selects the last
+    /// part at event 12, and `at=12.1` the first.
+    pub fn moment_of(&self, index: usize) -> String {
+        let event = self.parts[index].event;
+        if self.parts.get(index + 1).is_none_or(|next| next.event != event) {
+            return event.to_string();
+        }
+        let number = self.parts[..=index].iter().filter(|other| other.event == event).count();
+        format!("{event}.{number}")
+    }
+
+    /// Returns the index of the part that answers the question of the part with this index.
+    pub fn answering(&self, index: usize) -> Option<usize> {
+        (index + 1..self.parts.len()).find(|next| self.parts[*next].id != ADDED_FAULTS)
+    }
+
+    /// Returns the part whose text is shown at `event`. If several parts share that event, it is
+    /// the one with this `id`, or else the first.
+    pub fn part_at(&self, event: u32, id: &str) -> Option<&ToldPart> {
+        let mut here = self.parts.iter().filter(|part| part.event == event);
+        let here = here.clone().find(|part| part.id == id).or_else(|| here.next());
+        here.or_else(|| self.parts.iter().rfind(|part| part.event < event))
+    }
+
+    /// Returns the scene's display options for [the part at](Self::part_at) `event`.
+    ///
+    /// A part's text stays on the page until the next part, and so do its highlights and named
+    /// nodes. Its cues normally apply only at its own event, because a cue may hide messages or
+    /// show a value that is true only at that event. A cue stays set if the part is
+    /// [lasting](ToldPart::lasting) or if the next part has the same cue.
+    pub fn direction(&self, storyboard: &Storyboard, event: u32, id: &str) -> Direction {
+        let earlier = self.parts.iter().rfind(|part| part.event < event);
+        let mut direction = Direction {
+            cues: self.cues.to_vec(),
+            losses_after: Some(earlier.map_or(0, |earlier| earlier.event)),
+            ..Direction::default()
+        };
+        let Some(shown) = self.part_at(event, id) else { return direction };
+        let next = self.parts.iter().find(|part| part.event > event);
+        let lasts = |cue: &&&str| {
+            let is_shared = next.is_some_and(|next| next.cues.contains(cue));
+            shown.event == event || shown.is_lasting || is_shared
+        };
+        direction.cues.extend(shown.cues.iter().filter(lasts));
+        let marked = shown.pieces().filter(|(_, is_marked)| *is_marked);
+        let nodes = marked.filter_map(|(text, _)| Some(storyboard.word(text)?.node));
+        let named = nodes.filter(|node| !node.is_empty()).collect();
+        Direction { focus: shown.focus, named, ..direction }
+    }
+
+    /// Converts the parts to the type in which a trace stores its story.
+    pub fn narrated(&self) -> Vec<NarratedPart> {
+        let narrate = |(index, part): (usize, &ToldPart)| NarratedPart {
+            name: part.id,
+            title: part.title,
+            text: part.pieces().map(|(piece, _)| piece).collect(),
+            at: Some(part.event),
+            place: index as u32,
+            predict: part.quiz.as_ref().map(|quiz| trace::Question {
+                question: quiz.question,
+                options: quiz.options,
+                answer: self.answering(index).map(|next| (quiz.answer, self.parts[next].event)),
+                elsewhere: Vec::new(),
+            }),
+        };
+        self.parts.iter().enumerate().map(narrate).collect()
+    }
+
+    /// Drops the parts from the one with this index on, and the question that it answers.
+    pub fn cut_at(&mut self, index: usize) {
+        if index >= self.parts.len() {
+            return;
+        }
+        self.parts.truncate(index);
+        self.fits = false;
+        if let Some(last) = self.parts.last_mut() {
+            last.quiz = None;
+        }
+    }
+
+    /// Ends the chapter before a part that is out of order, and moves each question to the part
+    /// that asks it.
+    fn finish(&mut self) {
+        let disorder = self.parts.windows(2).position(|pair| pair[1].event < pair[0].event);
+        if let Some(index) = disorder {
+            self.cut_at(index + 1);
+        }
+        for index in 1..self.parts.len() {
+            let answered = self.parts[index].answered.take();
+            // At one event, the scene would show the answer together with the question.
+            if self.parts[index - 1].event < self.parts[index].event {
+                self.parts[index - 1].quiz = answered;
+            }
+        }
+    }
+}

@@ -1,0 +1,174 @@
+//! One part of a [`Telling`](super::Telling), and the methods with which a chapter writes it.
+
+use super::label::label;
+use crate::draw::Color;
+use crate::lesson::storyboard::{Part, Quiz};
+use crate::link::Link;
+use std::borrow::Cow;
+
+/// A [`Part`] that owns its texts.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ToldPart {
+    pub id: &'static str,
+    pub event: u32,
+    pub title: &'static str,
+    pub text: Cow<'static, str>,
+    pub focus: &'static [&'static str],
+    pub cues: &'static [&'static str],
+    pub is_lasting: bool,
+    /// The question that this part asks.
+    pub quiz: Option<ToldQuiz>,
+    pub detail: Cow<'static, str>,
+    pub runs: Vec<(&'static str, &'static str)>,
+    /// The colors of the marked words that the storyboard does not list.
+    pub words: Vec<(String, Color)>,
+    /// The index of the part of the unchanged chapter that this one stands for.
+    pub origin: Option<usize>,
+    /// The question that this part answers, until the part before it takes it.
+    pub(super) answered: Option<ToldQuiz>,
+}
+
+/// A question without its answer, which depends on the run.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct Question {
+    pub text: &'static str,
+    pub options: &'static [&'static str],
+}
+
+/// A [`Quiz`] that owns its reason.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ToldQuiz {
+    pub question: &'static str,
+    pub options: &'static [&'static str],
+    pub answer: usize,
+    pub reason: Cow<'static, str>,
+}
+
+impl From<&Part> for ToldPart {
+    fn from(part: &Part) -> ToldPart {
+        let quiz = |Quiz { question, options, answer, reason }| ToldQuiz {
+            question,
+            options,
+            answer,
+            reason: reason.into(),
+        };
+        ToldPart {
+            text: part.text.into(),
+            focus: part.focus,
+            cues: part.cues,
+            is_lasting: part.is_lasting,
+            quiz: part.quiz.map(quiz),
+            detail: part.detail.into(),
+            runs: part.runs.to_vec(),
+            ..ToldPart::new(part.id, part.event, part.title)
+        }
+    }
+}
+
+impl ToldPart {
+    /// Creates a part without a text.
+    pub fn new(id: &'static str, event: u32, title: &'static str) -> ToldPart {
+        ToldPart { id, event, title, ..ToldPart::default() }
+    }
+
+    /// Appends sentences to the text. `[[word]]` marks a colored word. The name of a node needs no
+    /// declaration.
+    pub fn say(&mut self, sentences: impl AsRef<str>) -> &mut Self {
+        append(&mut self.text, sentences.as_ref());
+        self
+    }
+
+    /// Appends sentences to the text behind "More detail".
+    pub fn detail(&mut self, sentences: impl AsRef<str>) -> &mut Self {
+        append(&mut self.detail, sentences.as_ref());
+        self
+    }
+
+    /// Sets the keys of the scene's items to highlight.
+    pub fn focus(&mut self, keys: &'static [&'static str]) -> &mut Self {
+        self.focus = keys;
+        self
+    }
+
+    /// Sets the part's [cues](Part::cues).
+    pub fn cues(&mut self, cues: &'static [&'static str]) -> &mut Self {
+        self.cues = cues;
+        self
+    }
+
+    /// Keeps the part's cues set until the next part.
+    pub fn lasting(&mut self) -> &mut Self {
+        self.is_lasting = true;
+        self
+    }
+
+    /// Offers another run as a button. `query` is its link without the pattern's name.
+    pub fn button(&mut self, text: &'static str, query: &'static str) -> &mut Self {
+        self.runs.push((text, query));
+        self
+    }
+
+    /// Colors a marked word of this part, such as an amount.
+    pub fn word(&mut self, text: impl Into<String>, color: Color) -> &mut Self {
+        self.words.push((text.into(), color));
+        self
+    }
+
+    /// Lets the part before this one ask `question`, whose right answer in this run is `option`.
+    pub fn answers(
+        &mut self,
+        question: Question,
+        option: &str,
+        reason: impl Into<String>,
+    ) -> &mut Self {
+        let Question { text: question, options } = question;
+        let answer = options.iter().position(|it| *it == option).expect("one of the options");
+        self.answered = Some(ToldQuiz { question, options, answer, reason: reason.into().into() });
+        self
+    }
+
+    /// Splits the text into pieces, each with whether it is a marked word.
+    pub fn pieces(&self) -> impl Iterator<Item = (&str, bool)> {
+        pieces(&self.text)
+    }
+
+    /// Returns the link of the part's [further run](Part::runs), and the event that it shows.
+    pub fn further_run(&self, pattern: &str) -> Option<(Link, u32)> {
+        crate::lesson::storyboard::further_run(&self.runs, pattern)
+    }
+
+    /// Returns this part for a storyboard. Its memory is never freed.
+    pub(super) fn into_static(self) -> Part {
+        let quiz = |ToldQuiz { question, options, answer, reason }| Quiz {
+            question,
+            options,
+            answer,
+            reason: label(reason),
+        };
+        Part {
+            focus: self.focus,
+            cues: self.cues,
+            is_lasting: self.is_lasting,
+            quiz: self.quiz.map(quiz),
+            detail: label(self.detail),
+            runs: self.runs.leak(),
+            ..Part::new(self.id, self.event, self.title, label(self.text))
+        }
+    }
+}
+
+fn append(text: &mut Cow<'static, str>, sentences: &str) {
+    if !text.is_empty() && !sentences.is_empty() {
+        text.to_mut().push(' ');
+    }
+    text.to_mut().push_str(sentences);
+}
+
+/// Splits `text` at its `[[word]]` marks. Each piece comes with whether it is a marked word.
+pub(in crate::lesson) fn pieces(text: &str) -> impl Iterator<Item = (&str, bool)> {
+    let pieces = text.split("[[").flat_map(|piece| match piece.split_once("]]") {
+        Some((word, rest)) => [(word, true), (rest, false)],
+        None => [(piece, false), ("", false)],
+    });
+    pieces.filter(|(piece, _)| !piece.is_empty())
+}

@@ -1,0 +1,75 @@
+//! The finished run from which a chapter reads its facts, and what its people got.
+
+use crate::lesson::{Lesson, Shot};
+use crate::run::Trace;
+use crate::sim::{NodeId, Span, World};
+
+/// A finished run, in its pattern's own types.
+pub struct Run<'r, L: Lesson> {
+    pub settings: &'r L,
+    pub trace: &'r Trace,
+    /// The last moment, which has the history and every note and delivery.
+    pub end: &'r Shot<'r, L>,
+}
+
+impl<'r, L: Lesson> Run<'r, L> {
+    /// Calls `read` with the run of `trace`. Returns `None` if that is not a run of `L`.
+    pub fn read<T>(trace: &Trace, read: impl FnOnce(&Run<'_, L>) -> T) -> Option<T> {
+        trace.with_shot(trace.last(), |settings, end| read(&Run { settings, trace, end }))
+    }
+
+    /// Returns the notes from event `from` on, as (event, node, note).
+    pub fn notes(&self, from: u32) -> &'r [(u32, NodeId, L::Note)] {
+        let all = self.end.notes();
+        &all[all.partition_point(|(event, ..)| *event < from)..]
+    }
+
+    /// Returns the first result of `find` for a note from event `from` on, with its event.
+    pub fn first<T>(&self, from: u32, find: impl Fn(&'r L::Note) -> Option<T>) -> Option<(u32, T)> {
+        self.notes(from).iter().find_map(|(event, _, note)| Some((*event, find(note)?)))
+    }
+
+    /// Returns the event of each note that is `wanted`.
+    pub fn events(&self, wanted: impl Fn(&L::Note) -> bool) -> Vec<u32> {
+        self.notes(0).iter().filter(|(.., note)| wanted(note)).map(|(event, ..)| *event).collect()
+    }
+
+    /// Reads the moment of `event`.
+    pub fn at<T>(&self, event: u32, read: impl FnOnce(&Shot<'_, L>) -> T) -> T {
+        self.trace.with_shot(event, |_: &L, shot| read(shot)).expect("a run of this pattern")
+    }
+
+    /// Reads the cluster as it was just before `event`.
+    pub fn before<T>(&self, event: u32, read: impl FnOnce(&World<L>) -> T) -> T {
+        self.at(event, |shot| read(shot.before))
+    }
+
+    /// Returns the time that passes between two events.
+    pub fn span(&self, from: u32, to: u32) -> Span {
+        self.trace.record(to).time.since(self.trace.record(from).time)
+    }
+}
+
+/// The end of one request, or something else that the people in the scene notice. Its texts are
+/// whole sentences in the present tense, without marked words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Outcome {
+    /// The event that decides it.
+    pub event: u32,
+    /// The result, such as "Ana gets no page." Runs are compared by this, so it leaves out times
+    /// and nodes that make no difference to anyone.
+    pub result: String,
+    /// The cause that the run records, or other circumstances. May be empty.
+    pub cause: String,
+}
+
+impl Outcome {
+    pub fn new(event: u32, result: impl Into<String>) -> Outcome {
+        Outcome { event, result: result.into(), cause: String::new() }
+    }
+
+    pub fn because(self, cause: impl Into<String>) -> Outcome {
+        Outcome { cause: cause.into(), ..self }
+    }
+}

@@ -1,0 +1,254 @@
+//! Declares a pattern's chapters, and derives its [`Storyboard`] from their unchanged runs.
+
+use super::{Outcome, Run, Telling, label};
+use crate::lesson::retelling::{Retellings, Retold};
+use crate::lesson::storyboard::{Chapter, Part, Storyboard, Word};
+use crate::lesson::{Lesson, Values};
+use crate::link::Link;
+use crate::run::Trace;
+use crate::run::limits::EVENTS_MAX;
+use crate::run::recorder::record_within;
+use std::sync::OnceLock;
+
+type Texts = &'static [&'static str];
+type Pairs = &'static [(&'static str, &'static str)];
+
+/// Writes parts in order. Returns `None` at the first fact that it has no words for.
+pub type Tell<L> = fn(&Run<'_, L>, &mut Telling) -> Option<()>;
+
+/// Returns the `do=` and `skip=` with which a run makes its point under these settings, or `None`
+/// if its own do.
+pub type Script<L> = fn(&L) -> Option<String>;
+
+/// A chapter: its prepared run, and the function that tells it or any change of it.
+pub struct Plot<L: Lesson> {
+    /// The chapter without its parts.
+    chapter: Chapter,
+    tell: Tell<L>,
+    scripts: &'static [Script<L>],
+    further: &'static [Further<L>],
+}
+
+impl<L: Lesson> Plot<L> {
+    /// Creates a chapter. `query` is its link without the pattern's name.
+    pub const fn new(title: &'static str, query: &'static str, tell: Tell<L>) -> Self {
+        let chapter = Chapter {
+            title,
+            query,
+            cues: &[],
+            hidden_settings: &[],
+            hides_mechanism: false,
+            parts: &[],
+        };
+        Plot { chapter, tell, scripts: &[], further: &[] }
+    }
+
+    /// Sets the [chapter's cues](Chapter::cues). Its function may replace them.
+    pub const fn cues(mut self, cues: Texts) -> Self {
+        self.chapter.cues = cues;
+        self
+    }
+
+    /// Sets the [settings that are not shown](Chapter::hidden_settings) above the scene.
+    pub const fn hiding_settings(mut self, names: Texts) -> Self {
+        self.chapter.hidden_settings = names;
+        self
+    }
+
+    /// Hides the [captions and labels](Chapter::hides_mechanism) that would show the mechanism.
+    pub const fn hiding_mechanism(mut self) -> Self {
+        self.chapter.hides_mechanism = true;
+        self
+    }
+
+    /// Sets the scripts for other settings. A change of a setting writes the first into the link.
+    /// The others are those of earlier releases, which still count as the chapter's.
+    pub const fn scripts(self, scripts: &'static [Script<L>]) -> Self {
+        Plot { scripts, ..self }
+    }
+
+    /// Sets the runs that may follow the chapter's parts, in order.
+    pub const fn further(self, further: &'static [Further<L>]) -> Self {
+        Plot { further, ..self }
+    }
+
+    fn told(&self, tell: Tell<L>, trace: &Trace) -> Telling {
+        let mut telling = Telling::from(&self.chapter);
+        telling.fits = Run::read(trace, |run| tell(run, &mut telling)).flatten().is_some();
+        telling.finish();
+        telling
+    }
+
+    fn further_run(&self, id: &str) -> Option<&Further<L>> {
+        self.further.iter().find(|further| further.id == id)
+    }
+
+    /// Tells the chapter's own run and its further runs.
+    fn derive(&self) -> Chapter {
+        let told = |tell: Tell<L>, query: &str| {
+            let link = Link::parse(&format!("{}?{query}", L::about().name));
+            self.told(tell, &record_within::<L>(&link, EVENTS_MAX))
+        };
+        let Telling { mut parts, cues, .. } = told(self.tell, self.chapter.query);
+        for further in self.further {
+            let mut part = told(further.tell, further.query).parts.pop().expect(further.id);
+            let query = label(format!("{}&at={}", further.query, part.event));
+            part.runs.insert(0, (further.button, query));
+            part.event = further.event;
+            parts.push(part);
+        }
+        let parts: Vec<Part> = parts.into_iter().map(|part| part.into_static()).collect();
+        Chapter { cues, parts: parts.leak(), ..self.chapter }
+    }
+}
+
+/// A part that is shown in a run of its own, such as the remedy for its chapter's problem.
+pub struct Further<L: Lesson> {
+    id: &'static str,
+    event: u32,
+    button: &'static str,
+    query: &'static str,
+    tell: Tell<L>,
+    scripts: &'static [Script<L>],
+}
+
+impl<L: Lesson> Further<L> {
+    /// Creates a further run, whose function writes one part with this `id`. `event` is the part's
+    /// place in the chapter's own run, which bookmarks store.
+    pub const fn new(
+        id: &'static str,
+        event: u32,
+        button: &'static str,
+        query: &'static str,
+        tell: Tell<L>,
+    ) -> Self {
+        Further { id, event, button, query, tell, scripts: &[] }
+    }
+
+    /// Sets the [scripts for other settings](Plot::scripts).
+    pub const fn scripts(self, scripts: &'static [Script<L>]) -> Self {
+        Further { scripts, ..self }
+    }
+}
+
+/// The chapters of a pattern, and the settings that are shown above its scene.
+pub struct Story<L: Lesson> {
+    plots: &'static [Plot<L>],
+    outcomes: fn(&Run<'_, L>) -> Vec<Outcome>,
+    /// The storyboard without its chapters.
+    storyboard: Storyboard,
+    layout_cues: Texts,
+    chapters: OnceLock<Storyboard>,
+}
+
+impl<L: Lesson> Story<L> {
+    /// Creates a story. `outcomes` returns what the people got, and must accept any run.
+    pub const fn new(plots: &'static [Plot<L>], outcomes: fn(&Run<'_, L>) -> Vec<Outcome>) -> Self {
+        let storyboard = Storyboard {
+            chapters: &[],
+            settings: &[],
+            value_names: &[],
+            words: &[],
+            suggested: &[],
+        };
+        Story { plots, outcomes, storyboard, layout_cues: &[], chapters: OnceLock::new() }
+    }
+
+    /// Sets the [settings above the scene](Storyboard::settings).
+    pub const fn settings(mut self, settings: Pairs) -> Self {
+        self.storyboard.settings = settings;
+        self
+    }
+
+    /// Sets the [display names of their values](Storyboard::value_names).
+    pub const fn value_names(mut self, names: Pairs) -> Self {
+        self.storyboard.value_names = names;
+        self
+    }
+
+    /// Sets the [colored words](Storyboard::words).
+    pub const fn words(mut self, words: &'static [Word]) -> Self {
+        self.storyboard.words = words;
+        self
+    }
+
+    /// Sets the [experiments to try first](Storyboard::suggested).
+    pub const fn suggested(mut self, ids: Texts) -> Self {
+        self.storyboard.suggested = ids;
+        self
+    }
+
+    /// Sets the cues that only choose a layout, and so are true under any text.
+    pub const fn layout_cues(mut self, cues: Texts) -> Self {
+        self.layout_cues = cues;
+        self
+    }
+
+    /// Returns the unchanged chapters. The first call simulates their runs.
+    pub fn storyboard(&self) -> &Storyboard {
+        self.chapters.get_or_init(|| {
+            let chapters: Vec<Chapter> = self.plots.iter().map(Plot::derive).collect();
+            Storyboard { chapters: chapters.leak(), ..self.storyboard }
+        })
+    }
+
+    /// Answers the released [`Lesson::retellings`], by swapping whole texts.
+    pub(in crate::lesson) fn retellings(&self) -> Retellings {
+        let retell = |id: &str, trace: &Trace, event: u32| retell(L::story()?, id, trace, event);
+        Retellings { retell, self_placed: &[], layout_cues: self.layout_cues }
+    }
+}
+
+fn retell(story: &dyn AnyStory, id: &str, trace: &Trace, event: u32) -> Option<Retold> {
+    let mut chapters = story.chapters().iter().enumerate();
+    let (index, written) = chapters
+        .find_map(|(index, it)| Some((index, it.parts.iter().find(|part| part.id == id)?)))?;
+    let telling = story.tell((index, written.further_run("").map(|_| written.id)), trace);
+    let part = telling.parts.iter().find(|part| part.id == id && part.event == event)?;
+    let retold = Retold::new()
+        .swap_if(part.title != written.title, written.title, part.title)
+        .swap_if(part.text != written.text, written.text, &part.text)
+        .quiz_if(part.quiz == super::ToldPart::from(written).quiz)
+        .detail_if(part.detail == written.detail)
+        .cues_if(part.cues == written.cues);
+    Some(retold)
+}
+
+/// The index of a chapter, and the id of one of its further runs if that run is meant.
+type Place = (usize, Option<&'static str>);
+
+/// A type-erased [`Story`].
+pub trait AnyStory: Sync {
+    /// Returns the unchanged chapters.
+    fn chapters(&self) -> &'static [Chapter];
+    /// Returns the parts that the function of `place` writes for `trace`.
+    fn tell(&self, place: Place, trace: &Trace) -> Telling;
+    /// Returns what the people got in `trace`.
+    fn outcomes(&self, trace: &Trace) -> Vec<Outcome>;
+    /// Returns the [scripts](Plot::scripts) of `place` under these settings.
+    fn scripts(&self, place: Place, values: &Values) -> Vec<Option<String>>;
+}
+
+impl<L: Lesson> AnyStory for Story<L> {
+    fn chapters(&self) -> &'static [Chapter] {
+        self.storyboard().chapters
+    }
+
+    fn tell(&self, (chapter, further): Place, trace: &Trace) -> Telling {
+        let plot = &self.plots[chapter];
+        let further = further.and_then(|id| plot.further_run(id));
+        plot.told(further.map_or(plot.tell, |further| further.tell), trace)
+    }
+
+    fn outcomes(&self, trace: &Trace) -> Vec<Outcome> {
+        Run::read(trace, self.outcomes).unwrap_or_default()
+    }
+
+    fn scripts(&self, (chapter, further): Place, values: &Values) -> Vec<Option<String>> {
+        let plot = &self.plots[chapter];
+        let further = further.and_then(|id| plot.further_run(id));
+        let settings = L::new(values);
+        let scripts = further.map_or(plot.scripts, |further| further.scripts);
+        scripts.iter().map(|script| script(&settings)).collect()
+    }
+}

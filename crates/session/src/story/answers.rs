@@ -1,0 +1,105 @@
+//! Carries the reader's answers from one run to the next. An answer belongs to its question, since
+//! a part may ask another one, or have another right answer, once the run has changed.
+
+use crate::run::Trace;
+use crate::run::trace::Question;
+use crate::sim::sorted::SortedMap;
+use crate::{Guess, Session};
+
+/// Number of earlier runs whose answers are kept.
+const RUNS_REMEMBERED: usize = 20;
+
+/// An answer that was given in an earlier run.
+#[derive(Copy, Clone)]
+pub(crate) struct Answer {
+    /// The digest of that run.
+    run: u64,
+    /// The id of the part that asked.
+    part: &'static str,
+    question: (&'static str, &'static [&'static str]),
+    guess: Guess,
+}
+
+/// The answers of earlier runs.
+#[derive(Clone, Default)]
+pub(crate) struct Answers {
+    /// The digests of the runs, oldest first.
+    runs: Vec<u64>,
+    given: Vec<Answer>,
+    /// Whether the latest graded answer to each part of a chapter was right.
+    verdicts: SortedMap<&'static str, bool>,
+}
+
+/// Returns the question of the part with this id, and the event at which it is asked.
+fn asked<'t>(trace: &'t Trace, id: &str) -> Option<(&'t Question, u32)> {
+    let part = trace.beats.iter().find(|part| part.name == id)?;
+    part.predict.as_ref().zip(part.at)
+}
+
+impl Answer {
+    /// Returns the event at which `trace` asks the same question in the same part.
+    fn asked_in(&self, trace: &Trace) -> Option<u32> {
+        let (question, event) = asked(trace, self.part)?;
+        ((question.question, question.options) == self.question).then_some(event)
+    }
+}
+
+impl Session {
+    /// Returns, for each question that the reader has answered in any chapter, whether the answer
+    /// was right.
+    pub fn chapter_answers(&self) -> Vec<bool> {
+        self.verdicts_until(u32::MAX).values().copied().collect()
+    }
+
+    /// Returns the verdicts of earlier runs, and those that this run gives up to `event`.
+    fn verdicts_until(&self, event: u32) -> SortedMap<&'static str, bool> {
+        let mut verdicts = self.answered.verdicts.clone();
+        for (part, guess) in self.guesses.iter().filter(|_| self.chapter.is_some()) {
+            let answer = asked(&self.trace, part).and_then(|(question, _)| question.answer);
+            if let (Guess::Chose(chosen), Some((right, decided))) = (*guess, answer)
+                && decided <= event
+            {
+                verdicts.insert(part, chosen == right);
+            }
+        }
+        verdicts
+    }
+
+    /// Returns the guesses and the earlier answers for `fresh`, a run that is the same as this one
+    /// before the event `until`.
+    pub(crate) fn answers_for(
+        &self,
+        fresh: &Trace,
+        until: u32,
+    ) -> (SortedMap<&'static str, Guess>, Answers) {
+        let run = self.trace.digest();
+        let mut answers = self.answered.clone();
+        answers.verdicts = self.verdicts_until(self.furthest_seen);
+        answers.runs.retain(|other| *other != run);
+        answers.runs.drain(..answers.runs.len().saturating_sub(RUNS_REMEMBERED - 1));
+        answers.given.retain(|answer| answers.runs.contains(&answer.run));
+        let earlier = answers.given.clone();
+        answers.runs.push(run);
+
+        let mut guesses = SortedMap::new();
+        for (&part, &guess) in self.guesses.iter() {
+            let Some((question, _)) = asked(&self.trace, part) else { continue };
+            let answer =
+                Answer { run, part, question: (question.question, question.options), guess };
+            answers.given.push(answer);
+            if answer.asked_in(fresh).is_some_and(|event| event < until) {
+                // An answer is not graded again if the reader has seen an outcome that has changed.
+                let decided = question.answer.map(|(_, event)| event);
+                let is_stale = decided.is_some_and(|it| it >= until && it <= self.furthest_seen);
+                guesses.insert(part, if is_stale { Guess::Skipped } else { guess });
+            }
+        }
+        // Undoing a change restores the answers that were given before it.
+        for answer in earlier.iter().filter(|answer| answer.run == fresh.digest()) {
+            if answer.asked_in(fresh).is_some() {
+                guesses.insert(answer.part, answer.guess);
+            }
+        }
+        (guesses, answers)
+    }
+}

@@ -1,0 +1,148 @@
+//! Finds what the reader has changed in a chapter besides the settings above the scene, and
+//! simulates the runs without those changes.
+
+use crate::first_difference;
+use crate::lesson::storyboard::Storyboard;
+use crate::lesson::{AnyLesson, Kind, Param, Value};
+use crate::link::Link;
+use crate::link::intervention::split_time;
+use crate::run::Trace;
+use crate::run::trace::{RecordKind, Source};
+use crate::settings::change::{setting_label, value_name};
+use crate::sim::time::Time;
+use crate::story::scripts::{Place, script_in, scripted, with_settings_of};
+
+pub(super) struct Edits {
+    /// The changed settings from the drawer, each as in "Read repair set to off".
+    pub settings: Vec<String>,
+    /// Likewise for the settings above the scene.
+    pub shown_settings: Vec<String>,
+    /// The events of the added faults and repairs.
+    pub faults: Vec<u32>,
+    /// Number of added requests.
+    pub requests: usize,
+    /// Whether an action of the script is gone.
+    pub has_removal: bool,
+    /// The first event at which the run does not follow the script.
+    pub departure: Option<u32>,
+    /// The run without the reader's interventions, if there are any.
+    pub scripted: Option<Trace>,
+    /// The run without the settings from the drawer either, if there are any.
+    pub plain: Option<Trace>,
+}
+
+impl Edits {
+    pub fn find(lesson: &dyn AnyLesson, place: Place, link: &Link, trace: &Trace) -> Option<Edits> {
+        let (params, storyboard) = (lesson.params(), lesson.storyboard()?);
+        let values = params.resolve(&link.params).0;
+        let script = script_in(lesson, place, link);
+        let script = script.or_else(|| scripted(lesson, place, &values).into_iter().next())?;
+        let plain = with_settings_of(lesson, storyboard, script.clone(), link);
+        let differing = |other: &Link| -> Vec<&Param> {
+            let theirs = params.resolve(&other.params).0;
+            params
+                .applying(&values)
+                .filter(|it| theirs.get(it.name) != values.get(it.name))
+                .collect()
+        };
+        let described = |all: &[&Param]| -> Vec<String> {
+            all.iter().map(|param| describe(storyboard, param, values.get(param.name))).collect()
+        };
+        let from_drawer = differing(&plain);
+        let mut shown = differing(&script);
+        shown.retain(|param| storyboard.settings.iter().any(|(name, _)| *name == param.name));
+        let mut edits = Edits {
+            settings: described(&from_drawer),
+            shown_settings: described(&shown),
+            faults: Vec::new(),
+            requests: 0,
+            has_removal: false,
+            departure: None,
+            scripted: None,
+            plain: (!from_drawer.is_empty()).then(|| lesson.run(&plain)),
+        };
+        if (&script.acts, &script.skips) != (&link.acts, &link.skips) {
+            let unedited = lesson.run(&Link { params: link.params.clone(), ..script.clone() });
+            edits.compare_links(lesson, [link, &script], trace);
+            edits.compare_skips(trace, &unedited);
+            edits.scripted = Some(unedited);
+        }
+        // A workload is another script.
+        if from_drawer.iter().any(|param| param.name == "workload") {
+            let ours = edits.scripted.as_ref().unwrap_or(trace);
+            if edits.plain.as_ref().is_some_and(|it| first_difference(it, ours).is_some()) {
+                edits.depart_at(0);
+            }
+        }
+        Some(edits)
+    }
+
+    pub fn has_any(&self) -> bool {
+        self.scripted.is_some() || self.plain.is_some()
+    }
+
+    /// Finds the interventions that `link` adds to `script`, and those that it lacks.
+    fn compare_links(&mut self, lesson: &dyn AnyLesson, [link, script]: [&Link; 2], trace: &Trace) {
+        let mut missing: Vec<&String> = script.acts.iter().collect();
+        for act in &trace.acts {
+            let Source::Link(index) = act.source else { continue };
+            let text = &link.acts[index as usize];
+            if let Some(position) = missing.iter().position(|other| *other == text) {
+                missing.remove(position);
+                continue;
+            }
+            let Some(event) = act.event else { continue };
+            if trace.record(event).kind == RecordKind::Command && !is_fault_command(lesson, text) {
+                self.requests += 1;
+                self.depart_at(event);
+            } else if act.void.is_none() {
+                self.faults.push(event);
+            }
+        }
+        for (time, _) in missing.into_iter().filter_map(|text| split_time(text)) {
+            self.remove_at(trace, time);
+        }
+    }
+
+    /// Finds the lines of the default script that only one of the runs skips.
+    fn compare_skips(&mut self, trace: &Trace, unedited: &Trace) {
+        for ours in trace.acts.iter().filter(|act| matches!(act.source, Source::Script(_))) {
+            let theirs = unedited.acts.iter().find(|act| act.source == ours.source);
+            let Some(theirs) = theirs.filter(|theirs| theirs.skipped != ours.skipped) else {
+                continue;
+            };
+            if let Some(event) = theirs.event.filter(|_| ours.skipped) {
+                self.remove_at(trace, unedited.record(event).time);
+            } else if let Some(event) = ours.event {
+                self.requests += 1;
+                self.depart_at(event);
+            }
+        }
+    }
+
+    fn remove_at(&mut self, trace: &Trace, time: Time) {
+        self.has_removal = true;
+        self.depart_at(trace.records.partition_point(|record| record.time < time) as u32);
+    }
+
+    fn depart_at(&mut self, event: u32) {
+        self.departure = Some(self.departure.map_or(event, |earlier| earlier.min(event)));
+    }
+}
+
+fn is_fault_command(lesson: &dyn AnyLesson, text: &str) -> bool {
+    let verb = split_time(text).and_then(|(_, rest)| rest.split('.').next());
+    lesson.fault_commands().iter().any(|(fault, _)| Some(*fault) == verb)
+}
+
+/// Returns a noun phrase for a setting with this value.
+fn describe(storyboard: &Storyboard, param: &Param, value: Value) -> String {
+    let name = value_name(Some(storyboard), param, value);
+    match (param.kind, value) {
+        (Kind::Several(_), Value::Several(rules)) if param.name == "off" => {
+            let noun = if rules.count_ones() == 1 { "rule" } else { "rules" };
+            format!("the {noun} “{}” switched off", name.replace(',', "”, “"))
+        }
+        _ => format!("“{}” set to {name}", setting_label(Some(storyboard), param)),
+    }
+}

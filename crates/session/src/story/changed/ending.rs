@@ -1,0 +1,110 @@
+//! Ends a chapter that has no words for the rest of its run. The ending names the reader's changes
+//! once, and then tells what the people got, in at most three parts.
+
+use super::outcomes::missing_from;
+use super::{ORIGINAL_RUN, Teller};
+use crate::kit::words::listed;
+use crate::lesson::telling::{Outcome, Telling, ToldPart};
+use crate::sim::sorted::sort_by_key;
+
+/// The id of the first part, if the chapter has written none.
+const OWN_RUN: &str = "own-run";
+const IDS: [&str; 3] = ["other-course", "other-course-2", "other-course-3"];
+pub(super) const OTHER_ENDING: &str = "How this run ends";
+/// Maximum number of outcomes in one part.
+const OUTCOMES_MAX: usize = 2;
+
+pub(super) fn is_ending(part: &ToldPart) -> bool {
+    IDS.contains(&part.id)
+}
+
+impl Teller<'_> {
+    pub(super) fn tell_ending(&self, telling: &mut Telling) {
+        let told = telling.parts.last().map(|part| part.event);
+        let mut opening = self.other_course();
+        if told.is_none() {
+            self.append(telling, OWN_RUN, 0, "Your own run").say(std::mem::take(&mut opening));
+        }
+        let outcomes = self.untold(told, IDS.len() * OUTCOMES_MAX);
+        let size = outcomes.len().div_ceil(IDS.len()).max(1);
+        let mut groups: Vec<&[&Outcome]> = outcomes.chunks(size).collect();
+        if groups.is_empty() {
+            groups.push(&[]);
+        }
+        for (index, group) in groups.iter().enumerate() {
+            let is_last = index + 1 == groups.len();
+            let title = match index {
+                _ if is_last => OTHER_ENDING,
+                0 if told.is_some() => "The run takes another course",
+                _ => "What happens next",
+            };
+            let event = group.last().map_or(self.trace.last(), |outcome| outcome.event);
+            let query = telling.query;
+            let part = self.append(telling, IDS[index], event, title);
+            part.say(std::mem::take(&mut opening)).say(sentences(group));
+            if is_last {
+                part.say(self.comparison()).button(ORIGINAL_RUN, query);
+            }
+        }
+        telling.fits = false;
+    }
+
+    /// Returns the whole ending as one text.
+    pub(super) fn ending_text(&self) -> String {
+        let outcomes = sentences(&self.untold(None, OUTCOMES_MAX));
+        format!("{} {outcomes}", self.other_course())
+    }
+
+    /// Returns the sentence that names the reader's changes.
+    fn other_course(&self) -> String {
+        let edits = &self.edits;
+        let mut changes = edits.settings.clone();
+        for (count, noun) in [(edits.faults.len(), "fault"), (edits.requests, "request")] {
+            match count {
+                0 => {}
+                1 => changes.push(format!("the added {noun}")),
+                _ => changes.push(format!("the added {noun}s")),
+            }
+        }
+        if edits.has_removal {
+            changes.push("your change to its script".to_string());
+        }
+        if changes.is_empty() {
+            changes.clone_from(&edits.shown_settings);
+        }
+        if changes.is_empty() {
+            return "This run takes another course than the chapter.".to_string();
+        }
+        format!("With {}, this run takes another course than the chapter.", listed(&changes))
+    }
+
+    /// Returns what the people would have got without the reader's changes.
+    fn comparison(&self) -> String {
+        let edits = &self.edits;
+        let count = edits.settings.len() + edits.faults.len() + edits.requests;
+        let change = if count > 1 { "your changes" } else { "your change" };
+        self.without(&self.outcomes, &self.plain, change).unwrap_or_default()
+    }
+
+    /// Returns at most `limit` outcomes that are new or come after the event `told`, in order.
+    /// The new ones have priority. If there are none, returns the last outcome again.
+    fn untold(&self, told: Option<u32>, limit: usize) -> Vec<&Outcome> {
+        let mut all = missing_from(&self.outcomes, &self.plain);
+        for outcome in self.outcomes.iter().filter(|outcome| Some(outcome.event) > told) {
+            if !all.iter().any(|known| std::ptr::eq(*known, outcome)) {
+                all.push(outcome);
+            }
+        }
+        if all.is_empty() {
+            all.extend(self.outcomes.iter().max_by_key(|outcome| outcome.event));
+        }
+        all.truncate(limit);
+        sort_by_key(&mut all, |outcome| outcome.event);
+        all
+    }
+}
+
+fn sentences(outcomes: &[&Outcome]) -> String {
+    let all = outcomes.iter().flat_map(|outcome| [outcome.result.as_str(), &outcome.cause]);
+    all.filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,111 @@
+//! Colors the names in the story's texts.
+
+use crate::Session;
+use crate::draw::Color;
+use crate::lesson::Direction;
+use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::{ToldPart, label};
+use crate::sim::time::NodeId;
+
+/// A piece of a story's text.
+#[doc(hidden)]
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Passage<'t> {
+    pub text: &'t str,
+    /// The color of the item in the scene that the text names, if it names one.
+    pub color: Option<Color>,
+    /// The node that the text names, if any.
+    pub node: Option<NodeId>,
+}
+
+impl Session {
+    /// Splits the text of a story part into plain passages and colored names.
+    #[doc(hidden)]
+    pub fn passages<'t>(&self, text: &'t str) -> Vec<Passage<'t>> {
+        let Some(storyboard) = self.storyboard else { return vec![plain(text)] };
+        let parts = self.telling.iter().flat_map(|telling| &telling.parts);
+        let mut written =
+            parts.filter(|part| self.changed_run.is_none() || part.text.contains("[["));
+        let Some(part) = written.find(|part| has_text(part, text)) else {
+            return with_names(text, &self.names(storyboard));
+        };
+        let mut rest = text;
+        let passage = |(piece, is_marked): (&str, bool)| {
+            let (text, after) = rest.split_at(piece.len());
+            rest = after;
+            if is_marked { self.marked(storyboard, part, text) } else { plain(text) }
+        };
+        part.pieces().map(passage).collect()
+    }
+
+    fn marked<'t>(&self, storyboard: &Storyboard, part: &ToldPart, text: &'t str) -> Passage<'t> {
+        let word = storyboard.word(text);
+        let own = part.words.iter().find(|(own, _)| own == text).map(|(_, color)| *color);
+        let color = own.or(word.map(|word| word.color)).unwrap_or(Color::Ink);
+        let named = (0..).map(NodeId).zip(&self.trace.cast).find(|(_, it)| it.name == text);
+        let node = word.and_then(|it| self.trace.node(it.node)).or(named.map(|(id, _)| id));
+        Passage { text, color: Some(color), node }
+    }
+
+    /// Returns `direction` with the nodes that `part` names. In a changed run, the storyboard's
+    /// words may not have them all.
+    pub(crate) fn with_named_nodes(&self, direction: Direction, part: &ToldPart) -> Direction {
+        let text: String = part.pieces().map(|(piece, _)| piece).collect();
+        let nodes = self.passages(&text).into_iter().filter_map(|passage| passage.node);
+        let named = nodes.map(|node| label(&*self.trace.cast[node.index()].code)).collect();
+        Direction { named, ..direction }
+    }
+
+    /// Returns the names of the nodes and people in the scene. The chapters' other colored words,
+    /// such as "both", name an item only in their own sentences.
+    fn names(&self, storyboard: &Storyboard) -> Vec<Passage<'_>> {
+        let words = storyboard.words.iter().filter_map(|word| {
+            let node = self.trace.node(word.node);
+            let is_name = match node {
+                Some(node) if self.trace.name(node).eq_ignore_ascii_case(word.text) => true,
+                _ => word.text.starts_with(char::is_uppercase) && node.is_some(),
+            };
+            let is_person =
+                word.text.starts_with(char::is_uppercase) && matches!(word.color, Color::Id(_));
+            let passage = Passage { text: word.text, color: Some(word.color), node };
+            (is_name || is_person).then_some(passage)
+        });
+        let actors = (0..).map(NodeId).zip(&self.trace.cast).map(|(node, actor)| Passage {
+            text: &actor.name,
+            color: Some(Color::Ink),
+            node: Some(node),
+        });
+        words.chain(actors).collect()
+    }
+}
+
+fn has_text(part: &ToldPart, text: &str) -> bool {
+    part.pieces().try_fold(text, |rest, (piece, _)| rest.strip_prefix(piece)) == Some("")
+}
+
+fn plain(text: &str) -> Passage<'_> {
+    Passage { text, color: None, node: None }
+}
+
+/// Splits `text` at each of `names` that stands as whole words. An earlier name in the list wins.
+fn with_names<'t>(text: &'t str, names: &[Passage<'_>]) -> Vec<Passage<'t>> {
+    let (mut all, mut done) = (Vec::new(), 0);
+    for (at, _) in text.char_indices() {
+        if at < done || text[..at].ends_with(char::is_alphanumeric) {
+            continue;
+        }
+        let is_here = |name: &&Passage| {
+            let rest = text[at..].strip_prefix(name.text);
+            rest.is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
+        };
+        if let Some(name) = names.iter().find(is_here) {
+            let end = at + name.text.len();
+            all.extend([plain(&text[done..at]), Passage { text: &text[at..end], ..*name }]);
+            done = end;
+        }
+    }
+    all.push(plain(&text[done..]));
+    all.retain(|passage| !passage.text.is_empty());
+    all
+}

@@ -1,0 +1,135 @@
+//! The scripts that a chapter needs under other settings. A change of a setting writes them into
+//! the link, so a stored link always keeps its run.
+
+use super::origin::Origin;
+use crate::Session;
+use crate::lesson::setting_change::{self, Applied};
+use crate::lesson::storyboard::Storyboard;
+use crate::lesson::{AnyLesson, Values};
+use crate::link::Link;
+
+/// The index of a chapter, and that of a part if its further run is meant.
+pub(crate) type Place = (usize, Option<usize>);
+
+/// Returns the link of `place` with each script that counts as its own under `values`. The first
+/// is the one that a change of a setting writes.
+pub(crate) fn scripted(lesson: &dyn AnyLesson, place: Place, values: &Values) -> Vec<Link> {
+    let mut links = as_written(lesson, place, values);
+    if let Some(scope) = lesson.scope(values) {
+        for link in &mut links {
+            scope.retain_valid(link);
+            scope.canonicalize(link);
+        }
+    }
+    links
+}
+
+/// Like [`scripted`], but keeps the interventions that do not apply under `values`.
+fn as_written(lesson: &dyn AnyLesson, (index, part): Place, values: &Values) -> Vec<Link> {
+    let Some(own) = Origin::Chapter(index, part).link(lesson) else { return Vec::new() };
+    let scripts = match (lesson.story(), part) {
+        (Some(story), _) => {
+            let further = part.map(|part| story.chapters()[index].parts[part].id);
+            [story.scripts((index, further), values), vec![None]].concat()
+        }
+        (None, Some(_)) => vec![None],
+        (None, None) => vec![lesson.chapter_script(index, values)],
+    };
+    let with_script = |script: Option<String>| {
+        let Some(script) = script else { return own.clone() };
+        let Link { acts, skips, .. } = Link::parse(&format!("{}?{script}", own.pattern));
+        Link { acts, skips, ..own.clone() }
+    };
+    scripts.into_iter().map(with_script).collect()
+}
+
+/// Returns the longest of the [`scripted`] links whose interventions `link` has all of.
+pub(crate) fn script_in(lesson: &dyn AnyLesson, place: Place, link: &Link) -> Option<Link> {
+    let values = lesson.params().resolve(&link.params).0;
+    let all = scripted(lesson, place, &values).into_iter();
+    let contained = all.filter(|script| script.acts.iter().all(|act| link.acts.contains(act)));
+    contained.max_by_key(|script| (script.skips == link.skips, script.acts.len()))
+}
+
+/// Returns `scripted` with the settings above the scene that `link` has, and those that moved with
+/// them.
+pub(crate) fn with_settings_of(
+    lesson: &dyn AnyLesson,
+    storyboard: &Storyboard,
+    scripted: Link,
+    link: &Link,
+) -> Link {
+    let names = storyboard.settings.iter().map(|(name, _)| *name);
+    let names = names.filter(|name| link.param(name) != scripted.param(name));
+    let changes: Vec<(&str, Option<&str>)> = names.map(|name| (name, link.param(name))).collect();
+    let fitted = setting_change::apply(lesson, (&scripted, &scripted), &changes);
+    let fitted = fitted.map(|applied| applied.link.params).unwrap_or_default();
+    let moved = fitted.iter().filter(|(name, text)| link.param(name) == Some(text));
+    let moved = moved.map(|(name, text)| (name.as_str(), Some(text.as_str())));
+    changes
+        .iter()
+        .copied()
+        .chain(moved)
+        .fold(scripted, |it, (name, text)| it.with_param(name, text))
+}
+
+impl Session {
+    /// Gives `applied`, which resulted from the story `old`, the script that its chapter needs
+    /// under the new settings. The reader's own interventions stay, and so does a script from which
+    /// they have removed something.
+    pub(crate) fn adapt_chapter_script(&self, old: &Link, applied: &mut Applied) {
+        let Some(lesson) = self.lesson else { return };
+        let Some((place, before)) = self.replaceable_script(lesson, old, applied) else { return };
+        let values = self.declared.params.resolve(&applied.link.params).0;
+        let Some(mut script) = scripted(lesson, place, &values).into_iter().next() else { return };
+        if before.acts == old.acts {
+            applied.adapted = 0;
+        } else if before.acts == script.acts {
+            return;
+        } else {
+            let is_own = |act: &&String| !before.acts.contains(act) && !script.acts.contains(act);
+            let own: Vec<String> = applied.link.acts.iter().filter(is_own).cloned().collect();
+            script.acts.extend(own);
+        }
+        applied.removed.retain(|index| !before.acts.contains(&old.acts[*index]));
+        (applied.link.acts, applied.link.skips) = (script.acts, script.skips);
+    }
+
+    /// Returns the chapter whose script `old` has, and that script.
+    fn replaceable_script(
+        &self,
+        lesson: &dyn AnyLesson,
+        old: &Link,
+        applied: &Applied,
+    ) -> Option<(Place, Link)> {
+        match Origin::of(lesson, old) {
+            Some(Origin::Chapter(index, part)) => {
+                let script = script_in(lesson, (index, part), old);
+                // An adapted intervention no longer shows whether it was the reader's.
+                let is_separable = lesson.story().is_some() && applied.adapted == 0;
+                let script = script
+                    .filter(|it| it.skips == old.skips && (is_separable || it.acts == old.acts));
+                if let Some(script) = script {
+                    return Some(((index, part), script));
+                }
+            }
+            Some(Origin::Experiment(_)) if old.acts.is_empty() => return None,
+            _ => {}
+        }
+        Some(((self.chapter_behind(old)?, None), old.clone()))
+    }
+
+    /// Returns the last chapter from which `link` differs only in settings above the scene.
+    pub(crate) fn chapter_behind(&self, link: &Link) -> Option<usize> {
+        let (lesson, storyboard) = (self.lesson?, self.storyboard?);
+        let values = self.declared.params.resolve(&link.params).0;
+        let other_settings = |link: Link| {
+            storyboard.settings.iter().fold(link, |link, (name, _)| link.with_param(name, None))
+        };
+        let own = other_settings(link.clone());
+        (0..storyboard.chapters.len()).rfind(|index| {
+            let chapter = as_written(lesson, (*index, None), &values).into_iter().next();
+            chapter.is_some_and(|chapter| other_settings(chapter).same_run_in_any_order(&own))
+        })
+    }
+}

@@ -1,0 +1,65 @@
+//! Leads back from the first part of a chapter to the previous chapter, as the reader left it.
+
+use crate::Session;
+use crate::lesson::telling::Telling;
+use crate::link::Link;
+use crate::sim::sorted::SortedMap;
+use std::rc::Rc;
+
+/// A chapter at its last part.
+pub(crate) struct LeftChapter {
+    /// The link to that part.
+    pub link: Link,
+    pub telling: Rc<Telling>,
+    pub changed_run: Option<Rc<Link>>,
+}
+
+impl Session {
+    /// Returns the link to the last part of the previous chapter, if the current chapter's first
+    /// part is showing. It has the changes with which the reader left that chapter.
+    pub fn before_chapter(&self) -> Option<Link> {
+        let (index, _) = self.chapter().filter(|_| self.follows() && self.is_at_start())?;
+        let previous = index.checked_sub(1)?;
+        let link = match self.left_chapters.get(&previous) {
+            Some(left) => left.link.clone(),
+            None => {
+                let (chapter, pattern) = (self.storyboard?.chapters[previous], &self.link.pattern);
+                match chapter.parts.last()?.further_run(pattern) {
+                    Some((link, _)) => link,
+                    None => chapter.part_link(pattern, chapter.parts.len() - 1),
+                }
+            }
+        };
+        Some(Link { embed: self.link.embed.clone(), ..link })
+    }
+
+    /// Whether this run has no earlier part or event for **Back** to go to.
+    #[doc(hidden)]
+    pub fn is_at_start(&self) -> bool {
+        let opening = if self.hides_story() { 0 } else { self.trace.opening };
+        let is_later_part = self.follows() && self.chapter.is_some() && self.parts_shown() > 1;
+        self.cursor <= opening && !is_later_part
+    }
+
+    /// Returns the left chapters for a session of the chapter with the index `next`.
+    pub(crate) fn chapters_left_for(
+        &self,
+        next: Option<usize>,
+    ) -> SortedMap<usize, Rc<LeftChapter>> {
+        let mut all = self.left_chapters.clone();
+        let Some((index, telling)) = self.chapter.zip(self.telling.clone()) else { return all };
+        if next == Some(index) {
+            return all;
+        }
+        if self.ends_chapter() {
+            let changed_run = self.changed_run.clone();
+            let (at, notes) = (self.link.at.clone(), self.link.notes.clone());
+            let at = at.filter(|_| !self.is_closed());
+            let link = Link { at, notes, ..self.link.experiment() };
+            all.insert(index, Rc::new(LeftChapter { link, telling, changed_run }));
+        } else {
+            all.remove(&index);
+        }
+        all
+    }
+}

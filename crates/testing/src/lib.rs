@@ -9,6 +9,7 @@ pub mod lengths;
 pub mod listing;
 pub mod rules;
 pub mod scenes;
+pub mod stories;
 pub mod story_oracles;
 pub mod support;
 pub mod sweeps;

@@ -12,7 +12,7 @@ use view::stage;
 #[track_caller]
 pub fn part_scenes<L: Tested>() -> Vec<(&'static str, Scene)> {
     let mut all = Vec::new();
-    for chapter in L::storyboard().expect("a storyboard").chapters {
+    for chapter in L::erased().storyboard().expect("a storyboard").chapters {
         let trace = run::<L>(chapter.query);
         for part in chapter.parts {
             let cues = [chapter.cues, part.cues].concat();

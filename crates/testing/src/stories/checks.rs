@@ -1,0 +1,168 @@
+//! Checks changed chapters for completeness, truth and form, and their scenes for layout.
+
+use super::branches::{GRID_POINTS, labels_of};
+use super::{Asked, Subject, assert_none};
+use crate::draw::Room;
+use crate::lesson::telling::{ADDED_FAULTS, Telling, ToldPart};
+use session::{Session, first_difference};
+use view::stage;
+
+/// The most words in a part that a pattern writes.
+const WORDS_MAX: usize = 40;
+/// The most words in a part that has sentences of the session too.
+const SHARED_WORDS_MAX: usize = 100;
+/// The percentage of the harmless faults after which a chapter must still fit.
+const HARMLESS_FIT: usize = 85;
+
+/// Returns the parts that the run of `session` shows, each with its event in that run.
+pub(super) fn shown_parts(session: &Session) -> Vec<(u32, &ToldPart)> {
+    let parts = &chapter(session).parts;
+    let shown = session.trace.beats.iter().filter_map(|part| Some((part.at?, part.place)));
+    let all = shown.map(|(event, place)| (event, &parts[place as usize]));
+    let is_own_run = session.is_prepared() && !session.is_further_run();
+    all.filter(|(_, part)| !is_own_run || part.further_run("").is_none()).collect()
+}
+
+fn chapter(session: &Session) -> &Telling {
+    session.chapter().unwrap_or_else(|| panic!("{} has left its chapter", session.link)).1
+}
+
+impl Subject {
+    pub fn assert_complete(&self) {
+        let mut faults = Vec::new();
+        let known = &self.branches().labels;
+        for start in self.prepared_runs() {
+            let points = effort::by_level(3, GRID_POINTS + 3, 60);
+            self.each_setting(&start, points, |session| {
+                let new = labels_of(&session).into_iter().filter(|it| !known.contains(it));
+                let new = new.map(|label| format!("a finer grid adds the label “{label}”"));
+                faults.extend(new.map(|fault| format!("{}\n    {fault}", session.link)));
+                faults.extend(self.branch_faults(&session));
+            });
+        }
+        faults.extend(self.branches().faults.iter().cloned());
+        assert_none(faults);
+    }
+
+    /// Returns what is wrong with a chapter that must have a written branch.
+    pub(super) fn branch_faults(&self, session: &Session) -> Vec<String> {
+        let mut faults = self.faults(session);
+        if !chapter(session).fits {
+            faults.push(format!("{}\n    no branch fits", session.link));
+        }
+        faults
+    }
+
+    pub fn assert_true_when_disturbed(&self) {
+        let story = self.lesson().story().expect("a story");
+        let results = |session: &Session| -> Vec<String> {
+            story.outcomes(&session.trace).into_iter().map(|outcome| outcome.result).collect()
+        };
+        let (mut faults, mut harmless, mut left) = (Vec::new(), 0, Vec::new());
+        for start in self.prepared_runs() {
+            for session in self.with_each_other_setting(&start) {
+                let is_same_run = first_difference(&start.trace, &session.trace).is_none();
+                let check = if is_same_run { Subject::branch_faults } else { Subject::faults };
+                faults.extend(check(self, &session));
+            }
+            let usual = results(&start);
+            assert!(!usual.is_empty(), "{} has no outcomes", start.link);
+            for session in self.with_each_fault(&start, 150) {
+                faults.extend(self.faults(&session));
+                if results(&session) == usual && !start.is_further_run() {
+                    harmless += 1;
+                    left.extend((!chapter(&session).fits).then(|| session.link.to_string()));
+                }
+            }
+        }
+        assert_none(faults);
+        let allowed = harmless * (100 - HARMLESS_FIT) / effort::by_level(50, 100, 100);
+        let count = left.len();
+        left.truncate(40);
+        assert!(count <= allowed, "{count} of {harmless} harmless faults end it: {left:#?}");
+    }
+
+    /// Returns what is false or malformed in the chapter of `session`.
+    pub(super) fn faults(&self, session: &Session) -> Vec<String> {
+        let (trace, telling) = (&session.trace, chapter(session));
+        let parts = shown_parts(session);
+        let mut faults = Vec::new();
+        if parts.is_empty() || !parts.is_sorted_by_key(|(event, _)| *event) {
+            faults.push("the parts are out of order".to_string());
+        }
+        if !session.is_further_run() && telling.parts[0].event > trace.opening {
+            faults.push("the first part is later than the run's opening".to_string());
+        }
+        for (index, (_, part)) in parts.iter().enumerate() {
+            if parts[..index].iter().any(|(_, earlier)| earlier.id == part.id) {
+                faults.push(format!("two parts have the id {}", part.id));
+            }
+            faults.extend(form_faults(session, part));
+        }
+        for part in &trace.beats {
+            let (Some(question), Some(event)) = (&part.predict, part.at) else { continue };
+            let (answer, decided) = question.answer.expect("a part that answers");
+            let asked =
+                Asked { trace, part: part.name, event, decided, question: question.question };
+            let options = question.options.iter().copied();
+            let right: Vec<&str> = options.filter(|it| (self.is_true)(&asked, it)).collect();
+            if right != [question.options[answer]] {
+                let marked = question.options[answer];
+                faults.push(format!("“{}” marks “{marked}”, not {right:?}", asked.question));
+            }
+        }
+        let needless = telling.offered.iter().filter(|id| !(self.has_problem)(trace, id));
+        faults.extend(needless.map(|id| format!("{id} is offered without its problem")));
+        faults.iter().map(|fault| format!("{}\n    {fault}", session.link)).collect()
+    }
+
+    pub fn assert_drawn(&self) {
+        let mut faults = Vec::new();
+        for link in &self.branches().links {
+            let session = self.open(link.clone());
+            for (event, part) in shown_parts(&session) {
+                let direction = session.direction_at(event, part.id);
+                for room in Room::ALL {
+                    // A large cluster is shown as a ring of cards.
+                    let scene = stage::scene(&session.trace, event, room, &direction);
+                    let Some(scene) = scene else { continue };
+                    let absent = part.focus.iter().filter(|key| scene.item(key).is_none());
+                    let absent = absent.map(|key| format!("the scene has no {key}"));
+                    let problems = scene.layout_problems().into_iter().chain(absent);
+                    faults.extend(problems.map(|it| format!("{link} {} {room:?}: {it}", part.id)));
+                }
+            }
+        }
+        assert_none(faults);
+    }
+}
+
+/// Returns the limits of length that `part` exceeds, and its undeclared marked words.
+fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
+    let mut faults = Vec::new();
+    let is_shared = [ADDED_FAULTS, "own-run"].contains(&part.id)
+        || part.id.starts_with("other-course")
+        || part.id == "other-settings";
+    let words = part.text.split(' ').count();
+    // The only part of a further run also tells the reader's other changes.
+    let most = if is_shared || session.is_further_run() { SHARED_WORDS_MAX } else { WORDS_MAX };
+    if part.text.is_empty() || words > most {
+        faults.push(format!("{} has {words} words: {}", part.id, part.text));
+    }
+    let quiz = part.quiz.iter();
+    let options = quiz.clone().flat_map(|quiz| quiz.options).map(|option| (*option, 50));
+    let labels = quiz.map(|quiz| (quiz.question, 110)).chain(options).chain([(part.title, 45)]);
+    let long = labels.filter(|(text, most)| text.chars().count() > *most);
+    faults.extend(long.map(|(text, most)| format!("over {most} characters: {text}")));
+    let storyboard = session.storyboard().expect("a storyboard");
+    for (word, _) in part.pieces().filter(|(_, is_marked)| *is_marked) {
+        let is_known = match storyboard.word(word) {
+            Some(word) => word.node.is_empty() || session.trace.node(word.node).is_some(),
+            None => session.trace.cast.iter().any(|actor| actor.name == word),
+        };
+        if !is_known && part.words.iter().all(|(own, _)| own != word) {
+            faults.push(format!("{} marks “{word}”, which this run does not have", part.id));
+        }
+    }
+    faults
+}

@@ -1,0 +1,119 @@
+//! The tests of a story whose chapters are functions of their runs. A pattern declares a
+//! [`Subject`] in its `tests/story.rs`, and calls [`story_tests!`](crate::story_tests).
+//!
+//! | Test | Checks |
+//! |---|---|
+//! | Pinned | The unchanged chapters equal `tests/chapters.txt` |
+//! | Complete | Every combination of the settings above the scene has a written branch |
+//! | Reached | `tests/branches.txt` has each distinct wording, and every sentence of the source |
+//! | True | An oracle confirms each answer and each remedy, also under faults |
+//! | Drawn | The scenes of the links in `tests/branches.txt` are laid out, and have their focus |
+//!
+//! `UPDATE=1` rewrites `tests/branches.txt`. No test proves prose, so read its diff.
+
+mod branches;
+mod cases;
+mod checks;
+mod literals;
+mod pinned;
+
+use crate::lesson::AnyLesson;
+use crate::link::Link;
+use crate::run::Trace;
+use course::catalog::Catalog;
+use session::Session;
+use std::path::PathBuf;
+
+pub use course::catalog::CatalogEntry;
+
+/// A question of a chapter.
+pub struct Asked<'t> {
+    pub trace: &'t Trace,
+    /// The id of the part that asks.
+    pub part: &'static str,
+    /// The event of that part.
+    pub event: u32,
+    /// The event of the part that shows the answer.
+    pub decided: u32,
+    pub question: &'static str,
+}
+
+/// A pattern under test. Its oracles read a run's events, messages, cards and metrics, and none of
+/// the code that tells the story.
+pub struct Subject {
+    pub entry: fn() -> CatalogEntry,
+    /// The folder of the pattern's crate.
+    pub folder: &'static str,
+    /// Queries that reach sentences which need a fault or a setting from the drawer.
+    pub other_runs: &'static [&'static str],
+    /// Whether this option is a true answer. Panics on a question that it does not know.
+    pub is_true: fn(&Asked, &str) -> bool,
+    /// Whether the run has the problem that the further run with this id is about.
+    pub has_problem: fn(&Trace, &str) -> bool,
+}
+
+impl Subject {
+    fn catalog(&self) -> Catalog {
+        Catalog::new(vec![(self.entry)()])
+    }
+
+    fn name(&self) -> &'static str {
+        (self.entry)().about.name
+    }
+
+    fn lesson(&self) -> &'static dyn AnyLesson {
+        self.catalog().get(self.name()).expect("the pattern")
+    }
+
+    fn open(&self, link: Link) -> Session {
+        Session::open(&self.catalog(), link).expect("the pattern")
+    }
+
+    fn open_query(&self, query: &str) -> Session {
+        self.open(Link::parse(&format!("{}?{query}", self.name())))
+    }
+
+    fn path(&self, name: &str) -> PathBuf {
+        PathBuf::from(self.folder).join(name)
+    }
+}
+
+/// Fails with the first of `faults`, if there are any.
+#[track_caller]
+fn assert_none(mut faults: Vec<String>) {
+    const SHOWN: usize = 25;
+    let count = faults.len();
+    faults.truncate(SHOWN);
+    assert!(faults.is_empty(), "{count} faults:\n{}", faults.join("\n"));
+}
+
+/// Defines the tests for this [`Subject`].
+#[macro_export]
+macro_rules! story_tests {
+    ($subject:expr) => {
+        #[test]
+        fn the_unchanged_chapters_are_pinned() {
+            $subject.assert_pinned();
+        }
+
+        #[test]
+        fn every_setting_above_the_scene_has_a_written_branch() {
+            $subject.assert_complete();
+        }
+
+        #[test]
+        fn every_sentence_is_reached_and_recorded() {
+            $subject.assert_reached();
+        }
+
+        #[test]
+        fn answers_and_remedies_are_true_under_faults_and_other_settings() {
+            $subject.assert_true_when_disturbed();
+        }
+
+        #[test]
+        fn every_branch_is_drawn() {
+            $subject.assert_drawn();
+        }
+    };
+}

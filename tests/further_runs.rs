@@ -4,6 +4,7 @@
 use crate::guide::facts::false_facts;
 use patternscope::draw::Room;
 use patternscope::lesson::storyboard::Chapter;
+use patternscope::lesson::telling::ToldPart;
 use patternscope::link::Link;
 use patternscope::session::progress::Progress;
 use patternscope::session::{Action, Session};
@@ -141,7 +142,7 @@ fn next_and_the_button_play_a_further_run_inside_its_chapter() {
     for case in cases() {
         let (id, old_link) = (case.id(), case.own_run_at(case.index));
         assert_eq!(part_id(&old_link), Some(id));
-        let part = &case.chapter.parts[case.index];
+        let part = &ToldPart::from(&case.chapter.parts[case.index]);
         assert_eq!(old_link.offered_runs(part), part.runs);
         let by_next = case.own_run_at(case.index - 1).update(&catalog, Action::Onward);
         let by_button = old_link.update(&catalog, Action::Open(Box::new(case.link.clone())));

@@ -5,7 +5,8 @@ mod clutter;
 use testing::support;
 
 use patternscope::draw::{POSTER, Room, Scene, Subject, layout_problems};
-use patternscope::lesson::storyboard::{Chapter, Part, Storyboard};
+use patternscope::lesson::storyboard::{Chapter, Storyboard};
+use patternscope::lesson::telling::ToldPart;
 use patternscope::lesson::{AnyLesson, Direction, SortedMap};
 use patternscope::link::Link;
 use patternscope::run::Trace;
@@ -94,7 +95,7 @@ fn stops(pattern: &str, chapter: &Chapter) -> Vec<Session> {
 }
 
 /// Whether `session` is at the run and the event that `part` is about.
-fn shows_picture(session: &Session, part: &Part) -> bool {
+fn shows_picture(session: &Session, part: &ToldPart) -> bool {
     match part.further_run(&session.link.pattern) {
         Some((link, event)) => link.same_run_in_any_order(&session.link) && event == session.cursor,
         None => part.event == session.cursor,
@@ -144,7 +145,7 @@ fn the_highlights_and_lasting_cues_of_a_part_stay_as_long_as_its_text() {
         let (part, direction) = (session.part().expect("a part"), session.direction());
         assert_eq!(session.page().parts[0].name, part.id, "{}", session.link);
         assert_eq!(direction.focus, part.focus, "{}", session.link);
-        let parts = session.chapter().expect("a chapter").1.parts;
+        let parts = &session.chapter().expect("a chapter").1.parts;
         let next = parts.iter().find(|next| next.event > session.cursor);
         for cue in part.cues {
             let is_shared = next.is_some_and(|next| next.cues.contains(cue));

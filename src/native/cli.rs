@@ -1,6 +1,7 @@
 //! The command-line flags, with their `--help` texts, their conflicts, and the valid values of
 //! `--seeds`, `--room` and `--completions`. `docs/command-line.md` is the manual.
 
+use super::story::{Change, parse_change};
 use super::threads::{default_threads, parse_threads};
 use crate::draw::Room;
 use crate::exercise::gradebook::Repeats;
@@ -43,6 +44,12 @@ pub(super) struct Cli {
     /// The layout for --scene: wide (the default), presenting or narrow
     #[arg(long, value_name = "NAME", value_parser = room, help_heading = "Export")]
     pub(super) room: Option<Room>,
+    /// Print the story that the page tells, with its questions and further runs
+    #[arg(long, group = "mode", help_heading = "Export")]
+    pub(super) story: bool,
+    /// With --story or --scene, first change a setting as the page does; may be repeated
+    #[arg(long, value_name = "NAME=VALUE", value_parser = parse_change, help_heading = "Export")]
+    pub(super) set: Vec<Change>,
     /// Print a Mermaid sequence diagram
     #[arg(long, group = "mode", help_heading = "Export")]
     pub(super) mermaid: bool,
@@ -57,7 +64,7 @@ pub(super) struct Cli {
     #[arg(long, value_name = "FILE", num_args = 1.., help_heading = "Your own log")]
     #[arg(conflicts_with_all = ["links", "scene", "room", "algorithm", "seeds", "variants"])]
     #[arg(conflicts_with_all = ["sweep", "check", "grade", "serve", "pages", "completions"])]
-    #[arg(conflicts_with = "break_it")]
+    #[arg(conflicts_with_all = ["break_it", "story", "set"])]
     pub(super) log: Vec<PathBuf>,
     /// A regular expression for one event of the log, with the groups host and event
     #[arg(long, value_name = "REGEX", requires = "log", help_heading = "Your own log")]

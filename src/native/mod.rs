@@ -11,6 +11,7 @@ mod print;
 mod model_check;
 mod serve;
 mod site;
+mod story;
 mod threads;
 
 use crate::lesson::AnyLesson;
@@ -47,6 +48,9 @@ pub fn main(args: impl Iterator<Item = String>) -> ExitCode {
 fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
     if cli.threads.is_some() && cli.check.is_none() {
         return Err("--threads needs --check".to_string());
+    }
+    if !cli.set.is_empty() && !cli.story && !cli.scene {
+        return Err("--set needs --story or --scene".to_string());
     }
     if let Some(path) = &cli.engine {
         if cli.grade.is_none() && cli.challenge.is_none() && cli.links.is_empty() {

@@ -7,6 +7,7 @@
 
 use super::break_it::break_it;
 use super::cli::{Cli, rejected};
+use super::story::{self, Change};
 use super::{model_check, threads};
 use crate::draw::Room;
 use crate::export::json::{SeedLine, WithQuestions, transcript};
@@ -14,7 +15,6 @@ use crate::export::mermaid::{mermaid, size_warning};
 use crate::export::shiviz::shiviz;
 use crate::lesson::AnyLesson;
 use crate::link::Link;
-use crate::patterns::catalog;
 use crate::run::Trace;
 use crate::session::survey::Survey;
 use crate::session::variants::Variants;
@@ -40,7 +40,8 @@ pub(super) enum OutputFormat {
     Mermaid,
     Shiviz,
     Svg,
-    Scene(Room),
+    Scene(Room, Vec<Change>),
+    Story(Vec<Change>),
     Seeds(Range<u64>),
     Variants(String),
     Sweep(String),
@@ -64,7 +65,8 @@ pub(super) fn output_format(cli: &Cli) -> Result<OutputFormat, String> {
     let formats = [
         cli.json.then_some(OutputFormat::Json),
         cli.svg.then_some(OutputFormat::Svg),
-        cli.scene.then_some(OutputFormat::Scene(cli.room.unwrap_or(Room::Wide))),
+        cli.scene.then(|| OutputFormat::Scene(cli.room.unwrap_or(Room::Wide), cli.set.clone())),
+        cli.story.then(|| OutputFormat::Story(cli.set.clone())),
         cli.mermaid.then_some(OutputFormat::Mermaid),
         cli.shiviz.then_some(OutputFormat::Shiviz),
         cli.algorithm.then_some(OutputFormat::Algorithm),
@@ -116,10 +118,11 @@ pub(super) fn print(
             let trace = run_and_warn(lesson, link);
             write!(out, "{}", diagram_svg(&canonical_link(lesson, link, &trace), &trace))
         }
-        OutputFormat::Scene(room) => {
-            let session = Session::open(&catalog(), link.clone()).expect("the pattern was found");
-            warn(session.complaints());
-            write!(out, "{}", session.scene_svg(room, DRAWING_CSS))
+        OutputFormat::Scene(room, changes) => {
+            write!(out, "{}", open_and_warn(link, &changes)?.scene_svg(room, DRAWING_CSS))
+        }
+        OutputFormat::Story(changes) => {
+            write!(out, "{}", open_and_warn(link, &changes)?.printed_story())
         }
         OutputFormat::Variants(name) => {
             let link = &canonical_link(lesson, link, &run_and_warn(lesson, link));
@@ -174,6 +177,12 @@ fn run_and_warn(lesson: &dyn AnyLesson, link: &Link) -> Trace {
     let trace = lesson.run(link);
     warn(&trace.complaints);
     trace
+}
+
+fn open_and_warn(link: &Link, changes: &[Change]) -> io::Result<Session> {
+    let (session, warnings) = story::open(link, changes).map_err(io::Error::other)?;
+    warn(warnings);
+    Ok(session)
 }
 
 fn warn(warnings: impl IntoIterator<Item = impl Display>) {

@@ -45,13 +45,41 @@ fn break_prints_a_failing_link_or_says_that_it_found_none() {
 
 #[test]
 fn formats_without_a_place_for_complaints_report_them_on_standard_error() {
-    let formats = "--svg --scene --mermaid --shiviz --algorithm --variants=w --seeds=1..2";
+    let formats = "--svg --scene --story --mermaid --shiviz --algorithm --variants=w --seeds=1..2";
     for flag in formats.split(' ') {
         let output = command(&[flag, "quorum?r=9"]);
         let stderr = String::from_utf8_lossy(&output.stderr);
         assert!(output.status.success() && stderr.contains("r=9"), "{flag}: {stderr}");
         assert!(!stdout(&command(&[flag, "quorum"])).is_empty(), "{flag}");
     }
+}
+
+#[test]
+fn story_prints_the_chapter_after_each_change_as_the_page_makes_it() {
+    let text = stdout(&command(&["--story", "quorum", "--set", "n=7", "--set", "r=1"]));
+    let link = Link::parse(text.lines().next().unwrap());
+    assert_eq!((link.param("n"), link.param("r")), (Some("7"), Some("1")), "{text}");
+    assert!(link.origin() == Some("chapter.2") && !link.acts.is_empty(), "{text}");
+    assert_eq!(text, stdout(&command(&["--story", &link.address()])));
+    assert!(text.contains("\n[three-of-five] event 0: ") && text.contains("\n  Question: "));
+    assert!(stdout(&command(&["--story", "quorum?seed=1"])).contains("\n[ending] event "));
+}
+
+#[test]
+fn a_bad_change_is_refused_and_a_value_out_of_range_is_reported() {
+    for (args, complaint) in [
+        (&["--story", "quorum", "--set", "x=1"][..], "choose one of: n, "),
+        (&["--story", "quorum", "--set", "r=many"], "--set r=many: "),
+        (&["--story", "quorum", "--set", "r"], "as in n=7"),
+        (&["--json", "quorum", "--set", "r=1"], "--set needs --story or --scene"),
+    ] {
+        let output = command(args);
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        assert!(!output.status.success() && stderr.contains(complaint), "{args:?}: {stderr}");
+    }
+    let clamped = command(&["--scene", "quorum", "--set", "r=9"]);
+    let stderr = String::from_utf8_lossy(&clamped.stderr);
+    assert!(clamped.status.success() && stderr.contains("R can be at most 5"), "{stderr}");
 }
 
 #[test]

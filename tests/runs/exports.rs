@@ -332,8 +332,8 @@ fn pictures_are_well_formed_and_stand_alone() {
                     Err(why) => panic!("{link} at {at}: {why}"),
                 }
                 assert!(text.starts_with("<svg xmlns=\"http://www.w3.org/2000/svg\""), "{link}");
+                let rest = text.replacen("http://www.w3.org/2000/svg", "", 1);
                 for word in ["var(", "NaN", "http:", "url(", "@import", "<script"] {
-                    let rest = text.replacen("http://www.w3.org/2000/svg", "", 1);
                     assert!(!rest.contains(word), "{link} at {at}: the picture says {word}");
                 }
             }

@@ -176,7 +176,7 @@ fn amount(editor: Editor, value: Value, id: &str) -> Html {
                 { off_switch(editor.clone(), value, id) }
             }
             if value != Value::Off && most.saturating_sub(least) <= STOPS_MAX {
-                { slider(editor.clone(), value, (least, most)) }
+                { slider(editor.clone(), value) }
                 <output id={id.to_string()}>{ param.text(value) }</output>
             } else if value != Value::Off {
                 <TypedSetting editor={editor.clone()} id={id.to_string()} class="text" />

@@ -2,7 +2,7 @@
 //! a second click deselects, and a Shift-click compares two nodes. Also sets the scene's minimum
 //! text size and the ring's maximum zoom. On a small stage, the ring is compact.
 //!
-//! `partition_gesture.rs` handles drags.
+//! `partition_gesture.rs` and `setting_lines.rs` handle drags.
 
 pub mod animation;
 mod announcer;
@@ -26,6 +26,7 @@ pub mod ring;
 pub mod scene;
 pub mod scene_patch;
 pub mod selection_menu;
+mod setting_lines;
 
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
@@ -45,6 +46,7 @@ use patternscope::view::ring::overlay::Side;
 use patternscope::view::{Target, TopologyOptions};
 use ring::Ring;
 use scene::{Fitted, SceneView};
+use setting_lines::SettingLines;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -141,7 +143,11 @@ pub fn Stage(props: &Props) -> Html {
             send.emit(Action::Select(if target == selected { None } else { target }));
         })
     };
-    let drag = on_drag(session.trace.clone(), options.clone(), fitted.clone(), ring, line.setter());
+    let drag = if session.offers_split() {
+        on_drag(session.trace.clone(), options.clone(), fitted.clone(), ring, line.setter())
+    } else {
+        Callback::noop()
+    };
     let gestures = Gestures { pick, hover: props.on_hover(), drag, pinch: Callback::from(|_| ()) };
     let panel = props.panel();
     let branches = session.can_branch() && !props.is_editing;
@@ -171,7 +177,8 @@ pub fn Stage(props: &Props) -> Html {
             onfocusin={touch.reform(drop)}>
             { loader }
             if let Some((fitted, acting)) = fitted.zip(acting) {
-                <SceneView session={session.clone()} {fitted} {gestures} {acting} />
+                <SceneView session={session.clone()} fitted={fitted.clone()} {gestures} {acting} />
+                <SettingLines panel={panel.clone()} {fitted} />
             } else if let Some(ring) = ring.filter(|_| measured) {
                 { (ring.drawing)(svg::Props {
                     scene: Rc::new((ring.topology)(&session.trace, session.cursor, &options)),

@@ -12,6 +12,7 @@ use crate::widgets::gesture::{Drag, Phase};
 use crate::widgets::icon::icon;
 use crate::widgets::svg::number;
 use patternscope::live::Act;
+use patternscope::patterns::kit::words::listed;
 use patternscope::run::Trace;
 use patternscope::session::{NodeId, Session};
 use patternscope::view::ring::overlay::Side;
@@ -128,11 +129,11 @@ pub fn cut_menu(
     }
 }
 
-/// Joins node codes with spaces, abbreviating a long list.
+/// Lists the names of `nodes`, abbreviating a long list.
 fn abbreviate(trace: &Trace, nodes: &[NodeId]) -> String {
-    let all: Vec<&str> = nodes.iter().map(|id| trace.cast[id.index()].code.as_str()).collect();
+    let all: Vec<&str> = nodes.iter().map(|id| trace.name(*id)).collect();
     match all.len() {
-        0..=4 => all.join(" "),
-        many => format!("{} and {} more", all[..3].join(" "), many - 3),
+        0..=3 => listed(&all),
+        many => format!("{} and {} more", all[..2].join(", "), many - 2),
     }
 }

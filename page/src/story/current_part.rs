@@ -8,7 +8,7 @@ use crate::lazy::{LazyView, lazy};
 use crate::panel::Panel;
 use patternscope::guide::offered_links;
 use patternscope::lesson::narration::ENDING;
-use patternscope::lesson::storyboard::Part;
+use patternscope::lesson::telling::ToldPart;
 use patternscope::run::trace::NarratedPart;
 use patternscope::session::tour::Page;
 use yew::prelude::*;
@@ -78,7 +78,7 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
 }
 
 /// The extras below `part`: its "More detail" text and its links to other runs.
-fn extras(panel: &Panel, part: &Part) -> Html {
+fn extras(panel: &Panel, part: &ToldPart) -> Html {
     let run = |(label, query): &(&'static str, &'static str)| {
         let link = offered_links::run(&panel.session.link.pattern, query);
         html! { <a class="button" data-test="offered-run" href={href(&link)}>{ *label }</a> }
@@ -86,7 +86,7 @@ fn extras(panel: &Panel, part: &Part) -> Html {
     let runs = panel.session.offered_runs(part);
     html! {
         <>
-            { more_detail(part.id, part.detail) }
+            { more_detail(part.id, &part.detail) }
             if !runs.is_empty() {
                 <div class="offered">{ for runs.iter().map(run) }</div>
             }
@@ -95,12 +95,12 @@ fn extras(panel: &Panel, part: &Part) -> Html {
 }
 
 /// The folded `text`, if there is one. It folds again when `key` changes.
-pub fn more_detail(key: &'static str, text: &'static str) -> Html {
+pub fn more_detail(key: &'static str, text: &str) -> Html {
     html! {
         if !text.is_empty() {
             <details class="more-detail" {key}>
                 <summary>{ "More detail" }</summary>
-                <p>{ text }</p>
+                <p>{ text.to_string() }</p>
             </details>
         }
     }

@@ -27,13 +27,7 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
                 onpointerleave={leave} {title} onclick={panel.on(go_to_stop(panel, stop))}></i>
         }
     };
-    let mut segments: Vec<Html> = (1..).zip(&stops).map(bar).collect();
-    // A part that a changed run lacks keeps its place. Dimming it early would be a spoiler.
-    for place in session.missing_parts().iter().rev() {
-        let is_passed = *place < page.number || session.ends_chapter();
-        let class = classes!("bar", is_passed.then_some("missing"));
-        segments.insert(*place, html! { <i {class}></i> });
-    }
+    let segments = (1..).zip(&stops).map(bar);
     let has_chapter = session.chapter().is_some();
     // Hidden from screen readers, because Back and Next lead to the same parts.
     let bars = html! { <div class="bars" aria-hidden="true">{ for segments }</div> };
@@ -62,20 +56,14 @@ fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
 }
 
 fn count(panel: &Panel, page: &Page) -> Html {
-    let text = match panel.session.part_count(page) {
+    let text = match (page.number, page.of) {
         (0, all) => pluralize(all as u64, "part"),
         (number, all) => format!("Part {number} of {all}"),
     };
-    let session = &panel.session;
-    let parts = session.chapter().map_or(0, |(_, chapter)| chapter.parts.len());
-    let added = (0..parts).filter(|index| session.origin_of(*index).is_none()).count();
     html! {
         <>
             <span class="number">{ text }</span>
-            if added > 0 {
-                <span class="added" data-test="added-parts">
-                    { format!("{added} added for your run") }</span>
-            } else if panel.session.starts_over() {
+            if panel.session.starts_over() {
                 <span class="new-run" data-test="new-run">{ "a new run starts here" }</span>
             }
         </>

@@ -1,7 +1,9 @@
 //! Shows the story's Back and Next buttons. Chooses the label of the Next button, such as "Next
 //! part", "Next chapter" or "Skip question".
 
+use crate::app::navigate;
 use crate::drawer::{Change, use_drawer};
+use crate::owner::tab;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::session::{Action, Guess};
@@ -12,12 +14,18 @@ use yew::prelude::*;
 #[component]
 pub fn StepButtons(panel: &Panel) -> Html {
     let (session, drawer) = (&panel.session, use_drawer());
-    let is_first = session.cursor <= if session.hides_story() { 0 } else { session.trace.opening };
+    // A worksheet's item is one chapter.
+    let previous = session.before_chapter().filter(|_| tab().is_last_item().is_none());
+    let is_first = session.is_at_start() && previous.is_none();
+    let back = match previous {
+        Some(link) => Callback::from(move |_: MouseEvent| navigate(&link)),
+        None => panel.on(Action::Beat(-1)),
+    };
     let onclick = move |_: MouseEvent| drawer.iter().for_each(|it| it.dispatch(Change::MoveOn));
     html! {
         <div class="steps" {onclick}>
             <button class="button" data-test="beat-back" disabled={is_first}
-                onclick={panel.on(Action::Beat(-1))}>{ "Back" }</button>
+                onclick={back}>{ "Back" }</button>
             { next_button(panel, "beat-next") }
         </div>
     }

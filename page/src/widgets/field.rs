@@ -252,7 +252,7 @@ fn amount(editor: &Editor, value: Value, id: &str) -> Html {
                 }
             </div>
             if has_slider && !off {
-                { slider(editor.clone(), value, (least, most)) }
+                { slider(editor.clone(), value) }
             }
         </>
     }
@@ -282,20 +282,24 @@ pub fn off_switch(editor: Editor, value: Value, id: &str) -> Html {
 }
 
 /// A slider for a number from `least` to `most`. Renders nothing if `value` is not a number.
-pub fn slider(editor: Editor, value: Value, (least, most): (i64, i64)) -> Html {
+pub fn slider(editor: Editor, value: Value) -> Html {
     let Value::Number(amount) = value else {
         return html! {};
     };
+    let (least, most) = editor.param.scale_for(editor.values());
     let (whole, part) = ((most - least).max(1), amount - least);
     let style = format!("--done:{}%", part * 100 / whole);
     let (label, text) = (editor.param.label, editor.param.text(value));
     let oninput = Callback::from(move |event: InputEvent| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        if let Ok(amount) = input.value().parse() {
-            if editor.is_locked() {
-                input.set_value(&(least + part).to_string());
+        if let Ok(wanted) = input.value().parse::<i64>() {
+            // The knob stops at the end of the range, which may lie inside the scale.
+            let (low, high) = editor.param.range_for(editor.values());
+            let shown = if editor.is_locked() { amount } else { wanted.clamp(low, high) };
+            if shown != wanted {
+                input.set_value(&shown.to_string());
             }
-            editor.set(Value::Number(amount));
+            editor.set(Value::Number(wanted));
         }
     });
     html! {

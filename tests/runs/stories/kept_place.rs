@@ -3,6 +3,7 @@
 use super::open;
 use super::walk::set;
 use patternscope::lesson::storyboard::Part;
+use patternscope::lesson::telling::ToldPart;
 use patternscope::lesson::{AnyLesson, Kind, Param, Value, Values};
 use patternscope::link::Link;
 use patternscope::session::{Action, Session, Undo};
@@ -35,7 +36,7 @@ fn steps(param: &Param, values: &Values) -> Vec<String> {
 
 /// Returns the words of a part's title and text, without its numbers, its nodes' letters, and the
 /// endings and conjunctions that depend on them.
-fn words(part: &Part) -> Vec<String> {
+fn words(part: &ToldPart) -> Vec<String> {
     const NUMBERS: &str = "one two three four five six seven eight nine second third fourth both \
                            all and or ms";
     let text = format!("{} {}", part.title, part.text).to_lowercase().replace("replies", "reply");
@@ -145,7 +146,7 @@ fn a_shared_link_opens_the_same_chapter_and_part() {
     let changed = set(&open(Link::parse("quorum?at=20.1")), "r", "4");
     let opened = open(Link::parse(&changed.share().address()));
     assert_eq!((id(&changed), id(&opened)), ("newest-wins", "newest-wins"));
-    assert_eq!(opened.part_count(&opened.page()), (6, 9));
+    assert_eq!((opened.page().number, opened.page().of), (6, 9));
     assert_eq!(opened.complaints().count(), 0);
     assert!(set(&changed, "r", "3").link.notes.is_empty(), "the chapter's own run needs no note");
     assert!(open(Link::parse("quorum?r=4")).chapter().is_none(), "a stored link keeps its story");
@@ -153,10 +154,9 @@ fn a_shared_link_opens_the_same_chapter_and_part() {
 }
 
 #[test]
-fn a_missing_part_keeps_its_number_and_the_reader_returns_to_it() {
+fn the_reader_returns_to_a_part_that_a_change_had_removed() {
     let without = set(&open(Link::parse("quorum?at=19")), "r", "1");
     assert_eq!(id(&without), "asks-every-clinic");
-    assert_eq!(without.missing_parts().first(), Some(&4));
     assert_eq!(id(&set(&without, "r", "4")), "replies-disagree");
 }
 

@@ -2,12 +2,14 @@
 //! the adaptive story, `placed.rs` the chapter that the page shows, and each complete pattern
 //! has a file with its oracle.
 
+mod changes;
 mod failure_detector;
 mod federated_query;
 mod idempotency;
 mod kept_place;
 mod leader_follower;
 mod lease;
+mod navigation;
 mod oracle;
 mod placed;
 mod quorum;

@@ -4,6 +4,7 @@ use super::oracle::Oracle;
 use super::{open, walk};
 use patternscope::lesson::AnyLesson;
 use patternscope::lesson::storyboard::Part;
+use patternscope::lesson::telling::ToldPart;
 use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::run::trace::PropertyStatus;
@@ -11,14 +12,15 @@ use patternscope::session::{Action, Session};
 use test_catalog::{catalog, has_quotas};
 
 /// Returns all that a reader can read of `part`.
-fn wording(part: &Part) -> String {
-    let quiz = part.quiz.iter().flat_map(|it| [&[it.question, it.reason][..], it.options].concat());
-    let texts: Vec<&str> = [part.title, part.text, part.detail].into_iter().chain(quiz).collect();
+fn wording(part: &ToldPart) -> String {
+    let quiz =
+        part.quiz.iter().flat_map(|it| [&[it.question, &it.reason][..], it.options].concat());
+    let texts: Vec<&str> = [part.title, &part.text, &part.detail].into_iter().chain(quiz).collect();
     texts.join(" ").replace('\u{a0}', " ")
 }
 
 /// Returns the parts that keep a written part's text, each with that written part.
-fn retold_parts(session: &Session) -> Vec<(&'static Part, &'static Part)> {
+fn retold_parts(session: &Session) -> Vec<(&ToldPart, &'static Part)> {
     let (index, chapter) = session.chapter().unwrap();
     let written = session.storyboard().unwrap().chapters[index].parts;
     let shown = chapter.parts.iter().filter(|part| part.event <= session.trace.last());
@@ -60,7 +62,9 @@ pub fn faults(lesson: &dyn AnyLesson, session: &Session) -> Vec<String> {
     let (trace, own) = (&session.trace, own_run(session));
     let (chapter, mut all) = (session.chapter().unwrap().1, Vec::new());
     let has_ending = trace.beats.iter().any(|part| part.name == "ending");
-    if !has_ending && outcome(trace) != outcome(&own.trace) {
+    if lesson.story().is_some() {
+        all.extend((!chapter.fits).then(|| "no branch fits".to_string()));
+    } else if !has_ending && outcome(trace) != outcome(&own.trace) {
         all.push("the run ends differently, and the chapter does not say how".to_string());
     }
     if !chapter.parts.is_sorted_by_key(|part| part.event) || chapter.parts[0].event > trace.opening
@@ -82,7 +86,7 @@ fn outcome(trace: &Trace) -> (Vec<&str>, bool) {
 
 /// Returns each node that `part` names and the run lacks, and each vector in its text that the
 /// run's captions do not have.
-fn unknown_figures(session: &Session, part: &Part, written: &Part) -> Vec<String> {
+fn unknown_figures(session: &Session, part: &ToldPart, written: &Part) -> Vec<String> {
     let (trace, storyboard) = (&session.trace, session.storyboard().unwrap());
     let marked = part.pieces().filter(|(_, is_marked)| *is_marked);
     let nodes = marked.filter_map(|(text, _)| storyboard.word(text)).map(|word| word.node);
@@ -96,9 +100,9 @@ fn unknown_figures(session: &Session, part: &Part, written: &Part) -> Vec<String
 }
 
 /// Returns each swap for `part` whose words no chapter has, as after rewording.
-fn unused_swaps(lesson: &dyn AnyLesson, trace: &Trace, part: &Part) -> Vec<String> {
+fn unused_swaps(lesson: &dyn AnyLesson, trace: &Trace, part: &ToldPart) -> Vec<String> {
     let parts = lesson.storyboard().unwrap().chapters.iter().flat_map(|chapter| chapter.parts);
-    let texts: String = parts.map(|part| wording(part) + &part.focus.join(" ")).collect();
+    let texts: String = parts.map(|part| wording(&part.into()) + &part.focus.join(" ")).collect();
     let retold = (lesson.retellings().retell)(part.id, trace, part.event).unwrap();
     let unused = retold.swaps.iter().filter(|(words, _)| !texts.contains(words));
     unused.map(|(words, _)| format!("no text has “{words}”, which “{}” swaps", part.id)).collect()
@@ -134,7 +138,7 @@ fn in_its_own_run_every_part_is_retold_word_for_word() {
                     None => (own.clone(), written.event),
                 };
                 let part = &session.chapter().unwrap().1.parts[position - 1];
-                let is_same = wording(part) == wording(written)
+                let is_same = wording(part) == wording(&written.into())
                     && (part.cues, part.focus) == (written.cues, written.focus)
                     && (part.event == event || self_placed.contains(&part.id));
                 faults.extend((!is_same).then(|| format!("{pattern} {}: {part:?}", written.id)));
@@ -144,9 +148,9 @@ fn in_its_own_run_every_part_is_retold_word_for_word() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
-fn part_of(link: &str, id: &str) -> Option<&'static Part> {
+fn part_of(link: &str, id: &str) -> Option<ToldPart> {
     let session = open(Link::parse(link));
-    retold_parts(&session).into_iter().map(|(part, _)| part).find(|part| part.id == id)
+    retold_parts(&session).into_iter().map(|(part, _)| part).find(|part| part.id == id).cloned()
 }
 
 #[test]

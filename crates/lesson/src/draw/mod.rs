@@ -27,6 +27,7 @@ mod color;
 mod geometry;
 mod item;
 mod scene;
+mod setting_line;
 mod shape;
 mod sign;
 pub mod text;
@@ -39,6 +40,8 @@ pub use geometry::{Anchor, Point, Rect};
 pub use item::{Item, Subject};
 pub use layout_check::layout_problems;
 pub use scene::{POSTER, Room, Scene};
+#[doc(hidden)]
+pub use setting_line::SettingLine;
 pub use shape::{Dash, Geometry, Shape, Text};
 pub use sign::Sign;
 pub use track::Track;

@@ -19,3 +19,9 @@ pub struct Direction {
     /// message is visible only at the event in which it is lost.
     pub losses_after: Option<u32>,
 }
+
+impl Direction {
+    /// The cue of a scene that shows only a part of the network, and so offers no split.
+    #[doc(hidden)]
+    pub const CLOSE_UP: &'static str = "close-up";
+}

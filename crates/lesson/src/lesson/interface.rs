@@ -20,7 +20,7 @@ use super::sweep::Sweep;
 use super::telling::Story;
 use super::tree::{Detail, Tree};
 use crate::check::{Check, Checking};
-use crate::draw::{Item, Room, Scene};
+use crate::draw::{Item, Room, Scene, SettingLine};
 use crate::kit::trade_offs::TradeOffs;
 use crate::link::intervention::{Act, Arg, CommandSpec, OptionalCommand};
 use crate::link::params::{Params, Values};
@@ -354,6 +354,12 @@ pub trait Lesson: Protocol {
     /// depend on the settings and the available room.
     fn scene(&self, _shot: &Shot<'_, Self>, _room: Room) -> Option<Scene> {
         None
+    }
+
+    /// Returns the lines in `scene`, the scene of `shot`, that the reader can drag.
+    #[doc(hidden)]
+    fn setting_lines(&self, _shot: &Shot<'_, Self>, _scene: &Scene) -> Vec<SettingLine> {
+        Vec::new()
     }
 
     /// Draws the picture for the pattern's card on the home page, within

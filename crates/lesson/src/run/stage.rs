@@ -2,7 +2,7 @@
 //! `recorder/replay.rs` implements it for simulated runs.
 
 use super::trace::Trace;
-use crate::draw::{Item, Room, Scene};
+use crate::draw::{Item, Room, Scene, SettingLine};
 use crate::lesson::Direction;
 use crate::lesson::chart::{Chart, Distribution, Walk};
 use crate::lesson::inspect::{Card, Lasting};
@@ -55,6 +55,18 @@ pub trait Stage {
     /// this `Stage`.
     fn scene(&self, _trace: &Trace, _at: u32, _room: Room, _with: &Direction) -> Option<Scene> {
         None
+    }
+    /// Returns the [lines that the reader can drag](crate::lesson::Lesson::setting_lines) in a
+    /// result of `scene`.
+    #[doc(hidden)]
+    fn setting_lines(
+        &self,
+        _trace: &Trace,
+        _at: u32,
+        _scene: &Scene,
+        _with: &Direction,
+    ) -> Vec<SettingLine> {
+        Vec::new()
     }
     /// Draws the pattern's [poster](crate::lesson::Lesson::poster) after event `at` of `trace`.
     fn poster(&self, _trace: &Trace, _at: u32) -> Vec<Item> {

@@ -54,7 +54,7 @@ pub use engine::{algorithm, dispatcher, gaps, monitor, protocol, service, swim};
 pub use engine::{message, phi, suspicion_level, watch};
 pub use settings::{Action, Detector, FailureDetector, Latency, Mistake, Model, Workload};
 
-use crate::draw::{Item, Room, Scene};
+use crate::draw::{Item, Room, Scene, SettingLine};
 use crate::lesson::narration::Narration;
 use crate::lesson::retelling::Retellings;
 use crate::lesson::storyboard::Storyboard;
@@ -112,6 +112,10 @@ impl Lesson for FailureDetector {
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
         scene::draw(self, shot, room)
+    }
+
+    fn setting_lines(&self, shot: &Shot<'_, Self>, scene: &Scene) -> Vec<SettingLine> {
+        scene::threshold_lines(self, shot, scene).unwrap_or_default()
     }
 
     fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {

@@ -2,7 +2,8 @@
 //! scene, the file shows the ring of cards. The drawing itself is in each pattern's folder.
 
 use crate::Session;
-use crate::draw::{Room, Scene};
+use crate::draw::{Room, Scene, SettingLine};
+use crate::lesson::Direction;
 use view::{Sheet, TopologyOptions, stage, svg, topology};
 
 impl Session {
@@ -12,6 +13,22 @@ impl Session {
             Some(clock) => self.trace.cued_live_scene((self.cursor, clock.now), room, self.cue),
             None => stage::scene(&self.trace, self.cursor, room, &self.direction()),
         }
+    }
+
+    /// Returns the lines that the reader can drag in `scene`, the scene at this moment. An exercise
+    /// has none, because it has its own list of settings.
+    #[doc(hidden)]
+    pub fn setting_lines(&self, scene: &Scene) -> Vec<SettingLine> {
+        if self.exercise.is_some() || self.live.is_some() {
+            return Vec::new();
+        }
+        self.trace.stage().setting_lines(&self.trace, self.cursor, scene, &self.direction())
+    }
+
+    /// Whether a line across the scene may split the network. A close-up shows too little of it.
+    #[doc(hidden)]
+    pub fn offers_split(&self) -> bool {
+        !self.direction().cues.contains(&Direction::CLOSE_UP)
     }
 
     /// Whether the story has just left one run for another: at the opening of a later chapter, or

@@ -3,7 +3,7 @@
 use super::branches::{GRID_POINTS, labels_of};
 use super::{Asked, Subject, assert_none};
 use crate::draw::Room;
-use crate::lesson::telling::{ADDED_FAULTS, Telling, ToldPart};
+use crate::lesson::telling::{ADDED_FAULTS, OTHER_SETTINGS, Telling, ToldPart};
 use session::{Session, first_difference};
 use view::stage;
 
@@ -140,9 +140,8 @@ impl Subject {
 /// Returns the limits of length that `part` exceeds, and its undeclared marked words.
 fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
     let mut faults = Vec::new();
-    let is_shared = [ADDED_FAULTS, "own-run"].contains(&part.id)
-        || part.id.starts_with("other-course")
-        || part.id == "other-settings";
+    let is_shared = [ADDED_FAULTS, OTHER_SETTINGS, "own-run"].contains(&part.id)
+        || part.id.starts_with("other-course");
     let words = part.text.split(' ').count();
     // The only part of a further run also tells the reader's other changes.
     let most = if is_shared || session.is_further_run() { SHARED_WORDS_MAX } else { WORDS_MAX };

@@ -14,6 +14,7 @@
 //! A computed style depends only on the names and classes of an element and its ancestors, so the
 //! style is memoized. Interactive states such as `:hover` match nothing.
 
+use crate::sim::sorted::sort_by_key;
 use simplecss::{AttributeOperator, PseudoClass, StyleSheet};
 
 /// The CSS properties that are exported, each as the presentation attribute of the same name. The
@@ -70,7 +71,7 @@ impl<'c> Cascade<'c> {
     /// Parses the rules of `css`, which must be the output of [`simplify_selectors`] and must not
     /// contain variables.
     pub(super) fn new(css: &'c str) -> Cascade<'c> {
-        Cascade { sheet: StyleSheet::parse(css), elements: Vec::new() }
+        Cascade { sheet: parse_rule_by_rule(css), elements: Vec::new() }
     }
 
     /// Returns the index of the child of `parent` that has this name and class, and adds that child
@@ -190,6 +191,15 @@ pub(super) fn simplify_selectors(css: &str) -> String {
     out
 }
 
+/// Parses `css`, which must have no nested blocks. At the end of each block, the parser counts the
+/// lines from the start of its input, so parsing the whole text at once takes quadratic time.
+fn parse_rule_by_rule(css: &str) -> StyleSheet<'_> {
+    let blocks = css.split_inclusive('}');
+    let mut rules: Vec<_> = blocks.flat_map(|block| StyleSheet::parse(block).rules).collect();
+    sort_by_key(&mut rules, |rule| rule.selector.specificity());
+    StyleSheet { rules }
+}
+
 /// Converts a declaration to SVG's presentation attributes. The shorthand `font: 600 12px serif`
 /// becomes four of them.
 fn as_attributes<'c>(name: &'c str, value: &'c str) -> Vec<(&'c str, &'c str)> {
@@ -291,6 +301,12 @@ mod tests {
             }
         }
         assert!(rules > 100, "{rules}");
+    }
+
+    #[test]
+    fn parsing_rule_by_rule_gives_the_rules_of_the_whole_sheet() {
+        let css = simplify_selectors(include_str!("../../../../static/drawing.css"));
+        assert_eq!(parse_rule_by_rule(&css).to_string(), StyleSheet::parse(&css).to_string());
     }
 
     #[test]

@@ -2,13 +2,13 @@
 //! loads: its header and playback controls. The live controls that replace them are in `page/src`.
 
 use super::{icon, live_selector, stage, story};
-use crate::lesson::storyboard::Part;
+use crate::lesson::telling::ToldPart;
 use crate::session::{SPEEDS, Session};
 use crate::view::number;
 use maud::{Markup, html};
 
 /// Renders the counterpart of `page/src/frame.rs`, with an empty stage and a closed drawer.
-pub(super) fn page(session: &Session, part: &Part) -> Markup {
+pub(super) fn page(session: &Session, part: &ToldPart) -> Markup {
     let hides_mechanism = session.chapter().is_some_and(|(_, chapter)| chapter.hides_mechanism);
     html! {
         div.lab.chaptered.no-mechanism[hides_mechanism] {

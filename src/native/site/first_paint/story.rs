@@ -5,14 +5,15 @@
 use super::{icon, live_selector};
 use crate::draw::Color;
 use crate::guide::terms::{Piece, Punctuated, punctuated};
-use crate::lesson::storyboard::{Part, Word};
+use crate::lesson::storyboard::Word;
+use crate::lesson::telling::ToldPart;
 use crate::lesson::text::split_vectors;
 use crate::link::Link;
 use crate::session::Session;
 use maud::{Markup, html};
 
 /// Renders the chapters, the text of `part`, and the Back and Next buttons.
-pub(super) fn column(session: &Session, part: &Part) -> Markup {
+pub(super) fn column(session: &Session, part: &ToldPart) -> Markup {
     html! {
         div.column {
             div.notices {}
@@ -72,7 +73,7 @@ fn progress(session: &Session) -> Markup {
     }
 }
 
-fn paragraph(session: &Session, part: &Part) -> Markup {
+fn paragraph(session: &Session, part: &ToldPart) -> Markup {
     let word = |text| session.storyboard().and_then(|storyboard| storyboard.word(text));
     html! {
         p {
@@ -113,7 +114,7 @@ pub(super) fn prose(text: &str) -> Markup {
     }
 }
 
-fn extras(session: &Session, part: &Part) -> Markup {
+fn extras(session: &Session, part: &ToldPart) -> Markup {
     html! {
         @if !part.detail.is_empty() {
             details.more-detail {
@@ -123,7 +124,7 @@ fn extras(session: &Session, part: &Part) -> Markup {
         }
         @if !part.runs.is_empty() {
             div.offered {
-                @for (label, query) in part.runs {
+                @for (label, query) in &part.runs {
                     @let link = Link::parse(&format!("{}?{query}", session.link.pattern));
                     a.button href={ "#" (link.address()) }
                         data-live=(live_selector("offered-run")) {

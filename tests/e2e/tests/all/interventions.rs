@@ -76,7 +76,7 @@ fn a_line_across_the_stage_splits_the_network() {
     // A vertical line left of the center, where A and B are.
     let line = ((x + width * 0.425, y + 12.0), (x + width * 0.425, y + height - 14.0));
     page.drag_from_to(line.0, line.1);
-    page.wait_text("[data-test=knife]", "|");
+    page.wait_text("[data-test=knife]", "Clinic A and Clinic B");
     page.click("[data-test=knife-split]");
     page.wait_until("the address", "location.hash.includes('.split.')");
     page.wait_for("[data-test=stage] [data-key^=cut-]");

@@ -7,6 +7,7 @@ mod all_values;
 mod assignments;
 mod break_it;
 mod challenges;
+mod changed_stories;
 mod charts;
 mod code_grading;
 mod compare_and_undo;

@@ -140,7 +140,6 @@ fn a_changed_chapter_keeps_its_part_after_a_reload_and_leads_on() {
     page.reload();
     page.wait_text("[data-test=beat-count]", "Part 8 of 9");
     page.wait_text(".telling h2", "The read repairs old copies");
-    page.wait_for(".bars .missing");
     page.wait_text("[data-test=own-settings]", "its own settings");
 }
 

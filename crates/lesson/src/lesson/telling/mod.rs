@@ -30,9 +30,10 @@ use super::storyboard::{Chapter, Storyboard};
 use crate::link::Link;
 use crate::run::trace::{self, NarratedPart};
 
-/// The id of the part about the faults that the reader has added. It may stand between a question
-/// and its answer.
+// The ids of the session's parts about the reader's faults and settings. They may stand between a
+// question and its answer.
 pub const ADDED_FAULTS: &str = "fault-added";
+pub const OTHER_SETTINGS: &str = "other-settings";
 
 /// A chapter as one run tells it. The fields are those of [`Chapter`].
 #[derive(Clone, Debug, PartialEq)]
@@ -97,7 +98,8 @@ impl Telling {
 
     /// Returns the index of the part that answers the question of the part with this index.
     pub fn answering(&self, index: usize) -> Option<usize> {
-        (index + 1..self.parts.len()).find(|next| self.parts[*next].id != ADDED_FAULTS)
+        (index + 1..self.parts.len())
+            .find(|next| ![ADDED_FAULTS, OTHER_SETTINGS].contains(&self.parts[*next].id))
     }
 
     /// Returns the part whose text is shown at `event`. If several parts share that event, it is

@@ -80,6 +80,7 @@ pub struct Param {
     /// Whether `off` is a valid value.
     pub can_be_off: bool,
     range: fn(&Values) -> (i64, i64),
+    scale: Option<(i64, i64)>,
     working: Option<WorkingRange>,
     default: fn(&Values) -> Value,
     applies: fn(&Values) -> bool,
@@ -98,6 +99,7 @@ impl Param {
             group,
             can_be_off: false,
             range,
+            scale: None,
             working: None,
             default,
             applies: |_| true,
@@ -145,6 +147,18 @@ impl Param {
     /// Sets the inclusive range, as a function of the parameters declared earlier.
     pub fn range(self, range: fn(&Values) -> (i64, i64)) -> Param {
         Param { range, ..self }
+    }
+
+    /// Gives the slider a fixed scale, although the range depends on other parameters.
+    #[doc(hidden)]
+    pub fn scale(self, scale: (i64, i64)) -> Param {
+        Param { scale: Some(scale), ..self }
+    }
+
+    /// Returns the ends of the slider under `values`.
+    #[doc(hidden)]
+    pub fn scale_for(&self, values: &Values) -> (i64, i64) {
+        self.scale.unwrap_or_else(|| self.range_for(values))
     }
 
     /// Sets the default, as a function of the parameters declared earlier.

@@ -5,7 +5,7 @@
 //! after its event. So the two most recently used states are cached. To reach the next event, the
 //! older of the two is advanced in place, which avoids copying a state.
 
-use crate::draw::{Item, Room, Scene};
+use crate::draw::{Item, Room, Scene, SettingLine};
 use crate::lesson::Lesson;
 use crate::lesson::chart::{Chart, Distribution, Walk};
 use crate::lesson::inspect::{Card, Lasting};
@@ -325,6 +325,16 @@ impl<L: Lesson> Stage for Replay<L> {
             return None;
         }
         self.with_shot(trace, at, direction, |shot| self.lesson.scene(shot, room))
+    }
+
+    fn setting_lines(
+        &self,
+        trace: &Trace,
+        at: u32,
+        scene: &Scene,
+        direction: &Direction,
+    ) -> Vec<SettingLine> {
+        self.with_shot(trace, at, direction, |shot| self.lesson.setting_lines(shot, scene))
     }
 
     fn poster(&self, trace: &Trace, at: u32) -> Vec<Item> {

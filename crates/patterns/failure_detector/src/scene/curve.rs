@@ -16,6 +16,8 @@ use crate::engine::suspicion_level::Fit;
 use crate::sim::Span;
 use crate::{FailureDetector, Model};
 
+/// The key of the item whose bounds are the frame of the inset's plot.
+pub(super) const SKETCH: &str = "sketch";
 /// Number of line segments in the curve.
 const SEGMENTS: u32 = 48;
 /// Number of recent gaps that are drawn as dots.
@@ -27,6 +29,7 @@ const LENS_RADIUS: f64 = 25.0;
 const PEAK_MAX: f64 = 150.0;
 
 /// The geometry of one service's curve. It is drawn in `frame`, whose bottom edge is the time axis.
+#[derive(Copy, Clone)]
 pub(super) struct Plot {
     model: Model,
     fit: Fit,
@@ -40,7 +43,7 @@ pub(super) struct Plot {
 }
 
 impl Plot {
-    fn new(detector: &FailureDetector, view: &MonitorView<'_>, frame: Rect) -> Plot {
+    pub(super) fn new(detector: &FailureDetector, view: &MonitorView<'_>, frame: Rect) -> Plot {
         let gaps = &view.watch.gaps;
         let limit = detector.crossing(gaps, detector.threshold());
         // Extend the axis only by doubling. If the axis grew in proportion to the limit, it would
@@ -61,6 +64,15 @@ impl Plot {
 
     pub(super) fn on_axis(&self, us: f64) -> Point {
         self.frame.at(self.frame.width * (us / self.end).clamp(0.0, 1.0), self.frame.height)
+    }
+
+    pub(super) fn frame(&self) -> Rect {
+        self.frame
+    }
+
+    /// Returns the gap at this x on the axis, in microseconds.
+    pub(super) fn gap_at(&self, x: f64) -> f64 {
+        self.end * ((x - self.frame.x) / self.frame.width).clamp(0.0, 1.0)
     }
 
     /// Returns the height of the curve at a gap of `us` microseconds, as a fraction of the maximum
@@ -129,7 +141,7 @@ pub(super) fn bare_plot(fleet: &Fleet<'_>, view: &MonitorView<'_>, frame: Rect) 
         Item::new(format!("gap-{index}"), Rect::around(at, 6.0, 6.0)).shape(dot).backdrop()
     });
     let limit = plot.vertical_line(plot.limit, frame.height.min(16.0));
-    Item::new("sketch", frame)
+    Item::new(SKETCH, frame)
         .shapes([
             Shape::line(&[plot.on_axis(0.0), plot.on_axis(plot.end)]).stroke(Color::Edge, 1.5),
             plot.area(0.0).tinted(Color::Request),

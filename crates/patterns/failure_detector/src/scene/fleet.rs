@@ -29,19 +29,10 @@ pub(super) fn draw(
     shot: &DetectorShot<'_>,
     room: Room,
 ) -> Option<Scene> {
-    // A timeout that ends before the next heartbeat hits all services, which takes the overview.
-    let suspects_all = detector.model == Model::Timeout && detector.timeout <= detector.heartbeat;
-    let framing = match (shot.has_cue(cue::CLOSE_UP) && !suspects_all, shot.has_cue(cue::TRAFFIC)) {
-        (true, false) => Framing::Board,
-        (true, true) if room != Room::Narrow => Framing::Traffic,
-        _ => Framing::Overview,
-    };
-    let layout = Layout::new(detector.services, room, framing)?;
-    let rows = detector.watched().filter_map(|id| Row::new(detector, shot, id)).collect();
-    let fleet = Fleet { detector, shot, layout, rows };
+    let fleet = Fleet::new(detector, shot, room)?;
     let subject = fleet.subject();
     let mut scene = Scene::new(room);
-    if framing == Framing::Overview {
+    if fleet.layout.framing == Framing::Overview {
         add_overview(&fleet, subject, &mut scene);
     } else {
         close_up::add(&fleet, subject, &mut scene);
@@ -120,7 +111,27 @@ pub(crate) fn shown_gaps(shot: &DetectorShot<'_>) -> Option<Gaps> {
 }
 
 impl<'s> Fleet<'s> {
-    fn subject(&self) -> &Row<'s> {
+    /// Lays out `shot`. Returns `None` if its nodes do not fit into `room`.
+    pub(super) fn new(
+        detector: &'s FailureDetector,
+        shot: &'s DetectorShot<'s>,
+        room: Room,
+    ) -> Option<Fleet<'s>> {
+        // A timeout that ends before the next heartbeat hits all services, which takes the overview.
+        let suspects_all =
+            detector.model == Model::Timeout && detector.timeout <= detector.heartbeat;
+        let framing =
+            match (shot.has_cue(cue::CLOSE_UP) && !suspects_all, shot.has_cue(cue::TRAFFIC)) {
+                (true, false) => Framing::Board,
+                (true, true) if room != Room::Narrow => Framing::Traffic,
+                _ => Framing::Overview,
+            };
+        let layout = Layout::new(detector.services, room, framing)?;
+        let rows = detector.watched().filter_map(|id| Row::new(detector, shot, id)).collect();
+        Some(Fleet { detector, shot, layout, rows })
+    }
+
+    pub(super) fn subject(&self) -> &Row<'s> {
         let id = subject(self.shot);
         self.rows.iter().find(|row| row.id == id).unwrap_or(&self.rows[0])
     }

@@ -17,6 +17,7 @@ mod row;
 mod status_line;
 #[cfg(test)]
 mod tests;
+mod threshold_lines;
 mod traffic;
 
 use super::{Detector, FailureDetector};
@@ -29,6 +30,7 @@ pub(super) use fleet::shown_gaps;
 pub(super) use labels::seconds;
 pub(super) use monitor::phi_at;
 pub(super) use poster::poster;
+pub(super) use threshold_lines::threshold_lines;
 
 /// Cues: names with which a chapter of the story asks the scene to show something extra.
 ///
@@ -48,7 +50,7 @@ pub(super) mod cue {
     }
 
     /// Replaces the overview with the close-up, which follows only the services of the part.
-    pub(crate) const CLOSE_UP: &str = "close-up";
+    pub(crate) const CLOSE_UP: &str = crate::lesson::Direction::CLOSE_UP;
     /// Adds the clients, the gateway and the monitor's orders to the close-up. The narrow layout
     /// has no room for them there, and shows the overview.
     pub(crate) const TRAFFIC: &str = "traffic";

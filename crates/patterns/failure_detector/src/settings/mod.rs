@@ -25,7 +25,7 @@ settings! {
         /// means φ = 8.
         phi: u32, tenths(), range(|_| PHI_TENTHS), default(|_| Value::Number(80)), when(uses_phi);
         /// The value of φ at which the on-call team is alerted, in tenths.
-        alert: u32, tenths(), range(|it| (PHI_TENTHS.0, it.number("phi"))),
+        alert: u32, tenths(), range(|it| (PHI_TENTHS.0, it.number("phi"))), scale(PHI_TENTHS),
             default(|it| Value::Number(it.number("phi").min(30))), when(uses_phi);
         /// The heartbeat interval.
         heartbeat: Span, range(|_| (50_000, 5_000_000)),

@@ -46,7 +46,7 @@ use timeline::Timeline;
 /// The cues that a chapter uses to select what is shown.
 pub(super) mod cue {
     /// Replaces the overview with the close-up, except in the narrow layout.
-    pub(crate) const CLOSE_UP: &str = "close-up";
+    pub(crate) const CLOSE_UP: &str = crate::lesson::Direction::CLOSE_UP;
     /// Enlarges the feed whose prices fall, and reduces the other sources to outlines.
     pub(crate) const FEED: &str = "feed";
     /// Enlarges the table of holdings, and shows how many rows it has.

@@ -40,10 +40,12 @@ impl Edits {
         let plain = with_settings_of(lesson, storyboard, script.clone(), link);
         let differing = |other: &Link| -> Vec<&Param> {
             let theirs = params.resolve(&other.params).0;
-            params
-                .applying(&values)
-                .filter(|it| theirs.get(it.name) != values.get(it.name))
-                .collect()
+            // A default that follows another setting is not the reader's change.
+            let differs = |param: &&Param| {
+                let name = param.name;
+                theirs.get(name) != values.get(name) && other.param(name) != link.param(name)
+            };
+            params.applying(&values).filter(differs).collect()
         };
         let described = |all: &[&Param]| -> Vec<String> {
             all.iter().map(|param| describe(storyboard, param, values.get(param.name))).collect()
@@ -137,7 +139,10 @@ fn is_fault_command(lesson: &dyn AnyLesson, text: &str) -> bool {
 
 /// Returns a noun phrase for a setting with this value.
 fn describe(storyboard: &Storyboard, param: &Param, value: Value) -> String {
-    let name = value_name(Some(storyboard), param, value);
+    let name = match value {
+        Value::Span(span) => span.to_string(),
+        _ => value_name(Some(storyboard), param, value),
+    };
     match (param.kind, value) {
         (Kind::Several(_), Value::Several(rules)) if param.name == "off" => {
             let noun = if rules.count_ones() == 1 { "rule" } else { "rules" };

@@ -26,8 +26,10 @@ impl Teller<'_> {
             self.append(telling, OWN_RUN, 0, "Your own run").say(std::mem::take(&mut opening));
         }
         let outcomes = self.untold(told, IDS.len() * OUTCOMES_MAX);
-        let size = outcomes.len().div_ceil(IDS.len()).max(1);
-        let mut groups: Vec<&[&Outcome]> = outcomes.chunks(size).collect();
+        let mut groups: Vec<&[&Outcome]> = outcomes.chunk_by(|a, b| a.event == b.event).collect();
+        if groups.len() > IDS.len() || groups.iter().any(|group| group.len() > OUTCOMES_MAX) {
+            groups = outcomes.chunks(OUTCOMES_MAX).collect();
+        }
         if groups.is_empty() {
             groups.push(&[]);
         }

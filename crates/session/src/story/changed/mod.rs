@@ -13,14 +13,14 @@ use super::tour::ELSEWHERE;
 use crate::kit::words::listed;
 use crate::lesson::AnyLesson;
 use crate::lesson::storyboard::{Part, Storyboard};
-use crate::lesson::telling::{ADDED_FAULTS, AnyStory, Outcome, Telling, ToldPart, labels};
+use crate::lesson::telling::{
+    ADDED_FAULTS, AnyStory, OTHER_SETTINGS, Outcome, Telling, ToldPart, labels,
+};
 use crate::link::Link;
 use crate::run::Trace;
 use edits::Edits;
 use export::narrator;
 
-/// The id of the part about settings from the drawer.
-const OTHER_SETTINGS: &str = "other-settings";
 const ORIGINAL_RUN: &str = "Play the original run";
 
 struct Teller<'t> {
@@ -127,8 +127,11 @@ impl<'t> Teller<'t> {
             part.cues(self.layout_of(written.cues)).say(faults).say(self.ending_text());
             part.button(ORIGINAL_RUN, written.runs[0].1);
         } else if let Some(part) = telling.parts.last_mut() {
-            let difference = self.difference(&self.outcomes, &self.plain, "your changes");
-            part.say(faults).say(difference.unwrap_or_default());
+            // The part itself tells the run up to its event.
+            let new = outcomes::missing_from(&self.outcomes, &self.plain);
+            let later = new.into_iter().find(|outcome| outcome.event > part.event);
+            let result = later.map(|it| format!("Later, {}", self.continuing(&it.result)));
+            part.say(faults).say(result.unwrap_or_default());
         }
     }
 
@@ -139,7 +142,7 @@ impl<'t> Teller<'t> {
         }
     }
 
-    /// Adds a last part about the settings from the drawer, if they change the outcome.
+    /// Adds a part about the settings from the drawer, if they change the outcome.
     fn tell_settings(&self, telling: &mut Telling) {
         let (these, title) = match self.edits.settings.len() {
             1 => ("that change", "What your setting changes"),
@@ -150,8 +153,9 @@ impl<'t> Teller<'t> {
         let difference = self.difference(&self.outcomes, &self.plain, these);
         let Some(difference) = difference.filter(|_| is_this_run) else { return };
         let new = outcomes::missing_from(&self.outcomes, &self.plain);
-        let event = new.first().map_or(0, |outcome| outcome.event);
-        let part = self.append(telling, OTHER_SETTINGS, event, title);
+        let event = new.first().map_or(self.trace.last(), |outcome| outcome.event);
+        let index = self.insert(telling, OTHER_SETTINGS, event, title);
+        let part = &mut telling.parts[index];
         part.say(format!("This run has {}.", listed(&self.edits.settings))).say(difference);
     }
 
@@ -166,25 +170,38 @@ impl<'t> Teller<'t> {
             1 => ("this fault", "An added fault"),
             _ => ("these faults", "Added faults"),
         };
-        let is_before = |part: &ToldPart| part.event <= event && !ending::is_ending(part);
-        let index = telling.parts.iter().take_while(|part| is_before(part)).count().max(1);
-        let Some(previous) = telling.parts.get(index - 1) else { return };
-        let mut part = ToldPart::new(ADDED_FAULTS, event.max(previous.event), title);
-        part.cues(self.layout_of(previous.cues)).lasting().say(text);
-        let next = telling.parts.get(index).map_or(u32::MAX, |next| next.event);
-        part.event = part.event.min(next);
+        let index = self.insert(telling, ADDED_FAULTS, event, title);
+        telling.parts[index].say(text);
         // An ending says itself what has changed.
-        if telling.fits && self.edits.departure.is_none() {
-            match self.difference(&self.outcomes, &self.scripted, these) {
-                Some(difference) => {
-                    part.say(difference);
-                    // This part may have given their answers away.
-                    telling.parts[index..].iter_mut().for_each(|later| later.quiz = None);
-                }
-                None => _ = part.say(format!("The outcome is the same as without {these}.")),
-            }
+        if !telling.fits {
+            return;
         }
-        telling.parts.insert(index, part);
+        let Some(difference) = self.difference(&self.outcomes, &self.scripted, these) else {
+            telling.parts[index].say(format!("The outcome is the same as without {these}."));
+            return;
+        };
+        telling.parts[index].say(difference);
+        // This part may have given their answers away.
+        telling.parts[index..].iter_mut().for_each(|later| later.quiz = None);
+    }
+
+    /// Inserts a part after those up to `event`, but before an ending, and returns its index. It
+    /// keeps the layout of the part before it.
+    fn insert(
+        &self,
+        telling: &mut Telling,
+        id: &'static str,
+        event: u32,
+        title: &'static str,
+    ) -> usize {
+        let is_before = |part: &&ToldPart| part.event <= event && !ending::is_ending(part);
+        let index = telling.parts.iter().take_while(is_before).count().max(1);
+        let later = telling.parts.split_off(index.min(telling.parts.len()));
+        let event = later.first().map_or(event, |next| event.min(next.event));
+        self.append(telling, id, event, title);
+        let index = telling.parts.len() - 1;
+        telling.parts.extend(later);
+        index
     }
 
     /// Appends a part that keeps the layout of the one before it, and is not earlier.

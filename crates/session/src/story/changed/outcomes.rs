@@ -22,8 +22,8 @@ pub(super) fn are_alike(ours: &[Outcome], theirs: &[Outcome]) -> bool {
 }
 
 impl Teller<'_> {
-    /// Quotes the first outcome that only `ours` has, and the first that only `theirs` has, which
-    /// is the run without `change`. Returns `None` if they are alike.
+    /// Quotes the first two outcomes that only `ours` has, and one that only `theirs` has, which is
+    /// the run without `change`. Returns `None` if they are alike.
     pub(super) fn difference(
         &self,
         ours: &[Outcome],
@@ -32,24 +32,30 @@ impl Teller<'_> {
     ) -> Option<String> {
         let new = missing_from(ours, theirs);
         let result = new.first().map(|it| format!("As a result, {}", self.continuing(&it.result)));
-        let sentences = result.into_iter().chain(self.without(ours, theirs, change));
+        let second = new.get(1).filter(|it| it.result != new[0].result).map(|it| it.result.clone());
+        let sentences = result.into_iter().chain(second).chain(self.without(ours, theirs, change));
         let text = sentences.collect::<Vec<_>>().join(" ");
         (!text.is_empty()).then_some(text)
     }
 
-    /// Quotes the first outcome that only `theirs`, the run without `change`, has.
+    /// Quotes an outcome that only `theirs`, the run without `change`, has. It prefers one about
+    /// the same people as the first outcome that only `ours` has.
     pub(super) fn without(
         &self,
         ours: &[Outcome],
         theirs: &[Outcome],
         change: &str,
     ) -> Option<String> {
-        let lost = missing_from(theirs, ours);
-        lost.first().map(|it| format!("Without {change}, {}", self.continuing(&it.result)))
+        let new = missing_from(ours, theirs).first().map_or("", |it| it.result.as_str());
+        let shared_words = |outcome: &&Outcome| {
+            outcome.result.split(' ').zip(new.split(' ')).take_while(|(a, b)| a == b).count()
+        };
+        let lost = missing_from(theirs, ours).into_iter().rev().max_by_key(shared_words);
+        lost.map(|it| format!("Without {change}, {}", self.continuing(&it.result)))
     }
 
     /// Returns `sentence` with a small first letter, unless it starts with a name.
-    fn continuing(&self, sentence: &str) -> String {
+    pub(super) fn continuing(&self, sentence: &str) -> String {
         let first = sentence.split([' ', '\u{a0}', '\'', '’']).next();
         let nodes = self.trace.cast.iter().map(|actor| actor.name.as_str());
         let mut names = nodes.chain(self.storyboard.words.iter().map(|word| word.text));

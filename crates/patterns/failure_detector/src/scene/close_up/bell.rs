@@ -2,7 +2,7 @@
 //! is marked on it: the dots, the scale of φ, the effect of a long gap, an outage, or else the
 //! current silence and the two thresholds.
 
-use super::board::{Board, Canvas, arrow};
+use super::board::{self, Board, Canvas, arrow};
 use super::is_teaching;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, text};
 use crate::engine::gaps::Gaps;
@@ -16,6 +16,10 @@ use crate::scene::monitor::{format_threshold, phi_equation};
 use crate::scene::row::{MonitorView, Row};
 use crate::sim::Span;
 use crate::text::odds;
+
+// The keys of the two thresholds' marks.
+pub(in crate::scene) const FAILOVER: &str = "failover";
+pub(in crate::scene) const ALERT: &str = "alert";
 
 /// The length of the axis, in heartbeat intervals.
 const PERIODS: u8 = 3;
@@ -33,8 +37,7 @@ struct Chart<'s> {
 type Marks = (Vec<Item>, String, Color);
 
 pub(super) fn board(fleet: &Fleet<'_>, row: &Row<'_>, canvas: Canvas) -> Option<Board> {
-    let (view, area, line) = (row.view.as_ref()?, canvas.area, canvas.line());
-    let frame = area.part(0.0, 2.0 * line + 10.0, area.width, area.height - 4.4 * line - 12.0);
+    let (view, area, frame) = (row.view.as_ref()?, canvas.area, frame(canvas));
     let (chart, has) = (Chart { fleet, view, canvas, frame }, |cue: &str| fleet.shot.has_cue(cue));
     let (marks, headline, color) = if has(cue::LEARNING) {
         chart.learning()
@@ -56,10 +59,20 @@ pub(super) fn board(fleet: &Fleet<'_>, row: &Row<'_>, canvas: Canvas) -> Option<
     Some(Board { topic, headline: (headline, color), picture })
 }
 
+fn frame(canvas: Canvas) -> Rect {
+    let (area, line) = (canvas.area, canvas.line());
+    area.part(0.0, 2.0 * line + 10.0, area.width, area.height - 4.4 * line - 12.0)
+}
+
+/// Returns the geometry of the curve of `gaps` on the monitor's board.
+pub(in crate::scene) fn plot(fleet: &Fleet<'_>, gaps: &Gaps) -> Plot {
+    let (detector, frame) = (fleet.detector, frame(board::canvas(fleet)));
+    Plot::up_to(detector, gaps, frame, detector.heartbeat.times(PERIODS.into()))
+}
+
 impl Chart<'_> {
     fn plot(&self, gaps: &Gaps) -> Plot {
-        let detector = self.fleet.detector;
-        Plot::up_to(detector, gaps, self.frame, detector.heartbeat.times(PERIODS.into()))
+        plot(self.fleet, gaps)
     }
 
     fn at(&self, span: Span) -> Point {
@@ -136,7 +149,7 @@ impl Chart<'_> {
         let limit = self.crossing(self.fleet.detector.threshold());
         let text = format!("{prefix}failover after {}", seconds(limit));
         let at = Point::new(self.at(limit).x, self.label_y(0.0));
-        self.item("failover")
+        self.item(FAILOVER)
             .shape(self.post(limit, self.label_y(0.5), Color::Bad))
             .shape(self.canvas.label(at, &text, Color::Bad))
     }
@@ -262,7 +275,7 @@ impl Chart<'_> {
             let (span, text) =
                 (self.crossing(phi), format!("φ = {}: alert", format_threshold(phi)));
             let at = Point::new(self.at(span).x - 6.0, self.label_y(1.1));
-            self.item("alert")
+            self.item(ALERT)
                 .shape(self.post(span, self.label_y(0.7), Color::Warn))
                 .shape(canvas.anchored(at, &text, Color::Warn, Anchor::End))
         });

@@ -76,21 +76,36 @@ pub(super) fn arrow(from: Point, to: Point, color: Color) -> [Shape; 2] {
     ]
 }
 
-pub(super) fn monitor(fleet: &Fleet<'_>, subject: &Row<'_>, followed: &[&Row<'_>]) -> Item {
-    let (frame, has) = (fleet.layout.monitor, |cue: &str| fleet.shot.has_cue(cue));
-    let (margin, headline_size, size) = match (fleet.layout.room, fleet.layout.framing) {
+/// Returns the monitor's margin, the font size of its headline, and that of its picture.
+fn sizes(fleet: &Fleet<'_>) -> (f64, f64, f64) {
+    match (fleet.layout.room, fleet.layout.framing) {
         (Room::Wide, Framing::Board) => (24.0, 22.0, 17.0),
         (Room::Wide, _) => (18.0, 19.0, 15.0),
         (Room::Presenting, Framing::Board) => (16.0, 19.0, 15.0),
         (Room::Presenting, _) => (12.0, 16.0, MIN_SIZE),
         (Room::Narrow, _) => (8.0, 14.0, MIN_SIZE),
-    };
-    let pitch = 1.3 * headline_size;
+    }
+}
+
+/// Returns the y of the headline's line with this index, relative to the monitor.
+fn headline_y(fleet: &Fleet<'_>, line: f64) -> f64 {
+    let (margin, headline_size, _) = sizes(fleet);
+    things::TITLE_HEIGHT + margin / 2.0 + 1.3 * headline_size * line
+}
+
+/// Returns the space below the headline.
+pub(super) fn canvas(fleet: &Fleet<'_>) -> Canvas {
+    let (frame, (margin, _, size)) = (fleet.layout.monitor, sizes(fleet));
     let lines = if fleet.layout.framing == Framing::Board { 1.0 } else { 2.0 };
-    let (top, width) = (things::TITLE_HEIGHT + margin / 2.0, frame.width - 2.0 * margin);
-    let below = top + lines * pitch + margin / 2.0;
-    let area = frame.part(margin, below, width, frame.height - below - 0.75 * margin);
-    let canvas = Canvas { area, size };
+    let (below, width) = (headline_y(fleet, lines) + margin / 2.0, frame.width - 2.0 * margin);
+    Canvas { area: frame.part(margin, below, width, frame.height - below - 0.75 * margin), size }
+}
+
+pub(super) fn monitor(fleet: &Fleet<'_>, subject: &Row<'_>, followed: &[&Row<'_>]) -> Item {
+    let (frame, has) = (fleet.layout.monitor, |cue: &str| fleet.shot.has_cue(cue));
+    let (margin, headline_size, _) = sizes(fleet);
+    let canvas = canvas(fleet);
+    let width = canvas.area.width;
     let board = if has(cue::ROLES) {
         Some(roles(fleet, canvas))
     } else if has(cue::TIMELINE) || !fleet.detector.model.is_graded() {
@@ -105,7 +120,7 @@ pub(super) fn monitor(fleet: &Fleet<'_>, subject: &Row<'_>, followed: &[&Row<'_>
         return server("Monitor").node(MONITOR);
     };
     let lines = (0_u8..).zip(text::wrap(&headline, headline_size, width)).map(|(index, line)| {
-        let at = frame.at(margin, top + pitch * (f64::from(index) + 0.5));
+        let at = frame.at(margin, headline_y(fleet, f64::from(index) + 0.5));
         Shape::label(at, line, headline_size).anchor(Anchor::Start).fill(color)
     });
     let titles = [format!("Monitor: {topic}"), "Monitor".to_string()];

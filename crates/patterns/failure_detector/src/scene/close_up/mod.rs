@@ -8,6 +8,8 @@ mod bell;
 mod board;
 mod silence;
 
+pub(super) use bell::{ALERT, FAILOVER, plot};
+
 use super::fleet::Fleet;
 use super::labels::{label, seconds};
 use super::layout::Framing;

@@ -1,0 +1,22 @@
+//! `SettingLine`, a vertical line in a scene that the reader drags sideways to change a setting.
+
+use super::color::Color;
+use super::geometry::Point;
+use std::rc::Rc;
+
+/// A line that the scene has drawn at the value of a number setting.
+#[derive(Clone)]
+pub struct SettingLine {
+    /// The setting's name in links.
+    pub setting: &'static str,
+    /// The line's lower end.
+    pub foot: Point,
+    pub height: f64,
+    /// The height above `foot` at which the page draws the knob. Lines that can meet need
+    /// different ones.
+    pub knob: f64,
+    pub color: Color,
+    /// Returns the value that puts the line at this x, in units of the setting's last decimal
+    /// place. It may lie outside the setting's range.
+    pub value_at: Rc<dyn Fn(f64) -> i64>,
+}

@@ -1,0 +1,57 @@
+//! Finds the lines of the two φ thresholds on the bell curve, so that the reader can drag them.
+
+use super::fleet::Fleet;
+use super::{DetectorShot, INSET, close_up, curve};
+use crate::FailureDetector;
+use crate::draw::{Color, Item, Room, Scene, SettingLine};
+use crate::sim::Span;
+use std::rc::Rc;
+
+/// Returns the lines that `scene`, the scene of `shot`, has drawn.
+pub(crate) fn threshold_lines(
+    detector: &FailureDetector,
+    shot: &DetectorShot<'_>,
+    scene: &Scene,
+) -> Option<Vec<SettingLine>> {
+    let alert = detector.alert_threshold()?;
+    let fleet = Fleet::new(detector, shot, scene.room)?;
+    let view = fleet.subject().view.as_ref()?;
+    let (plot, has_alert) = if let Some(inset) = scene.item(INSET) {
+        // The narrow inset's curve is too small to drag.
+        let sketch = descendant(inset, curve::SKETCH).filter(|_| scene.room != Room::Narrow)?;
+        (curve::Plot::new(detector, view, sketch.bounds), false)
+    } else {
+        let monitor = scene.item("monitor")?;
+        descendant(monitor, close_up::FAILOVER)?;
+        let has_alert = descendant(monitor, close_up::ALERT).is_some();
+        (close_up::plot(&fleet, &view.watch.gaps), has_alert)
+    };
+    let line = |setting: &'static str, phi: f64, share: f64, color: Color| {
+        let crossing = detector.crossing(&view.watch.gaps, phi);
+        let (detector, fit) = (detector.clone(), detector.fit(&view.watch.gaps));
+        let height = plot.frame().height;
+        let value_at = move |x: f64| {
+            let silence = Span(plot.gap_at(x) as u64);
+            libm::round(10.0 * detector.level_of(&fit, silence)) as i64
+        };
+        let foot = plot.on_axis(crossing.0 as f64);
+        SettingLine {
+            setting,
+            foot,
+            height,
+            knob: share * height,
+            color,
+            value_at: Rc::new(value_at),
+        }
+    };
+    // The inset's line is only a short tick on the axis.
+    let share = if scene.item(INSET).is_some() { 0.3 } else { 0.75 };
+    let mut lines = vec![line("phi", detector.threshold(), share, Color::Bad)];
+    lines.extend(has_alert.then(|| line("alert", alert, 0.4, Color::Warn)));
+    Some(lines)
+}
+
+fn descendant<'i>(item: &'i Item, key: &str) -> Option<&'i Item> {
+    let mut children = item.children.iter();
+    children.find_map(|child| if child.key == key { Some(child) } else { descendant(child, key) })
+}

@@ -1,0 +1,98 @@
+//! Lets the reader drag a line in the scene, such as a φ threshold, to change its setting. Each
+//! line gets a knob. The keyboard uses the setting's slider above the scene instead.
+//!
+//! A drag keeps the scale that it began with, because each step reruns the story, which may move
+//! the picture or replace it.
+
+use super::scene::Fitted;
+use crate::panel::Panel;
+use crate::widgets::gesture::position_in;
+use crate::widgets::svg::number;
+use patternscope::draw::SettingLine;
+use patternscope::session::Action;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub panel: Panel,
+    pub fitted: Fitted,
+}
+
+struct Drag {
+    line: SettingLine,
+    pointer: i32,
+    /// The pointer's x when the drag began, in CSS pixels.
+    from: f64,
+    /// CSS pixels per unit of the scene.
+    scale: f64,
+    /// The value that was sent last.
+    sent: Option<i64>,
+}
+
+#[component]
+pub fn SettingLines(Props { panel, fitted }: &Props) -> Html {
+    let (root, drag) = (use_node_ref(), use_mut_ref(|| None::<Drag>));
+    let grip = |line: SettingLine| {
+        let Fitted { scale, frame, .. } = *fitted;
+        let [left, top, height, knob] =
+            [line.foot.x - frame.x, line.foot.y - line.height - frame.y, line.height, line.knob]
+                .map(|length| number(length * scale));
+        let style = format!(
+            "left:{left}px;top:{top}px;height:{height}px;--knob:{knob}px;color:var({})",
+            line.color.variable()
+        );
+        let (setting, root, drag) = (line.setting, root.clone(), drag.clone());
+        let onpointerdown = move |event: PointerEvent| {
+            let Some(root) = root.cast::<Element>().filter(|_| event.button() == 0) else { return };
+            event.prevent_default();
+            // The root outlives the line, which a change may remove.
+            let _ = root.set_pointer_capture(event.pointer_id());
+            let (pointer, from) = (event.pointer_id(), position_in(&root, &event).x);
+            *drag.borrow_mut() =
+                Some(Drag { line: line.clone(), pointer, from, scale, sent: None });
+        };
+        html! {
+            <div class="setting-line" key={setting} data-test={format!("line-{setting}")} {style}
+                title="Drag to change this threshold" {onpointerdown}><i /></div>
+        }
+    };
+    let onpointermove = {
+        let (root, drag, panel) = (root.clone(), drag.clone(), panel.clone());
+        move |event: PointerEvent| {
+            let Some(root) = root.cast::<Element>() else { return };
+            let action = drag.borrow_mut().as_mut().and_then(|it| it.follow(&panel, &root, &event));
+            action.into_iter().for_each(|action| panel.send.emit(action));
+        }
+    };
+    let release = {
+        let drag = drag.clone();
+        Callback::from(move |event: PointerEvent| {
+            drag.borrow_mut().take_if(|drag| drag.pointer == event.pointer_id());
+        })
+    };
+    html! {
+        <div class="setting-lines" aria-hidden="true" ref={root.clone()} {onpointermove}
+            onpointerup={release.clone()} onpointercancel={release}>
+            { for panel.session.setting_lines(&fitted.scene).into_iter().map(grip) }
+        </div>
+    }
+}
+
+impl Drag {
+    /// Returns the change that moves the line with the pointer, unless it has been sent already.
+    fn follow(&mut self, panel: &Panel, root: &Element, event: &PointerEvent) -> Option<Action> {
+        let declared = &panel.session.declared;
+        let param = declared.params.get(self.line.setting);
+        let param = param.filter(|_| event.pointer_id() == self.pointer)?;
+        let moved = (position_in(root, event).x - self.from) / self.scale;
+        // A press alone must not change a value whose line rests at the end of the axis.
+        if self.sent.is_none() && moved.abs() < 1.0 {
+            return None;
+        }
+        let (least, most) = param.range_for(&declared.values);
+        let value = (self.line.value_at)(self.line.foot.x + moved).clamp(least, most);
+        let is_new = self.sent.replace(value) != Some(value);
+        is_new.then(|| Action::SetParam(param.name, Some(param.text(param.of(value)))))
+    }
+}

@@ -1,0 +1,33 @@
+//! Opens a link as the page does, for `--story` and `--scene`, and applies each `--set` to it.
+
+use crate::link::Link;
+use crate::patterns::catalog;
+use crate::session::{Action, Session};
+
+/// A setting's name and the text of its new value.
+pub(super) type Change = (String, String);
+
+pub(super) fn parse_change(text: &str) -> Result<Change, String> {
+    let (name, value) = text.split_once('=').ok_or("expected a setting and a value, as in n=7")?;
+    Ok((name.trim().to_string(), value.trim().to_string()))
+}
+
+/// Returns the session of `link` after these changes, and warnings about the link and the values.
+pub(super) fn open(link: &Link, changes: &[Change]) -> Result<(Session, Vec<String>), String> {
+    let catalog = catalog();
+    let mut session = Session::open(&catalog, link.clone()).expect("the pattern was found");
+    let mut warnings: Vec<String> = session.complaints().map(ToString::to_string).collect();
+    for (name, value) in changes {
+        let (params, values) = (&session.declared.params, &session.declared.values);
+        let Some(param) = params.get(name) else {
+            let known: Vec<&str> = params.iter().map(|param| param.name).collect();
+            let known = known.join(", ");
+            return Err(format!("--set needs a setting, not “{name}”; choose one of: {known}"));
+        };
+        param.nearest(value, values).map_err(|why| format!("--set {name}={value}: {why}"))?;
+        session = session.update(&catalog, Action::SetParam(param.name, Some(value.clone())));
+        warnings.extend(session.setting_note().map(String::from));
+        warnings.extend(session.refused.clone());
+    }
+    Ok((session, warnings))
+}

@@ -1,0 +1,97 @@
+//! Checks what the session adds to a chapter for the reader's faults, requests and settings from
+//! the drawer, and that a chapter's script follows its settings.
+
+use super::open;
+use super::walk::set;
+use patternscope::link::Link;
+use patternscope::session::Session;
+
+fn at(link: &str) -> Session {
+    open(Link::parse(link))
+}
+
+fn ids(session: &Session) -> Vec<&'static str> {
+    session.chapter().unwrap().1.parts.iter().map(|part| part.id).collect()
+}
+
+fn text<'s>(session: &'s Session, id: &str) -> &'s str {
+    let part = session.trace.beats.iter().find(|part| part.name == id);
+    &part.unwrap_or_else(|| panic!("no {id} in {}", session.printed_story())).text
+}
+
+/// Returns the texts of the ending, which must be the chapter's last parts.
+fn ending(session: &Session) -> String {
+    let all = ids(session);
+    let first = all.iter().position(|id| *id == "other-course").expect("an ending");
+    let ending: Vec<&str> = all[first..].iter().map(|id| text(session, id)).collect();
+    assert!(ending.len() <= 3 && all[first..].iter().all(|id| id.starts_with("other-course")));
+    ending.join(" ")
+}
+
+#[test]
+fn a_harmless_fault_gets_one_part_and_changes_no_other() {
+    let crashed = at("caching?do=9s.crash.B&note=chapter.2");
+    let others = crashed.trace.beats.iter().filter(|part| part.name != "fault-added");
+    let own = at("caching");
+    assert!(others.map(|it| &it.text).eq(own.trace.beats.iter().map(|it| &it.text)));
+    let expected = "Server B crashes. The outcome is the same as without this fault.";
+    assert_eq!(text(&crashed, "fault-added"), expected);
+}
+
+#[test]
+fn a_harmful_fault_is_named_once_with_what_the_people_got() {
+    let crashed = at("caching?do=520ms.crash.A&note=chapter.2");
+    let ending = ending(&crashed);
+    assert_eq!(text(&crashed, "fault-added"), "Server A crashes.");
+    assert_eq!(ending.matches("With the added fault, this run takes another course").count(), 1);
+    assert!(ending.contains("Ana gets no page") && ending.contains("Without your change, Ana"));
+    let last = crashed.chapter().unwrap().1.parts.last().unwrap();
+    assert_eq!(last.runs, [("Play the original run", "")]);
+}
+
+#[test]
+fn an_added_request_or_a_removed_action_ends_the_chapter_there() {
+    let added = at("quorum?do=18ms.write.B.latex&note=chapter.2");
+    assert_eq!(ids(&added)[..2], ["three-of-five", "to-every-clinic"]);
+    assert!(ending(&added).contains("the added request"));
+    assert!(!ids(&added).contains(&"quorums-overlap"));
+    let removed = at("quorum?skip=2&note=chapter.2");
+    assert!(ending(&removed).contains("your change to its script"));
+    assert!(!ids(&removed).contains(&"to-every-clinic"));
+}
+
+#[test]
+fn a_setting_from_the_drawer_is_named_if_it_changes_the_outcome() {
+    let busy = at("quorum?workload=busy&note=chapter.2");
+    assert!(text(&busy, "own-run").contains("set to busy"), "{}", busy.printed_story());
+    assert!(!ending(&busy).contains("another course"));
+    assert_eq!(ids(&at("quorum?seed=1&loss=0&note=chapter.2")), ids(&at("quorum")));
+}
+
+#[test]
+fn no_chapter_of_a_written_story_has_an_adaptive_part() {
+    let session = at("quorum?do=7ms.crash.A&note=chapter.2");
+    let adaptive = at("quorum?do=7ms.crash.A");
+    for part in &session.trace.beats {
+        assert!(adaptive.trace.beats.iter().all(|other| other.text != part.text), "{}", part.text);
+    }
+}
+
+#[test]
+fn the_script_follows_the_settings_beside_the_readers_own_faults() {
+    let fault = "1s.crash.B".to_string();
+    let own = at(&format!("quorum?do={fault}&note=chapter.2"));
+    let unsafe_run = set(&own, "r", "1");
+    let delays = set(&at("quorum"), "r", "1").link.acts;
+    assert!(!delays.is_empty());
+    assert_eq!(unsafe_run.link.acts, [delays, vec![fault.clone()]].concat());
+    assert_eq!(set(&unsafe_run, "r", "3").link.acts, [fault]);
+}
+
+#[test]
+fn a_stored_link_keeps_its_script_until_a_setting_changes() {
+    let stored = at("quorum?w=2&note=chapter.2");
+    assert!(stored.link.acts.is_empty() && stored.chapter().unwrap().1.fits);
+    assert_eq!(stored.trace.digest(), at("quorum?w=2").trace.digest());
+    assert!(!set(&stored, "w", "1").link.acts.is_empty());
+}

@@ -1,0 +1,153 @@
+//! Checks the way through a changed chapter: its numbers, **Back**, answers, and a change or a
+//! shared link in mid-animation.
+
+use super::open;
+use super::walk::{changed_links, set};
+use patternscope::link::Link;
+use patternscope::session::{Action, Guess, Session};
+use test_catalog::catalog;
+
+fn at(link: &str) -> Session {
+    open(Link::parse(link))
+}
+
+fn after(session: &Session, action: Action) -> Session {
+    session.update(&catalog(), action)
+}
+
+fn id(session: &Session) -> &'static str {
+    session.part().unwrap().id
+}
+
+fn arrived(mut session: Session) -> Session {
+    while session.playing {
+        session = after(&session, Action::Tick);
+    }
+    session
+}
+
+fn next_part(session: &Session) -> Session {
+    arrived(after(session, Action::Onward))
+}
+
+fn last_part(mut session: Session) -> Session {
+    while !session.ends_chapter() {
+        session = next_part(&session);
+    }
+    session
+}
+
+#[test]
+fn next_and_back_visit_consecutive_numbers_in_every_changed_chapter() {
+    let catalog = catalog();
+    let lessons: Vec<_> = catalog.iter().collect();
+    crate::parallel_map(&lessons, |lesson| {
+        for link in effort::sample(20, changed_links(*lesson)) {
+            let opened = open(link.clone());
+            let first = opened.chapter().unwrap().1.parts[0].id;
+            let mut session = match opened.link_to_part(first) {
+                Some(link) => after(&opened, Action::Open(Box::new(link))),
+                None => opened,
+            };
+            let count = session.page().of;
+            assert!(session.is_at_start(), "{link}");
+            for number in 2..=count {
+                session = next_part(&session);
+                assert_eq!((session.page().number, session.page().of), (number, count), "{link}");
+                assert!(!session.is_at_start(), "{link}: part {number}");
+            }
+            assert!(session.ends_chapter(), "{link}");
+            for number in (1..count).rev() {
+                session = after(&session, Action::Beat(-1));
+                assert_eq!((session.page().number, session.page().of), (number, count), "{link}");
+            }
+        }
+    });
+}
+
+#[test]
+fn going_back_from_the_next_chapter_returns_to_the_changed_run() {
+    for (name, value) in [("w", "5"), ("r", "4"), ("r", "1")] {
+        let end = last_part(set(&at("quorum"), name, value));
+        let next = after(&end, Action::Onward);
+        assert_eq!((next.chapter().unwrap().0, next.is_changed()), (2, false));
+        let back = after(&next, Action::Open(Box::new(next.before_chapter().unwrap())));
+        assert_eq!((id(&back), back.page().of), (id(&end), end.page().of), "{name}={value}");
+        let earlier = after(&back, Action::Beat(-1));
+        assert_eq!(earlier.link.param(name), Some(value));
+    }
+}
+
+#[test]
+fn a_change_in_mid_animation_keeps_the_part_and_plays_on() {
+    let catalog = catalog();
+    for lesson in catalog.iter() {
+        let mut playing = after(&open(Link::of(lesson.about().name)), Action::Onward);
+        while !playing.playing {
+            playing = after(&playing, Action::Onward);
+        }
+        let (number, part) = (playing.page().number, playing.origin_of(playing.page().number - 1));
+        let changed = set(&playing, "loss", "0.1");
+        assert!(changed.is_changed() && changed.playing, "{}", changed.link);
+        let end = arrived(changed.clone());
+        assert_eq!((changed.page().number, end.page().number), (number, number), "{}", end.link);
+        assert_eq!(end.origin_of(number - 1), part, "{}", end.link);
+    }
+    let playing = after(&after(&at("failure-detector"), Action::Onward), Action::Tick);
+    for phi in ["0.5", "3", "16"] {
+        let changed = set(&playing, "phi", phi);
+        assert_eq!((changed.page().number, changed.playing), (2, true), "φ = {phi}");
+    }
+}
+
+#[test]
+fn a_link_that_is_shared_in_mid_animation_opens_the_part_and_the_event_that_were_shown() {
+    for start in ["quorum?at=2", "failure-detector", "quorum?r=4&note=chapter.2&at=2"] {
+        let mut playing = after(&at(start), Action::Onward);
+        while playing.playing {
+            let opened = at(&playing.share().address());
+            assert_eq!((id(&opened), opened.cursor), (id(&playing), playing.cursor), "{start}");
+            assert_eq!((opened.complaints().count(), opened.playing), (0, false), "{start}");
+            assert_eq!(id(&next_part(&opened)), id(&playing), "{start}");
+            playing = after(&playing, Action::Tick);
+        }
+    }
+}
+
+#[test]
+fn a_stored_link_keeps_its_event_when_its_part_is_gone() {
+    let changed = at("quorum?r=4&note=chapter.2&at=11.2");
+    assert_eq!((changed.cursor, changed.complaints().count()), (11, 0));
+    assert_eq!(at("quorum?at=11.2").complaints().count(), 1);
+}
+
+/// Returns `session` after answering its open question rightly, at the part that shows the answer.
+fn answered(session: &Session) -> Session {
+    let (part, question) = session.question().unwrap();
+    next_part(&after(session, Action::Guess(part.name, Guess::Chose(question.answer.unwrap().0))))
+}
+
+#[test]
+fn an_answer_is_graded_by_the_run_in_which_it_was_given() {
+    let limits = at("caching").storyboard().unwrap().chapters[2];
+    let asking = open(limits.part_link("caching", 2));
+    let usual = asking.question().unwrap().1.answer.unwrap().0;
+    let leased = set(&asking, "leases", "on");
+    assert_ne!(leased.question().unwrap().1.answer.unwrap().0, usual);
+    let graded = answered(&leased);
+    assert_eq!(graded.page().judged[0].question.verdict(), Some(true));
+    let elsewhere = after(&graded, Action::Open(Box::new(Link::of("caching"))));
+    assert_eq!([graded.chapter_answers(), elsewhere.chapter_answers()], [[true], [true]]);
+}
+
+#[test]
+fn a_question_is_answered_after_a_harmless_fault_between_it_and_its_answer() {
+    let asking = at("quorum?do=19ms.crash.B&note=chapter.2&at=12");
+    let name = asking.question().unwrap().0.name;
+    let mut session = answered(&asking);
+    assert_eq!(id(&session), "fault-added");
+    assert!(session.page().judged.is_empty());
+    session = next_part(&session);
+    let judged = &session.page().judged[0].question;
+    assert_eq!((judged.told.name, judged.verdict()), (name, Some(true)));
+}

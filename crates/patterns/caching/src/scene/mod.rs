@@ -13,12 +13,14 @@ use crate::draw::{CapsuleContent, Color, Item, POSTER, Point, Room, Scene};
 use crate::engine::message::{Message, Note};
 use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, cache, database};
 use crate::lesson::{Shot, pluralize};
-use crate::sim::Status;
+use crate::sim::{Span, Status};
 use layout::Layout;
 use pieces::scene::{Connection, outages};
 
 pub const ANA_COLOR: Color = Color::Id(3);
 pub const BEN_COLOR: Color = Color::Id(1);
+/// A shopper complains about a wait of this length.
+pub(crate) const SLOW: Span = Span::ms(400);
 
 /// The inputs for drawing one moment.
 struct View<'s> {

@@ -1,6 +1,6 @@
 //! Draws a server with its last eight reads, and its shopper, who speaks for the newest one.
 
-use super::{ANA_COLOR, BEN_COLOR, View};
+use super::{ANA_COLOR, BEN_COLOR, SLOW, View};
 use crate::checks::history::Outcome;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, Mood, Outfit, Tail};
@@ -14,8 +14,6 @@ use crate::text::cards::activity;
 use pieces::scene::{Grid, Tile};
 
 const READS_SHOWN: usize = 8;
-/// A shopper complains about a wait of this length.
-const SLOW: Span = Span::ms(400);
 
 /// The state of a read, as its shopper experiences it.
 #[derive(Copy, Clone)]

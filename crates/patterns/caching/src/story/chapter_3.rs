@@ -1,95 +1,189 @@
 //! Chapter 3: a slow fill stores a stale price, and a crowd misses at once.
 
-use crate::lesson::storyboard::{Chapter, Part, Quiz};
+use super::facts::copy::{Contents, Lifetime};
+use super::facts::crowd::{Crowd, Load};
+use super::facts::race::{BensRead, Fate, LateSet, Sees, delayed_fill, overtaking_sale};
+use super::facts::steps::{Fill, LeaseFate, Notice, Sale};
+use super::further_runs::{CROWD_WITH_LEASES, FILL_WITH_LEASES, FURTHER_RUNS};
+use super::{Run, no_cache};
+use crate::Caching;
+use crate::engine::algorithm::Line;
+use crate::lesson::telling::{Plot, Question, Telling};
+use crate::live::duration;
 
-pub const LIMITS: Chapter = Chapter {
-    title: "Where it breaks",
-    query: "skip=all&do=0.delay.A-C.2.500ms~100ms.read.A~400ms.write.B.30~1s.read.B~7s.rush.A.8",
-    cues: &[],
-    hidden_settings: &[],
-    hides_mechanism: false,
-    parts: &[
-        Part::new(
-            "sale-again",
-            0,
-            "The same sale again",
-            "The [[cache]] is empty, and the price is $40. This time, the sale begins while \
-             [[Server A]] is still filling the cache for [[Ana]].",
-        )
-        .with_focus(&["cache"]),
-        Part::new(
-            "slow-fill",
-            7,
-            "A slow fill",
-            "[[Server A]] reads $40 from the [[database]], but its Set is delayed on the way to \
-             the [[cache]].",
-        )
-        .with_focus(&["server-A"]),
-        Part::new(
-            "sale-overtakes",
-            11,
-            "The sale overtakes it",
+pub(super) const LIMIT: Plot<Caching> =
+    Plot::new("Where it breaks", QUERY, tell).further(FURTHER_RUNS);
+
+const QUERY: &str =
+    "skip=all&do=0.delay.A-C.2.500ms~100ms.read.A~400ms.write.B.30~1s.read.B~7s.rush.A.8";
+
+const BENS_PRICE: Question = Question {
+    text: "The Set arrives, then Ben reads. What does he see?",
+    options: &["$30", "$40", "An error"],
+};
+const QUERIES: Question = Question {
+    text: "The copy expires, then 8 shoppers arrive at once. How many queries follow?",
+    options: &["0", "1", "8"],
+};
+
+fn tell(run: &Run, story: &mut Telling) -> Option<()> {
+    if !run.settings.cache {
+        return no_cache::limit(run, story);
+    }
+    sale_again(story);
+    let fill = delayed_fill(run)?;
+    slow_fill(run, story, &fill);
+    let sale = overtaking_sale(run, &fill)?;
+    sale_overtakes(story, &sale);
+    let set = LateSet::find(run, &fill, &sale)?;
+    ben_opens(story, &set, &BensRead::find(run, &set)?);
+    let crowd = Crowd::find(run)?;
+    crowd_arrives(run, story, &crowd)?;
+
+    if matches!(set.fate, Fate::Undoes(_)) {
+        story.offer(FILL_WITH_LEASES);
+    }
+    if matches!(crowd.load, Load::Stampede { .. }) {
+        story.offer(CROWD_WITH_LEASES);
+    }
+    Some(())
+}
+
+fn sale_again(story: &mut Telling) {
+    story.part("sale-again", 0, "The same sale again").focus(&["cache"]).say(
+        "The [[cache]] is empty, and the price is $40. This time, the sale begins while \
+         [[Server A]] is still filling the cache for [[Ana]].",
+    );
+}
+
+fn slow_fill(run: &Run, story: &mut Telling, fill: &Fill) {
+    let part = story.part("slow-fill", fill.sent, "A slow fill").focus(&["server-A"]).say(
+        "[[Server A]] reads $40 from the [[database]], but its Set is delayed on the way to the \
+         [[cache]].",
+    );
+    if run.settings.leases {
+        part.say("With “Leases” on, the Set carries a [[lease]]: a token that permits one fill.");
+    }
+}
+
+fn sale_overtakes(story: &mut Telling, sale: &Sale) {
+    let part = story.part("sale-overtakes", sale.at, "The sale overtakes it").focus(&["cache"]);
+    part.say(match sale.notice {
+        Some(Notice::Delete) => {
             "[[Server B]] saves $30 and sends Delete. The [[cache]] is still empty, so there is \
-             nothing to remove.",
-        )
-        .with_focus(&["cache"])
-        .with_quiz(Quiz {
-            question: "The Set arrives, then Ben reads. What does he see?",
-            options: &["$30", "$40", "An error"],
-            answer: 1,
-            reason: "The cache does not remember the Delete.",
-        }),
-        Part::new(
-            "ben-opens",
-            15,
-            "Ben opens the page",
-            "The Set arrived after the Delete, so the [[cache]] stored $40. [[Ben]] sees a \
-             [[stale]] price, and it stays until the copy expires.",
-        )
-        .with_focus(&["cache", "timeline"])
-        .with_detail(
+             nothing to remove."
+        }
+        Some(Notice::Update) => {
+            "[[Server B]] saves $30. With “On a write” set to update, it sends Update, so the \
+             [[cache]] has $30 too."
+        }
+        None => {
+            "[[Server B]] saves $30. With “On a write” set to nothing, it does not tell the \
+             [[cache]]."
+        }
+    });
+    match sale.lease {
+        Some(LeaseFate::Revoked) => part.say("The cache revokes the [[lease]] of [[Server A]]."),
+        Some(LeaseFate::Spared) => {
+            part.say("With the rule “revoke” switched off, the [[lease]] stays valid.")
+        }
+        Some(LeaseFate::Untouched) | None => part,
+    };
+}
+
+fn ben_opens(story: &mut Telling, set: &LateSet, ben: &BensRead) {
+    let part = story.part("ben-opens", ben.at, "Ben opens the page").focus(&["cache", "timeline"]);
+    match set.fate {
+        Fate::Undoes(Notice::Delete) => part
+            .say("The Set arrived after the Delete, so the [[cache]] stored $40.")
+            .answers(BENS_PRICE, "$40", "The cache does not remember the Delete."),
+        Fate::Undoes(Notice::Update) => part
+            .say("The Set arrived after the Update, so the [[cache]] replaced $30 with $40.")
+            .answers(BENS_PRICE, "$40", "The cache keeps the price that arrives last."),
+        Fate::Unopposed => part
+            .say("The [[cache]] stored the $40 of the Set, and never heard of the sale.")
+            .answers(BENS_PRICE, "$40", "Only the database has the new price."),
+        Fate::StillLeased => part
+            .say("Nothing revoked the [[lease]] of [[Server A]], so the [[cache]] stored $40.")
+            .answers(BENS_PRICE, "$40", "The cache accepts any Set whose token is valid."),
+        Fate::Unchecked => part
+            .say("With the rule “check-token” switched off, the [[cache]] stored $40 anyway.")
+            .answers(BENS_PRICE, "$40", "Revoking a token helps only if the cache checks it."),
+        Fate::Rejected(_) => part
+            .say("The Set arrived with a revoked [[lease]], so the [[cache]] rejected its $40.")
+            .answers(BENS_PRICE, "$30", "The cache stores a Set only if its token is valid."),
+    };
+    part.say(bens_page(&ben.sees));
+    if matches!(set.fate, Fate::Undoes(_)) && ben.is_faultless {
+        part.detail(
             "No message was lost, and no node made a mistake. Server A read the price before the \
              write, but stored it afterward. The cache cannot tell that from an up-to-date Set.",
-        )
-        .with_quiz(Quiz {
-            question: "The copy expires, then 8 shoppers arrive at once. How many queries follow?",
-            options: &["0", "1", "8"],
-            answer: 2,
-            reason: "A fill takes 140\u{a0}ms, and every read in that time misses too.",
-        }),
-        Part::new(
-            "stampede",
-            48,
-            "A crowd after expiry",
-            "The copy has expired, and 8 reads miss before any can refill it. All of them query \
-             the [[database]]. This is a stampede.",
-        )
-        .with_focus(&["database"]),
-        Part::new(
-            "fill-with-leases",
-            48,
-            "The slow fill, with leases",
-            "In this run, a miss grants a [[lease]]: a token that permits one fill. Delete revokes \
-             the token, so the [[cache]] rejects the late Set.",
-        )
-        .with_focus(&["cache"])
-        .with_runs(&[(
-            "See the slow fill with leases",
-            "leases=on&skip=all\
-             &do=0.delay.A-C.2.500ms~100ms.read.A~400ms.write.B.30~1s.read.B~7s.rush.A.8&at=12",
-        )]),
-        Part::new(
-            "crowd-with-leases",
-            48,
-            "The crowd, with leases",
-            "The [[cache]] grants one [[lease]] at a time. The other 7 reads wait and ask again, \
-             so the [[database]] gets 1 query. Play on to see them hit.",
-        )
-        .with_detail(
-            "Waiting has a price. If the server with the lease crashes, no read is answered until \
-             its token expires after 1\u{a0}s.",
-        )
-        .with_focus(&["database"])
-        .with_runs(&[("See the crowd with leases", "leases=on&skip=all&do=100ms.rush.A.8&at=25")]),
-    ],
-};
+        );
+    }
+}
+
+fn bens_page(sees: &Sees) -> &'static str {
+    match sees {
+        Sees::Stale(Some(Lifetime::Expires { .. })) => {
+            "[[Ben]] sees a [[stale]] price, and it stays until the copy expires."
+        }
+        Sees::Stale(Some(Lifetime::NoTtl)) => {
+            "[[Ben]] sees a [[stale]] price, and no TTL will remove it."
+        }
+        Sees::Stale(Some(Lifetime::Unenforced) | None) => "[[Ben]] sees a [[stale]] price.",
+        Sees::UpdatedCopy => "[[Ben]] sees the $30 that the Update left there.",
+        Sees::Database(Contents::Expired(_)) => {
+            "The updated copy has expired, so [[Ben]] gets $30 from the [[database]]."
+        }
+        Sees::Database(_) => "[[Ben]] gets $30 from the [[database]].",
+    }
+}
+
+fn crowd_arrives(run: &Run, story: &mut Telling, crowd: &Crowd) -> Option<()> {
+    let follows_expiry = matches!(crowd.contents, Contents::Expired(_));
+    let title = if follows_expiry { "A crowd after expiry" } else { "A crowd arrives" };
+    let no_copy = if follows_expiry { "The copy has expired" } else { "The [[cache]] is empty" };
+    match crowd.load {
+        Load::Stampede { fill } => {
+            let part = story.part("stampede", crowd.at, title).focus(&["database"]).say(format!(
+                "{no_copy}, and 8 reads miss before any can refill it. All of them query the \
+                 [[database]]. This is a stampede."
+            ));
+            if let Some(fill) = fill.filter(|_| follows_expiry).map(duration) {
+                let reason =
+                    format!("A fill takes {fill}, and every read in that time misses too.");
+                part.answers(QUERIES, "8", reason);
+            }
+        }
+        Load::OneLease { .. } => {
+            let part = story.part("stampede", crowd.at, title).focus(&["database"]).say(format!(
+                "{no_copy}, and 8 reads arrive. One gets the [[lease]] and queries the \
+                 [[database]]. The other 7 wait, which prevents a stampede of 8 queries."
+            ));
+            if follows_expiry {
+                part.answers(QUERIES, "1", "The cache grants one lease at a time.");
+            }
+        }
+        Load::Hits { is_stale } => {
+            let copy = why_unexpired(run);
+            let prices =
+                if is_stale { "But all 8 show the [[stale]] $40." } else { "All 8 show $30." };
+            let part = story.part("stampede", crowd.at, "A crowd arrives");
+            part.focus(&["server-A", "cache"]);
+            part.say(format!("{copy}, so 8 reads hit it and the [[database]] stays idle."));
+            part.say(prices);
+        }
+        Load::Uncached => return None,
+    }
+    Some(())
+}
+
+fn why_unexpired(run: &Run) -> String {
+    match run.settings.ttl {
+        _ if !run.settings.is_on(Line::Expire) => {
+            "With the rule “expire” switched off, the copy never expires".to_string()
+        }
+        Some(ttl) => format!("With a lifetime of {ttl}, the copy has not expired yet"),
+        None => "With “Lifetime (TTL)” set to off, the copy never expires".to_string(),
+    }
+}

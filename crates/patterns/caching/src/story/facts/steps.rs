@@ -1,0 +1,112 @@
+//! The steps that several scripts have: one shopper's read, the fill after a miss, and the sale.
+
+use super::copy::{Contents, is_leased_before};
+use super::requests::{Page, Read, first_event, visits, writes};
+use crate::engine::algorithm::Line;
+use crate::engine::message::Note;
+use crate::run::trace::{Ending, RecordKind};
+use crate::settings::OnWrite;
+use crate::sim::NodeId;
+use crate::story::Run;
+
+/// Returns the read of the request to `server` with this index. A request that finds the server
+/// down counts too, so that a later one is not mistaken for it.
+pub(crate) fn scripted_read(run: &Run, server: NodeId, index: usize) -> Option<Read> {
+    let events = 0..=run.trace.last();
+    let is_request = |event: &u32| {
+        let record = run.trace.record(*event);
+        record.kind == RecordKind::Command && record.node == Some(server)
+    };
+    let began = events.filter(is_request).nth(index)?;
+    visits(run.end).iter().find(|visit| visit.began == began)?.reads.first().copied()
+}
+
+/// Returns the event at which `read` missed.
+pub(crate) fn miss(run: &Run, read: &Read) -> Option<u32> {
+    first_event(run.end, read.began, &|note| note == Note::Missed(read.id))
+}
+
+/// A read has its price from the database, and has sent it to the cache in a Set.
+pub(crate) struct Fill {
+    pub page: Page,
+    pub sent: u32,
+    /// The Set's number among its server's messages to the cache.
+    pub ordinal: u32,
+    pub arrived: Option<u32>,
+    pub is_stored: bool,
+}
+
+impl Fill {
+    pub(crate) fn find(run: &Run, read: &Read) -> Option<Fill> {
+        let page = read.result.ok()?;
+        // The step that shows a price sends nothing but a Set.
+        let index = *run.trace.record(read.ended).sent.first()?;
+        let set = run.trace.letters.get(index as usize)?;
+        let arrived = match set.ending {
+            Ending::Arrived(event) => Some(event),
+            Ending::Lost(..) | Ending::Open(_) => None,
+        };
+        let is_stored = arrived.is_some_and(|at| has_note(run, at, Note::Stored(page.price)));
+        Some(Fill { page, sent: read.ended, ordinal: set.name.ordinal, arrived, is_stored })
+    }
+}
+
+fn has_note(run: &Run, event: u32, wanted: Note) -> bool {
+    first_event(run.end, event, &|note| note == wanted) == Some(event)
+}
+
+/// The message that tells the cache of a write.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub(crate) enum Notice {
+    Delete,
+    Update,
+}
+
+impl Notice {
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Notice::Delete => "Delete",
+            Notice::Update => "Update",
+        }
+    }
+}
+
+/// The database has saved $30, and the cache has got the notice if there is one.
+pub(crate) struct Sale {
+    pub at: u32,
+    pub saved: u32,
+    pub notice: Option<Notice>,
+    /// What the cache had until then.
+    pub contents: Contents,
+    pub lease: Option<LeaseFate>,
+}
+
+/// The effect of a sale on the lease that was valid until then.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub(crate) enum LeaseFate {
+    Revoked,
+    /// The cache got no notice.
+    Untouched,
+    /// The rule `revoke` is switched off.
+    Spared,
+}
+
+impl Sale {
+    pub(crate) fn find(run: &Run) -> Option<Sale> {
+        let write = *writes(run.end).first()?;
+        let saved = write.saved?;
+        let notice = match run.settings.on_write {
+            OnWrite::Delete => Some(Notice::Delete),
+            OnWrite::Update => Some(Notice::Update),
+            OnWrite::Nothing => None,
+        };
+        let at = if notice.is_some() { write.told? } else { write.confirmed.unwrap_or(saved) };
+        let lease = is_leased_before(run, at).then(|| match notice {
+            Some(Notice::Delete) if !run.settings.is_on(Line::Revoke) => LeaseFate::Spared,
+            Some(_) => LeaseFate::Revoked,
+            None => LeaseFate::Untouched,
+        });
+        let contents = Contents::before(run, at);
+        (saved <= at).then_some(Sale { at, saved, notice, contents, lease })
+    }
+}

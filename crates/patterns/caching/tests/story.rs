@@ -1,0 +1,198 @@
+//! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
+
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::Record;
+use testing::stories::{Asked, CatalogEntry, Subject};
+
+/// Returns the query of chapter 1 or 3, or of the further run `fill` or `crowd`, with these
+/// settings and added faults.
+macro_rules! changed {
+    (1, $settings:literal, $faults:literal) => {
+        concat!($settings, "&skip=all&do=100ms.rush.A.8", $faults, "&note=chapter.1")
+    };
+    (crowd, $settings:literal) => {
+        concat!($settings, "&skip=all&do=100ms.rush.A.8&note=chapter.3.7")
+    };
+    (3, $settings:literal, $faults:literal) => {
+        changed!(race, $settings, $faults, "chapter.3")
+    };
+    (fill, $settings:literal) => {
+        changed!(race, $settings, "", "chapter.3.6")
+    };
+    (race, $settings:literal, $faults:literal, $note:literal) => {
+        concat!(
+            $settings,
+            "&skip=all&do=0.delay.A-C.2.500ms~100ms.read.A~400ms.write.B.30~1s.read.B~7s.rush.A.8",
+            $faults,
+            "&note=",
+            $note
+        )
+    };
+}
+
+const UNCACHED_LIMIT: &str =
+    "cache=off&skip=all&do=100ms.read.A~400ms.write.B.30~1s.read.B~7s.rush.A.8&note=chapter.3";
+
+const OTHER_RUNS: &[&str] = &[
+    // Settings from the drawer
+    changed!(1, "cache=on", ""),
+    changed!(1, "leases=on", ""),
+    "cache=off&note=chapter.2",
+    "off=db-first&note=chapter.2",
+    "off=expire&note=chapter.2",
+    UNCACHED_LIMIT,
+    changed!(3, "off=expire", ""),
+    changed!(3, "leases=on&off=revoke", ""),
+    changed!(3, "leases=on&off=check-token", ""),
+    changed!(fill, "leases=on&off=revoke"),
+    changed!(fill, "leases=on&off=check-token"),
+    changed!(crowd, "leases=on&off=wait"),
+    // Faults that the chapters have words for
+    changed!(1, "cache=off", "~0.delay.A-D.1.50ms"),
+    "do=0.delay.C-B.1.50ms&note=chapter.2",
+    "do=0.drop.A-C.4&note=chapter.2",
+    "do=6s.pause.C~8s.resume.C&note=chapter.2",
+    changed!(3, "ttl=5s", "~2s.crash.C~3s.restart.C"),
+    // Faults that end a chapter
+    changed!(1, "cache=off", "~400ms.crash.D"),
+    changed!(1, "cache=off", "~400ms.crash.A"),
+    changed!(1, "cache=off", "~400ms.pause.A"),
+    changed!(1, "cache=off", "~400ms.pause.D~4s.resume.D"),
+    "do=0.crash.C&note=chapter.2",
+    "do=520ms.crash.A&note=chapter.2",
+    "do=400ms.crash.B&note=chapter.2",
+    "do=400ms.pause.B&note=chapter.2",
+    "do=0.drop.B-C.9&note=chapter.2",
+    "do=0.drop.D-B.1&note=chapter.2",
+    "do=900ms.split.D&note=chapter.2",
+    "do=900ms.pause.D&note=chapter.2",
+    "do=900ms.crash.D&note=chapter.2",
+];
+
+const SUBJECT: Subject = Subject {
+    entry: || CatalogEntry::lazy::<caching::Caching>(caching::guide::lesson),
+    folder: env!("CARGO_MANIFEST_DIR"),
+    other_runs: OTHER_RUNS,
+    is_true,
+    has_problem,
+};
+
+testing::story_tests!(SUBJECT);
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let trace = asked.trace;
+    match asked.part {
+        "queries-line-up" => option == nearest_option(wait_of_last_read_ms(trace)),
+        "fills-the-cache" => option == queries_from(trace, "Server B", 0).to_string(),
+        "sale-overtakes" => option == bens_page(trace),
+        "ben-opens" => option == queries_from(trace, "Server A", asked.event).to_string(),
+        part => panic!("no oracle for the question of {part}"),
+    }
+}
+
+fn has_problem(trace: &Trace, further_run: &str) -> bool {
+    match further_run {
+        "fill-with-leases" => stores_old_price_after_notice(trace),
+        // Ana's first read, and the whole crowd.
+        "crowd-with-leases" => queries_from(trace, "Server A", 0) > 8,
+        _ => panic!("no oracle for {further_run}"),
+    }
+}
+
+fn with_note<'t>(trace: &'t Trace, fact: &'t str) -> impl Iterator<Item = &'t Record> {
+    trace.records.iter().filter(move |record| has_fact(record, fact))
+}
+
+fn has_fact(record: &Record, fact: &str) -> bool {
+    record.notes.iter().any(|note| note.fact == fact)
+}
+
+fn has_text(record: &Record, text: &str) -> bool {
+    record.notes.iter().any(|note| note.text.contains(text))
+}
+
+fn wait_of_last_read_ms(trace: &Trace) -> f64 {
+    let time = |fact| with_note(trace, fact).find(|it| has_text(it, "ead 8")).expect(fact).time;
+    time("shown").since(time("reads")).as_ms()
+}
+
+fn nearest_option(wait_ms: f64) -> String {
+    let is_near = |option: &f64| (wait_ms / option - 1.0).abs() < 0.25;
+    let option = [100.0, 400.0, 800.0].into_iter().find(is_near);
+    option.map(|ms| format!("About {ms}\u{a0}ms")).unwrap_or_default()
+}
+
+/// Counts the queries from `server` that reach the database after `event`.
+fn queries_from(trace: &Trace, server: &str, event: u32) -> usize {
+    let arrival = format!("receives Query from {server}");
+    trace.records[event as usize..].iter().filter(|it| it.text.contains(&arrival)).count()
+}
+
+fn bens_page(trace: &Trace) -> &'static str {
+    let shown = with_note(trace, "shown").find(|record| record.node == trace.node("B"));
+    let price = ["$30", "$40"].into_iter().find(|it| shown.is_some_and(|at| has_text(at, it)));
+    price.unwrap_or("An error")
+}
+
+fn stores_old_price_after_notice(trace: &Trace) -> bool {
+    let is_notice = |record: &&Record| has_fact(record, "deleted") || has_fact(record, "updated");
+    let mut later = trace.records.iter().skip_while(|record| !is_notice(record));
+    later.any(|record| has_fact(record, "stored") && has_text(record, "$40"))
+}
+
+fn run(query: &str) -> Trace {
+    caching::guide::lesson().run(&Link::parse(&format!("caching?{query}")))
+}
+
+/// Returns the further runs that chapter 3 offers for `query`.
+fn remedies(query: &str) -> Vec<&'static str> {
+    let telling = caching::guide::lesson().story().expect("a story").tell((2, None), &run(query));
+    assert!(telling.fits, "{query}");
+    telling.offered
+}
+
+fn results(query: &str) -> Vec<String> {
+    let outcomes = caching::guide::lesson().story().expect("a story").outcomes(&run(query));
+    outcomes.into_iter().map(|outcome| outcome.result).collect()
+}
+
+#[test]
+fn leases_are_offered_only_for_a_problem_that_they_solve() {
+    assert_eq!(remedies(changed!(3, "ttl=5s", "")), ["fill-with-leases", "crowd-with-leases"]);
+    assert_eq!(remedies(changed!(3, "ttl=60s", "")), ["fill-with-leases"]);
+    assert_eq!(remedies(changed!(3, "on_write=nothing", "")), ["crowd-with-leases"]);
+    assert!(remedies(changed!(3, "leases=on", "")).is_empty());
+    assert!(remedies(UNCACHED_LIMIT).is_empty());
+}
+
+#[test]
+fn a_fault_changes_the_outcomes_only_if_a_shopper_notices_it() {
+    assert_eq!(results("do=1.1s.crash.B"), results(""));
+    assert_eq!(results("do=0.delay.C-B.1.50ms"), results(""));
+    assert_ne!(results("do=0.drop.B-C.9"), results(""));
+}
+
+#[test]
+fn a_request_that_no_server_begins_has_an_outcome() {
+    for fault in ["do=400ms.crash.B", "do=400ms.pause.B", "do=520ms.crash.A"] {
+        assert_eq!(results(fault).len(), results("").len(), "{fault}");
+    }
+}
+
+#[test]
+fn the_chapters_fit_where_an_expiry_coincides_with_another_event() {
+    let story = caching::guide::lesson().story().expect("a story");
+    let lifetimes = (500..=1_300).step_by(10).chain((5_800..=6_600).step_by(10));
+    for ttl in lifetimes {
+        for on_write in ["delete", "update", "nothing"] {
+            for leases in ["off", "on"] {
+                let settings = format!("ttl={ttl}ms&on_write={on_write}&leases={leases}");
+                for (index, chapter) in story.chapters().iter().enumerate().skip(1) {
+                    let trace = run(&format!("{settings}&{}", chapter.query));
+                    assert!(story.tell((index, None), &trace).fits, "{settings} in {index}");
+                }
+            }
+        }
+    }
+}

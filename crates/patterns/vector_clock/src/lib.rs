@@ -48,8 +48,7 @@ pub use settings::{Delivery, Disk, Merge, Mistake, Topology, VectorClocks};
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
-use crate::lesson::retelling::Retellings;
-use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
     Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Symbol, Tone, Values,
@@ -133,12 +132,8 @@ impl Lesson for VectorClocks {
         text::pseudocode::PART_LINES
     }
 
-    fn retellings() -> Retellings {
-        story::retellings::RETELLINGS
-    }
-
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&story::chapters::STORYBOARD)
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -159,10 +154,6 @@ impl Lesson for VectorClocks {
 
     fn narration(&self) -> Narration<Self> {
         story::adaptive::narration()
-    }
-
-    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        story::changed_chapters::script(chapter, values)
     }
 
     fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {

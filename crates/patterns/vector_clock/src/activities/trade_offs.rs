@@ -158,18 +158,23 @@ fn merge(change: &Change<'_>) -> Effects {
         all.push(size.either("Syncing 7 likes takes **{now} bytes**, not {before}."));
     }
     let kept = change.words("merge").map(|word| match word {
-        "per-slot-max" => Some("a count for each server"),
-        "set-of-users" => Some("the users’ names"),
+        "per-slot-max" => Some("the sum of the entries"),
+        "set-of-users" => Some("a list of users’ names"),
         _ => None,
     });
+    // Every rule keeps the vector, because a server merges only a copy that has something new.
     let is_timed = change.involves("merge", "last-writer-wins");
     let total = if is_timed { "one timestamped total" } else { "one total" };
     match kept {
         [Some(was), None] => Effects::of(all)
-            .or_gain(format!("Only simplicity: servers keep **{total}**, not {was}."))
+            .or_gain(format!(
+                "Only simplicity: the count is **{total}** beside the vector, not {was}."
+            ))
             .spoiler_free(),
         [None, Some(is)] => Effects::of(all)
-            .or_price(format!("Only bookkeeping: servers keep **{is}**, not {total}."))
+            .or_price(format!(
+                "Only bookkeeping: the count is **{is}**, not {total} beside the vector."
+            ))
             .spoiler_free(),
         _ => Effects::of(all),
     }

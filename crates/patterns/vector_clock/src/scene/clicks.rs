@@ -9,8 +9,8 @@ use crate::draw::{Color, Dash, Geometry, Item, Point, Rect, Shape, Sign};
 use crate::engine::message::Note;
 use crate::engine::slot::{PostClock, Slot};
 use crate::lesson::Shot;
-use crate::sim::NodeId;
 use crate::sim::sorted::SortedMap;
+use crate::sim::{LocalTime, NodeId};
 
 /// Minimum size of a heart that contains a user's initial.
 pub(super) const HEART_MIN: f64 = 26.0;
@@ -61,6 +61,22 @@ impl<'s> SceneContext<'s> {
             }
         }
         found.into_values().collect()
+    }
+
+    /// Returns the time of `click` by its server's own clock.
+    pub(super) fn timestamp(&self, click: &Click<'_>) -> LocalTime {
+        let trace = self.shot.trace;
+        trace.dials.after(click.server, click.event).local(trace.record(click.event).time)
+    }
+
+    /// Returns the server of the next like by `user`, who is number `index` of those who can like
+    /// the post. Without such a like, the users are dealt out to the servers in turn.
+    pub(super) fn next_server(&self, index: u16, user: &str) -> NodeId {
+        let liked = self.shot.next_note(|id, note| match note {
+            Note::Liked(counted) if counted.user == user => Some(id),
+            _ => None,
+        });
+        liked.unwrap_or(NodeId(index % self.lesson.servers))
     }
 
     /// Returns the last click at server `id`. Returns `None` if the server is down, or if any node

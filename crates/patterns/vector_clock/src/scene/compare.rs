@@ -10,8 +10,8 @@ use crate::draw::{Anchor, Color, Item, Rect, Shape, things};
 use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, MergeAction};
-use crate::engine::slot;
-use crate::sim::NodeId;
+use crate::engine::slot::{self, PostClock};
+use crate::sim::{LocalTime, NodeId};
 use std::cmp::Ordering;
 
 /// A comparison and its layout in the inset.
@@ -82,9 +82,32 @@ impl<'a, 's> ComparisonPanel<'a, 's> {
 
     /// Returns the label of a row.
     pub(super) fn row_name(&self, row: usize, name: &str) -> Item {
+        Item::of_text(name, self.row_text(row, name, 0.0))
+    }
+
+    /// Returns a text at the start of a row, `dy` below its middle.
+    fn row_text(&self, row: usize, text: &str, dy: f64) -> Shape {
         let (indent, size) = self.ctx.layout.pick((16.0, 14.0), (12.0, MIN_SIZE));
-        let start = self.frame.at(indent, self.tops[row] - self.frame.y + self.row_height / 2.0);
-        Item::of_text(name, caption(start, name, size))
+        let middle = self.tops[row] - self.frame.y + self.row_height / 2.0;
+        caption(self.frame.at(indent, middle + dy), text, size)
+    }
+
+    /// Returns the label of the copy that `holder` had with this `clock`, and its timestamp if
+    /// counts have one.
+    fn copy_label(&self, row: usize, name: &str, clock: &PostClock, holder: NodeId) -> Vec<Item> {
+        let ctx = self.ctx;
+        let written = ctx.clicks_in(clock, holder).into_iter().map(|it| ctx.timestamp(it)).max();
+        let Some(written) = written.filter(|_| ctx.shows_timestamps()) else {
+            return vec![self.row_name(row, name)];
+        };
+        let seconds = LocalTime(written.0 - written.0 % 1_000_000).to_string();
+        let wordings = [format!("at {written}"), written.to_string(), seconds, "…".to_string()];
+        let time = text::first_fitting(&wordings, 14.0, ctx.layout.pick(88.0, 62.0));
+        let (up, down) = ctx.layout.pick((-9.0, 9.0), (-5.0, 9.0));
+        vec![
+            Item::of_text(name, self.row_text(row, name, up)),
+            Item::of_text(format!("time-{row}"), self.row_text(row, time, down).fill(Color::Soft)),
+        ]
     }
 
     /// Returns the rows of the received and the local vector, with `<`, `=` or `>` between each
@@ -93,7 +116,8 @@ impl<'a, 's> ComparisonPanel<'a, 's> {
         let Comparison { theirs, mine, .. } = self.comparison;
         let (layout, height) = (&self.ctx.layout, self.row_height);
         let order = |slot| theirs.counts().get(slot).cmp(&mine.counts().get(slot));
-        let mut items = vec![self.row_name(0, "Received"), self.row_name(1, "Its own")];
+        let mut items = self.copy_label(0, "Received", theirs, self.comparison.from);
+        items.extend(self.copy_label(1, "Its own", mine, self.id));
         if layout.is_wide() {
             items.extend(self.columns.headers("", self.tops[0] - 11.0));
         }

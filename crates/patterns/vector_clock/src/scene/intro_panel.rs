@@ -7,17 +7,18 @@ use super::{HEART, INSET, SceneContext, color};
 use crate::USERS;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, things};
+use crate::kit::words::pluralize;
 use crate::sim::NodeId;
 
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let (frame, layout) = (ctx.layout.inset(), &ctx.layout);
     let likers = &USERS[1..usize::from(ctx.lesson.users)];
-    let title = format!("{} users will like the post", likers.len());
+    let title = format!("{} will like the post", pluralize(likers.len() as u64, "user"));
     let (size, y) = layout.pick((52.0, 80.0), (30.0, 45.0));
     let like = |(index, user): (u16, &&str)| {
         let offset = f64::from(index) - (likers.len() - 1) as f64 / 2.0;
         let center = frame.at(frame.width / 2.0 + 1.3 * size * offset, y);
-        let color = color(NodeId(index % ctx.lesson.servers));
+        let color = color(ctx.next_server(index, user));
         heart(format!("fan-{user}"), center, size, user, color, Dash::Dashed)
     };
     let heading = frame.at(12.0, layout.pick(152.0, 80.0));

@@ -85,9 +85,18 @@ fn write_row(
     let is_lost = !ctx.lesson.ids().any(holds);
     let name = layout.pick(slot::server(click.server), slot::code(click.server));
     let name = caption(at(layout.pick(16.0, 12.0)), name, 14.0).fill(color(click.server));
-    let time = ctx.shot.trace.record(click.event).time.to_string();
-    let time = caption(at(layout.pick(100.0, 36.0)), time, layout.pick(16.0, MIN_SIZE));
-    let (center, size) = layout.pick((at(196.0), 42.0), (at(96.0), 30.0));
+    let time = ctx.timestamp(click).to_string();
+    let [time_x, heart_x, chip_x] = if layout.is_spacious() {
+        [100.0, 196.0, 238.0]
+    } else {
+        layout.pick([88.0, 176.0, 202.0], [36.0, 96.0, 120.0])
+    };
+    let time = caption(at(time_x), time, layout.pick(16.0, MIN_SIZE));
+    let center = at(heart_x);
+    let size = layout.pick(42.0, 30.0);
+    let time = time.fit(heart_x - size / 2.0 - time_x);
+    // A write that counts several likes shows their number.
+    let label = if click.ordinal > 1 { click.ordinal.to_string() } else { click.user.to_string() };
     let mut items = vec![
         Item::of_text(format!("{key}-server"), name),
         Item::of_text(
@@ -96,10 +105,14 @@ fn write_row(
         ),
     ];
     let outcome = if is_lost {
-        items.push(heart(key.clone(), center, size, click.user, Color::Bad, Dash::Dashed));
+        items.push(heart(key.clone(), center, size, &label, Color::Bad, Dash::Dashed));
         Some(("overwritten", Color::Bad, Sign::Cross))
     } else {
-        items.push(click.heart(key.clone(), center, size));
+        items.push(if click.ordinal > 1 && click.is_like {
+            heart(key.clone(), center, size, &label, color(click.server), Dash::Solid)
+        } else {
+            click.heart(key.clone(), center, size)
+        });
         merger.map(|id| {
             if holds(id) {
                 ("kept", Color::Ink, Sign::Check)
@@ -110,7 +123,7 @@ fn write_row(
     };
     if let Some((word, color, sign)) = outcome {
         let sign = layout.is_wide().then_some(sign);
-        let center = at(layout.pick(238.0, 120.0) + things::chip_width(word, sign) / 2.0);
+        let center = at(chip_x + things::chip_width(word, sign) / 2.0);
         items.push(things::chip(&format!("{key}-{word}"), center, word, color, sign));
     }
     items

@@ -123,8 +123,10 @@ impl Layout {
                 let (m, top) = (mirror(CLUSTER_WIDTH), y(14.0, 334.0));
                 let (from, to) = (m.point(110.0, top + 42.0), m.point(126.0, top + 42.0));
                 let server = m.rect(128.0, top, 168.0, 92.0);
+                let aisle = y(166.0, 308.0);
+                let seats = [(32.0, top + 66.0), (32.0, aisle), (84.0, aisle)];
                 ServerLayout {
-                    user_positions: vec![m.point(32.0, top + 66.0)],
+                    user_positions: seats.map(|(x, y)| m.point(x, y)).to_vec(),
                     comments: Some(m.rect(6.0, y(112.0, 230.0), 130.0, 100.0)),
                     ..ServerLayout::new(server, m.rect(62.0, top + 8.0, 44.0, 68.0), from, to)
                 }

@@ -5,12 +5,12 @@
 //! upper half, which compares the two version vectors.
 
 use super::cells::{caption, fit_likes, fit_number};
-use super::clicks::{Click, HEART_MIN, heart_row, hidden};
+use super::clicks::{Click, HEART_MIN, heart, heart_row, hidden};
 use super::compare::ComparisonPanel;
-use super::{Accuracy, cue};
+use super::{Accuracy, color, cue};
 use crate::Merge;
 use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use crate::engine::feed::VersionOrder;
 use crate::engine::likes::Likes;
 use crate::engine::message::{Comparison, MergeAction};
@@ -143,7 +143,21 @@ impl<'s> ComparisonPanel<'_, 's> {
             };
             let label = caption(start, &name, layout.pick(14.0, MIN_SIZE)).fill(Color::Soft);
             items.push(Item::of_text(format!("only-{name}"), label));
-            items.extend(heart_row(&only, area, &|click| click.key()));
+            let hearts = heart_row(&only, area, &|click| click.key());
+            if let Some(first) = only.first().filter(|_| hearts.is_empty()) {
+                // Without room for them all, one heart gives their number.
+                let number = only.len().to_string();
+                let ink = color(first.server);
+                items.push(heart(
+                    first.key(),
+                    area.center(),
+                    area.height,
+                    &number,
+                    ink,
+                    Dash::Solid,
+                ));
+            }
+            items.extend(hearts);
         }
         items
     }
@@ -153,7 +167,12 @@ impl<'s> ComparisonPanel<'_, 's> {
     fn maximum(&self, count: i128, color: Color) -> Vec<Item> {
         let (layout, top) = (&self.ctx.layout, self.tops[2]);
         let mut items = self.merged_row(top);
-        items.push(self.row_name(2, layout.pick("Max of each", "Max")));
+        // "Max of each" is also the name of another merge rule than the set.
+        let name = match self.ctx.lesson.merge {
+            Merge::SetOfUsers => "Merged",
+            _ => layout.pick("Max of each", "Max"),
+        };
+        items.push(self.row_name(2, name));
         let below = top + self.row_height + 6.0;
         let is_beside = self.is_short || !layout.is_wide();
         let y = if is_beside { top + self.row_height / 2.0 } else { below + 19.0 };

@@ -1,6 +1,6 @@
-//! The label of a message in flight. A copy of the post shows its like count and vector, and a
-//! comment is quoted if it is short enough. An acknowledgment says "ACK", but travels unlabeled if
-//! there are more than two servers.
+//! The label of a message in flight. A copy of the post shows its like count, any timestamp and
+//! its vector. A comment is quoted if it is short enough. An acknowledgment says "ACK", but travels
+//! unlabeled if there are more than two servers.
 
 use super::cells::fit_number;
 use super::{SceneContext, color};
@@ -27,7 +27,8 @@ pub(super) fn capsule_content(
                 let entries = feed.post.clock.slots().into_iter();
                 content.cells =
                     entries.map(|(it, value)| (value.to_string(), color(it.server))).collect();
-            } else if let Likes::Register(Some(register)) = &feed.post.likes {
+            }
+            if let Likes::Register(Some(register)) = &feed.post.likes {
                 content.label = format!("{count}, {}", register.written);
             }
             content

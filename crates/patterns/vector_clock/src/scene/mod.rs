@@ -26,14 +26,15 @@ mod tests;
 mod users;
 mod last_write_panel;
 
-use super::{Topology, VectorClocks};
+use super::{Merge, Topology, VectorClocks};
 use crate::checks::history::expected_likes;
 use crate::draw::{Color, Item, Room, Scene, things};
 use crate::engine::feed::Post;
+use crate::engine::likes::Likes;
 use crate::engine::message::Note;
 use crate::engine::slot::{self, likes};
 use crate::lesson::Shot;
-use crate::sim::{NodeId, Status, World};
+use crate::sim::{LocalTime, NodeId, Status, World};
 use crate::text::cards::has_lost_disk;
 pub(super) use cells::fit_number;
 use clicks::Click;
@@ -141,6 +142,14 @@ impl<'s> SceneContext<'s> {
         self.post(id).likes.count()
     }
 
+    /// Returns the timestamp of the count at server `id`, if it has one.
+    fn written(&self, id: NodeId) -> Option<LocalTime> {
+        match self.post(id).likes {
+            Likes::Register(register) => register.map(|it| it.written),
+            _ => None,
+        }
+    }
+
     /// Returns the number on the phone at server `id`, which counts its likes or its comments.
     fn shown_count(&self, id: NodeId) -> i128 {
         let comments = self.world.node(id).feed.thread.len() as i128;
@@ -168,9 +177,12 @@ impl<'s> SceneContext<'s> {
     }
 
     fn shows_clocks(&self) -> bool {
-        // The time that replaces a clock does not fit on a narrow server.
-        let has_room = self.layout.pick(true, self.lesson.servers == 2);
-        !(self.shot.has_cue(cue::NO_CLOCKS) && has_room)
+        !self.shot.has_cue(cue::NO_CLOCKS)
+    }
+
+    /// Whether the counts have timestamps, which are drawn with or without the vectors.
+    fn shows_timestamps(&self) -> bool {
+        self.lesson.merge == Merge::LastWriterWins
     }
 
     fn accuracy(&self, id: NodeId) -> Accuracy {
@@ -261,6 +273,8 @@ impl<'s> SceneContext<'s> {
                 let suffix = if self.accuracy(id) == Accuracy::Wrong { " (wrong)" } else { "" };
                 facts.push(format!("{}{suffix}", likes(self.count(id))));
                 facts.extend(self.shows_clocks().then(|| format!("clock {}", self.post(id).clock)));
+                let written = self.written(id).filter(|_| self.shows_clocks());
+                facts.extend(written.map(|time| format!("written at {time}")));
                 facts.extend(comments::summary(self, id));
             }
             format!("{}: {}.", slot::server(id), facts.join(", "))

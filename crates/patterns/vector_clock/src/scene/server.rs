@@ -1,18 +1,21 @@
-//! Draws a server with its like count and either its version vector or the time of its last write.
-//! Entries that have just grown are highlighted. A server without its disk shows "disk lost"
-//! instead.
+//! Draws a server with its like count, its version vector and, if the last write wins, the time of
+//! that write. Entries that have just grown are highlighted. A server without its disk shows "disk
+//! lost" instead.
 
 use super::cells::{Columns, caption, fit_number};
 use super::{HEART, SceneContext, color, comments};
-use crate::draw::text::MIN_SIZE;
+use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::things::{self, TITLE_HEIGHT};
 use crate::draw::{Anchor, Color, Item, Rect, Shape, Sign};
-use crate::engine::likes::Likes;
 use crate::engine::slot;
-use crate::sim::NodeId;
+use crate::sim::{LocalTime, NodeId};
 
 /// Minimum width of a title bar that has room for the word "crashed".
 const TITLE_WITH_STATUS: f64 = 164.0;
+/// Minimum width of a server that has room for both its count and the time of the write.
+const COUNT_WITH_TIME: f64 = 164.0;
+/// Minimum height of a body that has room for a timestamp below the labeled entries.
+const THREE_ROWS: f64 = 60.0;
 
 pub(super) fn server(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let (frame, status) = (ctx.layout.server_layout(id).server, ctx.shot.status(id));
@@ -33,14 +36,19 @@ pub(super) fn server(ctx: &SceneContext<'_>, id: NodeId) -> Item {
         let area = body.part(6.0, top, body.width - 12.0, body.height - top);
         return item.children(comments::on_server(ctx, id, area));
     }
-    if ctx.layout.is_spacious() || !ctx.shows_clocks() {
+    if ctx.layout.is_spacious() || (!ctx.shows_clocks() && frame.width >= COUNT_WITH_TIME) {
         item = item.child(count(ctx, id, body));
+    } else if !ctx.shows_clocks() && ctx.count(id) == 0 && outage.is_none() {
+        let label = Shape::label(body.center(), "no likes", MIN_SIZE).fill(Color::Soft);
+        item = item.child(Item::of_text("empty", label));
     }
     if !ctx.shows_clocks() {
-        return item.children(timestamp_label(ctx, id, body));
+        let lines = timestamp_label(ctx, id, body).into_iter();
+        // The status takes the place of the first line.
+        return item.children(lines.skip(usize::from(outage.is_some())));
     }
-    let (names, cells) = clock(ctx, id, body);
-    item.children(names.into_iter().filter(|_| outage.is_none())).children(cells)
+    let (labels, cells) = clock(ctx, id, body);
+    item.children(labels.into_iter().filter(|_| outage.is_none())).children(cells)
 }
 
 fn count(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Item {
@@ -55,21 +63,34 @@ fn count(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Item {
 }
 
 fn timestamp_label(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Vec<Item> {
-    let Likes::Register(Some(register)) = &ctx.post(id).likes else { return Vec::new() };
+    let Some(written) = ctx.written(id) else { return Vec::new() };
     let end = body.at(body.width - 16.0, body.height / 2.0);
     let label = Shape::text(end.offset(0.0, -5.0), "written at", 14.0).fill(Color::Soft);
-    let time = Shape::text(end.offset(0.0, 16.0), register.written.to_string(), 18.0);
+    let time = Shape::text(end.offset(0.0, 16.0), written.to_string(), 18.0);
     vec![
         Item::of_text("written", label.anchor(Anchor::End)),
         Item::of_text("time", time.bold().anchor(Anchor::End).counting()),
     ]
 }
 
-/// Returns the labels of the version vector's entries, and their cells. The cells of entries that
-/// have just increased are highlighted.
+/// Returns the timestamp that goes with the vector, as one line that is centered in `area`.
+fn timestamp_line(written: LocalTime, area: Rect) -> Item {
+    let wordings = [format!("written at {written}"), format!("at {written}"), written.to_string()];
+    let text = first_fitting(&wordings, MIN_SIZE, area.width);
+    Item::of_text("time", Shape::label(area.center(), text, MIN_SIZE).fill(Color::Soft))
+}
+
+/// Returns the labels of the version vector, and its cells. The labels are the names of the entries
+/// and any timestamp, which replaces the names on a low server. The cells of entries that have just
+/// increased are highlighted.
 fn clock(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> (Vec<Item>, Vec<Item>) {
-    let (area, name_y) = if ctx.layout.is_spacious() {
+    let has_time_row = ctx.shows_timestamps() && body.height >= THREE_ROWS;
+    let (area, name_y) = if ctx.layout.is_spacious() && has_time_row {
+        (body.part(114.0, 20.0, 116.0, 33.0), 11.0)
+    } else if ctx.layout.is_spacious() {
         (body.part(114.0, 28.0, 116.0, 36.0), 17.0)
+    } else if has_time_row {
+        (body.part(6.0, 17.0, body.width - 12.0, body.height - 38.0), 9.0)
     } else {
         let margin = (body.height - 42.0) / 3.0;
         (body.part(6.0, 17.0 + margin, body.width - 12.0, 24.0), 7.5 + margin)
@@ -79,8 +100,11 @@ fn clock(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> (Vec<Item>, Vec<Item
     let clicked = ctx.latest_click(id).map(|click| click.slot);
     let has_grown = |slot| current.counts().get(slot) > before.get(slot) || clicked == Some(slot);
     let columns = Columns::new(&[current], &[ctx.world.node(id).slot], area, 44.0);
-    (
-        columns.headers("", body.y + name_y),
-        columns.row("entry", current, &has_grown, area.y, area.height),
-    )
+    let mut labels = columns.headers("", body.y + name_y);
+    if let Some(written) = ctx.written(id) {
+        let y = if has_time_row { body.height - 11.5 } else { name_y };
+        labels.retain(|_| has_time_row);
+        labels.push(timestamp_line(written, Rect::new(area.x, body.y + y, area.width, 0.0)));
+    }
+    (labels, columns.row("entry", current, &has_grown, area.y, area.height))
 }

@@ -5,14 +5,14 @@ use crate::draw::{Color, Item, Room, Scene};
 use crate::engine::message::Note;
 use crate::lesson::Direction;
 use crate::sim::{NodeId, VectorClock};
-use crate::story::chapters::STORYBOARD;
+use crate::story::chapters::STORY;
 use testing::{notes, run, scenes};
 use view::stage;
 
 /// Returns the scene that is shown with the story part `id`.
 fn part(id: &str, room: Room) -> Scene {
-    let mut parts =
-        STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
+    let chapters = STORY.storyboard().chapters;
+    let mut parts = chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
     let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
     let (query, event) = scenes::moment(chapter, part);
@@ -88,7 +88,7 @@ fn adding_counts_the_shared_like_twice_and_the_maximum_counts_it_once() {
     assert_eq!(texts(&added, "inset", "result"), ["4 likes"]);
     assert_eq!(texts(&safe, "inset", "like-"), ["D", "B", "C"]);
     assert_eq!(texts(&safe, "inset", "result"), ["3 likes"]);
-    let offered = STORYBOARD.chapters[2].parts.last().expect("a part").runs[0].1;
+    let offered = STORY.storyboard().chapters[2].parts.last().expect("a part").runs[0].1;
     assert_eq!(counts(&last(offered)), ["3", "3"]);
 }
 
@@ -146,6 +146,65 @@ fn every_number_of_servers_has_a_scene_in_every_room() {
             assert_eq!(scene.layout_problems(), [""; 0], "{servers} servers in {room:?}");
             assert_eq!(texts(&scene, "server-1", "entry").len(), servers, "{room:?}");
         }
+    }
+}
+
+#[test]
+fn the_last_write_has_its_timestamp_beside_every_vector() {
+    for (servers, room) in (2..=6).flat_map(|servers| Room::ALL.map(|room| (servers, room))) {
+        let trace = run::<VectorClocks>(&format!("servers={servers}&merge=last-writer-wins"));
+        let is_arrival = |it: &u32| {
+            let record = trace.record(*it);
+            record.node == Some(NodeId(1)) && record.message.is_some()
+        };
+        let event = (0..=trace.last()).find(is_arrival).expect("an arrival");
+        let scene = stage::scene(&trace, event, room, &Direction::default()).expect("a scene");
+        assert_eq!(scene.layout_problems(), [""; 0], "{servers} servers in {room:?}");
+        for (key, time) in [("server-1", "at 10 ms"), ("server-2", "at 12 ms")] {
+            assert!(texts(&scene, key, "time").concat().ends_with(time), "{key} in {room:?}");
+            assert_eq!(texts(&scene, key, "entry").len(), servers);
+        }
+        if scene.item("inset").is_some() {
+            assert_eq!(texts(&scene, "inset", "time"), ["at 10 ms", "at 12 ms"], "{room:?}");
+        }
+    }
+    assert_eq!(texts(&last(""), "server-1", "time"), [""; 0]);
+}
+
+#[test]
+fn a_wrong_timestamp_is_shown_as_its_server_wrote_it() {
+    let trace = run::<VectorClocks>("merge=last-writer-wins&do=1ms.clock.S1.3600s,100%");
+    for room in Room::ALL {
+        let scene = stage::scene(&trace, 5, room, &Direction::default()).expect("a scene");
+        assert_eq!(scene.layout_problems(), [""; 0], "{room:?}");
+        assert!(texts(&scene, "inset", "time-0").concat().contains("3600"), "{room:?}");
+    }
+}
+
+#[test]
+fn a_user_stays_in_the_scene_when_another_likes_on_the_same_server() {
+    let trace = run::<VectorClocks>("servers=3&users=5&merge=last-writer-wins");
+    for (room, expected) in [
+        (Room::Wide, &["User B", "User E", "User C", "User D"][..]),
+        (Room::Presenting, &["B, E", "User C", "User D"]),
+    ] {
+        let scene = stage::scene(&trace, 6, room, &Direction::default()).expect("a scene");
+        let users = scene.items.iter().filter(|item| item.key.starts_with("user-"));
+        let names: Vec<&str> = users.flat_map(Item::texts).map(|it| it.content.as_str()).collect();
+        assert_eq!(names, expected);
+    }
+}
+
+#[test]
+fn the_first_chapter_shows_no_vector_with_any_number_of_servers() {
+    let chapter = &STORY.storyboard().chapters[0];
+    let direction = Direction { cues: chapter.cues.to_vec(), ..Direction::default() };
+    for (servers, room) in (2..=6).flat_map(|servers| Room::ALL.map(|room| (servers, room))) {
+        let trace = run::<VectorClocks>(&format!("servers={servers}&{}", chapter.query));
+        let scene = stage::scene(&trace, trace.last(), room, &direction).expect("a scene");
+        assert_eq!(scene.layout_problems(), [""; 0], "{servers} servers in {room:?}");
+        assert_eq!(texts(&scene, "server-1", "entry"), [""; 0]);
+        assert_eq!(texts(&scene, "server-1", "time"), ["12 ms"]);
     }
 }
 

@@ -1,15 +1,15 @@
 //! Draws the users with their names and speech bubbles, such as "We both liked it!". Users stand at
 //! the server that they used last. They look glad if that server's like count is right, and sad if
-//! the count is wrong.
+//! the count is wrong. Users for whom there is no room share the last figure and its name tag.
 
-use super::{Accuracy, SceneContext, color};
+use super::{Accuracy, SceneContext, color, comments};
 use crate::USERS;
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Anchor, Color, Item, Shape};
+use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
 use crate::engine::message::Note;
 use crate::sim::NodeId;
-use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
+use crate::sim::sorted::{SortedMap, SortedSet};
 
 /// Maximum width of the name below a user.
 const NAME_WIDTH: f64 = 54.0;
@@ -20,24 +20,24 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     for id in ctx.lesson.ids() {
         let layout = ctx.layout.server_layout(id);
         let here = servers.iter().filter(|(_, (server, _))| *server == id);
-        let mut here: Vec<(&str, u32)> = here.map(|(user, (_, event))| (*user, *event)).collect();
-        // If the layout has fewer positions than there are users at this server, draw the most
-        // recently active users.
-        sort_by_key(&mut here, |(_, event)| u32::MAX - event);
-        here.truncate(layout.user_positions.len().max(1));
-        sort_by_key(&mut here, |(user, _)| *user);
+        let here: Vec<(&str, u32)> = here.map(|(user, (_, event))| (*user, *event)).collect();
+        let mut seats = layout.user_positions;
+        if let Some(comments) = comments::beside_phone(ctx, id) {
+            seats.retain(|feet| !comments.bounds.overlaps(figure_bounds(*feet)));
+        }
+        let figures = figures(ctx, &here, seats.len().max(1));
         let mood = match ctx.accuracy(id) {
             Accuracy::Wrong => Mood::Sad,
             Accuracy::Right if ctx.expected_count() > 0 => Mood::Glad,
             _ => Mood::Plain,
         };
-        for ((user, _), feet) in here.iter().zip(&layout.user_positions) {
+        for ((user, name), feet) in figures.iter().zip(&seats) {
             let look = (color(id), Outfit::Casual);
-            items.push(things::person(&format!("user-{user}"), *feet, &name(user), look, mood));
+            items.push(things::person(&format!("user-{user}"), *feet, name, look, mood));
         }
-        let Some((user, _)) = here.first() else { continue };
+        let Some((user, name)) = figures.first() else { continue };
         if let Some(center) = layout.name_tag {
-            let tag = Shape::text(center.offset(0.0, 5.0), name(user), MIN_SIZE).fill(Color::Soft);
+            let tag = Shape::text(center.offset(0.0, 5.0), name, MIN_SIZE).fill(Color::Soft);
             items.push(Item::of_text(format!("user-{user}"), tag.anchor(Anchor::Middle)));
         }
         if let Some(area) = layout.speech.filter(|_| mood == Mood::Sad) {
@@ -48,9 +48,32 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     items
 }
 
-fn name(user: &str) -> String {
-    let wordings: [&str; 3] = [&format!("User {user}"), user, "User"];
-    first_fitting(&wordings, MIN_SIZE, NAME_WIDTH).to_string()
+/// Returns the area of a user who stands at `feet`, with the name.
+fn figure_bounds(feet: Point) -> Rect {
+    Rect::new(feet.x - NAME_WIDTH / 2.0, feet.y - 56.0, NAME_WIDTH, 78.0)
+}
+
+/// Divides `users`, each with the event of their last action, among at most `seats` figures.
+/// Returns each figure's most recently active user, and its name tag.
+fn figures<'s>(
+    ctx: &SceneContext<'_>,
+    users: &[(&'s str, u32)],
+    seats: usize,
+) -> Vec<(&'s str, String)> {
+    let (single, rest) = users.split_at(users.len().min(seats - 1));
+    // On a narrow screen, the inset of two servers has room to name two users for each.
+    let is_in_inset = !ctx.layout.is_wide() && ctx.lesson.servers == 2 && rest.len() <= 2;
+    let figure = |group: &[(&'s str, u32)]| {
+        let (latest, _) = *group.iter().min_by_key(|(_, event)| u32::MAX - event)?;
+        let names: Vec<&str> = group.iter().map(|(user, _)| *user).collect();
+        let wordings = if names.len() == 1 || is_in_inset {
+            [format!("User {latest}"), latest.to_string(), "User".to_string()]
+        } else {
+            [names.join(", "), names.join(","), format!("{} users", names.len())]
+        };
+        Some((latest, first_fitting(&wordings, MIN_SIZE, NAME_WIDTH).to_string()))
+    };
+    single.chunks(1).chain([rest]).filter_map(figure).collect()
 }
 
 /// Maps each user to the server that they used last and to the index of that event. A user who has
@@ -58,7 +81,7 @@ fn name(user: &str) -> String {
 fn last_servers<'s>(ctx: &SceneContext<'s>) -> SortedMap<&'s str, (NodeId, u32)> {
     let likers = (0..).zip(&USERS[1..usize::from(ctx.lesson.users)]);
     let mut servers: SortedMap<&str, (NodeId, u32)> =
-        likers.map(|(number, user)| (*user, (NodeId(number % ctx.lesson.servers), 0))).collect();
+        likers.map(|(number, user)| (*user, (ctx.next_server(number, user), 0))).collect();
     for (event, id, note) in ctx.shot.notes() {
         let user = match note {
             Note::Liked(counted) | Note::Unliked(counted) => &counted.user,

@@ -1,39 +1,95 @@
-//! The storyboard: the list of chapters, the settings above the scene, the story's colored words
-//! and the suggested experiments.
+//! The story's declaration: the chapters and their runs, the settings above the scene, the colored
+//! words and the suggested experiments.
 
-use super::chapter_1::PROBLEM;
-use super::chapter_2::PATTERN;
-use super::chapter_3::LIMIT;
+use super::facts::{Facts, Run};
+use super::outcomes::outcomes;
+use super::{chapter_1, chapter_2, chapter_3, chapter_scripts};
+use crate::VectorClocks;
 use crate::draw::Color;
-use crate::lesson::storyboard::{Storyboard, Word};
+use crate::engine::slot::likes;
+use crate::lesson::storyboard::Word;
+use crate::lesson::telling::{Further, Plot, Story, Telling};
+use crate::scene::cue::NO_CLOCKS;
 
-pub(crate) static STORYBOARD: Storyboard = Storyboard {
-    chapters: &[PROBLEM, PATTERN, LIMIT],
-    settings: &[("servers", "Servers"), ("users", "Users"), ("merge", "Merge")],
-    value_names: &[
+pub(crate) static STORY: Story<VectorClocks> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .settings(&[("servers", "Servers"), ("users", "Users"), ("merge", "Merge")])
+    .value_names(&[
         ("per-slot-max", "Max of each"),
         ("set-of-users", "Set of users"),
         ("last-writer-wins", "Last write wins"),
         ("add", "Add totals"),
-    ],
-    words: &[
-        Word::node("Server 1", Color::Id(0), "S1"),
-        Word::node("Server 2", Color::Id(1), "S2"),
-        Word::node("S1", Color::Id(0), "S1"),
-        Word::node("S2", Color::Id(1), "S2"),
-        Word::new("User B", Color::Id(0)),
-        Word::new("User C", Color::Id(1)),
-        Word::new("User D", Color::Id(0)),
-        Word::new("overwritten", Color::Bad),
-        Word::new("concurrent", Color::Warn),
-        Word::new("newer", Color::Answer),
-        Word::new("equal", Color::Ink),
-        Word::new("2 likes", Color::Answer),
-        Word::new("3 likes", Color::Answer),
-        Word::new("counts it twice", Color::Bad),
-    ],
-    suggested: &["wrong-clock", "split", "reply-waits"],
-};
+    ])
+    .words(WORDS)
+    .suggested(&["wrong-clock", "split", "reply-waits"]);
 
-pub(super) const SERVERS: &[&str] = &["server-1", "server-2"];
-pub(super) const INSET: &[&str] = &["inset"];
+const PROBLEM: Plot<VectorClocks> = Plot::new(
+    "The problem",
+    "merge=last-writer-wins&gossip=off&skip=all&\
+     do=10ms.like.S1.B~12ms.like.S2.C~30ms.sync.S1~50ms.sync.S2",
+    |run, story| tell(run, story, chapter_1::problem),
+)
+.cues(&[NO_CLOCKS])
+.hiding_settings(&["merge"])
+.hiding_mechanism()
+.scripts(&[chapter_scripts::problem]);
+
+const PATTERN: Plot<VectorClocks> =
+    Plot::new("The pattern", "", |run, story| tell(run, story, chapter_2::pattern));
+
+const LIMIT: Plot<VectorClocks> = Plot::new(
+    "Where it breaks",
+    "merge=add&users=4&gossip=off&skip=all&\
+     do=10ms.like.S1.D~20ms.sync.S1~40ms.like.S1.B~42ms.like.S2.C~60ms.sync.S1",
+    |run, story| tell(run, story, chapter_3::limit),
+)
+.scripts(&[chapter_scripts::limit])
+.further(&[SAFE_MERGE]);
+
+const SAFE_MERGE: Further<VectorClocks> = Further::new(
+    chapter_3::SAFE_MERGE,
+    7,
+    "Play it with the safe merge",
+    "users=4&gossip=off&skip=all&do=10ms.like.S1.D~20ms.sync.S1~40ms.like.S1.B~\
+     42ms.like.S2.C~60ms.sync.S1~80ms.sync.S2",
+    |run, story| tell(run, story, chapter_3::safe_merge),
+)
+.scripts(&[chapter_scripts::safe_merge]);
+
+const WORDS: &[Word] = &[
+    Word::node("Server 1", Color::Id(0), "S1"),
+    Word::node("Server 2", Color::Id(1), "S2"),
+    Word::node("S1", Color::Id(0), "S1"),
+    Word::node("S2", Color::Id(1), "S2"),
+    Word::new("User B", Color::Id(0)),
+    Word::new("User C", Color::Id(1)),
+    Word::new("User D", Color::Id(0)),
+    Word::new("overwritten", Color::Bad),
+    Word::new("concurrent", Color::Warn),
+    Word::new("newer", Color::Answer),
+    Word::new("equal", Color::Ink),
+    Word::new("2 likes", Color::Answer),
+    Word::new("3 likes", Color::Answer),
+    Word::new("counts it twice", Color::Bad),
+];
+
+/// Lets `chapter` write its parts, and colors the users and the counts that [`WORDS`] lacks.
+fn tell(
+    run: &Run,
+    story: &mut Telling,
+    chapter: fn(&Facts, &mut Telling) -> Option<()>,
+) -> Option<()> {
+    let facts = Facts::find(run);
+    let fits = chapter(&facts, story);
+    for (count, like) in (1..).zip(&facts.likes) {
+        let user = (format!("User {}", like.user), Color::Id(like.server.0));
+        for (word, color) in [user, (likes(count), Color::Answer)] {
+            let is_listed = WORDS.iter().any(|listed| listed.text == word);
+            for part in story.parts.iter_mut().filter(|_| !is_listed) {
+                if part.pieces().any(|piece| piece == (word.as_str(), true)) {
+                    part.word(&word, color);
+                }
+            }
+        }
+    }
+    fits
+}

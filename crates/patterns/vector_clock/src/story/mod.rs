@@ -1,10 +1,13 @@
-//! The story: its script and its chapters.
+//! The story: its script and its chapters. Each chapter finds `facts` in its run, and words them.
 
 pub(crate) mod adaptive;
-pub(crate) mod changed_chapters;
 mod chapter_1;
 mod chapter_2;
 mod chapter_3;
+mod chapter_scripts;
 pub(crate) mod chapters;
-pub(crate) mod retellings;
+mod endings;
+mod facts;
+mod outcomes;
+mod phrases;
 pub(crate) mod script;

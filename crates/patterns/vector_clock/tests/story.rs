@@ -1,0 +1,191 @@
+//! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
+
+use lesson::lesson::telling::Telling;
+use lesson::lesson::{AnyLesson, Lesson};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::sim::NodeId;
+use testing::stories::{Asked, CatalogEntry, Subject};
+use vector_clock::VectorClocks;
+
+/// Returns a query for the first chapter's run with further interventions.
+macro_rules! problem_with {
+    ($acts:literal) => {
+        concat!(
+            "merge=last-writer-wins&gossip=off&skip=all&note=chapter.1&",
+            "do=10ms.like.S1.B~12ms.like.S2.C~30ms.sync.S1~50ms.sync.S2~",
+            $acts
+        )
+    };
+}
+
+const SUBJECT: Subject = Subject {
+    entry: || CatalogEntry::lazy::<VectorClocks>(vector_clock::guide::lesson),
+    folder: env!("CARGO_MANIFEST_DIR"),
+    other_runs: &[
+        problem_with!("0.delay.S1-S2.1.28ms"),
+        problem_with!("0.drop.S2-S1.1"),
+        problem_with!("45ms.crash.S1~70ms.restart.S1"),
+        problem_with!("1ms.clock.S1.1s,100%"),
+        problem_with!("11ms.pause.S2~15ms.resume.S2"),
+        "do=0.drop.S1-S2.1&note=chapter.2",
+        "do=0.delay.S1-S2.1.900ms&note=chapter.2",
+        "do=11ms.crash.S1~20ms.restart.S1&note=chapter.2",
+        "do=85ms.crash.S1&note=chapter.2",
+        "do=5ms.crash.S2&note=chapter.2",
+        "do=20ms.crash.S1&note=chapter.2",
+        "do=5ms.pause.S2&note=chapter.2",
+        "do=20ms.split.S1&note=chapter.2",
+        "disk=lost&do=20ms.crash.S2~30ms.restart.S2&note=chapter.2",
+        "servers=3&users=4&gossip=off&note=chapter.2",
+        "gossip=50ms&delay=100ms&note=chapter.2",
+        "off=own-entry&note=chapter.2",
+        "off=by-entry&note=chapter.2",
+        "off=keep-larger&note=chapter.2",
+        "servers=3&causal=off&note=chapter.2&\
+         do=0.delay.S1-S3.1.30ms~1ms.comment.S1.B.Where?~20ms.comment.S2.C.Paris!",
+    ],
+    is_true,
+    has_problem,
+};
+
+testing::story_tests!(SUBJECT);
+
+fn announces(trace: &Trace, event: u32, prefix: &str) -> bool {
+    trace.record(event).notes.iter().any(|note| note.fact.starts_with(prefix))
+}
+
+/// Returns the like count on each server's card.
+fn counts(trace: &Trace, event: u32) -> Vec<i128> {
+    let cards = trace.stage().cards(event);
+    cards.iter().filter_map(|card| numbers(&card.line).first().copied()).collect()
+}
+
+fn numbers(text: &str) -> Vec<i128> {
+    text.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok()).collect()
+}
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let Asked { trace, decided, question, .. } = *asked;
+    if asked.part == "two-likes" {
+        let settled = (0..=trace.last()).rfind(|event| announces(trace, *event, "finds-"));
+        let shown = counts(trace, settled.expect("an exchange"));
+        return match numbers(option)[..] {
+            [count] => shown.iter().all(|it| *it == count),
+            _ => shown.iter().any(|it| *it != shown[0]),
+        };
+    }
+    let receiver = NodeId(numbers(question)[0] as u16 - 1);
+    let record = trace.record(decided);
+    assert_eq!(record.node, Some(receiver), "{question}");
+    match asked.part {
+        "travels" => {
+            let sender = trace.letters[record.message.expect("a copy") as usize].name.from;
+            let [mine, theirs] = [1, 2].map(|at| {
+                numbers(question.split('[').nth(at).and_then(|it| it.split(']').next()).unwrap())
+            });
+            assert_eq!(numbers(&record.text)[2..][..theirs.len()], theirs, "{question}");
+            let is_ahead = |a: &[i128], b: &[i128]| a != b && a.iter().zip(b).all(|(a, b)| a >= b);
+            match option.strip_prefix("The one ") {
+                None => mine != theirs && !is_ahead(&mine, &theirs) && !is_ahead(&theirs, &mine),
+                Some(place) if place.ends_with(trace.name(sender)) => is_ahead(&theirs, &mine),
+                Some(_) => is_ahead(&mine, &theirs),
+            }
+        }
+        "two-more" => {
+            let [before, after] =
+                [asked.event, decided].map(|event| counts(trace, event)[receiver.index()]);
+            numbers(option) == [after] && option.starts_with("Still") == (before == after)
+        }
+        _ => panic!("unknown question: {question}"),
+    }
+}
+
+fn likes_given(trace: &Trace) -> i128 {
+    (0..=trace.last()).filter(|event| announces(trace, *event, "likes")).count() as i128
+}
+
+fn has_problem(trace: &Trace, further_run: &str) -> bool {
+    assert_eq!(further_run, "safe-merge");
+    let given = likes_given(trace);
+    (0..=trace.last()).any(|event| counts(trace, event).iter().any(|count| *count > given))
+}
+
+/// Runs and tells the chapter with this index under the settings above the scene.
+fn tell(chapter: usize, servers: u16, users: u16, merge: &str) -> (Trace, Telling) {
+    let lesson: &dyn AnyLesson = vector_clock::guide::lesson();
+    let story = lesson.story().expect("a story");
+    let mut link = story.chapters()[chapter]
+        .link(VectorClocks::about().name)
+        .with_param("servers", Some(&servers.to_string()))
+        .with_param("users", Some(&users.to_string()))
+        .with_param("merge", Some(merge));
+    let values = lesson.params().resolve(&link.params).0;
+    if let Some(Some(script)) = story.scripts((chapter, None), &values).first() {
+        link.acts = Link::parse(&format!("{}?{script}", link.pattern)).acts;
+    }
+    let trace = lesson.run(&link);
+    let telling = story.tell((chapter, None), &trace);
+    (trace, telling)
+}
+
+fn says(telling: &Telling, words: &str) -> bool {
+    telling.parts.iter().any(|part| part.text.contains(words))
+}
+
+fn is_exact(trace: &Trace) -> bool {
+    counts(trace, trace.last()).iter().all(|count| *count == likes_given(trace))
+}
+
+#[test]
+fn the_first_chapter_never_mentions_clocks() {
+    for (servers, users) in [(2, 2), (2, 3), (2, 4), (3, 5), (6, 8)] {
+        let (_, telling) = tell(0, servers, users, "last-writer-wins");
+        assert!(telling.fits);
+        for part in &telling.parts {
+            let reason = part.quiz.as_ref().map_or("", |quiz| &quiz.reason);
+            let all = format!("{} {} {} {reason}", part.title, part.text, part.detail);
+            assert!(["clock", "vector", "entry"].iter().all(|word| !all.contains(word)), "{all}");
+        }
+    }
+}
+
+#[test]
+fn an_unsafe_rule_is_called_lucky_exactly_if_its_count_is_right() {
+    for (chapter, merge) in [1, 2].into_iter().flat_map(|it| UNSAFE.map(|merge| (it, merge))) {
+        for users in 2..=5 {
+            let (trace, telling) = tell(chapter, 2, users, merge);
+            assert_eq!(says(&telling, "is luck"), is_exact(&trace), "{chapter} {users} {merge}");
+        }
+    }
+}
+
+const UNSAFE: [&str; 2] = ["last-writer-wins", "add"];
+
+#[test]
+fn every_advised_setting_has_the_promised_effect() {
+    for servers in 2..=6 {
+        for (chapter, users) in [(0, 3), (1, 3), (2, 4)] {
+            for merge in &UNSAFE[..if chapter == 0 { 1 } else { 2 }] {
+                let (_, lucky) = tell(chapter, servers, 2, merge);
+                assert!(says(&lucky, &format!("Set Users to {users}")));
+                assert!(!is_exact(&tell(chapter, servers, users, merge).0));
+            }
+        }
+        for (chapter, users) in [(1, 3), (1, 8), (2, 4), (2, 7)] {
+            let (_, lossy) = tell(chapter, servers, users, "last-writer-wins");
+            assert!(says(&lossy, &format!("That gives [[{} likes]]", users - 1)));
+            assert!(is_exact(&tell(chapter, servers, users, "per-slot-max").0));
+        }
+    }
+}
+
+#[test]
+fn the_trade_off_card_keeps_the_vector_that_the_scene_shows() {
+    let lesson = vector_clock::guide::lesson();
+    let subject = testing::trade_offs::Subject { lesson, declared: VectorClocks::trade_offs() };
+    for (from, to) in [("per-slot-max", "last-writer-wins"), ("last-writer-wins", "per-slot-max")] {
+        let rows = subject.rows("servers=3&users=5", "merge", from, to).join(" ");
+        assert!(rows.contains("one timestamped total") && rows.contains("beside the vector"));
+    }
+}

@@ -55,8 +55,7 @@ pub use engine::{
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
-use crate::lesson::retelling::Retellings;
-use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
     Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
@@ -147,12 +146,8 @@ impl Lesson for TwoPhaseCommit {
         text::pseudocode::PART_LINES
     }
 
-    fn retellings() -> Retellings {
-        story::retellings::RETELLINGS
-    }
-
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&story::chapters::STORYBOARD)
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -173,10 +168,6 @@ impl Lesson for TwoPhaseCommit {
 
     fn narration(&self) -> Narration<Self> {
         story::adaptive::narration(self)
-    }
-
-    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        story::changed_chapters::script(chapter, &TwoPhaseCommit::set(values)).map(String::from)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

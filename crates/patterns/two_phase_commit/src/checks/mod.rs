@@ -4,6 +4,7 @@ pub mod abort_reasons;
 pub(crate) mod balances;
 pub mod guarantees;
 pub mod history;
+pub(crate) mod lock_time;
 pub(crate) mod lock_waits;
 pub(crate) mod measures;
 pub(crate) mod model_checks;

@@ -78,7 +78,9 @@ pub(super) fn dependence(ctx: &SceneContext<'_>) -> Item {
     let frame = ctx.layout.coordinator();
     let below = if ctx.layout.room == Room::Presenting { 20.0 } else { 34.0 };
     let center = frame.at(frame.width / 2.0, frame.height + below);
-    things::chip("dependence", center, "Both nodes depend on it", Color::Warn, Some(Sign::Alert))
+    let is_pair = ctx.lesson.participants == 2;
+    let label = if is_pair { "Both nodes depend on it" } else { "All nodes depend on it" };
+    things::chip("dependence", center, label, Color::Warn, Some(Sign::Alert))
 }
 
 /// Returns the status text that is shown instead of the participants' answers while the coordinator
@@ -100,11 +102,18 @@ fn status_text(ctx: &SceneContext<'_>, row: Rect) -> Item {
             (format!("Crashed before {} was credited", account(id)), Color::Bad)
         }
         (Status::Down, ..) if decides_alone && lesson.banks().any(in_doubt) => {
-            ("The nodes wait for its decision".to_string(), Color::Bad)
+            let label = match lesson.banks().filter(|id| in_doubt(*id)).collect::<Vec<_>>()[..] {
+                [one] => format!("{} waits for its decision", node(one)),
+                _ => "The nodes wait for its decision".to_string(),
+            };
+            (label, Color::Bad)
         }
         (Status::Down, ..) => ("Its memory is lost".to_string(), Color::Bad),
         (_, _, Some(sum)) => (format!("The audit found {}", money(sum)), Color::Ink),
         _ if has_presumed_abort(ctx) => ("No decision on disk: ABORT".to_string(), Color::Warn),
+        _ if ctx.shot.has_cue(GOAL) && lesson.participants > 2 => {
+            ("Goal: all accounts or none".to_string(), Color::Ink)
+        }
         _ if ctx.shot.has_cue(GOAL) => ("Goal: both accounts or neither".to_string(), Color::Ink),
         _ if ctx.shot.has_cue(DEPENDS) => ("Only this machine decides".to_string(), Color::Warn),
         _ => ("No open transfer".to_string(), Color::Soft),

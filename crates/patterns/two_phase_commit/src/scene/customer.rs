@@ -48,6 +48,8 @@ fn speech(ctx: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
         .keys()
         .zip(&banks)
         .any(|(id, bank)| bank.lock.is_some_and(|holder| ctx.has_asked(*id, holder)));
+    let mut changes = tx_history.changes.values().zip(&banks);
+    let is_payer_locked = changes.any(|(change, bank)| *change < 0 && bank.lock.is_some());
     // In free play, the feed calls a saga done only once its coordinator has logged that.
     let may_be_undone = ctx.shot.has_cue(live::CUE)
         && lesson.variant == Variant::Saga
@@ -55,6 +57,9 @@ fn speech(ctx: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
     Some(match ctx.missing_money() {
         missing @ 1.. => (format!("Where is my\n{}?", money(missing)), Mood::Sad, Color::Bad),
         ..=-1 => ("These balances\nare wrong.".to_string(), Mood::Sad, Color::Bad),
+        _ if is_blocked && !is_payer_locked => {
+            ("Why is this\ntaking so long?".to_string(), Mood::Sad, Color::Warn)
+        }
         _ if is_blocked => ("Why is my\naccount locked?".to_string(), Mood::Sad, Color::Warn),
         _ if done(Decision::Commit) == banks.len() && !may_be_undone => {
             ("The money\nhas arrived.".to_string(), Mood::Glad, Color::Answer)

@@ -3,23 +3,27 @@
 //! A card appears only when the story asks for it with one of the cues below.
 
 use super::SceneContext;
+use crate::Variant;
 use crate::checks::balances::bank_state;
+use crate::checks::lock_time::LockTime;
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Color, Item, Shape};
-use crate::engine::message::Note;
-use crate::engine::record::{account, money};
+use crate::engine::record::{Tx, account, money, node};
+use crate::sim::NodeId;
 
 /// Cue: name the first phase.
 pub(crate) const PHASE_ONE: &str = "phase-one";
 /// Cue: show the check of the paying account's balance.
 pub(crate) const CHECK: &str = "check";
+/// Cue: show that the paying account cannot cover the amount.
+pub(crate) const TOO_LITTLE: &str = "too-little";
 /// Cue: say that a yes is binding.
 pub(crate) const PROMISE: &str = "promise";
 /// Cue: say that a commit needs every vote.
 pub(crate) const ALL_VOTES: &str = "all-votes";
 /// Cue: mark the commit point.
 pub(crate) const COMMIT_POINT: &str = "commit-point";
-/// Cue: name the second phase.
+/// Cue: name the phase that commits, which is the third in three-phase commit.
 pub(crate) const PHASE_TWO: &str = "phase-two";
 /// Cue: say how long the accounts were locked.
 pub(crate) const LOCK_TIME: &str = "lock-time";
@@ -59,6 +63,14 @@ fn content(ctx: &SceneContext<'_>) -> Option<(String, Vec<String>, Color)> {
         let wordings: [&str; 2] =
             [&format!("It has {has} and needs {needs}"), &format!("It needs {needs}")];
         say(&format!("{} has enough", account(id)), &wordings, Color::Answer)
+    } else if shot.has_cue(TOO_LITTLE) {
+        let (has, needs) = (money(lesson.balance), money(lesson.amount));
+        let wordings: [&str; 3] = [
+            &format!("It has {has} and needs {needs}"),
+            &format!("It needs {needs}"),
+            &format!("Needs {needs}"),
+        ];
+        say("A has too little", &wordings, Color::Warn)
     } else if shot.has_cue(PROMISE) {
         say("YES is a promise", &["The nodes cannot back out", "Cannot back out"], Color::Warn)
     } else if shot.has_cue(ALL_VOTES) {
@@ -67,15 +79,27 @@ fn content(ctx: &SceneContext<'_>) -> Option<(String, Vec<String>, Color)> {
     } else if shot.has_cue(COMMIT_POINT) {
         say("Commit point", &["COMMIT on disk: no way back", "No way back"], Color::Request)
     } else if shot.has_cue(PHASE_TWO) {
-        say("Phase 2: commit", &["Change and unlock"], Color::Request)
+        let is_third = lesson.variant == Variant::ThreePhase;
+        let heading = if is_third { "Phase 3: commit" } else { "Phase 2: commit" };
+        say(heading, &["Change and unlock"], Color::Request)
     } else if shot.has_cue(LOCK_TIME) {
-        let mut notes = shot.notes().iter();
-        let (event, ..) = notes.find(|(.., note)| matches!(note, Note::Preparing { .. }))?;
-        let span = shot.now().since(shot.trace.record(*event).time);
-        say("Both were locked", &[&format!("for {span}")], Color::Warn)
+        let time = LockTime::of(shot, Tx(1));
+        let heading = match time.nodes[..] {
+            [] => return None,
+            [one] => format!("{} was locked", account(one)),
+            [_, _] => "Both were locked".to_string(),
+            _ => format!("{} accounts locked", time.nodes.len()),
+        };
+        say(&heading, &[&time.to_string()], Color::Warn)
     } else if shot.has_cue(BLOCKED) {
+        let is_waiting = |id: &NodeId| !bank_state(lesson, shot.world, *id).held.is_empty();
         let wordings = ["Alone, they might disagree", "They might disagree"];
-        say("Neither decides", &wordings, Color::Warn)
+        match lesson.banks().filter(is_waiting).collect::<Vec<_>>()[..] {
+            [] => None,
+            [one] => say(&format!("{} waits", node(one)), &["It may not guess"], Color::Warn),
+            [_, _] => say("Neither decides", &wordings, Color::Warn),
+            _ => say("None decides", &wordings, Color::Warn),
+        }
     } else if ctx.successor().is_some() {
         let wordings = ["No wait for the coordinator", "No need to wait"];
         say("A backup decides", &wordings, Color::Answer)

@@ -1,10 +1,16 @@
-//! The story: its script and its chapters.
+//! The story: its script and its chapters. A chapter reads the `facts` of its run, and has words
+//! for each protocol. `stepwise.rs` and `waiting.rs` hold the parts that several chapters tell.
 
 pub(crate) mod adaptive;
-pub(crate) mod changed_chapters;
 mod chapter_1;
 mod chapter_2;
 mod chapter_3;
+mod chapter_scripts;
 pub(crate) mod chapters;
-pub(crate) mod retellings;
+mod facts;
+mod further_runs;
+mod outcomes;
+mod phrases;
 pub(crate) mod script;
+mod stepwise;
+mod waiting;

@@ -1,0 +1,52 @@
+//! Measures how long a transaction has locked its accounts. The scene and the story show the same
+//! figure.
+
+use crate::TwoPhaseCommit;
+use crate::engine::message::Note;
+use crate::engine::record::Tx;
+use crate::lesson::Shot;
+use crate::live::duration;
+use crate::sim::{NodeId, Span};
+use std::fmt;
+
+/// The locks of one transaction. It is displayed as "for 430 ms" or "for up to 440 ms".
+pub(crate) struct LockTime {
+    /// The nodes that have locked their accounts. If some have had to ask for the decision, only
+    /// those count.
+    pub(crate) nodes: Vec<NodeId>,
+    spans: Vec<Span>,
+}
+
+impl LockTime {
+    /// Measures each lock of `tx` until its release, or until `shot` if it is still held.
+    pub(crate) fn of(shot: &Shot<'_, TwoPhaseCommit>, tx: Tx) -> LockTime {
+        let time = |event: u32| shot.trace.record(event).time;
+        let mut all = LockTime { nodes: Vec::new(), spans: Vec::new() };
+        let requests = shot
+            .notes()
+            .iter()
+            .filter(|(.., note)| matches!(note, Note::InDoubt { tx: it, .. } if *it == tx));
+        let askers: Vec<NodeId> = requests.map(|(_, node, _)| *node).collect();
+        for (event, node, note) in shot.notes() {
+            let counts = (askers.is_empty() || askers.contains(node)) && !all.nodes.contains(node);
+            if *note != (Note::Preparing { tx, locks: true }) || !counts {
+                continue;
+            }
+            let release = shot.notes().iter().find(|(_, by, note)| {
+                by == node && matches!(note, Note::Applied { .. }) && note.tx() == Some(tx)
+            });
+            let end = release.map_or(shot.now(), |(event, ..)| time(*event));
+            all.nodes.push(*node);
+            all.spans.push(end.since(time(*event)));
+        }
+        all
+    }
+}
+
+impl fmt::Display for LockTime {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let longest = self.spans.iter().copied().max().unwrap_or_default();
+        let is_even = self.spans.iter().all(|span| *span == longest);
+        write!(f, "for {}{}", if is_even { "" } else { "up to " }, duration(longest))
+    }
+}

@@ -1,0 +1,123 @@
+//! The run that follows chapter 3: the coordinator crashes for good, and its backups decide. Only
+//! two protocols have backups, so the others show what happens without them.
+
+use super::facts::steps::{Debit, HalfDone, saves_plan, stays_missing};
+use super::facts::votes::Votes;
+use super::facts::wait::{Blocking, Release, Source};
+use super::facts::{Outage, Run, Transfer};
+use super::phrases::{accounts, by_count, focus_on, protocol};
+use super::{stepwise, waiting};
+use crate::TwoPhaseCommit;
+use crate::engine::message::Note;
+use crate::engine::record::money;
+use crate::lesson::telling::{Further, Telling, ToldPart};
+use crate::scene::step_card::{BLOCKED, TAKEOVER, TOO_LITTLE};
+
+pub(super) const REMEDIES: &str = "remedies";
+
+pub(super) const BACKUPS: Further<TwoPhaseCommit> = Further::new(
+    REMEDIES,
+    31,
+    "Play it with two backups",
+    "coordinators=3&latency=constant&do=31ms.crash.C",
+    remedies,
+);
+
+fn remedies(run: &Run, story: &mut Telling) -> Option<()> {
+    let transfer = Transfer::find(run)?;
+    let outage = Outage::find(run, transfer.begun)?;
+    if !run.settings.has_voting_phase() {
+        return step_by_step(story, &transfer);
+    }
+    let votes = Votes::find(&transfer, outage.end())?;
+    match Release::find(&transfer, outage, &votes.yes) {
+        Some(Release { at, by: Source::Backup(_), .. }) => backups_decide(story, &transfer, at),
+        _ if run.settings.is_replicated() => return None,
+        Some(release) => {
+            without_backups(story, release.at)
+                .focus(focus_on(&transfer.banks))
+                .say(waiting::how_released(&transfer, &release));
+        }
+        None => {
+            let blocking = Blocking::find(&transfer, outage, &votes.yes)?;
+            let decided = transfer.noted(|note| matches!(note, Note::Applied { .. }));
+            let is_stuck = votes.yes.iter().all(|node| decided.of(*node).is_none());
+            (is_stuck && outage.restart.is_none()).then(|| stuck(story, &transfer, &blocking))?;
+        }
+    }
+    Some(())
+}
+
+fn backups_decide(story: &mut Telling, transfer: &Transfer, at: u32) {
+    story
+        .part(REMEDIES, at, "How systems avoid the wait")
+        .focus(focus_on(&transfer.banks))
+        .cues(&[TAKEOVER])
+        .lasting()
+        .say(
+            "Databases add backups that can decide when the [[coordinator]] is down. Other \
+             systems use a saga, which takes no locks: debit A, then credit B, and refund A if \
+             that fails.",
+        )
+        .detail(
+            "The backups agree on each decision by majority, with an algorithm such as Raft. A \
+             saga undoes a step with a new one, such as a refund, called a compensation. A saga \
+             has no locks, so others can see a half-done transfer. The credit to B is marked as \
+             pending, so it cannot be spent before the saga ends. Sagas are common between \
+             microservices, the separately run parts of an application. Three-phase commit first \
+             tells every node that all voted yes, so they can finish without the coordinator. But \
+             if the network splits, one side can commit while the other aborts.",
+        )
+        .button("Use a saga", "protocol=saga&latency=constant&do=30ms.crash.C~400ms.restart.C");
+}
+
+fn without_backups(story: &mut Telling, at: u32) -> &mut ToldPart {
+    story.part(REMEDIES, at, "The crash, without backups").say("This run has no backups.")
+}
+
+fn stuck(story: &mut Telling, transfer: &Transfer, blocking: &Blocking) {
+    let lesson = transfer.settings;
+    let in_doubt = &blocking.in_doubt[..];
+    let asked_peers = transfer.noted(|note| matches!(note, Note::Blocked { .. })).last();
+    let part = without_backups(story, asked_peers.unwrap_or(blocking.at));
+    if asked_peers.is_some() {
+        let protocol = protocol(lesson);
+        part.say(format!("With {protocol}, the nodes ask each other, but all are [[in doubt]]."));
+    } else {
+        // The card would cover the messages between the nodes.
+        part.cues(&[BLOCKED]).lasting();
+    }
+    part.focus(focus_on(in_doubt)).say(format!(
+        "The [[coordinator]] never returns, so {} {} locked and the [[customer]] waits forever.",
+        accounts(lesson, in_doubt),
+        by_count(in_doubt, "stays", "stay")
+    ));
+}
+
+fn step_by_step(story: &mut Telling, transfer: &Transfer) -> Option<()> {
+    let lesson = transfer.settings;
+    let debit = Debit::find(transfer)?;
+    let protocol = protocol(lesson);
+    let last = transfer.run.trace.last();
+    if debit.is_rejected {
+        without_backups(story, last)
+            .focus(&["bank-1"])
+            .cues(&[TOO_LITTLE])
+            .say(stepwise::rejection(lesson))
+            .say(format!("With {protocol}, nothing is locked, so the crash does no harm."));
+        return Some(());
+    }
+    let crash = HalfDone::find(transfer, &debit)?;
+    (crash.outage.restart.is_none() && stays_missing(transfer)).then_some(())?;
+    let fate = if saves_plan(lesson) {
+        "is in no account until the coordinator restarts"
+    } else {
+        "is lost"
+    };
+    without_backups(story, last).focus(&["total"]).say(format!(
+        "With {protocol}, no account is locked. But the [[coordinator]] [[crashes]] between the \
+         debit and the credit, so the [[customer]]’s {} {fate}.",
+        money(lesson.amount)
+    ));
+    Some(())
+}

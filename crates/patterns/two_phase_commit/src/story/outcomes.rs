@@ -1,0 +1,229 @@
+//! What the customer and the bank get in any run: the fate of the transfers, lost money, blocked
+//! accounts and the results of audits.
+
+use super::facts::steps::saves_plan;
+use super::facts::{Outage, Run};
+use super::phrases::accounts;
+use crate::checks::balances::{Banks, bank_states, initial_total, total_money};
+use crate::checks::history::TxHistory;
+use crate::checks::lock_time::LockTime;
+use crate::engine::message::{Note, Why};
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::{Decision, Record, Task, Tx, account, money, node};
+use crate::kit::words::{capitalize, counted};
+use crate::lesson::telling::Outcome;
+use crate::run::trace::{RecordKind, StretchKind};
+use crate::sim::NodeId;
+
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum Fate {
+    Done,
+    Canceled,
+    /// A node is still waiting for the decision.
+    Stuck,
+    /// Only some accounts have changed, and no node waits.
+    HalfDone,
+    /// No node has applied or rejected it.
+    Dropped,
+}
+
+/// Each fate with its predicate, in the singular and the plural. The worst come first.
+const FATES: [(Fate, &str, &str); 5] = [
+    (Fate::HalfDone, "is left half done", "are half done"),
+    (Fate::Stuck, "never finishes", "never finish"),
+    (Fate::Dropped, "is never carried out", "never happen"),
+    (Fate::Canceled, "is canceled", "are canceled"),
+    (Fate::Done, "goes through", "go through"),
+];
+
+pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
+    let banks = bank_states(run.settings, run.end.world);
+    let mut all = transfers(run, &banks);
+    all.extend(missed_request(run));
+    all.extend(wrong_total(run));
+    all.extend(overdraft(run, &banks));
+    all.extend(locks(run, &banks));
+    for outcome in transactions(run, Task::Audit).map(|(tx, _)| audit(run, tx)) {
+        if all.iter().all(|known| known.result != outcome.result) {
+            all.push(outcome);
+        }
+    }
+    all
+}
+
+fn transactions<'r>(run: &Run<'r>, task: Task) -> impl Iterator<Item = (Tx, &'r TxHistory)> {
+    run.end.world.history().transactions().filter(move |(_, it)| it.task == task)
+}
+
+fn notes_of<'r>(run: &Run<'r>, tx: Tx) -> impl Iterator<Item = &'r (u32, NodeId, Note)> {
+    run.notes(0).iter().filter(move |(.., note)| note.tx() == Some(tx))
+}
+
+/// Returns one outcome for all transfers with the same fate.
+fn transfers(run: &Run, banks: &Banks) -> Vec<Outcome> {
+    let count = transactions(run, Task::Transfer).count();
+    let mut all = Vec::new();
+    for (fate, singular, plural) in FATES {
+        let alike = transactions(run, Task::Transfer);
+        let alike: Vec<_> = alike.filter(|(tx, it)| fate_of(banks, *tx, it) == fate).collect();
+        let Some(&(tx, history)) = alike.last() else { continue };
+        let subject =
+            if count == 1 { "the transfer".to_string() } else { counted(alike.len(), "transfer") };
+        let predicate = if alike.len() == 1 { singular } else { plural };
+        let (event, cause) = match fate {
+            Fate::Done => (last_change(run, tx), String::new()),
+            Fate::Canceled => (last_change(run, tx), abort_cause(run, banks, tx, history)),
+            Fate::Stuck => (run.trace.last(), obstacle(run)),
+            Fate::HalfDone | Fate::Dropped => interruption(run, tx),
+        };
+        all.push(
+            Outcome::new(event, capitalize(&format!("{subject} {predicate}."))).because(cause),
+        );
+    }
+    all
+}
+
+fn fate_of(banks: &Banks, tx: Tx, history: &TxHistory) -> Fate {
+    let paying = banks.iter().filter(|(id, _)| history.changes.get(id).is_some_and(|it| *it != 0));
+    let results: Vec<_> = paying.map(|(_, bank)| bank.done.get(&tx).copied()).collect();
+    if banks.iter().any(|(_, bank)| bank.held.contains_key(&tx)) {
+        Fate::Stuck
+    } else if results.iter().all(|it| *it == Some(Decision::Commit)) {
+        Fate::Done
+    } else if results.contains(&Some(Decision::Commit)) {
+        Fate::HalfDone
+    } else if results.contains(&Some(Decision::Abort)) || history.is_aborted() {
+        Fate::Canceled
+    } else {
+        Fate::Dropped
+    }
+}
+
+/// Returns the last event at which a node applies, rejects or undoes `tx`.
+fn last_change(run: &Run, tx: Tx) -> u32 {
+    let changes = notes_of(run, tx).filter(|(.., note)| {
+        use Note::{Applied, Compensated, Denied, Moved};
+        matches!(note, Applied { .. } | Moved { .. } | Compensated { .. } | Denied { .. })
+    });
+    changes.last().map_or(run.trace.last(), |(event, ..)| *event)
+}
+
+fn abort_cause(run: &Run, banks: &Banks, tx: Tx, history: &TxHistory) -> String {
+    for (id, bank) in banks {
+        let is_short = history.changes.get(id).is_some_and(|change| bank.balance + change < 0);
+        if is_short && bank.log.records().any(|record| *record == Record::Refused { tx }) {
+            return format!("Account {} has too little money.", account(*id));
+        }
+    }
+    let cause = notes_of(run, tx).find_map(|(_, by, note)| match *note {
+        Note::Verdict { why: Why::TimedOut { .. }, .. } => {
+            Some("A vote does not reach the coordinator in time.".to_string())
+        }
+        Note::Verdict { why: Why::NoAnswer(silent), .. } => {
+            Some(format!("{} does not answer in time.", node(silent)))
+        }
+        Note::Applied { why: Why::Impatience, .. } => {
+            Some(format!("{} gives up waiting for the decision.", node(*by)))
+        }
+        _ => None,
+    });
+    let has_crash = crash_during(run, tx).is_some() && !history.is_committed();
+    let crash = has_crash.then(|| "The coordinator crashes before it can commit.".to_string());
+    cause.or(crash).unwrap_or_default()
+}
+
+/// Returns the coordinator's first crash after the start of `tx`.
+fn crash_during(run: &Run, tx: Tx) -> Option<u32> {
+    let (begun, ..) = notes_of(run, tx).next()?;
+    Some(Outage::find(run, *begun)?.crash)
+}
+
+/// Returns the event and the cause of a transaction that stops although no node is in doubt.
+fn interruption(run: &Run, tx: Tx) -> (u32, String) {
+    match crash_during(run, tx).filter(|_| !saves_plan(run.settings)) {
+        Some(crash) => {
+            (crash.max(last_change(run, tx)), "A crash of the coordinator interrupts it.".into())
+        }
+        None => (run.trace.last(), obstacle(run)),
+    }
+}
+
+/// Returns the faults that last to the end of the run.
+fn obstacle(run: &Run) -> String {
+    let mut all: Vec<String> = Vec::new();
+    for stretch in run.trace.stretches.iter().filter(|stretch| stretch.to.is_none()) {
+        all.push(match stretch.kind {
+            StretchKind::Down(id) => capitalize(&format!("{} stays down.", node(id))),
+            StretchKind::Paused(id) => capitalize(&format!("{} stays paused.", node(id))),
+            StretchKind::Cut(_) => "The network stays split.".to_string(),
+            StretchKind::Skewed(_) | StretchKind::Slow(_) => continue,
+        });
+    }
+    all.dedup();
+    all.truncate(2);
+    all.join(" ")
+}
+
+fn missed_request(run: &Run) -> Option<Outcome> {
+    let mut records = (0..).zip(&run.trace.records);
+    let (event, _) = records.find(|(event, record)| {
+        record.kind == RecordKind::Command
+            && !run.before(*event, |it| it.is_up(COORDINATOR))
+            && record.notes.is_empty()
+    })?;
+    Some(Outcome::new(event, "The bank misses a request.").because("The coordinator is down."))
+}
+
+fn wrong_total(run: &Run) -> Option<Outcome> {
+    let result = match initial_total(run.settings) - total_money(run.settings, run.end.world) {
+        0 => return None,
+        missing @ 1.. => format!("The bank loses {}.", money(missing)),
+        extra => format!("The accounts hold {} too much.", money(-extra)),
+    };
+    Some(Outcome::new(run.trace.last(), result))
+}
+
+fn overdraft(run: &Run, banks: &Banks) -> Option<Outcome> {
+    let (id, _) = banks.iter().find(|(_, bank)| bank.balance < 0)?;
+    Some(Outcome::new(run.trace.last(), format!("Account {} is overdrawn.", account(*id))))
+}
+
+/// Returns the accounts that stay locked, or else those of the first transfer that was blocked.
+fn locks(run: &Run, banks: &Banks) -> Option<Outcome> {
+    let lesson = run.settings;
+    let locked = banks.iter().filter(|(_, bank)| bank.lock.is_some());
+    let locked: Vec<NodeId> = locked.map(|(id, _)| *id).collect();
+    if !locked.is_empty() {
+        let result = format!("The run ends with {} locked.", accounts(lesson, &locked));
+        return Some(Outcome::new(run.trace.last(), result));
+    }
+    let (_, tx) = run.first(0, |note| match note {
+        Note::InDoubt { tx, .. } | Note::TakesOver { tx } => Some(*tx),
+        _ => None,
+    })?;
+    let time = LockTime::of(run.end, tx);
+    time.nodes.first()?;
+    let result = "An account is blocked while its node waits for the decision.";
+    Some(Outcome::new(last_change(run, tx), result).because(format!("It is locked {time}.")))
+}
+
+fn audit(run: &Run, tx: Tx) -> Outcome {
+    let initial = initial_total(run.settings);
+    let found = notes_of(run, tx).find_map(|(event, _, note)| match note {
+        Note::Audited { sum, .. } => Some((*event, *sum)),
+        _ => None,
+    });
+    match found {
+        Some((event, sum)) if sum == initial => {
+            Outcome::new(event, "The audit finds the right total.")
+        }
+        Some((event, sum)) => {
+            let result = format!("The audit finds {} instead of {}.", money(sum), money(initial));
+            Outcome::new(event, result)
+        }
+        None => {
+            let (event, cause) = interruption(run, tx);
+            Outcome::new(event, "The audit gets no result.").because(cause)
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
+
+use lesson::lesson::Lesson;
+use lesson::lesson::telling::{AnyStory, Telling};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::StretchKind;
+use lesson::sim::NodeId;
+use testing::stories::{Asked, CatalogEntry, Subject};
+use two_phase_commit::{TwoPhaseCommit, guide};
+
+const SUBJECT: Subject = Subject {
+    entry: || CatalogEntry::lazy::<TwoPhaseCommit>(guide::lesson),
+    folder: env!("CARGO_MANIFEST_DIR"),
+    other_runs: &[
+        "off=check-money&amount=3000&note=chapter.2",
+        "off=read-log&note=chapter.2",
+        "off=log-then-ack&note=chapter.2",
+        "coordinators=3&note=chapter.2",
+        "concurrent=4&note=chapter.2",
+        "do=0.drop.N2-C.1&note=chapter.2",
+        "participants=3&do=1ms.crash.N3&note=chapter.2",
+        "do=60ms.crash.C&note=chapter.2",
+        "do=35ms.split.C&note=chapter.2",
+        "do=1ms.crash.C&note=chapter.2",
+        "protocol=none&do=1ms.crash.N1&note=chapter.2",
+        "protocol=saga&do=1ms.crash.N2&note=chapter.2",
+        "off=only-once&do=0.drop.N2-C.2&note=chapter.2",
+        "off=never-guess&latency=constant&do=30ms.crash.C~400ms.restart.C&note=chapter.3",
+        "coordinators=3&latency=constant&do=30ms.crash.C~400ms.restart.C&note=chapter.3",
+        "delay=1ms&force=1ms&latency=constant&do=30ms.crash.C~400ms.restart.C&note=chapter.3",
+        "protocol=none&latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C\
+         ~350ms.crash.N2&note=chapter.1",
+    ],
+    is_true,
+    has_problem,
+};
+
+testing::story_tests!(SUBJECT);
+
+const COORDINATOR: NodeId = NodeId(0);
+const A: NodeId = NodeId(1);
+const B: NodeId = NodeId(2);
+
+/// Returns each announced fact, with its event and its node.
+fn facts(trace: &Trace) -> impl Iterator<Item = (u32, NodeId, &'static str)> + '_ {
+    let records = (0..).zip(&trace.records);
+    records.flat_map(|(at, it)| it.notes.iter().map(move |note| (at, note.node, note.fact)))
+}
+
+/// Returns the first of `wanted` that `node` announces.
+fn first_of(trace: &Trace, node: NodeId, wanted: &[&str]) -> Option<&'static str> {
+    facts(trace).find(|(_, by, fact)| *by == node && wanted.contains(fact)).map(|(.., fact)| fact)
+}
+
+/// Whether the transfer changes the balance of `node` for good. An audit commits only after it.
+fn changes(trace: &Trace, node: NodeId) -> bool {
+    let first = first_of(trace, node, &["debits", "credits", "commits", "aborts", "aborts-alone"]);
+    let is_undone = first_of(trace, node, &["compensates"]).is_some();
+    matches!(first, Some("debits" | "credits" | "commits")) && !is_undone
+}
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let Asked { trace, question, .. } = *asked;
+    if question.contains("about to restart") {
+        let is_restart =
+            |(at, by, fact)| at > asked.event && (by, fact) == (COORDINATOR, "restarts");
+        assert!(facts(trace).any(is_restart));
+        return match option {
+            "It is added to B" | "It is added to other accounts" => changes(trace, B),
+            "It goes back to A" | "It stays in A" => !changes(trace, A),
+            "It stays lost" | "It is lost" => changes(trace, A) && !changes(trace, B),
+            _ => panic!("unknown option {option}"),
+        };
+    }
+    if question.contains("What happens to account B") {
+        return changes(trace, B) == (option == "It gets its money");
+    }
+    if question.contains("certain to commit") {
+        let decision = facts(trace).find(|(.., fact)| *fact == "decides-commit");
+        let text = &trace.record(decision.expect("a commit").0).text;
+        return match option {
+            "It already is" => text.contains("receives YES"),
+            "When COMMIT is on the coordinator’s disk" => text.contains("the coordinator's disk"),
+            _ => text.contains("receives COMMIT"),
+        };
+    }
+    assert!(question.contains("What may it do"), "unknown question {question}");
+    let node = NodeId(question["Node ".len()..][..1].parse().expect("a node's number"));
+    let takes_over = first_of(trace, node, &["takes-over"]).is_some();
+    let action = first_of(trace, node, &["asks-for-decision", "takes-over", "commits", "aborts"]);
+    match option {
+        "Ask the other nodes, then decide" => takes_over,
+        "Keep the lock and keep asking" | "Only wait for the coordinator" => {
+            !takes_over && action == Some("asks-for-decision")
+        }
+        "Commit, because it voted yes" => action == Some("commits"),
+        "Abort after a timeout" => action == Some("aborts"),
+        _ => panic!("unknown option {option}"),
+    }
+}
+
+/// Whether a request for the decision has found the coordinator down.
+fn has_problem(trace: &Trace, further_run: &str) -> bool {
+    assert_eq!(further_run, "remedies");
+    let mut outages = trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(COORDINATOR));
+    outages.any(|outage| {
+        (outage.from..outage.to.unwrap_or(trace.last())).any(|at| {
+            let text = &trace.record(at).text;
+            text.contains("Commit or abort?") && text.contains("to Coordinator is lost")
+        })
+    })
+}
+
+const PROBLEM: &str = "latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C";
+const LIMIT: &str = "latency=constant&do=30ms.crash.C~400ms.restart.C";
+
+fn told(chapter: usize, query: &str) -> Telling {
+    let trace = guide::lesson().run(&Link::parse(&format!("two-phase-commit?{query}")));
+    let telling = TwoPhaseCommit::story().expect("a story").tell((chapter - 1, None), &trace);
+    assert!(telling.fits, "{query}");
+    telling
+}
+
+fn text_of(telling: &Telling, id: &str) -> String {
+    telling.parts.iter().find(|part| part.id == id).expect("the part").text.to_string()
+}
+
+#[test]
+fn backups_are_offered_only_after_a_wait_for_the_coordinator() {
+    let offers = |settings: &str| !told(3, &format!("{settings}&{LIMIT}")).offered.is_empty();
+    for settings in ["protocol=basic", "protocol=presumed-abort", "amount=3000"] {
+        assert!(offers(settings), "{settings}");
+    }
+    for settings in ["protocol=none", "protocol=saga", "off=never-guess", "delay=1ms&force=1ms"] {
+        assert!(!offers(settings), "{settings}");
+    }
+}
+
+#[test]
+fn only_the_chapters_own_amount_is_in_a_title_or_a_question() {
+    let telling = told(1, &format!("protocol=none&amount=700&{PROBLEM}"));
+    let questions = telling.parts.iter().filter_map(|part| Some(part.quiz.as_ref()?.question));
+    let labels: Vec<&str> = questions.chain(telling.parts.iter().map(|it| it.title)).collect();
+    assert_eq!(labels.len(), 5);
+    assert!(labels.iter().all(|label| !label.contains('$')), "{labels:?}");
+}
+
+#[test]
+fn the_audit_finds_what_each_protocol_leaves() {
+    for (settings, sum) in [
+        ("protocol=none&participants=3&amount=2500", "$5,000 instead of $7,500"),
+        ("protocol=basic&participants=3", "[[$7,500]]."),
+        ("protocol=saga&participants=5", "[[$12,250]] instead of $12,500"),
+    ] {
+        let text = text_of(&told(1, &format!("{settings}&{PROBLEM}")), "audit");
+        assert!(text.contains(sum), "{text}");
+    }
+}
+
+#[test]
+fn a_no_vote_leaves_only_the_other_accounts_locked() {
+    let text = text_of(&told(3, &format!("amount=3000&{LIMIT}")), "abort");
+    assert!(text.contains("account B was locked for 430\u{a0}ms"), "{text}");
+}

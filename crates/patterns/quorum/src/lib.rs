@@ -47,8 +47,7 @@ pub use engine::{algorithm, coordinator, message, record, replica};
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
-use crate::lesson::retelling::Retellings;
-use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
     Moment, Outline, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
@@ -144,12 +143,8 @@ impl Lesson for Quorum {
         text::pseudocode::PART_LINES
     }
 
-    fn retellings() -> Retellings {
-        story::retellings::RETELLINGS
-    }
-
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&story::chapters::STORYBOARD)
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -170,10 +165,6 @@ impl Lesson for Quorum {
 
     fn narration(&self) -> Narration<Self> {
         story::adaptive::narration()
-    }
-
-    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        story::changed_chapters::script(chapter, Quorum::set(values).n)
     }
 
     fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {

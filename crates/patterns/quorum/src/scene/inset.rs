@@ -5,7 +5,7 @@
 //! clinic. A clinic that is in both the write quorum and the read quorum gets a frame.
 
 use super::clinic::is_current;
-use super::cue::{NO_OVERLAP, NO_QUORUMS, TRADE_OFF, WRITE_BACK};
+use super::cue::{APART, NO_OVERLAP, NO_QUORUMS, TRADE_OFF, WRITE_BACK};
 use super::labels::{self, first_fitting};
 use super::requests::{Request, State};
 use super::results::results;
@@ -37,6 +37,7 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     }
     let rows = rows(ctx);
     items.extend(overlaps(ctx, &rows));
+    items.extend(separate_quorums(ctx, &rows));
     items.extend(rows.iter().enumerate().map(|(index, it)| row(ctx, index, it)));
     items.extend(results(ctx, &rows));
     items
@@ -98,8 +99,8 @@ fn gap_labels(ctx: &SceneContext<'_>, row: &Row<'_>, id: NodeId) -> Vec<String> 
         return ["cannot answer", "down", "×"].map(String::from).into();
     }
     let write = ctx.requests.write.as_ref().filter(|write| write.has_reply_from(id));
-    let has_missed =
-        row.key == "second-read-row" && request.answer().is_some_and(|copy| !is_current(ctx, copy));
+    let shows_miss = row.key == "second-read-row" || ctx.shot.has_cue(APART);
+    let has_missed = shows_miss && request.answer().is_some_and(|copy| !is_current(ctx, copy));
     match write.and_then(|write| write.version).filter(|_| has_missed) {
         Some(version) => vec![format!("v{} missed", version.counter), "missed".into(), "×".into()],
         None => Vec::new(),
@@ -255,6 +256,25 @@ fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     };
     let in_both = |id: &NodeId| pair.iter().all(|row| is_member(ctx, row, *id));
     ctx.nodes().filter(in_both).map(frame).collect()
+}
+
+/// Returns a frame around each group of neighboring clinics in one quorum, in that quorum's color,
+/// if the story shows that the quorums have no clinic in common.
+fn separate_quorums(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
+    let margin = if ctx.layout.room == Room::Wide { 4.0 } else { 2.5 };
+    let clinics: Vec<NodeId> = ctx.nodes().collect();
+    let mut frames = Vec::new();
+    for row in rows.iter().filter(|_| ctx.shot.has_cue(APART)) {
+        for group in clinics.split(|id| !is_member(ctx, row, *id)) {
+            let (Some(first), Some(last)) = (group.first(), group.last()) else { continue };
+            let clinics = ctx.layout.clinic(*first).union(ctx.layout.clinic(*last));
+            let bounds = clinics.union(ctx.layout.cell(*last, 1)).grown(margin);
+            let shape = Shape::rect(bounds, 9.0).tinted(row.color).stroke(row.color, 2.2);
+            let key = format!("apart-{}", letter(first.0));
+            frames.push(Item::new(key, bounds).shape(shape).backdrop());
+        }
+    }
+    frames
 }
 
 /// Returns the label below a clinic that shows whether the write reached it. The label appears only

@@ -2,7 +2,7 @@
 //! paths (tracks) from a coordinator to the clinics are drawn only for the most recent request.
 
 use super::clinic::is_current;
-use super::cue::{NO_QUORUMS, NO_REPAIR};
+use super::cue::{NO_QUORUMS, NO_REPAIR, SLOW_AS_ONE};
 use super::labels::{allergies, capitalized, contents, first_fitting, short_version, version};
 use super::{SceneContext, WRITE, color};
 use crate::Quorum;
@@ -29,7 +29,22 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
 }
 
 pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
-    for (delivery, sent) in ctx.shot.flights() {
+    let flights = ctx.shot.flights();
+    let is_slow = |delivery: Flight, message: &Message| {
+        let is_write = |op| ctx.requests.write.as_ref().is_some_and(|write| write.op == op);
+        matches!(message, Message::Write { op, .. } if is_write(*op))
+            && ctx.shot.has_cue(SLOW_AS_ONE)
+            && is_obsolete(ctx, delivery, message)
+    };
+    let slow = flights.iter().filter(|(delivery, sent)| is_slow(*delivery, sent.message)).count();
+    let mut slow_label = Some(CapsuleContent::new(format!("{slow} slow writes"), "slow"));
+    for (delivery, sent) in flights {
+        if slow > 1 && is_slow(delivery, sent.message) {
+            if let Some(label) = slow_label.take() {
+                scene.deliver(delivery, track(ctx, &sent), label.colored(WRITE));
+            }
+            continue;
+        }
         if ctx.shot.has_cue(NO_REPAIR) && matches!(sent.message, Message::Repair { .. }) {
             continue;
         }

@@ -14,13 +14,18 @@ use crate::sim::NodeId;
 
 /// Draws an arrow from the coordinator of the read to each clinic that it has repaired.
 pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
-    let label = if ctx.layout.is_wide() { "Read repair" } else { "Repair" };
+    let max_width = ctx.layout.clinic(NodeId(0)).width + 6.0;
+    let mut wordings =
+        ["Read repair", "Repair"].into_iter().skip(usize::from(!ctx.layout.is_wide()));
+    let label = wordings.find(|it| things::chip_width(it, None) <= max_width);
     for id in ctx.nodes().filter(|id| ctx.requests.repaired.contains(id)) {
         let track = ctx.layout.to_clinic(OpKind::Read, id);
         let (at, end) = (track.at(track.fixed_position().unwrap_or(0.5)), track.at(1.0));
         let head = Shape::polygon(&[end, end.offset(-5.0, -9.0), end.offset(5.0, -9.0)]);
         scene.add(track.used(format!("track-repair-{}", id.0), READ).shape(head.solid(READ)));
-        scene.add(things::chip(&format!("repair-{}", id.0), at, label, READ, None));
+        if let Some(label) = label {
+            scene.add(things::chip(&format!("repair-{}", id.0), at, label, READ, None));
+        }
     }
 }
 

@@ -2,7 +2,7 @@
 //! result of each request.
 
 use super::clinic::{has_restarted, is_current};
-use super::cue::NO_OVERLAP;
+use super::cue::{APART, NO_OVERLAP};
 use super::entries::Listing;
 use super::inset::{Row, too_few, written_back};
 use super::labels::{self, first_fitting};
@@ -32,7 +32,8 @@ fn explanation(ctx: &SceneContext<'_>, read: Option<&Request>) -> Option<(String
     } else if answer.items().len() > 1 && missing == 0 && !is_stale {
         (labels::version(answer), "nothing is lost".into(), Color::Answer)
     } else if !ctx.lesson.quorums_overlap() {
-        (format!("{r} + {w} ≤ {n}"), "can miss".into(), Color::Bad)
+        let effect = if ctx.shot.has_cue(APART) { "no overlap" } else { "can miss" };
+        (format!("{r} + {w} ≤ {n}"), effect.into(), Color::Bad)
     } else if missing > 0 {
         (format!("{r} + {w} > {n}"), format!("yet {missing} missing"), Color::Bad)
     } else {

@@ -5,14 +5,17 @@ use crate::Quorum;
 use crate::draw::{Form, Item, Room, Scene};
 use crate::lesson::Direction;
 use crate::sim::Time;
-use crate::story::chapters::STORYBOARD;
+use crate::story::chapters::STORY;
 use testing::{metric, run, scenes};
 use view::stage;
 
 /// Returns the scene that is shown with the story part `id`.
 fn part(id: &str, room: Room) -> Scene {
-    let mut parts =
-        STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
+    let mut parts = STORY
+        .storyboard()
+        .chapters
+        .iter()
+        .flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
     let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
     let (query, event) = scenes::moment(chapter, part);
@@ -59,14 +62,15 @@ fn the_slow_write_has_a_label_in_every_room() {
 
 #[test]
 fn the_run_offered_with_the_inequality_has_a_stale_read() {
-    let part = STORYBOARD.chapters[1].parts.iter().find(|part| part.id == "quorums-overlap");
+    let part =
+        STORY.storyboard().chapters[1].parts.iter().find(|part| part.id == "quorums-overlap");
     let trace = run::<Quorum>(part.expect("a part").runs[0].1);
     assert_eq!(metric(&trace, "stale_reads"), Some(1.0));
 }
 
 #[test]
 fn the_runs_offered_with_two_writers_lose_one_write_or_keep_both() {
-    let part = STORYBOARD.chapters[2].parts.iter().find(|part| part.id == "two-writers");
+    let part = STORY.storyboard().chapters[2].parts.iter().find(|part| part.id == "two-writers");
     let allergies = part.expect("a part").runs.iter().map(|(_, query)| {
         let trace = run::<Quorum>(query);
         let rows = trace.stage().card(trace.last(), crate::sim::NodeId(0)).rows;

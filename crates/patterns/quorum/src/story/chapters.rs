@@ -1,17 +1,19 @@
-//! The storyboard: the order of the chapters, the colors of words, the suggested experiments, and
-//! the settings above the scene.
+//! The story: the order of the chapters, the colors of words, the suggested experiments, and the
+//! settings above the scene.
 
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::outcomes::outcomes;
+use crate::Quorum;
 use crate::draw::Color;
-use crate::lesson::storyboard::{Storyboard, Word};
+use crate::lesson::storyboard::Word;
+use crate::lesson::telling::Story;
+use crate::scene::cue::{NO_OVERLAP, NO_REPAIR, TWO_WRITERS};
 
-pub(crate) static STORYBOARD: Storyboard = Storyboard {
-    chapters: &[PROBLEM, PATTERN, LIMIT],
-    settings: &[("n", "N"), ("r", "R"), ("w", "W")],
-    value_names: &[],
-    words: &[
+pub(crate) static STORY: Story<Quorum> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .settings(&[("n", "N"), ("r", "R"), ("w", "W")])
+    .words(&[
         Word::new("Doctor 1", Color::Id(0)),
         Word::new("Doctor 2", Color::Id(1)),
         Word::new("write quorum", Color::Id(0)),
@@ -23,6 +25,6 @@ pub(crate) static STORYBOARD: Storyboard = Storyboard {
         Word::node("Clinic B", Color::Ink, "B"),
         Word::node("Clinic D", Color::Ink, "D"),
         Word::node("Clinic E", Color::Ink, "E"),
-    ],
-    suggested: &["add-at-once", "sloppy", "hint"],
-};
+    ])
+    .suggested(&["add-at-once", "sloppy", "hint"])
+    .layout_cues(&[NO_OVERLAP, NO_REPAIR, TWO_WRITERS]);

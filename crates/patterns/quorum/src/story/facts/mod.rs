@@ -1,0 +1,94 @@
+//! The facts that the chapters rest on: the doctors' requests, and the state of the clinics.
+
+mod clinics;
+mod request;
+
+pub(super) use clinics::{Clinics, Cluster};
+pub(super) use request::{Request, Status};
+
+use super::Run;
+use crate::Quorum;
+use crate::engine::algorithm::Line;
+use crate::engine::message::{Message, Note};
+use crate::run::trace::{Ending, StretchKind};
+
+/// Whether N, R and W are those that the chapters open with.
+pub(super) fn is_original(quorum: &Quorum) -> bool {
+    (quorum.n, quorum.r, quorum.w) == (5, 3, 3)
+}
+
+/// Whether requests wait for R replies and W ACKs, which a rule that is switched off can prevent.
+pub(super) fn waits_for_quorums(quorum: &Quorum) -> bool {
+    quorum.replies_needed() == quorum.r && quorum.acks_needed() == quorum.w
+}
+
+/// Whether a read is sure to return the newest of its replies.
+pub(super) fn takes_newest(quorum: &Quorum) -> bool {
+    quorum.r == 1 || quorum.is_enabled(Line::NewestCopy)
+}
+
+/// Returns the clinics that have crashed at some time before `event`.
+pub(super) fn crashed_before(run: &Run, event: u32) -> Clinics {
+    let earlier = || run.trace.stretches.iter().filter(|stretch| stretch.from < event);
+    Clinics::matching(run, &|id| earlier().any(|stretch| stretch.kind == StretchKind::Down(id)))
+}
+
+/// Returns the clinics whose reply to `read` was slowed on purpose, and so came too late.
+pub(super) fn slowed_replies(run: &Run, read: &Request) -> Clinics {
+    let mut slowed = Clinics::default();
+    for (event, sent) in run.end.deliveries() {
+        if !matches!(sent.message, Message::Read { op, .. } if *op == read.op) {
+            continue;
+        }
+        let replies = run.trace.record(event).sent.iter();
+        for reply in replies.filter_map(|id| run.trace.letters.get(*id as usize)) {
+            let Ending::Arrived(arrival) = reply.ending else { continue };
+            if run.span(event, arrival) >= run.settings.delay.times(4) {
+                slowed.insert(sent.to);
+            }
+        }
+    }
+    slowed.without(read.quorum())
+}
+
+/// The read repair that follows one read.
+pub(super) struct Repair {
+    /// The event at which the last repair arrives.
+    pub event: u32,
+    /// The clinics to which the first repairs are sent.
+    pub first: Clinics,
+    /// The clinics whose old replies come after that.
+    pub later: Clinics,
+    /// The clinics that their repair does not reach.
+    pub missed: Clinics,
+}
+
+impl Repair {
+    /// Finds the repairs of `read` that arrive before the event `limit`, if there are any.
+    pub fn find(run: &Run, read: &Request, limit: u32) -> Option<Repair> {
+        let mut event = None;
+        let mut reached = Clinics::default();
+        for (at, sent) in run.end.deliveries().filter(|(at, _)| *at < limit) {
+            if matches!(sent.message, Message::Repair { .. }) {
+                event = Some(at);
+                reached.insert(sent.to);
+            }
+        }
+        let mut first = Clinics::default();
+        let mut all = Clinics::default();
+        let mut began = None;
+        for (at, _, note) in run.notes(read.begin).iter().filter(|(at, ..)| *at < limit) {
+            let Note::Stale { owner, .. } = note else { continue };
+            all.insert(*owner);
+            if *began.get_or_insert(*at) == *at {
+                first.insert(*owner);
+            }
+        }
+        Some(Repair {
+            event: event?,
+            first,
+            later: all.without(first),
+            missed: all.without(reached),
+        })
+    }
+}

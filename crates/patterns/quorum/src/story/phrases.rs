@@ -1,0 +1,119 @@
+//! Names, counts and clauses that several chapters share.
+
+use super::Run;
+use super::facts::{Clinics, Cluster, Request, crashed_before};
+use crate::Quorum;
+use crate::engine::record::letter;
+use crate::kit::words;
+use crate::lesson::telling::labels;
+
+pub(super) const OVERLAP: &str = "R\u{a0}+\u{a0}W\u{a0}>\u{a0}N";
+
+pub(super) fn spelled(count: u16) -> String {
+    words::spelled(count.into())
+}
+
+/// Returns the form of a word for `count` things.
+pub(super) fn form(count: u16, one: &'static str, several: &'static str) -> &'static str {
+    if count == 1 { one } else { several }
+}
+
+/// Returns "one clinic" or "two clinics".
+pub(super) fn counted(count: u16, noun: &str) -> String {
+    words::counted(count.into(), noun)
+}
+
+pub(super) fn replies(count: u16) -> String {
+    format!("{} {}", spelled(count), form(count, "reply", "replies"))
+}
+
+/// Returns "the only", "both" or "all five".
+pub(super) fn every(count: u16) -> String {
+    match count {
+        1 => "the only".to_string(),
+        2 => "both".to_string(),
+        _ => format!("all {}", spelled(count)),
+    }
+}
+
+pub(super) fn all_clinics(run: &Run) -> String {
+    format!("{} {}", every(run.settings.n), form(run.settings.n, "clinic", "clinics"))
+}
+
+/// Returns "first" for 1, and so on up to 9.
+pub(super) fn ordinal(number: u16) -> &'static str {
+    const ALL: [&str; 9] =
+        ["first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth"];
+    ALL.get(usize::from(number).wrapping_sub(1)).unwrap_or(&"next")
+}
+
+/// Returns "R = 3".
+pub(super) fn setting(name: char, value: u16) -> String {
+    format!("{name}\u{a0}=\u{a0}{value}")
+}
+
+/// Returns "R = 3 and W = 3".
+pub(super) fn r_and_w(quorum: &Quorum) -> String {
+    format!("{} and {}", setting('R', quorum.r), setting('W', quorum.w))
+}
+
+/// Lists clinics by letter, as in "A, B, or C".
+pub(super) fn letters(clinics: Clinics, conjunction: &str) -> String {
+    let letters: Vec<String> = clinics.iter().map(|id| letter(id.0).to_string()).collect();
+    match &letters[..] {
+        [first, second] => format!("{first} {conjunction} {second}"),
+        [all @ .., last] if !all.is_empty() => format!("{}, {conjunction} {last}", all.join(", ")),
+        _ => letters.concat(),
+    }
+}
+
+/// Names one or two clinics as marked words, and more by their letters.
+pub(super) fn named(clinics: Clinics) -> String {
+    if clinics.len() > 2 {
+        return format!("Clinics {}", letters(clinics, "and"));
+    }
+    let names: Vec<String> =
+        clinics.iter().map(|id| format!("[[Clinic {}]]", letter(id.0))).collect();
+    names.join(" and ")
+}
+
+/// Names clinics as the subject of a verb.
+pub(super) fn subject(clinics: Clinics, one: &'static str, several: &'static str) -> String {
+    format!("{} {}", named(clinics), form(clinics.len(), one, several))
+}
+
+/// Returns "only two clinics lack".
+pub(super) fn few_lack(old: Clinics) -> String {
+    if old.is_empty() {
+        return "no clinic lacks".to_string();
+    }
+    format!("only {} {}", counted(old.len(), "clinic"), form(old.len(), "lacks", "lack"))
+}
+
+/// Returns a clause about the clinics that leave `request` short of the replies that it `needs`.
+pub(super) fn why_too_few(run: &Run, request: &Request, needs: u16) -> String {
+    let silent = Clinics::all(run).without(request.quorum());
+    let down = silent.among(request.at_end(run).down);
+    let lost = request.lost(run).with(down);
+    if run.settings.n - down.len() < needs {
+        format!("{} [[crashed]]", subject(down, "has", "have"))
+    } else if run.settings.n - lost.len() < needs {
+        format!("messages to or from {} are lost", named(lost))
+    } else {
+        format!("{} not reply in time", subject(silent, "does", "do"))
+    }
+}
+
+/// Returns the one clinic, other than that of `read`, which has restarted with the old chart.
+pub(super) fn back_again(run: &Run, read: &Request, cluster: &Cluster) -> Option<String> {
+    let back = crashed_before(run, read.begin).among(cluster.old).without(cluster.down);
+    let back = back.without(Clinics::only(read.op.at));
+    (back.len() == 1).then(|| named(back))
+}
+
+/// Returns a focus on the items with these `keys`, and on the item `prefix` of each of `clinics`.
+pub(super) fn focus_on(keys: &[&str], prefix: &str, clinics: Clinics) -> &'static [&'static str] {
+    let mut all: Vec<String> = keys.iter().map(ToString::to_string).collect();
+    all.extend(clinics.iter().map(|id| format!("{prefix}-{}", letter(id.0))));
+    labels(all)
+}

@@ -1,0 +1,83 @@
+//! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
+
+mod oracles;
+mod quorum_sizes;
+
+use testing::stories::{CatalogEntry, Subject};
+
+const SUBJECT: Subject = Subject {
+    entry: || CatalogEntry::lazy::<quorum::Quorum>(quorum::guide::lesson),
+    folder: env!("CARGO_MANIFEST_DIR"),
+    other_runs: OTHER_RUNS,
+    is_true: oracles::is_true,
+    has_problem: oracles::has_problem,
+};
+
+testing::story_tests!(SUBJECT);
+
+/// Returns the query of chapter 3 with other settings, and with added faults.
+macro_rules! chapter_3 {
+    ($settings:literal, $faults:literal) => {
+        concat!(
+            $settings,
+            "&latency=constant&skip=all&do=0.delay.A-D.2.30ms~0.delay.C-D.1.20ms~\
+             0.delay.A-D.3.30ms~0.delay.B-D.2.20ms~1ms.crash.C~2ms.crash.D~3ms.crash.E~\
+             6ms.write.A.penicillin~120ms.restart.C~121ms.restart.D~122ms.restart.E~130ms.read.D~\
+             180ms.read.D",
+            $faults,
+            "&note=chapter.3"
+        )
+    };
+}
+
+/// Returns the query of the further run with write-back, with other settings and added faults.
+macro_rules! write_back {
+    ($settings:literal, $faults:literal) => {
+        concat!(
+            $settings,
+            "read_repair=off&write_back=on&latency=constant&skip=all&do=0.drop.A-C.2~\
+             0.drop.A-D.2~0.drop.A-E.2~0.delay.A-D.3.30ms~0.delay.C-D.1.20ms~0.delay.A-D.5.7ms~\
+             0.delay.B-D.3.7ms~6ms.write.A.penicillin~130ms.read.D~180ms.read.D",
+            $faults,
+            "&note=chapter.3.6"
+        )
+    };
+}
+
+const OTHER_RUNS: &[&str] = &[
+    "r=1&w=1&read_repair=off&seed=1&note=chapter.1",
+    "r=3&w=3&read_repair=off&seed=2&note=chapter.1",
+    "r=3&w=5&read_repair=off&seed=2&note=chapter.1",
+    "n=3&r=1&w=3&read_repair=off&seed=2&note=chapter.1",
+    "r=1&w=1&read_repair=off&seed=2&clients=1&note=chapter.1",
+    "r=1&w=1&read_repair=off&seed=2&do=0.drop.A-D.2~0.drop.B-D.1~0.drop.C-D.1~0.drop.E-D.1~\
+     0.delay.D-D.2.50ms&note=chapter.1",
+    "r=4&w=1&read_repair=off&seed=2&note=chapter.1",
+    "w=2&note=chapter.2",
+    "write_back=on&note=chapter.2",
+    "off=newest-copy&note=chapter.2",
+    "off=newest-copy&seed=2&note=chapter.2",
+    "off=wait-for-w&note=chapter.2",
+    "workload=busy&note=chapter.2",
+    "workload=busy&r=1&w=5&do=30ms.crash.E&note=chapter.2",
+    "do=38ms.crash.E&note=chapter.2",
+    "do=4ms.crash.A&note=chapter.2",
+    "do=10ms.crash.A&note=chapter.2",
+    "do=25ms.crash.D&note=chapter.2",
+    "do=30ms.split.D&note=chapter.2",
+    "w=5&off=give-up&note=chapter.2",
+    "timeout=12ms&note=chapter.2",
+    "do=21ms.write.B.latex&note=chapter.2",
+    "do=25ms.pause.D&note=chapter.2",
+    "r=1&w=1&latency=constant&skip=all&do=0.drop.B-A.2~5ms.write.A.penicillin~30ms.write.B.latex~\
+     60ms.read.D&note=chapter.2",
+    chapter_3!("read_repair=on", ""),
+    chapter_3!("read_repair=off", "~186ms.split.E"),
+    chapter_3!("read_repair=off&write_back=on", ""),
+    chapter_3!("read_repair=off&handoff=sloppy", ""),
+    chapter_3!("read_repair=off&handoff=hints", ""),
+    write_back!("r=2&", ""),
+    write_back!("", "~141ms.split.D"),
+    "conflict=siblings&latency=constant&skip=all&do=6ms.write.A.penicillin~7ms.write.D.latex&\
+     note=chapter.3.7",
+];

@@ -268,7 +268,7 @@ fn next_shows_every_part_once_and_leads_through_the_chapters_to_the_closing_page
             let stops = stops(pattern, chapter);
             for (number, (stop, part)) in (1..).zip(stops.iter().zip(chapter.parts)) {
                 assert_eq!(stop.part().map(|it| it.id), Some(part.id));
-                assert!(shows_picture(stop, part), "{}", stop.link);
+                assert!(shows_picture(stop, &part.into()), "{}", stop.link);
                 let page = stop.page();
                 assert_eq!(
                     (page.number, page.parts.len(), page.parts[0].name),

@@ -118,10 +118,10 @@ fn looks_again(story: &mut Telling, look: &SecondLook) {
         Finds::StaleCopy => {
             "Her read finds the [[stale]] copy, so she sees $40 although the price is now $30."
         }
-        Finds::NoCopy { refills: true } => {
+        Finds::Nothing { refills: true } => {
             "Her read misses, so [[Server A]] fetches $30 and fills the cache again."
         }
-        Finds::NoCopy { refills: false } => "Her read misses, so [[Server A]] fetches $30.",
+        Finds::Nothing { refills: false } => "Her read misses, so [[Server A]] fetches $30.",
     });
     if look.is_lucky {
         part.say("That is luck: the lifetime is so short that the old copy expired in time.");

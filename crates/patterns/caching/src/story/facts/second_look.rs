@@ -20,7 +20,7 @@ pub(crate) struct SecondLook {
 pub(crate) enum Finds {
     UpdatedCopy,
     StaleCopy,
-    NoCopy { refills: bool },
+    Nothing { refills: bool },
 }
 
 impl SecondLook {
@@ -49,7 +49,7 @@ impl SecondLook {
         let stored = fill.arrived.filter(|_| fill.is_stored);
         Some(SecondLook {
             at: stored.unwrap_or(fill.sent),
-            finds: Finds::NoCopy { refills: stored.is_some() },
+            finds: Finds::Nothing { refills: stored.is_some() },
             is_lucky: sale.notice.is_none() && has_expired,
             lifetime: stored.and_then(|at| Lifetime::find(run, fill.page.price, at)),
         })

@@ -56,8 +56,7 @@ pub use settings::{Action, Detector, FailureDetector, Latency, Mistake, Model, W
 
 use crate::draw::{Item, Room, Scene, SettingLine};
 use crate::lesson::narration::Narration;
-use crate::lesson::retelling::Retellings;
-use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, Chart, CommandSpec, Cue, Distribution, Lasting, Lesson,
     MessageRole, Metric, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
@@ -102,12 +101,8 @@ impl Lesson for FailureDetector {
         activities::experiments::TOPICS
     }
 
-    fn retellings() -> Retellings {
-        story::retellings::RETELLINGS
-    }
-
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&story::chapters::STORYBOARD)
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -188,10 +183,6 @@ impl Lesson for FailureDetector {
             Detector::Phi => story::adaptive::narration(),
             Detector::Swim => story::adaptive::swim::narration(),
         }
-    }
-
-    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        story::changed_chapters::script(chapter, values)
     }
 
     fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {

@@ -76,6 +76,9 @@ pub(super) mod cue {
     pub(crate) const PREVIEW: &str = "preview";
     /// Shows the long silence that a heartbeat has just ended in time.
     pub(crate) const SPARED: &str = "spared";
+    /// Keeps the silence that a heartbeat has just ended on the bell curve, as the monitor saw it
+    /// an instant earlier.
+    pub(crate) const ENDED_SILENCE: &str = "ended-silence";
     /// Introduces SWIM: names it, hides its routine traffic, and words a member's refutation
     /// plainly, because the story has not introduced incarnations.
     pub(crate) const OBJECTION: &str = "objection";

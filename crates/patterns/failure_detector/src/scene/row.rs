@@ -1,7 +1,7 @@
 //! The data that the scene shows for one service: its true state, its color, and the monitor's view
 //! of it. That view has the alarm color and the last few heartbeats, which are drawn as hearts.
 
-use super::{DetectorShot, Outage};
+use super::{DetectorShot, Outage, cue};
 use crate::FailureDetector;
 use crate::draw::{Color, Sign, things};
 use crate::engine::message::{FIRST, GapHandling, Level, LinkQuality, MONITOR, Note, Site};
@@ -98,7 +98,10 @@ impl<'s> MonitorView<'s> {
         shot: &DetectorShot<'s>,
         id: NodeId,
     ) -> Option<MonitorView<'s>> {
-        let slot = shot.world.slot(MONITOR);
+        let is_heard = |note: &Note| matches!(note, Note::Heard { service, .. } if *service == id);
+        let looks_back = shot.has_cue(cue::ENDED_SILENCE)
+            && shot.note_now(|_, note| is_heard(note).then_some(())).is_some();
+        let slot = if looks_back { shot.before } else { shot.world }.slot(MONITOR);
         let monitor = slot.node.monitor()?;
         let now = match monitor_status(shot) {
             Status::Up => slot.clock.local(shot.now()),

@@ -4,11 +4,15 @@
 use super::labels::seconds;
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::Direction;
+use crate::lesson::storyboard::Storyboard;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::sim::{NodeId, Span};
-use crate::story::chapters::STORYBOARD;
 use view::stage;
+
+fn storyboard() -> &'static Storyboard {
+    crate::tests::lesson().storyboard().expect("a storyboard")
+}
 
 fn run(query: &str) -> Trace {
     let link = Link::parse(&format!("failure-detector?{query}"));
@@ -19,9 +23,9 @@ fn run(query: &str) -> Trace {
 
 fn scene_of_part(id: &str, room: Room) -> Scene {
     let mut parts =
-        STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
+        storyboard().chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
-    let direction = STORYBOARD.direction(chapter, part.event, id);
+    let direction = storyboard().direction(chapter, part.event, id);
     let (query, event) = testing::scenes::moment(chapter, part);
     stage::scene(&run(query), event, room, &direction).expect("a scene")
 }
@@ -73,7 +77,7 @@ fn every_part_shows_the_words_and_figures_of_its_text() {
         ("no-right-threshold", &["in time, after 2.08 s", "dead after 2.30 s", "No false alarm"]),
         ("plan-for-false-alarms", &["SWIM", "Objects: I am alive", "suspect"]),
     ];
-    let count: usize = STORYBOARD.chapters.iter().map(|it| it.parts.len()).sum();
+    let count: usize = storyboard().chapters.iter().map(|it| it.parts.len()).sum();
     assert_eq!(parts.len(), count);
     for (id, expected) in parts {
         for room in [Room::Wide, Room::Presenting] {
@@ -86,10 +90,10 @@ fn every_part_shows_the_words_and_figures_of_its_text() {
 
 #[test]
 fn every_moment_of_every_chapter_is_laid_out_with_all_nodes() {
-    for chapter in STORYBOARD.chapters {
+    for chapter in storyboard().chapters {
         let trace = run(chapter.query);
         for (event, room) in (0..=trace.last()).flat_map(|it| Room::ALL.map(|room| (it, room))) {
-            let direction = STORYBOARD.direction(chapter, event, "");
+            let direction = storyboard().direction(chapter, event, "");
             let scene = stage::scene(&trace, event, room, &direction).expect("a scene");
             assert_eq!(scene.layout_problems(), [""; 0], "{} at {event}, {room:?}", chapter.title);
             assert!((0..).take(trace.cast.len()).all(|id| scene.node(NodeId(id)).is_some()));
@@ -111,10 +115,10 @@ fn a_part_about_the_curve_gives_the_monitor_most_of_the_scene_and_hides_the_clie
 
 #[test]
 fn the_monitor_stays_on_service_2_until_service_3_crashes() {
-    let chapter = &STORYBOARD.chapters[1];
+    let chapter = &storyboard().chapters[1];
     let trace = run(chapter.query);
     for event in 0..74 {
-        let direction = STORYBOARD.direction(chapter, event, "");
+        let direction = storyboard().direction(chapter, event, "");
         let scene = stage::scene(&trace, event, Room::Wide, &direction).expect("a scene");
         assert_shows(&scene, &["gaps of Service 2"]);
         assert_eq!(all_text(&scene.layers()).contains('φ'), event >= 32, "at {event}");
@@ -123,7 +127,7 @@ fn the_monitor_stays_on_service_2_until_service_3_crashes() {
 
 #[test]
 fn the_runs_give_the_answers_to_the_questions() {
-    let [problem, pattern, limit] = [0, 1, 2].map(|index| run(STORYBOARD.chapters[index].query));
+    let [problem, pattern, limit] = [0, 1, 2].map(|index| run(storyboard().chapters[index].query));
     assert_eq!(events(&problem, "suspects")[0], 24);
     assert!(scene_at(&problem, 24).item("pipe-2-served").is_some());
     assert_eq!((events(&pattern, "alerts")[0], events(&pattern, "suspects")), (41, vec![86]));
@@ -135,7 +139,7 @@ fn the_runs_give_the_answers_to_the_questions() {
 
 #[test]
 fn a_threshold_of_16_spares_the_paused_service_and_delays_the_failover() {
-    let trace = run(STORYBOARD.chapters[2].parts[3].runs[0].1);
+    let trace = run(storyboard().chapters[2].parts[3].runs[0].1);
     let failovers = events(&trace, "failover");
     assert_eq!(failovers.len(), 1);
     assert_shows(&scene_at(&trace, failovers[0]), &["waited 2.06 s"]);

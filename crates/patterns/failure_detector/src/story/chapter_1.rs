@@ -1,75 +1,181 @@
-//! Chapter 1: a fixed timeout restarts a healthy service.
+//! Chapter 1: a fixed timeout restarts a healthy service. It does not speak of φ, alerts or
+//! instances yet.
 
 use super::chapters::{MONITOR, SECOND};
-use crate::lesson::storyboard::{Chapter, Part, Quiz};
-use crate::scene::cue::{CLOSE_UP, LONG_TIMEOUT, ROLES, SERVICE_2, TIMELINE, TRAFFIC};
+use super::facts::{Alarm, Delay, Facts, NEVER, Reaction, Run, S2};
+use super::false_alarms;
+use super::phrases::{every, exact, rounded};
+use crate::kit::words::{capitalize, spelled};
+use crate::lesson::telling::{Question, Telling, label};
+use crate::scene::cue::{LONG_TIMEOUT, ROLES, SPARED, TRAFFIC};
+use crate::sim::Span;
+use crate::{Detector, Model};
 
-pub(super) const PROBLEM: Chapter = Chapter {
-    title: "The problem",
-    query: "model=timeout&timeout=1.5s&latency=constant&workload=empty&do=2.1s.slow.S2",
-    cues: &[CLOSE_UP, SERVICE_2, TIMELINE],
-    hidden_settings: &["detector", "model"],
-    hides_mechanism: false,
-    parts: &[
-        Part::new(
-            "four-services",
-            0,
-            "Four services and a monitor",
-            "A [[gateway]] routes clients to four services. If a service crashes, the [[monitor]] \
-             has to notice, so that a spare machine, the [[standby]], can take over. This is \
-             called a failover.",
-        )
-        .with_focus(MONITOR)
-        .with_cues(&[ROLES, TRAFFIC])
-        .lasting(),
-        Part::new(
-            "still-alive",
-            16,
-            "Is it still alive?",
-            "Every second, each service sends a short message called a [[heartbeat]]. After a \
-             timeout of 1.5\u{a0}s without one, the [[monitor]] declares the service dead and has \
-             it replaced.",
-        )
-        .with_focus(MONITOR),
-        Part::new(
-            "slow-network",
-            20,
-            "The network slows down",
-            "[[Service 2]] is healthy, but its messages to the monitor now take 0.6\u{a0}s longer.",
-        )
-        .with_focus(SECOND)
-        .with_quiz(Quiz {
-            question: "Service 2 is healthy, and its next heartbeat will be 0.6\u{a0}s late. What \
-                       will the monitor do?",
-            options: &[
-                "Wait for the heartbeat",
-                "Ask Service 2 whether it is alive",
-                "Declare Service 2 dead",
-            ],
-            answer: 2,
-            reason: "The gap grows from 1\u{a0}s to 1.6\u{a0}s, and the timeout is 1.5\u{a0}s. The \
-                     monitor sees only the silence, not its cause.",
-        }),
-        Part::new(
-            "declared-dead",
-            24,
-            "The monitor decides",
-            "[[Service 2]] is still answering its clients, and its [[heartbeat]] is almost there. \
-             But the 1.5\u{a0}s are up, so the monitor declares it [[dead]].",
-        )
-        .with_focus(MONITOR)
-        .with_cues(&[TRAFFIC])
-        .lasting(),
-        Part::new(
-            "needless-restart",
-            32,
-            "The late heartbeat arrives",
-            "The [[heartbeat]] arrives 0.1\u{a0}s too late, and the healthy service is already \
-             restarting. A 5\u{a0}s timeout would avoid this. But after a real crash, clients \
-             would then wait up to 5\u{a0}s.",
-        )
-        .with_focus(SECOND)
-        .with_cues(&[LONG_TIMEOUT, TRAFFIC])
-        .lasting(),
-    ],
+/// The extra delay that the questions name.
+pub(super) const USUAL_DELAY: Span = Span::ms(600);
+
+const WAIT: &str = "Wait for the heartbeat";
+const DECLARE_DEAD: &str = "Declare Service 2 dead";
+const REACTION: Question = Question {
+    text: "Service 2 is healthy, and its next heartbeat will be 0.6\u{a0}s late. What will the \
+           monitor do?",
+    options: &[WAIT, "Ask Service 2 whether it is alive", DECLARE_DEAD],
 };
+const REACTION_TO_ANY_DELAY: Question = Question {
+    text: "Service 2 is healthy, but its next heartbeat will be late. What will the monitor do?",
+    ..REACTION
+};
+
+pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
+    let facts = &Facts::find(run);
+    let settings = run.settings;
+    let has_timeout = settings.detector == Detector::Phi && settings.model == Model::Timeout;
+    (has_timeout && settings.services >= 2 && facts.fails_over_at_threshold()).then_some(())?;
+    services_and_monitor(facts, story);
+
+    let slowdown = facts.slowdown()?;
+    let sent = facts.slow_heartbeat(slowdown);
+    if let Some(first) = facts.impatient_alarm(&|alarm| alarm.at < sent) {
+        still_alive(facts, story, first.at.min(slowdown))?;
+        // The false alarms never end, so the story stops after two for each service.
+        let third_round = facts.alarms.get(2 * usize::from(settings.services));
+        false_alarms::tell(facts, story, &first, third_round.map_or(NEVER, |alarm| alarm.at))?;
+        false_alarms::leave_room(facts, story);
+        return Some(());
+    }
+    still_alive(facts, story, slowdown)?;
+    let delay = facts.delay(slowdown)?;
+    slow_network(facts, story, "slow-network", &delay);
+    match delay.reaction {
+        Reaction::Failover(alarm) => {
+            declared_dead(facts, story, &delay, &alarm)?;
+            needless_restart(facts, story, &delay, &alarm)
+        }
+        Reaction::Nothing | Reaction::Alert { .. } => in_time(facts, story, &delay),
+    }
+}
+
+fn services_and_monitor(facts: &Facts, story: &mut Telling) {
+    let count = spelled(facts.settings.services.into());
+    let title = label(format!("{} services and a monitor", capitalize(&count)));
+    let part = story.part("four-services", 0, title);
+    part.focus(MONITOR).cues(&[ROLES, TRAFFIC]).lasting().say(format!(
+        "A [[gateway]] routes clients to {count} services. If a service crashes, the [[monitor]] \
+         has to notice, so that a spare machine, the [[standby]], can take over. This is called a \
+         failover."
+    ));
+}
+
+fn still_alive(facts: &Facts, story: &mut Telling, until: u32) -> Option<()> {
+    let part = story.part("still-alive", facts.last_heartbeat(until)?, "Is it still alive?");
+    part.focus(MONITOR).say(format!(
+        "{}, each service sends a short message called a [[heartbeat]]. After a timeout of {} \
+         without one, the [[monitor]] declares the service dead and has it replaced.",
+        every(facts.settings.heartbeat),
+        exact(facts.settings.timeout),
+    ));
+    Some(())
+}
+
+/// Appends the part at which Service 2 sends its first slow heartbeat. Chapter 2 has it too.
+pub(super) fn slow_network(facts: &Facts, story: &mut Telling, id: &'static str, delay: &Delay) {
+    let part = story.part(id, delay.sent, "The network slows down").focus(SECOND);
+    part.say(format!(
+        "[[Service 2]] is healthy, but its messages to the monitor now take {} longer.",
+        exact(facts.settings.slow),
+    ));
+    if delay.is_luck {
+        part.say(
+            "Its next heartbeat is due so close to the monitor’s limit that luck decides which \
+             comes first.",
+        );
+    }
+}
+
+/// Compares the long gap with the timeout, which is already formatted.
+pub(super) fn gap_and_timeout(facts: &Facts, timeout: &str) -> String {
+    let usual = facts.settings.heartbeat;
+    let long = exact(Span(usual.0 + facts.settings.slow.0));
+    format!("The gap grows from {} to {long}, and the timeout is {timeout}.", exact(usual))
+}
+
+/// Returns by how much the heartbeat misses the monitor's limit.
+pub(super) fn lateness(delay: &Delay) -> String {
+    match rounded(Span(delay.gap.0.saturating_sub(delay.limit.0)), Span::ms(10)) {
+        Span(0) => "an instant".to_string(),
+        late => exact(late),
+    }
+}
+
+/// Lets the latest part answer the question about the delay, unless luck decides it.
+fn answer(facts: &Facts, story: &mut Telling, delay: &Delay, option: &str, reason: &str) {
+    let Some(part) = story.parts.last_mut().filter(|_| !delay.is_luck) else { return };
+    let question =
+        if facts.settings.slow == USUAL_DELAY { REACTION } else { REACTION_TO_ANY_DELAY };
+    let comparison = gap_and_timeout(facts, &exact(delay.limit));
+    part.answers(question, option, format!("{comparison} {reason}"));
+}
+
+fn declared_dead(facts: &Facts, story: &mut Telling, delay: &Delay, alarm: &Alarm) -> Option<()> {
+    facts.can_answer(S2, alarm.at).then_some(())?;
+    let is_near = facts.run.span(alarm.at, delay.arrived) < Span::ms(250);
+    let part = story.part("declared-dead", alarm.at, "The monitor decides");
+    part.focus(MONITOR).cues(&[TRAFFIC]).lasting().say(format!(
+        "[[Service 2]] is still answering its clients, and its [[heartbeat]] is {}. But the {} \
+         are up, so the monitor declares it [[dead]].",
+        if is_near { "almost there" } else { "on its way" },
+        exact(delay.limit),
+    ));
+    answer(facts, story, delay, DECLARE_DEAD, "The monitor sees only the silence, not its cause.");
+    Some(())
+}
+
+fn needless_restart(
+    facts: &Facts,
+    story: &mut Telling,
+    delay: &Delay,
+    alarm: &Alarm,
+) -> Option<()> {
+    let restart = facts.restart(S2, alarm.at)?;
+    let has_finished = facts.run.span(restart, delay.arrived) >= facts.settings.start;
+    let state = if delay.arrived < restart {
+        "is about to be restarted"
+    } else if has_finished {
+        "has already been restarted"
+    } else {
+        "is already restarting"
+    };
+    let part = story.part("needless-restart", delay.arrived, "The late heartbeat arrives");
+    part.focus(SECOND).lasting().say(format!(
+        "The [[heartbeat]] arrives {} too late, and the healthy service {state}.",
+        lateness(delay),
+    ));
+    if delay.gap < Span::seconds(5) {
+        part.cues(&[LONG_TIMEOUT, TRAFFIC]).say(
+            "A 5\u{a0}s timeout would avoid this. But after a real crash, clients would then wait \
+             up to 5\u{a0}s.",
+        );
+    } else {
+        part.cues(&[TRAFFIC]).say("A timeout that outlasts such a gap would delay every failover.");
+    }
+    Some(())
+}
+
+fn in_time(facts: &Facts, story: &mut Telling, delay: &Delay) -> Option<()> {
+    facts.can_answer(S2, delay.arrived).then_some(())?;
+    let timeout = exact(delay.limit);
+    let part = story.part("declared-dead", delay.arrived, "The monitor decides");
+    part.focus(MONITOR).cues(&[SPARED, TRAFFIC]).lasting().say(format!(
+        "The [[heartbeat]] arrives after {} of silence. With a timeout of {timeout}, the monitor \
+         is still waiting, so [[Service 2]] keeps running and its clients notice nothing.",
+        exact(rounded(delay.gap, Span::ms(10))),
+    ));
+    answer(facts, story, delay, WAIT, "The heartbeat arrives in time.");
+    let part = story.part("price", delay.arrived, "What this timeout costs");
+    part.focus(MONITOR).cues(&[SPARED, TRAFFIC]).lasting().say(format!(
+        "After a real crash, the monitor would be equally patient, and clients would wait up to \
+         {timeout}. And a delay of over {} would still get a healthy service replaced.",
+        exact(Span(delay.limit.0.saturating_sub(facts.settings.heartbeat.0))),
+    ));
+    Some(())
+}

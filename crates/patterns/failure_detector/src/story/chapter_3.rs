@@ -1,97 +1,233 @@
 //! Chapter 3: no threshold for φ can tell a pause from a crash.
 
 use super::chapters::{BOTH, MONITOR};
-use crate::lesson::storyboard::{Chapter, Part, Quiz};
-use crate::scene::cue::{CLOSE_UP, OBJECTION, PAIR, PREVIEW, SERVICE_2, SPARED, TIMELINE};
+use super::facts::{Alarm, Facts, Outage, PauseEnd, Run, S2, Trouble};
+use super::further_runs::{HIGHER_THRESHOLD, TIME_TO_OBJECT};
+use super::phrases::{NO_DETECTOR_CAN_TELL, exact, failover_settings, level};
+use super::{false_alarms, swim};
+use crate::engine::gaps::Gaps;
+use crate::engine::message::Level;
+use crate::kit::words::spelled;
+use crate::lesson::telling::{Question, Telling, ToldPart};
+use crate::scene::cue::{PREVIEW, SERVICE_2, SPARED, TRAFFIC};
+use crate::scene::seconds;
+use crate::sim::Span;
+use crate::{Detector, Model};
 
-pub(super) const LIMIT: Chapter = Chapter {
-    title: "Where it breaks",
-    query: "latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000",
-    cues: &[CLOSE_UP, PAIR, TIMELINE],
-    hidden_settings: &[],
-    hides_mechanism: false,
-    parts: &[
-        Part::new(
-            "same-monitor",
-            0,
-            "The same monitor, a harder case",
-            "All four services are running, and the [[monitor]] fails over at φ\u{a0}=\u{a0}8, as \
-             before. This time [[Service 2]] will crash, and [[Service 3]] will only pause.",
-        )
-        .with_focus(MONITOR)
-        .with_cues(&[SERVICE_2, PREVIEW])
-        .lasting(),
-        Part::new(
-            "crash-and-pause",
-            32,
-            "One crashes, one pauses",
-            "The machine of [[Service 2]] crashes. At the same moment, [[Service 3]] pauses for \
-             2\u{a0}s to free unused memory (garbage collection). Both stop sending heartbeats.",
-        )
-        .with_focus(BOTH)
-        .with_quiz(Quiz {
-            question: "Which services will the monitor treat as dead?",
-            options: &["Only Service 2", "Both", "Neither"],
-            answer: 1,
-            reason: "φ depends only on the silence and on past gaps. It reaches 8 after \
-                     1.89\u{a0}s for both, before the pause is over.",
-        }),
-        Part::new(
-            "same-silence",
-            50,
-            "What the monitor sees",
-            "A service counts as dead 1.89\u{a0}s after its last heartbeat. The last heartbeat of \
-             [[Service 2]] was older, so that service was declared dead first. Now [[Service 3]] \
-             follows, although it is only [[paused]].",
-        )
-        .with_focus(BOTH),
-        Part::new(
-            "no-right-threshold",
-            55,
-            "Would another threshold help?",
-            "With a threshold of 16, the monitor allows 2.30\u{a0}s of silence. [[Service 3]] is \
-             back after 2.08\u{a0}s, so there is no false alarm. But the clients of \
-             [[Service 2]] wait longer for the failover.",
-        )
-        .with_focus(MONITOR)
-        .with_cues(&[SPARED])
-        .lasting()
-        .with_detail(
-            "Every threshold trades false alarms against waiting time. Start with φ = 8, a common \
-             default, and adjust it to the false alarms that you see. The monitor itself can pause \
-             too, and then every service seems silent. A careful monitor notices that its own \
-             timer is late and does not count that time.",
-        )
-        .with_runs(&[(
-            "Play it with a threshold of 16",
-            "phi=16&latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000&at=47",
-        )]),
-        Part::new(
-            "plan-for-false-alarms",
-            64,
-            "Plan for false alarms",
-            "No detector can tell slow from dead, so expect false alarms. The SWIM protocol \
-             first only suspects a silent node, which may object. A replaced node can still wake \
-             up, so block its writes (fencing).",
-        )
-        .with_focus(&["member-3", "inset"])
-        .with_cues(&[OBJECTION])
-        .lasting()
-        .with_detail(
-            "In SWIM, a protocol for hundreds of nodes, a silent node gets time to say that it is \
-             alive. It has no monitor. In each round, every node pings one other node. With 20 \
-             nodes, that is 20 pings and 20 replies. Heartbeats from everyone to everyone would \
-             take 380 messages. A node that gets no reply asks a few others to try. Only then \
-             does it suspect the silent node, which still has time to object. News of suspects \
-             travels along with the pings. For fencing, each new instance gets a higher number, \
-             its fencing token. The database rejects writes with an older token.",
-        )
-        .with_runs(&[
-            (
-                "See SWIM survive a pause",
-                "detector=swim&members=5&skip=all&do=1s.pause.M3~3.5s.resume.M3&at=54",
-            ),
-            ("See SWIM find a crash", "detector=swim"),
-        ]),
-    ],
+/// The time at which the script crashes one node and pauses another.
+pub(super) const FAULTS_AT: Span = Span::ms(3_700);
+/// The failover threshold of chapter 2, in tenths.
+const USUAL_THRESHOLD: u32 = 80;
+/// The failover threshold of the first further run, in tenths.
+const OFFERED_THRESHOLD: u32 = 160;
+
+const WHO_IS_DEAD: Question = Question {
+    text: "Which services will the monitor treat as dead?",
+    options: &["Only Service 2", "Both", "Neither"],
 };
+
+/// The two silences, and what the monitor makes of them.
+struct Silences<'r> {
+    crash: Outage,
+    pause: Outage,
+    length: Span,
+    crashed: Alarm<'r>,
+    paused: PauseEnd<'r>,
+    /// Whether the outcome depends on how soon after a heartbeat the pause begins.
+    is_luck: bool,
+}
+
+pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
+    let facts = &Facts::find(run);
+    if run.settings.detector == Detector::Swim {
+        return swim::limit(facts, story);
+    }
+    (run.settings.services >= 3 && facts.fails_over_at_threshold()).then_some(())?;
+    same_monitor(facts, story);
+
+    let crash = facts.outage_at(S2, Trouble::Crash, FAULTS_AT)?;
+    if let Some(first) = facts.impatient_alarm(&|alarm| alarm.at < crash.from) {
+        return amid_false_alarms(facts, story, &first, &crash);
+    }
+    let (pause, length) = facts.collection()?;
+    story.part("crash-and-pause", pause.from, "One crashes, one pauses").focus(BOTH).say(format!(
+        "The machine of [[Service 2]] crashes. At the same moment, [[Service 3]] pauses for {} to \
+         free unused memory (garbage collection). Both stop sending heartbeats.",
+        exact(length),
+    ));
+    let is_for_crash = |alarm: &Alarm| alarm.at > crash.from && facts.is_punctual(alarm);
+    let crashed = facts.alarm_about(S2, 0).filter(is_for_crash)?;
+    let paused = facts.pause_end(&pause, length)?;
+    let spare = paused.limit().0.saturating_sub(length.0);
+    let is_luck = 0 < spare && spare < run.settings.heartbeat.0;
+    let silences = Silences { crash, pause, length, crashed, paused, is_luck };
+    match paused {
+        PauseEnd::DeclaredDead(alarm) => {
+            both_dead(facts, story, &silences, &alarm)?;
+            more_patience(facts, story);
+        }
+        PauseEnd::Spared { gap, was, .. } => {
+            spared(facts, story, &silences, (gap, was));
+            price_of_patience(facts, story, &silences)?;
+        }
+    }
+    Some(())
+}
+
+fn same_monitor(facts: &Facts, story: &mut Telling) {
+    let settings = facts.settings;
+    let is_same = settings.model == Model::Normal && settings.phi == USUAL_THRESHOLD;
+    let threshold = format!("at φ\u{a0}=\u{a0}{}", level(settings.phi));
+    let rule = match settings.model {
+        Model::Normal if is_same => format!("{threshold}, as before"),
+        Model::Normal => threshold,
+        Model::Logistic => format!("{threshold}, using the logistic model"),
+        Model::Exponential => format!("{threshold}, using the exponential model"),
+        Model::Timeout => format!("after a fixed timeout of {}", exact(settings.timeout)),
+        Model::Adaptive => format!("after the longest usual gap plus {}%", settings.margin),
+    };
+    let title = if is_same { "The same monitor, a harder case" } else { "A harder case" };
+    let part = story.part("same-monitor", 0, title);
+    part.focus(MONITOR).cues(&[SERVICE_2, PREVIEW]).lasting().say(format!(
+        "All {} services are running, and the [[monitor]] fails over {rule}. This time \
+         [[Service 2]] will crash, and [[Service 3]] {} pause.",
+        spelled(settings.services.into()),
+        if facts.collection().is_some() { "will only" } else { "is due to" },
+    ));
+}
+
+fn amid_false_alarms(
+    facts: &Facts,
+    story: &mut Telling,
+    first: &Alarm,
+    crash: &Outage,
+) -> Option<()> {
+    false_alarms::tell(facts, story, first, crash.from)?;
+    let pause = facts.collection().map(|(pause, _)| pause.from);
+    (pause.is_some() || facts.outages.len() == 1).then_some(())?;
+    let at = pause.unwrap_or(crash.from);
+    let part = false_alarms::part(story, "crash-and-pause", at, "A real crash");
+    part.say("Now the machine of [[Service 2]] really crashes.").say(if pause.is_some() {
+        "At the same moment, [[Service 3]] pauses to free unused memory (garbage collection)."
+    } else {
+        "Service 3 cannot pause, because it is still restarting after a false alarm."
+    });
+    false_alarms::drowned_crash(facts, story, "same-silence", (S2, crash.from))?;
+    false_alarms::leave_room(facts, story);
+    Some(())
+}
+
+/// Lets `part` answer which services count as dead, unless luck decides it.
+fn answer(facts: &Facts, part: &mut ToldPart, silences: &Silences) {
+    if silences.is_luck {
+        return;
+    }
+    let limit = seconds(silences.paused.limit());
+    let (option, verb, ending) = match silences.paused {
+        PauseEnd::Spared { .. } => {
+            ("Only Service 2", "would reach", ", but Service 3 is back before then")
+        }
+        _ if limit == seconds(silences.crashed.silence) => {
+            ("Both", "reaches", " for both, before the pause is over")
+        }
+        _ => ("Both", "reaches", " for Service 3, before the pause is over"),
+    };
+    let rule = if facts.settings.model.is_graded() {
+        let threshold = level(facts.settings.phi);
+        format!("φ depends only on the silence and on past gaps. It {verb} {threshold}")
+    } else {
+        "The monitor sees only the silence. The timeout expires".to_string()
+    };
+    part.answers(WHO_IS_DEAD, option, format!("{rule} after {limit}{ending}."));
+}
+
+fn both_dead(
+    facts: &Facts,
+    story: &mut Telling,
+    silences: &Silences,
+    paused: &Alarm,
+) -> Option<()> {
+    let crashed = &silences.crashed;
+    let at = crashed.at.max(paused.at);
+    let is_paused = facts.run.span(silences.pause.from, paused.at) < silences.length;
+    let state = if is_paused { "is only [[paused]]" } else { "has already resumed" };
+    let limit = seconds(paused.silence);
+    let is_alike = crashed.silence.0.abs_diff(paused.silence.0) < Span::ms(20).0;
+    let text = if silences.is_luck {
+        format!(
+            "With {}, both services are declared [[dead]], although [[Service 3]] {state}. Its \
+             silence counts from the last heartbeat, so it is longer than the pause itself.",
+            failover_settings(facts.settings, paused.gaps?),
+        )
+    } else if is_alike && crashed.since < paused.since && crashed.at < paused.at {
+        format!(
+            "A service counts as dead {limit} after its last heartbeat. The last heartbeat of \
+             [[Service 2]] was older, so that service was declared dead first. Now [[Service 3]] \
+             follows, although it {state}."
+        )
+    } else {
+        format!(
+            "The monitor has declared [[Service 2]] [[dead]] after {} of silence, and \
+             [[Service 3]] after {limit}. It cannot see that Service 3 had only [[paused]].",
+            seconds(crashed.silence),
+        )
+    };
+    let part = story.part("same-silence", at, "What the monitor sees").focus(BOTH).say(text);
+    answer(facts, part, silences);
+    Some(())
+}
+
+/// Offers the remedies for the false alarm.
+fn more_patience(facts: &Facts, story: &mut Telling) {
+    let has_bell = matches!(facts.settings.model, Model::Normal | Model::Logistic);
+    if has_bell && facts.settings.phi < OFFERED_THRESHOLD {
+        story.offer(HIGHER_THRESHOLD);
+    } else {
+        let at = story.parts.last().map_or(0, |last| last.event);
+        story.part("price", at, "Would more patience help?").focus(MONITOR).say(
+            "A monitor that waits longer could outlast this pause. But the clients of \
+             [[Service 2]] would wait longer too, and a longer pause would still count as a crash.",
+        );
+    }
+    story.offer(TIME_TO_OBJECT);
+}
+
+fn spared(facts: &Facts, story: &mut Telling, silences: &Silences, (gap, was): (Span, Level)) {
+    let settings = facts.settings;
+    let part = story.part("same-silence", silences.paused.at(), "What the monitor sees");
+    part.focus(BOTH).cues(&[SPARED]).say(format!(
+        "[[Service 3]] is back after {} of silence. With {}, that is in time, so the service keeps \
+         its clients.",
+        seconds(gap),
+        failover_settings(settings, &Gaps::around(settings.heartbeat)),
+    ));
+    if was == Level::Alerted {
+        part.say("The on-call engineer only got an alert.");
+    }
+    answer(facts, part, silences);
+}
+
+fn price_of_patience(facts: &Facts, story: &mut Telling, silences: &Silences) -> Option<()> {
+    let takeover = facts.takeover(silences.crash.from, &silences.crashed)?;
+    let at = takeover.at.max(silences.paused.at());
+    let part = story.part("price", at, "What the patience costs");
+    part.focus(&["standby"]).cues(&[TRAFFIC]).lasting().say(format!(
+        "The monitor had to wait for [[Service 2]] too, because a crash looks like a pause. Its \
+         clients had no answers for {}, until the [[standby]] took over.",
+        seconds(takeover.wait),
+    ));
+    let part = story.part("still-uncertain", at, "Could it still go wrong?").focus(MONITOR);
+    part.say(if silences.is_luck {
+        "[[Service 3]] was lucky that its pause began soon enough after a heartbeat. Had it begun \
+         right before the next one, the service would have been replaced."
+            .to_string()
+    } else {
+        format!(
+            "[[Service 3]] was spared because its pause was short enough. A silence of over {} \
+             would have counted as a crash.",
+            seconds(silences.paused.limit()),
+        )
+    });
+    part.say(format!("{NO_DETECTOR_CAN_TELL}."));
+    Some(())
+}

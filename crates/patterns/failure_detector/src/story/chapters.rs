@@ -1,25 +1,18 @@
-//! The storyboard: its chapters, the suggested experiments, the settings shown above the scene, and
-//! the color of each word that a text marks as `[[word]]`.
+//! The story: its chapters and their runs, the suggested experiments, the settings shown above the
+//! scene, and the color of each word that a text marks as `[[word]]`.
 
-use super::chapter_1::PROBLEM;
-use super::chapter_2::PATTERN;
-use super::chapter_3::LIMIT;
+use super::outcomes::outcomes;
+use super::{chapter_1, chapter_2, chapter_3, chapter_scripts, further_runs};
+use crate::FailureDetector;
 use crate::draw::Color;
-use crate::lesson::storyboard::{Storyboard, Word};
+use crate::lesson::storyboard::Word;
+use crate::lesson::telling::{Further, Plot, Story};
+use crate::scene::cue::{CLOSE_UP, PAIR, SERVICE_2, TIMELINE, TRAFFIC};
+use crate::text::STORY_SETTINGS;
 
-pub(crate) static STORYBOARD: Storyboard = Storyboard {
-    chapters: &[PROBLEM, PATTERN, LIMIT],
-    settings: &[
-        ("detector", "Detector"),
-        ("model", "Model"),
-        ("alert", "Alert at φ"),
-        ("phi", "Fail over at φ"),
-        ("timeout", "Timeout"),
-        ("margin", "Margin"),
-        ("members", "Members"),
-        ("k", "Indirect pings"),
-    ],
-    value_names: &[
+pub(crate) static STORY: Story<FailureDetector> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .settings(STORY_SETTINGS)
+    .value_names(&[
         ("phi", "Monitor"),
         ("swim", "SWIM"),
         ("normal", "φ accrual"),
@@ -27,8 +20,8 @@ pub(crate) static STORYBOARD: Storyboard = Storyboard {
         ("exponential", "φ, exponential"),
         ("timeout", "Fixed timeout"),
         ("adaptive", "Adaptive timeout"),
-    ],
-    words: &[
+    ])
+    .words(&[
         Word::node("Service 2", Color::Id(1), "S2"),
         Word::node("Service 3", Color::Id(2), "S3"),
         Word::node("monitor", Color::Ink, "M"),
@@ -44,11 +37,51 @@ pub(crate) static STORYBOARD: Storyboard = Storyboard {
         Word::new("dead", Color::Bad),
         Word::new("crashed", Color::Bad),
         Word::new("paused", Color::Warn),
-    ],
-    suggested: &["calm-crash", "own-pause", "slow-refutes"],
-};
+    ])
+    .suggested(&["calm-crash", "own-pause", "slow-refutes"])
+    .layout_cues(&[CLOSE_UP, PAIR, SERVICE_2, TIMELINE, TRAFFIC]);
+
+const PROBLEM: Plot<FailureDetector> = Plot::new(
+    "The problem",
+    "model=timeout&timeout=1.5s&latency=constant&workload=empty&do=2.1s.slow.S2",
+    chapter_1::tell,
+)
+.cues(&[CLOSE_UP, SERVICE_2, TIMELINE])
+.hiding_settings(&["detector", "model"])
+.scripts(&[chapter_scripts::slow_member]);
+
+const PATTERN: Plot<FailureDetector> =
+    Plot::new("The pattern", "", chapter_2::tell).cues(&[CLOSE_UP]);
+
+const LIMIT: Plot<FailureDetector> = Plot::new(
+    "Where it breaks",
+    "latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000",
+    chapter_3::tell,
+)
+.cues(&[CLOSE_UP, PAIR, TIMELINE])
+.scripts(&[chapter_scripts::crash_and_long_pause])
+.further(&[WITH_HIGHER_THRESHOLD, WITH_SWIM]);
+
+const WITH_HIGHER_THRESHOLD: Further<FailureDetector> = Further::new(
+    further_runs::HIGHER_THRESHOLD,
+    55,
+    "Play it with a threshold of 16",
+    "phi=16&latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000",
+    further_runs::higher_threshold,
+)
+.scripts(&[chapter_scripts::crash_and_short_pause]);
+
+const WITH_SWIM: Further<FailureDetector> = Further::new(
+    further_runs::TIME_TO_OBJECT,
+    64,
+    "See SWIM survive a pause",
+    "detector=swim&members=5&skip=all&do=1s.pause.M3~3.5s.resume.M3",
+    further_runs::time_to_object,
+)
+.scripts(&[chapter_scripts::paused_service]);
 
 pub(super) const MONITOR: &[&str] = &["monitor"];
 pub(super) const SECOND: &[&str] = &["service-2"];
 pub(super) const THIRD: &[&str] = &["service-3"];
 pub(super) const BOTH: &[&str] = &["service-2", "service-3"];
+pub(super) const INSET: &[&str] = &["inset"];

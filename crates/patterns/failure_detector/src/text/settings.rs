@@ -1,8 +1,20 @@
 //! The labels and help texts of the settings and their options. The options of "Broken rule" are
-//! all here, including the options for SWIM. The settings that appear above the scene take their
-//! labels from `story/chapters.rs`.
+//! all here, including the options for SWIM. The settings that appear above the scene have labels
+//! of their own.
 
 use crate::lesson::{Phrase, phrase};
+
+/// The settings that appear above the scene, with their labels.
+pub(crate) const STORY_SETTINGS: &[(&str, &str)] = &[
+    ("detector", "Detector"),
+    ("model", "Model"),
+    ("alert", "Alert at φ"),
+    ("phi", "Fail over at φ"),
+    ("timeout", "Timeout"),
+    ("margin", "Margin"),
+    ("members", "Members"),
+    ("k", "Indirect pings"),
+];
 
 pub const SETTINGS: &[Phrase] = &[
     phrase("detector", "Detector", "Which nodes watch which others, and how"),

@@ -60,10 +60,14 @@ fn spared(fleet: &Fleet<'_>, row: &Row<'_>) -> Option<(Span, Span)> {
 
 fn headline(fleet: &Fleet<'_>, row: &Row<'_>) -> (String, Color) {
     let Some(view) = &row.view else { return (String::new(), Color::Soft) };
+    if spared(fleet, row).is_some() {
+        return ("The heartbeat arrives in time".to_string(), Color::Answer);
+    }
     let (service, limit) = (name(row.id), limit(fleet, view));
     match view.gap.filter(|_| view.was_late) {
         Some(gap) => {
             let late = seconds(Span(gap.0.saturating_sub(limit.0)));
+            let late = if late == seconds(Span(0)) { "an instant" } else { &late };
             (
                 format!("The heartbeat is {late} too late.\nA healthy service is restarted."),
                 Color::Bad,
@@ -82,6 +86,12 @@ fn headline(fleet: &Fleet<'_>, row: &Row<'_>) -> (String, Color) {
     }
 }
 
+/// Returns whether `crashed` is declared dead, while `other` is running and trusted.
+fn is_only_dead(crashed: &Row<'_>, other: &Row<'_>) -> bool {
+    let is_fine = other.outage.is_none() && other.alarm().is_none();
+    crashed.outage.is_some() && crashed.alarm() == Some(Color::Bad) && is_fine
+}
+
 /// Returns the headline above the timelines of two services.
 fn comparison(fleet: &Fleet<'_>, rows: &[&Row<'_>]) -> (String, Color) {
     let (text, color) = if fleet.shot.has_cue(cue::PREVIEW) {
@@ -92,6 +102,8 @@ fn comparison(fleet: &Fleet<'_>, rows: &[&Row<'_>]) -> (String, Color) {
         ("Can it tell a crash from a pause?", Color::Ink)
     } else if rows.iter().all(|row| row.alarm() == Some(Color::Bad)) {
         ("The same silence, so both count as dead", Color::Bad)
+    } else if matches!(rows, [crashed, paused] if is_only_dead(crashed, paused)) {
+        ("Only the crashed service counts as dead", Color::Ink)
     } else {
         ("One crashed, one paused: both fall silent", Color::Ink)
     };
@@ -102,7 +114,7 @@ fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Ca
     let (area, line) = (canvas.area, canvas.line());
     let (period, spared) = (fleet.detector.heartbeat.0 as f64, spared(fleet, row));
     let limit = spared.map_or_else(|| limit(fleet, view), |(_, limit)| limit);
-    let end = (FUTURE * period).max(limit.0 as f64 + 0.5 * period);
+    let end = (FUTURE * period).max(limit.0 as f64 + (0.5 * period).max(0.2 * limit.0 as f64));
     let body = area.part(0.0, line + 2.0, area.width, area.height - line - 2.0);
     let (axis, thickness) = (0.36 * body.height, (0.3 * body.height).clamp(20.0, 46.0));
     let at = |us: f64| body.at(body.width * (us + PAST * period) / (end + PAST * period), axis);
@@ -139,8 +151,12 @@ fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Ca
         "would be declared dead and replaced"
     };
     let under = |at: Point| at.offset(0.0, thickness / 2.0 + 0.7 * line);
-    let earlier =
-        view.gap.filter(|gap| late.is_none() && gap.0 as f64 <= PAST * period).map(|gap| {
+    // A long timeout shrinks the scale until two hearts would cover each other.
+    let has_room = start.x - at(-period).x > 0.8 * thickness;
+    let earlier = view
+        .gap
+        .filter(|gap| has_room && late.is_none() && gap.0 as f64 <= PAST * period)
+        .map(|gap| {
             let (from, text) = (at(-(gap.0 as f64)), format!("gap {}", seconds(gap)));
             heart("earlier", from).shape(canvas.label(
                 under(from.toward(start, 0.5)),
@@ -152,7 +168,8 @@ fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Ca
     let top = Point::new(deadline, area.y + line / 2.0);
     let edge = [Point::new(deadline, body.y), Point::new(deadline, body.bottom())];
     let zone = Rect::new(deadline, body.y, body.right() - deadline, body.height);
-    let has_heard = !view.hearts.is_empty();
+    let has_heard = view.watch.is_heard();
+    let late = late.filter(|_| width > thickness);
     Item::new(row.key("timeline"), area)
         .shape(Shape::rect(zone, 0.0).solid(Color::Bad.tint()))
         .shapes(arrow(body.at(0.0, axis), body.at(body.width, axis), Color::Edge))

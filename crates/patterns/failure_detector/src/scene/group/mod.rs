@@ -58,7 +58,12 @@ pub(super) fn draw(
     }
     scene.add(beliefs::inset(&group, subject).part_of(subject));
     let is_introduction = shot.has_cue(cue::OBJECTION);
-    scene.add(if is_introduction { group.heading() } else { connections::recent_traffic(&group) });
+    // In the narrow layout, some groups have a member where the heading would be.
+    let is_free = |heading: &Item| {
+        room != Room::Narrow || scene.items.iter().all(|it| !it.bounds.overlaps(heading.bounds))
+    };
+    let heading = is_introduction.then(|| group.heading()).filter(is_free);
+    scene.add(heading.unwrap_or_else(|| connections::recent_traffic(&group)));
     connections::add_cuts(&group, &mut scene);
     if let Some((id, decision)) = decided {
         group.add_decision(id, decision, &mut scene);

@@ -1,0 +1,215 @@
+//! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
+
+use lesson::lesson::telling::{Telling, ToldPart};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, StretchKind};
+use testing::stories::{Asked, CatalogEntry, Subject};
+
+const SUBJECT: Subject = Subject {
+    entry: || {
+        CatalogEntry::lazy::<failure_detector::FailureDetector>(failure_detector::guide::lesson)
+    },
+    folder: env!("CARGO_MANIFEST_DIR"),
+    other_runs: &[
+        // Thresholds and timeouts between the points of the grid.
+        "phi=4&note=chapter.2",
+        "alert=5&note=chapter.2",
+        "model=timeout&timeout=1.01s&note=chapter.2",
+        "model=timeout&timeout=1.5s&note=chapter.2",
+        "model=timeout&timeout=1s&latency=constant&workload=empty&do=2.1s.slow.S2&note=chapter.1",
+        "model=timeout&timeout=1.6s&latency=constant&workload=empty&do=2.1s.slow.S2&note=chapter.1",
+        "phi=11&latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000&note=chapter.3",
+        "model=timeout&timeout=1s&latency=constant&workload=empty&\
+         do=3.7s.crash.S2~3.7s.gc.S3.2000&note=chapter.3",
+        // Settings from the drawer.
+        "model=timeout&timeout=1.5s&slow=5s&latency=constant&workload=empty&do=2.1s.slow.S2&\
+         note=chapter.1",
+        "slow=1.5s&note=chapter.2",
+        "sigma_min=500ms&note=chapter.2",
+        "pause=1s&note=chapter.2",
+        "off=skip-outage&note=chapter.2",
+        "off=two-thresholds&note=chapter.2",
+        "action=restart&note=chapter.2",
+        "action=alert&note=chapter.2",
+        "detector=swim&suspicion=20&latency=constant&workload=empty&\
+         do=3.7s.crash.M2~3.7s.pause.M3~23.7s.resume.M3&note=chapter.3",
+        "detector=swim&members=5&suspicion=0&skip=all&do=1s.pause.M3~3.5s.resume.M3&\
+         note=chapter.3.5",
+        "detector=swim&workload=empty&note=chapter.2",
+        "detector=swim&periods=1&note=chapter.2",
+        // Added faults.
+        "do=0.drop.S1-M.3&note=chapter.2",
+        "do=0.drop.S1-M.8&note=chapter.2",
+        "do=0.drop.M-G.1&note=chapter.2",
+        "do=0.delay.M-G.1.1100ms&note=chapter.2",
+        "do=3s.crash.O&note=chapter.2",
+        "do=6s.crash.M&note=chapter.2",
+        "do=3s.crash.G&note=chapter.2",
+        "do=1s.crash.G~2s.restart.G&note=chapter.2",
+        "do=11s.crash.B&note=chapter.2",
+        "do=3s.split.B&note=chapter.2",
+        "model=timeout&timeout=1.5s&latency=constant&workload=empty&do=2.1s.slow.S2~1s.crash.O&\
+         note=chapter.1",
+        "latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000~0.delay.S3-M.2.100ms&\
+         note=chapter.3",
+        "detector=swim&do=1s.split.M1&note=chapter.2",
+    ],
+    is_true,
+    has_problem,
+};
+
+testing::story_tests!(SUBJECT);
+
+/// Returns the events of the notes whose fact starts with `fact`, and which name `node`.
+fn events(trace: &Trace, fact: &str, node: &str) -> Vec<u32> {
+    let names = |text: &str| text.split(node).skip(1).any(|it| !it.starts_with(char::is_numeric));
+    let has_note = |at: &u32| {
+        let record = trace.record(*at);
+        let mut notes = record.notes.iter();
+        notes.clone().any(|it| it.fact.starts_with(fact)) && notes.any(|it| names(&it.text))
+    };
+    (0..=trace.last()).filter(has_note).collect()
+}
+
+/// Returns whether `fact` is noted about Service 2 while the heartbeat that it sends at the
+/// question's event is on its way.
+fn precedes_heartbeat(asked: &Asked, fact: &str) -> bool {
+    let trace = asked.trace;
+    let copies = trace.letters.iter().filter(|it| it.sent_by == asked.event);
+    let arrivals = copies.filter_map(|it| match it.ending {
+        Ending::Arrived(at) => Some(at),
+        _ => None,
+    });
+    let arrival = arrivals.min().expect("the heartbeat arrives");
+    events(trace, fact, "Service 2").iter().any(|at| (asked.event..arrival).contains(at))
+}
+
+/// Returns whether `node` counts as dead before it is first heard from after its pause.
+fn is_treated_as_dead(trace: &Trace, node: &str, from: u32) -> bool {
+    if node.starts_with("Member") {
+        return !events(trace, "declares-dead", node).is_empty();
+    }
+    let resumes = |at: &u32| {
+        let mut notes = trace.record(*at).notes.iter();
+        notes.any(|it| it.fact == "resumes" && trace.name(it.node) == node)
+    };
+    let resumed = (from..=trace.last()).find(resumes).unwrap_or(u32::MAX);
+    let heard = events(trace, "heard", node).into_iter().find(|at| *at > resumed);
+    let failovers = events(trace, "orders-failover", node);
+    failovers.iter().any(|at| (from..heard.unwrap_or(u32::MAX)).contains(at))
+}
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let Asked { trace, event, decided, .. } = *asked;
+    let is_decided = |fact| trace.record(decided).notes.iter().any(|it| it.fact == fact);
+    let kind = if trace.node("M").is_some() { "Service" } else { "Member" };
+    let dead = || [2, 3].map(|it| is_treated_as_dead(trace, &format!("{kind} {it}"), event));
+    match option {
+        "Wait for the heartbeat" => !precedes_heartbeat(asked, "suspects"),
+        "Ask Service 2 whether it is alive" => {
+            let ends = (trace.node("M"), trace.node("S2"));
+            trace.letters.iter().any(|it| (Some(it.name.from), Some(it.name.to)) == ends)
+        }
+        "Declare Service 2 dead" => precedes_heartbeat(asked, "suspects"),
+        "Send an alert, but move no traffic" => {
+            precedes_heartbeat(asked, "alerts") && !precedes_heartbeat(asked, "orders-failover")
+        }
+        "Fail over to the standby" => precedes_heartbeat(asked, "orders-failover"),
+        "Nothing" => !["alerts", "suspects"].iter().any(|it| precedes_heartbeat(asked, it)),
+        "Declare them dead" | "Leave them running" => {
+            let mut services = trace.cast.iter().filter(|it| it.name.starts_with("Service"));
+            let are_dead = services.all(|it| !events(trace, "suspects", &it.name).is_empty());
+            are_dead == (option == "Declare them dead")
+        }
+        "Only Service 2" | "Only Member 2" => dead() == [true, false],
+        "Both" => dead() == [true, true],
+        "Neither" => dead() == [false, false],
+        "Declare the silent member dead" => is_decided("declares-dead"),
+        "Warn the others, and wait" | "Keep it to itself" => {
+            let prober = trace.record(decided).node;
+            let mut later = trace.letters.iter().filter(|it| it.sent_by >= decided);
+            let warns = later
+                .any(|it| Some(it.name.from) == prober && trace.message_title(it).contains('“'));
+            is_decided("suspects") && warns == (option != "Keep it to itself")
+        }
+        _ => panic!("no oracle for “{option}” in “{}”", asked.question),
+    }
+}
+
+/// Both further runs are about a paused service that was treated as dead.
+fn has_problem(trace: &Trace, _further_run: &str) -> bool {
+    let is_crash =
+        |kind: &StretchKind| Some(kind) == trace.node("S3").map(StretchKind::Down).as_ref();
+    let crash = trace.stretches.iter().find(|it| is_crash(&it.kind)).map_or(u32::MAX, |it| it.from);
+    events(trace, "orders-failover", "Service 3").iter().any(|at| *at < crash)
+}
+
+/// Returns the run of `query`, and the chapter with this index as that run tells it.
+fn told(chapter: usize, query: &str) -> (Trace, Telling) {
+    let lesson = failure_detector::guide::lesson();
+    let trace = lesson.run(&Link::parse(&format!("failure-detector?{query}")));
+    assert_eq!(trace.complaints, [], "{query}");
+    let telling = lesson.story().expect("a story").tell((chapter, None), &trace);
+    assert!(telling.fits, "{query}");
+    (trace, telling)
+}
+
+fn part<'t>(telling: &'t Telling, id: &str) -> &'t ToldPart {
+    telling.parts.iter().find(|part| part.id == id).expect(id)
+}
+
+fn replaces_service_2(trace: &Trace) -> bool {
+    !events(trace, "orders-failover", "Service 2").is_empty()
+}
+
+fn decimal(tenths: u32) -> String {
+    format!("{}.{}", tenths / 10, tenths % 10)
+}
+
+#[test]
+fn dragging_a_threshold_keeps_the_parts_that_show_the_curve() {
+    let ids = |telling: &Telling| -> Vec<&str> {
+        telling.parts.iter().take(6).map(|part| part.id).collect()
+    };
+    let usual = ids(&told(1, "").1);
+    for value in (5..=160).map(decimal) {
+        for query in [format!("phi={value}"), format!("phi=16&alert={value}")] {
+            let (trace, telling) = told(1, &query);
+            assert_eq!(ids(&telling), usual, "{query}");
+            let mut cues = telling.parts[..6].iter().flat_map(|part| part.cues);
+            assert!(cues.all(|cue| !["timeline", "traffic"].contains(cue)), "{query}");
+            let shows_restart = telling.parts.iter().any(|part| part.id == "needless-restart");
+            assert_eq!(shows_restart, replaces_service_2(&trace), "{query}");
+        }
+    }
+}
+
+#[test]
+fn the_threshold_named_after_a_false_alarm_is_the_lowest_that_avoids_it() {
+    for settings in ["model=normal", "model=logistic", "model=exponential", "slow=800ms", "seed=7"]
+    {
+        let (_, telling) = told(1, &format!("{settings}&phi=0.5"));
+        let text = &part(&telling, "adapts").text;
+        let named = text.split("threshold of ").nth(1).and_then(|rest| rest.split(' ').next());
+        let tenths = (named.expect(text).parse::<f64>().expect(text) * 10.0 + 0.5) as u32;
+        let run = |tenths| told(1, &format!("{settings}&phi={}", decimal(tenths))).0;
+        assert!(!replaces_service_2(&run(tenths)), "{settings}");
+        assert!(replaces_service_2(&run(tenths - 1)), "{settings}");
+    }
+}
+
+#[test]
+fn the_timeout_that_chapter_1_names_avoids_its_false_alarm() {
+    let query = "model=timeout&timeout=5s&latency=constant&workload=empty&do=2.1s.slow.S2";
+    assert!(!replaces_service_2(&told(0, query).0));
+}
+
+#[test]
+fn a_service_that_was_called_lucky_is_replaced_if_it_pauses_before_a_heartbeat() {
+    let query = "phi=16&latency=constant&workload=empty&do=3.7s.crash.S2";
+    let (_, telling) = told(2, &format!("{query}~3.7s.gc.S3.2000"));
+    assert!(part(&telling, "still-uncertain").text.contains("lucky") && telling.offered.is_empty());
+    let (trace, _) = told(2, &format!("{query}~4.62s.gc.S3.2000"));
+    assert!(has_problem(&trace, ""));
+}

@@ -52,7 +52,13 @@ fn change_each_setting(session: &Session) {
         assert!(change.title.contains(label.trim_end_matches(", $")), "{what}: {}", change.title);
         let lesson = catalog().get(&next.link.pattern).unwrap();
         let chapter = session.chapter().map(|(index, _)| index);
-        if chapter.and_then(|it| lesson.chapter_script(it, &next.declared.values)).is_none() {
+        let script = |index| match lesson.story() {
+            Some(story) => {
+                story.scripts((index, None), &next.declared.values).into_iter().next()?
+            }
+            None => lesson.chapter_script(index, &next.declared.values),
+        };
+        if chapter.and_then(script).is_none() {
             assert_eq!(next.link.acts, session.link.acts, "{what}");
         }
         assert_eq!(open(change.undo).declared.values, declared.values, "{what}");
@@ -159,11 +165,12 @@ fn a_change_keeps_the_part_although_its_time_moves() {
 fn consecutive_steps_of_one_setting_are_one_change() {
     let stepped = set(&set(&open(Link::parse("quorum?at=19")), "w", "2"), "w", "1");
     let change = stepped.change().unwrap();
-    assert_eq!(change.title, "You changed W from 3 to 1.");
+    assert_eq!(change.title, format!("You changed W from 3 to 1. {}", change.aside));
     assert_eq!(change.undo.params, []);
     assert!(stepped.lacks_promise());
     assert_eq!(set(&stepped, "w", "1").change().unwrap().title, change.title);
-    assert_eq!(set(&stepped, "r", "2").change().unwrap().title, "You changed R from 3 to 2.");
+    let other = set(&stepped, "r", "2").change().unwrap();
+    assert_eq!(other.title, format!("You changed R from 3 to 2. {}", other.aside));
     assert_eq!(stepped.update(&catalog(), Action::Settle).change(), None);
 }
 

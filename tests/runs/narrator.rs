@@ -68,7 +68,11 @@ fn omissions(start: &Session, changed: &Session) -> Option<Vec<String>> {
         faults_of(&start.trace).iter().map(|it| moment(&start.trace, it.0)).collect();
     let mut added = faults_of(trace);
     added.retain(|(event, _)| !known.contains(&moment(trace, *event)));
+    added.sort_by_key(|(event, _)| *event);
     added.first()?;
+    if catalog().get(trace.pattern).unwrap().story().is_some() {
+        return Some(omissions_of_written_story(changed, added[0]));
+    }
     for (event, words) in added {
         // Faults in a row are told together, at the last of them.
         let last = (event + 1..).find(|at| trace.fault_kind(*at).is_none()).unwrap();
@@ -90,6 +94,20 @@ fn omissions(start: &Session, changed: &Session) -> Option<Vec<String>> {
         all.extend((!is_told).then(|| format!("{}: the ending is “{ending}”", changed.link)));
     }
     Some(all)
+}
+
+/// A written story tells the reader's fault in one part, which also says if the fault lasts.
+fn omissions_of_written_story(changed: &Session, (event, words): (u32, &[&str])) -> Vec<String> {
+    let told = told_at(changed, event).to_lowercase();
+    let mut expected = vec![words];
+    for stretch in changed.trace.stretches.iter().filter(|it| it.from == event && it.to.is_none()) {
+        expected.push(match stretch.kind {
+            StretchKind::Down(_) => &["stays down"],
+            _ => &["never repaired"],
+        });
+    }
+    expected.retain(|words| !words.iter().any(|word| told.contains(word)));
+    expected.iter().map(|words| format!("{}: “{told}” lacks {words:?}", changed.link)).collect()
 }
 
 #[test]

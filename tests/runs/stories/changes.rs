@@ -34,7 +34,8 @@ fn a_harmless_fault_gets_one_part_and_changes_no_other() {
     let others = crashed.trace.beats.iter().filter(|part| part.name != "fault-added");
     let own = at("caching");
     assert!(others.map(|it| &it.text).eq(own.trace.beats.iter().map(|it| &it.text)));
-    let expected = "Server B crashes. The outcome is the same as without this fault.";
+    let expected =
+        "Server B crashes and stays down. The outcome is the same as without this fault.";
     assert_eq!(text(&crashed, "fault-added"), expected);
 }
 
@@ -42,7 +43,7 @@ fn a_harmless_fault_gets_one_part_and_changes_no_other() {
 fn a_harmful_fault_is_named_once_with_what_the_people_got() {
     let crashed = at("caching?do=520ms.crash.A&note=chapter.2");
     let ending = ending(&crashed);
-    assert_eq!(text(&crashed, "fault-added"), "Server A crashes.");
+    assert_eq!(text(&crashed, "fault-added"), "Server A crashes and stays down.");
     assert_eq!(ending.matches("With the added fault, this run takes another course").count(), 1);
     assert!(ending.contains("Ana gets no page") && ending.contains("Without your change, Ana"));
     let last = crashed.chapter().unwrap().1.parts.last().unwrap();

@@ -11,8 +11,6 @@ use test_catalog::{catalog, has_quotas};
 
 /// The percentages of a pattern's steps that must keep the part, and its wording.
 const SHARES: (usize, usize) = (90, 80);
-/// The patterns that fall short of `SHARES`, with what they reach. Raise a figure when you can.
-const LOWER_SHARES: &[(&str, (usize, usize))] = &[("quorum", (90, 74)), ("vector-clock", (82, 62))];
 
 /// Returns the values one step down and up: 1 for a count or a threshold, ten points of drift, and
 /// a fifth for an amount or a duration.
@@ -60,7 +58,8 @@ fn at_each_part(lesson: &dyn AnyLesson, index: usize) -> Vec<Session> {
 }
 
 /// Returns, for each step of a setting at each part, whether it keeps the part with its layout, and
-/// whether it also keeps its wording.
+/// whether it also keeps its wording. A written branch counts as kept, because its words are meant
+/// to change with the outcome.
 fn step_at_each_part(lesson: &dyn AnyLesson) -> Vec<(bool, bool)> {
     let (storyboard, mut all) = (lesson.storyboard().unwrap(), Vec::new());
     let layout = |session: &Session| {
@@ -81,7 +80,8 @@ fn step_at_each_part(lesson: &dyn AnyLesson) -> Vec<(bool, bool)> {
                     let (written, part) = (start.part().unwrap(), next.part().unwrap());
                     let is_kept = next.origin_of(next.page().number - 1) == Some(position)
                         && layout(&next) == layout(start);
-                    all.push((is_kept, is_kept && words(part) == words(written)));
+                    let is_written = lesson.story().is_some() && next.chapter().unwrap().1.fits;
+                    all.push((is_kept, is_kept && (is_written || words(part) == words(written))));
                 }
             }
         }
@@ -99,23 +99,17 @@ fn one_step_of_a_setting_keeps_the_chapter_and_mostly_the_part_and_its_wording()
         let (parts, wordings) = (cases.iter().filter(|it| it.0), cases.iter().filter(|it| it.1));
         (share(parts.count()), share(wordings.count()))
     };
-    let mut pooled = Vec::new();
     let mut too_low = Vec::new();
     for (name, cases) in lessons.iter().map(|lesson| lesson.about().name).zip(cases) {
         if !has_quotas(name) {
             continue;
         }
         let (parts, wordings) = percentages(&cases);
-        let listed = LOWER_SHARES.iter().find(|(pattern, _)| *pattern == name);
-        let least = listed.map_or(SHARES, |(_, shares)| *shares);
-        if parts < least.0 || wordings < least.1 {
+        if parts < SHARES.0 || wordings < SHARES.1 {
             too_low.push(format!("{name}: {parts}% and {wordings}% of {}", cases.len()));
         }
-        pooled.extend(cases);
     }
-    let (parts, wordings) = percentages(&pooled);
-    assert!(too_low.is_empty(), "{too_low:#?}, and {parts}% and {wordings}% of all");
-    assert!(parts >= SHARES.0 && wordings >= SHARES.1, "{parts}% and {wordings}%");
+    assert!(too_low.is_empty(), "{too_low:#?}");
 }
 
 #[test]
@@ -183,11 +177,11 @@ fn a_changed_chapter_leads_on_to_the_next_which_has_its_own_settings() {
 
 #[test]
 fn back_from_a_further_run_returns_to_the_readers_run() {
-    let changed = set(&open(Link::parse("quorum?at=24")), "r", "4");
-    let further = changed.update(&catalog(), Action::Beat(1));
+    let changed = set(&open(Link::parse("quorum?at=24")), "read_repair", "off");
+    let (last, mut further) = (id(&changed), changed.update(&catalog(), Action::Beat(1)));
     assert_eq!((id(&further), further.link.param("r")), ("choose-quorums", Some("1")));
-    let back = further.update(&catalog(), Action::Beat(-1));
-    assert_eq!((id(&back), back.link.param("r")), ("read-repairs", Some("4")));
+    further = further.update(&catalog(), Action::Beat(-1));
+    assert_eq!((id(&further), further.link.param("read_repair")), (last, Some("off")));
 }
 
 #[test]

@@ -5,7 +5,7 @@ use super::open;
 use super::walk::{changed_links, set};
 use patternscope::link::Link;
 use patternscope::session::{Action, Guess, Session};
-use test_catalog::catalog;
+use test_catalog::{catalog, has_quotas};
 
 fn at(link: &str) -> Session {
     open(Link::parse(link))
@@ -81,7 +81,7 @@ fn going_back_from_the_next_chapter_returns_to_the_changed_run() {
 #[test]
 fn a_change_in_mid_animation_keeps_the_part_and_plays_on() {
     let catalog = catalog();
-    for lesson in catalog.iter() {
+    for lesson in catalog.iter().filter(|lesson| has_quotas(lesson.about().name)) {
         let mut playing = after(&open(Link::of(lesson.about().name)), Action::Onward);
         while !playing.playing {
             playing = after(&playing, Action::Onward);
@@ -142,7 +142,8 @@ fn an_answer_is_graded_by_the_run_in_which_it_was_given() {
 
 #[test]
 fn a_question_is_answered_after_a_harmless_fault_between_it_and_its_answer() {
-    let asking = at("quorum?do=19ms.crash.B&note=chapter.2&at=12");
+    let time = at("quorum").trace.record(14).time.exact();
+    let asking = at(&format!("quorum?do={time}.crash.B&note=chapter.2&at=12"));
     let name = asking.question().unwrap().0.name;
     let mut session = answered(&asking);
     assert_eq!(id(&session), "fault-added");

@@ -43,9 +43,13 @@ pub fn oracle_faults(oracle: &Oracle, session: &Session) -> Vec<String> {
     for part in trace.beats.iter().filter(|part| !walk::is_quiz(session, part)) {
         all.extend(walk::question_faults(oracle, trace, part));
     }
-    // A written text may tell a turn at a later event, but only those that its own run has.
+    // A static text may tell a turn at a later event, but only those that its own run has. A
+    // branch is written for its run, so it may tell any turn later.
+    let has_branches = catalog().get(trace.pattern).unwrap().story().is_some();
     let untold = |trace: &Trace| -> Vec<u32> {
-        let is_told = |event: &u32| trace.beats.iter().any(|part| part.at == Some(*event));
+        let tells = |at: u32, event: u32| at == event || (has_branches && at > event);
+        let is_told =
+            |event: &u32| trace.beats.iter().any(|it| it.at.is_some_and(|at| tells(at, *event)));
         (oracle.turns)(trace).into_iter().filter(|event| !is_told(event)).collect()
     };
     if untold(trace).len() > untold(&own.trace).len() {
@@ -63,7 +67,8 @@ pub fn faults(lesson: &dyn AnyLesson, session: &Session) -> Vec<String> {
     let (chapter, mut all) = (session.chapter().unwrap().1, Vec::new());
     let has_ending = trace.beats.iter().any(|part| part.name == "ending");
     if lesson.story().is_some() {
-        all.extend((!chapter.fits).then(|| "no branch fits".to_string()));
+        let is_missing = !chapter.fits && !has_hidden_change(session, &own);
+        all.extend(is_missing.then(|| "no branch fits".to_string()));
     } else if !has_ending && outcome(trace) != outcome(&own.trace) {
         all.push("the run ends differently, and the chapter does not say how".to_string());
     }
@@ -73,9 +78,17 @@ pub fn faults(lesson: &dyn AnyLesson, session: &Session) -> Vec<String> {
     }
     for (part, written) in retold_parts(session) {
         all.extend(unknown_figures(session, part, written));
-        all.extend(unused_swaps(lesson, trace, part));
+        if lesson.story().is_none() {
+            all.extend(unused_swaps(lesson, trace, part));
+        }
     }
     all
+}
+
+/// Whether a setting differs that the chapter does not show, and that so needs no branch.
+fn has_hidden_change(session: &Session, own: &Session) -> bool {
+    let mut hidden = session.chapter().unwrap().1.hidden_settings.iter();
+    hidden.any(|name| session.link.param(name) != own.link.param(name))
 }
 
 fn outcome(trace: &Trace) -> (Vec<&str>, bool) {
@@ -169,17 +182,20 @@ fn a_retold_figure_is_that_of_the_run() {
 fn a_reason_is_kept_only_if_it_is_the_reason() {
     let storyboard = catalog().get("quorum").unwrap().storyboard().unwrap();
     let link = |w: u8| format!("quorum?{}&w={w}&note=chapter.3", storyboard.chapters[2].query);
-    assert!(part_of(&link(4), "disappears-again").is_some(), "the write fails");
-    assert!(part_of(&link(1), "disappears-again").is_none(), "the write is confirmed");
-    assert!(part_of("quorum?r=4&note=chapter.2", "quorums-overlap").is_some());
-    assert!(part_of("quorum?r=2&note=chapter.2", "quorums-overlap").is_none());
-    assert!(part_of("quorum?r=2&note=chapter.2", "asks-every-clinic").unwrap().quiz.is_none());
+    let text = |link: &str, id: &str| part_of(link, id).unwrap().text;
+    assert!(text(&link(4), "disappears-again").contains("fail"));
+    assert!(!text(&link(1), "disappears-again").contains("fail"));
+    assert!(text("quorum?r=4&note=chapter.2", "quorums-overlap").contains("at least one is in"));
+    assert!(!text("quorum?r=2&note=chapter.2", "quorums-overlap").contains("at least one is in"));
+    let quiz = part_of("quorum?r=2&note=chapter.2", "asks-every-clinic").unwrap().quiz;
+    assert!(quiz.is_none_or(|quiz| quiz.options[quiz.answer] != "No"));
 }
 
 #[test]
 fn a_server_that_adds_totals_is_not_said_to_take_the_newer_copy() {
-    assert!(part_of("vector-clock?users=4&note=chapter.2", "catch-up").is_some());
-    assert!(part_of("vector-clock?merge=add&note=chapter.2", "catch-up").is_none());
+    let takes = |link: &str| part_of(link, "catch-up").unwrap().text.contains("takes it");
+    assert!(takes("vector-clock?users=4&note=chapter.2"));
+    assert!(!takes("vector-clock?merge=add&note=chapter.2"));
 }
 
 #[test]
@@ -193,11 +209,25 @@ fn a_result_without_rows_is_not_said_to_include_new_prices() {
 }
 
 #[test]
-fn no_written_text_follows_a_fault_of_the_reader() {
-    let story = open(Link::parse("quorum?at=10"));
+fn no_static_text_follows_a_fault_of_the_reader() {
+    let story = open(Link::parse("lease"));
+    let written: Vec<u32> = story.stops().iter().map(|stop| stop.at).take(3).collect();
+    let story = story.update(&catalog(), Action::Go(written[2]));
     let crashed = story.update(&catalog(), Action::AddAct("crash.B".into()));
     let fault = crashed.trace.acts[0].event.unwrap();
     let events: Vec<u32> = retold_parts(&crashed).iter().map(|(part, _)| part.event).collect();
-    assert_eq!(events, [0, 2, 10]);
+    assert_eq!(events, written);
     assert!(crashed.stops().iter().any(|stop| stop.at == fault));
+}
+
+#[test]
+fn a_written_story_answers_the_released_retellings_by_swapping_whole_texts() {
+    let (lesson, changed) = (catalog().get("quorum").unwrap(), "quorum?r=4&note=chapter.2");
+    let (retell, told) = (lesson.retellings().retell, part_of(changed, "newest-wins").unwrap());
+    let trace = lesson.run(&Link::parse(changed));
+    let written = lesson.storyboard().unwrap().chapters[1].parts[5];
+    let swaps = retell(told.id, &trace, told.event).unwrap().swaps;
+    assert_eq!(swaps, [(written.text, told.text.to_string())]);
+    assert!(retell(told.id, &trace, told.event - 1).is_none());
+    assert!(retell(written.id, &lesson.run(&Link::of("quorum")), 20).unwrap().swaps.is_empty());
 }

@@ -145,9 +145,10 @@ fn open(query: &str) -> Session {
     Session::open(&catalog(), Link::parse(&format!("two-phase-commit?{query}"))).unwrap()
 }
 
-/// Returns the chapter with this query after a change of the protocol.
+/// Returns the adaptive story of the chapter with this query, after a change of the protocol.
 fn changed(query: &str, protocol: &str) -> Session {
-    open(query).update(&catalog(), Action::SetParam("protocol", Some(protocol.to_string())))
+    let action = Action::SetParam("protocol", Some(protocol.to_string()));
+    super::without_chapter(open(query).update(&catalog(), action))
 }
 
 #[track_caller]

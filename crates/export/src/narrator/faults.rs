@@ -5,12 +5,10 @@ use super::{is_narrated, part};
 use crate::kit::words::listed;
 use crate::lesson::narration::ENDING;
 use crate::lesson::text::in_sentence;
-use crate::live::duration;
 use crate::run::fault_kinds::FaultKind;
 use crate::run::trace::{Ending, Message, NarratedPart, StretchKind, Trace};
 use crate::sim::simulation::Loss;
 use crate::sim::sorted::sort_by_key;
-use crate::sim::time::Span;
 
 /// The id of the narrator's own part about a crash.
 const CRASH: &str = "fault-crash";
@@ -37,37 +35,6 @@ pub fn faults(trace: &Trace, shown: &[NarratedPart]) -> Vec<NarratedPart> {
     let mut parts: Vec<NarratedPart> = bursts.map(|burst| tell(trace, shown, burst)).collect();
     parts.extend(unrepaired(trace));
     parts
-}
-
-/// Returns sentences about the faults that the reader has injected at these events, and the event
-/// at which the first takes effect.
-pub fn added_faults(trace: &Trace, events: &[u32]) -> Option<(u32, String)> {
-    const TOLD_MAX: usize = 3;
-    let mut all: Vec<(u32, String)> = events.iter().map(|it| added_fault(trace, *it)).collect();
-    sort_by_key(&mut all, |(event, _)| *event);
-    let ((first, opening), later) = all.split_first()?;
-    let mut sentences = vec![opening.clone()];
-    for (event, sentence) in later.iter().take(TOLD_MAX - 1) {
-        let time = duration(Span(trace.record(*event).time.0));
-        sentences.push(format!("At {time}: {sentence}"));
-    }
-    if all.len() > TOLD_MAX {
-        sentences.push(format!("You have added {} more.", all.len() - TOLD_MAX));
-    }
-    Some((*first, sentences.join(" ")))
-}
-
-/// Tells the fault that is injected at `event`, at the event at which it takes effect.
-fn added_fault(trace: &Trace, event: u32) -> (u32, String) {
-    let record = trace.record(event);
-    let Some(kind) = trace.fault_kind(event) else { return (event, record.text.clone()) };
-    let crash = trace.stretches.iter().find(|stretch| {
-        stretch.from >= event && record.node.is_some_and(|it| stretch.kind == StretchKind::Down(it))
-    });
-    if let (FaultKind::Crash, Some(crash), Some(node)) = (kind, crash, record.node) {
-        return (crash.from, format!("{} crashes.", trace.name(node)));
-    }
-    (event, sentence(trace, Fault { kind, event }))
 }
 
 /// Returns the interventions that took effect, except for crashes and losses. Those two can be
@@ -188,7 +155,7 @@ fn sentence(trace: &Trace, Fault { kind, event }: Fault) -> String {
     }
 }
 
-fn loss(trace: &Trace, message: &Message) -> String {
+pub(super) fn loss(trace: &Trace, message: &Message) -> String {
     let (from, to) = (trace.name(message.name.from), trace.name(message.name.to));
     let title = in_sentence(trace.message_title(message));
     let is_random = matches!(message.ending, Ending::Lost(_, Loss::Weather));
@@ -196,7 +163,7 @@ fn loss(trace: &Trace, message: &Message) -> String {
     format!("A message from {from} to {to} is lost: {title}.{remark}")
 }
 
-fn cut(trace: &Trace, event: u32) -> String {
+pub(super) fn cut(trace: &Trace, event: u32) -> String {
     let pairs = trace.stretches.iter().find_map(|stretch| match &stretch.kind {
         StretchKind::Cut(pairs) if stretch.from == event => Some(pairs.as_slice()),
         _ => None,

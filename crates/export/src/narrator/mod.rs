@@ -1,6 +1,7 @@
 //! The narrator that all patterns share. It adds the story parts that a pattern's own story leaves
 //! out. It reads only the trace, so it reports what happened and never names a cause.
 
+mod added_faults;
 mod ending;
 mod faults;
 mod outcomes;
@@ -9,8 +10,9 @@ mod unrepaired;
 use crate::run::trace::{NarratedPart, Trace};
 use crate::sim::sorted::sort_by_key;
 
+pub use added_faults::{AddedFault, added_faults};
 pub use ending::failures;
-pub use faults::{added_faults, faults};
+pub use faults::faults;
 pub use outcomes::outcomes;
 
 /// The start of the id of every part about faults.

@@ -4,7 +4,6 @@
 use super::origin::Origin;
 use crate::Session;
 use crate::lesson::setting_change::{self, Applied};
-use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{AnyLesson, Values};
 use crate::link::Link;
 
@@ -51,16 +50,14 @@ pub(crate) fn script_in(lesson: &dyn AnyLesson, place: Place, link: &Link) -> Op
     contained.max_by_key(|script| (script.skips == link.skips, script.acts.len()))
 }
 
-/// Returns `scripted` with the settings above the scene that `link` has, and those that moved with
-/// them.
+/// Returns `scripted` with the settings `names` as `link` has them, and those that moved with them.
 pub(crate) fn with_settings_of(
     lesson: &dyn AnyLesson,
-    storyboard: &Storyboard,
+    names: &[&str],
     scripted: Link,
     link: &Link,
 ) -> Link {
-    let names = storyboard.settings.iter().map(|(name, _)| *name);
-    let names = names.filter(|name| link.param(name) != scripted.param(name));
+    let names = names.iter().copied().filter(|name| link.param(name) != scripted.param(name));
     let changes: Vec<(&str, Option<&str>)> = names.map(|name| (name, link.param(name))).collect();
     let fitted = setting_change::apply(lesson, (&scripted, &scripted), &changes);
     let fitted = fitted.map(|applied| applied.link.params).unwrap_or_default();

@@ -19,11 +19,13 @@ use std::rc::Rc;
 pub struct FastHasher(u64);
 
 impl FastHasher {
+    #[cfg_attr(not(target_arch = "wasm32"), inline)]
     fn mix(&mut self, word: u64) {
         self.0 = (self.0.rotate_left(5) ^ word).wrapping_mul(0x517c_c1b7_2722_0a95);
     }
 }
 
+// Digests call these for every field, from other crates. The page saves the bytes of inlining.
 impl Hasher for FastHasher {
     fn write(&mut self, bytes: &[u8]) {
         let (words, rest) = bytes.as_chunks();
@@ -35,22 +37,27 @@ impl Hasher for FastHasher {
         }
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline)]
     fn write_u8(&mut self, value: u8) {
         self.mix(u64::from(value));
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline)]
     fn write_u16(&mut self, value: u16) {
         self.mix(u64::from(value));
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline)]
     fn write_u32(&mut self, value: u32) {
         self.mix(u64::from(value));
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline)]
     fn write_u64(&mut self, value: u64) {
         self.mix(value);
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline)]
     fn write_usize(&mut self, value: usize) {
         self.mix(value as u64);
     }

@@ -1,6 +1,7 @@
 //! The golden file `tests/branches.txt`. It has the first link that shows each distinct wording,
 //! ignoring numbers and the letters of nodes. A part that an earlier link has shown is left out.
 
+use super::cases::grid;
 use super::checks::shown_parts;
 use super::{Subject, assert_none, literals};
 use crate::lesson::SortedSet;
@@ -82,10 +83,11 @@ impl Subject {
         BRANCHES.get_or_init(|| {
             let mut branches = Branches::default();
             for start in self.prepared_runs() {
-                self.each_setting(&start, GRID_POINTS, |session| {
+                for changes in grid(&start, GRID_POINTS) {
+                    let session = self.changed(&start, changes);
                     branches.add(self, &session);
                     branches.faults.extend(self.branch_faults(&session));
-                });
+                }
             }
             for session in self.other_runs.iter().map(|query| self.open_query(query)) {
                 assert_eq!(session.complaints().count(), 0, "{}", session.link);

@@ -27,24 +27,9 @@ impl Subject {
         all
     }
 
-    /// Calls `visit` for each combination of the settings that `start` shows above its scene. An
-    /// amount or a duration takes about `points` values. Nearer combinations come first.
-    pub(super) fn each_setting(
-        &self,
-        start: &Session,
-        points: u32,
-        mut visit: impl FnMut(Session),
-    ) {
-        let hidden = start.chapter().expect("a chapter").1.hidden_settings;
-        let all = start.storyboard().expect("a storyboard").settings.iter();
-        let names: Vec<&str> = all.map(|it| it.0).filter(|it| !hidden.contains(it)).collect();
-        let mut grid = Vec::new();
-        combine(start, &names, points, Vec::new(), &mut grid);
-        grid.sort_by_key(Vec::len);
-        let catalog = self.catalog();
-        for changes in grid {
-            visit(start.update(&catalog, Action::SetParams(changes)));
-        }
+    /// Returns `start` after these changes.
+    pub(super) fn changed(&self, start: &Session, changes: Changes) -> Session {
+        start.update(&self.catalog(), Action::SetParams(changes))
     }
 
     /// Returns `start` with each end, or each option, of each setting that it does not show.
@@ -85,9 +70,10 @@ impl Subject {
             let [from, to] = [name.from, name.to].map(|node| &trace.cast[node.index()].code);
             let message = format!("{from}-{to}.{}", name.ordinal);
             message_faults.push(vec![format!("0.drop.{message}")]);
+            message_faults.push(vec![format!("0.dup.{message}")]);
             message_faults.push(vec![format!("0.delay.{message}.{}ms", length.0 / 4_000 + 1)]);
         }
-        let sample = [effort::sample(full, faults), effort::sample(full / 3, message_faults)];
+        let sample = [effort::sample(full, faults), effort::sample(full / 2, message_faults)];
         let with = |fault: Vec<String>| {
             let link =
                 Link { acts: [start.link.acts.clone(), fault].concat(), ..start.link.clone() };
@@ -95,6 +81,18 @@ impl Subject {
         };
         sample.concat().into_iter().map(with).collect()
     }
+}
+
+/// Returns each combination of the settings that `start` shows above its scene, the nearest first.
+/// An amount or a duration takes about `points` values.
+pub(super) fn grid(start: &Session, points: u32) -> Vec<Changes> {
+    let hidden = start.chapter().expect("a chapter").1.hidden_settings;
+    let all = start.storyboard().expect("a storyboard").settings.iter();
+    let names: Vec<&str> = all.map(|it| it.0).filter(|it| !hidden.contains(it)).collect();
+    let mut grid = Vec::new();
+    combine(start, &names, points, Vec::new(), &mut grid);
+    grid.sort_by_key(Vec::len);
+    grid
 }
 
 /// Returns the note that names the chapter or the further run of `start`.

@@ -1,6 +1,7 @@
 //! Checks changed chapters for completeness, truth and form, and their scenes for layout.
 
 use super::branches::{GRID_POINTS, labels_of};
+use super::cases::grid;
 use super::{Asked, Subject, assert_none};
 use crate::draw::Room;
 use crate::lesson::telling::{ADDED_FAULTS, OTHER_SETTINGS, Telling, ToldPart};
@@ -32,13 +33,15 @@ impl Subject {
         let mut faults = Vec::new();
         let known = &self.branches().labels;
         for start in self.prepared_runs() {
-            let points = effort::by_level(3, GRID_POINTS + 3, 60);
-            self.each_setting(&start, points, |session| {
+            let checked = grid(&start, GRID_POINTS);
+            let finer = grid(&start, effort::by_level(4, GRID_POINTS + 3, 60));
+            for changes in finer.into_iter().filter(|changes| !checked.contains(changes)) {
+                let session = self.changed(&start, changes);
                 let new = labels_of(&session).into_iter().filter(|it| !known.contains(it));
                 let new = new.map(|label| format!("a finer grid adds the label “{label}”"));
                 faults.extend(new.map(|fault| format!("{}\n    {fault}", session.link)));
                 faults.extend(self.branch_faults(&session));
-            });
+            }
         }
         faults.extend(self.branches().faults.iter().cloned());
         assert_none(faults);

@@ -1,5 +1,5 @@
 //! The tests of a story whose chapters are functions of their runs. A pattern declares a
-//! [`Subject`] in its `tests/story.rs`, and calls [`story_tests!`](crate::story_tests).
+//! [`Subject`] in its test program `story`, and calls [`story_tests!`](crate::story_tests).
 //!
 //! | Test | Checks |
 //! |---|---|

@@ -117,7 +117,8 @@ impl<'s> Fleet<'s> {
         shot: &'s DetectorShot<'s>,
         room: Room,
     ) -> Option<Fleet<'s>> {
-        // A timeout that ends before the next heartbeat hits all services, which takes the overview.
+        // A timeout that ends before the next heartbeat hits all services, which needs the
+        // overview.
         let suspects_all =
             detector.model == Model::Timeout && detector.timeout <= detector.heartbeat;
         let framing =

@@ -125,7 +125,8 @@ pub(super) fn two_writes(run: &Run, story: &mut Telling) -> Option<()> {
     let earlier = Request::find(run, OpKind::Write, 0)?;
     let later = Request::find(run, OpKind::Write, 1)?;
     (earlier.is_confirmed(run)? && later.is_confirmed(run)?).then_some(())?;
-    let mut acks = run.end.deliveries().filter(|(_, sent)| matches!(sent.message, Message::Ack { .. }));
+    let mut acks =
+        run.end.deliveries().filter(|(_, sent)| matches!(sent.message, Message::Ack { .. }));
     let (event, _) = acks.next_back()?;
     let [keep_earlier, keep_later] = [&earlier, &later].map(|write| keepers(run, event, write));
     let keeps_both = !keep_earlier.among(keep_later).is_empty();

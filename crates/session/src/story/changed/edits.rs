@@ -5,20 +5,21 @@ use crate::first_difference;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{AnyLesson, Kind, Param, Value};
 use crate::link::Link;
-use crate::link::intervention::split_time;
+use crate::link::intervention::{Act, split_time};
 use crate::run::Trace;
 use crate::run::trace::{RecordKind, Source};
 use crate::settings::change::{setting_label, value_name};
 use crate::sim::time::Time;
 use crate::story::scripts::{Place, script_in, scripted, with_settings_of};
+use export::narrator::AddedFault;
 
 pub(super) struct Edits {
     /// The changed settings from the drawer, each as in "Read repair set to off".
     pub settings: Vec<String>,
     /// Likewise for the settings above the scene.
     pub shown_settings: Vec<String>,
-    /// The events of the added faults and repairs.
-    pub faults: Vec<u32>,
+    /// The added faults and repairs.
+    pub faults: Vec<AddedFault>,
     /// Number of added requests.
     pub requests: usize,
     /// Whether an action of the script is gone.
@@ -37,7 +38,16 @@ impl Edits {
         let values = params.resolve(&link.params).0;
         let script = script_in(lesson, place, link);
         let script = script.or_else(|| scripted(lesson, place, &values).into_iter().next())?;
-        let plain = with_settings_of(lesson, storyboard, script.clone(), link);
+        let hidden = storyboard.chapters[place.0].hidden_settings;
+        let names = storyboard.settings.iter().map(|(name, _)| *name);
+        let names: Vec<&str> = names.filter(|name| !hidden.contains(name)).collect();
+        let mut plain = with_settings_of(lesson, &names, script.clone(), link);
+        // The script may be that for a setting which the chapter hides.
+        if hidden.iter().any(|name| link.param(name) != plain.param(name)) {
+            let own =
+                scripted(lesson, place, &params.resolve(&plain.params).0).into_iter().next()?;
+            (plain.acts, plain.skips) = (own.acts, own.skips);
+        }
         let differing = |other: &Link| -> Vec<&Param> {
             let theirs = params.resolve(&other.params).0;
             // A default that follows another setting is not the reader's change.
@@ -52,7 +62,7 @@ impl Edits {
         };
         let from_drawer = differing(&plain);
         let mut shown = differing(&script);
-        shown.retain(|param| storyboard.settings.iter().any(|(name, _)| *name == param.name));
+        shown.retain(|param| names.contains(&param.name));
         let mut edits = Edits {
             settings: described(&from_drawer),
             shown_settings: described(&shown),
@@ -98,7 +108,11 @@ impl Edits {
                 self.requests += 1;
                 self.depart_at(event);
             } else if act.void.is_none() {
-                self.faults.push(event);
+                let message = match Act::parse(&[], &trace.cast, text) {
+                    Ok((_, Act::Message(name, _))) => Some(name),
+                    _ => None,
+                };
+                self.faults.push(AddedFault { event, message });
             }
         }
         for (time, _) in missing.into_iter().filter_map(|text| split_time(text)) {

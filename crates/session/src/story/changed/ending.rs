@@ -25,6 +25,8 @@ impl Teller<'_> {
         if told.is_none() {
             self.append(telling, OWN_RUN, 0, "Your own run").say(std::mem::take(&mut opening));
         }
+        // The ending names the added faults, so it follows their part.
+        let first_fault = self.faults().map_or(0, |(event, _)| event);
         let outcomes = self.untold(told, IDS.len() * OUTCOMES_MAX);
         let mut groups: Vec<&[&Outcome]> = outcomes.chunk_by(|a, b| a.event == b.event).collect();
         if groups.len() > IDS.len() || groups.iter().any(|group| group.len() > OUTCOMES_MAX) {
@@ -42,7 +44,7 @@ impl Teller<'_> {
             };
             let event = group.last().map_or(self.trace.last(), |outcome| outcome.event);
             let query = telling.query;
-            let part = self.append(telling, IDS[index], event, title);
+            let part = self.append(telling, IDS[index], event.max(first_fault), title);
             part.say(std::mem::take(&mut opening)).say(sentences(group));
             if is_last {
                 part.say(self.comparison()).button(ORIGINAL_RUN, query);

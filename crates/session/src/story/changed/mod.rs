@@ -153,10 +153,18 @@ impl<'t> Teller<'t> {
         let difference = self.difference(&self.outcomes, &self.plain, these);
         let Some(difference) = difference.filter(|_| is_this_run) else { return };
         let new = outcomes::missing_from(&self.outcomes, &self.plain);
-        let event = new.first().map_or(self.trace.last(), |outcome| outcome.event);
+        let event = new.first().map_or_else(|| self.event_of_loss(), |outcome| outcome.event);
         let index = self.insert(telling, OTHER_SETTINGS, event, title);
         let part = &mut telling.parts[index];
         part.say(format!("This run has {}.", listed(&self.edits.settings))).say(difference);
+    }
+
+    /// Returns this run's event at the time of the first outcome that the reader's settings prevent.
+    fn event_of_loss(&self) -> u32 {
+        let lost = outcomes::missing_from(&self.plain, &self.outcomes);
+        let time = self.edits.plain.as_ref().zip(lost.first());
+        let time = time.map(|(plain, outcome)| plain.record(outcome.event).time);
+        time.map_or(self.trace.last(), |time| self.trace.event_at(time))
     }
 
     /// Returns the event of the reader's first fault, and sentences about all of them.
@@ -185,8 +193,8 @@ impl<'t> Teller<'t> {
         telling.parts[index..].iter_mut().for_each(|later| later.quiz = None);
     }
 
-    /// Inserts a part after those up to `event`, but before an ending, and returns its index. It
-    /// keeps the layout of the part before it.
+    /// Inserts a part after those up to `event`, but before an ending at that event, and returns
+    /// its index. It keeps the layout of the part before it.
     fn insert(
         &self,
         telling: &mut Telling,
@@ -194,10 +202,11 @@ impl<'t> Teller<'t> {
         event: u32,
         title: &'static str,
     ) -> usize {
-        let is_before = |part: &&ToldPart| part.event <= event && !ending::is_ending(part);
+        let is_before = |part: &&ToldPart| {
+            part.event < event || (part.event == event && !ending::is_ending(part))
+        };
         let index = telling.parts.iter().take_while(is_before).count().max(1);
         let later = telling.parts.split_off(index.min(telling.parts.len()));
-        let event = later.first().map_or(event, |next| event.min(next.event));
         self.append(telling, id, event, title);
         let index = telling.parts.len() - 1;
         telling.parts.extend(later);

@@ -34,8 +34,14 @@ impl Teller<'_> {
         let result = new.first().map(|it| format!("As a result, {}", self.continuing(&it.result)));
         let second = new.get(1).filter(|it| it.result != new[0].result).map(|it| it.result.clone());
         let sentences = result.into_iter().chain(second).chain(self.without(ours, theirs, change));
-        let text = sentences.collect::<Vec<_>>().join(" ");
-        (!text.is_empty()).then_some(text)
+        let mut text = sentences.collect::<Vec<_>>().join(" ");
+        if text.is_empty() {
+            return None;
+        }
+        if new.is_empty() {
+            text += " In this run, that does not happen.";
+        }
+        Some(text)
     }
 
     /// Quotes an outcome that only `theirs`, the run without `change`, has. It prefers one about

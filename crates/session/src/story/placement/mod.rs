@@ -124,7 +124,8 @@ fn departure(
     scripted: Link,
     (link, trace): (&Link, &Trace),
 ) -> u32 {
-    let assumed = with_settings_of(lesson, storyboard, scripted, link);
+    let names: Vec<&str> = storyboard.settings.iter().map(|(name, _)| *name).collect();
+    let assumed = with_settings_of(lesson, &names, scripted, link);
     if assumed.same_run_in_any_order(link) {
         return u32::MAX;
     }

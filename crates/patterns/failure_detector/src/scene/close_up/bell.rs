@@ -21,8 +21,8 @@ use crate::text::odds;
 pub(in crate::scene) const FAILOVER: &str = "failover";
 pub(in crate::scene) const ALERT: &str = "alert";
 
-/// The length of the axis, in heartbeat intervals.
-const PERIODS: u8 = 3;
+/// The length of the axis, in steps between its ticks.
+const STEPS: u8 = 3;
 
 /// The chart's inputs and geometry.
 struct Chart<'s> {
@@ -31,6 +31,8 @@ struct Chart<'s> {
     canvas: Canvas,
     /// The space for the curve. Two lines of labels fit above it.
     frame: Rect,
+    /// The time between two ticks of the axis.
+    step: Span,
 }
 
 /// The marks on a chart, and the headline that they support.
@@ -38,7 +40,8 @@ type Marks = (Vec<Item>, String, Color);
 
 pub(super) fn board(fleet: &Fleet<'_>, row: &Row<'_>, canvas: Canvas) -> Option<Board> {
     let (view, area, frame) = (row.view.as_ref()?, canvas.area, frame(canvas));
-    let (chart, has) = (Chart { fleet, view, canvas, frame }, |cue: &str| fleet.shot.has_cue(cue));
+    let chart = Chart { fleet, view, canvas, frame, step: step(fleet, &view.watch.gaps) };
+    let has = |cue: &str| fleet.shot.has_cue(cue);
     let (marks, headline, color) = if has(cue::LEARNING) {
         chart.learning()
     } else if is_teaching(fleet, row) {
@@ -67,12 +70,24 @@ fn frame(canvas: Canvas) -> Rect {
 /// Returns the geometry of the curve of `gaps` on the monitor's board.
 pub(in crate::scene) fn plot(fleet: &Fleet<'_>, gaps: &Gaps) -> Plot {
     let (detector, frame) = (fleet.detector, frame(board::canvas(fleet)));
-    Plot::up_to(detector, gaps, frame, detector.heartbeat.times(PERIODS.into()))
+    Plot::up_to(detector, gaps, frame, step(fleet, gaps).times(STEPS.into()))
+}
+
+/// Returns the time between two ticks: the heartbeat interval, doubled while the failover lies more
+/// than a step beyond the axis. A smaller excess does not justify a jump of the whole picture.
+fn step(fleet: &Fleet<'_>, gaps: &Gaps) -> Span {
+    let limit = fleet.detector.crossing(gaps, fleet.detector.threshold());
+    let mut step = fleet.detector.heartbeat;
+    while step.times(u64::from(STEPS) + 1) < limit {
+        step = step.times(2);
+    }
+    step
 }
 
 impl Chart<'_> {
+    /// Returns the plot of `gaps` on the chart's axis.
     fn plot(&self, gaps: &Gaps) -> Plot {
-        plot(self.fleet, gaps)
+        Plot::up_to(self.fleet.detector, gaps, self.frame, self.step.times(STEPS.into()))
     }
 
     fn at(&self, span: Span) -> Point {
@@ -101,8 +116,8 @@ impl Chart<'_> {
         let (frame, canvas) = (self.frame, self.canvas);
         let ends = [frame.at(0.0, frame.height), frame.at(frame.width, frame.height)];
         let mut shapes = vec![Shape::line(&ends).stroke(Color::Soft, 1.5)];
-        for count in 0..=PERIODS {
-            let span = self.fleet.detector.heartbeat.times(count.into());
+        for count in 0..=STEPS {
+            let span = self.step.times(count.into());
             let text = if count == 0 { "0".to_string() } else { span.to_string() };
             let below = self.at(span).offset(0.0, 0.5 * canvas.line() + 4.0);
             shapes.push(Shape::path(self.at(span), "M0 0v4").stroke(Color::Soft, 1.5));
@@ -274,10 +289,13 @@ impl Chart<'_> {
         let alert = detector.alert_threshold().map(|phi| {
             let (span, text) =
                 (self.crossing(phi), format!("φ = {}: alert", format_threshold(phi)));
-            let at = Point::new(self.at(span).x - 6.0, self.label_y(1.1));
+            let x = self.at(span).x;
+            let fits_left = x - 6.0 - text::width(&text, canvas.size) >= canvas.area.x;
+            let (side, anchor) = if fits_left { (-6.0, Anchor::End) } else { (6.0, Anchor::Start) };
+            let at = Point::new(x + side, self.label_y(1.1));
             self.item(ALERT)
                 .shape(self.post(span, self.label_y(0.7), Color::Warn))
-                .shape(canvas.anchored(at, &text, Color::Warn, Anchor::End))
+                .shape(canvas.anchored(at, &text, Color::Warn, anchor))
         });
         let (end, height) = (self.at(view.silence), 1.2 * canvas.line());
         let width = (end.x - self.frame.x).max(2.0);
@@ -299,6 +317,7 @@ impl Chart<'_> {
         } else {
             format!("Far too long a silence: {phi}")
         };
-        (marks.into_iter().chain(alert).chain(reach).collect(), headline, color)
+        // Where both thresholds meet, the failover is the one that counts, so it lies on top.
+        (alert.into_iter().chain(marks).chain(reach).collect(), headline, color)
     }
 }

@@ -62,7 +62,13 @@ impl Problems {
             .flat_map(|room| (0..=trace.last()).map(move |event| (room, event)));
         for (room, event) in effort::sample(full * Room::ALL.len() as u64, moments) {
             match stage::scene(&trace, event, room, &Direction::default()) {
-                Some(scene) => self.check(&scene, &trace, &format!("{link} at {event}")),
+                Some(scene) => {
+                    self.check(&scene, &trace, &format!("{link} at {event}"));
+                    let stage = trace.stage();
+                    for line in stage.setting_lines(&trace, event, &scene, &Direction::default()) {
+                        assert!(lesson.params().get(line.setting).is_some(), "{link}");
+                    }
+                }
                 None if trace.cast.len() > SCENE_NODES_MAX => {}
                 None => assert_ne!(room, Room::Wide, "{link} has no scene"),
             }

@@ -1,13 +1,14 @@
-//! Installs a tool such as trunk with `cargo install`, unless an accepted version is present. It
-//! uses settings that shorten the compile time, and announces the wait ("about 3 minutes"). The
-//! accepted versions are in `tools.rs`.
+//! Installs a tool such as trunk, unless an accepted version is present. It comes from conda-forge
+//! if micromamba is there, and otherwise from `cargo install`. That uses settings that shorten the
+//! compile time, and announces the wait ("about 3 minutes"). The versions are in `tools.rs`.
 
 use std::env;
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::thread;
 
 use crate::install::install;
-use crate::shell::{Result, Shell};
+use crate::shell::{self, Result, Shell};
 use crate::tools::report;
 
 /// Cargo settings that compile a tool without optimization, which cuts the compile time to a third.
@@ -30,6 +31,8 @@ pub struct Program {
     /// Whether to pass `--no-default-features`. This leaves out TLS, which the tools need only for
     /// downloads that this project never makes.
     pub no_default_features: bool,
+    /// Whether conda-forge has this version, so that it need not be compiled.
+    pub is_on_conda_forge: bool,
     /// CPU-bound dependencies, which are compiled with optimization.
     pub optimized_crates: &'static [&'static str],
     /// Flags for the C compiler, which are added to the user's `CFLAGS`.
@@ -70,6 +73,31 @@ impl Program {
     }
 
     pub fn install(&self, shell: &Shell, cache: &Path) -> Result {
+        if self.is_on_conda_forge && shell.which("micromamba").is_some() {
+            match self.download(shell, cache) {
+                Ok(()) => return Ok(()),
+                Err(why) => report(&why),
+            }
+        }
+        self.compile(shell, cache)
+    }
+
+    /// Installs conda-forge's build, which takes seconds.
+    fn download(&self, shell: &Shell, cache: &Path) -> Result {
+        let Self { package, version, .. } = self;
+        report(&format!("{package} {version} is missing. Installing it from conda-forge."));
+        let options = "create --yes --quiet --override-channels --channel conda-forge --prefix";
+        let mut command = shell.command("micromamba", options.split(' '));
+        shell::run(command.arg(self.folder(cache)).arg(format!("{package}={version}")))?;
+        if self.is_on_path(shell) {
+            return Ok(());
+        }
+        // `cargo install` would refuse to replace its files.
+        let _ = fs::remove_dir_all(self.folder(cache));
+        Err(format!("conda-forge's {package} does not run here."))
+    }
+
+    fn compile(&self, shell: &Shell, cache: &Path) -> Result {
         let Self { package, version, .. } = self;
         report(&format!(
             "{package} {version} is missing. Compiling it takes {}.",
@@ -128,6 +156,7 @@ mod tests {
             version_below: below,
             names: &[],
             no_default_features: false,
+            is_on_conda_forge: false,
             optimized_crates: &[],
             c_flags: &[],
             seconds: 0,

@@ -144,6 +144,7 @@ impl Toolbox {
             version_below: None,
             names: &["wasm-bindgen", "wasm-bindgen-test-runner"],
             no_default_features: true,
+            is_on_conda_forge: false,
             // These crates process the page's whole wasm binary.
             optimized_crates: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
             c_flags: &[],
@@ -163,6 +164,7 @@ impl Toolbox {
             version_below: Some(GECKODRIVER[1]),
             names: &["geckodriver"],
             no_default_features: false,
+            is_on_conda_forge: true,
             optimized_crates: &[],
             c_flags: &[],
             seconds: 60,
@@ -328,6 +330,7 @@ fn trunk() -> Program {
         version_below: Some(TRUNK[1]),
         names: &["trunk"],
         no_default_features: true,
+        is_on_conda_forge: true,
         optimized_crates: &[],
         // Leave out the AVX-512 code of libdeflate 1.23, which trunk's lock file pins. It uses a
         // target attribute that GCC 16 has removed.

@@ -46,7 +46,7 @@ use patternscope::view::ring::overlay::Side;
 use patternscope::view::{Target, TopologyOptions};
 use ring::Ring;
 use scene::{Fitted, SceneView};
-use setting_lines::SettingLines;
+use setting_lines::use_setting_lines;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -153,6 +153,7 @@ pub fn Stage(props: &Props) -> Html {
     let branches = session.can_branch() && !props.is_editing;
     let effect = if branches { Effect::Branch } else { Effect::InPlace };
     let FirstTouch { touch, loader, acting } = use_first_touch(&panel, effect, (*scene).as_ref());
+    let setting_lines = use_setting_lines(&panel, &fitted);
     let menu = if cut_line.is_some() { MENU_SIZE } else { selection_menu::SIZE };
     let size = (menu.0 / zoom, menu.1 / zoom);
     // Place the menu near the selection, where it hides as little of the drawing as possible.
@@ -177,8 +178,8 @@ pub fn Stage(props: &Props) -> Html {
             onfocusin={touch.reform(drop)}>
             { loader }
             if let Some((fitted, acting)) = fitted.zip(acting) {
-                <SceneView session={session.clone()} fitted={fitted.clone()} {gestures} {acting} />
-                <SettingLines panel={panel.clone()} {fitted} />
+                <SceneView session={session.clone()} {fitted} {gestures} {acting} />
+                { setting_lines }
             } else if let Some(ring) = ring.filter(|_| measured) {
                 { (ring.drawing)(svg::Props {
                     scene: Rc::new((ring.topology)(&session.trace, session.cursor, &options)),

@@ -13,12 +13,6 @@ use patternscope::session::Action;
 use web_sys::Element;
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub panel: Panel,
-    pub fitted: Fitted,
-}
-
 struct Drag {
     line: SettingLine,
     pointer: i32,
@@ -30,9 +24,11 @@ struct Drag {
     sent: Option<i64>,
 }
 
-#[component]
-pub fn SettingLines(Props { panel, fitted }: &Props) -> Html {
+/// Returns the knobs, which lie above the scene `fitted`.
+#[hook]
+pub fn use_setting_lines(panel: &Panel, fitted: &Option<Fitted>) -> Html {
     let (root, drag) = (use_node_ref(), use_mut_ref(|| None::<Drag>));
+    let Some(fitted) = fitted else { return html! {} };
     let grip = |line: SettingLine| {
         let Fitted { scale, frame, .. } = *fitted;
         let [left, top, height, knob] =
@@ -53,7 +49,7 @@ pub fn SettingLines(Props { panel, fitted }: &Props) -> Html {
                 Some(Drag { line: line.clone(), pointer, from, scale, sent: None });
         };
         html! {
-            <div class="setting-line" key={setting} data-test={format!("line-{setting}")} {style}
+            <div class="setting-line" data-setting-line={setting} {style}
                 title="Drag to change this threshold" {onpointerdown}><i /></div>
         }
     };

@@ -25,7 +25,9 @@ impl Session {
     /// Returns one sentence for each way to intervene that the exercise allows. Outside an
     /// exercise, returns only those for clicking a node and for splitting the network.
     pub fn gestures(&self) -> Vec<&'static str> {
-        let Some(exercise) = &self.exercise else { return vec![NODE_HINT, LINE_HINT] };
+        let Some(exercise) = &self.exercise else {
+            return if self.offers_split() { vec![NODE_HINT, LINE_HINT] } else { vec![NODE_HINT] };
+        };
         let is_allowed = |it: &&str| exercise.may.iter().any(|one| gesture(&one.verb) == Some(*it));
         [NODE_HINT, MESSAGE_HINT, LINE_HINT, ARROW_HINT].into_iter().filter(is_allowed).collect()
     }
@@ -68,6 +70,7 @@ impl Session {
                     _ => "Click it to hold it, drop it or deliver it now.",
                 }
             }
+            (Some(Target::Node(_)), _) if !self.offers_split() => NODE_HINT,
             (Some(Target::Node(_)), _) => {
                 "Click a node to crash or ask it, or draw a line to split the network."
             }

@@ -26,7 +26,11 @@ pub(super) fn column(session: &Session, part: &ToldPart) -> Markup {
             }
         }
         div.steps {
-            button.button disabled { "Back" }
+            @if session.before_chapter().is_some() {
+                button.button data-live=(live_selector("beat-back")) { "Back" }
+            } @else {
+                button.button disabled { "Back" }
+            }
             (next_button(session))
         }
     }

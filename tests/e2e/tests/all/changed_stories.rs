@@ -6,7 +6,7 @@ use serde_json::json;
 
 /// The part of chapter 2 whose bell curve has the lines of both thresholds.
 const BELL: &str = "#/failure-detector?at=41";
-const PHI_KNOB: &str = "[data-test=line-phi] > i";
+const PHI_KNOB: &str = "[data-setting-line=phi] > i";
 
 fn number(page: &Page, css: &str) -> f64 {
     page.text(css).parse().expect("a number")
@@ -23,7 +23,7 @@ fn the_lines_on_the_bell_curve_are_dragged_with_the_mouse() {
     page.drag_from_to((x, y), (x + 25.0, y));
     page.wait_until("a higher φ", "Number(document.getElementById('key-phi').textContent) > 8");
     page.wait_loaded();
-    let (x, y) = page.center("[data-test=line-alert] > i");
+    let (x, y) = page.center("[data-setting-line=alert] > i");
     page.drag_from_to((x, y), (x - 20.0, y));
     wait_below(&page, "key-alert", 3.0);
     assert!(number(&page, "#key-phi") > 8.0);
@@ -95,6 +95,8 @@ fn moving_phi_while_a_part_plays_keeps_that_part() {
     page.type_keys("[data-setting=phi] .slider", "\u{e012}");
     page.wait_text("#key-phi", "7.9");
     page.wait_text("[data-test=beat-count]", "Part 2 of");
+    page.wait_text("[data-test=beat-next]", "Skip the wait");
+    page.click("[data-test=beat-next]");
     page.wait_text("[data-test=beat-next]", "Next part");
     page.wait_text("[data-test=beat-count]", "Part 2 of");
 }

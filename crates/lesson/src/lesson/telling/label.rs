@@ -22,6 +22,7 @@ fn intern<T: PartialEq + ?Sized>(pool: &'static LocalKey<Pool<T>>, value: Box<T>
 
 /// Returns `text` for a title, a question, an option or a focus. Each distinct text is stored once
 /// and never freed, so it may contain names and small counts, but no amounts or durations.
+#[inline(never)]
 pub fn label(text: impl Into<Box<str>>) -> &'static str {
     intern(&TEXTS, text.into())
 }

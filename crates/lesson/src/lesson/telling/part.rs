@@ -65,6 +65,7 @@ impl From<&Part> for ToldPart {
     }
 }
 
+// A story calls these hundreds of times. Inlined, each call would have its own code to drop a text.
 impl ToldPart {
     /// Creates a part without a text.
     pub fn new(id: &'static str, event: u32, title: &'static str) -> ToldPart {
@@ -73,12 +74,14 @@ impl ToldPart {
 
     /// Appends sentences to the text. `[[word]]` marks a colored word. The name of a node needs no
     /// declaration.
+    #[inline(never)]
     pub fn say(&mut self, sentences: impl AsRef<str>) -> &mut Self {
         append(&mut self.text, sentences.as_ref());
         self
     }
 
     /// Appends sentences to the text behind "More detail".
+    #[inline(never)]
     pub fn detail(&mut self, sentences: impl AsRef<str>) -> &mut Self {
         append(&mut self.detail, sentences.as_ref());
         self
@@ -109,12 +112,14 @@ impl ToldPart {
     }
 
     /// Colors a marked word of this part, such as an amount.
+    #[inline(never)]
     pub fn word(&mut self, text: impl Into<String>, color: Color) -> &mut Self {
         self.words.push((text.into(), color));
         self
     }
 
     /// Lets the part before this one ask `question`, whose right answer in this run is `option`.
+    #[inline(never)]
     pub fn answers(
         &mut self,
         question: Question,

@@ -36,7 +36,15 @@ impl<'r, L: Lesson> Run<'r, L> {
 
     /// Reads the moment of `event`.
     pub fn at<T>(&self, event: u32, read: impl FnOnce(&Shot<'_, L>) -> T) -> T {
-        self.trace.with_shot(event, |_: &L, shot| read(shot)).expect("a run of this pattern")
+        let (mut read, mut result) = (Some(read), None);
+        self.visit(event, &mut |shot| result = read.take().map(|read| read(shot)));
+        result.expect("a run of this pattern")
+    }
+
+    /// Restores a moment. This is compiled once for a pattern, and not for each caller of `at`.
+    #[inline(never)]
+    fn visit(&self, event: u32, visit: &mut dyn FnMut(&Shot<'_, L>)) {
+        self.trace.with_shot(event, |_: &L, shot| visit(shot));
     }
 
     /// Reads the cluster as it was just before `event`.
@@ -65,10 +73,12 @@ pub struct Outcome {
 }
 
 impl Outcome {
+    #[inline(never)]
     pub fn new(event: u32, result: impl Into<String>) -> Outcome {
         Outcome { event, result: result.into(), cause: String::new() }
     }
 
+    #[inline(never)]
     pub fn because(self, cause: impl Into<String>) -> Outcome {
         Outcome { cause: cause.into(), ..self }
     }

@@ -1,6 +1,6 @@
 //! Declares a pattern's chapters, and derives its [`Storyboard`] from their unchanged runs.
 
-use super::{Outcome, Run, Telling, label};
+use super::{Outcome, Run, Telling, ToldPart, label};
 use crate::lesson::retelling::{Retellings, Retold};
 use crate::lesson::storyboard::{Chapter, Part, Storyboard, Word};
 use crate::lesson::{Lesson, Values};
@@ -89,17 +89,34 @@ impl<L: Lesson> Plot<L> {
             let link = Link::parse(&format!("{}?{query}", L::about().name));
             self.told(tell, &record_within::<L>(&link, EVENTS_MAX))
         };
-        let Telling { mut parts, cues, .. } = told(self.tell, self.chapter.query);
+        let mut telling = told(self.tell, self.chapter.query);
         for further in self.further {
-            let mut part = told(further.tell, further.query).parts.pop().expect(further.id);
-            let query = label(format!("{}&at={}", further.query, part.event));
-            part.runs.insert(0, (further.button, query));
-            part.event = further.event;
-            parts.push(part);
+            let (button, event) = ((further.button, further.query), further.event);
+            append_further(&mut telling, told(further.tell, further.query), button, event);
         }
-        let parts: Vec<Part> = parts.into_iter().map(|part| part.into_static()).collect();
-        Chapter { cues, parts: parts.leak(), ..self.chapter }
+        into_chapter(telling)
     }
+}
+
+/// Appends the part of the further run `told` at `event`, with the button that opens that run.
+fn append_further(
+    chapter: &mut Telling,
+    mut told: Telling,
+    button: (&'static str, &str),
+    event: u32,
+) {
+    let mut part = told.parts.pop().expect("a further run tells its own link");
+    let (text, query) = button;
+    part.runs.insert(0, (text, label(format!("{query}&at={}", part.event))));
+    part.event = event;
+    chapter.parts.push(part);
+}
+
+/// Returns `telling` for a storyboard. Its memory is never freed.
+fn into_chapter(telling: Telling) -> Chapter {
+    let Telling { title, query, cues, hidden_settings, hides_mechanism, parts, .. } = telling;
+    let parts: Vec<Part> = parts.into_iter().map(ToldPart::into_static).collect();
+    Chapter { title, query, cues, hidden_settings, hides_mechanism, parts: parts.leak() }
 }
 
 /// A part that is shown in a run of its own, such as the remedy for its chapter's problem.
@@ -208,7 +225,7 @@ fn retell(story: &dyn AnyStory, id: &str, trace: &Trace, event: u32) -> Option<R
     let retold = Retold::new()
         .swap_if(part.title != written.title, written.title, part.title)
         .swap_if(part.text != written.text, written.text, &part.text)
-        .quiz_if(part.quiz == super::ToldPart::from(written).quiz)
+        .quiz_if(part.quiz == ToldPart::from(written).quiz)
         .detail_if(part.detail == written.detail)
         .cues_if(part.cues == written.cues);
     Some(retold)

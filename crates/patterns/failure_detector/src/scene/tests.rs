@@ -279,3 +279,23 @@ fn durations_have_at_most_three_digits() {
         assert_eq!(seconds(Span::ms(ms)).replace('\u{a0}', " "), expected);
     }
 }
+
+#[test]
+fn a_threshold_line_stands_where_dragging_it_would_give_its_value() {
+    let settings = |query: &str, room: Room, direction: &Direction| -> Vec<(&str, i64)> {
+        let trace = run(query);
+        let scene = stage::scene(&trace, 41, room, direction).expect("a scene");
+        let lines = trace.stage().setting_lines(&trace, 41, &scene, direction);
+        lines.iter().map(|line| (line.setting, (line.value_at)(line.foot.x))).collect()
+    };
+    let close_up = storyboard().direction(&storyboard().chapters[1], 41, "");
+    let overview = Direction::default();
+    for room in Room::ALL {
+        assert_eq!(settings("phi=12", room, &close_up), [("phi", 120), ("alert", 30)]);
+        assert_eq!(settings("model=exponential", room, &close_up), [("phi", 80), ("alert", 30)]);
+        for query in ["detector=swim", "model=timeout"] {
+            assert_eq!(settings(query, room, &close_up), []);
+        }
+    }
+    assert_eq!(settings("phi=5", Room::Wide, &overview), [("phi", 50)]);
+}

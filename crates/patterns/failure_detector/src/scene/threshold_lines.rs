@@ -2,9 +2,9 @@
 
 use super::fleet::Fleet;
 use super::{DetectorShot, INSET, close_up, curve};
-use crate::FailureDetector;
 use crate::draw::{Color, Item, Room, Scene, SettingLine};
 use crate::sim::Span;
+use crate::{Detector, FailureDetector};
 use std::rc::Rc;
 
 /// Returns the lines that `scene`, the scene of `shot`, has drawn.
@@ -13,7 +13,7 @@ pub(crate) fn threshold_lines(
     shot: &DetectorShot<'_>,
     scene: &Scene,
 ) -> Option<Vec<SettingLine>> {
-    let alert = detector.alert_threshold()?;
+    let alert = detector.alert_threshold().filter(|_| detector.detector == Detector::Phi)?;
     let fleet = Fleet::new(detector, shot, scene.room)?;
     let view = fleet.subject().view.as_ref()?;
     let (plot, has_alert) = if let Some(inset) = scene.item(INSET) {

@@ -51,11 +51,44 @@ fn a_harmful_fault_is_named_once_with_what_the_people_got() {
 }
 
 #[test]
+fn an_ending_joins_a_result_to_its_cause_and_names_roles_with_an_article() {
+    let crashed = at("caching?do=520ms.crash.A&note=chapter.2");
+    assert!(ending(&crashed).contains("Ana gets no page, because Server A is down."));
+    let crashed = at("caching?do=520001us.crash.C&note=chapter.2");
+    assert_eq!(text(&crashed, "fault-added"), "The cache crashes and stays down.");
+}
+
+#[test]
+fn an_ending_keeps_what_has_changed_apart_from_what_has_not() {
+    let ending = ending(&at("caching?do=520001us.crash.C&note=chapter.2")).replace('\u{a0}', " ");
+    let order = ["after 420 ms", "Without your change", "140 ms", "In both runs, the price"];
+    let positions = order.map(|words| ending.find(words));
+    assert!(positions[0].is_some() && positions.is_sorted(), "{ending}");
+}
+
+#[test]
+fn a_longer_form_of_the_same_result_is_no_contrast() {
+    let script = "10ms.like.S1.B~12ms.like.S2.C~30ms.sync.S1~50ms.sync.S2~11ms.crash.S2";
+    let settings = "merge=last-writer-wins&gossip=off&skip=all";
+    let crashed = at(&format!("vector-clock?{settings}&do={script}&note=chapter.1"));
+    assert!(!ending(&crashed).contains("Without your change"), "{}", ending(&crashed));
+}
+
+#[test]
+fn the_part_about_a_setting_comes_last_and_prefers_a_difference_in_kind() {
+    let script = "100ms.read.A~400ms.write.B.30~1s.read.B~7s.rush.A.8";
+    let uncached = at(&format!("caching?cache=off&skip=all&do={script}&note=chapter.3"));
+    assert_eq!(ids(&uncached).last(), Some(&"other-settings"));
+    assert!(text(&uncached, "other-settings").contains("Ben gets the stale price"));
+}
+
+#[test]
 fn an_added_request_or_a_removed_action_ends_the_chapter_there() {
     let added = at("quorum?do=18ms.write.B.latex&note=chapter.2");
     assert_eq!(ids(&added)[..2], ["three-of-five", "to-every-clinic"]);
     assert!(ending(&added).contains("the added request"));
     assert!(!ids(&added).contains(&"quorums-overlap"));
+    assert!(!ending(&added).contains("your change"), "other requests are not comparable");
     let removed = at("quorum?skip=2&note=chapter.2");
     assert!(ending(&removed).contains("your change to its script"));
     assert!(!ids(&removed).contains(&"to-every-clinic"));

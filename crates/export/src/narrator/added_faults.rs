@@ -67,7 +67,26 @@ fn tell(trace: &Trace, fault: &AddedFault) -> (u32, String) {
         (Some(kind), _) => message.and_then(|message| message_fault(trace, kind, message, event)),
         (None, _) => None,
     };
-    told.unwrap_or_else(|| (event, record.text.clone()))
+    let (event, text) = told.unwrap_or_else(|| (event, record.text.clone()));
+    (event, with_articles(trace, text))
+}
+
+/// Turns the names that are roles into nouns: "Database crashes" into "The database crashes".
+fn with_articles(trace: &Trace, mut text: String) -> String {
+    for name in trace.cast.iter().map(|actor| actor.name.as_str()) {
+        let namesakes = trace.cast.iter().filter(|actor| actor.name.starts_with(name));
+        if name.contains(' ') || namesakes.count() > 1 {
+            continue;
+        }
+        let noun = name.to_ascii_lowercase();
+        if let Some(rest) = text.strip_prefix(name) {
+            text = format!("The {noun}{rest}");
+        }
+        for word in ["from", "to"] {
+            text = text.replace(&format!(" {word} {name} "), &format!(" {word} the {noun} "));
+        }
+    }
+    text
 }
 
 /// Returns the first stretch of this kind from `event` on.

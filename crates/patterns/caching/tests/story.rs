@@ -38,6 +38,7 @@ const OTHER_RUNS: &[&str] = &[
     // Settings from the drawer
     changed!(1, "cache=on", ""),
     changed!(1, "leases=on", ""),
+    changed!(1, "cache=off&leases=on", ""),
     "cache=off&note=chapter.2",
     "off=db-first&note=chapter.2",
     "off=expire&note=chapter.2",

@@ -12,6 +12,11 @@ const SUBJECT: Subject = Subject {
     },
     folder: env!("CARGO_MANIFEST_DIR"),
     other_runs: &[
+        // A monitor that misses a pause, and a standby that misses a failover.
+        "latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000~5.36s.crash.M\
+         &note=chapter.3",
+        "model=timeout&timeout=1.5s&latency=constant&workload=empty&do=2.1s.slow.S2~1s.crash.B\
+         &note=chapter.1",
         // Thresholds and timeouts between the points of the grid.
         "phi=4&note=chapter.2",
         "alert=5&note=chapter.2",

@@ -21,6 +21,8 @@ const SUBJECT: Subject = Subject {
         "do=0.drop.N2-C.1&note=chapter.2",
         "participants=3&do=1ms.crash.N3&note=chapter.2",
         "do=60ms.crash.C&note=chapter.2",
+        "do=38ms.crash.N1&note=chapter.2",
+        "do=20ms.split.N2&note=chapter.2",
         "do=35ms.split.C&note=chapter.2",
         "do=1ms.crash.C&note=chapter.2",
         "protocol=none&do=1ms.crash.N1&note=chapter.2",
@@ -31,6 +33,8 @@ const SUBJECT: Subject = Subject {
         "delay=1ms&force=1ms&latency=constant&do=30ms.crash.C~400ms.restart.C&note=chapter.3",
         "protocol=none&latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C\
          ~350ms.crash.N2&note=chapter.1",
+        "protocol=none&latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C\
+         ~20001us.crash.N1~106ms.restart.N1&note=chapter.1",
     ],
     is_true,
     has_problem,

@@ -28,6 +28,8 @@ const SUBJECT: Subject = Subject {
         problem_with!("45ms.crash.S1~70ms.restart.S1"),
         problem_with!("1ms.clock.S1.1s,100%"),
         problem_with!("11ms.pause.S2~15ms.resume.S2"),
+        "merge=add&users=4&gossip=off&skip=all&note=chapter.3&do=0.drop.S1-S2.1~10ms.like.S1.D\
+         ~20ms.sync.S1~40ms.like.S1.B~42ms.like.S2.C~60ms.sync.S1",
         "do=0.drop.S1-S2.1&note=chapter.2",
         "do=0.delay.S1-S2.1.900ms&note=chapter.2",
         "do=11ms.crash.S1~20ms.restart.S1&note=chapter.2",

@@ -3,6 +3,7 @@
 use super::Run;
 use super::facts::crowd::{Crowd, Load};
 use super::facts::requests::Read;
+use super::no_cache::idle_leases;
 use crate::Caching;
 use crate::engine::message::Source;
 use crate::lesson::telling::{Plot, Question, Telling};
@@ -44,6 +45,7 @@ fn online_shop(run: &Run, story: &mut Telling) {
             "Whenever a shopper opens a product's page, the server reads its price from the \
              [[database]].",
         );
+        part.say(idle_leases(run));
     }
 }
 

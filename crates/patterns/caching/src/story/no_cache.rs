@@ -15,7 +15,7 @@ const NEVER_STALE: &str = "Without a cache, there is no copy that could be [[sta
 
 /// Tells chapter 2.
 pub(super) fn pattern(run: &Run, story: &mut Telling) -> Option<()> {
-    opening(story, "shared-cache");
+    opening(run, story, "shared-cache");
     page(story, "ask-the-cache", "Ana opens the page", scripted_read(run, SERVER_A, 0)?)?;
     crowd(run, story, "crowd-arrives")?;
     sale(run, story, "sale-begins")?;
@@ -26,18 +26,24 @@ pub(super) fn pattern(run: &Run, story: &mut Telling) -> Option<()> {
 
 /// Tells chapter 3.
 pub(super) fn limit(run: &Run, story: &mut Telling) -> Option<()> {
-    opening(story, "sale-again");
+    opening(run, story, "sale-again");
     page(story, "slow-fill", "Ana opens the page", scripted_read(run, SERVER_A, 0)?)?;
     sale(run, story, "sale-overtakes")?;
     bens_read(run, story, "ben-opens")?;
     crowd(run, story, "stampede")
 }
 
-fn opening(story: &mut Telling, id: Id) {
-    story.part(id, 0, "The shop without a cache").focus(&["database"]).say(
+pub(super) fn idle_leases(run: &Run) -> &'static str {
+    if run.settings.leases { "Leases change nothing here, because the cache is off." } else { "" }
+}
+
+fn opening(run: &Run, story: &mut Telling, id: Id) {
+    let part = story.part(id, 0, "The shop without a cache").focus(&["database"]);
+    part.say(
         "With “Cache” set to off, the servers send every read to the [[database]], where the \
          price is $40.",
     );
+    part.say(idle_leases(run));
 }
 
 fn page<'s>(

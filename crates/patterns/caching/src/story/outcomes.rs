@@ -62,23 +62,36 @@ fn served(run: &Run, writes: &[Write], visit: &Visit, pages: &[(Read, Page)]) ->
         (true, true) => format!("the stale price ${}", slowest.price),
         (true, false) => format!("${}", slowest.price),
         (false, true) => "stale prices".to_string(),
-        (false, false) => "the current price".to_string(),
+        (false, false) => "their pages".to_string(),
     };
     // Only a wait that a shopper complains about makes a difference.
-    let delay = match pages.len() {
-        _ if slowest.wait < SLOW => String::new(),
-        1 => format!(" after {}", duration(slowest.wait)),
-        _ => format!(" after up to {}", duration(slowest.wait)),
-    };
+    let is_slow = slowest.wait >= SLOW;
+    let wait = format!("{}{}", if pages.len() > 1 { "up to " } else { "" }, duration(slowest.wait));
+    let delay = if is_slow { format!(" after {wait}") } else { String::new() };
     let result = match pages.iter().filter(|(_, page)| page.source == Source::Cache).count() {
         0 => format!("{who_gets} {price} from the database{delay}."),
         hits if hits == pages.len() => format!("{who_gets} {price} from the cache{delay}."),
         hits => format!("{who_gets} {price}{delay}, {hits} of them from the cache."),
     };
-    let cause =
-        if slowest.is_stale { why_stale(run, writes, read, slowest) } else { why_slow(run, read) };
+    let cause = if slowest.is_stale {
+        why_stale(run, writes, read, slowest)
+    } else if is_slow {
+        why_slow(run, read)
+    } else if writes.iter().any(|write| is_overdue(run, write, read)) {
+        Some("The database has not saved the new price.".to_string())
+    } else {
+        Some(format!("That takes {wait}."))
+    };
     let event = pages.iter().map(|(read, _)| read.ended).max()?;
     Some(Outcome::new(event, result).because(cause.unwrap_or_default()))
+}
+
+/// Whether `write` was sent before `read` began, and is not saved when that ends.
+fn is_overdue(run: &Run, write: &Write, read: &Read) -> bool {
+    let mut messages = run.trace.letters.iter().zip(run.end.payloads);
+    let sent = messages.find(|(_, it)| matches!(it, Message::Write(id, _) if *id == write.id));
+    sent.is_some_and(|(it, _)| it.sent_by < read.began)
+        && write.saved.is_none_or(|saved| saved > read.ended)
 }
 
 /// Tells the reads that failed, together with those that a stopped server never started.
@@ -91,7 +104,10 @@ fn unserved(run: &Run, visit: &Visit) -> Option<Outcome> {
             (read.ended, Some(why_timed_out(run, read)))
         }
         read => match first_crash(run.end, visit.server, read.unwrap_or(last).began) {
-            Some(crash) => (crash, Some(format!("{} crashes.", run.trace.name(visit.server)))),
+            Some(crash) => (
+                crash,
+                Some(format!("{} crashes before it answers.", run.trace.name(visit.server))),
+            ),
             None => (run.trace.last(), lasting_pause(run, visit.server)),
         },
     };
@@ -108,7 +124,7 @@ fn why_timed_out(run: &Run, read: &Read) -> String {
     let queued = first_event(run.end, read.began, &is_queued);
     let crash = queued.and_then(|queued| first_crash(run.end, DATABASE, queued));
     if crash.is_some_and(|crash| crash < read.ended) {
-        return "The database crashes, and loses the queries in its line.".to_string();
+        return "The database crashes and loses the queries in its line.".to_string();
     }
     format!("No price arrives within {READ_TIMEOUT}, so the server gives up.")
 }
@@ -136,11 +152,9 @@ fn why_slow(run: &Run, read: &Read) -> Option<String> {
         first_event(run.end, read.began, is_wanted).is_some_and(|event| event < read.ended)
     };
     let cause = if has_note(&|note| note == Note::Bypasses(read.id)) {
-        "The cache does not answer in time."
+        "The server first waits for the cache until a timeout."
     } else if has_note(&|note| matches!(note, Note::Queued(id, 2..) if id == read.id)) {
         "The queries have to wait in line."
-    } else if has_note(&|note| note == Note::Waits(read.id)) {
-        "Another read has the lease at first."
     } else {
         return None;
     };

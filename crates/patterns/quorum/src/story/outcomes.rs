@@ -27,11 +27,12 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
             let others = ignored.iter().filter(|it| it.kind == kind && it.event <= event);
             (taken.count() + others.count()) as u16
         };
+        let reads = number(OpKind::Read, u32::MAX);
         for request in &requests {
             let number = number(request.kind, request.begin);
             all.push(match request.kind {
                 OpKind::Write => write_outcome(run, request, number),
-                OpKind::Read => read_outcome(run, request, number),
+                OpKind::Read => read_outcome(run, request, number, reads),
             });
         }
         for Ignored { event, kind, cause } in &ignored {
@@ -62,7 +63,7 @@ fn ignored_requests(run: &Run) -> Vec<Ignored> {
     for (event, record) in (0..).zip(&run.trace.records) {
         let is_silent = record.kind == RecordKind::Command && record.notes.is_empty();
         if let Some(node) = record.node.filter(|_| is_silent) {
-            let cause = format!("{} is down, so it cannot take the request.", run.trace.name(node));
+            let cause = format!("{} is down when the request arrives.", run.trace.name(node));
             ignored.push(Ignored { event, kind: kind(&record.text), cause });
         }
     }
@@ -99,11 +100,20 @@ fn write_outcome(run: &Run, write: &Request, number: u16) -> Outcome {
             outcome(format!("{name} is confirmed.")).because(why_saved(run, write))
         }
         Status::Failed { had, needs } => {
-            let ending = if write.sent.is_some() { "" } else { " before any clinic has stored it" };
+            let ending = match write.sent {
+                None => " before any clinic has stored it",
+                Some(_) if keepers(run, write).is_empty() => "",
+                Some(_) => " but is not undone",
+            };
             outcome(format!("{name} fails{ending}.")).because(shortfall(run, write, had, needs))
         }
         _ => still_open(run, write, number),
     }
+}
+
+/// Returns the clinics that have `write` at the end of the run.
+fn keepers(run: &Run, write: &Request) -> Clinics {
+    Clinics::matching(run, &|id| write.is_in(&run.end.world.node(id).copy))
 }
 
 fn why_saved(run: &Run, write: &Request) -> String {
@@ -116,7 +126,7 @@ fn why_saved(run: &Run, write: &Request) -> String {
     }
 }
 
-fn read_outcome(run: &Run, read: &Request, number: u16) -> Outcome {
+fn read_outcome(run: &Run, read: &Request, number: u16, reads: u16) -> Outcome {
     match &read.status {
         Status::Answered(copy) => {
             let seen = match copy.value() {
@@ -125,6 +135,7 @@ fn read_outcome(run: &Run, read: &Request, number: u16) -> Outcome {
                 value => format!("“{}”", value.replace(" | ", "” and “")),
             };
             let result = match number {
+                1 if reads > 1 => format!("Doctor 2 sees {seen} in the first read."),
                 1 => format!("Doctor 2 sees {seen}."),
                 _ => format!("The {} read shows {seen}.", ordinal(number)),
             };
@@ -142,7 +153,7 @@ fn why_seen(run: &Run, read: &Request, copy: &Copy) -> String {
         if is_stale(run, read) {
             return "That answer misses a confirmed write.".to_string();
         }
-        return format!("The read waits for {}.", named(read.quorum()));
+        return format!("That answer comes from {}.", named(read.quorum()));
     }
     if !new.is_empty() {
         format!(
@@ -186,7 +197,7 @@ fn still_open(run: &Run, request: &Request, number: u16) -> Outcome {
         Some(crash) => Outcome::new(crash.from, result)
             .because(format!("Its coordinator, {clinic}, crashes and forgets the request.")),
         None => Outcome::new(request.end, result)
-            .because(format!("The request is still open at {clinic} when the run ends.")),
+            .because(format!("That request is still open at {clinic} when the run ends.")),
     }
 }
 
@@ -195,9 +206,8 @@ fn still_open(run: &Run, request: &Request, number: u16) -> Outcome {
 fn lost_write(run: &Run, requests: &[Request]) -> Option<Outcome> {
     let writes = || requests.iter().filter(|request| request.sent.is_some());
     let is_lost = |write: &&Request| {
-        let keepers = Clinics::matching(run, &|id| write.is_in(&run.end.world.node(id).copy));
         let is_replaced = writes().any(|later| later.begin > write.end);
-        write.status == Status::Confirmed && keepers.is_empty() && !is_replaced
+        write.status == Status::Confirmed && keepers(run, write).is_empty() && !is_replaced
     };
     let write = writes().find(is_lost)?;
     let result = format!("The confirmed write of “{}” is lost.", change_text(&write.value));

@@ -19,8 +19,10 @@ use crate::sim::NodeId;
 enum Fate {
     Done,
     Canceled,
-    /// A node is still waiting for the decision.
+    /// A node is still waiting, and there is no decision.
     Stuck,
+    /// A node is still waiting for the decision to commit.
+    Unapplied,
     /// Only some accounts have changed, and no node waits.
     HalfDone,
     /// No node has applied or rejected it.
@@ -28,9 +30,10 @@ enum Fate {
 }
 
 /// Each fate with its predicate, in the singular and the plural. The worst come first.
-const FATES: [(Fate, &str, &str); 5] = [
+const FATES: [(Fate, &str, &str); 6] = [
     (Fate::HalfDone, "is left half done", "are half done"),
     (Fate::Stuck, "never finishes", "never finish"),
+    (Fate::Unapplied, "is committed but not applied at every node", "stay incomplete"),
     (Fate::Dropped, "is never carried out", "never happen"),
     (Fate::Canceled, "is canceled", "are canceled"),
     (Fate::Done, "goes through", "go through"),
@@ -73,7 +76,10 @@ fn transfers(run: &Run, banks: &Banks) -> Vec<Outcome> {
         let (event, cause) = match fate {
             Fate::Done => (last_change(run, tx), String::new()),
             Fate::Canceled => (last_change(run, tx), abort_cause(run, banks, tx, history)),
-            Fate::Stuck => (run.trace.last(), obstacle(run)),
+            Fate::Stuck | Fate::Unapplied => (run.trace.last(), obstacle(run, "")),
+            Fate::Dropped if is_erased(run, tx) => {
+                (last_change(run, tx), "A node crashes before its debit is on disk.".to_string())
+            }
             Fate::HalfDone | Fate::Dropped => interruption(run, tx),
         };
         all.push(
@@ -86,8 +92,8 @@ fn transfers(run: &Run, banks: &Banks) -> Vec<Outcome> {
 fn fate_of(banks: &Banks, tx: Tx, history: &TxHistory) -> Fate {
     let paying = banks.iter().filter(|(id, _)| history.changes.get(id).is_some_and(|it| *it != 0));
     let results: Vec<_> = paying.map(|(_, bank)| bank.done.get(&tx).copied()).collect();
-    if banks.iter().any(|(_, bank)| bank.held.contains_key(&tx)) {
-        Fate::Stuck
+    if banks.iter().any(|(_, bank)| bank.held.contains_key(&tx)) && !history.is_aborted() {
+        if history.is_committed() { Fate::Unapplied } else { Fate::Stuck }
     } else if results.iter().all(|it| *it == Some(Decision::Commit)) {
         Fate::Done
     } else if results.contains(&Some(Decision::Commit)) {
@@ -106,6 +112,15 @@ fn last_change(run: &Run, tx: Tx) -> u32 {
         matches!(note, Applied { .. } | Moved { .. } | Compensated { .. } | Denied { .. })
     });
     changes.last().map_or(run.trace.last(), |(event, ..)| *event)
+}
+
+/// Whether a node crashes after its debit for `tx`.
+fn is_erased(run: &Run, tx: Tx) -> bool {
+    notes_of(run, tx).any(|(event, id, note)| {
+        let mut later = run.trace.stretches.iter().filter(|it| it.from >= *event);
+        matches!(note, Note::Moved { change: ..0, .. })
+            && later.any(|it| it.kind == StretchKind::Down(*id))
+    })
 }
 
 fn abort_cause(run: &Run, banks: &Banks, tx: Tx, history: &TxHistory) -> String {
@@ -127,9 +142,17 @@ fn abort_cause(run: &Run, banks: &Banks, tx: Tx, history: &TxHistory) -> String 
         }
         _ => None,
     });
-    let has_crash = crash_during(run, tx).is_some() && !history.is_committed();
-    let crash = has_crash.then(|| "The coordinator crashes before it can commit.".to_string());
-    cause.or(crash).unwrap_or_default()
+    let crash = crash_during(run, tx).filter(|_| !history.is_committed()).map(|crash| {
+        let restart = Outage::find(run, crash).and_then(|it| it.restart);
+        let abort = notes_of(run, tx).find(|(.., note)| matches!(note, Note::Applied { .. }));
+        let is_later = restart.zip(abort).is_some_and(|(restart, (event, ..))| restart < *event);
+        if is_later && run.settings.has_voting_phase() && history.took_over.is_empty() {
+            "The coordinator restarts and finds no COMMIT in its log."
+        } else {
+            "The coordinator crashes before it can commit."
+        }
+    });
+    cause.or(crash.map(String::from)).unwrap_or_default()
 }
 
 /// Returns the coordinator's first crash after the start of `tx`.
@@ -144,24 +167,27 @@ fn interruption(run: &Run, tx: Tx) -> (u32, String) {
         Some(crash) => {
             (crash.max(last_change(run, tx)), "A crash of the coordinator interrupts it.".into())
         }
-        None => (run.trace.last(), obstacle(run)),
+        None => (run.trace.last(), obstacle(run, "")),
     }
 }
 
-/// Returns the faults that last to the end of the run.
-fn obstacle(run: &Run) -> String {
+/// Continues `opening` with the faults that last to the end of the run, if there are any.
+fn obstacle(run: &Run, opening: &str) -> String {
     let mut all: Vec<String> = Vec::new();
     for stretch in run.trace.stretches.iter().filter(|stretch| stretch.to.is_none()) {
         all.push(match stretch.kind {
-            StretchKind::Down(id) => capitalize(&format!("{} stays down.", node(id))),
-            StretchKind::Paused(id) => capitalize(&format!("{} stays paused.", node(id))),
-            StretchKind::Cut(_) => "The network stays split.".to_string(),
+            StretchKind::Down(id) => format!("{} stays down", node(id)),
+            StretchKind::Paused(id) => format!("{} stays paused", node(id)),
+            StretchKind::Cut(_) => "the network stays split".to_string(),
             StretchKind::Skewed(_) | StretchKind::Slow(_) => continue,
         });
     }
     all.dedup();
     all.truncate(2);
-    all.join(" ")
+    if all.is_empty() {
+        return String::new();
+    }
+    capitalize(&format!("{opening}{}.", all.join(" and ")))
 }
 
 fn missed_request(run: &Run) -> Option<Outcome> {
@@ -195,16 +221,21 @@ fn locks(run: &Run, banks: &Banks) -> Option<Outcome> {
     let locked: Vec<NodeId> = locked.map(|(id, _)| *id).collect();
     if !locked.is_empty() {
         let result = format!("The run ends with {} locked.", accounts(lesson, &locked));
-        return Some(Outcome::new(run.trace.last(), result));
+        let misses_abort = transactions(run, Task::Transfer).any(|(tx, history)| {
+            history.is_aborted() && banks.iter().any(|(_, bank)| bank.held.contains_key(&tx))
+        });
+        let cause =
+            misses_abort.then(|| obstacle(run, "the abort is never applied there, because "));
+        return Some(Outcome::new(run.trace.last(), result).because(cause.unwrap_or_default()));
     }
-    let (_, tx) = run.first(0, |note| match note {
+    let (event, tx) = run.first(0, |note| match note {
         Note::InDoubt { tx, .. } | Note::TakesOver { tx } => Some(*tx),
         _ => None,
     })?;
     let time = LockTime::of(run.end, tx);
     time.nodes.first()?;
-    let result = "An account is blocked while its node waits for the decision.";
-    Some(Outcome::new(last_change(run, tx), result).because(format!("It is locked {time}.")))
+    let result = "An account is blocked until its node learns the decision.";
+    Some(Outcome::new(event, result).because(format!("It is locked {time}.")))
 }
 
 fn audit(run: &Run, tx: Tx) -> Outcome {

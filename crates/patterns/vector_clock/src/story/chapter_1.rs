@@ -3,7 +3,7 @@
 use super::endings::{AFTER_EXCHANGE, loss};
 use super::facts::{Arrival, Facts, Like, S1, S2};
 use super::phrases::{
-    all_servers, each_server, inset, likes_from_are, marked, one_server, opening_count, tally,
+    all_servers, inset, likes_from_are, marked, one_server, opening_count, tally,
 };
 use crate::Merge;
 use crate::engine::slot::{likes, server};
@@ -71,8 +71,8 @@ fn likes_arrive(facts: &Facts, story: &mut Telling, last: &Like) {
         ),
     });
     let [one, two] = [S1, S2].map(|id| facts.version(id, last.event).count);
-    part.say(if one == two {
-        format!("{} counts {one}.", each_server(facts))
+    part.say(if one == two && facts.is_pair() {
+        format!("Each server counts {one}.")
     } else {
         format!("Server 1 counts {one}, and Server 2 counts {two}.")
     });
@@ -115,8 +115,8 @@ fn answer(facts: &Facts, part: &mut ToldPart, last: &Like) {
         part.answers(question, &right, reason);
         return;
     }
-    let wrote = if 2 * kept == facts.given() {
-        format!("{} wrote a count of {kept}.", each_server(facts))
+    let wrote = if 2 * kept == facts.given() && facts.is_pair() {
+        format!("Each server wrote a count of {kept}.")
     } else {
         format!("{writer} wrote last, with a count of {kept}.")
     };

@@ -5,8 +5,7 @@ use super::endings::{
 };
 use super::facts::{Arrival, Facts, Like, S1, S2};
 use super::phrases::{
-    all_phones, each_server, inset, keeps_later, likes_from, marked, named, opening_count, owned,
-    plural, tally,
+    all_phones, inset, keeps_later, likes_from, marked, named, opening_count, owned, plural, tally,
 };
 use crate::Merge;
 use crate::engine::algorithm::Line;
@@ -165,8 +164,8 @@ fn further_likes(facts: &Facts, story: &mut Telling, event: u32) {
         part.say(format!("{} writes last.", marked(last.server)));
     }
     let [one, two] = [S1, S2].map(|id| facts.version(id, event).count);
-    part.say(if one == two {
-        format!("{} now shows {}.", each_server(facts), likes(one))
+    part.say(if one == two && facts.is_pair() {
+        format!("Each server now shows {}.", likes(one))
     } else {
         format!("Server 1 now shows {}, and Server 2 shows {two}.", likes(one))
     });

@@ -50,7 +50,7 @@ fn uncounted(run: &Run, id: NodeId) -> Option<Outcome> {
     let ending = plural(users.len());
     let verb = if users.len() == 1 { "is" } else { "are" };
     let is_paused = lost_at.is_none() && run.end.status(id) == Status::Paused;
-    let state = if is_paused { "paused, and never resumes" } else { "down at that moment" };
+    let state = if is_paused { "paused for good" } else { "down at that moment" };
     let result =
         format!("The like{ending} from User{ending} {} {verb} never counted.", listed(&users));
     let outcome = Outcome::new(lost_at.unwrap_or(run.trace.last()), result);
@@ -63,7 +63,7 @@ fn offline(run: &Run) -> Option<Outcome> {
     let mut stretches = run.trace.stretches.iter();
     let crash = stretches.rfind(|it| matches!(it.kind, StretchKind::Down(_)) && it.to.is_none())?;
     let result = format!("The users of {} lose their connection.", servers(&down));
-    Some(Outcome::new(crash.from, result).because("No restart follows the crash."))
+    Some(Outcome::new(crash.from, result))
 }
 
 fn early_reply(run: &Run) -> Option<Outcome> {
@@ -72,27 +72,34 @@ fn early_reply(run: &Run) -> Option<Outcome> {
     Some(outcome.because("Causal delivery is off, so the reply does not wait."))
 }
 
-/// Returns the outcome of the connected servers that have not heard of every like.
-fn lagging(run: &Run) -> Option<Outcome> {
+/// Returns the connected servers that have not heard of every like.
+fn behind(run: &Run) -> Vec<NodeId> {
     let world = run.end.world;
     let mut behind = connected(run);
     behind.retain(|id| !world.node(*id).feed.post.clock.counts().covers(world.history().given()));
-    let first = *behind.first()?;
-    let verb = if behind.len() == 1 { "does" } else { "do" };
-    let result = format!("{} {verb} not learn of every like.", servers(&behind));
-    Some(Outcome::new(run.trace.last(), result).because(why_behind(run, first)))
+    behind
 }
 
-fn why_behind(run: &Run, id: NodeId) -> String {
+/// Returns the outcome of the servers that are behind for another reason than the lack of a sync.
+fn lagging(run: &Run) -> Option<Outcome> {
+    let mut behind = behind(run);
+    behind.retain(|id| why_behind(run, *id).is_some());
+    let cause = why_behind(run, *behind.first()?)?;
+    let verb = if behind.len() == 1 { "does" } else { "do" };
+    let result = format!("{} {verb} not learn of every like.", servers(&behind));
+    Some(Outcome::new(run.trace.last(), result).because(cause))
+}
+
+fn why_behind(run: &Run, id: NodeId) -> Option<String> {
     if let Some(cause) = broken_rule(run) {
-        return cause.to_string();
+        return Some(cause.to_string());
     }
     let has_status = |status| run.settings.ids().find(|id| run.end.status(*id) == status);
     if let Some(paused) = has_status(Status::Paused) {
-        return format!("{} is paused, and never resumes.", server(paused));
+        return Some(format!("{} never resumes.", server(paused)));
     }
     if let Some(wiped) = run.settings.ids().find(|id| run.end.world.node(*id).slot.life > 0) {
-        return format!("{} loses its disk in a crash.", server(wiped));
+        return Some(format!("{} loses its disk in a crash.", server(wiped)));
     }
     let has_gossip = run.settings.gossip_period().is_some();
     let messages = run.trace.letters.iter().zip(run.end.payloads);
@@ -108,14 +115,15 @@ fn why_behind(run: &Run, id: NodeId) -> String {
             Loss::Down => "arrives during a crash",
             Loss::Weather | Loss::Dropped => "is lost on the way",
         };
-        let retry = if has_gossip { "" } else { ", and without gossip it is not sent again" };
-        return format!("The copy from {} {fate}{retry}.", server(sender));
+        let retry = if has_gossip { "" } else { " and is not sent again" };
+        return Some(format!("The copy from {} {fate}{retry}.", server(sender)));
     }
-    match has_status(Status::Down) {
-        Some(down) => format!("{} is down, and cannot pass on its copy.", server(down)),
-        None if has_gossip => String::new(),
-        None => "Without gossip, a server passes on its copy only at a sync.".to_string(),
-    }
+    let Some(down) = has_status(Status::Down).map(server) else {
+        return has_gossip.then(String::new);
+    };
+    let misses_sync =
+        run.trace.acts.iter().any(|it| it.void.is_some() && it.text.starts_with(&down));
+    (has_gossip || misses_sync).then(|| format!("{down} crashes before it can pass on its copy."))
 }
 
 /// Returns the outcome of the counts on the connected phones.
@@ -138,10 +146,17 @@ fn count(run: &Run) -> Option<Outcome> {
     if least == right && most == right {
         return Some(outcome.because("That matches what the servers have accepted."));
     }
+    let counts_once = |id: &NodeId| {
+        let post = &world.node(*id).feed.post;
+        post.likes.count() == i128::from(post.clock.sum())
+    };
     let has_conflict = |note: &Note| note.fact() == VersionOrder::Concurrent.fact();
     let cause = match run.settings.merge {
         Merge::Add if most > right => {
             "Adding totals counts a like again if both copies include it."
+        }
+        Merge::Add if up.iter().all(counts_once) && !run.events(has_conflict).is_empty() => {
+            "By luck, the merged copies share no like, so none is counted twice."
         }
         Merge::LastWriterWins if least < right && !run.events(has_conflict).is_empty() => {
             let mut stretches = run.trace.stretches.iter();
@@ -150,6 +165,9 @@ fn count(run: &Run) -> Option<Outcome> {
             } else {
                 "A merge keeps only the count with the later timestamp."
             }
+        }
+        _ if lagging(run).is_none() && !behind(run).is_empty() => {
+            "Without gossip, a server passes on its copy only at a sync."
         }
         _ => "",
     };
@@ -166,7 +184,7 @@ fn broken_rule(run: &Run) -> Option<&'static str> {
         }
         Note::Compared(it) if it.theirs.relation(&it.mine).is_none() => match it.found {
             VersionOrder::Same | VersionOrder::Older => {
-                Some("A server compares only the sums of two copies, and ignores one with news.")
+                Some("A server compares two copies only by their sums and overlooks a like.")
             }
             _ if it.merges == MergeAction::Replaces => {
                 Some("A server overwrites its own copy instead of merging the two.")

@@ -49,11 +49,6 @@ pub(super) fn likes_from_are(users: Users) -> String {
     format!("{} {}", likes_from(users), if users.len() == 1 { "is" } else { "are" })
 }
 
-/// Returns the subject for a sentence about both Server 1 and Server 2.
-pub(super) fn each_server(facts: &Facts) -> &'static str {
-    if facts.is_pair() { "Each server" } else { "Each of the two" }
-}
-
 /// Returns the subject and the verb for a count that the phones agree on.
 pub(super) fn phones_show(facts: &Facts, event: u32) -> &'static str {
     if facts.run.settings.ids().any(|id| facts.is_down(id, event)) {

@@ -42,10 +42,13 @@ impl Edits {
         let names = storyboard.settings.iter().map(|(name, _)| *name);
         let names: Vec<&str> = names.filter(|name| !hidden.contains(name)).collect();
         let mut plain = with_settings_of(lesson, &names, script.clone(), link);
-        // The script may be that for a setting which the chapter hides.
-        if hidden.iter().any(|name| link.param(name) != plain.param(name)) {
-            let own =
-                scripted(lesson, place, &params.resolve(&plain.params).0).into_iter().next()?;
+        // The script may be that for a setting from the drawer, or one which the chapter hides.
+        let first_script = |values| scripted(lesson, place, values).into_iter().next();
+        let plain_values = params.resolve(&plain.params).0;
+        let own = first_script(&plain_values)?;
+        if hidden.iter().any(|name| link.param(name) != plain.param(name))
+            || own.acts != first_script(&values)?.acts
+        {
             (plain.acts, plain.skips) = (own.acts, own.skips);
         }
         let differing = |other: &Link| -> Vec<&Param> {

@@ -1,7 +1,7 @@
 //! Ends a chapter that has no words for the rest of its run. The ending names the reader's changes
 //! once, and then tells what the people got, in at most three parts.
 
-use super::outcomes::missing_from;
+use super::outcomes::{are_alike, missing_from};
 use super::{ORIGINAL_RUN, Teller};
 use crate::kit::words::listed;
 use crate::lesson::telling::{Outcome, Telling, ToldPart};
@@ -27,7 +27,16 @@ impl Teller<'_> {
         }
         // The ending names the added faults, so it follows their part.
         let first_fault = self.faults().map_or(0, |(event, _)| event);
-        let outcomes = self.untold(told, IDS.len() * OUTCOMES_MAX);
+        let mut outcomes = self.untold(told, IDS.len() * OUTCOMES_MAX);
+        let mut shared = None;
+        if self.is_comparable() {
+            let new = missing_from(&self.outcomes, &self.plain);
+            outcomes.retain(|outcome| new.contains(outcome));
+            let all = self.outcomes.iter().filter(|outcome| !new.contains(outcome));
+            let last = all.max_by_key(|outcome| outcome.event);
+            let is_untold = |event| Some(event) > told || event == self.trace.last();
+            shared = last.filter(|outcome| new.is_empty() || is_untold(outcome.event));
+        }
         let mut groups: Vec<&[&Outcome]> = outcomes.chunk_by(|a, b| a.event == b.event).collect();
         if groups.len() > IDS.len() || groups.iter().any(|group| group.len() > OUTCOMES_MAX) {
             groups = outcomes.chunks(OUTCOMES_MAX).collect();
@@ -42,12 +51,13 @@ impl Teller<'_> {
                 0 if told.is_some() => "The run takes another course",
                 _ => "What happens next",
             };
-            let event = group.last().map_or(self.trace.last(), |outcome| outcome.event);
+            let events = group.iter().copied().chain(shared.filter(|_| is_last));
+            let event = events.map(|outcome| outcome.event).max().unwrap_or(self.trace.last());
             let query = telling.query;
             let part = self.append(telling, IDS[index], event.max(first_fault), title);
-            part.say(std::mem::take(&mut opening)).say(sentences(group));
+            part.say(std::mem::take(&mut opening)).say(self.sentences(group));
             if is_last {
-                part.say(self.comparison()).button(ORIGINAL_RUN, query);
+                part.say(self.comparison(shared)).button(ORIGINAL_RUN, query);
             }
         }
         telling.fits = false;
@@ -55,7 +65,7 @@ impl Teller<'_> {
 
     /// Returns the whole ending as one text.
     pub(super) fn ending_text(&self) -> String {
-        let outcomes = sentences(&self.untold(None, OUTCOMES_MAX));
+        let outcomes = self.sentences(&self.untold(None, OUTCOMES_MAX));
         format!("{} {outcomes}", self.other_course())
     }
 
@@ -79,15 +89,48 @@ impl Teller<'_> {
         if changes.is_empty() {
             return "This run takes another course than the chapter.".to_string();
         }
-        format!("With {}, this run takes another course than the chapter.", listed(&changes))
+        let is_alike = self.is_comparable() && are_alike(&self.outcomes, &self.plain);
+        let but = if is_alike { ", but it has the same outcome" } else { "" };
+        format!("With {}, this run takes another course than the chapter{but}.", listed(&changes))
     }
 
-    /// Returns what the people would have got without the reader's changes.
-    fn comparison(&self) -> String {
-        let edits = &self.edits;
-        let count = edits.settings.len() + edits.faults.len() + edits.requests;
+    /// Whether there is a run without the reader's changes that has the same requests.
+    fn is_comparable(&self) -> bool {
+        self.edits.has_any() && self.edits.departure.is_none()
+    }
+
+    /// Returns what the people would have got without the reader's changes, and the outcome that
+    /// both runs have, `shared`.
+    fn comparison(&self, shared: Option<&Outcome>) -> String {
+        if !self.is_comparable() {
+            return String::new();
+        }
+        let count = self.edits.settings.len() + self.edits.faults.len();
         let change = if count > 1 { "your changes" } else { "your change" };
-        self.without(&self.outcomes, &self.plain, change).unwrap_or_default()
+        let without = self.without(&self.outcomes, &self.plain, change);
+        let Some(shared) = shared else { return without };
+        // The same result may have another cause.
+        let has_cause = self.plain.iter().any(|it| it.cause == shared.cause);
+        let same = Some(self.explained(shared)).filter(|text| has_cause && !text.contains(". "));
+        let same = self.continuing(same.as_ref().unwrap_or(&shared.result));
+        if without.is_empty() {
+            return format!("With or without {change}, {same}");
+        }
+        format!("{without} In both runs, {same}")
+    }
+
+    /// Tells `outcomes`. A cause is left out if an earlier outcome of the run has had it.
+    fn sentences(&self, outcomes: &[&Outcome]) -> String {
+        if self.outcomes.is_empty() {
+            return "No request is made in this run.".to_string();
+        }
+        let new = missing_from(&self.outcomes, &self.plain);
+        let sentence = |outcome: &&Outcome| {
+            let is_told =
+                new.iter().any(|it| it.cause == outcome.cause && it.event < outcome.event);
+            if is_told { outcome.result.clone() } else { self.explained(outcome) }
+        };
+        outcomes.iter().map(sentence).collect::<Vec<_>>().join(" ")
     }
 
     /// Returns at most `limit` outcomes that are new or come after the event `told`, in order.
@@ -106,9 +149,4 @@ impl Teller<'_> {
         sort_by_key(&mut all, |outcome| outcome.event);
         all
     }
-}
-
-fn sentences(outcomes: &[&Outcome]) -> String {
-    let all = outcomes.iter().flat_map(|outcome| [outcome.result.as_str(), &outcome.cause]);
-    all.filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" ")
 }

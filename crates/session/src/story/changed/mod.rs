@@ -152,19 +152,11 @@ impl<'t> Teller<'t> {
         let is_this_run = outcomes::are_alike(&self.outcomes, &self.scripted);
         let difference = self.difference(&self.outcomes, &self.plain, these);
         let Some(difference) = difference.filter(|_| is_this_run) else { return };
+        // As the last part, it sums up, and gives no later part away.
         let new = outcomes::missing_from(&self.outcomes, &self.plain);
-        let event = new.first().map_or_else(|| self.event_of_loss(), |outcome| outcome.event);
-        let index = self.insert(telling, OTHER_SETTINGS, event, title);
-        let part = &mut telling.parts[index];
+        let event = new.iter().map(|outcome| outcome.event).max().unwrap_or(0);
+        let part = self.append(telling, OTHER_SETTINGS, event, title);
         part.say(format!("This run has {}.", listed(&self.edits.settings))).say(difference);
-    }
-
-    /// Returns this run's event at the time of the first outcome that the reader's settings prevent.
-    fn event_of_loss(&self) -> u32 {
-        let lost = outcomes::missing_from(&self.plain, &self.outcomes);
-        let time = self.edits.plain.as_ref().zip(lost.first());
-        let time = time.map(|(plain, outcome)| plain.record(outcome.event).time);
-        time.map_or(self.trace.last(), |time| self.trace.event_at(time))
     }
 
     /// Returns the event of the reader's first fault, and sentences about all of them.

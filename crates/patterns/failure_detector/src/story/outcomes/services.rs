@@ -21,6 +21,7 @@ pub(super) fn outcomes(facts: &Facts) -> Vec<Outcome> {
         all.truncate(1);
         all[0].result = "Several services are declared dead although they are alive.".to_string();
     }
+    all.extend(facts.alarms.iter().find_map(|alarm| failed_failover(facts, alarm)));
     let alerts = facts.settings.watched().filter_map(|service| harmless_alert(facts, service));
     all.extend(alerts.take(NAMED_MAX));
     all.extend(facts.outages.iter().filter_map(|outage| of_outage(facts, outage)));
@@ -28,10 +29,11 @@ pub(super) fn outcomes(facts: &Facts) -> Vec<Outcome> {
         all.extend(facts.settings.watched().filter_map(|service| at_the_end(facts, service)));
     }
     if all.is_empty() {
-        let last = facts.run.trace.last();
-        let calm = Outcome::new(last, "Every service keeps running, and keeps its clients.");
-        all.push(calm.because(outage_among(facts, &[MONITOR], 0, last).unwrap_or_default()));
+        let calm = "Every service keeps running, and keeps its clients.";
+        all.push(Outcome::new(facts.run.trace.last(), calm));
     }
+    let end = facts.outages.iter().find(|it| it.node == MONITOR && it.to == NEVER);
+    all.extend(end.map(|it| Outcome::new(it.from, "No further crash can be detected.")));
     all
 }
 
@@ -85,6 +87,20 @@ fn false_alarm(facts: &Facts, alarm: &Alarm) -> Option<Outcome> {
     Some(Outcome::new(alarm.at, result).because(cause))
 }
 
+/// Returns the outcome of a false alarm whose restart the standby does not cover.
+fn failed_failover(facts: &Facts, alarm: &Alarm) -> Option<Outcome> {
+    let Alarm { service, at, .. } = *alarm;
+    let restart = facts.restart(service, at)?;
+    let back =
+        facts.first(restart, &|by, it| by == service && matches!(it, Note::Started { .. }))?;
+    let is_covered = facts.is_on_standby(service, at) || facts.is_on_standby(service, back);
+    let is_false = !matches!(facts.cause(alarm), Cause::Outage(Trouble::Crash));
+    let cause = obstacle(facts, FAILOVER, at, back);
+    let is_hindered = facts.settings.action == Action::Failover && !cause.is_empty();
+    let result = format!("The clients of {} get no answers while it restarts.", name(service));
+    (is_false && is_hindered && !is_covered).then(|| Outcome::new(back, result).because(cause))
+}
+
 /// Returns the first alert about `of` that a heartbeat ends before it has consequences.
 fn harmless_alert(facts: &Facts, of: NodeId) -> Option<Outcome> {
     let at = facts.first(0, &|_, note| {
@@ -114,13 +130,15 @@ fn of_crash(facts: &Facts, crash: &Outage) -> Option<Outcome> {
     let settings = facts.settings;
     let service = name(crash.node);
     if facts.is_on_standby(crash.node, crash.from) {
-        let result = format!("{service} crashes while the standby has its clients.");
-        return Some(Outcome::new(crash.from, result));
+        let result = format!("The clients of {service} do not notice its crash.");
+        return Some(Outcome::new(crash.from, result).because("The standby already has them."));
     }
     let back = facts
         .first(crash.from, &|by, note| by == crash.node && matches!(note, Note::Started { .. }));
     let moved = facts.moved(crash.node, Site::Standby, crash.from);
     let Some(moved) = moved.filter(|moved| *moved < back.unwrap_or(NEVER)) else {
+        // Without the gateway, a new instance does not help them either.
+        let back = back.filter(|back| facts.trouble(GATEWAY, *back, *back).is_none());
         let result = format!("The clients of {service} get no answers until it runs again.");
         return Some(
             Outcome::new(back?, result).because(why_no_failover(facts, crash.from, back?)),
@@ -130,7 +148,7 @@ fn of_crash(facts: &Facts, crash: &Outage) -> Option<Outcome> {
     let usual = facts.limit(&Gaps::around(settings.heartbeat)).0 + settings.delay.times(10).0;
     let when = if wait.0 > usual { "unusually late" } else { "in the usual time" };
     let result = format!("The standby takes over from the crashed {service} {when}.");
-    let cause = format!("The clients have had no answers for {}.", seconds(wait));
+    let cause = format!("That leaves its clients without answers for {}.", seconds(wait));
     Some(Outcome::new(moved, result).because(cause))
 }
 
@@ -143,10 +161,13 @@ fn why_no_failover(facts: &Facts, from: u32, to: u32) -> String {
 
 /// Returns the outcome of a pause that causes no alarm.
 fn of_pause(facts: &Facts, pause: &Outage) -> Option<Outcome> {
-    let (heard, _) = facts.next_heartbeat_of(pause.node, pause.to)?;
+    let is_unwatched = pause.to != NEVER && facts.trouble(MONITOR, pause.to, pause.to).is_some();
+    let heard = facts.next_heartbeat_of(pause.node, pause.to).map(|(event, _)| event);
+    let heard = heard.or(is_unwatched.then_some(pause.to))?;
     let is_spared = facts.alarm_about(pause.node, pause.from).is_none_or(|alarm| alarm.at > heard);
     let result = format!("{} keeps its clients, who wait out its pause.", name(pause.node));
-    is_spared.then(|| Outcome::new(heard, result))
+    let luck = "By luck, the monitor is out of action and cannot declare it dead.";
+    is_spared.then(|| Outcome::new(heard, result).because(if is_unwatched { luck } else { "" }))
 }
 
 /// Returns the state of a service's clients at the end of the run, unless it is normal.
@@ -165,7 +186,7 @@ fn at_the_end(facts: &Facts, service: NodeId) -> Option<Outcome> {
         it.node == service && it.to == NEVER && facts.run.trace.record(it.from).notes.is_empty()
     };
     let cause = if facts.outages.iter().any(is_down) {
-        "Its machine does not respond, so no new instance can start.".to_string()
+        "No new instance can start on the crashed machine.".to_string()
     } else {
         obstacle(facts, &[ORCHESTRATOR, MONITOR, GATEWAY], moved, last)
     };

@@ -195,6 +195,6 @@ fn reply_first(run: &Run, read: &Request) -> String {
 fn offer_two_writes(run: &Run, story: &mut Telling) {
     story.offer(TWO_WRITES);
     if let Some(last) = story.parts.last_mut().filter(|_| !is_original(run.settings)) {
-        last.say("The next part has the original settings.");
+        last.say("The last example has the original settings.");
     }
 }

@@ -2,7 +2,7 @@
 
 use super::decision;
 use crate::engine::algorithm::Line;
-use crate::kit::words::capitalize;
+use crate::kit::words::{capitalize, counted};
 use crate::lesson::telling::{Question, Telling};
 use crate::live::duration;
 use crate::scene::step_card::{ALL_VOTES, CHECK, PHASE_ONE, PROMISE, TOO_LITTLE};
@@ -99,7 +99,11 @@ fn every_vote(story: &mut Telling, lesson: &TwoPhaseCommit, votes: &Votes, count
         Tally::AllYes => {
             let action = match lesson.variant {
                 Variant::ThreePhase => "writes PRECOMMIT (“all voted yes”) to its log",
-                _ if lesson.is_replicated() => "proposes [[COMMIT]] to its backups",
+                _ if lesson.is_replicated() => {
+                    let backups = counted(usize::from(lesson.coordinators) - 1, "backup");
+                    part.say(format!("This run gives the coordinator {backups}."));
+                    "proposes [[COMMIT]] to every backup"
+                }
                 _ => "writes [[COMMIT]] to its log",
             };
             let all = all(lesson);

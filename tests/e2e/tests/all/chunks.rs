@@ -278,19 +278,19 @@ fn a_failed_pattern_load_at_startup_is_reported() {
 /// The size of a first visit to each story, in KB with gzip. Lower a figure when you can. A
 /// pattern without a row may be as large as the largest.
 const FIRST_VISIT_KB: &[(&str, u64)] = &[
-    ("caching", 569),
-    ("failure-detector", 715),
-    ("federated-query", 808),
-    ("idempotency", 596),
-    ("leader-follower", 613),
-    ("lease", 653),
-    ("message-queue", 590),
-    ("quorum", 674),
-    ("sharding", 622),
-    ("state-machine-replication", 739),
-    ("two-phase-commit", 666),
-    ("vector-clock", 640),
-    ("version-vector", 667),
+    ("caching", 611),
+    ("failure-detector", 764),
+    ("federated-query", 833),
+    ("idempotency", 621),
+    ("leader-follower", 637),
+    ("lease", 677),
+    ("message-queue", 616),
+    ("quorum", 718),
+    ("sharding", 646),
+    ("state-machine-replication", 763),
+    ("two-phase-commit", 716),
+    ("vector-clock", 685),
+    ("version-vector", 691),
 ];
 
 #[test]

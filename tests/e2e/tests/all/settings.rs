@@ -138,8 +138,9 @@ fn a_changed_chapter_keeps_its_part_after_a_reload_and_leads_on() {
     page.click("[data-test=key-r-1]");
     page.wait_until("the address", "location.hash.includes('note=chapter.2')");
     page.reload();
-    page.wait_text("[data-test=beat-count]", "Part 8 of 9");
+    page.wait_text("[data-test=beat-count]", "Part 7 of 8");
     page.wait_text(".telling h2", "The read repairs old copies");
+    page.click("[data-test=beat-next]");
     page.wait_text("[data-test=own-settings]", "its own settings");
 }
 

@@ -68,7 +68,8 @@ pub struct Outcome {
     /// The result, such as "Ana gets no page." Runs are compared by this, so it leaves out times
     /// and nodes that make no difference to anyone.
     pub result: String,
-    /// The cause that the run records, or other circumstances. May be empty.
+    /// The cause that the run records, which the session may join to the result with "because". A
+    /// sentence that starts with "It", "This" or "That" is a remark, and stays apart. May be empty.
     pub cause: String,
 }
 

@@ -232,7 +232,9 @@ impl Session {
         match before.actions_sentence() {
             Some(sentence) => aside.push_str(&sentence),
             None if self.has_other_script(&before.link) => {
-                aside.push_str(" The chapter's requests and faults were adjusted to fit.");
+                aside.push_str(
+                    " The chapter's requests, faults or delays were adjusted to show this.",
+                );
             }
             None => {}
         }

@@ -179,7 +179,7 @@ fn arrives_too_late(facts: &Facts, story: &mut Telling, delay: &Delay) {
     if peak < PHI_TENTHS.1 as f64 {
         let lowest = level(peak as u32 + 1);
         part.say(format!(
-            "φ never quite reached {lowest}. With a failover threshold of {lowest} or more, the \
+            "φ had risen to almost {lowest}. With a failover threshold of {lowest} or more, the \
              monitor would have waited for it."
         ));
     } else {

@@ -11,7 +11,7 @@
 //! 4. The part that shows an answer writes the question, which the part before it then asks.
 //! 5. An id names a part's role, whatever the outcome, so that the reader keeps their place.
 //! 6. Offer a further run only if its problem occurred.
-//! 7. Keep amounts and durations out of titles, questions, options and focus. See [`label`].
+//! 7. Keep amounts and durations out of titles, questions, options and focus. See `label`.
 
 mod label;
 mod part;

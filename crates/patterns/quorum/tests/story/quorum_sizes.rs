@@ -68,9 +68,9 @@ fn the_read_misses_a_confirmed_write_exactly_when_the_quorums_need_not_overlap()
             let changes = advice(part(&session, "choose-quorums"));
             assert!(!changes.is_empty(), "{link}");
             for (name, value) in changes {
-                let mended = set(&session, name, value);
-                assert!(is_confirmed(&mended.trace), "{}", mended.link);
-                assert_eq!(answers(&mended.trace), [true], "{}", mended.link);
+                let safer = set(&session, name, value);
+                assert!(is_confirmed(&safer.trace), "{}", safer.link);
+                assert_eq!(answers(&safer.trace), [true], "{}", safer.link);
             }
         }
     }
@@ -107,12 +107,12 @@ fn the_remedies_of_the_last_chapter_keep_the_allergy_visible() {
             continue;
         }
         let remedy = part(&session, "write-back-first");
-        let mended = match advice(remedy)[..] {
+        let safer = match advice(remedy)[..] {
             [(name, value)] => set(&session, name, value),
             _ => open(remedy.runs[0].1),
         };
-        assert_eq!(answers(&mended.trace), [true, true], "{n} {r} {w}: {}", mended.link);
-        assert!(mended.chapter().is_some_and(|(_, telling)| telling.fits), "{}", mended.link);
+        assert_eq!(answers(&safer.trace), [true, true], "{n} {r} {w}: {}", safer.link);
+        assert!(safer.chapter().is_some_and(|(_, telling)| telling.fits), "{}", safer.link);
     }
 }
 

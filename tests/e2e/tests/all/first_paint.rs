@@ -182,6 +182,8 @@ fn an_open_fold_and_the_keyboard_focus_are_kept() {
     let site = Site::with_first_paint("#/quorum");
     site.page.click(".first-paint .more-detail summary");
     site.page.press(Key::Tab);
+    site.page.wait_text(".first-paint .steps :focus", "Back");
+    site.page.press(Key::Tab);
     site.page.wait_for(&format!("{NEXT}:focus"));
     site.release();
     assert_eq!(site.page.count(".more-detail[open]"), 1);

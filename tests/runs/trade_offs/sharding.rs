@@ -30,9 +30,11 @@ fn a_small_step_of_virtual_nodes_claims_no_luck() {
 }
 
 #[test]
-fn a_ring_saves_no_moves_while_no_cart_is_handed_off() {
+fn a_ring_changes_fewer_owners_also_while_no_cart_is_handed_off() {
     let rows = subject("sharding").rows("off=hand-off", "placement", "mod", "ring");
-    assert!(rows[0].starts_with("Nothing while"), "{rows:?}");
+    assert!(rows[0].contains("owner of **only 1 in 4 carts**"), "{rows:?}");
+    let rows = subject("sharding").rows("off=hand-off", "placement", "ring", "mod");
+    assert!(rows[1].contains("owner of **3 in 4 carts**"), "{rows:?}");
 }
 
 #[test]

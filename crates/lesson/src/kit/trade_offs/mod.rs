@@ -89,3 +89,9 @@ pub struct Happening {
 pub fn has_fact(trace: &Trace, event: u32, id: &str) -> bool {
     trace.record(event).notes.iter().any(|note| note.fact == id)
 }
+
+/// Whether `event` is the first to break the guarantee with this id.
+#[doc(hidden)]
+pub fn breaks(trace: &Trace, event: u32, id: &str) -> bool {
+    trace.record(event).breaks.iter().any(|index| trace.verdicts[*index as usize].name == id)
+}

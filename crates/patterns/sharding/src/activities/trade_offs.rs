@@ -4,11 +4,13 @@
 //! How evenly one ring spreads its carts is partly luck. So the direction of such an effect comes
 //! from the settings, and its runs use a typical seed.
 
+use crate::engine::algorithm::{Line, RULES};
 use crate::kit::names::letter;
 use crate::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting, Source,
     TradeOffs, Unit, has_fact,
 };
+use crate::lesson::algorithm::off;
 use crate::lesson::{Value, Values};
 use crate::run::Trace;
 
@@ -172,7 +174,17 @@ fn placement(change: &Change<'_>) -> Effects {
     let uneven = on_average("less", values);
     let (better, worse) = if is_mod { (Some(even), None) } else { (None, Some(&*uneven)) };
     let spreads = seeds.iter().map(|seed| spread(*seed, better, worse));
-    Effects::of([moves].into_iter().chain(spreads))
+    let effects = Effects::of([moves].into_iter().chain(spreads));
+    if !off::<Line>(&RULES, values).meets(Line::HandOff.into()) {
+        return effects;
+    }
+    // No cart moves, but the placement still decides how many get an owner that lacks them.
+    let join = "On average, a join changes the owner of";
+    if is_mod {
+        effects.or_price(format!("{join} **{old} in {all} carts**, not 1 in {all}."))
+    } else {
+        effects.or_gain(format!("{join} **only 1 in {all} carts**, not {old} in {all}."))
+    }
 }
 
 fn placement_picture(_: &Values) -> Picture {

@@ -2,11 +2,14 @@
 //! the pictures of **All values**. The runs replace gossip with syncs at fixed times, so that
 //! nothing in them is random.
 
+use crate::VectorClocks;
+use crate::checks::guarantees::{COMPLETE, NO_MORE};
+use crate::checks::history::expected_likes;
 use crate::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting, Source,
-    TradeOffs, Unit,
+    TradeOffs, Unit, breaks,
 };
-use crate::lesson::{Value, Values, pluralize};
+use crate::lesson::{Shot, Value, Values, pluralize};
 use crate::run::Trace;
 use crate::settings::USERS;
 
@@ -17,13 +20,9 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("users", users, users_picture).input(),
     ],
     happenings: &[
+        Happening { is_at: loses_a_like, happens: "a like is lost", absent: "no like is lost" },
         Happening {
-            is_at: |trace, event| is_told(trace, event, "lost"),
-            happens: "a like is lost",
-            absent: "no like is lost",
-        },
-        Happening {
-            is_at: |trace, event| is_told(trace, event, "twice"),
+            is_at: |trace, event| breaks(trace, event, NO_MORE),
             happens: "a like is counted twice",
             absent: "no like is counted twice",
         },
@@ -34,8 +33,15 @@ const LIKES: Unit = Unit::Count("like", "likes");
 const AT_ONCE: &str = "Users B and C like the post on different servers, which then sync.";
 const DOUBLE_CLICK: &str = "User B clicks Like twice, and the servers sync.";
 
-fn is_told(trace: &Trace, event: u32, part: &str) -> bool {
-    trace.beats.iter().any(|it| it.name == part && it.at == Some(event))
+/// Whether this is the first event after which a server has heard of every like, and shows too few.
+fn loses_a_like(trace: &Trace, event: u32) -> bool {
+    let shows_too_few = |settings: &VectorClocks, shot: &Shot<'_, VectorClocks>| {
+        let expected = expected_likes(settings, shot.world);
+        let given = shot.world.history().given();
+        let mut posts = shot.world.nodes().map(|(_, node)| &node.feed.post);
+        posts.any(|post| post.clock.counts().covers(given) && post.likes.count() < expected)
+    };
+    breaks(trace, event, COMPLETE) && trace.with_shot(event, shows_too_few) == Some(true)
 }
 
 /// Returns the query that plays `rounds`. Each begins when the messages of the last have arrived.

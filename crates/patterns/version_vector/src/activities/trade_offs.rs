@@ -2,10 +2,11 @@
 //! the pictures of **All values**. In these runs, warehouses sync at fixed times and not on a
 //! timer, so nothing is random.
 
+use crate::checks::guarantees::KEEPS;
 use crate::kit::names::letter;
 use crate::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting,
-    TradeOffs, Unit, has_fact,
+    TradeOffs, Unit, breaks, has_fact,
 };
 use crate::lesson::{Value, Values, pluralize};
 
@@ -19,7 +20,7 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     ],
     happenings: &[
         Happening {
-            is_at: |trace, at| trace.beats.iter().any(|it| (it.name, it.at) == ("lost", Some(at))),
+            is_at: |trace, event| breaks(trace, event, KEEPS),
             happens: "a write is lost",
             absent: "no write is lost",
         },

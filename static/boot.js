@@ -186,6 +186,7 @@
   // Patterns may be apart from the engine, each in a file (xtask/src/chunks.rs): then the page has
   // a list of [address, size] by name. They share the engine's memory, and all need "common";
   // the challenges and what is no pattern need "later", too, and "a-b" needs "a" if there is one.
+  // A pattern's adaptive story needs only that pattern.
   const CHUNKS = new Map(JSON.parse(find('meta[name=chunks]')?.content ?? '[]'));
   const chunks = new Map();
   const arrived = new Set();
@@ -212,7 +213,8 @@
   async function bring(name) {
     if (has(name)) return;
     const parent = name.replace(/-[a-z]+$/, '');
-    const shared = isPattern(name) ? ['common'] : ['common', 'later', parent].filter(isChunk);
+    const later = name.endsWith('-adaptive') ? [] : ['later'];
+    const shared = isPattern(name) ? ['common'] : ['common', ...later, parent].filter(isChunk);
     await Promise.all([...shared, name].filter((it) => CHUNKS.has(it)).map(chunk));
     for (const part of [...shared, name]) arrived.add(part);
   }

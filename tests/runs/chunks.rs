@@ -48,11 +48,56 @@ fn a_chunk_provides_its_functions_only_once_it_has_loaded() {
 fn a_link_opens_and_becomes_an_item_with_its_chunks_alone() {
     let catalog = catalog();
     for link in catalog.iter().flat_map(links) {
-        let (session, item) = with_only(Session::chunks_for(&link), || {
-            (Session::open(&catalog, link.clone()), Item::from_link(&catalog, link.clone()))
-        });
+        let mut chunks = Session::chunks_for(&link);
+        let item = with_only(chunks.clone(), || Item::from_link(&catalog, link.clone()));
+        chunks.extend(with_only(chunks.clone(), || Session::story_chunks_for(&catalog, &link)));
+        let session = with_only(chunks, || Session::open(&catalog, link.clone()));
         assert!(session.is_some(), "{link}");
         assert_eq!(item, Item::from_link(&catalog, link));
+    }
+}
+
+#[test]
+#[should_panic(expected = "was needed before it had loaded")]
+fn a_run_outside_the_chapters_does_not_open_without_its_adaptive_story() {
+    let link = Link::parse("quorum?w=2");
+    with_only(Session::chunks_for(&link), || Session::open(&catalog(), link));
+}
+
+#[test]
+fn a_chapter_reads_the_same_without_the_adaptive_story() {
+    let catalog = catalog();
+    let read = |link: &Link| {
+        let session = Session::open(&catalog, link.clone()).unwrap();
+        (session.cursor, session.printed_story(), session.trace.digest())
+    };
+    for lesson in catalog.iter() {
+        let name = lesson.about().name;
+        for (number, chapter) in (1..).zip(lesson.storyboard().unwrap().chapters) {
+            let lossy = chapter.link(name).with_param("loss", Some("10"));
+            for link in [chapter.link(name), lossy.with_origin(Some(format!("chapter.{number}")))] {
+                assert_eq!(Session::story_chunks_for(&catalog, &link), [""; 0], "{link}");
+                assert_eq!(with_only(vec![name.to_string()], || read(&link)), read(&link));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_federated_query_opens_at_its_first_adaptive_part_also_without_that_story() {
+    let lesson = catalog().get("federated-query").unwrap();
+    let mut queries: Vec<&str> = lesson.presets().iter().map(|it| it.query).collect();
+    queries.extend(["do=0.crash.E", "do=0.crash.M", "loss=50", "formats=changed", "skip=all"]);
+    for query in queries {
+        for central in ["on", "off"] {
+            let link = Link::parse(&format!("federated-query?{query}"));
+            let link = link.with_param("centralised", Some(central));
+            let parts = lesson.run_within(&link, 150).beats;
+            let first = parts.iter().filter(|it| it.name != "ending").find_map(|it| it.at);
+            let silent = with_only(Session::chunks_for(&link), || lesson.run_within(&link, 150));
+            assert!(silent.beats.is_empty());
+            assert_eq!(silent.opening, first.unwrap_or(0), "{link}");
+        }
     }
 }
 

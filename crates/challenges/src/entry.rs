@@ -11,6 +11,7 @@ fn erased() -> &'static dyn AnyLesson {
     static LESSON: &dyn AnyLesson = &Entry::<Scripted>::with_parts(
         Scripted::begin_check,
         play,
+        || Some(crate::run::recorder::derive::<Scripted>),
         <FreePlay as Play<Scripted>>::SETUP,
         <FreePlay as Play<Scripted>>::FAULTS,
     );

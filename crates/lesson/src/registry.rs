@@ -84,8 +84,8 @@ const fn strip_prefix<'t>(text: &'t str, prefix: &str) -> Option<&'t str> {
 /// model checker are compiled once, in the pattern's crate. The optional second argument is the
 /// pattern's free play.
 ///
-/// In the page, the pattern is a chunk that is named after its crate. Its model checks and its free
-/// play are two more.
+/// In the page, the pattern is a chunk that is named after its crate. Its model checks, its free
+/// play and its adaptive story are three more.
 #[macro_export]
 macro_rules! entry_point {
     ($pattern:ty) => {
@@ -101,6 +101,7 @@ macro_rules! entry_point {
                     &$crate::lesson::Entry::<Pattern>::with_parts(
                         prove,
                         play,
+                        || ADAPTIVE.get(),
                         <$play as $crate::live::Play<Pattern>>::SETUP,
                         <$play as $crate::live::Play<Pattern>>::FAULTS,
                     );
@@ -119,6 +120,13 @@ macro_rules! entry_point {
             $crate::split_point!(
                 concat!(env!("CARGO_CRATE_NAME"), "_live"),
                 fn play() -> $crate::live::Engine = $crate::live::engine::<Pattern, $play>
+            );
+
+            type Derive = fn(&$crate::link::Link, u32) -> $crate::run::IncrementalRun;
+            const ADAPTIVE: $crate::split::Chunk<Derive> = $crate::chunk!(
+                concat!(env!("CARGO_CRATE_NAME"), "_adaptive"),
+                Derive,
+                $crate::run::recorder::derive::<Pattern>
             );
 
             fn begin_check(check: &$crate::lesson::Check) -> Box<dyn $crate::lesson::Checking> {

@@ -104,7 +104,7 @@ impl App {
 
     /// Sends `action` again once its code has loaded, unless the user has moved on by then.
     fn postpone(&mut self, action: Action) {
-        let needed = chunks::of_action(&action);
+        let needed = chunks::of_action(&self.catalog, &action);
         let wait = Wait::new(needed, self.send.reform(move |()| action.clone()));
         self.postponed.push((self.moment(), wait));
     }
@@ -152,7 +152,7 @@ impl Component for App {
             Msg::Do(_) if self.loading.is_some() => false,
             // Free play's clock waits while a changed run is computed.
             Msg::Do(Action::Advance(_)) if self.pending.is_some() || self.is_clock_stale => false,
-            Msg::Do(action) if !chunks::are_loaded(&chunks::of_action(&action)) => {
+            Msg::Do(action) if !chunks::are_loaded(&chunks::of_action(&self.catalog, &action)) => {
                 self.postpone(action);
                 false
             }

@@ -37,7 +37,7 @@ pub fn when_ready(on_ready: fn(Catalog)) {
     // The user can follow links on the static page, so the address may have changed by the time
     // loading is done. Each wait therefore starts over.
     let start_over = Callback::from(move |()| when_ready(on_ready));
-    let needed = chunks::of_run(&link);
+    let needed = chunks::of_session(&catalog, &link);
     if !are_loaded(&needed) {
         return Wait::new(needed, start_over).forget();
     }
@@ -78,7 +78,7 @@ impl App {
         match &self.route {
             Route::Lesson(session)
                 if session.link.pattern == link.pattern
-                    && are_loaded(&chunks::of_run(&link))
+                    && are_loaded(&chunks::of_session(&self.catalog, &link))
                     && !tab().is_changing() =>
             {
                 let open = Action::Open(Box::new(self.catalog.normalize(code::completed(link))));
@@ -94,7 +94,7 @@ impl App {
     pub(super) fn open(&mut self, ctx: &Context<App>, link: Link) {
         (self.pending, self.loading) = (None, None);
         let link = self.catalog.resolve_alias(link);
-        let needed = chunks::of_run(&link);
+        let needed = chunks::of_session(&self.catalog, &link);
         if !are_loaded(&needed) {
             let on_change = ctx.link().callback(|_| Msg::Download);
             let wait = Wait::watched(needed, Place::InView, Urgency::Now, on_change);

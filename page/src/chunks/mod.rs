@@ -4,7 +4,7 @@
 //! A development build is one file, but withholds each chunk until it is asked for. A call that
 //! comes too early therefore stops both pages, with the same message.
 //!
-//! The chunk `later` loads with every chunk except a pattern's story. It has small views, and the
+//! The chunk `later` loads with every chunk except a pattern's stories. It has small views, and the
 //! code behind `crates/session/src/reducer/on_demand.rs`. `static/boot.js` prefetches the likeliest
 //! chunks one at a time. The service worker then stores all files, the smallest first.
 
@@ -13,6 +13,7 @@ mod wait;
 
 use crate::browser::hash;
 use crate::{code, free_play};
+use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::live::is_live;
 use patternscope::session::{Action, Session, SharedView};
@@ -83,10 +84,20 @@ pub fn of_run(link: &Link) -> Vec<String> {
     chunks
 }
 
+/// Returns the chunks that a session of `link` needs. The list may grow once those of its run have
+/// loaded, so ask again after a wait.
+pub fn of_session(catalog: &Catalog, link: &Link) -> Vec<String> {
+    let mut chunks = of_run(link);
+    if are_loaded(&chunks) {
+        chunks.extend(Session::story_chunks_for(catalog, link));
+    }
+    chunks
+}
+
 /// Returns the chunks that `action` needs, besides those of the open run.
-pub fn of_action(action: &Action) -> Vec<String> {
+pub fn of_action(catalog: &Catalog, action: &Action) -> Vec<String> {
     match action {
-        Action::Open(link) => of_run(link),
+        Action::Open(link) => of_session(catalog, link),
         action => action.chunks(),
     }
 }

@@ -4,6 +4,7 @@
 mod download;
 mod pictures;
 
+use crate::chunks::Wait;
 use patternscope::draw::Room;
 use patternscope::export::json::WithQuestions;
 use patternscope::export::mermaid::{self, mermaid};
@@ -57,19 +58,30 @@ pub fn save(session: &Session, format: Format, notify: Callback<String>) {
             }
             return save_drawing(name, &scene(session, sheet), sheet, notify);
         }
-        Format::Json => {
-            // The session's trace has the story as the page tells it. Run the link again, so that
-            // the JSON equals the command line's output.
-            let plain = if trace.live().is_none() { catalog().run(link) } else { None };
-            let text =
-                serde_json::to_string(&WithQuestions::new(link, plain.as_ref().unwrap_or(trace)));
-            ("application/json", text.unwrap_or_default())
-        }
+        Format::Json => return save_json(session.clone(), name, notify),
         Format::Mermaid => ("text/plain", mermaid(link, trace)),
         Format::Shiviz => ("text/plain", shiviz(trace)),
     };
-    let saved = blob(mime, &text).and_then(|blob| download(&name, &blob));
-    notify.emit(status_message(&name, saved.is_ok()));
+    save_and_report(&name, mime, &text, &notify);
+}
+
+/// Saves the command line's output. The session's trace has the story as the page tells it, so the
+/// link runs again, once its adaptive story has loaded.
+fn save_json(session: Session, name: String, notify: Callback<String>) {
+    let needed = vec![Session::adaptive_chunk(&session.link.pattern)];
+    let save = move |()| {
+        let Session { link, trace, .. } = &session;
+        let plain = if trace.live().is_none() { catalog().run(link) } else { None };
+        let text =
+            serde_json::to_string(&WithQuestions::new(link, plain.as_ref().unwrap_or(trace)));
+        save_and_report(&name, "application/json", &text.unwrap_or_default(), &notify);
+    };
+    Wait::new(needed, save.into()).forget();
+}
+
+fn save_and_report(name: &str, mime: &str, text: &str, notify: &Callback<String>) {
+    let saved = blob(mime, text).and_then(|blob| download(name, &blob));
+    notify.emit(status_message(name, saved.is_ok()));
 }
 
 /// Returns a warning if this run's Mermaid export is too large.

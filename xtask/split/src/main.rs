@@ -14,6 +14,9 @@
 //! <name>_live.wasm    code that only a pattern's free play needs; loaded with <name>.wasm
 //! ```
 //!
+//! `<name>_adaptive.wasm` has a pattern's adaptive story. It needs `<name>.wasm`, but not
+//! `later.wasm`.
+//!
 //! src/split.rs declares each split point as an import and an export, under names that
 //! `wasm_split_cli_support` recognizes. The linker keeps relocations (`--emit-relocs`). The
 //! splitter follows these relocations to find the functions and data that each split point needs.
@@ -122,7 +125,7 @@ fn target_modules<'n>(users: &[&'n str], patterns: &[&str], is_constant: bool) -
     let modules: Vec<&str> = users.iter().copied().filter(|user| !is_covered(user)).collect();
     if is_constant || modules.len() == 1 {
         modules
-    } else if modules.iter().any(|module| patterns.contains(module)) {
+    } else if modules.iter().any(|module| is_story(module, patterns)) {
         vec![COMMON]
     } else {
         vec![LATER]
@@ -134,7 +137,15 @@ fn loads_with(chunk: &str, other: &str, patterns: &[&str]) -> bool {
     if chunk == LATER || patterns.contains(&chunk) {
         return false;
     }
-    other == LATER || chunk.rsplit_once('_').is_some_and(|(parent, _)| parent == other)
+    if other == LATER {
+        return !is_story(chunk, patterns);
+    }
+    chunk.rsplit_once('_').is_some_and(|(parent, _)| parent == other)
+}
+
+/// Whether `chunk` has a pattern's chapters or its adaptive story.
+fn is_story(chunk: &str, patterns: &[&str]) -> bool {
+    patterns.contains(&chunk.strip_suffix("_adaptive").unwrap_or(chunk))
 }
 
 /// The module that is loaded after the main module and before all others.
@@ -164,6 +175,9 @@ mod tests {
             (["lease", "quorum_checks"], false, "common"),
             (["later", "lease"], false, "common"),
             (["later", "lease"], true, "later lease"),
+            (["lease_adaptive", "lease"], false, "lease"),
+            (["later", "lease_adaptive"], true, "later lease_adaptive"),
+            (["later", "lease_adaptive"], false, "common"),
         ] {
             let found = target_modules(&users, &["lease", "quorum"], is_constant);
             assert_eq!(found.join(" "), modules, "{users:?}");

@@ -23,7 +23,7 @@ use crate::link::params::{Params, Values};
 use crate::live::{self, Button, Engine, FaultName, Plain, Setup};
 use crate::run::IncrementalRun;
 use crate::run::limits::EVENTS_MAX;
-use crate::run::recorder::{MEASURED_S, initial_verdicts};
+use crate::run::recorder::{MEASURED_S, derive, derive_with, initial_verdicts};
 use crate::run::trace::{Trace, Verdict};
 use crate::run::trial::Trial;
 use crate::sim::time::NodeId;
@@ -57,6 +57,12 @@ pub trait AnyLesson: Sync {
     #[doc(hidden)]
     fn story(&self) -> Option<&'static dyn AnyStory> {
         None
+    }
+    /// Whether runs have their [adaptive story](Lesson::beats). In the page, they lack it until
+    /// its chunk has loaded.
+    #[doc(hidden)]
+    fn has_loaded_adaptive_story(&self) -> bool {
+        true
     }
     /// Returns the [lines that story parts are about](Lesson::part_lines).
     #[doc(hidden)]
@@ -196,12 +202,15 @@ pub trait AnyLesson: Sync {
     fn with_trial(&self, _link: &Link, _events: u32, _visit: &mut dyn FnMut(&mut dyn Trial)) {}
 }
 
+type Derive = fn(&Link, u32) -> IncrementalRun;
 type FaultCommands = &'static [(&'static str, FaultName)];
 
 /// The adapter that implements [`AnyLesson`] for the lesson `L`.
 pub struct Entry<L> {
     begin_check: fn(&Check) -> Box<dyn Checking>,
     engine: fn() -> Engine,
+    /// Returns the recorder that tells the adaptive story, once it has loaded.
+    narrating: fn() -> Option<Derive>,
     faults: FaultCommands,
     /// The constants of free play.
     setup: Setup,
@@ -217,18 +226,31 @@ impl<L: Lesson> Entry<L> {
     /// Creates an adapter that starts checks with `begin_check`. This lets the page load the model
     /// checker on demand.
     pub const fn with_checker(begin_check: fn(&Check) -> Box<dyn Checking>) -> Entry<L> {
-        Entry::with_parts(begin_check, live::engine::<L, Plain>, Plain::CONSTANTS, &[])
+        let narrating = || Some(derive::<L> as Derive);
+        Entry::with_parts(begin_check, live::engine::<L, Plain>, narrating, Plain::CONSTANTS, &[])
     }
 
-    /// Creates an adapter with the pattern's own free play, whose code can also load on demand.
+    /// Creates an adapter with the pattern's own free play. That and the adaptive story can also
+    /// load on demand.
     #[doc(hidden)]
     pub const fn with_parts(
         begin_check: fn(&Check) -> Box<dyn Checking>,
         engine: fn() -> Engine,
+        narrating: fn() -> Option<Derive>,
         setup: Setup,
         faults: FaultCommands,
     ) -> Entry<L> {
-        Entry { begin_check, engine, faults, setup, lesson: PhantomData }
+        Entry { begin_check, engine, narrating, faults, setup, lesson: PhantomData }
+    }
+
+    fn derive_within(&self, link: &Link, events: u32) -> IncrementalRun {
+        if live::is_live(link) {
+            return ((self.engine)().derive)(link, events);
+        }
+        match (self.narrating)() {
+            Some(derive) => derive(link, events),
+            None => derive_with::<L>(link, events, None),
+        }
     }
 
     /// Measures a live run. Without a time in `link`, the run goes on well beyond its last action.
@@ -278,6 +300,10 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn story(&self) -> Option<&'static dyn AnyStory> {
         Some(L::story()?)
+    }
+
+    fn has_loaded_adaptive_story(&self) -> bool {
+        (self.narrating)().is_some()
     }
 
     fn part_lines(&self) -> &'static [(&'static str, &'static str)] {
@@ -357,10 +383,7 @@ impl<L: Lesson> AnyLesson for Entry<L> {
     }
 
     fn derive(&self, link: &Link) -> IncrementalRun {
-        if live::is_live(link) {
-            return ((self.engine)().derive)(link, EVENTS_MAX);
-        }
-        crate::run::recorder::derive::<L>(link, EVENTS_MAX)
+        self.derive_within(link, EVENTS_MAX)
     }
 
     fn measure(&self, link: &Link) -> Measured {
@@ -385,10 +408,7 @@ impl<L: Lesson> AnyLesson for Entry<L> {
     }
 
     fn run_within(&self, link: &Link, events: u32) -> Trace {
-        if live::is_live(link) {
-            return ((self.engine)().derive)(link, events).finish();
-        }
-        crate::run::recorder::record_within::<L>(link, events)
+        self.derive_within(link, events).finish()
     }
 
     fn play_setup(&self) -> Setup {

@@ -271,7 +271,8 @@ pub trait Lesson: Protocol {
         None
     }
 
-    /// Returns the declarations that keep the chapters' texts under other settings.
+    /// Returns the declarations that keep the texts of static chapters under other settings. A new
+    /// pattern implements [`story`](Self::story) instead.
     fn retellings() -> Retellings {
         Self::story().map_or(Retellings::NONE, Story::retellings)
     }
@@ -320,6 +321,13 @@ pub trait Lesson: Protocol {
         false
     }
 
+    /// Whether a part that can be the story's first is told at `moment`. The page runs the chapters
+    /// of [`story`](Self::story) without the [adaptive story](Self::beats), so a pattern that has
+    /// them and [opens with its story](Self::opens_with_story) must implement this.
+    fn begins_story(&self, _moment: &Moment<'_, Self>) -> bool {
+        false
+    }
+
     /// Whether the story can begin without `node`. If so, the stage hides the node until the first
     /// event that involves it.
     fn joins_later(&self, _node: NodeId) -> bool {
@@ -339,9 +347,8 @@ pub trait Lesson: Protocol {
         Self::story().map(Story::storyboard)
     }
 
-    /// Returns the chapters as functions of their runs. This replaces `storyboard`, `retellings`
-    /// and `chapter_script`.
-    #[doc(hidden)]
+    /// Returns the chapters as functions of their runs, from which
+    /// [`storyboard`](Self::storyboard) and [`retellings`](Self::retellings) then follow.
     fn story() -> Option<&'static Story<Self>> {
         None
     }

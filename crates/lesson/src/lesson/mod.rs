@@ -31,7 +31,6 @@ pub mod story;
 pub mod storyboard;
 pub mod study;
 pub mod sweep;
-#[doc(hidden)]
 pub mod telling;
 pub mod text;
 pub mod tree;

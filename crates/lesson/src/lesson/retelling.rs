@@ -1,5 +1,5 @@
 //! Declares which parts of a pattern's chapters stay true under other settings, and with which
-//! numbers. `crates/session/src/story/placement/` finds the parts' moments and applies the result.
+//! numbers. `crates/session/src/compat/placement/` finds the parts' moments and applies the result.
 
 use crate::run::Trace;
 use std::fmt::Display;

@@ -200,6 +200,10 @@ impl Lesson for Federation {
         true
     }
 
+    fn begins_story(&self, moment: &story::adaptive::Now<'_>) -> bool {
+        story::adaptive::begins(moment)
+    }
+
     fn script(&self) -> Vec<Cue<Self>> {
         story::script::script(self)
     }

@@ -1,5 +1,7 @@
-//! Keeps the paths and names of earlier releases working. The project itself does not use them.
+//! Keeps the paths, names and static chapters of earlier releases working. The built-in patterns
+//! do not use them.
 
 mod methods;
+pub(crate) mod placement;
 pub mod renamed;
 pub mod rounds;

@@ -4,17 +4,18 @@
 
 use super::canonical_link::canonical_link;
 use super::page_names::is_page;
+use crate::compat::placement::Placed;
 use crate::lesson::AnyLesson;
 use crate::lesson::telling::Telling;
 use crate::link::{Complaint, Link};
 use crate::playback::pace::Pace;
+use crate::reducer::on_demand;
 use crate::run::Trace;
 use crate::run::digest;
 use crate::settings::Choices;
 use crate::sim::sorted::SortedMap;
 use crate::story::further_run::FurtherRun;
 use crate::story::origin::Origin;
-use crate::story::placement::{Placed, place};
 use crate::story::tour::ELSEWHERE;
 use crate::story::{changed, experiments};
 use crate::teaching::exercise::progress::Authorship;
@@ -65,6 +66,10 @@ impl Session {
         let link = canonical_link(&params, &commands, &trace, link);
         let (storyboard, exercise) = (lesson.storyboard(), catalog.exercise(&link).map(Rc::new));
         let origin = Origin::of(lesson, &link);
+        assert!(
+            matches!(origin, Some(Origin::Chapter(..))) || lesson.has_loaded_adaptive_story(),
+            "the adaptive story of {link} was needed before it had loaded"
+        );
         let is_changed = origin.is_some_and(|origin| origin.is_changed_in(lesson, &link));
         let (mut chapter, mut further, mut telling, mut experiment) = (None, None, None, None);
         match origin {
@@ -191,7 +196,7 @@ fn tell_changed(
 ) -> Option<Placed> {
     let Some(telling) = changed::tell(lesson, origin, link, trace) else {
         add_narrator(trace);
-        return place(lesson, origin, link, trace);
+        return (on_demand::later().place)(lesson, origin, link, trace);
     };
     let mut narrated = telling.narrated();
     for part in &mut narrated {

@@ -3,18 +3,26 @@
 //! it before it opens a link or applies an action that needs it.
 //!
 //! The session's released methods cannot report a missing chunk, so [`later`] panics then. Call it
-//! only with an exercise, a live run or such an action at hand. `tests/any_action/` checks that.
+//! only with an exercise, a live run, a static chapter or such an action at hand.
+//! `tests/any_action/` checks that.
 
 use crate::chunk;
+use crate::compat::placement::{Placed, place};
+use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::live::is_live;
+use crate::run::Trace;
 use crate::split::Chunk;
+use crate::story::origin::Origin;
+use crate::story::scripts::Place;
+use crate::teaching::notes::is_reserved;
 use crate::{Action, Session, Time};
 use course::catalog::Catalog;
 use course::exercise::{Attempt, Exercise};
 
 impl Session {
-    /// Returns the names of the chunks that opening `link` needs. An alias must be resolved first.
+    /// Returns the names of the chunks that computing the run of `link` needs. An alias must be
+    /// resolved first.
     #[doc(hidden)]
     pub fn chunks_for(link: &Link) -> Vec<String> {
         let mut chunks = vec![link.pattern.clone()];
@@ -27,6 +35,32 @@ impl Session {
         chunks
     }
 
+    /// Returns the further chunks that a session of `link` needs to tell its story, and that of any
+    /// run to which an edit leads. Only the pattern knows its chapters, so it must have loaded.
+    #[doc(hidden)]
+    pub fn story_chunks_for(catalog: &Catalog, link: &Link) -> Vec<String> {
+        let Some(lesson) = catalog.get(&link.pattern) else { return Vec::new() };
+        let adaptive = Session::adaptive_chunk(&link.pattern);
+        if lesson.story().is_none() {
+            return vec![adaptive, LATER.name()];
+        }
+        let is_chapter =
+            |link: &Link| matches!(Origin::of(lesson, link), Some(Origin::Chapter(..)));
+        let hides_story = link.notes.iter().any(|note| is_reserved(note));
+        let may_leave = Session::needs_later_code(link) || hides_story;
+        // **Reset** leads to the default run.
+        if may_leave || !is_chapter(link) || !is_chapter(&Link::of(&link.pattern)) {
+            return vec![adaptive];
+        }
+        Vec::new()
+    }
+
+    /// Returns the name of the chunk with the adaptive story of `pattern`.
+    #[doc(hidden)]
+    pub fn adaptive_chunk(pattern: &str) -> String {
+        format!("{pattern}-adaptive")
+    }
+
     /// Whether `link` opens an exercise, free play or a challenge, or may open a demonstration.
     #[doc(hidden)]
     pub fn needs_later_code(link: &Link) -> bool {
@@ -36,14 +70,11 @@ impl Session {
 }
 
 impl Action {
-    /// Returns the names of the chunks that this action needs, besides those of the open run.
+    /// Returns the names of the chunks that this action needs, besides those of the open run and
+    /// of a link that it opens.
     #[doc(hidden)]
     pub fn chunks(&self) -> Vec<String> {
-        match self {
-            Action::Open(link) => Session::chunks_for(link),
-            _ if self.needs_later_code() => vec![LATER.name()],
-            _ => Vec::new(),
-        }
+        if self.needs_later_code() { vec![LATER.name()] } else { Vec::new() }
     }
 
     /// Whether this action does more than read a story or change its settings.
@@ -96,6 +127,7 @@ pub(crate) struct Later {
     pub restored: fn(&Session, &str) -> Result<Session, &'static str>,
     pub live_until_now: fn(&Session) -> Link,
     pub challenge_name: fn(&Link) -> &'static str,
+    pub place: fn(&'static dyn AnyLesson, Place, &Link, &Trace) -> Option<Placed>,
 }
 
 const LATER: Chunk<Later> = chunk!(
@@ -116,6 +148,7 @@ const LATER: Chunk<Later> = chunk!(
         restored: Session::restored,
         live_until_now: |session| session.live_until(session.cursor),
         challenge_name: |link| challenges::challenge_of(link).name(),
+        place,
     }
 );
 

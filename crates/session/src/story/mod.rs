@@ -1,8 +1,7 @@
 //! Leads the reader through a chapter or an experiment: its parts, its questions and its stops.
 //!
-//! `origin.rs` finds the chapter that a run belongs to. `changed/` tells it in a changed run, or
-//! `placement/` if the pattern's chapters are static. `chapters.rs` and `tour.rs` move through the
-//! parts, and `panel.rs` collects what is shown.
+//! `origin.rs` finds the chapter that a run belongs to. `changed/` tells it in a changed run.
+//! `chapters.rs` and `tour.rs` move through the parts, and `panel.rs` collects what is shown.
 
 pub(crate) mod answers;
 pub(crate) mod changed;
@@ -14,7 +13,6 @@ pub(crate) mod origin;
 pub(crate) mod panel;
 pub(crate) mod parts;
 pub(crate) mod passages;
-pub(crate) mod placement;
 pub mod predictions;
 mod printed;
 pub(crate) mod scripts;

@@ -125,7 +125,22 @@ fn free_play_is_loaded_when_it_is_opened() {
     site.visit("#/quorum");
     site.page.click("[data-test=free-play]");
     site.page.wait_for("[data-test=press-write]");
-    assert_eq!(site.loaded(), "common free-play later quorum quorum-live");
+    assert_eq!(site.loaded(), "common free-play later quorum quorum-adaptive quorum-live");
+}
+
+#[test]
+fn the_adaptive_story_is_loaded_only_for_a_run_outside_the_chapters() {
+    let site = Site::start("adaptive");
+    let chunk = site.chunk_path("quorum-adaptive");
+    fs::rename(&chunk, hidden_path(&chunk)).expect("a file to move");
+    site.visit("#/quorum?r=4&note=chapter.2&at=5");
+    site.page.wait_event(5);
+    assert_eq!(site.loaded(), "common quorum");
+    site.visit("#/quorum?r=5&at=7");
+    site.page.wait_text("[data-test=lost]", "did not arrive");
+    fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
+    site.page.click("[data-test=try-again]");
+    site.page.wait_event(7);
 }
 
 #[test]
@@ -244,7 +259,7 @@ fn the_ring_is_loaded_only_for_a_run_without_a_scene() {
     assert_eq!(site.loaded(), "common failure-detector");
     site.visit("#/failure-detector?detector=swim&members=40");
     site.page.wait_for("[data-test=stage] .drawing .node");
-    assert_eq!(site.loaded(), "common failure-detector later ring");
+    assert_eq!(site.loaded(), "common failure-detector failure-detector-adaptive later ring");
 }
 
 #[test]

@@ -19,9 +19,13 @@ mod run;
 mod story;
 
 pub use label::{label, labels};
-pub use part::{Question, ToldPart, ToldQuiz};
+#[doc(hidden)]
+pub use part::ToldQuiz;
+pub use part::{Question, ToldPart};
 pub use run::{Outcome, Run};
-pub use story::{AnyStory, Further, Plot, Script, Story, Tell};
+#[doc(hidden)]
+pub use story::AnyStory;
+pub use story::{Further, Plot, Script, Story, Tell};
 
 pub(super) use part::pieces;
 
@@ -32,7 +36,9 @@ use crate::run::trace::{self, NarratedPart};
 
 // The ids of the session's parts about the reader's faults and settings. They may stand between a
 // question and its answer.
+#[doc(hidden)]
 pub const ADDED_FAULTS: &str = "fault-added";
+#[doc(hidden)]
 pub const OTHER_SETTINGS: &str = "other-settings";
 
 /// A chapter as one run tells it. The fields are those of [`Chapter`].
@@ -81,12 +87,14 @@ impl Telling {
     }
 
     /// Returns the link of the chapter's own run.
+    #[doc(hidden)]
     pub fn link(&self, pattern: &str) -> Link {
         Link::parse(&format!("{pattern}?{}", self.query))
     }
 
     /// Returns the value of `at=` that selects the part with this index. `at=12` selects the last
     /// part at event 12, and `at=12.1` the first.
+    #[doc(hidden)]
     pub fn moment_of(&self, index: usize) -> String {
         let event = self.parts[index].event;
         if self.parts.get(index + 1).is_none_or(|next| next.event != event) {
@@ -97,6 +105,7 @@ impl Telling {
     }
 
     /// Returns the index of the part that answers the question of the part with this index.
+    #[doc(hidden)]
     pub fn answering(&self, index: usize) -> Option<usize> {
         (index + 1..self.parts.len())
             .find(|next| ![ADDED_FAULTS, OTHER_SETTINGS].contains(&self.parts[*next].id))
@@ -104,6 +113,7 @@ impl Telling {
 
     /// Returns the part whose text is shown at `event`. If several parts share that event, it is
     /// the one with this `id`, or else the first.
+    #[doc(hidden)]
     pub fn part_at(&self, event: u32, id: &str) -> Option<&ToldPart> {
         let mut here = self.parts.iter().filter(|part| part.event == event);
         let here = here.clone().find(|part| part.id == id).or_else(|| here.next());
@@ -116,6 +126,7 @@ impl Telling {
     /// nodes. Its cues normally apply only at its own event, because a cue may hide messages or
     /// show a value that is true only at that event. A cue stays set if the part is
     /// [lasting](ToldPart::lasting) or if the next part has the same cue.
+    #[doc(hidden)]
     pub fn direction(&self, storyboard: &Storyboard, event: u32, id: &str) -> Direction {
         let earlier = self.parts.iter().rfind(|part| part.event < event);
         let mut direction = Direction {
@@ -137,6 +148,7 @@ impl Telling {
     }
 
     /// Converts the parts to the type in which a trace stores its story.
+    #[doc(hidden)]
     pub fn narrated(&self) -> Vec<NarratedPart> {
         let narrate = |(index, part): (usize, &ToldPart)| NarratedPart {
             name: part.id,
@@ -155,6 +167,7 @@ impl Telling {
     }
 
     /// Drops the parts from the one with this index on, and the question that it answers.
+    #[doc(hidden)]
     pub fn cut_at(&mut self, index: usize) {
         if index >= self.parts.len() {
             return;

@@ -5,6 +5,7 @@ use crate::run::Trace;
 use crate::sim::{NodeId, Span, World};
 
 /// A finished run, in its pattern's own types.
+#[non_exhaustive]
 pub struct Run<'r, L: Lesson> {
     pub settings: &'r L,
     pub trace: &'r Trace,

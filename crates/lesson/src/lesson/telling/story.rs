@@ -7,7 +7,7 @@ use crate::lesson::{Lesson, Values};
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::limits::EVENTS_MAX;
-use crate::run::recorder::record_within;
+use crate::run::recorder::derive_with;
 use std::sync::OnceLock;
 
 type Texts = &'static [&'static str];
@@ -87,7 +87,7 @@ impl<L: Lesson> Plot<L> {
     fn derive(&self) -> Chapter {
         let told = |tell: Tell<L>, query: &str| {
             let link = Link::parse(&format!("{}?{query}", L::about().name));
-            self.told(tell, &record_within::<L>(&link, EVENTS_MAX))
+            self.told(tell, &derive_with::<L>(&link, EVENTS_MAX, None).finish())
         };
         let mut telling = told(self.tell, self.chapter.query);
         for further in self.further {

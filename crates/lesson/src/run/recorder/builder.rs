@@ -53,6 +53,8 @@ pub(super) struct TraceBuilder {
     last_event_by_node: Vec<Option<u32>>,
     last_global: Option<u32>,
     pub(super) badges: Vec<String>,
+    /// The event that begins the story, if the pattern has named one.
+    pub(super) opening: Option<u32>,
 }
 
 /// The pattern-specific details of a step.
@@ -119,6 +121,7 @@ impl TraceBuilder {
             last_event_by_node: vec![None; cast.len()],
             last_global: None,
             badges: vec![String::new(); cast.len()],
+            opening: None,
             cast,
         }
     }
@@ -279,7 +282,7 @@ impl TraceBuilder {
         let costs = Costs { lost: lost.count() as u64, ..details.costs };
         let links = topology::connections(&allowed, self.cast.len(), &messages);
         let first = parts.iter().filter(|part| part.name != ENDING).find_map(|part| part.at);
-        let opening = first.filter(|_| details.opens_with_story).unwrap_or(0);
+        let opening = self.opening.or(first).filter(|_| details.opens_with_story).unwrap_or(0);
         let entrances = entrances(&details.joins_later, &self.records, &messages);
         Trace {
             pattern: details.pattern,

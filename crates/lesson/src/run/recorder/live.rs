@@ -5,7 +5,6 @@
 //! `Server` passes it links and collects its traces.
 
 use super::live_cursor::Cursor;
-use super::story::Storyteller;
 use super::{Recorder, SEED, new_simulation};
 use crate::lesson::Lesson;
 use crate::link::Link;
@@ -85,7 +84,7 @@ impl Continue for Server {
 async fn serve<L: Lesson, P: Play<L>>(first: Link, events: u32, mailbox: Rc<Mailbox>) {
     let (values, complaints) = L::params().resolve(&first.params);
     let lesson = retry_until_complete(|| L::new(&values)).await;
-    let mut recorder = Recorder::new(&lesson, &values).without_story();
+    let mut recorder = Recorder::new(&lesson, &values);
     recorder.builder.complaints = complaints;
     let mut simulation = new_simulation(&lesson, &values, events);
     recorder.plan_script(&first, &mut simulation);
@@ -141,11 +140,6 @@ async fn run_ahead<L: Lesson, P: Play<L>>(
 }
 
 impl<L: Lesson> Recorder<'_, L> {
-    fn without_story(mut self) -> Self {
-        self.storyteller = Storyteller::silent();
-        self
-    }
-
     /// Reports the actions that the schedule left out: those without a time, and those beyond the
     /// limit.
     fn report_untimed(&mut self, link: &Link) {

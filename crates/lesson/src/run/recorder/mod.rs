@@ -48,7 +48,7 @@ use measure::SeedRunner;
 use properties::PropertyMonitor;
 use std::rc::Rc;
 use step_summary::StepSummary;
-use story::Storyteller;
+use story::{AdaptiveStory, Narrate};
 
 pub(crate) use live::MEASURED_S;
 pub(crate) use live::derive_live;
@@ -70,14 +70,29 @@ pub fn record_within<L: Lesson>(link: &Link, events: u32) -> Trace {
 
 /// Like `record_within`, but returns an incremental run, which the caller advances in time slices.
 pub fn derive<L: Lesson>(link: &Link, events: u32) -> IncrementalRun {
-    let progress = SharedProgress::default();
-    IncrementalRun::new(record_run::<L>(link.clone(), events, progress.clone()), progress)
+    derive_with::<L>(link, events, Some(AdaptiveStory::default()))
 }
 
-async fn record_run<L: Lesson>(link: Link, events: u32, progress: SharedProgress) -> Trace {
+/// Like `derive`, but without `story` the trace has no parts.
+pub(crate) fn derive_with<L: Lesson>(
+    link: &Link,
+    events: u32,
+    story: Option<AdaptiveStory<L>>,
+) -> IncrementalRun {
+    let progress = SharedProgress::default();
+    IncrementalRun::new(record_run(link.clone(), events, story, progress.clone()), progress)
+}
+
+async fn record_run<L: Lesson>(
+    link: Link,
+    events: u32,
+    story: Option<AdaptiveStory<L>>,
+    progress: SharedProgress,
+) -> Trace {
     let (values, complaints) = L::params().resolve(&link.params);
     let lesson = retry_until_complete(|| L::new(&values)).await;
     let mut recorder = Recorder::new(&lesson, &values);
+    recorder.storyteller = story.map(|AdaptiveStory(begin)| begin(&lesson));
     recorder.builder.complaints = complaints;
     let mut simulation = new_simulation(&lesson, &values, events);
     recorder.plan_link(&link, &mut simulation);
@@ -97,6 +112,7 @@ async fn record_run<L: Lesson>(link: Link, events: u32, progress: SharedProgress
         match simulation.step() {
             Ok(step) => {
                 yield_now().await;
+                recorder.find_opening(&step, &simulation);
                 recorder.record_step(step, &mut simulation).await;
             }
             Err(end) => break end,
@@ -147,7 +163,7 @@ struct Recorder<'l, L: Lesson> {
     monitor: PropertyMonitor<'l, L>,
     cost_counter: CostCounter,
     waiting: Vec<PendingCue<L>>,
-    storyteller: Storyteller<L>,
+    storyteller: Option<Box<dyn Narrate<L>>>,
     replay: Replay<L>,
 }
 
@@ -159,8 +175,17 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             monitor: PropertyMonitor::new(lesson),
             cost_counter: CostCounter::default(),
             waiting: Vec::new(),
-            storyteller: Storyteller::new(lesson),
+            storyteller: None,
             replay: Replay::new(L::new(values)),
+        }
+    }
+
+    /// Notes the first step that [begins the story](Lesson::begins_story).
+    fn find_opening(&mut self, step: &Step<L>, simulation: &Simulation<'_, L>) {
+        let world = simulation.world();
+        let moment = Moment { protocol: self.lesson, world, step, flights: simulation.flights() };
+        if self.builder.opening.is_none() && self.lesson.begins_story(&moment) {
+            self.builder.opening = Some(step.index);
         }
     }
 
@@ -189,8 +214,10 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             });
             self.builder.countdowns.update(countdown, node, step.index);
         }
-        let updates = retry_until_complete(|| self.storyteller.updates(&moment, &details)).await;
-        self.storyteller.apply(updates, &moment);
+        if let Some(storyteller) = &mut self.storyteller {
+            let updates = retry_until_complete(|| storyteller.updates(&moment, &details)).await;
+            storyteller.apply(updates, &moment);
+        }
         yield_now().await;
         for (property, status) in retry_until_complete(|| self.monitor.evaluate(&moment)).await {
             self.monitor.set(property, status, world);
@@ -225,7 +252,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             monitor: self.monitor.fork(),
             cost_counter: self.cost_counter.clone(),
             waiting: self.waiting.clone(),
-            storyteller: Storyteller::silent(),
+            storyteller: None,
             replay: self.replay.clone(),
         }
     }
@@ -247,7 +274,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             is_complete: matches!(end, End::Quiet | End::Settled),
         };
         let last = (self.builder.records.len() as u32).saturating_sub(1);
-        let story = self.storyteller.finish(finished, &self.monitor.verdicts, last);
+        let story = self.storyteller.map(|it| it.finish(finished, &self.monitor.verdicts, last));
         self.builder.corrections.earlier_length = simulation.extended_after();
         if end == End::Settled && simulation.has_blocked_retries() {
             // Earlier releases went on retrying from here.
@@ -288,7 +315,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             joins_later,
             opens_with_story: self.lesson.opens_with_story(),
             statements: L::statements(),
-            story,
+            story: story.unwrap_or_default(),
         };
         (self.builder.build(details, replay.clone()), replay)
     }

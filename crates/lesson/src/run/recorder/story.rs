@@ -1,5 +1,6 @@
-//! Records the story of a run: the event and text of each part, the answers to its questions, and
-//! the ending.
+//! Records the adaptive story of a run: the event and text of each part, the answers to its
+//! questions, and the ending. The recorder reaches it only through [`AdaptiveStory`], so the page
+//! can load this code, and the pattern's texts, on demand.
 
 use super::builder::StepDetails;
 use super::questions::{Findings, OpenQuestion, Prompt, Tally};
@@ -16,8 +17,25 @@ use crate::sim::sorted::sort_by_key;
 use crate::sim::time::{NodeId, Time};
 use crate::sim::world::Outcome;
 
+/// The code that tells the adaptive story of `L`.
+pub(crate) struct AdaptiveStory<L: Lesson>(pub(super) fn(&L) -> Box<dyn Narrate<L>>);
+
+impl<L: Lesson> Default for AdaptiveStory<L> {
+    fn default() -> Self {
+        AdaptiveStory(|lesson| Box::new(Storyteller::new(lesson)))
+    }
+}
+
 /// Evaluates a pattern's story while its run is recorded.
-pub(super) struct Storyteller<L: Lesson> {
+pub(super) trait Narrate<L: Lesson> {
+    /// Returns the effects of this step. It changes nothing, so a slow pattern can repeat it.
+    fn updates(&self, moment: &Moment<'_, L>, details: &StepDetails) -> Updates<L>;
+    fn apply(&mut self, updates: Updates<L>, moment: &Moment<'_, L>);
+    /// Decides the questions and tells the ending at event `last`. `run` has no notes yet.
+    fn finish(self: Box<Self>, run: Finished<'_, L>, verdicts: &[Verdict], last: u32) -> Story;
+}
+
+struct Storyteller<L: Lesson> {
     beats: Vec<Beat<L>>,
     narration: Narration<L>,
     questions: Vec<OpenQuestion<L>>,
@@ -60,7 +78,7 @@ struct Telling {
 }
 
 impl<L: Lesson> Storyteller<L> {
-    pub(super) fn new(lesson: &L) -> Self {
+    fn new(lesson: &L) -> Self {
         let (mut beats, mut narration) = (lesson.beats(), lesson.narration());
         let mut story = Story { phrases: L::phrases(), ..Story::default() };
         story.details.declared = beats.len() as u32;
@@ -72,22 +90,12 @@ impl<L: Lesson> Storyteller<L> {
             let prediction = beat.predict.as_ref().map(|it| (it.question, it.options));
             story.declare(beat.title, beat.absent, prediction);
         }
-        Storyteller { beats, narration, story, ..Storyteller::silent() }
+        Storyteller { beats, narration, questions: Vec::new(), notes: Vec::new(), story }
     }
+}
 
-    /// Returns a storyteller that tells nothing.
-    pub(super) fn silent() -> Self {
-        Storyteller {
-            beats: Vec::new(),
-            narration: Narration::default(),
-            questions: Vec::new(),
-            notes: Vec::new(),
-            story: Story::default(),
-        }
-    }
-
-    /// Returns the effects of this step. It changes nothing, so a slow pattern can repeat it.
-    pub(super) fn updates(&self, moment: &Moment<'_, L>, details: &StepDetails) -> Updates<L> {
+impl<L: Lesson> Narrate<L> for Storyteller<L> {
+    fn updates(&self, moment: &Moment<'_, L>, details: &StepDetails) -> Updates<L> {
         let findings = self.questions.iter().map(|it| it.check_step(moment)).collect();
         let mut all = Updates { told: vec![], asked: vec![], findings, settled: vec![] };
         for (index, (beat, part)) in self.beats.iter().zip(&self.story.parts).enumerate() {
@@ -119,7 +127,7 @@ impl<L: Lesson> Storyteller<L> {
         all
     }
 
-    pub(super) fn apply(&mut self, updates: Updates<L>, moment: &Moment<'_, L>) {
+    fn apply(&mut self, updates: Updates<L>, moment: &Moment<'_, L>) {
         let (event, time) = (moment.step.index, moment.step.time);
         for (question, findings) in self.questions.iter_mut().zip(updates.findings) {
             question.tally.record(findings, event, time);
@@ -135,8 +143,7 @@ impl<L: Lesson> Storyteller<L> {
         }
     }
 
-    /// Decides the questions and tells the ending at event `last`. `run` has no notes yet.
-    pub(super) fn finish(mut self, run: Finished<'_, L>, verdicts: &[Verdict], last: u32) -> Story {
+    fn finish(mut self: Box<Self>, run: Finished<'_, L>, verdicts: &[Verdict], last: u32) -> Story {
         let run = Finished { notes: &self.notes, ..run };
         for mut question in self.questions {
             question.tally.record(question.check_end(&run), last, run.time);

@@ -63,10 +63,10 @@ impl Walk {
             Action::Open(link) => format!("Open({link})"),
             other => format!("{other:?}"),
         });
-        let chunks = [self.chunks.clone(), action.chunks()].concat();
         if let Action::Open(link) = &action {
-            self.chunks.extend(Session::chunks_for(link));
+            self.chunks.extend(chunks_to_open(&self.catalog, link));
         }
+        let chunks = [self.chunks.clone(), action.chunks()].concat();
         let next = with_only(chunks.clone(), || {
             // The page asks this first, to compute a long run in slices.
             self.session.leads_to(&action);
@@ -83,6 +83,10 @@ impl Walk {
     }
 }
 
+fn chunks_to_open(catalog: &Catalog, link: &Link) -> Vec<String> {
+    [Session::chunks_for(link), Session::story_chunks_for(catalog, link)].concat()
+}
+
 /// Walks from `start`, and returns the actions up to the first panic, if there is one.
 fn failure(start: Session, seed: u64) -> Option<String> {
     let (catalog, mut dice) = (catalog(), Dice::new(seed, 0, 0));
@@ -90,7 +94,7 @@ fn failure(start: Session, seed: u64) -> Option<String> {
     let (earlier, log) = (vec![super::open(other)], vec![start.link.to_string()]);
     let mut undo = Undo::default();
     undo.visit(None, &start, None);
-    let chunks = Session::chunks_for(&start.link);
+    let chunks = chunks_to_open(&catalog, &start.link);
     let mut walk = Walk { catalog, session: start, earlier, undo, dice, chunks, log };
     catch_unwind(AssertUnwindSafe(|| walk.run())).err()?;
     Some(format!("seed {seed}, at {}: {}", walk.session.link, walk.log.join("; ")))

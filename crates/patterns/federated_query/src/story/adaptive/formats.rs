@@ -63,7 +63,7 @@ pub(super) fn what_is_sent(now: &Now) -> Option<Question<Federation>> {
 }
 
 /// Returns the reply in cents that the queried feed sends in this step, and one of its prices.
-fn sent_cents(now: &Now) -> Option<(SubId, Conversion)> {
+pub(super) fn sent_cents(now: &Now) -> Option<(SubId, Conversion)> {
     let (it, feed) = (now.protocol, now.protocol.queried_json_feed()?);
     now.sent().find_map(|envelope| match &envelope.message {
         Message::Rows { id, rows, .. } if it.source_of(envelope.name.from) == feed => {

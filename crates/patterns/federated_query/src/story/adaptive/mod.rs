@@ -166,6 +166,21 @@ fn market_parts(it: &Federation) -> Vec<Beat<Federation>> {
     all
 }
 
+/// Whether one of the parts is told that need no earlier part.
+pub(crate) fn begins(now: &Now) -> bool {
+    let it = now.protocol;
+    let starts_work =
+        |(_, note): (NodeId, &Note)| matches!(note, Note::Asked { .. } | Note::Copied { .. });
+    if now.notes().any(starts_work) || formats::sent_cents(now).is_some() {
+        return true;
+    }
+    if it.workload != Workload::Story || !it.reads_prices() {
+        return false;
+    }
+    let sale = sells(now).filter(|_| it.is_sellable());
+    sale.or(jump(now)).or(update_lost(now)).or(catches_up(now)).is_some()
+}
+
 // Helpers for inspecting the current event.
 
 /// Returns the first value that `select` produces for the current event's notes.

@@ -1,4 +1,5 @@
-//! Tells a static chapter in a run whose settings or interventions the reader has changed.
+//! Tells a static chapter in a run whose settings or interventions the reader has changed. Only
+//! outside patterns have such chapters, and `tests/released/retellings.rs` pins what they get.
 //!
 //! Each part is placed at the moment that corresponds to its own (`anchors.rs`). It keeps its text
 //! if the pattern vouches for it there (`swaps.rs`), and otherwise gets the text of the adaptive
@@ -8,8 +9,6 @@ mod anchors;
 mod departures;
 mod swaps;
 
-use super::scripts::{scripted, with_settings_of};
-use super::tour::ELSEWHERE;
 use crate::first_difference;
 use crate::lesson::retelling::{Retellings, Retold};
 use crate::lesson::storyboard::{Chapter, Part, Storyboard};
@@ -18,6 +17,8 @@ use crate::lesson::{About, AnyLesson, Group, Kind};
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::{NarratedPart, Question};
+use crate::story::scripts::{scripted, with_settings_of};
+use crate::story::tour::ELSEWHERE;
 use anchors::Runs;
 use std::cell::RefCell;
 use std::rc::Rc;

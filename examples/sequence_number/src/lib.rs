@@ -15,7 +15,7 @@ mod text;
 
 use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
-use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Params, Run, Shot, Tone,
     Values,
@@ -67,8 +67,8 @@ impl Lesson for SequenceNumber {
         Vec::new()
     }
 
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&story::chapters::STORYBOARD)
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {

@@ -1,20 +1,38 @@
-//! Chapter 1: a screen ignores a late update.
+//! Chapter 1: an update reaches a screen late.
 
-use crate::lesson::storyboard::{Chapter, Part};
+use crate::SequenceNumber;
+use crate::engine::message::Update;
+use crate::lesson::telling::{Plot, Run, Telling};
+use crate::sim::NodeId;
 
-pub const LATE_UPDATE: Chapter = Chapter {
-    title: "A late update",
-    query: "",
-    cues: &[],
-    hidden_settings: &[],
-    hides_mechanism: false,
-    parts: PARTS,
-};
+const SCREEN_A: NodeId = NodeId(1);
 
-const PARTS: &[Part] = &[
-    Part::new("start", 0, "Two screens", "A server sends numbered updates to two screens."),
-    Part::new("overtaken", 5, "A slow update", "Update 2 reaches Screen A before update 1 does."),
-    Part::new("late", 7, "Update 1 arrives", "Screen A already shows update 2, so it ignores 1.")
-        .with_focus(&["Screen A"])
-        .with_runs(&[("Switch the rule off", "off=ignore-old")]),
-];
+pub const LATE_UPDATE: Plot<SequenceNumber> = Plot::new("A late update", "", late_update);
+
+fn late_update(run: &Run<'_, SequenceNumber>, story: &mut Telling) -> Option<()> {
+    let screens = ["One screen", "Two screens", "Three screens"];
+    let screens = screens[usize::from(run.settings.screens) - 1];
+    let text = format!("A server sends numbered updates to {}.", screens.to_lowercase());
+    story.part("start", 0, screens).say(text);
+
+    let early = arrival(run, Update(2))?;
+    let late = arrival(run, Update(1)).filter(|late| *late > early)?;
+    let part = story.part("overtaken", early, "A slow update");
+    part.say("Update 2 reaches Screen A before update 1 does.");
+
+    let part = story.part("late", late, "Update 1 arrives").focus(&["Screen A"]);
+    if run.at(late, |shot| shot.world.node(SCREEN_A).number) == 2 {
+        part.say("Screen A already shows update 2, so it ignores 1.");
+        part.button("Switch the rule off", "off=ignore-old");
+    } else {
+        part.say("Screen A does not compare the numbers, so it goes back to update 1.");
+    }
+    Some(())
+}
+
+/// Returns the event at which `update` first reaches Screen A.
+fn arrival(run: &Run<'_, SequenceNumber>, update: Update) -> Option<u32> {
+    let mut deliveries = run.end.deliveries();
+    let (event, _) = deliveries.find(|(_, sent)| sent.to == SCREEN_A && *sent.message == update)?;
+    Some(event)
+}

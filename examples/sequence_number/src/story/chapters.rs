@@ -1,12 +1,9 @@
-//! The storyboard: the chapters, and the settings above the scene.
+//! The story: its chapters, and the settings above the scene.
 
 use super::chapter_1::LATE_UPDATE;
-use crate::lesson::storyboard::Storyboard;
+use super::outcomes::outcomes;
+use crate::SequenceNumber;
+use crate::lesson::telling::Story;
 
-pub static STORYBOARD: Storyboard = Storyboard {
-    chapters: &[LATE_UPDATE],
-    settings: &[("screens", "Screens")],
-    value_names: &[],
-    words: &[],
-    suggested: &[],
-};
+pub static STORY: Story<SequenceNumber> =
+    Story::new(&[LATE_UPDATE], outcomes).settings(&[("screens", "Screens")]);

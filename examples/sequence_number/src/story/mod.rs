@@ -1,5 +1,6 @@
-//! The story: its script and its chapter.
+//! The story: its script, its chapter and its outcomes.
 
 mod chapter_1;
 pub(crate) mod chapters;
+mod outcomes;
 pub(crate) mod script;

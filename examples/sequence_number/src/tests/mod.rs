@@ -22,6 +22,15 @@ fn the_chapter_stops_where_screen_a_shows_and_ignores_an_update() {
 }
 
 #[test]
+fn the_chapter_has_a_branch_without_the_rule_and_stops_if_the_update_is_lost() {
+    let story = crate::guide::lesson().story().unwrap();
+    let tell = |query| story.tell((0, None), &run::<Pattern>(query));
+    assert!(tell("off=ignore-old").parts[2].text.contains("goes back"));
+    assert!(tell("screens=1").fits && tell("screens=3").fits);
+    assert!(!tell("do=40ms.crash.A").fits);
+}
+
+#[test]
 fn another_screen_costs_a_message() {
     let (lesson, declared) = (crate::guide::lesson(), crate::activities::trade_offs::TRADE_OFFS);
     let subject = testing::trade_offs::Subject { lesson, declared };

@@ -25,8 +25,7 @@ pub use settings::LeaderFollower;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
-use crate::lesson::retelling::Retellings;
-use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
     Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
@@ -100,12 +99,8 @@ impl Lesson for LeaderFollower {
 
     // Teaching
 
-    fn retellings() -> Retellings {
-        story::retellings::RETELLINGS
-    }
-
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&story::chapters::STORYBOARD)
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {

@@ -325,14 +325,21 @@ impl Piece {
     }
 }
 
-/// Draws the first of a note's wordings that fits in `slot`.
-pub(super) fn note_item(slot: Rect, wordings: &[String; 2], color: Color) -> Item {
-    let fits = wordings[0].lines().all(|line| text::width(line, MIN_SIZE) + 8.0 <= slot.width);
-    let lines: Vec<&str> = wordings[usize::from(!fits)].lines().collect();
+/// Draws the longer of a note's wordings if it fits in `slot`, or else the shorter. Returns `None`
+/// if the slot is too low for both.
+pub(super) fn note_item(slot: Rect, wordings: &[String; 2], color: Color) -> Option<Item> {
+    let is_too_tall = |text: &str| LINE_HEIGHT * text.lines().count() as f64 - 2.0 > slot.height;
+    let [long, short] = wordings;
+    let is_too_wide = long.lines().any(|line| text::width(line, MIN_SIZE) + 8.0 > slot.width);
+    let wording = if is_too_wide || is_too_tall(long) { short } else { long };
+    if is_too_tall(wording) {
+        return None;
+    }
+    let lines: Vec<&str> = wording.lines().collect();
     let top = -LINE_HEIGHT * (lines.len() as f64 - 1.0) / 2.0;
     let line = |(row, line): (u32, &str)| {
         let center = slot.center().offset(0.0, top + LINE_HEIGHT * f64::from(row));
         Shape::label(center, line, MIN_SIZE).fill(color)
     };
-    Item::new("note", slot).shapes((0..).zip(lines).map(line))
+    Some(Item::new("note", slot).shapes((0..).zip(lines).map(line)))
 }

@@ -68,9 +68,16 @@ pub(super) fn outranked_read(view: &View<'_>) -> Option<(NodeId, Position, Posit
 /// Explains why a replica answered a read although its log was too short. A position in a newer
 /// epoch outranks any length in an older one.
 fn newer_epoch(view: &View<'_>) -> Option<Finding> {
-    outranked_read(view)?;
+    let (replica, ..) = outranked_read(view)?;
+    let was_held = view.shot.latest_note(|node, note| match note {
+        Note::HoldsRead { .. } if node == replica => Some(true),
+        Note::Reloading { replica: asked, .. } if *asked == replica => Some(false),
+        _ => None,
+    });
+    let fact =
+        if was_held == Some(true) { "Newer epoch ends wait" } else { "Newer epoch, no wait" };
     let answered = ("newer epoch wins", Color::Warn, Sign::Alert);
-    Some(Finding::new("Newer epoch, no wait", lost_save(view).map_or(answered, |loss| loss.chip)))
+    Some(Finding::new(fact, lost_save(view).map_or(answered, |loss| loss.chip)))
 }
 
 fn lost_save(view: &View<'_>) -> Option<Finding> {

@@ -75,7 +75,8 @@ fn log(view: &View<'_>, id: NodeId, replica: &Replica) -> Vec<Item> {
         items.push(placeholder(replica, view.obstacle(id), slots[items.len()]));
     }
     let note = explanation::note(view, id, replica).zip(slots.get(items.len()));
-    items.extend(note.map(|((text, color), slot)| explanation::note_item(*slot, &text, color)));
+    items
+        .extend(note.and_then(|((text, color), slot)| explanation::note_item(*slot, &text, color)));
     items
 }
 

@@ -159,7 +159,7 @@ fn speech(view: &View<'_>, id: NodeId) -> Option<(String, Mood)> {
                 (format!("Loaded in {}.", reply.latency), mood)
             }
         },
-        Note::KeepsNewer { .. } if view.is_live() => return None,
+        Note::KeepsNewer { .. } => return None,
         _ => ("The page does not load.".to_string(), Mood::Sad),
     })
 }

@@ -53,7 +53,7 @@ fn on_a_phone_the_copies_name_their_receivers_and_stay_apart() {
 
 #[test]
 fn a_panel_about_a_remedy_stays_away_from_a_run_without_that_remedy() {
-    let chapter = &crate::story::chapters::STORYBOARD.chapters[2];
+    let chapter = &crate::story::chapters::STORY.storyboard().chapters[2];
     for part in chapter.parts.iter().filter(|part| part.further_run("").is_some()) {
         let direction = Direction { cues: part.cues.to_vec(), ..Direction::default() };
         let cued = stage::scene(&run(chapter.query), part.event, Room::Wide, &direction);

@@ -1,0 +1,188 @@
+//! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
+
+use leader_follower::{LeaderFollower, guide};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{Announcement, PropertyStatus};
+use testing::stories::{Asked, CatalogEntry, Subject};
+
+/// Returns the query of chapter 3, or of its further run `copy`, with these settings and faults.
+macro_rules! changed {
+    (3, $settings:literal, $faults:literal) => {
+        concat!(
+            "latency=constant&note=chapter.3&skip=all&do=100ms.save.Ana.elm~240ms.cut.A-B,C~",
+            "250ms.crash.A~350ms.failover.M~600ms.reload.Ana.C~700ms.heal~700ms.restart.A",
+            $faults,
+            $settings
+        )
+    };
+    (copy, $settings:literal, $faults:literal) => {
+        concat!(
+            "replication=semi&latency=constant&note=chapter.3.7&skip=all&do=0.drop.A-B.1~",
+            "100ms.save.Ana.elm~350ms.crash.A~400ms.failover.M~750ms.reload.Ana.B",
+            $faults,
+            $settings
+        )
+    };
+}
+
+const OTHER_RUNS: &[&str] = &[
+    // Lags between the points of the grid
+    "replication=semi&lag=245ms&note=chapter.2",
+    "replication=semi&lag=305ms&note=chapter.2",
+    "replication=sync&reads=leader&lag=150ms&note=chapter.2",
+    // Settings from the drawer
+    "reads=any&nodes=2&note=chapter.1",
+    "reads=any&nodes=5&note=chapter.1",
+    "reads=leader&note=chapter.1",
+    "reads=session&note=chapter.1",
+    "reads=any&replication=sync&note=chapter.1",
+    "nodes=2&note=chapter.2",
+    "nodes=5&note=chapter.2",
+    "off=remember-write&note=chapter.2",
+    "off=remember-read&note=chapter.2",
+    "off=wait-for-position&note=chapter.2",
+    "workload=writes&note=chapter.2",
+    changed!(3, "&nodes=5", ""),
+    changed!(3, "&off=remember-write", ""),
+    changed!(3, "&off=fence", ""),
+    changed!(3, "&off=resend", ""),
+    changed!(3, "&off=promote-newest", ""),
+    changed!(copy, "&nodes=5", ""),
+    changed!(copy, "&off=promote-newest", ""),
+    changed!(copy, "&off=wait-for-acks", ""),
+    changed!(copy, "&timeout=100ms", ""),
+    "replication=sync&nodes=2&latency=constant&skip=all&note=chapter.3.7\
+     &do=100ms.save.Ana.elm~350ms.crash.A~400ms.failover.M~750ms.reload.Ana.B",
+    "timeout=100ms&note=chapter.2",
+    // Faults
+    changed!(3, "&replication=sync&lag=100ms", "~0.drop.C-A.1"),
+    changed!(3, "", "~0.delay.A-B.1.1s"),
+    "do=0.drop.Ana-A.1&note=chapter.2",
+    "do=0.drop.A-B.1&note=chapter.2",
+    "do=0.drop.C-Ana.1&note=chapter.2",
+    "do=0.delay.C-Ana.1.3s&note=chapter.2",
+    "do=0.delay.B-Ben.1.100ms&note=chapter.2",
+    "do=0.crash.C&note=chapter.2",
+    "do=550ms.crash.C&note=chapter.2",
+    "do=450ms.crash.Ana~500ms.restart.Ana&note=chapter.2",
+    "do=0.pause.Ben&note=chapter.2",
+    "do=0.split.Ben&note=chapter.2",
+    changed!(3, "", "~0.crash.M"),
+    changed!(3, "", "~0.drop.M-B.1"),
+    changed!(3, "", "~0.drop.M-B.2"),
+    changed!(3, "", "~0.drop.A-Ana.1"),
+    changed!(3, "", "~0.delay.M-A.1.500ms"),
+    changed!(copy, "", "~0.drop.C-A.1"),
+];
+
+const SUBJECT: Subject = Subject {
+    entry: || CatalogEntry::lazy::<LeaderFollower>(guide::lesson),
+    folder: env!("CARGO_MANIFEST_DIR"),
+    other_runs: OTHER_RUNS,
+    is_true,
+    has_problem,
+};
+
+testing::story_tests!(SUBJECT);
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let trace = asked.trace;
+    let page = anas_note(trace, "shown").map(|(_, note)| note.text.as_str());
+    let sees = |street: &str| page.is_some_and(|text| text.contains(street));
+    let is_saved = anas_note(trace, "confirmed").is_some_and(|(event, _)| event <= asked.event);
+    let deciding = trace.record(asked.decided);
+    match option {
+        "Always Elm St" | "Yes, her read waits for it" => sees("Elm"),
+        "An error" => page.is_none(),
+        "Either address, depending on the node" => is_saved && sees("Oak"),
+        "It compares its position with her session" => {
+            deciding.text.contains("Read(position 2) from Ana")
+                && deciding.notes.iter().any(|note| note.fact == "holds-read")
+        }
+        "It checks how long ago she saved" => false,
+        "It asks the leader" => !deciding.sent.is_empty(),
+        "No" => is_saved && sees("Oak") && loses_a_change(trace),
+        "Yes, once Node A returns" => sees("Oak") && !loses_a_change(trace),
+        _ => panic!("no oracle for “{option}”"),
+    }
+}
+
+fn has_problem(trace: &Trace, further_run: &str) -> bool {
+    match further_run {
+        "second-copy" => loses_a_change(trace),
+        // This run is no remedy. It looks closer at a leader that is cut off.
+        "consistent-or-available" => trace.records.iter().any(|it| it.text.contains(" cut")),
+        _ => panic!("no oracle for {further_run}"),
+    }
+}
+
+fn anas_note<'t>(trace: &'t Trace, fact: &str) -> Option<(u32, &'t Announcement)> {
+    let is_wanted = |it: &&Announcement| it.fact == fact && Some(it.node) == trace.node("Ana");
+    (0..).zip(&trace.records).find_map(|(at, it)| Some((at, it.notes.iter().find(is_wanted)?)))
+}
+
+fn loses_a_change(trace: &Trace) -> bool {
+    let durable = trace.verdicts.iter().find(|it| it.name == "durable").expect("a guarantee");
+    matches!(durable.standing, PropertyStatus::Broken(..))
+}
+
+fn run(query: &str) -> Trace {
+    guide::lesson().run(&Link::parse(&format!("leader-follower?{query}")))
+}
+
+fn results(query: &str) -> Vec<String> {
+    let outcomes = guide::lesson().story().expect("a story").outcomes(&run(query));
+    outcomes.into_iter().map(|outcome| outcome.result).collect()
+}
+
+#[test]
+fn a_second_copy_is_offered_only_after_a_loss() {
+    let story = guide::lesson().story().expect("a story");
+    let offers = |query| story.tell((2, None), &run(query)).offered.contains(&"second-copy");
+    assert!(offers(changed!(3, "&reads=leader", "")));
+    assert!(!offers(changed!(3, "&lag=100ms", "")));
+    assert!(!offers(changed!(3, "&replication=semi", "")));
+}
+
+#[test]
+fn a_fault_changes_the_outcomes_only_if_a_user_notices_it() {
+    assert_eq!(results("do=0.crash.M"), results(""));
+    assert_eq!(results("do=0.drop.B-A.1"), results(""));
+    assert_ne!(results("do=0.drop.C-Ana.1"), results(""));
+}
+
+#[test]
+fn a_request_that_no_app_sends_has_an_outcome() {
+    for fault in ["do=0.crash.Ana", "do=0.pause.Ana", "do=500ms.crash.Ben"] {
+        assert_eq!(results(fault).len(), results("").len(), "{fault}");
+    }
+}
+
+#[test]
+fn the_chapters_fit_where_a_copy_coincides_with_another_event() {
+    let story = guide::lesson().story().expect("a story");
+    let limit = story.chapters()[2];
+    let (_, second_copy) = limit.parts[6].runs[0];
+    let places = [
+        ((1, None), ""),
+        ((2, None), limit.query),
+        ((2, Some("second-copy")), second_copy.trim_start_matches("replication=semi&")),
+    ];
+    let lags = (110..=340).chain(580..=600).chain(780..=930);
+    for lag in lags.filter(|lag| lag % effort::by_level(30, 10, 2) == 0) {
+        for replication in ["async", "semi", "sync"] {
+            for reads in ["session", "any", "leader"] {
+                for (place, own) in places {
+                    let query =
+                        format!("lag={lag}ms&replication={replication}&reads={reads}&{own}");
+                    let telling = story.tell(place, &run(&query));
+                    assert!(telling.fits, "{query}");
+                    for part in telling.parts {
+                        assert!(part.text.split(' ').count() <= 40, "{query}: {}", part.text);
+                    }
+                }
+            }
+        }
+    }
+}

@@ -27,6 +27,16 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
     ("fill-with-leases", "rejected at C; before revoked; holds no_stale_set", &["Set rejected"]),
     ("crowd-with-leases", "queued at D; before waits; db_queries = 1; hits = 7", &["1 query"]),
     ("idempotent", "repeat at D; parcels = 2; holds once", &["Ana 1"]),
+    (
+        "at-least-once",
+        "P1 is down; shipped-again at D; parcels = 2; breaks once here; holds handled",
+        &["Ana 1 again", "Why 2 parcels?"],
+    ),
+    (
+        "at-most-once",
+        "P1 is down; before committed at B; parcels = 0; holds once; breaks handled",
+        &["1 appended − 1 committed = 0", "my parcel?"],
+    ),
     ("copy-or-split", "cache-hit at R; unanswered = 0", &["The cache answers the fans"]),
     ("safe-merge", "finds-concurrent at S2; S2 likes = 3; holds no_more", &["D counts once"]),
     (

@@ -23,8 +23,7 @@ pub use settings::MessageQueue;
 
 use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
-use crate::lesson::retelling::Retellings;
-use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Params, Run,
     Shot, Study, Tone, Values,
@@ -104,12 +103,8 @@ impl Lesson for MessageQueue {
         text::pseudocode::algorithm(self)
     }
 
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&story::chapters::STORYBOARD)
-    }
-
-    fn retellings() -> Retellings {
-        story::retellings::RETELLINGS
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -142,7 +137,7 @@ impl Lesson for MessageQueue {
     }
 
     fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {
-        story::outcomes::failed(end)
+        text::failures::sentences(end)
     }
 
     fn doubts_each_fault() -> bool {

@@ -104,7 +104,9 @@ fn news(view: &View<'_>) -> (Customer, Option<([String; 2], Mood)>) {
         return says(*order, ["Where is\nmy parcel?", "Where’s\nmy parcel?"], Mood::Sad);
     }
     let latest = view.shot.latest_note(|_, note| match *note {
-        Note::Ordered(order) | Note::DeadLettered(order) => Some((order.customer, None)),
+        Note::Ordered(order) | Note::Failed(order, _) | Note::DeadLettered(order) => {
+            Some((order.customer, None))
+        }
         Note::Shipped(order) if world.history().shipped.iter().any(|it| it.follows(order)) => {
             Some(says(order, ["My parcels came\nout of order.", "Wrong\nsequence!"], Mood::Sad))
         }

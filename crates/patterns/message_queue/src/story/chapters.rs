@@ -1,27 +1,32 @@
-//! The storyboard: the order of the chapters, the settings above the scene, the colored words and
-//! the suggested experiments.
+//! Declares the story: the order of the chapters, the settings above the scene, the colored words
+//! and the suggested experiments. `tests/branches.txt` shows every wording of the chapters.
 
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::outcomes::outcomes;
+use crate::MessageQueue;
 use crate::draw::Color;
-use crate::lesson::storyboard::{Storyboard, Word};
+use crate::lesson::storyboard::Word;
+use crate::lesson::telling::Story;
 use crate::scene::{CUSTOMER_COLORS, PACKER_COLORS};
 
-pub static STORYBOARD: Storyboard = Storyboard {
-    chapters: &[PROBLEM, PATTERN, LIMIT],
-    settings: &[("commit", "Commit"), ("partitions", "Partitions"), ("packers", "Packers")],
-    value_names: &[("after", "after work"), ("before", "before work")],
-    words: &[
-        Word::new("Ana", CUSTOMER_COLORS[0]),
-        Word::new("Ben", CUSTOMER_COLORS[1]),
-        Word::node("shop", Color::Ink, "S"),
-        Word::node("broker", Color::Ink, "B"),
-        Word::node("dock", Color::Ink, "D"),
-        Word::node("Packer 1", PACKER_COLORS[0], "P1"),
-        Word::node("Packer 2", PACKER_COLORS[1], "P2"),
-        Word::node("Packer 3", PACKER_COLORS[2], "P3"),
-        Word::new("lost", Color::Bad),
-    ],
-    suggested: &["commit-first", "third-packer", "no-keys"],
-};
+pub(crate) static STORY: Story<MessageQueue> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .settings(&[("commit", "Commit"), ("partitions", "Partitions"), ("packers", "Packers")])
+    .value_names(&[("after", "after work"), ("before", "before work")])
+    .words(WORDS)
+    .suggested(&["commit-first", "third-packer", "no-keys"]);
+
+const WORDS: &[Word] = &[
+    Word::new("Ana", CUSTOMER_COLORS[0]),
+    Word::new("Ben", CUSTOMER_COLORS[1]),
+    Word::node("shop", Color::Ink, "S"),
+    Word::node("broker", Color::Ink, "B"),
+    Word::node("dock", Color::Ink, "D"),
+    Word::node("Packer 1", PACKER_COLORS[0], "P1"),
+    Word::node("Packer 2", PACKER_COLORS[1], "P2"),
+    Word::node("Packer 3", PACKER_COLORS[2], "P3"),
+    Word::new("lost", Color::Bad),
+    Word::new("at least once", Color::Warn),
+    Word::new("at most once", Color::Warn),
+];

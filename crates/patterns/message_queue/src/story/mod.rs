@@ -1,9 +1,16 @@
-//! The story: its script and its chapters.
+//! The story. Each chapter is a function of its run: `facts.rs` finds what happened, and the
+//! chapter's file has the words for it.
 
+mod causes;
 mod chapter_1;
 mod chapter_2;
 mod chapter_3;
 pub(crate) mod chapters;
+mod facts;
+mod further_runs;
 pub(crate) mod outcomes;
-pub(crate) mod retellings;
+mod poison;
 pub(crate) mod script;
+mod wording;
+
+type Run<'r> = crate::lesson::telling::Run<'r, crate::MessageQueue>;

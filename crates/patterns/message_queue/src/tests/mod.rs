@@ -59,6 +59,12 @@ fn a_zombie_ships_twice_and_a_poison_message_becomes_a_dead_letter() {
 }
 
 #[test]
+fn the_same_crash_repeats_an_order_or_loses_it() {
+    part("at-least-once").stops_at("shipped-again", 1, 3_350).shows(&["crashed"]).breaks(&[ONCE]);
+    part("at-most-once").shows(&["crashed", "1 appended − 1 committed = 0"]).breaks(&[HANDLED]);
+}
+
+#[test]
 fn the_moment_of_the_commit_decides_between_a_loss_and_a_repeat() {
     let first = experiment("commit-first");
     first.times("committed", &[250]).metrics(&[("parcels", 0), ("lag", 0)]).breaks(&[HANDLED]);

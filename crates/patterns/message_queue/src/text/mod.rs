@@ -1,5 +1,6 @@
-//! The cards, the pseudocode and About.
+//! The cards, the pseudocode, About, and the sentences about orders without a parcel.
 
 pub(crate) mod about;
 pub(crate) mod cards;
 pub(crate) mod pseudocode;
+pub(crate) mod failures;

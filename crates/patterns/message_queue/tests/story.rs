@@ -1,0 +1,181 @@
+//! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
+
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::Record;
+use testing::stories::{Asked, CatalogEntry, Subject};
+
+/// Returns the query of a chapter, or of the further run `pause` or `crash`, with these settings
+/// and added faults.
+macro_rules! changed {
+    (1, $settings:literal, $faults:literal) => {
+        changed!($settings, "100ms.crash.P1~200ms.order.S.Ana~1s.restart.P1", $faults, "1")
+    };
+    (3, $settings:literal, $faults:literal) => {
+        changed!(
+            $settings,
+            "100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~5s.resume.P1~\
+             6s.poison.S.Ben~6.2s.order.S.Ben~6.4s.order.S.Ben",
+            $faults,
+            "3"
+        )
+    };
+    (pause, $settings:literal) => {
+        changed!(
+            $settings,
+            "100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~5s.resume.P1",
+            "",
+            "3.7"
+        )
+    };
+    (crash, $settings:literal) => {
+        changed!($settings, "100ms.order.S.Ana~980ms.crash.P1~7s.restart.P1", "", "3.8")
+    };
+    ($settings:literal, $script:literal, $faults:literal, $place:literal) => {
+        concat!($settings, "&skip=all&do=", $script, $faults, "&note=chapter.", $place)
+    };
+}
+
+const OTHER_RUNS: &[&str] = &[
+    // Settings from the drawer
+    changed!(1, "queue=on", ""),
+    "queue=off&note=chapter.2",
+    "session=10s&note=chapter.2",
+    "work=3s&note=chapter.2",
+    "off=by-key&note=chapter.2",
+    "off=by-key&partitions=3&packers=3&note=chapter.2",
+    "off=rebalance&note=chapter.2",
+    changed!(3, "off=dedup&session=10s", ""),
+    changed!(3, "off=dedup&work=100ms", ""),
+    changed!(3, "off=dedup&work=350ms", ""),
+    changed!(3, "off=dedup&work=3s", ""),
+    changed!(3, "off=by-key", ""),
+    changed!(3, "off=fence", ""),
+    changed!(3, "off=fence,dedup", ""),
+    changed!(3, "off=dead-letter", ""),
+    changed!(pause, "off=dedup"),
+    changed!(pause, "off=rebalance"),
+    changed!(crash, "packers=2"),
+    changed!(crash, "off=dedup&work=100ms"),
+    changed!(crash, "off=dedup&work=3s"),
+    changed!(crash, "off=dedup&queue=off&work=3s"),
+    // Faults that the chapters have words for
+    changed!(1, "queue=off", "~0.drop.S-P1.1"),
+    changed!(1, "queue=off", "~0.delay.S-P1.1.1s"),
+    "do=1s.restart.P1&note=chapter.2",
+    "packers=3&do=3.2s.crash.P3&note=chapter.2",
+    "partitions=1&do=150ms.restart.P1~300ms.pause.S~3s.resume.S&note=chapter.2",
+    changed!(3, "off=dedup", "~300ms.crash.P2"),
+    // Faults that end a chapter
+    "do=300ms.crash.S&note=chapter.2",
+    "do=1s.crash.S~2s.rush.S.6&note=chapter.2",
+    "do=1s.split.D&note=chapter.2",
+    "do=1.5s.crash.B&note=chapter.2",
+    changed!(3, "off=dedup&queue=off", "~0.delay.S-P1.1.200ms"),
+];
+
+const SUBJECT: Subject = Subject {
+    entry: || CatalogEntry::lazy::<message_queue::MessageQueue>(message_queue::guide::lesson),
+    folder: env!("CARGO_MANIFEST_DIR"),
+    other_runs: OTHER_RUNS,
+    is_true,
+    has_problem,
+};
+
+testing::story_tests!(SUBJECT);
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let trace = asked.trace;
+    let later = &trace.records[asked.event as usize..];
+    let is_same_partition = partition_of(trace, "Ana 1") == partition_of(trace, "Ana 2");
+    let stops_parcel = !later.iter().any(|it| it.text.contains("Ship Ana 1 from Packer 1"));
+    let stops_commit = count(later, "rejected") > 0;
+    match option {
+        "It ships a little later" => count(later, "shipped") > 0,
+        "It never ships" => count(&trace.records, "shipped") == 0,
+        "The one with her first order" => is_same_partition,
+        "The one whose packer is running" => !is_same_partition,
+        "Its parcel" => stops_parcel && !stops_commit,
+        "Its commit" => stops_commit && !stops_parcel,
+        "Both" => stops_parcel && stops_commit,
+        _ => panic!("no oracle for “{}”", asked.question),
+    }
+}
+
+fn has_problem(trace: &Trace, further_run: &str) -> bool {
+    match further_run {
+        "idempotent" => count(&trace.records, "shipped-again") > 0,
+        // These are no remedies. They compare the two moments at which any run could commit.
+        "at-least-once" | "at-most-once" => count(&trace.records, "committed") > 0,
+        _ => panic!("no oracle for {further_run}"),
+    }
+}
+
+fn count(records: &[Record], fact: &str) -> usize {
+    records.iter().flat_map(|record| &record.notes).filter(|note| note.fact == fact).count()
+}
+
+fn partition_of<'t>(trace: &'t Trace, order: &str) -> Option<&'t str> {
+    let mut notes = trace.records.iter().flat_map(|record| &record.notes);
+    notes.find_map(|note| note.text.strip_prefix(&format!("It appends {order} to ")))
+}
+
+fn link(query: &str) -> Link {
+    Link::parse(&format!("message-queue?{query}"))
+}
+
+fn run(query: &str) -> Trace {
+    message_queue::guide::lesson().run(&link(query))
+}
+
+fn story() -> &'static dyn lesson::lesson::telling::AnyStory {
+    message_queue::guide::lesson().story().expect("a story")
+}
+
+fn results(query: &str) -> Vec<String> {
+    story().outcomes(&run(query)).into_iter().map(|outcome| outcome.result).collect()
+}
+
+#[test]
+fn the_two_crash_runs_differ_only_in_the_commit() {
+    let [.., last, first] = story().chapters()[2].parts else { panic!("two further runs") };
+    let changed = link(last.runs[0].1).with_param("commit", Some("before"));
+    assert!(changed.same_run_in_any_order(&link(first.runs[0].1)));
+}
+
+#[test]
+fn each_moment_of_the_commit_shows_its_harm_in_a_group_of_any_size() {
+    for script in [changed!(3, "off=dedup", ""), changed!(crash, "off=dedup")] {
+        for (partitions, packers) in (1..=3).flat_map(|it| [(it, 1), (it, 2), (it, 3)]) {
+            let harms = |commit: &str| {
+                let settings = format!("commit={commit}&partitions={partitions}&packers={packers}");
+                let trace = run(&format!("{settings}&{script}"));
+                (count(&trace.records, "shipped-again"), testing::metric(&trace, "missing"))
+            };
+            assert_eq!(harms("after"), (1, Some(0.0)));
+            assert_eq!(harms("before"), (0, Some(1.0)));
+        }
+    }
+}
+
+#[test]
+fn a_dock_that_remembers_is_offered_only_after_a_second_parcel() {
+    let is_offered = |query| story().tell((2, None), &run(query)).offered.contains(&"idempotent");
+    assert!(is_offered(changed!(3, "off=dedup&packers=1", "")));
+    assert!(!is_offered(changed!(3, "off=dedup&commit=before", "")));
+    assert!(!is_offered(changed!(3, "off=dedup&session=10s", "")));
+}
+
+#[test]
+fn a_fault_changes_the_outcomes_only_if_a_customer_notices_it() {
+    assert_eq!(results("do=1s.crash.S"), results(""));
+    assert_eq!(results("do=0.dup.P2-D.1"), results(""));
+    assert_ne!(results("do=2s.crash.D"), results(""));
+}
+
+#[test]
+fn orders_that_the_shop_never_takes_have_an_outcome() {
+    for fault in ["do=0.crash.S", "do=0.pause.S"] {
+        assert_eq!(results(fault), ["Ana and Ben cannot place 3 orders."], "{fault}");
+    }
+}

@@ -26,8 +26,7 @@ pub use settings::Idempotency;
 use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::narration::Narration;
-use crate::lesson::retelling::Retellings;
-use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Moment, Params,
     Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
@@ -106,12 +105,8 @@ impl Lesson for Idempotency {
         story::adaptive::wording::SENDING_PARTS
     }
 
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&story::chapters::STORYBOARD)
-    }
-
-    fn retellings() -> Retellings {
-        story::retellings::RETELLINGS
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {

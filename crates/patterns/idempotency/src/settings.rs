@@ -88,6 +88,10 @@ impl Idempotency {
         !self.off.meets(rule.into())
     }
 
+    pub(super) fn has_retries(&self) -> bool {
+        self.attempts > 1 && self.is_on(Line::Retry)
+    }
+
     pub(super) fn has_crowd(&self) -> bool {
         self.customers > 1
     }

@@ -159,10 +159,11 @@ impl<'s> View<'s> {
         self.service.charges().filter(|(_, key)| Some(key.purchase) == id).map(|it| it.0).collect()
     }
 
-    /// Returns whether Ana has been told “Paid” for a parcel that will never come.
+    /// Whether the phone has stopped trying, and Ana has paid for a parcel that never comes.
     fn is_parcel_missing(&self) -> bool {
         let charges = self.charges();
-        self.purchase.is_some_and(|purchase| purchase.phase == Phase::Paid)
+        self.purchase.is_some_and(|it| matches!(it.phase, Phase::Paid | Phase::Unknown))
+            && !charges.is_empty()
             && charges.iter().all(|charge| self.lost_orders.contains(charge))
     }
 

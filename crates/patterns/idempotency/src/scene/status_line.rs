@@ -10,7 +10,7 @@ use crate::engine::algorithm::Line;
 pub(super) fn verdict(view: &View<'_>) -> (String, Color) {
     let settings = view.settings;
     let key_rules = [Line::SameKey, Line::Replay, Line::InProgress, Line::Atomic];
-    let (text, color) = if settings.attempts == 1 || !settings.is_on(Line::Retry) {
+    let (text, color) = if !settings.has_retries() {
         ("A lost request is never charged", Color::Warn)
     } else if !settings.keys || !key_rules.into_iter().all(|rule| settings.is_on(rule)) {
         ("A purchase can be charged twice", Color::Bad)

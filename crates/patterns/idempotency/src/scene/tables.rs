@@ -11,6 +11,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::Note;
 use crate::engine::protocol::SERVICE;
 use crate::run::trace::StretchKind;
+use crate::settings::Backoff;
 use pieces::scene::panel;
 
 /// A table row: its name, the detail below the name, its value, and the value's color.
@@ -93,14 +94,22 @@ pub(super) fn backoff_table(view: &View<'_>) -> Option<Item> {
     if !view.shot.has_cue(BACKOFF) || view.layout.is_narrow() {
         return None;
     }
+    let retries = (view.settings.attempts as usize - 1).min(3);
+    let (title, from) = match (view.settings.backoff, retries) {
+        (Backoff::None, _) | (_, 0) => return None,
+        (Backoff::Doubling, 1) => ("A fixed wait", ""),
+        (Backoff::Doubling, _) => ("Fixed, longer waits", ""),
+        (Backoff::Jitter, 1) => ("A random wait", "0 to "),
+        (Backoff::Jitter, _) => ("Random, longer waits", "0 to "),
+    };
     let limits = [1, 2, 3].map(|attempt| view.settings.backoff.limit(attempt));
-    let ranges = limits.map(|limit| format!("0 to {limit}"));
+    let ranges = limits.map(|limit| format!("{from}{limit}"));
     let row = |index: usize, name| {
         let share = limits[index].0 as f64 / limits[2].0.max(1) as f64;
         (name, Detail::Bar(share), &*ranges[index], Color::Warn)
     };
     let rows = [row(0, "Retry 1"), row(1, "Retry 2"), row(2, "Retry 3")];
-    let table = table_in(view, view.layout.below_first_lane(), "Random, longer waits", &rows);
+    let table = table_in(view, view.layout.below_first_lane(), title, &rows[..retries]);
     Some(Item { key: "backoff".to_string(), ..table })
 }
 

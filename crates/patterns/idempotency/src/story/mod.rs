@@ -1,9 +1,17 @@
-//! The story: its script and its chapters.
+//! The story. Each chapter is a function of its run: `facts.rs` finds what happened, and the
+//! chapter's file has the words for it. `adaptive/` tells the runs outside the chapters.
 
 pub(crate) mod adaptive;
 mod chapter_1;
 mod chapter_2;
 mod chapter_3;
+mod chapter_scripts;
 pub(crate) mod chapters;
-pub(crate) mod retellings;
+mod facts;
+mod further_runs;
+mod no_retry;
+mod outcomes;
 pub(crate) mod script;
+mod second_charge;
+
+type Run<'r> = crate::lesson::telling::Run<'r, crate::Idempotency>;

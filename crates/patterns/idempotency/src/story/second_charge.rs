@@ -1,0 +1,30 @@
+//! The sentences about a purchase that is charged more than once, which all chapters share.
+
+use super::facts::{Payment, Repeat};
+use crate::draw::Color;
+use crate::lesson::telling::ToldPart;
+
+/// Returns the cause as a sentence without marked words.
+pub(super) fn cause(repeat: Repeat) -> &'static str {
+    match repeat {
+        Repeat::Duplicate => {
+            "The network duplicates a request, and the service charges both copies."
+        }
+        Repeat::NoKeys => "With “Idempotency keys” off, the retry looks like a new purchase.",
+        Repeat::NewKey => "With its new key, the retry looks like a new purchase.",
+        Repeat::Overlap => "With the rule “in-progress” off, an early retry starts another charge.",
+        Repeat::NoLookup => "With the rule “replay” off, the service ignores its stored key.",
+        Repeat::Expired => "The key has expired, so the retry looks like a new purchase.",
+        Repeat::Unsaved => "With the rule “atomic” off, a crash leaves a charge without its key.",
+    }
+}
+
+/// Says how much Ana pays in all.
+pub(super) fn say_total(part: &mut ToldPart, payment: &Payment) {
+    let total = payment.total();
+    part.say(format!("[[Ana]] pays [[{total}]] instead of $40."));
+    // The story's own words include $80.
+    if payment.charges.len() > 2 {
+        part.word(total, Color::Bad);
+    }
+}

@@ -1,0 +1,211 @@
+//! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
+
+use lesson::lesson::telling::AnyStory;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::Record;
+use testing::stories::{Asked, CatalogEntry, Subject};
+
+/// Returns the query of chapter 3, or of the further run `outbox` or `expiry`, with these settings.
+macro_rules! changed {
+    (3, $settings:literal) => {
+        concat!(
+            $settings,
+            "&skip=all&do=100ms.pay.Ana~200ms.crash.S.0~800ms.restart.S&note=chapter.3"
+        )
+    };
+    (outbox, $settings:literal) => {
+        concat!(
+            $settings,
+            "&skip=all&do=0.drop.W-S.1~100ms.pay.Ana~200ms.crash.S.0~800ms.restart.S",
+            "&note=chapter.3.4"
+        )
+    };
+    (expiry, $settings:literal) => {
+        concat!(
+            $settings,
+            "&skip=all&do=0.drop.S-Ana.1~100ms.pay.Ana~700ms.pause.Ana~90s.resume.Ana",
+            "&note=chapter.3.5"
+        )
+    };
+}
+
+const OTHER_RUNS: &[&str] = &[
+    // Settings from the drawer
+    "keys=on&note=chapter.1",
+    "keys=off&attempts=1&note=chapter.1",
+    "keys=off&timeout=100ms&note=chapter.1",
+    "keys=off&work=5s&note=chapter.1",
+    "off=retry&note=chapter.2",
+    "off=same-key&note=chapter.2",
+    "off=replay&note=chapter.2",
+    "off=in-progress&work=3s&note=chapter.2",
+    "off=atomic&note=chapter.2",
+    "off=outbox&note=chapter.2",
+    "key_ttl=1s&note=chapter.2",
+    "key_ttl=6s&note=chapter.2",
+    "work=3s&note=chapter.2",
+    "customers=60&note=chapter.2",
+    "loss=50%&note=chapter.2",
+    changed!(3, "off=outbox&customers=2"),
+    changed!(3, "attempts=5"),
+    changed!(3, "off=outbox&work=10ms"),
+    changed!(outbox, "off=outbox"),
+    changed!(outbox, "off=ship-once"),
+    changed!(expiry, "key_ttl=off"),
+    changed!(expiry, "key_ttl=120s"),
+    // Faults that the chapters have words for
+    "keys=off&do=600ms.crash.Ana~800ms.restart.Ana&note=chapter.1",
+    "keys=off&do=0.split.W&note=chapter.1",
+    "do=0.drop.Ana-S.2&note=chapter.2",
+    "do=1s.crash.S.0~3s.restart.S&note=chapter.2",
+    "keys=off&do=0.dup.Ana-S.1&note=chapter.1",
+    // Faults that end a chapter
+    "off=atomic&do=460ms.crash.S~800ms.restart.S&note=chapter.2",
+    "customers=60&backoff=none&do=0.delay.Ana-S.1.80ms&off=retry&note=chapter.2",
+    "do=0.crash.Ana&note=chapter.2",
+    "do=0.pause.Ana&note=chapter.2",
+    "do=600ms.crash.Ana&note=chapter.2",
+    "do=300ms.pause.S&note=chapter.2",
+    "do=1s.split.S&note=chapter.2",
+];
+
+const SUBJECT: Subject = Subject {
+    entry: || CatalogEntry::lazy::<idempotency::Idempotency>(idempotency::guide::lesson),
+    folder: env!("CARGO_MANIFEST_DIR"),
+    other_runs: OTHER_RUNS,
+    is_true,
+    has_problem,
+};
+
+testing::story_tests!(SUBJECT);
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let trace = asked.trace;
+    let charges = anas_charges(trace);
+    let has_parcel = charges.iter().any(|charge| is_shipped(trace, charge));
+    let is_replayed = has_fact(trace.record(asked.decided), "replays");
+    let mut earlier = trace.records[..=asked.event as usize].iter();
+    let is_told = earlier.any(|it| it.node == trace.node("Ana") && has_fact(it, "confirmed"));
+    match (asked.part, option) {
+        ("reply-lost", "Nothing") => !is_told,
+        ("reply-lost", "That it succeeded") => is_told,
+        ("lost-again", "The same “Paid” as before" | "It only repeats its reply") => {
+            is_replayed
+        }
+        ("lost-again", "It charges the card again") => charges.len() > 1,
+        // The protocol has no such reply.
+        ("reply-lost" | "lost-again", _) => false,
+        ("crash-between", "No") => !has_parcel,
+        ("crash-between", "Yes, but she pays twice" | "Yes, the retry runs everything again") => {
+            has_parcel && charges.len() == 2
+        }
+        ("crash-between", _) => has_parcel && charges.len() == 1,
+        (part, _) => panic!("no oracle for the question of {part}"),
+    }
+}
+
+fn has_problem(trace: &Trace, further_run: &str) -> bool {
+    match further_run {
+        "save-the-message" => anas_charges(trace).iter().any(|charge| !is_shipped(trace, charge)),
+        // The run relies on a stored key.
+        "keys-expire" => trace.records.iter().any(|record| has_fact(record, "replays")),
+        _ => panic!("no oracle for {further_run}"),
+    }
+}
+
+fn has_fact(record: &Record, fact: &str) -> bool {
+    record.notes.iter().any(|note| note.fact == fact)
+}
+
+/// Returns the numbers of the charges that Ana's requests have caused.
+fn anas_charges(trace: &Trace) -> Vec<&str> {
+    let is_hers =
+        |it: &&Record| it.cause.is_some_and(|at| trace.record(at).text.contains("from Ana"));
+    let notes = trace.records.iter().filter(is_hers).flat_map(|record| &record.notes);
+    let charges = notes.filter(|note| note.fact == "charged");
+    charges.map(|note| first_number(&note.text)).collect()
+}
+
+fn is_shipped(trace: &Trace, charge: &str) -> bool {
+    let mut notes = trace.records.iter().flat_map(|record| &record.notes);
+    notes.any(|note| note.fact == "ships" && first_number(&note.text) == charge)
+}
+
+fn first_number(text: &str) -> &str {
+    text.split(|it: char| !it.is_ascii_digit()).find(|it| !it.is_empty()).expect("a number")
+}
+
+fn link(query: &str) -> Link {
+    Link::parse(&format!("idempotency?{query}"))
+}
+
+fn run(query: &str) -> Trace {
+    idempotency::guide::lesson().run(&link(query))
+}
+
+fn story() -> &'static dyn AnyStory {
+    idempotency::guide::lesson().story().expect("a story")
+}
+
+fn results(query: &str) -> Vec<String> {
+    story().outcomes(&run(query)).into_iter().map(|outcome| outcome.result).collect()
+}
+
+#[test]
+fn a_further_run_is_offered_only_if_it_bears_on_the_run() {
+    let offered = |query| story().tell((2, None), &run(query)).offered;
+    assert_eq!(offered(changed!(3, "off=outbox")), ["save-the-message", "keys-expire"]);
+    assert_eq!(offered(changed!(3, "off=outbox&keys=off")), ["save-the-message"]);
+    assert_eq!(offered(changed!(3, "attempts=5")), ["keys-expire"]);
+    assert!(offered(changed!(3, "off=outbox&work=10ms")).is_empty());
+}
+
+#[test]
+fn chapter_2_shows_the_harm_of_each_unsafe_setting() {
+    for (settings, purchases_and_charges) in [
+        ("attempts=2", [1.0, 1.0]),
+        ("attempts=2&keys=off", [1.0, 2.0]),
+        ("attempts=1", [2.0, 1.0]),
+        ("attempts=1&keys=off", [2.0, 1.0]),
+    ] {
+        let values = idempotency::guide::lesson().params().resolve(&link(settings).params).0;
+        let script = story().scripts((1, None), &values).remove(0).unwrap_or_default();
+        let trace = run(&format!("{settings}&{script}"));
+        let counts = ["purchases", "charges"].map(|name| testing::metric(&trace, name));
+        assert_eq!(counts, purchases_and_charges.map(Some), "{settings}");
+    }
+}
+
+#[test]
+fn every_number_of_attempts_fits_the_unchanged_scripts() {
+    let places = [
+        ((1, None), ""),
+        ((2, None), changed!(3, "off=outbox")),
+        ((2, Some("save-the-message")), changed!(outbox, "key_ttl=60s")),
+        ((2, Some("keys-expire")), changed!(expiry, "key_ttl=82s")),
+        ((2, Some("keys-expire")), changed!(expiry, "key_ttl=91s")),
+    ];
+    for (place, query) in places {
+        for attempts in 1..=20 {
+            for other in ["keys=on", "keys=off", "backoff=none", "backoff=doubling"] {
+                let query = format!("attempts={attempts}&{other}&{query}");
+                assert!(story().tell(place, &run(&query)).fits, "{query}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_fault_changes_the_outcomes_only_if_ana_notices_it() {
+    assert_eq!(results("do=0.drop.Ana-S.1"), results(""));
+    assert_eq!(results("do=1s.crash.W"), results(""));
+    assert_ne!(results("do=0.crash.W"), results(""));
+}
+
+#[test]
+fn a_purchase_that_never_begins_has_an_outcome() {
+    for fault in ["do=0.crash.Ana", "do=0.pause.Ana"] {
+        assert_eq!(results(fault).len(), 1, "{fault}");
+    }
+}

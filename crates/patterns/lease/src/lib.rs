@@ -55,8 +55,7 @@ pub use settings::{Coordination, Keeping, Lease, Mistake, Workload};
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
-use crate::lesson::retelling::Retellings;
-use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Lasting, Lesson,
     MessageRole, Metric, Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
@@ -191,10 +190,6 @@ impl Lesson for Lease {
         story::adaptive::narration()
     }
 
-    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        story::changed_chapters::script(chapter, &Lease::set(values))
-    }
-
     fn commands(&self) -> Vec<CommandSpec> {
         Command::specs(self)
     }
@@ -269,12 +264,8 @@ impl Lesson for Lease {
         text::cards::card(self, world, node)
     }
 
-    fn retellings() -> Retellings {
-        story::retellings::RETELLINGS
-    }
-
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&story::chapters::STORYBOARD)
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {

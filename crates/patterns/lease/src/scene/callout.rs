@@ -16,7 +16,7 @@ struct Callout {
 pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let callout = cued_callout(ctx)?;
     if ctx.layout.room == Room::Narrow {
-        let above = ctx.layout.coordinators.first()?;
+        let above = ctx.layout.coordinators.get(ctx.layout.coordinators.len() / 2)?;
         let center = above.at(above.width / 2.0, above.height + 16.0);
         return Some(things::chip("callout", center, &callout.line, Color::Ink, None));
     }
@@ -45,11 +45,7 @@ fn cued_callout(ctx: &SceneContext<'_>) -> Option<Callout> {
             rows: vec![
                 yes("Its number is the token"),
                 yes("A new lease gets a higher token"),
-                timed(format!(
-                    "Used for {} of {}, to be safe",
-                    seconds(ctx.lease.term()),
-                    length()
-                )),
+                timed(term_row(ctx)),
             ],
             conclusion: None,
             line: "Each new lease gets a higher token".to_string(),
@@ -108,6 +104,20 @@ fn cued_callout(ctx: &SceneContext<'_>) -> Option<Callout> {
     } else {
         return None;
     })
+}
+
+/// Says how long the lease lasts, and calls the holder's share safe only if it is.
+fn term_row(ctx: &SceneContext<'_>) -> String {
+    let lease = ctx.lease;
+    let stops_early = lease.steps_down() && lease.term() < lease.lease;
+    if stops_early && matches!(super::status_line::margin(ctx), Some((1.., _))) {
+        return format!(
+            "Used for {} of {}, to be safe",
+            seconds(lease.term()),
+            seconds(lease.lease)
+        );
+    }
+    format!("It is reserved for {}", seconds(lease.lease))
 }
 
 fn panel(callout: Callout, slot: Rect) -> Item {

@@ -81,6 +81,8 @@ fn node_content(ctx: &SceneContext<'_>, id: NodeId, client: &Client) -> NodeCont
             ("own copy", own, Color::Ink)
         } else if is_superseded {
             ("outdated", own, Color::Bad)
+        } else if ctx.late_write.is_some_and(|late| late.is_out_of_order) {
+            ("own copy", own, Color::Warn)
         } else if ctx.lease.is_leased() {
             ("outdated", own, Color::Warn)
         } else if ctx.has_misled(id) {

@@ -5,7 +5,7 @@ use crate::Lease;
 use crate::draw::{Color, Item, Progress, Room, Scene};
 use crate::lesson::{Direction, Tone};
 use crate::run::Trace;
-use crate::story::chapters::STORYBOARD;
+use crate::story::chapters::STORY;
 use testing::{experiment, metric, run};
 use view::stage;
 
@@ -14,8 +14,11 @@ fn scene(trace: &Trace, event: u32, room: Room) -> Scene {
 }
 
 fn part(id: &str, room: Room) -> Scene {
-    let mut parts =
-        STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
+    let mut parts = STORY
+        .storyboard()
+        .chapters
+        .iter()
+        .flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
     let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
     stage::scene(&run::<Lease>(chapter.query), part.event, room, &direction).expect("a scene")
@@ -131,10 +134,10 @@ fn every_part_shows_what_its_text_states() {
 
 #[test]
 fn every_moment_with_the_large_timeline_is_laid_out() {
-    for chapter in STORYBOARD.chapters {
+    for chapter in STORY.storyboard().chapters {
         let trace = run::<Lease>(chapter.query);
         for (event, room) in (0..=trace.last()).flat_map(|it| Room::ALL.map(|room| (it, room))) {
-            let direction = STORYBOARD.direction(chapter, event, "");
+            let direction = STORY.storyboard().direction(chapter, event, "");
             if direction.cues.contains(&super::cue::TIMELINE) {
                 let scene = stage::scene(&trace, event, room, &direction).expect("a scene");
                 assert_eq!(scene.layout_problems(), [""; 0], "{} at {event}", chapter.title);
@@ -158,7 +161,7 @@ fn the_parts_about_the_timeline_give_it_the_full_width() {
 #[test]
 fn each_question_is_answered_by_its_run_and_not_before() {
     let correct_answer = |chapter: usize| {
-        let quiz = STORYBOARD.chapters[chapter].parts.iter().find_map(|part| part.quiz);
+        let quiz = STORY.storyboard().chapters[chapter].parts.iter().find_map(|part| part.quiz);
         quiz.map(|quiz| quiz.options[quiz.answer]).expect("a question")
     };
     let asked = part("first-trader", Room::Wide);

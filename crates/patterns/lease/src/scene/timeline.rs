@@ -34,7 +34,8 @@ struct Timeline<'t> {
 pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let (frame, length, now) = (ctx.layout.timeline?, ctx.lease.lease.0, ctx.shot.now());
     let mut terms = terms::recent(ctx.lease, ctx.shot);
-    let is_hidden = ctx.shot.has_cue(cue::GRADUAL) && ctx.store().highest == 0;
+    let is_early = ctx.shot.has_cue(cue::GRADUAL) && ctx.store().highest == 0;
+    let is_hidden = is_early && !ctx.shot.has_cue(cue::TIMELINE);
     if is_hidden || (terms.is_empty() && now.0 < length) {
         return None;
     }

@@ -1,54 +1,70 @@
 //! Chapter 1: without a lease, two nodes show different prices.
 
-use crate::lesson::storyboard::{Chapter, Part, Quiz};
+use super::Run;
+use super::facts::requests::{Fate, Trade, Update};
+use crate::Lease;
+use crate::engine::roles::{A, B};
+use crate::kit::words::{capitalize, spelled};
+use crate::lesson::telling::{Plot, Question, Telling, label};
 use crate::scene::cue;
 
-const NODES: &[&str] = &["node-A", "node-B"];
+pub(super) const PROBLEM: Plot<Lease> =
+    Plot::new("The problem", "coordination=none&latency=constant&skip=4~5~6", tell)
+        .cues(&[cue::NO_HISTORY])
+        .hiding_settings(&["lease"]);
 
-pub(super) const PROBLEM: Chapter = Chapter {
-    title: "The problem",
-    query: "coordination=none&latency=constant&skip=4~5~6",
-    cues: &[cue::NO_HISTORY],
-    hidden_settings: &["lease"],
-    hides_mechanism: false,
-    parts: &[
-        Part::new(
-            "two-nodes",
-            0,
-            "Two nodes, one stock",
-            "A stock costs $100. To answer traders quickly, [[Node A]] and [[Node B]] each keep \
-             their own copy of the price, and either may change it.",
-        )
-        .with_focus(NODES),
-        Part::new(
-            "price-drops",
-            2,
-            "The price drops",
-            "[[Node A]] sets the price to $95 and saves it in the [[store]]. [[Node B]] is never \
-             told.",
-        )
-        .with_focus(&["node-A", "store"]),
-        Part::new(
-            "first-trader",
-            6,
-            "The first trader buys",
-            "[[Trader 1]] asks [[Node A]] and buys 100 shares at $95.",
-        )
-        .with_focus(&["trader-1"])
-        .with_quiz(Quiz {
-            question: "Trader 2 now asks Node B. Which price will Trader 2 get?",
-            options: &["$95", "None, because Node B waits for Node A", "$100"],
-            answer: 2,
-            reason: "Node B answers from its own copy and has no way to know that the copy is \
-                     outdated.",
-        }),
-        Part::new(
-            "second-trader",
-            9,
-            "The second trader buys",
+const SECOND_PRICE: Question = Question {
+    text: "Trader 2 now asks Node B. Which price will Trader 2 get?",
+    options: &["$95", "None, because Node B waits for Node A", "$100"],
+};
+
+fn tell(run: &Run, story: &mut Telling) -> Option<()> {
+    if run.settings.is_leased() {
+        return None;
+    }
+    two_nodes(run, story);
+    let first = Trade::after(run, 0, A);
+    price_drops(story, Update::find(run, A, 95)?, first);
+    let first = first.filter(|it| it.paid == Some(95))?;
+    story
+        .part("first-trader", first.ended, "The first trader buys")
+        .focus(&["trader-1"])
+        .say("[[Trader 1]] asks [[Node A]] and buys 100 shares at $95.");
+    let second = Trade::after(run, 0, B).filter(|it| it.missed_price(run) == Some(95))?;
+    story
+        .part("second-trader", second.ended.max(first.ended), "The second trader buys")
+        .focus(&["trader-2"])
+        .say(
             "[[Node B]] never heard of the change and still shows [[$100]]. [[Trader 2]] pays $500 \
              too much for the same 100 shares.",
         )
-        .with_focus(&["trader-2"]),
-    ],
-};
+        .answers(
+            SECOND_PRICE,
+            "$100",
+            "Node B answers from its own copy and has no way to know that the copy is outdated.",
+        );
+    Some(())
+}
+
+fn two_nodes(run: &Run, story: &mut Telling) {
+    let count = usize::from(run.settings.nodes);
+    let title = label(format!("{} nodes, one stock", capitalize(&spelled(count))));
+    let (nodes, any) = if count == 2 {
+        ("[[Node A]] and [[Node B]]", "either")
+    } else {
+        ("the nodes", "any of them")
+    };
+    story.part("two-nodes", 0, title).focus(&["node-A", "node-B"]).say(format!(
+        "A stock costs $100. To answer traders quickly, {nodes} each keep their own copy of the \
+         price, and {any} may change it."
+    ));
+}
+
+fn price_drops(story: &mut Telling, update: Update, next: Option<Trade>) {
+    let is_saved = update.fate == Fate::Stored && next.is_none_or(|it| update.ended < it.ended);
+    let (at, saves) =
+        if is_saved { (update.ended, "saves it in") } else { (update.began, "sends it to") };
+    story.part("price-drops", at, "The price drops").focus(&["node-A", "store"]).say(format!(
+        "[[Node A]] sets the price to $95 and {saves} the [[store]]. [[Node B]] is never told."
+    ));
+}

@@ -1,149 +1,248 @@
-//! Chapter 2: a lease lets only one node at a time set the price.
+//! Chapter 2: a lease lets only one node at a time set the price. The parts from the holder's
+//! failure on are in `takeover.rs`.
 
-use super::chapters::{NODE_A, NODE_B};
-use crate::lesson::storyboard::{Chapter, Part, Quiz};
+use super::facts::first_event;
+use super::facts::leases::{Grant, Margin, has_clock_fault, has_renewed, time_left, true_term};
+use super::facts::requests::{Fate, Trade, Update};
+use super::wording::{
+    NODE_A, NODE_B, TRADERS, drift, grantor, grantor_focus, rounded, second_token, without_fencing,
+};
+use super::{Run, chapter_scripts, takeover};
+use crate::Lease;
+use crate::engine::algorithm::Line;
+use crate::engine::message::{Note, Why};
+use crate::engine::roles::{A, B};
+use crate::engine::safety_margin::true_span;
+use crate::kit::words::capitalize;
+use crate::lesson::telling::{Plot, Telling, ToldPart};
 use crate::scene::cue;
+use crate::sim::Span;
+use crate::sim::sorted::sort_by_key;
 
-const TRADERS: &[&str] = &["trader-1", "trader-2"];
+pub(super) const PATTERN: Plot<Lease> = Plot::new("The pattern", "", tell)
+    .cues(&[cue::GRADUAL, cue::NO_HISTORY])
+    .scripts(&[chapter_scripts::failing_holder]);
 
-pub(super) const PATTERN: Chapter = Chapter {
-    title: "The pattern",
-    query: "",
-    cues: &[cue::GRADUAL, cue::NO_HISTORY],
-    hidden_settings: &[],
-    hides_mechanism: false,
-    parts: &[
-        Part::new(
-            "lock-with-limit",
-            0,
-            "A lock with a time limit",
-            "A lease is a lock with a time limit. Only the node that holds it may set the price. A \
-             separate server, the [[coordinator]], grants the lease. [[Node A]] asks for it.",
-        )
-        .with_focus(&["coordinator"])
-        .with_cues(&[cue::DEFINITION])
-        .lasting(),
-        Part::new(
-            "gets-key",
-            2,
-            "One node gets the key",
-            "The [[coordinator]] grants [[Node A]] the lease, drawn as a key. Each new lease gets \
-             a higher number, called its [[token]]. With token 33, [[Node A]] now loads the price \
-             from the [[store]].",
-        )
-        .with_cues(&[cue::TOKEN])
-        .lasting()
-        .with_focus(NODE_A)
-        .with_detail(
+fn tell(run: &Run, story: &mut Telling) -> Option<()> {
+    if !run.settings.is_leased() || !run.settings.is_enabled(Line::OneAtATime) {
+        return None;
+    }
+    lock_with_limit(run.settings, story);
+    let told = first_holder(run, story);
+    // The settings decide the order of the first renewal and the requests.
+    sort_by_key(&mut story.parts, |part| part.event);
+    told?;
+    takeover::tell(run, story)
+}
+
+fn first_holder(run: &Run, story: &mut Telling) -> Option<()> {
+    let grant = Grant::after(run, 0).filter(|it| it.to == A)?;
+    gets_key(run.settings, story, grant);
+    stops_first(run, story, grant)?;
+    let write = Update::stored(run, A, 95)?;
+    second_token(run, story, "asks-twice", grant, write.ended);
+    holder_writes(run.settings, story, write)?;
+    same_price(run, story)?;
+    renews(run, story)?;
+    no_write(run, story)
+}
+
+fn lock_with_limit(lease: &Lease, story: &mut Telling) {
+    let part = story.part("lock-with-limit", 0, "A lock with a time limit");
+    part.focus(grantor_focus(lease)).cues(&[cue::DEFINITION]).lasting();
+    part.say("A lease is a lock with a time limit. Only the node that holds it may set the price.");
+    if lease.coordinators() == 1 {
+        part.say("A separate server, the [[coordinator]], grants the lease.");
+    } else {
+        part.say("Two of the three coordinators, a majority, must grant the lease.");
+    }
+    part.say("[[Node A]] asks for it.");
+}
+
+fn gets_key(lease: &Lease, story: &mut Telling, grant: Grant) {
+    let part = story.part("gets-key", grant.at, "One node gets the key").focus(NODE_A).lasting();
+    let grantor = capitalize(grantor(lease));
+    part.say(format!("{grantor} grants [[Node A]] the lease, drawn as a key."));
+    if lease.is_enabled(Line::GrowingToken) {
+        part.cues(&[cue::TOKEN]).say("Each new lease gets a higher number, called its [[token]].");
+    } else {
+        part.say(
+            "With the rule “growing-token” off, every lease has the same number, or [[token]].",
+        );
+    }
+    if lease.is_enabled(Line::ShowNewToken) {
+        part.say(format!("With token {},", grant.token));
+    } else {
+        part.say("Without showing its token,");
+    }
+    part.say("[[Node A]] now loads the price from the [[store]].");
+    if Margin::of(lease) == Margin::Safe && lease.term() < lease.lease {
+        part.detail(
             "Both sides count down the time that is left. The countdown of Node\u{a0}A starts \
              when it asks, and the coordinator's a moment later. Node\u{a0}A also stops early, to \
              be safe. Each side measures only a duration, so a clock that shows the wrong time of \
              day does no harm.",
+        );
+    }
+}
+
+/// Returns the event at which Node B learns that Node A holds the lease.
+fn rejection(run: &Run) -> Option<u32> {
+    first_event(run, 0, &|by, note| by == B && *note == Note::Denied { why: Why::Held(A) })
+}
+
+fn stops_first(run: &Run, story: &mut Telling, grant: Grant) -> Option<()> {
+    let lease = run.settings;
+    let rejected = rejection(run).filter(|at| run.span(0, *at).0 < lease.lease.0 / 2);
+    let at = rejected.unwrap_or(0).max(grant.at);
+    if has_clock_fault(run, at) {
+        return None;
+    }
+    let part = story.part("stops-first", at, "When the holder stops");
+    // A narrow scene with three coordinators has no room for the timeline.
+    part.focus(if lease.coordinators() == 1 { &["inset"] } else { NODE_A });
+    part.cues(&[cue::TIMELINE]).lasting();
+    let grantor = capitalize(grantor(lease));
+    let effect = if rejected.is_some() { ", so it rejects [[Node B]]" } else { "" };
+    part.say(format!("{grantor} reserves the lease for {}{effect}.", lease.lease));
+    part.say(margin_text(lease));
+    if Margin::of(lease) == Margin::Safe {
+        part.title = "The holder stops first";
+        margin_limit(lease, part.cues(&[cue::MARGIN, cue::TIMELINE]));
+    }
+    Some(())
+}
+
+fn margin_text(lease: &Lease) -> String {
+    let term = lease.term();
+    let gap = rounded(Span(true_term(lease).0.abs_diff(lease.lease.0)));
+    let drifting = |effect: &str| {
+        format!("[[Node A]] counts {term} on a clock that runs {}. {effect}", drift(lease))
+    };
+    match Margin::of(lease) {
+        Margin::Safe if lease.skew_ppm == 0 => format!(
+            "[[Node A]] uses the lease for only {term}. So even with a slightly slow clock, it \
+             stops writing before the lease ends."
         ),
-        Part::new(
-            "stops-first",
-            7,
-            "The holder stops first",
-            "The [[coordinator]] reserves the lease for 5\u{a0}s, so it rejects [[Node B]]. \
-             [[Node A]] uses the lease for only 3.3\u{a0}s. So even with a slightly slow clock, \
-             it stops writing before the lease ends.",
-        )
-        .with_focus(&["inset"])
-        .with_cues(&[cue::MARGIN, cue::TIMELINE])
-        .lasting()
-        .with_detail(
+        Margin::Safe if lease.skew_ppm < 0 => {
+            drifting(&format!("That shrinks the [[margin]], but it still stops {gap} early."))
+        }
+        Margin::Safe => drifting(&format!("A fast clock is safe: the node stops {gap} early.")),
+        Margin::Zero if lease.skew_ppm == 0 => {
+            let setting = if lease.is_enabled(Line::Margin) {
+                format!("“Holder stops after” at {term}")
+            } else {
+                "the rule “margin” off".to_string()
+            };
+            format!(
+                "With {setting}, [[Node A]] uses all of it. Without a [[margin]], even a slightly \
+                 slow clock would stop it too late."
+            )
+        }
+        Margin::Zero => drifting("That takes the whole lease, so no [[margin]] is left."),
+        Margin::Exceeded => drifting(&format!("Without a renewal, it would stop {gap} too late.")),
+        Margin::NeverStops => "With the rule “step-down” off, [[Node A]] would go on using the \
+                               lease even after it has expired."
+            .to_string(),
+        Margin::WallClock => "With the rule “own-clock” off, [[Node A]] stops at a time of day. \
+                              That is too late if its clock is behind."
+            .to_string(),
+        Margin::StartsLate => format!(
+            "With the rule “count-from-request” off, [[Node A]] counts {term} from the grant's \
+             arrival. A delayed grant could make it stop too late."
+        ),
+    }
+}
+
+/// Adds an example of too much drift, if the margin is about a third of the lease.
+fn margin_limit(lease: &Lease, part: &mut ToldPart) {
+    let term = lease.term();
+    if (3 * term.0).abs_diff(2 * lease.lease.0) < lease.lease.0 / 10 {
+        part.detail(format!(
             "The margin has a limit. If the holder's clock runs at 60% of the right speed, its \
-             3.3\u{a0}s really take 5.5\u{a0}s. That is longer than the lease, so two nodes can \
-             hold it at once. Kubernetes, a tool for running servers, also keeps a third as a \
-             margin.",
+             {term} really take {}. That is longer than the lease, so two nodes can hold it at \
+             once. Kubernetes, a tool for running servers, also keeps a third as a margin.",
+            true_span(term, 600_000)
+        ));
+    }
+}
+
+fn holder_writes(lease: &Lease, story: &mut Telling, write: Update) -> Option<()> {
+    let token = Some(write.token).filter(|token| *token > 0)?;
+    let part = story.part("holder-writes", write.ended, "The holder sets the price");
+    part.focus(&["store"]).lasting().say(format!("[[Node A]] writes $95 with token {token}."));
+    match without_fencing(lease) {
+        Some(setting) => part.say(format!(
+            "{setting}, the [[store]] would also accept a late write from a former holder. The \
+             next chapter is about such a write."
+        )),
+        None => part.cues(&[cue::FENCING]).say(
+            "Like a gate, the [[store]] remembers the highest token it has seen and keeps out \
+             lower ones. A token used this way is called a [[fencing token]].",
         ),
-        Part::new(
-            "holder-writes",
-            10,
-            "The holder sets the price",
-            "[[Node A]] writes $95 with token 33. Like a gate, the [[store]] remembers the highest \
-             token it has seen and keeps out lower ones. A token used this way is called a \
-             [[fencing token]].",
-        )
-        .with_cues(&[cue::FENCING])
-        .lasting()
-        .with_focus(&["store"]),
-        Part::new(
-            "same-price",
-            19,
-            "Both traders see $95",
-            "No other node may change the price, so [[Node A]] can answer from its own copy. \
-             [[Node B]] has no lease, so it reads from the [[store]].",
-        )
-        .with_focus(TRADERS)
-        .with_cues(&[cue::BOTH_TRADES]),
-        Part::new(
-            "renews",
-            20,
-            "Renew before time runs out",
-            "A lease expires unless it is renewed, so [[Node A]] sends [[Renew]] every 2\u{a0}s. \
-             This first one goes out with 1.3\u{a0}s left.",
-        )
-        .with_focus(NODE_A)
-        .with_detail(
+    };
+    Some(())
+}
+
+fn same_price(run: &Run, story: &mut Telling) -> Option<()> {
+    let first = Trade::after(run, 0, A).filter(|it| it.paid == Some(95))?;
+    let second = Trade::after(run, 0, B).filter(|it| it.paid == Some(95))?;
+    let at = first.ended.max(second.ended);
+    // If Trader 2 has missed its turn, this is its trade after the holder's crash.
+    if run.span(0, at) >= run.settings.lease || time_left(run, B, at).is_some() {
+        return None;
+    }
+    let part = story.part("same-price", at, "Both traders see $95");
+    part.focus(TRADERS).cues(&[cue::BOTH_TRADES]);
+    if first.is_from_copy(run) {
+        part.say("No other node may change the price, so [[Node A]] can answer from its own copy.");
+    } else {
+        part.say("[[Node A]] has no confirmed copy when it is asked, so it fetches the price.");
+    }
+    part.say("[[Node B]] has no lease, so it reads from the [[store]].");
+    Some(())
+}
+
+fn renews(run: &Run, story: &mut Telling) -> Option<()> {
+    let lease = run.settings;
+    let at = first_event(run, 0, &|by, note| by == A && matches!(note, Note::Renewing { .. }))?;
+    let left = rounded(time_left(run, A, at)?);
+    let clock = if lease.skew_ppm == 0 { "" } else { " by its own clock" };
+    let part = story.part("renews", at, "Renew before time runs out").focus(NODE_A);
+    if lease.term().0 < lease.lease.0 / 2 {
+        part.say(format!("“Holder stops after” allows only {} without a renewal,", lease.term()));
+    } else {
+        part.say("A lease expires unless it is renewed,");
+    }
+    part.say(format!(
+        "so [[Node A]] sends [[Renew]] every {}{clock}. This first one goes out with {left} left.",
+        lease.renew
+    ));
+    if Margin::of(lease) == Margin::Safe {
+        part.detail(
             "If no reply comes, Node A stops using the lease when its own countdown ends. So a \
              holder that is cut off from the coordinator stops before another node may start.",
-        ),
-        Part::new(
-            "no-write",
-            23,
-            "No lease, no write",
-            "[[Node A]] has renewed its lease. [[Node B]] is asked to set the price to $97, but it \
-             holds no lease, so it [[rejects]] the request.",
-        )
-        .with_focus(NODE_B)
-        .with_cues(&[cue::RENEWED])
-        .with_detail(
+        );
+    }
+    Some(())
+}
+
+fn no_write(run: &Run, story: &mut Telling) -> Option<()> {
+    let at = Update::find(run, B, 97).filter(|it| it.fate == Fate::NoLease)?.ended;
+    let part = story.part("no-write", at, "No lease, no write").focus(NODE_B);
+    if has_renewed(run, A, at) {
+        part.cues(&[cue::RENEWED]).say("[[Node A]] has renewed its lease.");
+    }
+    part.say(
+        "[[Node B]] is asked to set the price to $97, but it holds no lease, so it [[rejects]] the \
+         request.",
+    );
+    if rejection(run).is_some_and(|rejected| rejected < at) {
+        part.detail(
             "The holder never tells the other nodes that it has the lease. Node\u{a0}B learned who \
              holds it from the coordinator's rejection, but it does not need to know. A node \
              writes only under a grant of its own.",
-        ),
-        Part::new(
-            "holder-crashes",
-            27,
-            "The holder crashes",
-            "[[Node A]] crashes, so it cannot give the lease back. A plain lock would now stay \
-             locked forever.",
-        )
-        .with_focus(NODE_A)
-        .with_cues(&[cue::PLAIN_LOCK])
-        .lasting()
-        .with_quiz(Quiz {
-            question: "Node A has crashed. When does Node B get the lease?",
-            options: &["At once", "In about 4\u{a0}s", "Only after Node A restarts"],
-            answer: 1,
-            reason: "The coordinator cannot tell a crash from a slow network. The last renewal \
-                     came about 1\u{a0}s before the crash and reserved the lease for 5\u{a0}s.",
-        }),
-        Part::new(
-            "next-holder",
-            38,
-            "The lease passes to Node B",
-            "[[Node A]] has not renewed for 5\u{a0}s, so its lease has expired. The \
-             [[coordinator]] can now safely grant a new lease. It goes to [[Node B]], with [[token \
-             34]].",
-        )
-        .with_focus(&["coordinator"])
-        .with_cues(&[cue::GRANT_SENT, cue::TIMELINE]),
-        Part::new(
-            "updates-continue",
-            44,
-            "Updates continue",
-            "[[Node B]] writes $96 with [[token 34]]. For 4.1\u{a0}s after the crash, no node \
-             could change the price. A shorter lease would shorten that wait, but it would need \
-             more renewals.",
-        )
-        .with_focus(&["node-B", "store"])
-        .with_cues(&[cue::TIMELINE])
-        .with_detail(
-            "Choose the longest wait that you can accept after a crash. A 1\u{a0}s lease is \
-             replaced quickly, but needs 150 renewals a minute. A 20\u{a0}s lease needs only 7.5. \
-             A short lease is also lost more easily in a short network failure.",
-        ),
-    ],
-};
+        );
+    }
+    Some(())
+}

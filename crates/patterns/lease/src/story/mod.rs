@@ -1,10 +1,16 @@
-//! The story: its script and its chapters.
+//! The story. Each chapter is a function of its run: `facts/` finds what happened, and the
+//! chapter's file has the words for it. `adaptive/` tells the runs that belong to no chapter.
 
 pub(crate) mod adaptive;
-pub(crate) mod changed_chapters;
 mod chapter_1;
 mod chapter_2;
 mod chapter_3;
+mod chapter_scripts;
 pub(crate) mod chapters;
-pub(crate) mod retellings;
+mod facts;
+mod outcomes;
 pub(crate) mod script;
+mod takeover;
+mod wording;
+
+type Run<'r> = crate::lesson::telling::Run<'r, crate::Lease>;

@@ -18,7 +18,11 @@ pub(crate) fn ending(run: &Finished<'_, Lease>) -> Epilogue {
         many => ending.failed(text::failures(many)),
     }
     if let Some(first) = history.trades.first {
-        ending.harm(&[FRESH], &text::stale_trades(first, history.trades.stale, history.trades.off));
+        let inversion = history.ledger().first_out_of_order.filter(|_| run.protocol.is_leased());
+        let paid_newer =
+            inversion.is_some_and(|it| it.price == first.is && it.newer == Some(first.paid));
+        let describe = if paid_newer { text::trades_after_overwrite } else { text::stale_trades };
+        ending.harm(&[FRESH], &describe(first, history.trades.stale, history.trades.off));
     }
     if let Some(write) = history.writes.disorder {
         ending.harm(&[ORDER, HIGHEST], &text::overwrote(write));

@@ -60,6 +60,19 @@ pub(crate) fn stale_trades(
     }
 }
 
+/// Like [`stale_trades`], if the trader paid the newer price and the store had the outdated one.
+pub(crate) fn trades_after_overwrite(first: StaleTrade, count: u32, off: i64) -> String {
+    let text = format!(
+        "A trader paid {} while the store had an outdated price, {}.",
+        price(first.paid),
+        price(first.is)
+    );
+    if count == 1 {
+        return text;
+    }
+    format!("{text} In all, {count} trades were off by {}.", price(off))
+}
+
 pub(crate) fn overwrote(write: StaleWrite) -> String {
     format!("An outdated write of {} overwrote a newer price.", price(write.price))
 }

@@ -1,0 +1,161 @@
+//! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
+
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{PropertyStatus, Record};
+use testing::stories::{Asked, CatalogEntry, Subject};
+
+/// Returns the query of chapter 1 with these settings or faults.
+macro_rules! unleased {
+    ($change:literal) => {
+        concat!($change, "&coordination=none&latency=constant&skip=4~5~6&note=chapter.1")
+    };
+}
+
+/// Returns the query of chapter 3 with these settings.
+macro_rules! paused {
+    ($settings:literal) => {
+        concat!(
+            $settings,
+            "&latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~6s.update.B.96~\
+             6.5s.read.T2.B~8s.resume.A~8.5s.read.T1.A~8.7s.read.T2.B&note=chapter.3"
+        )
+    };
+}
+
+const OTHER_RUNS: &[&str] = &[
+    // Values between the grid's points
+    "skew=-10%&note=chapter.2",
+    "skew=-34%&note=chapter.2",
+    "deadline=5s&skew=-1%&skip=all&do=1s.update.A.95~1.5s.read.T1.A~1.75s.read.T2.B~\
+     2.5s.update.B.97~3.536s.cut.A-L~7.141s.update.B.96~7.191s.read.T1.A&note=chapter.2",
+    // A stored link, in which the slow holder crashes
+    "skew=-50%&note=chapter.2",
+    // Settings from the drawer
+    unleased!("nodes=4"),
+    "coordinator=replicated&note=chapter.2",
+    "nodes=5&note=chapter.2",
+    "off=margin&note=chapter.2",
+    "off=step-down&note=chapter.2",
+    "off=own-clock&note=chapter.2",
+    "off=count-from-request&note=chapter.2",
+    "off=growing-token&note=chapter.2",
+    "off=show-new-token&note=chapter.2",
+    "off=check-first&note=chapter.2",
+    "off=one-at-a-time&note=chapter.2",
+    paused!("coordinator=replicated"),
+    paused!("off=check-first"),
+    paused!("off=step-down"),
+    paused!("off=reject-lower"),
+    "deadline=100ms&retry=80ms&delay=60ms&latency=constant&note=chapter.2",
+    "renew=5s&deadline=1.01s&note=chapter.2",
+    // Faults
+    unleased!("do=0.drop.A-S.1"),
+    unleased!("do=0.crash.A"),
+    unleased!("do=0.pause.T2"),
+    unleased!("do=0.split.B"),
+    unleased!("do=0.delay.B-T2.1.2s"),
+    "do=0.drop.S-A.2&note=chapter.2",
+    "do=1.9s.crash.L~3s.restart.L&note=chapter.2",
+    "do=6s.crash.L&note=chapter.2",
+    "do=6s.clock.L.0,150%&note=chapter.2",
+];
+
+const SUBJECT: Subject = Subject {
+    entry: || CatalogEntry::lazy::<lease::Lease>(lease::guide::lesson),
+    folder: env!("CARGO_MANIFEST_DIR"),
+    other_runs: OTHER_RUNS,
+    is_true,
+    has_problem: |_, further_run| panic!("no oracle for {further_run}"),
+};
+
+testing::story_tests!(SUBJECT);
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    match asked.part {
+        "first-trader" => next(asked, "T2", "trades").is_some_and(|it| it.text.contains(option)),
+        "holder-crashes" => is_true_of_takeover(asked, option),
+        "old-holder" => {
+            let mut later = asked.trace.records[asked.event as usize..].iter();
+            let arrival = later.find(|it| it.text.starts_with("Store receives Write $95"));
+            let is_accepted = has_fact(arrival.expect("the late write"), "accepts");
+            option.starts_with(if is_accepted { "Accept it" } else { "Reject it" })
+        }
+        part => panic!("no oracle for the question of {part}"),
+    }
+}
+
+fn is_true_of_takeover(asked: &Asked, option: &str) -> bool {
+    let held = next(asked, "B", "holds").expect("a takeover").time;
+    let wait_ms = held.since(asked.trace.record(asked.event).time).as_ms();
+    let later = asked.trace.records[asked.event as usize..].iter();
+    let mut meanwhile = later.take_while(|it| it.time <= held);
+    match option {
+        "At once" => wait_ms < 100.0,
+        "In about 4\u{a0}s" => (3_500.0..4_500.0).contains(&wait_ms),
+        "When the old lease expires" => meanwhile.any(|it| has_fact(it, "expired")),
+        "Only after Node A restarts" => meanwhile.any(|it| it.text.starts_with("Node A restarts")),
+        _ => panic!("no oracle for {option}"),
+    }
+}
+
+fn next<'t>(asked: &Asked<'t>, node: &str, fact: &str) -> Option<&'t Record> {
+    let mut later = asked.trace.records[asked.event as usize..].iter();
+    later.find(|it| it.node == asked.trace.node(node) && has_fact(it, fact))
+}
+
+fn has_fact(record: &Record, fact: &str) -> bool {
+    record.notes.iter().any(|note| note.fact == fact)
+}
+
+fn link(query: &str) -> Link {
+    Link::parse(&format!("lease?{query}"))
+}
+
+/// Runs the chapter with this index under `settings`, with the script that they need.
+fn scripted(index: usize, settings: &str) -> Trace {
+    let lesson = lease::guide::lesson();
+    let story = lesson.story().expect("a story");
+    let mut changed = link(&format!("{settings}&{}", story.chapters()[index].query));
+    let values = lesson.params().resolve(&changed.params).0;
+    if let Some(script) = &story.scripts((index, None), &values)[0] {
+        changed = Link { params: changed.params, ..link(script) };
+    }
+    let trace = lesson.run(&changed);
+    assert!(story.tell((index, None), &trace).fits, "{changed}");
+    trace
+}
+
+fn breaks(trace: &Trace, guarantee: &str) -> bool {
+    let verdict = trace.verdicts.iter().find(|it| it.name == guarantee).expect(guarantee);
+    matches!(verdict.standing, PropertyStatus::Broken(..))
+}
+
+/// The shared grid has no negative drift but the largest.
+#[test]
+fn a_slow_clock_misleads_a_trader_only_beyond_the_margin() {
+    for (lease, deadline) in [(500, 330), (500, 500), (5_000, 3_300), (60_000, 54_000)] {
+        for slow in 0..=50 {
+            let settings = format!("lease={lease}ms&deadline={deadline}ms&skew={}%", -slow);
+            let trace = scripted(1, &settings);
+            let excess_ms = deadline * 100 / (100 - slow) - lease;
+            // A shorter excess may end during the takeover.
+            if !(1..=200).contains(&excess_ms) {
+                assert_eq!(breaks(&trace, "one"), excess_ms > 0, "{settings}");
+                assert_eq!(breaks(&trace, "fresh"), excess_ms > 0, "{settings}");
+            }
+            assert!(!breaks(&scripted(2, &settings), "order"), "{settings}");
+            assert!(
+                breaks(&scripted(2, &format!("{settings}&fencing=off")), "order"),
+                "{settings}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_adaptive_ending_calls_only_the_older_price_outdated() {
+    let trace = lease::guide::lesson().run(&link(paused!("fencing=off")));
+    let ending = &trace.beats.iter().find(|part| part.name == "ending").expect("an ending").text;
+    assert!(ending.contains("outdated price, $95") && !ending.contains("price, $96"), "{ending}");
+}

@@ -59,8 +59,7 @@ pub use settings::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Work
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
-use crate::lesson::retelling::Retellings;
-use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
     Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Symbol, Theory, Tone, Values,
@@ -162,10 +161,6 @@ impl Lesson for VersionVectors {
         story::adaptive::narration()
     }
 
-    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        story::changed_chapters::script(chapter, values)
-    }
-
     fn largest_number(&self, world: &World<Self>, node: NodeId, verb: &str) -> Option<i64> {
         engine::commands::largest_number(self, world, node, verb)
     }
@@ -245,12 +240,8 @@ impl Lesson for VersionVectors {
         text::cards::card(self, world, node)
     }
 
-    fn retellings() -> Retellings {
-        story::retellings::RETELLINGS
-    }
-
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&story::chapters::STORYBOARD)
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {

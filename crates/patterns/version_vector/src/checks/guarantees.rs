@@ -388,7 +388,7 @@ fn agreement_reached(lesson: &VersionVectors, world: &World<VersionVectors>) -> 
     }
 }
 
-fn groups(lesson: &VersionVectors, world: &World<VersionVectors>) -> Vec<Vec<NodeId>> {
+pub(crate) fn groups(lesson: &VersionVectors, world: &World<VersionVectors>) -> Vec<Vec<NodeId>> {
     world.groups(lesson.ids(), |id| lesson.others(id).collect())
 }
 

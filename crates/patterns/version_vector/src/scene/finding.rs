@@ -79,7 +79,9 @@ impl Relation {
 /// first one named.
 pub(super) fn latest(ctx: &SceneContext<'_>) -> (NodeId, Finding) {
     let Some((id, note)) = ctx.latest() else { return (NodeId(0), Finding::StockVsTruth) };
-    let named = ctx.shot.named().find(|it| *it == id).or_else(|| ctx.shot.named().next());
+    // The story may also name a clerk, which has no record.
+    let warehouses = || ctx.shot.named().filter(|it| it.0 < ctx.lesson.warehouses);
+    let named = warehouses().find(|it| *it == id).or_else(|| warehouses().next());
     let (story_names_another, id) = (named.is_some_and(|it| it != id), named.unwrap_or(id));
     let stock = ctx.stock(id);
     let finding = match note {

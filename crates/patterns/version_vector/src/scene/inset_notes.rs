@@ -5,14 +5,15 @@
 //! A note appears only if the current story part sets its cue.
 
 use super::{SceneContext, cue};
-use crate::engine::version::{letter, number, signed};
+use crate::engine::version::{letter, signed};
 use crate::sim::NodeId;
+use crate::text::names::items;
 
 /// Returns a heading and a line of text that introduce the record or its vector. They appear while
 /// the version history is still short, in the space that the history fills later.
 pub(super) fn introduction(ctx: &SceneContext<'_>) -> Option<[String; 2]> {
     if ctx.shot.has_cue(cue::COPIES) {
-        let total = format!("{} items in the whole company", number(ctx.true_stock));
+        let total = format!("{} in the whole company", items(ctx.true_stock));
         Some([total, "Each record is a copy of this total.".to_string()])
     } else {
         let lines = ["Version vector", "One count of writes per warehouse"];

@@ -66,6 +66,8 @@ pub(super) mod cue {
     pub(crate) const CUSTOMERS: &str = "customers";
     /// Calls a warehouse the leader if it has received every order so far.
     pub(crate) const LEADER: &str = "leader";
+    /// Keeps a warehouse's rejected order on view while other warehouses act.
+    pub(crate) const REJECTED: &str = "rejected";
 }
 
 /// The item key of the inset. It stays the same when the inset's content changes.
@@ -225,8 +227,12 @@ impl<'s> SceneContext<'s> {
         places.next().filter(|first| places.all(|other| other == *first))
     }
 
-    /// Returns whether the current event rejects a shipment at `id`.
+    /// Returns whether the current event rejects a shipment at `id`, or the story recalls one.
     fn rejects(&self, id: NodeId) -> bool {
+        if self.shot.has_cue(cue::REJECTED) {
+            let latest = self.shot.notes().iter().rfind(|(_, at, _)| *at == id);
+            return matches!(latest, Some((.., Note::TooFew { .. })));
+        }
         matches!(self.shot.notes().last(),
             Some((event, at, Note::TooFew { .. })) if (*event, *at) == (self.shot.event, id))
     }

@@ -8,7 +8,7 @@ use super::{Accuracy, SceneContext, color, cue};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape};
-use crate::engine::message::{Note, ShownStock};
+use crate::engine::message::{Note, ShownStock, WriteKind};
 use crate::engine::version::{letter, signed};
 use crate::engine::warehouse::Node;
 use crate::sim::{NodeId, Status};
@@ -24,11 +24,10 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
 }
 
 /// Returns whether the run's latest write was a shipment at warehouse `id`, and more items were
-/// sold than exist. Some warehouse must already show the negative stock.
+/// sold than exist. Some warehouse must already show the negative stock, or hide it for good.
 fn has_oversold(ctx: &SceneContext<'_>, id: NodeId) -> bool {
     let latest = ctx.shot.notes().iter().rfind(|(.., note)| matches!(note, Note::Booked(_)));
-    let is_known =
-        ctx.true_stock < 0 && ctx.stocks.iter().any(|it| it.shown.is_some_and(|it| it < 0));
+    let is_known = ctx.true_stock < 0 && ctx.stocks.iter().any(|it| it.accuracy == Accuracy::Wrong);
     let has_shipped = ctx.stock(id).movement().is_some_and(|delta| delta < 0);
     is_known && has_shipped && latest.is_some_and(|(_, at, _)| *at == id)
 }
@@ -106,14 +105,34 @@ fn person(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
     [person.part_of(id)].into_iter().chain(bubble).collect()
 }
 
+/// Returns the note about the order of the customer in front of warehouse `id`. A leader takes the
+/// customers' orders in turn.
+fn customer_order<'s>(ctx: &SceneContext<'s>, id: NodeId) -> Option<&'s Note> {
+    let is_order = |note: &Note| match note {
+        Note::Booked(write) => matches!(write.what, WriteKind::Movement(..0)),
+        _ => matches!(note, Note::TooFew { .. }),
+    };
+    let mut orders = ctx.shot.notes().iter().filter(|(.., note)| is_order(note));
+    let order = match ctx.leader() {
+        Some(_) => orders.nth(id.index()),
+        None => orders.find(|(_, at, _)| *at == id),
+    };
+    order.map(|(.., note)| note)
+}
+
 fn customer_speech(ctx: &SceneContext<'_>, id: NodeId) -> (String, Color, Mood) {
-    if let Some(leader) = ctx.leader().filter(|leader| *leader != id && ctx.rejects(*leader)) {
-        return (format!("I asked {}.\nIt is sold out.", letter(leader)), Color::Warn, Mood::Plain);
+    let order = customer_order(ctx, id);
+    if matches!(order, Some(Note::TooFew { .. })) {
+        let asked = letter(ctx.leader().unwrap_or(id));
+        return (format!("I asked {asked}.\nIt is sold out."), Color::Warn, Mood::Plain);
     }
-    let (text, color, mood) = match ctx.stock(id).movement() {
-        None => ("I want the last one.", Color::Ink, Mood::Plain),
+    let is_last = ctx.lesson.opening == 1;
+    let (text, color, mood) = match order {
+        None if is_last => ("I want the last one.", Color::Ink, Mood::Plain),
+        None => ("I want one.", Color::Ink, Mood::Plain),
         Some(_) if has_oversold(ctx, id) => ("But I paid for it!", Color::Bad, Mood::Sad),
-        Some(_) => ("I got the last one!", Color::Ink, Mood::Glad),
+        Some(_) if is_last => ("I got the last one!", Color::Ink, Mood::Glad),
+        Some(_) => ("I got one!", Color::Ink, Mood::Glad),
     };
     (text.to_string(), color, mood)
 }

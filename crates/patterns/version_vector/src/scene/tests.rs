@@ -4,7 +4,7 @@ use crate::VersionVectors;
 use crate::draw::{Color, Geometry, Item, Room, Scene};
 use crate::lesson::{ArgKind, Direction};
 use crate::link::Link;
-use crate::story::chapters::STORYBOARD;
+use crate::story::chapters::STORY;
 use course::catalog::{Catalog, CatalogEntry};
 use session::{Action, NodeId, Session};
 use testing::{experiment, metric, run, scenes};
@@ -13,10 +13,13 @@ use view::stage;
 const WAREHOUSES: [&str; 3] = ["warehouse-A", "warehouse-B", "warehouse-C"];
 
 fn part(id: &str, room: Room) -> Scene {
-    let mut parts =
-        STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
+    let mut parts = STORY
+        .storyboard()
+        .chapters
+        .iter()
+        .flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
-    let direction = STORYBOARD.direction(chapter, part.event, id);
+    let direction = STORY.storyboard().direction(chapter, part.event, id);
     let (query, event) = scenes::moment(chapter, part);
     stage::scene(&run::<VersionVectors>(query), event, room, &direction).expect("a scene")
 }
@@ -126,10 +129,10 @@ fn every_room_shows_the_point_of_a_part_and_not_before_its_question() {
 
 #[test]
 fn the_inset_keeps_the_merge_on_view_as_long_as_the_text_is_about_it() {
-    let chapter = &STORYBOARD.chapters[1];
+    let chapter = &STORY.storyboard().chapters[1];
     let trace = run::<VersionVectors>(chapter.query);
     for event in 6..12 {
-        let direction = STORYBOARD.direction(chapter, event, "");
+        let direction = STORY.storyboard().direction(chapter, event, "");
         let scene = stage::scene(&trace, event, Room::Wide, &direction).expect("a scene");
         assert!(text_of(scene.item("inset")).contains("− 40 = 90"), "at {event}");
     }
@@ -146,14 +149,16 @@ fn the_write_that_replaces_the_siblings_starts_from_their_merged_stock() {
 
 #[test]
 fn the_right_answers_are_what_the_runs_do() {
-    let answers = STORYBOARD.chapters.iter().flat_map(|it| it.parts).filter_map(|part| part.quiz);
+    let answers =
+        STORY.storyboard().chapters.iter().flat_map(|it| it.parts).filter_map(|part| part.quiz);
     let answers: Vec<&str> = answers.map(|quiz| quiz.options[quiz.answer]).collect();
     assert_eq!(answers[0], stocks(&part("last-write", Room::Wide))[1]);
     let kept = text_of(child(&part("compared", Room::Wide), WAREHOUSES[1], "state"));
     assert_eq!((answers[1], kept.as_str()), ("Both versions", "2 siblings"));
     let sold = text_of(part("second-sale", Room::Wide).item("truck-B-1"));
     assert_eq!((answers[2], sold.as_str()), ("It sells the item", "−1"));
-    let offered = at(STORYBOARD.chapters[2].parts.last().expect("a part").runs[0].1, u32::MAX);
+    let offered =
+        at(STORY.storyboard().chapters[2].parts.last().expect("a part").runs[0].1, u32::MAX);
     assert_eq!(stocks(&offered), ["0"; 3]);
     assert_eq!(text_of(child(&offered, WAREHOUSES[0], "state")), "order rejected");
 }

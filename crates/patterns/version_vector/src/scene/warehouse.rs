@@ -142,12 +142,13 @@ fn status_label(
     if let Some(all) = stock.siblings() {
         let each: Vec<String> = all.iter().copied().map(number).collect();
         let counted = format!("{} siblings", all.len());
+        let is_merged = stock.shown.is_some_and(|shown| !all.contains(&shown));
         let listed = match each.as_slice() {
             [_, _] if ctx.shot.has_cue(cue::CUSTOMERS) => {
                 let sellers = stock.record.dots().into_iter().map(|it| letter(it.who).to_string());
                 format!("sold at {}", sellers.collect::<Vec<_>>().join(" and at "))
             }
-            _ if stock.shown.is_some() && ctx.shot.has_cue(cue::RESOLVED) => {
+            _ if is_merged && ctx.shot.has_cue(cue::RESOLVED) => {
                 format!("merged from {}", each.join(" and "))
             }
             _ => format!("siblings: {}", each.join(" and ")),

@@ -1,22 +1,25 @@
-//! The storyboard: the list of chapters, the settings above the scene, the story's colored words
-//! and the suggested experiments.
+//! Declares the story: the order of the chapters, the settings above the scene, the colored words
+//! and the suggested experiments. `tests/branches.txt` shows every wording of the chapters.
 
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::outcomes::outcomes;
+use crate::VersionVectors;
 use crate::draw::Color;
-use crate::lesson::storyboard::{Storyboard, Word};
+use crate::lesson::storyboard::Word;
+use crate::lesson::telling::Story;
+use crate::scene::cue::{ABSORBED, CUSTOMERS, HISTORY, NO_ACKS, NO_REPLY, RESOLVED};
 
-pub(crate) static STORYBOARD: Storyboard = Storyboard {
-    chapters: &[PROBLEM, PATTERN, LIMIT],
-    settings: &[
+pub(crate) static STORY: Story<VersionVectors> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .settings(&[
         ("warehouses", "Warehouses"),
         ("scheme", "Versions by"),
         ("resolve", "On conflict"),
         ("opening", "Opening stock"),
         ("clerks", "Clerks"),
-    ],
-    value_names: &[
+    ])
+    .value_names(&[
         ("last-writer-wins", "Timestamp"),
         ("version-vector", "Version vector"),
         ("dotted", "Dotted vector"),
@@ -24,8 +27,8 @@ pub(crate) static STORYBOARD: Storyboard = Storyboard {
         ("priority", "Prefer A, then B"),
         ("keep-highest", "Keep the highest"),
         ("keep-siblings", "Ask a person"),
-    ],
-    words: &[
+    ])
+    .words(&[
         Word::node("Warehouse A", Color::Id(0), "A"),
         Word::node("Warehouse B", Color::Id(1), "B"),
         Word::node("Warehouse C", Color::Id(2), "C"),
@@ -38,11 +41,6 @@ pub(crate) static STORYBOARD: Storyboard = Storyboard {
         Word::new("newer", Color::Answer),
         Word::new("90", Color::Answer),
         Word::new("−1", Color::Bad),
-    ],
-    suggested: &["clock-ahead", "clerks", "pruned"],
-};
-
-pub(super) const ALL: &[&str] = &["warehouse-A", "warehouse-B", "warehouse-C"];
-pub(super) const A: &[&str] = &["warehouse-A"];
-pub(super) const B: &[&str] = &["warehouse-B"];
-pub(super) const INSET: &[&str] = &["inset"];
+    ])
+    .suggested(&["clock-ahead", "clerks", "pruned"])
+    .layout_cues(&[ABSORBED, CUSTOMERS, HISTORY, NO_ACKS, NO_REPLY, RESOLVED]);

@@ -3,7 +3,9 @@
 
 use super::wording::ending as text;
 use crate::VersionVectors;
-use crate::checks::guarantees::{COUNTED, KEEPS, NOT_OVERSOLD, STOCK, has_seen_all, shown_at};
+use crate::checks::guarantees::{
+    CONVERGED, COUNTED, KEEPS, NOT_OVERSOLD, STOCK, groups, has_seen_all, shown_at,
+};
 use crate::engine::message::{Comparison, Message, Note, ShownStock, StoredWrite};
 use crate::lesson::narration::{Epilogue, Finished};
 use crate::sim::simulation::DeliveryStatus;
@@ -34,8 +36,26 @@ pub(crate) fn ending(run: &Run) -> Epilogue {
         ending.harm(&[COUNTED], &state);
     }
     ending.harm(&[STOCK], &state);
+    if let Some(sentence) = hidden_difference(run, &shown) {
+        ending.harm(&[CONVERGED], &sentence);
+    }
     ending.state(state);
     ending
+}
+
+/// Says how the records of two connected warehouses differ, if the stocks do not reveal it.
+fn hidden_difference(run: &Run, shown: &[ShownStock]) -> Option<String> {
+    let is_everywhere = |stock: &i64| shown.iter().all(|it| it.all().contains(stock));
+    if !shown.iter().flat_map(ShownStock::all).all(is_everywhere) {
+        return None;
+    }
+    groups(run.protocol, run.world).into_iter().find_map(|group| {
+        let record = |id: NodeId| Some((id, &run.world.node(id).as_warehouse()?.record));
+        let mut records = group.into_iter().filter_map(record);
+        let first = records.next()?;
+        let other = records.find(|(_, record)| record.kind != first.1.kind)?;
+        Some(text::different_records(first, other))
+    })
 }
 
 /// Returns the first warehouse that showed a negative stock, with that stock.

@@ -2,7 +2,8 @@
 
 use crate::checks::stock_counts::ExpectedStock;
 use crate::engine::message::ShownStock;
-use crate::engine::version::{Writer, dotted, number, signed, warehouse};
+use crate::engine::record::{Record, Tag};
+use crate::engine::version::{Writer, dotted, letter, number, signed, warehouse};
 use crate::sim::{Dot, NodeId};
 use crate::text::names::{describe_correct_stock, shipment};
 
@@ -37,6 +38,22 @@ pub fn overwritten(dot: Dot, delta: Option<i64>, losses: u32) -> String {
 
 pub fn deficit(who: NodeId, stock: i64) -> String {
     format!("The stock at {} fell below zero, to {}.", warehouse(who), number(stock))
+}
+
+/// Names the difference between two records that show the same stock.
+pub fn different_records((a, of_a): (NodeId, &Record), (b, of_b): (NodeId, &Record)) -> String {
+    let [a, b] = [a, b].map(letter);
+    let tag = |record: &Record| match record.record_tag() {
+        Some(Tag::Time(time)) => format!("the timestamp {time}"),
+        Some(vector) => format!("the vector {vector}"),
+        None => "no write".to_string(),
+    };
+    let difference = if tag(of_a) == tag(of_b) {
+        format!("{a} and {b} hold different versions")
+    } else {
+        format!("{a} has {}, but {b} has {}", tag(of_a), tag(of_b))
+    };
+    format!("Despite equal stocks, the warehouses ended up with different records: {difference}.")
 }
 
 /// Compares the stock in each warehouse's record with the correct one, if there is one.

@@ -26,8 +26,7 @@ mod text;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
-use crate::lesson::retelling::Retellings;
-use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
     Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
@@ -106,10 +105,6 @@ impl Lesson for Sharding {
 
     fn narration(&self) -> Narration<Self> {
         story::adaptive::narration()
-    }
-
-    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        story::changed_chapters::script(&Sharding::new(values), chapter)
     }
 
     fn adapt_act(old: &Act, _: Option<Act>, values: [&Values; 2]) -> Option<Act> {
@@ -204,12 +199,8 @@ impl Lesson for Sharding {
         text::pseudocode::PART_LINES
     }
 
-    fn retellings() -> Retellings {
-        story::retellings::RETELLINGS
-    }
-
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&story::chapters::STORYBOARD)
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {

@@ -72,7 +72,7 @@ pub(crate) const GUARANTEES: Guarantees<Sharding> = guarantees![
     )
     .reported("a move was left unfinished", "every move finished, with each cart at its owner")
     .checked(|id| final_guarantee!(id, settled))
-    .excused(|_, world| blocking_outage(world))
+    .excused(|_, world| Some(format!("the move cannot finish while {}", blocking_outage(world)?)))
     .exported_as(SETTLED)
     .ranked(4),
 ];
@@ -180,16 +180,16 @@ fn needed_connections(world: &World<Sharding>) -> Vec<(NodeId, NodeId)> {
     needed
 }
 
-/// Returns the outage that keeps the move from finishing, as an excuse for `SETTLED`.
-fn blocking_outage(world: &World<Sharding>) -> Option<String> {
+/// Returns the outage that keeps the move from finishing, such as "Node A is not running".
+pub(crate) fn blocking_outage(world: &World<Sharding>) -> Option<String> {
     let name = |id: NodeId| if id == COORDINATOR { "the coordinator".into() } else { name(id) };
     let needed = needed_connections(world);
     let mut nodes = needed.iter().flat_map(|(from, to)| [*from, *to]);
     if let Some(stopped) = nodes.find(|id| !world.is_up(*id)) {
-        return Some(format!("the move cannot finish while {} is not running", name(stopped)));
+        return Some(format!("{} is not running", name(stopped)));
     }
     let (from, to) = needed.iter().find(|(from, to)| !world.reaches(*from, *to))?;
-    Some(format!("the move cannot finish while {} cannot reach {}", name(*from), name(*to)))
+    Some(format!("{} cannot reach {}", name(*from), name(*to)))
 }
 
 /// Whether the current move is stuck, because a node or connection that it needs is out.

@@ -148,6 +148,17 @@ impl Hashing {
         Hashing { placement, seed, carts, keys, points, ana_cart: ana, hot_cart: hot }
     }
 
+    /// Returns the same hashes with only the first point of each node.
+    pub(crate) fn with_one_point(&self, settings: &Settings) -> Hashing {
+        Hashing::new(&Settings { vnodes: 1, ..*settings }, self.seed.unwrap_or(0))
+    }
+
+    /// Returns the largest number of initial carts that one of `nodes` owns, and that node.
+    pub(crate) fn fullest(&self, nodes: NodeSet) -> (usize, NodeId) {
+        let counts = nodes.iter().map(|node| (self.owned(nodes, node).count(), node));
+        counts.max().expect("the last node cannot leave")
+    }
+
     /// Returns the cart that has the same part under `other` as `key` has here. Ana's cart stays
     /// hers, although the story's hashes and random hashes number the carts differently.
     pub(crate) fn counterpart(&self, key: Key, other: &Hashing) -> Key {

@@ -84,6 +84,14 @@ impl Sharding {
         Map { version: 2, nodes: self.all_nodes(), ..self.first_map() }
     }
 
+    /// Returns Ana's cart, unless the spare node's join moves only others. Then it is one of those.
+    pub(crate) fn moving_cart(&self) -> Key {
+        let hashing = &self.hashing;
+        let mut carts = [hashing.ana_cart].into_iter().chain(hashing.carts.iter().copied());
+        let moves = |key: &Key| hashing.transfer(self.grown_map(), *key).is_some();
+        carts.find(moves).unwrap_or(hashing.ana_cart)
+    }
+
     pub(crate) fn is_on(&self, line: Line) -> bool {
         !self.settings.off.meets(line.into())
     }

@@ -3,8 +3,10 @@
 
 use super::cart::{Cart, Size, Style, flame};
 use super::{EVEN, View, color, fitting_label};
+use crate::Sharding;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
+use crate::engine::app_server::AppServer;
 use crate::engine::placement::{letter, name};
 use crate::engine::protocol::app;
 use crate::engine::shard::CAPACITY;
@@ -16,7 +18,7 @@ const CACHE_WIDTH: f64 = 62.0;
 
 /// The requests per second that the app server routes to a node, according to its shard map.
 #[derive(Copy, Clone, Default)]
-pub(super) struct Load {
+pub(crate) struct Load {
     /// The node's share of the ordinary requests, which are spread over all carts.
     base: f64,
     /// The extra requests for the hot cart (the one very popular key) that reach the node.
@@ -25,7 +27,7 @@ pub(super) struct Load {
 
 impl Load {
     pub(super) fn of(view: &View<'_>, node: NodeId) -> Load {
-        let (settings, hashing) = (&view.store.settings, &view.store.hashing);
+        let settings = &view.store.settings;
         let (nodes, all) = (app(view.shot.world).map.nodes, f64::from(settings.traffic));
         if settings.traffic == 0 || !nodes.contains(node) {
             return Load::default();
@@ -33,29 +35,41 @@ impl Load {
         if view.shot.has_cue(EVEN) {
             return Load { base: all / f64::from(nodes.len()), ..Load::default() };
         }
-        let share = hashing.owned(nodes, node).count() as f64 / f64::from(settings.carts);
-        let is_owner = hashing.owner(nodes, hashing.hot_cart) == node;
-        let hot = if is_owner { fans(view) - cached(view) } else { 0.0 };
-        Load { base: (all - fans(view)) * share, hot }
+        Load::routed(view.store, app(view.shot.world), node)
     }
 
-    pub(super) fn served(self) -> f64 {
+    /// Returns the load that `app` sends to `node`, given its map and its cache.
+    pub(crate) fn routed(store: &Sharding, app: &AppServer, node: NodeId) -> Load {
+        let Sharding { settings, hashing } = store;
+        let nodes = app.map.nodes;
+        let share = hashing.owned(nodes, node).count() as f64 / f64::from(settings.carts);
+        let is_owner = hashing.owner(nodes, hashing.hot_cart) == node;
+        let hot = if is_owner && app.cache.is_none() { fans(store) } else { 0.0 };
+        Load { base: (f64::from(settings.traffic) - fans(store)) * share, hot }
+    }
+
+    pub(crate) fn served(self) -> f64 {
         self.base + self.hot
     }
 
-    pub(super) fn is_overloaded(self) -> bool {
+    pub(crate) fn is_overloaded(self) -> bool {
         self.served() > LIMIT + 0.05
+    }
+
+    /// Whether the requests for the hot cart alone exceed the node's limit.
+    pub(crate) fn has_hot_key(self) -> bool {
+        self.hot > LIMIT
     }
 }
 
 /// Returns the extra requests per second for the hot cart.
-fn fans(view: &View<'_>) -> f64 {
-    f64::from(view.store.settings.traffic * view.store.settings.hot) / 100.0
+fn fans(store: &Sharding) -> f64 {
+    f64::from(store.settings.traffic * store.settings.hot) / 100.0
 }
 
 /// Returns the requests per second of the fans that the app server answers from its cache.
 fn cached(view: &View<'_>) -> f64 {
-    if app(view.shot.world).cache.is_some() { fans(view) } else { 0.0 }
+    if app(view.shot.world).cache.is_some() { fans(view.store) } else { 0.0 }
 }
 
 pub(super) fn inset(view: &View<'_>) -> (Item, String) {
@@ -63,10 +77,10 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     let loads: Vec<(NodeId, Load)> = nodes.iter().map(|id| (id, Load::of(view, id))).collect();
     let overloaded: Vec<_> = loads.iter().filter(|(_, load)| load.is_overloaded()).collect();
     let (conclusion, ink) = match overloaded[..] {
-        [] if view.shot.has_cue(EVEN) => ("If requests spread evenly".to_string(), Color::Soft),
+        _ if view.shot.has_cue(EVEN) => ("If requests spread evenly".to_string(), Color::Soft),
         [] if cached(view) > 0.0 => ("The cache answers the fans".to_string(), Color::Answer),
         [] => ("Every node keeps up".to_string(), Color::Answer),
-        [(id, load)] if load.hot > LIMIT => {
+        [(id, load)] if load.has_hot_key() => {
             (format!("A hot key overloads {}", name(*id)), Color::Bad)
         }
         [(id, _)] => (format!("{} is overloaded", name(*id)), Color::Bad),

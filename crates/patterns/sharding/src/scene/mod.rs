@@ -28,6 +28,7 @@ use crate::sim::NodeId;
 use layout::Layout;
 use shopper::ShopperRequest;
 
+pub(super) use load::Load;
 pub(super) use shopper::{cart_on_phone, poster};
 
 /// Cue: hide labels that mention the shard map or moving carts. The story introduces both later.
@@ -44,6 +45,8 @@ pub(super) const TRACE_KEY: &str = "trace-key";
 pub(super) const EVEN: &str = "even";
 /// Cue: say on each node what it does with a cart that is moving.
 pub(super) const ONE_SERVER: &str = "one-server";
+/// Cue: Ana has another cart than usual, so that hers is one that moves.
+pub(super) const MOVING_CART: &str = "moving-cart";
 
 /// The inputs for drawing one moment.
 struct View<'s> {
@@ -52,6 +55,7 @@ struct View<'s> {
     layout: Layout,
     /// The coordinator's map, which is the newest.
     map: Map,
+    ana_cart: Key,
     /// Ana's latest request. Background traffic does not count.
     shopper_request: Option<ShopperRequest<'s>>,
 }
@@ -62,6 +66,11 @@ pub(super) fn draw(store: &Sharding, shot: &Shot<'_, Sharding>, room: Room) -> S
         shot,
         layout: Layout::new(room, store.settings.nodes + 1),
         map: coordinator(shot.world).map,
+        ana_cart: if shot.has_cue(MOVING_CART) {
+            store.moving_cart()
+        } else {
+            store.hashing.ana_cart
+        },
         shopper_request: ShopperRequest::latest(store, shot),
     };
     let mut scene = Scene::new(room);
@@ -69,7 +78,7 @@ pub(super) fn draw(store: &Sharding, shot: &Shot<'_, Sharding>, room: Room) -> S
     scene.items.extend(shopper::items(&view));
     scene.items.extend(servers::items(&view));
     let (inset, conclusion) = match store.settings.placement {
-        _ if store.settings.traffic > 0 => load::inset(&view),
+        _ if store.settings.traffic > 0 && !shot.has_cue(NO_MOVE) => load::inset(&view),
         Placement::Ring if shot.has_cue(COMPARE_POINTS) => vnode_comparison::inset(&view),
         Placement::Ring => ring::inset(&view),
         Placement::Mod => mod_n_table::inset(&view),
@@ -138,7 +147,7 @@ impl View<'_> {
         if self.shows_crowd() {
             return (self.store.settings.hot > 0).then_some(hashing.hot_cart);
         }
-        Some(self.shopper_request.as_ref().map_or(hashing.ana_cart, |latest| latest.request.key))
+        Some(self.shopper_request.as_ref().map_or(self.ana_cart, |latest| latest.request.key))
     }
 
     /// Returns the inset's panel, with `conclusion` as its bottom line. Also returns the text of

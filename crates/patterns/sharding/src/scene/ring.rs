@@ -67,7 +67,7 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     let (mut panel, conclusion) = panel(view);
     if let RingGeometry::Round { center, radius } = geometry {
         panel = panel.shapes(clockwise_arrow(center, radius * 0.33));
-        if view.shot.has_cue(TRACE_KEY) {
+        if view.shot.has_cue(TRACE_KEY) && view.store.settings.hashes == Hashes::Story {
             let end = |turn, hash| Shape::label(geometry.at(turn, -20.0), hash, MIN_SIZE);
             panel = panel.shapes([end(0.99, "99"), end(0.015, "0")].map(|it| it.fill(Color::Soft)));
         }
@@ -115,7 +115,7 @@ fn panel(view: &View<'_>) -> (Item, String) {
 
 /// Returns the cart that the inset uses as its example of finding an owner.
 fn example_cart(view: &View<'_>) -> Key {
-    view.highlighted_cart().unwrap_or(view.store.hashing.ana_cart)
+    view.highlighted_cart().unwrap_or(view.ana_cart)
 }
 
 fn conclusion(view: &View<'_>) -> (String, Color) {
@@ -174,10 +174,10 @@ pub(super) fn arcs(view: &View<'_>, hashing: &Hashing, geometry: RingGeometry) -
         from = to;
     }
     if view.shot.has_cue(TRACE_KEY) {
-        let hash = hashing.hash(hashing.ana_cart);
+        let hash = hashing.hash(view.ana_cart);
         let (end, owner) = hashing.successor(map.nodes, hash);
-        let highlight =
-            geometry.arc(hashing.ring_position(hash), hashing.ring_position(end)).into_iter();
+        let start = hashing.ring_position(hash) - if end < hash { 1.0 } else { 0.0 };
+        let highlight = geometry.arc(start, hashing.ring_position(end)).into_iter();
         arcs.push(
             Item::new("way", frame).shapes(highlight.map(|it| it.stroke(color(owner), 10.0))),
         );

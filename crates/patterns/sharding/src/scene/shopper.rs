@@ -131,7 +131,7 @@ pub(super) fn items(view: &View<'_>) -> Vec<Item> {
     let main = if view.shows_crowd() {
         crowd(view)
     } else {
-        phone(view.store, view.shopper_request.as_ref(), frame)
+        phone(view.ana_cart, view.shopper_request.as_ref(), frame)
     };
     let mut items = vec![main.part_of(APP)];
     if !view.layout.is_narrow() {
@@ -155,9 +155,9 @@ fn ana(latest: Option<&ShopperRequest<'_>>, feet: Point) -> Item {
 
 /// Returns Ana's phone. If `frame` is not tall enough for the picture of a cart, the phone shows
 /// only text.
-fn phone(store: &Sharding, latest: Option<&ShopperRequest<'_>>, frame: Rect) -> Item {
-    let key = latest.map_or(store.hashing.ana_cart, |latest| latest.request.key);
-    let title = if key == store.hashing.ana_cart { "Ana’s cart:" } else { "Cart" };
+fn phone(ana_cart: Key, latest: Option<&ShopperRequest<'_>>, frame: Rect) -> Item {
+    let key = latest.map_or(ana_cart, |latest| latest.request.key);
+    let title = if key == ana_cart { "Ana’s cart:" } else { "Cart" };
     let (status, color) = latest
         .map_or_else(|| (vec!["Not opened".to_string()], Color::Soft), ShopperRequest::status);
     let is_tall = frame.height > 100.0;
@@ -275,6 +275,6 @@ pub(crate) fn poster(store: &Sharding, shot: &Shot<'_, Sharding>) -> Vec<Item> {
     vec![
         things::bubble("speech", slot, "Where is my book?", Color::Bad, Tail::Down),
         ana(latest.as_ref(), Point::new(81.0, 112.0)),
-        phone(store, latest.as_ref(), Rect::new(170.0, 4.0, 122.0, 128.0)),
+        phone(store.hashing.ana_cart, latest.as_ref(), Rect::new(170.0, 4.0, 122.0, 128.0)),
     ]
 }

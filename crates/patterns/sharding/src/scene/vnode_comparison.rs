@@ -4,17 +4,20 @@
 use super::ring::{RingGeometry, arcs, points};
 use super::{View, color};
 use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Item, Shape};
+use crate::draw::{Color, Item, Point, Shape};
 use crate::engine::placement::{Hashing, letter};
 use crate::lesson::pluralize;
-use crate::settings::Settings;
 
 pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     let store = view.store;
-    // The seed (0) is unused: only the story shows this inset, and the story uses fixed hashes.
-    let single = Hashing::new(&Settings { vnodes: 1, ..store.settings }, 0);
-    let conclusion = "More points, fairer shares".to_string();
-    let (panel, conclusion) = view.panel("Two possible rings", conclusion, Color::Answer);
+    let single = store.hashing.with_one_point(&store.settings);
+    let most = |hashing: &Hashing| hashing.fullest(view.map.nodes).0;
+    let (conclusion, ink) = if most(&store.hashing) < most(&single) {
+        ("More points, fairer shares", Color::Answer)
+    } else {
+        ("No fairer for these carts", Color::Ink)
+    };
+    let (panel, conclusion) = view.panel("Two possible rings", conclusion.to_string(), ink);
     let rings = [ring(view, 0, &single, 1), ring(view, 1, &store.hashing, store.settings.vnodes)];
     (panel.children(rings), conclusion)
 }
@@ -33,14 +36,26 @@ fn ring(view: &View<'_>, row: u16, hashing: &Hashing, vnodes: u16) -> Item {
         let center = frame.at(radius + 22.0, 34.0 + height * (f64::from(row) + 0.5));
         let top = center.offset((frame.width - 14.0) / 2.0, -33.0);
         let mut labels = vec![Shape::label(top, format!("{title} each"), MIN_SIZE)];
-        for (line, node) in (1..).zip(view.map.nodes.iter()) {
-            let carts = pluralize(hashing.owned(view.map.nodes, node).count() as u64, "cart");
-            let at = top.offset(0.0, 22.0 * f64::from(line));
-            let text = format!("{}: {carts}", letter(node));
-            labels.push(Shape::label(at, text, 15.0).fill(color(node)));
-        }
+        labels.extend(cart_counts(view, hashing, top));
         (RingGeometry::Round { center, radius }, labels)
     };
     let parts = [arcs(view, hashing, geometry), points(view, hashing, geometry)].concat();
     item.shapes(labels).children(parts.into_iter().map(Item::backdrop))
+}
+
+/// Returns each node's number of carts, below `top`. More than four nodes take two columns.
+fn cart_counts(view: &View<'_>, hashing: &Hashing, top: Point) -> Vec<Shape> {
+    let nodes = view.map.nodes;
+    let mut labels = Vec::new();
+    for (index, node) in (0..).zip(nodes.iter()) {
+        let count = hashing.owned(nodes, node).count() as u64;
+        let (x, line, carts) = if nodes.len() <= 4 {
+            (0.0, index, pluralize(count, "cart"))
+        } else {
+            (56.0 * f64::from(index % 2) - 28.0, index / 2, count.to_string())
+        };
+        let at = top.offset(x, 22.0 * f64::from(line + 1));
+        labels.push(Shape::label(at, format!("{}: {carts}", letter(node)), 15.0).fill(color(node)));
+    }
+    labels
 }

@@ -1,10 +1,18 @@
-//! The story: its script and its chapters.
+//! The story. Each chapter is a function of its run: `facts/` finds what happened, and the
+//! chapter's file has the words for it. `adaptive/` tells the runs outside the chapters.
 
 pub(crate) mod adaptive;
-pub(crate) mod changed_chapters;
+mod causes;
 mod chapter_1;
 mod chapter_2;
 mod chapter_3;
+mod chapter_scripts;
 pub(crate) mod chapters;
-pub(crate) mod retellings;
+mod facts;
+mod further_runs;
+mod handoff;
+mod outcomes;
+mod phrases;
 pub(crate) mod script;
+
+type Run<'r> = crate::lesson::telling::Run<'r, crate::Sharding>;

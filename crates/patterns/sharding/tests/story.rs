@@ -1,0 +1,174 @@
+//! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
+
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
+use testing::stories::{Asked, CatalogEntry, Subject};
+
+/// Returns the query of a chapter, or of the further run `cache`, with these settings and faults.
+macro_rules! changed {
+    (1, $settings:literal, $cart:literal) => {
+        concat!(
+            $settings,
+            "&latency=constant&skip=all&do=100ms.view.R.",
+            $cart,
+            "~200ms.join.K.D~400ms.view.R.",
+            $cart,
+            "&note=chapter.1"
+        )
+    };
+    (2, $changes:literal) => {
+        concat!($changes, "&note=chapter.2")
+    };
+    (3, $settings:literal, $faults:literal) => {
+        concat!($settings, "&nodes=4&latency=constant&do=1.1s.join.K.E", $faults, "&note=chapter.3")
+    };
+    (cache, $settings:literal) => {
+        concat!($settings, "&nodes=4&traffic=24&latency=constant&note=chapter.3.4")
+    };
+}
+
+const OTHER_RUNS: &[&str] = &[
+    // Hidden settings, and those from the drawer
+    changed!(1, "off=hand-off", 63),
+    changed!(1, "off=hand-off&vnodes=1", 63),
+    changed!(1, "placement=mod", 63),
+    changed!(1, "placement=mod&off=hand-off&carts=31", 3),
+    changed!(2, "vnodes=1"),
+    changed!(2, "carts=1"),
+    changed!(2, "traffic=1"),
+    changed!(2, "off=hand-off"),
+    changed!(2, "off=check-owner"),
+    changed!(2, "off=wait-for-cart"),
+    changed!(2, "off=keep-until-ack"),
+    changed!(2, "off=one-at-a-time"),
+    changed!(2, "resend=150ms"),
+    changed!(2, "timeout=100ms"),
+    changed!(3, "traffic=0", ""),
+    changed!(3, "traffic=24", ""),
+    changed!(3, "traffic=100", ""),
+    changed!(3, "traffic=24&hot=25%", ""),
+    changed!(3, "traffic=24&hot=50%&cache=on", ""),
+    changed!(3, "traffic=24&hot=50%&off=hand-off", ""),
+    changed!(3, "traffic=24&hot=50%&carts=100", ""),
+    changed!(3, "traffic=24&hot=100%", ""),
+    changed!(cache, "hot=50%"),
+    changed!(cache, "cache=on"),
+    // Faults
+    changed!(2, "do=0.drop.K-C.1"),
+    changed!(2, "do=0.drop.K-D.1"),
+    changed!(2, "do=0.drop.R-D.1"),
+    changed!(2, "do=0.delay.R-C.1.170ms"),
+    changed!(2, "do=150ms.crash.A"),
+    changed!(2, "do=150ms.crash.K"),
+    changed!(2, "do=300ms.pause.R"),
+    changed!(2, "do=500ms.crash.D"),
+    changed!(2, "do=400ms.split.C"),
+    changed!(2, "off=resend&do=0.drop.K-A.1"),
+    changed!(2, "off=keep-until-ack&do=500ms.split.C~600ms.heal"),
+    changed!(3, "traffic=24&hot=50%&off=wait-for-cart", "~0.drop.B-E.1"),
+    changed!(3, "traffic=24&hot=50%", "~1.5s.crash.B"),
+];
+
+const SUBJECT: Subject = Subject {
+    entry: || CatalogEntry::lazy::<sharding::Sharding>(sharding::guide::lesson),
+    folder: env!("CARGO_MANIFEST_DIR"),
+    other_runs: OTHER_RUNS,
+    is_true,
+    has_problem: |trace, _| has_hot_key(trace),
+};
+
+testing::story_tests!(SUBJECT);
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    match asked.part {
+        "finds-her-cart" => option == format!("{} carts", carts_with_new_remainder()),
+        "old-map" => option == reaction_to_tea(asked),
+        "hot-key" => (option == "No") == has_hot_key(asked.trace),
+        part => panic!("no oracle for the question of {part}"),
+    }
+}
+
+/// Counts the carts that get a new owner as a fourth node joins, by comparing their routes.
+fn carts_with_new_remainder() -> usize {
+    let owners = |nodes: u8| -> Vec<String> {
+        let trace = run(&format!("placement=mod&traffic=6&nodes={nodes}"));
+        let notes = trace.records.iter().flat_map(|record| &record.notes);
+        notes.filter(|note| note.fact == "asks").map(|note| note.text.clone()).collect()
+    };
+    owners(3).into_iter().zip(owners(4)).filter(|(before, after)| before != after).count()
+}
+
+fn reaction_to_tea(asked: &Asked) -> &'static str {
+    let mut later = asked.trace.records[asked.event as usize..].iter();
+    let arrival = later.find(|record| record.text.contains("receives Add “tea”"));
+    match arrival.and_then(|record| record.sent.first()) {
+        Some(reply) if asked.trace.letters[*reply as usize].label.starts_with("Moved") => {
+            "Redirect the request"
+        }
+        Some(_) => "Add the tea to its copy",
+        None => "Drop the request",
+    }
+}
+
+/// Whether the requests for one cart come faster than a node can serve them, for half a second.
+fn has_hot_key(trace: &Trace) -> bool {
+    let requests = || trace.letters.iter().filter(|it| it.label.starts_with("Get cart"));
+    let mut carts = requests().map(|request| &request.label);
+    carts.any(|cart| {
+        let times: Vec<_> = requests().filter(|it| it.label == *cart).map(|it| it.sent).collect();
+        times.windows(6).any(|six| six[5].since(six[0]).as_ms() < 500.0)
+    })
+}
+
+fn run(query: &str) -> Trace {
+    sharding::guide::lesson().run(&Link::parse(&format!("sharding?{query}")))
+}
+
+fn results(query: &str) -> Vec<String> {
+    let outcomes = sharding::guide::lesson().story().expect("a story").outcomes(&run(query));
+    outcomes.into_iter().map(|outcome| outcome.result).collect()
+}
+
+#[test]
+fn mod_n_moves_carts_between_old_nodes_with_any_number_of_nodes() {
+    for nodes in 2..=7 {
+        let trace = run(&format!("placement=mod&nodes={nodes}"));
+        let minimal = trace.verdicts.iter().find(|it| it.name == "minimal").expect("a verdict");
+        assert!(matches!(minimal.standing, PropertyStatus::Broken(..)), "{nodes} nodes");
+    }
+}
+
+#[test]
+fn a_command_that_no_server_begins_has_an_outcome() {
+    for fault in ["do=50ms.crash.R", "do=300ms.pause.R", "do=50ms.crash.K", "do=50ms.pause.K"] {
+        assert_eq!(results(fault).len(), 4, "{fault}");
+        assert_ne!(results(fault), results(""), "{fault}");
+    }
+}
+
+#[test]
+fn a_command_that_a_pause_delays_has_its_usual_outcome() {
+    assert_eq!(results("do=50ms.pause.R~120ms.resume.R"), results(""));
+}
+
+/// The shared grid has few numbers of virtual nodes, and each number gives another ring.
+#[test]
+fn the_chapters_fit_other_rings() {
+    let lesson = sharding::guide::lesson();
+    let story = lesson.story().expect("a story");
+    let rings = (2..=7).flat_map(|nodes| (1..=256).map(move |vnodes| (nodes, vnodes)));
+    for (nodes, vnodes) in effort::sample(1_536, rings.collect::<Vec<_>>()) {
+        for (chapter, others) in [(1, ""), (2, "&traffic=24&hot=50%&latency=constant")] {
+            let settings = format!("nodes={nodes}&vnodes={vnodes}{others}");
+            let link = Link::parse(&format!("sharding?{settings}"));
+            let values = lesson.params().resolve(&link.params).0;
+            let own = if chapter == 2 { "do=1.1s.join.K.E" } else { "" };
+            let script = story.scripts((chapter, None), &values).remove(0);
+            let query = format!("{settings}&{}", script.as_deref().unwrap_or(own));
+            let telling = story.tell((chapter, None), &run(&query));
+            assert!(telling.fits, "{query}");
+            assert!(telling.parts.iter().all(|it| it.text.split(' ').count() <= 40), "{query}");
+        }
+    }
+}

@@ -52,8 +52,7 @@ pub use engine::{algorithm, lease, log, machine, message, protocol, rules, state
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::narration::Narration;
-use crate::lesson::retelling::Retellings;
-use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
     Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
@@ -160,12 +159,8 @@ impl Lesson for Raft {
         text::pseudocode::PART_LINES
     }
 
-    fn retellings() -> Retellings {
-        story::retellings::RETELLINGS
-    }
-
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&story::chapters::STORYBOARD)
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
@@ -186,10 +181,6 @@ impl Lesson for Raft {
 
     fn narration(&self) -> Narration<Self> {
         story::adaptive::narration()
-    }
-
-    fn chapter_script(chapter: usize, values: &Values) -> Option<String> {
-        story::changed_chapters::script(chapter, values)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

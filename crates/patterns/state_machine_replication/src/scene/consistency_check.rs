@@ -43,7 +43,8 @@ impl Check {
         let Position { term, index } = self.previous;
         let names: Vec<String> = self.followers.iter().map(|it| letter(*it).to_string()).collect();
         let question = format!("{}: is your entry {index} from term {term}?", letter(self.leader));
-        let answer = format!("{}: yes, so we replace what follows", listed(&names));
+        let we = if names.len() == 1 { "I" } else { "we" };
+        let answer = format!("{}: yes, so {we} replace what follows", listed(&names));
         ([question, answer], format!("entry {index},\nterm {term}?\n{}: yes", names.join(", ")))
     }
 

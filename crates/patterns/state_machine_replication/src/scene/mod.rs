@@ -43,7 +43,7 @@ pub(super) const TIMER: &str = "timer";
 const BACKGROUND: Color = Color::Material("--bg");
 
 /// Returns the color of a term. Term 0 gets the neutral ink color.
-fn term_color(term: u32) -> Color {
+pub(super) fn term_color(term: u32) -> Color {
     term.checked_sub(1).map_or(Color::Ink, |term| Color::Id((term % 5) as u16))
 }
 

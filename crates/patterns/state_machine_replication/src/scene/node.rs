@@ -196,6 +196,14 @@ pub(super) fn timer_label(ctx: &SceneContext<'_>) -> Option<Item> {
     let label = Shape::text(end.offset(3.0, 5.0), "election timer", MIN_SIZE).bold();
     let corners = [on_arc((arc - 6.0).min(110.0)), end.offset(-5.0, 0.0), end];
     let line = Shape::line(&corners).stroke(Color::Soft, 1.2);
+    let item = Item::of_text("timer-label", label.fill(Color::Soft)).shape(line);
     // The line to a shorter arc would cross the node.
-    (arc > 45.0).then(|| Item::of_text("timer-label", label.fill(Color::Soft)).shape(line))
+    (arc > 45.0 && is_free(ctx, item.bounds)).then_some(item)
+}
+
+/// Whether there is room for `frame`. In a narrow scene, it may meet the edge or a node's role.
+fn is_free(ctx: &SceneContext<'_>, frame: Rect) -> bool {
+    let mut roles = ctx.servers().filter_map(|(id, server)| label(ctx, id, server));
+    !ctx.layout.is_narrow()
+        || ctx.layout.room.area().contains(frame) && !roles.any(|role| role.bounds.overlaps(frame))
 }

@@ -10,7 +10,10 @@ use super::{GUIDED, SceneContext, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Item, Rect, Shape};
 use crate::engine::log::{Entry, Payload};
+use crate::engine::machine::Action;
+use crate::engine::message::Note;
 use crate::engine::state::Server;
+use crate::live::duration;
 use crate::sim::NodeId;
 use crate::text::letter;
 
@@ -64,6 +67,7 @@ fn remark(lines: &[&str], short: &str) -> Option<(Vec<String>, String)> {
 fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
     let has = |cue: &str| ctx.shot.has_cue(cue);
     let tries = ctx.factory.tries[ctx.raft.sensor(1).index()];
+    let shows_vibration = ctx.raft.sensors > 1;
     if has(cue::SAME_LOG) || has(cue::RESTARTED) {
         let lines = ["Same log, same state", "A log lists the inputs in order"];
         remark(&lines[..1 + usize::from(has(cue::SAME_LOG))], "same log,\nsame state")
@@ -75,7 +79,7 @@ fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
         ];
         remark(&lines, "")
     } else if has(cue::ODD_SIZE) {
-        remark(&["5 nodes need 3, so 2 may crash", "6 nodes need 4, so still only 2"], "")
+        odd_and_even(ctx.voters.count())
     } else if has(cue::FRESH_START) {
         remark(&["The same nodes, from the start", "This time the network will fail"], "")
     } else if has(cue::VOTING) {
@@ -89,14 +93,14 @@ fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
     } else if has(cue::APPENDING) {
         let lines =
             ["No node acts before the commit", "Dashed entry: not committed yet", VIBRATION];
-        remark(&lines, "no node acts before the commit")
+        remark(&lines[..2 + usize::from(shows_vibration)], "no node acts before the commit")
     } else if has(cue::CONFIRMED) {
         let lines = [
             "Check mark: the leader counts this copy",
             "The followers apply it once told",
             VIBRATION,
         ];
-        remark(&lines, "")
+        remark(&lines[..2 + usize::from(shows_vibration)], "")
     } else if has(cue::SILENCE) {
         let lines = ["Each heartbeat resets a timer", "A timer that runs out reveals the crash"];
         remark(&lines, "a heart\nresets\na timer")
@@ -105,7 +109,7 @@ fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
         remark(&[&main, "Voters reject an older log"], &main)
     } else if has(cue::STEPS_DOWN) {
         let id = ctx.servers().map(|it| it.0).find(|id| steps_down(ctx, *id))?;
-        let heard = ctx.voters.iter().filter(|it| *it == id || !ctx.shot.is_cut(id, *it)).count();
+        let heard = ctx.raft.voters_reached(ctx.shot.world, id);
         let (share, name) = (format!("{heard} of {}", ctx.voters.count()), letter(id));
         let main = format!("{name} has only {share} and steps down");
         remark(
@@ -114,17 +118,36 @@ fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
         )
     } else if has(cue::OVERWRITTEN) {
         let ([question, answer], short) = Check::of(ctx)?.dialogue();
-        remark(&[&question, &answer, "The sensor resent the alert: see entry 5"], &short)
+        Some(([question, answer].into_iter().chain(resent_alert(ctx)).collect(), short))
     } else if has(cue::TRIES) {
-        let ms = ctx.factory.overheated?.0 / 1_000;
+        let heat = duration(ctx.factory.overheated?).replace('\u{a0}', " ");
         let main = format!("The ALERT got through on try {tries}");
-        let cost = format!("The machine overheated for {ms} ms");
-        remark(&[&main, &cost], &format!("{tries} tries,\ntoo hot for\n{ms} ms"))
+        let cost = format!("The machine overheated for {heat}");
+        remark(&[&main, &cost], &format!("{tries} tries,\ntoo hot for\n{heat}"))
     } else if has(cue::SAME_ID) {
         remark(&[], &format!("{tries} tries, same ID, applied once"))
     } else {
         None
     }
+}
+
+/// Compares the odd and the even size that survive as many crashes as this many `nodes`.
+fn odd_and_even(nodes: usize) -> Option<(Vec<String>, String)> {
+    let spare = nodes.checked_sub(1)? / 2;
+    let odd = format!("{} nodes need {}, so {spare} may crash", 2 * spare + 1, spare + 1);
+    let even = format!("{} nodes need {}, so still only {spare}", 2 * spare + 2, spare + 2);
+    remark(&[&odd, &even], "")
+}
+
+/// Points to the alert in the newest leader's log, if the sensor has reached that leader.
+fn resent_alert(ctx: &SceneContext<'_>) -> Option<String> {
+    let leader = ctx.raft.newest_leader(ctx.shot.world)?;
+    ctx.shot.latest_note(|node, note| match note {
+        Note::TakesUp { request, index } if node == leader && request.ask == Action::Alert => {
+            Some(format!("The sensor resent the alert: see entry {index}"))
+        }
+        _ => None,
+    })
 }
 
 /// Returns whether a node has stopped leading in the current event.

@@ -7,6 +7,7 @@ use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Rect, Shape};
 use crate::engine::message::{Message, Note};
 use crate::engine::rules::{Answer, Round};
+use crate::kit::words::pluralize;
 use crate::sim::NodeId;
 use crate::text::{letter, names};
 
@@ -103,7 +104,7 @@ fn votes(ctx: &SceneContext<'_>) -> Option<Tally> {
     let (leader, server) = ctx.leaders().next()?;
     let vote = Message::Voted { term: server.term, answer: Answer::Yes, round: Round::Real };
     let [majority, rest] = first_majority(ctx, leader, |message| *message == vote);
-    let won = format!("{} votes for {}", majority.len(), letter(leader));
+    let won = format!("{} for {}", pluralize(majority.len() as u64, "vote"), letter(leader));
     let left = format!("{} cannot elect a rival", rest.len());
     Some(Tally {
         title: "One vote each, so only one winner".to_string(),

@@ -7,13 +7,16 @@ use crate::draw::{self, Color, Item, Room, Scene};
 use crate::engine::lease;
 use crate::lesson::{Direction, Lesson};
 use crate::run::Trace;
-use crate::story::chapters::STORYBOARD;
+use crate::story::chapters::STORY;
 use testing::run;
 use view::stage;
 
 fn part(id: &str, room: Room) -> Scene {
-    let mut parts =
-        STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
+    let mut parts = STORY
+        .storyboard()
+        .chapters
+        .iter()
+        .flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
     let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
     let further = part.further_run("").map(|(_, event)| (part.runs[0].1, event));
@@ -157,7 +160,7 @@ fn a_node_changes_state_only_when_it_applies_the_alert() {
 #[test]
 fn the_durations_in_the_texts_are_those_of_the_runs() {
     let ms = |chapter: usize, from: u32, to: u32| {
-        let trace = run::<Raft>(STORYBOARD.chapters[chapter].query);
+        let trace = run::<Raft>(STORY.storyboard().chapters[chapter].query);
         trace.record(to).time.since(trace.record(from).time).0 / 1_000
     };
     assert_eq!((ms(1, 268, 279), ms(2, 88, 343)), (237, 945));
@@ -165,7 +168,7 @@ fn the_durations_in_the_texts_are_those_of_the_runs() {
 
 #[test]
 fn the_offered_runs_commit_the_alert_during_the_partition_and_only_once() {
-    let runs = STORYBOARD.chapters[2].parts.last().expect("a part").runs;
+    let runs = STORY.storyboard().chapters[2].parts.last().expect("a part").runs;
     let scene = first_scene_with(runs[1].1, "machine-stops");
     assert!(scene.item("crack").is_some() && item_text(&scene, "machine") == "shut down");
     let trace = run::<Raft>(runs[0].1);

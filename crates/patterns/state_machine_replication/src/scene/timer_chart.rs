@@ -43,8 +43,10 @@ impl<'c> Chart<'c> {
     fn of(ctx: &'c SceneContext<'c>) -> Option<Chart<'c>> {
         let (trace, notes) = (ctx.shot.trace, ctx.shot.notes());
         let since = notes.iter().rposition(|it| matches!(it.2, Note::Leads { .. })).unwrap_or(0);
+        let mut timeouts = notes[since..].iter().filter(|it| matches!(it.2, Note::Stands { .. }));
+        // A timer may also have run out while the leader was alive.
         let &(event, first, _) =
-            notes[since..].iter().find(|it| matches!(it.2, Note::Stands { .. }))?;
+            if ctx.shot.has_cue(cue::SILENCE) { timeouts.next_back()? } else { timeouts.next()? };
         let event = event.checked_sub(1)?;
         let timer = trace.countdown(first, event)?;
         // Leave room for the last few heartbeats.

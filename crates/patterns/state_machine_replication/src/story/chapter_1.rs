@@ -1,66 +1,75 @@
 //! Chapter 1: two nodes disagree because they do not replicate their inputs.
 
-use super::chapters::LOGS;
-use crate::lesson::storyboard::{Chapter, Part, Quiz};
+use super::Run;
+use super::facts::cluster::{alerted, running};
+use super::facts::requests::Request;
+use super::no_replication::{alert_arrives, first_reading, listeners, operator_asks};
+use super::wording::with_size;
+use crate::engine::machine::Action;
+use crate::kit::words::{capitalize, spelled};
+use crate::lesson::telling::{Plot, Question, Telling};
 use crate::scene::{GUIDED, cue};
+use crate::sim::NodeId;
+use crate::{Raft, Replication};
 
-const MACHINE: &[&str] = &["machine"];
+const QUERY: &str = "replication=none&nodes=2&latency=constant&skip=all&\
+                     do=100ms.reading.S1.temperature.71~200ms.alert.S1~400ms.read.OP";
 
-pub(super) const PROBLEM: Chapter = Chapter {
-    title: "The problem",
-    query: "replication=none&nodes=2&latency=constant&skip=all&\
-            do=100ms.reading.S1.temperature.71~200ms.alert.S1~400ms.read.OP",
-    cues: &[GUIDED],
-    hidden_settings: &["replication"],
-    hides_mechanism: true,
-    parts: &[
-        Part::new(
-            "two-nodes",
-            0,
-            "Two nodes, one machine",
-            "Two nodes control a factory machine, so that one can take over if the other fails. \
-             [[Node A]] listens to [[Sensor 1]], and [[Node B]] listens to [[Sensor 2]].",
-        )
-        .with_cues(&[cue::TWO_NODES])
-        .lasting()
-        .with_focus(&["node-A", "node-B"]),
-        Part::new(
-            "first-reading",
-            2,
-            "A sensor reports",
-            "[[Sensor 1]] reports 71\u{a0}°C to [[Node A]]. That is a normal temperature, so both \
-             nodes still say that the machine is [[running]].",
-        )
-        .with_focus(&["sensor-1", "node-A"]),
-        Part::new(
-            "overheats",
-            5,
-            "The machine overheats",
-            "The machine [[overheats]], and [[Sensor 1]] sends an alert. A node that receives an \
-             alert shuts the machine down.",
-        )
-        .with_focus(MACHINE)
-        .with_quiz(Quiz {
-            question: "The alert is about to arrive. What will Node B say about the machine then?",
-            options: &["It is shut down", "Its state is unknown", "It is running"],
-            answer: 2,
-            reason: "Node B receives no alert, and nothing tells it that it has missed one.",
-        }),
-        Part::new(
-            "one-hears",
-            6,
-            "The alert arrives",
-            "[[Node A]] receives the alert and shuts the machine down. [[Node B]] never hears \
-             about it, so it still says [[running]].",
-        )
-        .with_focus(LOGS),
-        Part::new(
-            "operator-asks",
-            13,
-            "The operator checks the machine",
-            "The [[operator]] asks both nodes. [[Node A]] says [[shut down]], and [[Node B]] says \
-             [[running]]. Both nodes work correctly, but they have heard different things.",
-        )
-        .with_focus(&["operator"]),
-    ],
+pub(super) const PROBLEM: Plot<Raft> = Plot::new("The problem", QUERY, tell)
+    .cues(&[GUIDED])
+    .hiding_settings(&["replication"])
+    .hiding_mechanism();
+
+const NODE_B: NodeId = NodeId(1);
+
+const STATE_AT_B: Question = Question {
+    text: "The alert is about to arrive. What will Node B say about the machine then?",
+    options: &["It is shut down", "Its state is unknown", "It is running"],
 };
+
+fn tell(run: &Run, story: &mut Telling) -> Option<()> {
+    if run.settings.replication == Replication::Raft {
+        return None;
+    }
+    two_nodes(run, story);
+    first_reading(run, story, "first-reading")?;
+    let alert = Request::first(run, Action::Alert)?;
+    story.part("overheats", alert.sent, "The machine overheats").focus(&["machine"]).say(
+        "The machine [[overheats]], and [[Sensor 1]] sends an alert. A node that receives an \
+         alert shuts the machine down.",
+    );
+    let arrival = alert.applications(run).last()?.at;
+    let part = story.part("one-hears", arrival, "The alert arrives");
+    alert_arrives(run, part, &alert);
+    if running(run, arrival).has(NODE_B) && !alerted(run, arrival).has(NODE_B) {
+        let reason = "Node B receives no alert, and nothing tells it that it has missed one.";
+        part.answers(STATE_AT_B, "It is running", reason);
+    }
+    operator_asks(run, story, "operator-asks")
+}
+
+fn two_nodes(run: &Run, story: &mut Telling) {
+    let nodes = run.settings.nodes;
+    let title = match nodes {
+        1 => "One node, one machine",
+        2 => "Two nodes, one machine",
+        _ => "Several nodes, one machine",
+    };
+    let part = story.part("two-nodes", 0, title).lasting();
+    if nodes == 1 {
+        part.focus(&["node-A"]).say(format!(
+            "{}, a single node controls a factory machine, and none can take over if it fails.",
+            with_size(run)
+        ));
+    } else {
+        let count = capitalize(&spelled(nodes.into()));
+        let other = if nodes == 2 { "the other" } else { "another" };
+        part.focus(&["node-A", "node-B"]).say(format!(
+            "{count} nodes control a factory machine, so that one can take over if {other} fails."
+        ));
+    }
+    part.say(listeners(run));
+    if nodes == 2 && run.settings.sensors > 1 {
+        part.cues(&[cue::TWO_NODES]);
+    }
+}

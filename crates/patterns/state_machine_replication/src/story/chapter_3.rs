@@ -1,145 +1,286 @@
-//! Chapter 3: a partition cuts the leader off from the majority.
+//! Chapter 3: a partition cuts the leader off from the majority. The parts after the partition are
+//! in `healing.rs`.
 
-use super::chapters::LOGS;
-use crate::checks::paper::{FIGURE_7, FIGURE_8_D};
-use crate::lesson::storyboard::{Chapter, Part, Quiz};
-use crate::scene::{GUIDED, cue};
-
-pub(super) const LIMIT: Chapter = Chapter {
-    title: "Where it breaks",
-    query: "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~\
-            400ms.split.B,C,S1.A,D,E,S2,ES,DB,OP~420ms.alert.S1~900ms.reading.S2.vibration.5~\
-            1.3s.heal",
-    cues: &[GUIDED],
-    hidden_settings: &[],
-    hides_mechanism: false,
-    parts: &[
-        Part::new(
-            "fresh-cluster",
-            0,
-            "The same cluster, from the start",
-            "Five followers start again with empty logs. This time no node will crash, but the \
-             network between them will fail.",
-        )
-        .with_cues(&[cue::FRESH_START])
-        .lasting()
-        .with_focus(LOGS),
-        Part::new(
-            "all-is-well",
-            80,
-            "A leader and two entries",
-            "[[Node C]] is elected leader of [[term 1]]. It commits its no-op, and then a reading \
-             of 71\u{a0}°C from [[Sensor 1]].",
-        )
-        .with_focus(&["node-C"]),
-        Part::new(
-            "partition",
-            86,
-            "The network splits",
-            "The network splits in two, which is called a partition. [[Node C]] still leads, but \
-             it can reach only [[Node B]] and [[Sensor 1]]. Its heartbeats to the other three \
-             nodes are lost.",
-        )
-        .with_focus(&["crack"]),
-        Part::new(
-            "minority-stuck",
-            97,
-            "An alert on the smaller side",
-            "The machine [[overheats]]. [[Node C]] appends the alert, but only [[Node B]] receives \
-             it. [[2 of 5]] is not a majority, so no node acts.",
-        )
-        .with_focus(&["machine", "logs"]),
-        Part::new(
-            "two-leaders",
-            151,
-            "An election on the larger side",
-            "The majority elects [[Node D]] for [[term 2]]. [[Node C]] still leads [[term 1]], but \
-             its alert is stuck at [[2 of 5]]. There are two leaders, and only one can commit.",
-        )
-        .with_focus(&["node-C", "node-D"])
-        .with_detail(
-            "If both leaders could confirm writes, that would be a split brain. Raft prevents it \
-             because a commit needs a majority, and at most one side of a partition has one.",
-        ),
-        Part::new(
-            "gives-up",
-            210,
-            "The old leader counts its replies",
-            "[[Node C]] gets replies only from [[Node B]]. Together they are [[2 of 5]], not a \
-             majority, so [[Node C]] steps down. This rule, called CheckQuorum, is an addition to \
-             basic Raft.",
-        )
-        .with_focus(&["node-C"])
-        .with_cues(&[cue::STEPS_DOWN])
-        .with_quiz(Quiz {
-            question: "The network heals. What happens to entry 3, the alert, on Nodes B and C?",
-            options: &["It is overwritten", "It is committed", "It moves to the end of the log"],
-            answer: 0,
-            reason: "The new leader has a different entry 3, and followers copy the leader's log. \
-                     The alert appears as entry 5 only because the sensor sends it again.",
-        })
-        .with_detail(
-            "In basic Raft, Node C would lead until it heard of a higher term. That is safe, \
-             because it cannot commit, but its clients would keep waiting. With CheckQuorum, it \
-             stops taking their requests. Here the sensor tries other nodes, but cannot reach the \
-             new leader.",
-        ),
-        Part::new(
-            "heals",
-            335,
-            "The network heals",
-            "[[Node D]] can now send its log to [[Node B]] and [[Node C]]. They overwrite their \
-             entry 3, the old alert. Raft allows this because that entry was [[never committed]].",
-        )
-        .with_focus(LOGS)
-        .with_cues(&[cue::OVERWRITTEN])
-        .with_detail(
-            "Each AppendEntries names the index and term of the entry before the new ones. A \
-             follower that lacks that entry rejects the message, and the leader tries an earlier \
-             one. This is the consistency check. Here the logs agree up to entry 2, so only what \
-             follows is replaced. Figure 7 of the Raft paper shows logs that differ more. In \
-             Figure 8, an entry from an earlier term is replaced although a majority stores it.",
-        )
-        .with_runs(&[
-            ("See six logs repaired (Figure 7)", FIGURE_7),
-            ("See an old entry replaced (Figure 8)", FIGURE_8_D),
-        ]),
-        Part::new(
-            "retry",
-            366,
-            "The sensor's retry",
-            "[[Sensor 1]] got no reply, so it kept sending the alert. Try 4 reaches the new \
-             leader and is committed as entry 5. The machine is [[shut down]] after overheating \
-             for 945\u{a0}ms.",
-        )
-        .with_focus(&["machine", "logs"])
-        .with_cues(&[cue::TRIES]),
-        Part::new(
-            "consistency-first",
-            366,
-            "Living with the limit",
-            "During a partition, only the majority can commit, so sensors retry until they reach \
-             it. Each request has an ID, and every retry uses the same ID. A repeated request is \
-             applied only once.",
-        )
-        .with_focus(&["sensor-1"])
-        .with_cues(&[cue::SAME_ID])
-        .with_detail(
-            "Without IDs, a request whose reply was lost would be applied twice. The minority \
-             gives no answer rather than a wrong one. This choice is called consistency over \
-             availability.",
-        )
-        .with_runs(&[
-            (
-                "See a retry applied once",
-                "latency=constant&skip=all&do=0.drop.C-S1.1~\
-                 400ms.split.A,E.B,C,D,S1,S2,ES,DB,OP~420ms.alert.S1&at=219",
-            ),
-            (
-                "Let the sensor reach the majority",
-                "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~\
-                 400ms.split.B,C.A,D,E,S1,S2,ES,DB,OP~420ms.alert.S1~1.3s.heal",
-            ),
-        ]),
-    ],
+use super::facts::cluster::{Win, crashes, leaders, reached, running_where, steps, until, wins};
+use super::facts::partition::{Partition, Stuck};
+use super::facts::requests::Request;
+use super::further_runs::FURTHER_RUNS;
+use super::wording::{
+    LOGS, MACHINE_AND_LOGS, doing, failover_time, keys, list, name, share, term, with_size,
 };
+use super::{Run, chapter_scripts, healing, no_replication};
+use crate::engine::algorithm::Line;
+use crate::engine::message::Note;
+use crate::kit::words::{capitalize, spelled};
+use crate::lesson::telling::{Plot, Telling, ToldPart};
+use crate::run::trace::Ending;
+use crate::scene::{GUIDED, cue};
+use crate::sim::NodeId;
+use crate::sim::sorted::sort_by_key;
+use crate::{Raft, Replication, text};
+
+const QUERY: &str = "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~\
+                     400ms.split.B,C,S1.A,D,E,S2,ES,DB,OP~420ms.alert.S1~\
+                     900ms.reading.S2.vibration.5~1.3s.heal";
+
+pub(super) const LIMIT: Plot<Raft> = Plot::new("Where it breaks", QUERY, tell)
+    .cues(&[GUIDED])
+    .scripts(&[chapter_scripts::cut_off_leader])
+    .further(FURTHER_RUNS);
+
+const ALERT_TITLE: &str = "An alert on the smaller side";
+
+fn tell(run: &Run, story: &mut Telling) -> Option<()> {
+    if run.settings.replication == Replication::None {
+        return no_replication::with_partition(run, story);
+    }
+    fresh_cluster(run, story);
+    let partition = Partition::find(run);
+    all_is_well(run, story, partition.as_ref().map_or(u32::MAX, |it| it.at));
+    let partition = partition?;
+    split(run, story, &partition);
+    if run.settings.nodes == 1 {
+        return healing::single_node(run, story, &partition);
+    }
+    let stuck = Stuck::find(run, &partition);
+    match &stuck {
+        Some(stuck) => minority_stuck(run, story, stuck),
+        None => alert_finds_no_leader(run, story, &partition)?,
+    }
+    if !until(&partition.alert.commits(run), partition.healed).is_empty() {
+        return None;
+    }
+    match wins(run, partition.at, partition.healed).first() {
+        Some(win) => two_leaders(run, story, &partition, stuck.as_ref(), win)?,
+        None => no_election(run, story, &partition),
+    }
+    if let Some(stuck) = &stuck {
+        gives_up(run, story, &partition, stuck);
+    }
+    // The two sides act independently, so their parts may come in any order.
+    sort_by_key(&mut story.parts, |part| part.event);
+    healing::tell(run, story, &partition, stuck.as_ref())
+}
+
+fn fresh_cluster(run: &Run, story: &mut Telling) {
+    let nodes = run.settings.nodes;
+    let part = story.part("fresh-cluster", 0, "The same cluster, from the start");
+    part.cues(&[cue::FRESH_START]).lasting().focus(LOGS);
+    if nodes == 1 {
+        part.say("A single node starts with an empty log. This time its network will fail.");
+        return;
+    }
+    let has_crash = crashes(run).iter().any(|crash| crash.node.0 < nodes);
+    let no_crash = if has_crash { "" } else { "no node will crash, but " };
+    part.say(format!(
+        "{} followers start again with empty logs. This time {no_crash}the network between them \
+         will fail.",
+        capitalize(&spelled(nodes.into()))
+    ));
+}
+
+/// Tells the first election, if it is won before the event `end`.
+fn all_is_well(run: &Run, story: &mut Telling, end: u32) {
+    let Some(&win) = wins(run, 0, end).first() else { return };
+    let part = story.part("all-is-well", win.at, "A leader").focus(keys(&[win.node]));
+    let term = term(part, win.term);
+    part.say(format!("{} is elected leader of {term}.", name(win.node)));
+    let Some(reading) = Request::first_reading(run) else { return };
+    let commit = until(&reading.commits(run), end).first().copied();
+    let Some(commit) = commit.filter(|commit| commit.node == win.node) else { return };
+    part.event = reading.answer(run).map_or(commit.at, |(at, _)| at.clamp(commit.at, end - 1));
+    part.say("It commits");
+    if run.settings.is_enabled(Line::EmptyEntry) {
+        part.say("its no-op, and then").title = "A leader and two entries";
+    }
+    part.say("a reading of 71\u{a0}°C from [[Sensor 1]].");
+}
+
+/// Appends the part about the split, with its first sentence.
+pub(super) fn network_splits<'t>(run: &Run, story: &'t mut Telling, at: u32) -> &'t mut ToldPart {
+    let part = story.part("partition", at, "The network splits");
+    // The scene draws no crack between fewer nodes.
+    if run.settings.nodes > 2 {
+        part.focus(&["crack"]);
+    }
+    part.say("The network splits in two, which is called a partition.")
+}
+
+fn split(run: &Run, story: &mut Telling, partition: &Partition) {
+    let voters = run.settings.initial_voters();
+    let near = reached(run, partition.at, partition.alert.op.at);
+    let leaders = leaders(run, partition.at);
+    let part = network_splits(run, story, partition.at);
+    let Some(leader) = leaders.iter().find(|leader| near.has(*leader)) else {
+        part.say("There is no leader on the side of [[Sensor 1]].");
+        if let Some(leader) = leaders.iter().next() {
+            part.say(format!("In this run, {} leads on the other side.", name(leader)));
+        }
+        return;
+    };
+    let node = name(leader);
+    if near.count() >= voters.majority() {
+        part.say(format!("{node} still leads, and [[Sensor 1]] happens to be on its side."));
+        return;
+    }
+    let followers = reached(run, partition.at, leader);
+    let partners = match followers.count() {
+        0 => String::new(),
+        1 => format!("{} and ", list(followers)),
+        _ => format!("{}, plus ", list(followers)),
+    };
+    part.say(format!("{node} still leads, but it can reach only {partners}[[Sensor 1]]."));
+    let is_far = |id: &NodeId| run.at(partition.at, |now| now.is_cut(leader, *id));
+    let far = match voters.iter().filter(is_far).count() {
+        1 => "node".to_string(),
+        count => format!("{} nodes", spelled(count)),
+    };
+    part.say(format!("Its heartbeats to the other {far} are lost."));
+    let ordered = partition.alert.ordered(run);
+    for message in run.trace.letters.iter().filter(|message| message.name.from == leader) {
+        if let Ending::Lost(at, _) = message.ending
+            && (part.event..ordered).contains(&at)
+        {
+            part.event = at;
+        }
+    }
+}
+
+fn minority_stuck(run: &Run, story: &mut Telling, stuck: &Stuck) {
+    let title = if run.settings.nodes == 2 { "An alert at the leader" } else { ALERT_TITLE };
+    let part = story.part("minority-stuck", stuck.counted, title).focus(MACHINE_AND_LOGS);
+    let receive = match stuck.followers.count() {
+        0 => "no follower receives".to_string(),
+        _ => format!("only {}", doing(stuck.followers, "receive")),
+    };
+    let copies = share(run, part, stuck.holders().count());
+    let result = if run.settings.is_enabled(Line::CommittedOnly) {
+        "so no node acts"
+    } else {
+        "yet with “committed-only” switched off, the leader shuts the machine down"
+    };
+    part.say(format!(
+        "The machine [[overheats]]. {} appends the alert, but {receive} it. {copies} is not a \
+         majority, {result}.",
+        name(stuck.append.node)
+    ));
+}
+
+fn alert_finds_no_leader(run: &Run, story: &mut Telling, partition: &Partition) -> Option<()> {
+    let alert = partition.alert;
+    if !alert.appends(run, partition.healed).is_empty() {
+        return None;
+    }
+    let ordered = alert.ordered(run);
+    let text = if ordered < alert.sent {
+        "[[Sensor 1]] measures a dangerous temperature. But it sends one request at a time, and \
+         its reading has had no reply yet, so the alert has to wait."
+    } else {
+        "The machine [[overheats]], and [[Sensor 1]] sends an alert. No leader receives it during \
+         the partition, so no node acts."
+    };
+    story.part("minority-stuck", ordered, ALERT_TITLE).focus(&["sensor-1"]).say(text);
+    Some(())
+}
+
+fn two_leaders(
+    run: &Run,
+    story: &mut Telling,
+    partition: &Partition,
+    stuck: Option<&Stuck>,
+    win: &Win,
+) -> Option<()> {
+    let steps_down = stuck.and_then(|stuck| stuck.steps_down);
+    let end = steps_down.filter(|at| *at > win.at).unwrap_or(partition.healed);
+    // The picture waits until the new leader's side knows of its first commit.
+    let commits = steps(run, &|it| matches!(it, Note::Committed { term, .. } if *term == win.term));
+    let informed = until(&commits, end).get(reached(run, win.at, win.node).count());
+    let at = informed.map_or(win.at, |step| step.at);
+    let part = story.part("two-leaders", at, "An election on the larger side");
+    let new_term = term(part, win.term);
+    part.focus(keys(&[win.node]));
+    part.say(format!("The majority elects {} for {new_term}.", name(win.node)));
+    let Some(stuck) = stuck else {
+        part.say("The alert does not reach this leader while the network is split.");
+        return Some(());
+    };
+    let old = stuck.append.node;
+    let old_term = wins(run, 0, stuck.append.at).iter().rfind(|it| it.node == old)?.term;
+    if running_where(run, at, &|it| it.lead().is_some() && it.term == old_term).has(old) {
+        let old_term = term(part, old_term);
+        let copies = share(run, part, stuck.holders().count());
+        part.focus(keys(&[old, win.node])).say(format!(
+            "{} still leads {old_term}, but its alert is stuck at {copies}. There are two leaders, \
+             and only one can commit.",
+            name(old)
+        ));
+        if run.settings.is_enabled(Line::CommittedOnly) {
+            part.detail(
+                "If both leaders could confirm writes, that would be a split brain. Raft prevents \
+                 it because a commit needs a majority, and at most one side of a partition has \
+                 one.",
+            );
+        }
+    } else {
+        if win.term > old_term + 1 {
+            part.say("That took more than one round of voting.");
+        }
+        part.say("This side can commit again, but it does not have the alert.");
+    }
+    part.say(failover_time(run, partition.at, win.at));
+    Some(())
+}
+
+/// Adds a part if neither side has a leader that can commit when the partition ends.
+fn no_election(run: &Run, story: &mut Telling, partition: &Partition) {
+    let raft = run.settings;
+    let at = partition.healed - 1;
+    if run.at(at, |now| raft.working_leader(now.world).is_some()) {
+        return;
+    }
+    let part = story.part("two-leaders", at, "The other side").focus(LOGS);
+    let because = text::because(raft, run.at(at, |now| raft.obstacle(now.world)));
+    part.say(format!("No leader is elected during the partition{because}."));
+    if raft.initial_voters().count() == 2 {
+        part.say(format!("{}, any split between the two stops the cluster.", with_size(run)));
+    }
+}
+
+fn gives_up(run: &Run, story: &mut Telling, partition: &Partition, stuck: &Stuck) {
+    let leader = stuck.append.node;
+    let node = name(leader);
+    let at = stuck.steps_down.unwrap_or(partition.healed - 1);
+    if !run.settings.is_enabled(Line::QuorumCheck) && leaders(run, at).has(leader) {
+        story.part("gives-up", at, "The old leader").focus(keys(&[leader])).say(format!(
+            "With CheckQuorum off, {node} does not count its replies, so it leads on without a \
+             majority. It cannot commit the alert, but it does not step down either."
+        ));
+    }
+    let followers = reached(run, at, leader);
+    let side = followers.count() + 1;
+    if stuck.steps_down.is_none() || side >= run.settings.initial_voters().majority() {
+        return;
+    }
+    let part = story.part("gives-up", at, "The old leader counts its replies");
+    let replies = match followers.count() {
+        0 => "no replies. Alone it is".to_string(),
+        _ => format!("replies only from {}. Together they are", list(followers)),
+    };
+    let side = share(run, part, side);
+    part.focus(keys(&[leader])).cues(&[cue::STEPS_DOWN]).say(format!(
+        "{node} gets {replies} {side}, not a majority, so {node} steps down. This rule, called \
+         CheckQuorum, is an addition to basic Raft."
+    ));
+    if !run.settings.is_enabled(Line::CommittedOnly) {
+        return;
+    }
+    part.detail(format!(
+        "In basic Raft, {} would lead until it heard of a higher term. That is safe, because it \
+         cannot commit, but its clients would keep waiting. With CheckQuorum, it stops taking \
+         their requests.",
+        text::node(leader)
+    ));
+    if !wins(run, partition.at, at).is_empty() && partition.alert.tries(run, partition.healed) > 1 {
+        part.detail("Here the sensor tries other nodes, but cannot reach the new leader.");
+    }
+}

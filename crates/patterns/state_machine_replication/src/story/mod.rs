@@ -1,10 +1,19 @@
-//! The story: its script and its chapters.
+//! The story: its script, its chapters, and the facts that they read from a run.
 
 pub(crate) mod adaptive;
-pub(crate) mod changed_chapters;
 mod chapter_1;
 mod chapter_2;
 mod chapter_3;
+pub(crate) mod chapter_scripts;
 pub(crate) mod chapters;
-pub(crate) mod retellings;
+mod elections;
+mod facts;
+mod further_runs;
+mod healing;
+mod no_replication;
+mod outcomes;
+mod replication;
 pub(crate) mod script;
+mod wording;
+
+type Run<'r> = crate::lesson::telling::Run<'r, crate::Raft>;

@@ -153,7 +153,8 @@ fn the_third_chapter_cuts_off_the_leader_of_any_cluster() {
     let timeouts = ["50ms", "100ms", "400ms", "1.9s"].map(|it| ("election", it));
     for (name, value) in nodes.into_iter().chain(timeouts) {
         let (values, _) = Raft::params().resolve(&[(name.to_string(), value.to_string())]);
-        let script = Raft::chapter_script(2, &values).expect("an adapted script");
+        let script = crate::story::chapter_scripts::cut_off_leader(&Raft::new(&values))
+            .expect("an adapted script");
         let trace = run::<Raft>(&format!("latency=constant&{name}={value}&{script}"));
         assert_eq!(trace.complaints, [], "{script}");
         for id in ["stuck", "takes-over", "cut", "stops"] {

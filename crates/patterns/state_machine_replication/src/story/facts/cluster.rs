@@ -1,0 +1,127 @@
+//! Finds the elections and the crashes of a run, and reads the nodes' state at an event.
+
+use crate::engine::machine::Status;
+use crate::engine::message::{Message, Note};
+use crate::engine::rules::Round;
+use crate::engine::run_end::connected;
+use crate::engine::state::Server;
+use crate::engine::voters::{Change, Voters};
+use crate::run::trace::StretchKind;
+use crate::sim::NodeId;
+use crate::story::Run;
+
+/// The event of a note, and the node that made it.
+#[derive(Copy, Clone)]
+pub(crate) struct Step {
+    pub at: u32,
+    pub node: NodeId,
+}
+
+/// Returns a step for each wanted note.
+pub(crate) fn steps(run: &Run, is_wanted: &dyn Fn(&Note) -> bool) -> Vec<Step> {
+    let wanted = run.notes(0).iter().filter(|(.., note)| is_wanted(note));
+    wanted.map(|&(at, node, _)| Step { at, node }).collect()
+}
+
+/// Returns the leading `steps` that precede the event `end`.
+pub(crate) fn until(steps: &[Step], end: u32) -> &[Step] {
+    &steps[..steps.partition_point(|step| step.at < end)]
+}
+
+pub(crate) fn nodes_where(run: &Run, is_wanted: &dyn Fn(NodeId) -> bool) -> Voters {
+    let wanted = run.settings.servers().filter(|id| is_wanted(*id));
+    wanted.fold(Voters::first(0), |all, id| all.after(Change::Add(id)))
+}
+
+pub(crate) fn nodes_of(run: &Run, steps: &[Step]) -> Voters {
+    nodes_where(run, &|id| steps.iter().any(|step| step.node == id))
+}
+
+/// Returns the wanted nodes among those that are neither down nor paused.
+pub(crate) fn running_where(run: &Run, at: u32, is_wanted: &dyn Fn(&Server) -> bool) -> Voters {
+    run.at(at, |now| {
+        let world = now.world;
+        nodes_where(run, &|id| world.is_up(id) && world.node(id).server().is_some_and(is_wanted))
+    })
+}
+
+pub(crate) fn running(run: &Run, at: u32) -> Voters {
+    running_where(run, at, &|_| true)
+}
+
+pub(crate) fn leaders(run: &Run, at: u32) -> Voters {
+    running_where(run, at, &|server| server.lead().is_some())
+}
+
+/// Returns the running nodes that consider the machine shut down.
+pub(crate) fn alerted(run: &Run, at: u32) -> Voters {
+    running_where(run, at, &|server| server.machine.view.status == Status::ShutDown)
+}
+
+/// Returns the other voters with which `from` can exchange messages.
+pub(crate) fn reached(run: &Run, at: u32, from: NodeId) -> Voters {
+    let others = run.settings.initial_voters().after(Change::Remove(from));
+    run.at(at, |now| nodes_where(run, &|id| others.has(id) && connected(now.world, from, id)))
+}
+
+/// Returns the event at which `follower` is first known to store entry `index`, after `from`.
+pub(crate) fn acknowledged(run: &Run, from: u32, follower: NodeId, index: u32) -> Option<u32> {
+    let mut replies = run.end.deliveries().filter(|(at, it)| *at > from && it.from == follower);
+    replies.find_map(|(at, reply)| {
+        matches!(reply.message, Message::Accepted { matched, .. } if *matched >= index)
+            .then_some(at)
+    })
+}
+
+/// An election that was won.
+#[derive(Copy, Clone)]
+pub(crate) struct Win {
+    pub at: u32,
+    pub node: NodeId,
+    pub term: u32,
+}
+
+/// Returns the elections that were won from event `from` to event `to`.
+pub(crate) fn wins(run: &Run, from: u32, to: u32) -> Vec<Win> {
+    let won = run.notes(from).iter().filter_map(|&(at, node, ref note)| match *note {
+        Note::Leads { term } if at <= to => Some(Win { at, node, term }),
+        _ => None,
+    });
+    won.collect()
+}
+
+pub(crate) fn next_win(run: &Run, from: u32) -> Option<Win> {
+    wins(run, from, u32::MAX).first().copied()
+}
+
+pub(crate) fn candidacies(run: &Run, term: u32) -> Vec<Step> {
+    steps(run, &|note| *note == Note::Stands { term, round: Round::Real })
+}
+
+#[derive(Copy, Clone)]
+pub(crate) struct Crash {
+    pub at: u32,
+    pub node: NodeId,
+    pub restart: Option<u32>,
+}
+
+pub(crate) fn crashes(run: &Run) -> Vec<Crash> {
+    let all = run.trace.stretches.iter().filter_map(|stretch| match stretch.kind {
+        StretchKind::Down(node) => Some(Crash { at: stretch.from, node, restart: stretch.to }),
+        _ => None,
+    });
+    all.collect()
+}
+
+impl Crash {
+    /// Finds the crash with which the default script keeps the last voter down at `event`.
+    pub fn of_last_voter(run: &Run, event: u32) -> Option<Crash> {
+        let last = run.settings.initial_voters().iter().last()?;
+        let crash = crashes(run).into_iter().rfind(|it| it.node == last && it.at < event)?;
+        crash.restart.is_none_or(|restart| restart > event).then_some(crash)
+    }
+
+    pub fn hits_leader(&self, run: &Run) -> bool {
+        leaders(run, self.at.saturating_sub(1)).has(self.node)
+    }
+}

@@ -1,0 +1,5 @@
+//! The facts that the chapters and the outcomes read from a run.
+
+pub(super) mod cluster;
+pub(super) mod partition;
+pub(super) mod requests;

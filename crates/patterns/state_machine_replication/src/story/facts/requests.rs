@@ -1,0 +1,169 @@
+//! Follows each request of a sensor or the operator through a run.
+
+use super::cluster::{Step, nodes_where, steps, until};
+use crate::engine::log::{Entry, Payload};
+use crate::engine::machine::{self, Action, Status, View};
+use crate::engine::message::{Command, Message, Note};
+use crate::engine::voters::Voters;
+use crate::run::trace::{Ending, PlannedIntervention};
+use crate::sim::{NodeId, OpId, Span};
+use crate::story::Run;
+
+#[derive(Copy, Clone)]
+pub(crate) struct Request {
+    pub op: OpId,
+    pub ask: Action,
+    /// The event of the first try.
+    pub sent: u32,
+}
+
+/// A request's entry in the log of the node that received it from the client.
+#[derive(Copy, Clone, PartialEq)]
+pub(crate) struct Append {
+    pub at: u32,
+    pub node: NodeId,
+    pub index: u32,
+}
+
+pub(crate) fn requests(run: &Run) -> Vec<Request> {
+    let all = run.notes(0).iter().filter_map(|(sent, _, note)| match *note {
+        Note::Asked { op, ask } => Some(Request { op, ask, sent: *sent }),
+        _ => None,
+    });
+    all.collect()
+}
+
+/// Whether `act` tells a client to send `ask`. The run has only the description of a command.
+pub(crate) fn orders(act: &PlannedIntervention, ask: Action) -> bool {
+    act.text.contains(&Command::Ask(ask).to_string())
+}
+
+impl Request {
+    pub fn first(run: &Run, ask: Action) -> Option<Request> {
+        requests(run).into_iter().find(|request| request.ask == ask)
+    }
+
+    /// Finds the reading of 71 °C with which each chapter begins.
+    pub fn first_reading(run: &Run) -> Option<Request> {
+        Request::first(run, Action::Reading(machine::Quantity::Temperature, 71))
+    }
+
+    fn is(&self, logged: &machine::Request) -> bool {
+        (logged.client, logged.sequence) == (self.op.at, self.op.number)
+    }
+
+    fn is_in(&self, entries: &[Entry]) -> bool {
+        entries.iter().any(|entry| matches!(&entry.what, Payload::Apply(it) if self.is(it)))
+    }
+
+    pub fn follows(&self, run: &Run, act: &PlannedIntervention) -> bool {
+        act.event.is_some_and(|event| event <= self.sent)
+            && act.text.starts_with(run.trace.name(self.op.at))
+            && orders(act, self.ask)
+    }
+
+    fn command<'r>(&self, run: &Run<'r>) -> Option<&'r PlannedIntervention> {
+        run.trace.acts.iter().filter(|act| self.follows(run, act)).max_by_key(|act| act.event)
+    }
+
+    /// Returns the event of the command. It precedes `sent` if an earlier request was pending.
+    pub fn ordered(&self, run: &Run) -> u32 {
+        self.command(run).and_then(|act| act.event).unwrap_or(self.sent)
+    }
+
+    /// Returns the time from when the request was due until `event`.
+    pub fn age(&self, run: &Run, event: u32) -> Span {
+        let due = self.command(run).and_then(|act| act.time);
+        run.trace.record(event).time.since(due.unwrap_or(run.trace.record(self.sent).time))
+    }
+
+    /// Returns the number of tries up to `event`. Following a redirect is not a try.
+    pub fn tries(&self, run: &Run, event: u32) -> usize {
+        let all = steps(run, &|note| matches!(note, Note::AsksAgain { op, .. } if *op == self.op));
+        1 + until(&all, event + 1).len()
+    }
+
+    /// Returns the times that a node took the request from the client, up to `event`.
+    pub fn appends(&self, run: &Run, event: u32) -> Vec<Append> {
+        let all = run.notes(self.sent).iter().filter_map(|&(at, node, ref note)| match *note {
+            Note::TakesUp { request, index } if at <= event && self.is(&request) => {
+                Some(Append { at, node, index })
+            }
+            _ => None,
+        });
+        all.collect()
+    }
+
+    pub fn copies(&self, run: &Run) -> Vec<Step> {
+        steps(run, &|note| matches!(note, Note::Logged { entries, .. } if self.is_in(entries)))
+    }
+
+    pub fn removals(&self, run: &Run) -> Vec<Step> {
+        steps(run, &|note| matches!(note, Note::Cut { entries, .. } if self.is_in(entries)))
+    }
+
+    /// Returns the steps in which nodes learn of the commit. The first is the leader's.
+    pub fn commits(&self, run: &Run) -> Vec<Step> {
+        steps(run, &|note| matches!(note, Note::Committed { entries, .. } if self.is_in(entries)))
+    }
+
+    /// Returns the step in which each node first applies the request.
+    pub fn applications(&self, run: &Run) -> Vec<Step> {
+        let mut first: Vec<Step> = Vec::new();
+        for step in
+            steps(run, &|it| matches!(it, Note::Applied { request, .. } if self.is(request)))
+        {
+            if first.iter().all(|earlier| earlier.node != step.node) {
+                first.push(step);
+            }
+        }
+        first
+    }
+
+    pub fn answer(&self, run: &Run) -> Option<(u32, View)> {
+        run.first(self.sent, |note| match note {
+            Note::Answered { op, view, .. } if *op == self.op => Some(*view),
+            _ => None,
+        })
+    }
+
+    /// Returns the first try that was lost, with its addressee.
+    pub fn loss(&self, run: &Run) -> Option<Step> {
+        let own = Message::Request { sequence: self.op.number, ask: self.ask };
+        let mut messages = run.trace.letters.iter().zip(run.end.payloads);
+        messages.find_map(|(message, payload)| match message.ending {
+            Ending::Lost(at, _) if *payload == own && message.name.from == self.op.at => {
+                Some(Step { at, node: message.name.to })
+            }
+            _ => None,
+        })
+    }
+}
+
+/// The replies to a read. Without replication, each node sends its own.
+pub(crate) struct Replies {
+    /// The event of the last reply.
+    pub at: u32,
+    pub shut_down: Voters,
+    pub running: Voters,
+}
+
+impl Replies {
+    pub fn find(run: &Run, read: &Request) -> Option<Replies> {
+        let mut all = Vec::new();
+        for (at, reply) in run.end.deliveries() {
+            if let Message::Reply { sequence, view } = reply.message
+                && (reply.to, *sequence) == (read.op.at, read.op.number)
+            {
+                all.push((at, (reply.from, view.status)));
+            }
+        }
+        let saying = |status| nodes_where(run, &|id| all.iter().any(|it| it.1 == (id, status)));
+        let at = all.last()?.0;
+        Some(Replies { at, shut_down: saying(Status::ShutDown), running: saying(Status::Running) })
+    }
+
+    pub fn disagree(&self) -> bool {
+        self.shut_down.count() > 0 && self.running.count() > 0
+    }
+}

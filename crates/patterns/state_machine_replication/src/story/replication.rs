@@ -1,0 +1,233 @@
+//! The parts of chapter 2 about the log: how a reading and the alert are copied and committed, and
+//! how a crashed node catches up.
+
+use super::Run;
+use super::elections::takeover;
+use super::facts::cluster::{
+    Crash, Step, acknowledged, alerted, reached, running, running_where, steps, until, wins,
+};
+use super::facts::requests::{Append, Request, requests};
+use super::wording::{LOGS, MACHINE_AND_LOGS, all_nodes, doing, key, name, share};
+use crate::engine::algorithm::Line;
+use crate::engine::message::Note;
+use crate::kit::words::{capitalize, spelled};
+use crate::lesson::telling::{Question, Telling, ToldPart, label, labels};
+use crate::scene::cue;
+use crate::sim::Span;
+use crate::text;
+
+/// Two requests that a leader appends within this time count as almost simultaneous.
+const CLOSE: Span = Span::ms(50);
+
+pub(super) fn through_the_log(run: &Run, story: &mut Telling, crash: Option<Crash>) -> Option<()> {
+    let raft = run.settings;
+    let commits = Request::first_reading(run)?.commits(run);
+    let end = crash.map_or(0, |crash| crash.at);
+    let at = until(&commits, end).last().or(commits.first())?.at;
+    let copies = match raft.initial_voters().count() {
+        1 => ", and is a majority by itself",
+        2 => " and copies it to the other node, its follower",
+        _ => " and copies it to the other nodes, its followers",
+    };
+    let lasts = if raft.preserves_committed_entries() { ", and never changes again" } else { "" };
+    let part = story.part("through-the-log", at, "Every input goes through the log");
+    part.focus(LOGS).lasting().say(format!(
+        "[[Sensor 1]] reports 71\u{a0}°C. The leader logs it{copies}. An entry from the leader's \
+         own term is committed once a majority stores it{lasts}."
+    ));
+    if raft.initial_voters().count() == 1 {
+        return Some(());
+    }
+    if raft.is_enabled(Line::OwnTerm) && raft.is_enabled(Line::EmptyEntry) {
+        part.detail(
+            "A majority is not enough for an entry from an earlier term. That entry is committed \
+             only together with a later one from the leader's own term, such as its no-op.",
+        );
+    }
+    part.cues(&[cue::ROUTINE]).detail(
+        "The small dots are heartbeats and their replies. A heartbeat tells a follower that the \
+         leader is alive. A request that only reads the machine's state is not logged.",
+    );
+    if raft.is_enabled(Line::AskBeforeRead) && !raft.uses_leases() {
+        part.detail(
+            "Before answering it, the leader asks a majority whether it still leads, because it \
+             may have been replaced without knowing it.",
+        );
+    }
+    Some(())
+}
+
+/// Tells the alert up to its commit, and returns the index of its entry.
+pub(super) fn replicate_alert(
+    run: &Run,
+    story: &mut Telling,
+    crash: &Crash,
+    alert: &Request,
+) -> Option<u32> {
+    let commit = *alert.commits(run).first()?;
+    let append = *alert.appends(run, commit.at).last()?;
+    if let Some(win) = wins(run, story.parts.last()?.event, append.at).last() {
+        let part = takeover(run, story, ["early-election", "An early election"], win);
+        if alert.sent < win.at {
+            part.say("Meanwhile, [[Sensor 1]] has sent an alert, which had to wait for a leader.");
+        }
+    }
+    let copies = alert.copies(run);
+    let copy = until(&copies, commit.at).iter().find(|copy| copy.at > append.at)?;
+    // With a single follower, no AppendEntries is left on its way once that one has the alert.
+    let at = if reached(run, append.at, append.node).count() > 1 { copy.at } else { append.at };
+    let part = story.part("replicates", at, "The leader replicates the alert").lasting();
+    part.focus(labels(["machine", &key(append.node)])).say(format!(
+        "The machine [[overheats]]. The leader logs the alert as entry {} and sends it to each \
+         follower in a message called [[AppendEntries]].",
+        append.index
+    ));
+    if run.settings.is_enabled(Line::CommittedOnly) {
+        part.cues(&[cue::APPENDING]).say("No node acts on the alert until it is committed.");
+    } else {
+        part.say("With the rule “committed-only” switched off, it acts before the commit.");
+    }
+    if !wins(run, append.at, commit.at).is_empty() {
+        return None;
+    }
+    let part = majority_commits(run, story, &append, commit)?;
+    if acts_on_bare_majority(run, &append, commit) {
+        ask_for_copies(run, part, crash, at);
+    }
+    Some(append.index)
+}
+
+/// Whether the leader acts once a majority stores the entry. A rejection that arrives late can make
+/// it discard an acknowledgment, and wait for one more.
+fn acts_on_bare_majority(run: &Run, append: &Append, commit: Step) -> bool {
+    let raft = run.settings;
+    let replies = raft.servers().filter_map(|id| acknowledged(run, append.at, id, append.index));
+    raft.is_enabled(Line::CommittedOnly)
+        && raft.is_enabled(Line::DiskFirst)
+        && replies.filter(|at| *at <= commit.at).count() + 1 == raft.initial_voters().majority()
+}
+
+fn majority_commits<'t>(
+    run: &Run,
+    story: &'t mut Telling,
+    append: &Append,
+    commit: Step,
+) -> Option<&'t mut ToldPart> {
+    let index = append.index;
+    let (followers, has_own_copy) = run.at(commit.at, |now| {
+        let leader = now.world.node(commit.node).server()?;
+        let followers = leader.lead()?.peers.iter().filter(|(_, it)| it.matched >= Some(index));
+        Some((followers.count(), leader.saved >= index))
+    })?;
+    let part = story.part("majority-commits", commit.at, "The copies are counted");
+    part.focus(MACHINE_AND_LOGS).lasting();
+    let copies = share(run, part, followers + usize::from(has_own_copy));
+    let itself = if has_own_copy { ", including itself," } else { "" };
+    let waits_for_disk = run.settings.is_enabled(Line::DiskFirst);
+    if waits_for_disk {
+        part.say(format!("The leader knows that {copies} nodes{itself} have stored the alert."));
+    } else {
+        part.say(format!("With “disk-first” switched off, {copies} copies count, on disk or not."));
+    }
+    part.say("That is a majority, so the alert is committed.");
+    if run.settings.is_enabled(Line::CommittedOnly) {
+        part.cues(&[cue::CONFIRMED]);
+        part.say("Only now does the leader apply it and shut the machine down.");
+    } else {
+        part.say("By luck, acting before the commit did no harm this time.");
+    }
+    let reading = requests(run).into_iter().find(|it| it.op.at == run.settings.sensor(2));
+    let next = reading.and_then(|reading| reading.appends(run, commit.at).pop());
+    if let Some(next) = next.filter(|it| it.at > append.at && run.span(append.at, it.at) < CLOSE) {
+        part.detail(format!(
+            "Sensor 2 sent a reading at almost the same time. It reached the leader after the \
+             alert, so it is entry {} in every log.",
+            next.index
+        ));
+    }
+    if waits_for_disk && run.settings.force.is_some() {
+        part.detail("A commit costs one round trip to a majority and one write to disk (fsync).");
+    }
+    Some(part)
+}
+
+/// Lets `part` answer how many copies a commit takes. The question is shown at the event `asked`.
+fn ask_for_copies(run: &Run, part: &mut ToldPart, crash: &Crash, asked: u32) {
+    let voters = run.settings.initial_voters();
+    let running = running(run, asked);
+    if running.has(crash.node) || run.settings.standby > 0 {
+        return;
+    }
+    let all = spelled(voters.count());
+    let majority = capitalize(&spelled(voters.majority()));
+    let answer = format!("{majority} nodes");
+    let mut options = vec!["Only the leader".to_string(), answer.clone()];
+    if running.count() > voters.majority() {
+        options.push(format!("All {} that run", spelled(running.count())));
+    }
+    options.push(format!("All {all} nodes"));
+    let text = label(format!(
+        "{} is down. How many nodes must store the alert before the leader acts on it?",
+        text::node(crash.node)
+    ));
+    let reason = format!(
+        "{majority} is a majority of {all}. It is enough because any two majorities share a node, \
+         so every later election includes a node that has the alert."
+    );
+    part.answers(Question { text, options: labels(options) }, &answer, reason);
+}
+
+/// Tells whether the crashed node gets the alert, which is entry `index`, before the event `end`.
+pub(super) fn same_state(
+    run: &Run,
+    story: &mut Telling,
+    crash: &Crash,
+    index: u32,
+    end: u32,
+) -> Option<()> {
+    let restart = crash.restart?;
+    let caught_up = acknowledged(run, restart, crash.node, index).filter(|at| *at < end);
+    let at = caught_up.unwrap_or(restart);
+    let log_end = |at| run.at(at, |now| Some(now.world.node(crash.node).server()?.log.last()));
+    let last = log_end(at)?;
+    let has_noted = |is_wanted: &dyn Fn(&Note) -> bool| {
+        until(&steps(run, is_wanted), at).iter().any(|it| it.node == crash.node && it.at > restart)
+    };
+    let has_snapshot = has_noted(&|note| matches!(note, Note::Installed { .. }));
+    let catches_up = match last.index.checked_sub(log_end(restart)?.index)? {
+        0 => "without the alert".to_string(),
+        _ if has_snapshot => "and gets a snapshot of the leader's state".to_string(),
+        1 => "and gets the entry it missed".to_string(),
+        missed => format!("and gets the {} entries it missed", spelled(missed as usize)),
+    };
+    let restarts = format!("{} restarts {catches_up}.", name(crash.node));
+    let voters = run.settings.initial_voters();
+    let alerted = alerted(run, at);
+    let part = story.part("same-state", at, "The followers catch up").focus(LOGS);
+    if alerted == voters && run.settings.is_enabled(Line::CommittedOnly) {
+        part.say("The followers learn that the alert is committed, and apply it too.");
+    }
+    part.say(restarts);
+    if alerted == voters && running_where(run, at, &|it| it.log.last() == last) == voters {
+        let all = capitalize(&all_nodes(voters.count()));
+        part.cues(&[cue::RESTARTED]);
+        part.say(format!("{all} have the same log, so all say [[shut down]]."));
+    } else {
+        part.say(format!("At this point, {} [[shut down]].", doing(alerted, "say")));
+    }
+    if !has_snapshot && has_noted(&|note| matches!(note, Note::Mismatch { .. })) {
+        let node = text::node(crash.node);
+        part.detail(format!(
+            "{node} rejects the first heartbeat, because it lacks the entry that the heartbeat \
+             names (the consistency check). The leader then sends everything after {node}'s last \
+             entry."
+        ));
+    }
+    if run.settings.snapshot.is_some() {
+        part.detail(
+            "Logs cannot grow forever, so nodes replace old entries with a saved copy of their \
+             state, a snapshot. A node that has missed those entries gets the snapshot instead.",
+        );
+    }
+    Some(())
+}

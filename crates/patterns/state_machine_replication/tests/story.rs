@@ -1,0 +1,209 @@
+//! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
+
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::Record;
+use state_machine_replication::{Raft, guide};
+use testing::stories::{Asked, CatalogEntry, Subject};
+
+/// Returns the query of chapter 1 or 3, or of the further run, with these settings and faults.
+macro_rules! changed {
+    (1, $settings:literal, $faults:literal) => {
+        concat!(
+            "replication=none&nodes=2&latency=constant&skip=all&note=chapter.1",
+            $settings,
+            "&do=100ms.reading.S1.temperature.71~200ms.alert.S1~400ms.read.OP",
+            $faults
+        )
+    };
+    (3, $settings:literal, $faults:literal) => {
+        concat!(
+            "latency=constant&skip=all&note=chapter.3",
+            $settings,
+            "&do=320ms.reading.S1.temperature.71~400ms.split.B,C,S1.A,D,E,S2,ES,DB,OP~\
+             420ms.alert.S1~900ms.reading.S2.vibration.5~1.3s.heal",
+            $faults
+        )
+    };
+    (retry, $settings:literal) => {
+        concat!(
+            "latency=constant&skip=all&note=chapter.3.9",
+            $settings,
+            "&do=0.drop.C-S1.1~400ms.split.A,E.B,C,D,S1,S2,ES,DB,OP~420ms.alert.S1"
+        )
+    };
+}
+
+const OTHER_RUNS: &[&str] = &[
+    // Settings from the drawer
+    changed!(1, "&sensors=1", ""),
+    "standby=1&note=chapter.2",
+    "standby=3&note=chapter.2",
+    "sensors=1&note=chapter.2",
+    "snapshot=1&note=chapter.2",
+    "workload=idle&nodes=1&heartbeat=1ms&do=100s.crash.DB&note=chapter.2",
+    "delay=200ms&note=chapter.2",
+    "workload=idle&note=chapter.2",
+    "workload=idle&replication=none&note=chapter.2",
+    "workload=steady&replication=none&note=chapter.2",
+    "off=random-timeout&note=chapter.2",
+    "off=empty-entry&note=chapter.2",
+    "off=compare-logs&note=chapter.2",
+    "off=committed-only&note=chapter.2",
+    "off=disk-first&note=chapter.2",
+    "off=entry-before&note=chapter.2",
+    changed!(3, "&off=committed-only", ""),
+    changed!(3, "&check_quorum=off", ""),
+    changed!(3, "&seed=2", ""),
+    changed!(retry, "&off=apply-once"),
+    // Faults
+    changed!(1, "", "~300ms.crash.A"),
+    changed!(1, "", "~0.drop.S1-A.1"),
+    changed!(1, "", "~0.crash.S1"),
+    changed!(1, "", "~405ms.crash.OP"),
+    "do=0.crash.OP&note=chapter.2",
+    "do=0.drop.A-C.2~0.drop.B-C.2~0.drop.D-C.2&note=chapter.2",
+    "do=300ms.crash.B&note=chapter.2",
+    "do=500ms.split.S1&note=chapter.2",
+    "do=600ms.split.E&note=chapter.2",
+    changed!(3, "", "~0.crash.C"),
+    changed!(3, "", "~390ms.crash.C"),
+    changed!(3, "", "~450ms.crash.D"),
+    changed!(3, "", "~0.drop.C-S1.1"),
+];
+
+const SUBJECT: Subject = Subject {
+    entry: || CatalogEntry::lazy::<Raft>(guide::lesson),
+    folder: env!("CARGO_MANIFEST_DIR"),
+    other_runs: OTHER_RUNS,
+    is_true,
+    has_problem,
+};
+
+testing::story_tests!(SUBJECT);
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let trace = asked.trace;
+    if asked.question.contains("What will Node B say") {
+        let stops = with_note(trace, "machine-stops", "").any(|it| it.node == trace.node("B"));
+        option == if stops { "It is shut down" } else { "It is running" }
+    } else if asked.question.contains("How many nodes") {
+        count_in(option) == copies_at_shutdown(trace)
+    } else if asked.question.contains("The network heals") {
+        option == fate_of_alert(asked)
+    } else {
+        panic!("no oracle for {}", asked.question)
+    }
+}
+
+fn has_problem(trace: &Trace, further_run: &str) -> bool {
+    assert_eq!(further_run, "consistency-first");
+    let mut later = trace.records.iter().skip_while(|it| !has_note(it, "sends-alert", ""));
+    later.any(|record| record.node == trace.node("S1") && has_note(record, "asks-again", ""))
+}
+
+fn has_note(record: &Record, fact: &str, text: &str) -> bool {
+    record.notes.iter().any(|note| note.fact == fact && note.text.contains(text))
+}
+
+fn with_note<'t>(trace: &'t Trace, fact: &str, text: &str) -> impl Iterator<Item = &'t Record> {
+    trace.records.iter().filter(move |record| has_note(record, fact, text))
+}
+
+fn count_in(option: &str) -> usize {
+    let words = ["only", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+    1 + words.iter().position(|word| option.to_lowercase().contains(word)).expect("a count")
+}
+
+/// Returns the number after the word "entry".
+fn entry_in(text: &str) -> Option<u32> {
+    text.split_once("entry ")?.1.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok()
+}
+
+/// Returns the index of the entry that shuts the machine down.
+fn applied_alert(trace: &Trace) -> Option<u32> {
+    let mut notes = with_note(trace, "machine-stops", "").next()?.notes.iter();
+    entry_in(&notes.find(|note| note.fact == "applies" && note.text.contains("alert"))?.text)
+}
+
+/// Counts the nodes that the leader knows to store the alert when it shuts the machine down.
+fn copies_at_shutdown(trace: &Trace) -> usize {
+    let stop = trace.records.iter().position(|it| has_note(it, "machine-stops", "")).unwrap();
+    let leader = trace.records[stop].node.unwrap();
+    let covers_alert = |text: &str| entry_in(text) >= applied_alert(trace);
+    let mut stores = vec![false; trace.cast.len()];
+    for record in trace.records[..=stop].iter().filter(|it| it.node == Some(leader)) {
+        if record.text.contains("receives Stored") && covers_alert(&record.text) {
+            stores[trace.letters[record.message.unwrap() as usize].name.from.index()] = true;
+        }
+        stores[leader.index()] |=
+            record.notes.iter().any(|note| note.fact == "saves" && covers_alert(&note.text));
+    }
+    stores.into_iter().filter(|stores| *stores).count()
+}
+
+fn fate_of_alert(asked: &Asked) -> &'static str {
+    let trace = asked.trace;
+    let (_, names) = asked.question.split_once("on Node").unwrap();
+    let mut holders = names.matches(char::is_uppercase).map(|code| trace.node(code));
+    if holders.all(|node| with_note(trace, "cuts", "").any(|it| it.node == node)) {
+        "It is overwritten"
+    } else if applied_alert(trace) == entry_in(asked.question) {
+        "It is committed"
+    } else {
+        "Neither"
+    }
+}
+
+fn run(query: &str) -> Trace {
+    guide::lesson().run(&Link::parse(&format!("state-machine-replication?{query}")))
+}
+
+fn results(query: &str) -> Vec<String> {
+    let outcomes = guide::lesson().story().expect("a story").outcomes(&run(query));
+    outcomes.into_iter().map(|outcome| outcome.result).collect()
+}
+
+/// Runs chapter 3 or its further run with the script for these settings.
+fn scripted(further_run: Option<&'static str>, settings: &str) -> Trace {
+    let values = guide::lesson().params().resolve(&Link::parse(&format!("x?{settings}")).params).0;
+    let scripts = guide::lesson().story().expect("a story").scripts((2, further_run), &values);
+    run(&format!("latency=constant&{settings}&{}", scripts[0].as_ref().expect("a script")))
+}
+
+#[test]
+fn the_machine_is_shut_down_after_a_crash_exactly_if_there_are_three_nodes_or_more() {
+    for nodes in 1..=9 {
+        assert_eq!(applied_alert(&run(&format!("nodes={nodes}"))).is_some(), nodes >= 3);
+    }
+}
+
+#[test]
+fn the_further_run_repeats_an_applied_alert_in_any_cluster() {
+    for nodes in 1..=9 {
+        for timeout in ["50ms", "400ms"] {
+            let settings = format!("nodes={nodes}&election={timeout}");
+            let trace = scripted(Some("consistency-first"), &settings);
+            assert!(with_note(&trace, "answers-again", "alert").next().is_some(), "{settings}");
+        }
+    }
+}
+
+#[test]
+fn the_chapters_fit_where_short_timeouts_split_the_votes() {
+    let story = guide::lesson().story().expect("a story");
+    let cases = (2..=9).flat_map(|n| (51..90).map(move |ms| format!("nodes={n}&election={ms}ms")));
+    let mut unfit = effort::sample(100, cases.collect::<Vec<_>>());
+    unfit.retain(|settings| {
+        !story.tell((1, None), &run(settings)).fits
+            || !story.tell((2, None), &scripted(None, settings)).fits
+    });
+    assert_eq!(unfit, [""; 0]);
+}
+
+#[test]
+fn a_fault_changes_the_outcomes_only_if_the_factory_notices_it() {
+    assert_eq!(results("do=300ms.crash.B"), results(""));
+    assert_ne!(results("do=500ms.split.S1"), results(""));
+    assert_ne!(results("do=0.crash.OP"), results(""));
+}
